@@ -84,6 +84,9 @@ export {
 export type { HistoryVerdict } from './history/verdict.ts'
 export type { Body, Context, Event, Message, NodeDefinition, NodeDisk, OperationId } from './node/node.ts'
 export { defineNode } from './node/node.ts'
+export { oralMessages } from './protocols/byzantine/oralMessages.ts'
+export { pbft } from './protocols/byzantine/pbft.ts'
+export { signedMessages } from './protocols/byzantine/signedMessages.ts'
 export {
   agreement,
   atomicCommit,
@@ -91,25 +94,22 @@ export {
   nonBlocking,
   stability,
   termination,
-} from './protocols/atomicCommit.ts'
-export { linearizableMap, linearizableRegister } from './protocols/clients.ts'
-export { consensus } from './protocols/consensus.ts'
-export { effectOnce } from './protocols/effectOnce.ts'
-export { gossipProperties } from './protocols/gossipProperties.ts'
-export { messaging } from './protocols/messaging.ts'
-export { oralMessages } from './protocols/oralMessages.ts'
-export { pbft } from './protocols/pbft.ts'
-export { type Membership, membersServer, raftMembers } from './protocols/raftMembers.ts'
+} from './protocols/commit/atomicCommit.ts'
+export { replicatedSet } from './protocols/convergence/replicaProperties.ts'
+export { gossipProperties } from './protocols/gossip/gossipProperties.ts'
+export { type Membership, membersServer, raftMembers } from './protocols/raft/raftMembers.ts'
 export {
   electionSafety,
   leaderAppendOnly,
   leaderCompleteness,
   logMatching,
   stateMachineSafety,
-} from './protocols/raftProperties.ts'
-export { replicatedSet } from './protocols/replicaProperties.ts'
-export { sagaProperties } from './protocols/sagaProperties.ts'
-export { signedMessages } from './protocols/signedMessages.ts'
+} from './protocols/raft/raftProperties.ts'
+export { messaging } from './protocols/sagas/messagingProperties.ts'
+export { sagaProperties } from './protocols/sagas/sagaProperties.ts'
+export { linearizableMap, linearizableRegister } from './protocols/shared/clients.ts'
+export { consensus } from './protocols/shared/consensus.ts'
+export { effectOnce } from './protocols/shared/effectOnce.ts'
 export { type Exploration, type ExploreOptions, explore, onlyProperties } from './run/explore/explore.ts'
 export type { FaultPlan } from './run/simulate/faultPlan.ts'
 export { simulate } from './run/simulate/simulate.ts'

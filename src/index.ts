@@ -80,10 +80,7 @@ export { defineProtocol, makeModel, requestBody, variant } from './world/protoco
 
 // Protocols from the literature, and properties that fit your own protocol if it announces the same outputs.
 
-export { atomicCommit } from './protocols/atomicCommit.ts'
-export { linearizableRegister } from './protocols/clients.ts'
-export { consensus } from './protocols/consensus.ts'
-export { effectOnce } from './protocols/effectOnce.ts'
+export { atomicCommit } from './protocols/commit/atomicCommit.ts'
 export { protocols } from './protocols/index.ts'
 export {
   electionSafety,
@@ -91,7 +88,10 @@ export {
   leaderCompleteness,
   logMatching,
   stateMachineSafety,
-} from './protocols/raftProperties.ts'
+} from './protocols/raft/raftProperties.ts'
+export { linearizableRegister } from './protocols/shared/clients.ts'
+export { consensus } from './protocols/shared/consensus.ts'
+export { effectOnce } from './protocols/shared/effectOnce.ts'
 
 // Every schedule, random schedules, and one schedule again.
 

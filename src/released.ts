@@ -657,6 +657,14 @@ export {
 } from './packageRoot.ts'
 export {
   /** @deprecated Import it from `splitbrain/checks`. */
+  oralMessages,
+} from './protocols/byzantine/oralMessages.ts'
+export {
+  /** @deprecated Import it from `splitbrain/checks`. */
+  signedMessages,
+} from './protocols/byzantine/signedMessages.ts'
+export {
+  /** @deprecated Import it from `splitbrain/checks`. */
   agreement,
   /** @deprecated An answer has no use for it. */
   atomicCommit,
@@ -668,37 +676,21 @@ export {
   stability,
   /** @deprecated Import it from `splitbrain/checks`. */
   termination,
-} from './protocols/atomicCommit.ts'
+} from './protocols/commit/atomicCommit.ts'
 export {
-  /** @deprecated An answer has no use for it. */
-  linearizableRegister,
-} from './protocols/clients.ts'
-export {
-  /** @deprecated An answer has no use for it. */
-  consensus,
-} from './protocols/consensus.ts'
-export {
-  /** @deprecated An answer has no use for it. */
-  effectOnce,
-} from './protocols/effectOnce.ts'
+  /** @deprecated Import it from `splitbrain/checks`. */
+  replicatedSet,
+} from './protocols/convergence/replicaProperties.ts'
 export {
   /** @deprecated Import it from `splitbrain/checks`. */
   gossipProperties,
-} from './protocols/gossipProperties.ts'
+} from './protocols/gossip/gossipProperties.ts'
 export {
   /** @deprecated Use `variant` with a rule of your own. */
   alternatives,
   /** @deprecated An answer has no use for it. */
   protocols,
 } from './protocols/index.ts'
-export {
-  /** @deprecated Import it from `splitbrain/checks`. */
-  messaging,
-} from './protocols/messaging.ts'
-export {
-  /** @deprecated Import it from `splitbrain/checks`. */
-  oralMessages,
-} from './protocols/oralMessages.ts'
 export {
   /** @deprecated An answer has no use for it. */
   electionSafety,
@@ -710,19 +702,27 @@ export {
   logMatching,
   /** @deprecated An answer has no use for it. */
   stateMachineSafety,
-} from './protocols/raftProperties.ts'
+} from './protocols/raft/raftProperties.ts'
 export {
   /** @deprecated Import it from `splitbrain/checks`. */
-  replicatedSet,
-} from './protocols/replicaProperties.ts'
+  messaging,
+} from './protocols/sagas/messagingProperties.ts'
 export {
   /** @deprecated Import it from `splitbrain/checks`. */
   sagaProperties,
-} from './protocols/sagaProperties.ts'
+} from './protocols/sagas/sagaProperties.ts'
 export {
-  /** @deprecated Import it from `splitbrain/checks`. */
-  signedMessages,
-} from './protocols/signedMessages.ts'
+  /** @deprecated An answer has no use for it. */
+  linearizableRegister,
+} from './protocols/shared/clients.ts'
+export {
+  /** @deprecated An answer has no use for it. */
+  consensus,
+} from './protocols/shared/consensus.ts'
+export {
+  /** @deprecated An answer has no use for it. */
+  effectOnce,
+} from './protocols/shared/effectOnce.ts'
 export {
   /** @deprecated An answer has no use for it. */
   type Exploration,

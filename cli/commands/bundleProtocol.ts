@@ -128,7 +128,7 @@ function sourceOf({ name }: Protocol): string | null {
   if (own !== undefined) return own.file
   const folder = join(packageRoot(), 'src', 'protocols')
   if (!existsSync(folder)) return null
-  const file = readdirSync(folder).find(
+  const file = readdirSync(folder, { recursive: true, encoding: 'utf8' }).find(
     (one) => one.endsWith('.ts') && readFileSync(join(folder, one), 'utf8').includes(`name: '${name}',`),
   )
   return file === undefined ? null : join(folder, file)

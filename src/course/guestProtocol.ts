@@ -1,17 +1,17 @@
 /** guestProtocol: makes a protocol of a course of one's own usable as one of ours. Its code runs in the sandbox. */
 import type { Value } from '../base/canonical.ts'
 import type { AnyNode, Body } from '../node/node.ts'
-import { atomicCommit } from '../protocols/atomicCommit.ts'
-import { linearizableRegister } from '../protocols/clients.ts'
-import { consensus } from '../protocols/consensus.ts'
-import { effectOnce } from '../protocols/effectOnce.ts'
+import { atomicCommit } from '../protocols/commit/atomicCommit.ts'
 import {
   electionSafety,
   leaderAppendOnly,
   leaderCompleteness,
   logMatching,
   stateMachineSafety,
-} from '../protocols/raftProperties.ts'
+} from '../protocols/raft/raftProperties.ts'
+import { linearizableRegister } from '../protocols/shared/clients.ts'
+import { consensus } from '../protocols/shared/consensus.ts'
+import { effectOnce } from '../protocols/shared/effectOnce.ts'
 import { copyData } from '../sandbox/copyData.ts'
 import { exposeToGuest } from '../sandbox/exposeToGuest.ts'
 import { type GuestModule, guestKit } from '../sandbox/guestModule.ts'

@@ -1,9 +1,10 @@
 /** explore against the plain-object world, on models of over 100,000 worlds. */
-import { abd } from '../../src/protocols/abd.ts'
-import { linearizableRegister } from '../../src/protocols/clients.ts'
-import { paxos } from '../../src/protocols/paxos.ts'
-import { raftElection } from '../../src/protocols/raftElection.ts'
-import { twoPhaseCommit } from '../../src/protocols/twoPhaseCommit.ts'
+
+import { twoPhaseCommit } from '../../src/protocols/commit/twoPhaseCommit.ts'
+import { paxos } from '../../src/protocols/paxos/paxos.ts'
+import { raftElection } from '../../src/protocols/raft/raftElection.ts'
+import { abd } from '../../src/protocols/registers/abd.ts'
+import { linearizableRegister } from '../../src/protocols/shared/clients.ts'
 import { type ExploreOptions, explore } from '../../src/run/explore/explore.ts'
 import { apply, begin } from '../../src/world/apply.ts'
 import type { Model } from '../../src/world/model.ts'

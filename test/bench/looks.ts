@@ -3,7 +3,7 @@
  * not listed here is fuzzed from its first world and its situations, with the settings that the protocol has. Those of
  * Paxos and of Raft have files of their own.
  */
-import { resourceConservation } from '../../src/protocols/tccProperties.ts'
+import { resourceConservation } from '../../src/protocols/sagas/tccProperties.ts'
 import type { Budgets } from '../../src/world/budgets.ts'
 import type { Model } from '../../src/world/model.ts'
 import { lead } from '../protocols/stories.ts'

@@ -1,6 +1,7 @@
 /** Looks for readings of Paxos: with its roles apart, in Lamport's module, of its log, and of two who duel. */
-import { agreement } from '../../src/protocols/consensus.ts'
-import { oneRoundTrip, sameOrder } from '../../src/protocols/multiPaxosProperties.ts'
+
+import { oneRoundTrip, sameOrder } from '../../src/protocols/paxos/multiPaxosProperties.ts'
+import { agreement } from '../../src/protocols/shared/consensus.ts'
 import type { Model, ModelInput } from '../../src/world/model.ts'
 import { property } from '../../src/world/property.ts'
 import type { World } from '../../src/world/world.ts'

@@ -1,8 +1,9 @@
 /** Looks for readings of Raft that the usual random runs do not show: of more servers or one, or in places where a leader has to stay. */
-import { linearizableMap, readsAnswered } from '../../src/protocols/clients.ts'
-import { changeDone } from '../../src/protocols/raftMembersProperties.ts'
-import { leaderElected, raftProgress } from '../../src/protocols/raftProgress.ts'
-import { electionSafety, steadyLeader } from '../../src/protocols/raftProperties.ts'
+
+import { changeDone } from '../../src/protocols/raft/raftMembersProperties.ts'
+import { leaderElected, raftProgress } from '../../src/protocols/raft/raftProgress.ts'
+import { electionSafety, steadyLeader } from '../../src/protocols/raft/raftProperties.ts'
+import { linearizableMap, readsAnswered } from '../../src/protocols/shared/clients.ts'
 import { SYNCHRONOUS_LIMITS } from '../../src/run/fuzz/swarm.ts'
 import {
   askedToGrow,

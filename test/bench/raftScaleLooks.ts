@@ -1,6 +1,6 @@
 /** Looks for flawed snapshots, batches and parallel writes of Raft: with the setting that they are about, in places where they show. */
-import { raftProgress } from '../../src/protocols/raftProgress.ts'
-import { leaderCompleteness, logMatching } from '../../src/protocols/raftProperties.ts'
+import { raftProgress } from '../../src/protocols/raft/raftProgress.ts'
+import { leaderCompleteness, logMatching } from '../../src/protocols/raft/raftProperties.ts'
 import { batchBehind, behind, inPipeline, lateSnapshot, ledAlone } from '../protocols/raftScaleWorlds.ts'
 import { ANY_TIME, type Look } from './look.ts'
 

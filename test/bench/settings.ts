@@ -1,5 +1,5 @@
 /** Mistakes that are not one rule: the reference where it is out of its depth, or two readings that are safe one by one. */
-import { electionSafety, steadyLeader } from '../../src/protocols/raftProperties.ts'
+import { electionSafety, steadyLeader } from '../../src/protocols/raft/raftProperties.ts'
 import type { Look } from './look.ts'
 import { slots } from './looks.ts'
 import { QUIET } from './raftLooks.ts'

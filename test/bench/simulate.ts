@@ -1,7 +1,7 @@
 /** simulate beside the same handlers called directly, on mutable states, without a trace and without checks. */
 import { randomStream } from '../../src/base/random.ts'
 import { type Body, type Context, type OperationId, REFUSED } from '../../src/node/node.ts'
-import { raftLog } from '../../src/protocols/raftLog.ts'
+import { raftLog } from '../../src/protocols/raft/raftLog.ts'
 import { DueHeap, type HeapEntry } from '../../src/run/simulate/dueHeap.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import type { Model } from '../../src/world/model.ts'

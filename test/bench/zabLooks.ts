@@ -1,7 +1,8 @@
 /** Looks for readings of Zab that random runs do not show: they need several leaders, each at the right moment. */
-import { linearizableMap, monotonicMap } from '../../src/protocols/clients.ts'
-import { fencedMonotonic } from '../../src/protocols/leaseProperties.ts'
-import { successor } from '../../src/protocols/zabProperties.ts'
+
+import { fencedMonotonic } from '../../src/protocols/locks/leaseProperties.ts'
+import { linearizableMap, monotonicMap } from '../../src/protocols/shared/clients.ts'
+import { successor } from '../../src/protocols/zookeeper/zabProperties.ts'
 import { type Choice, linksBetween } from '../../src/world/choice.ts'
 import type { Model } from '../../src/world/model.ts'
 import { lead } from '../protocols/stories.ts'

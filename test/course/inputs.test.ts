@@ -48,7 +48,7 @@ testSome(4).each<
   ],
   ['the core', 'src/world/budgets.ts', 'TICK_MS = 10', 'TICK_MS = 20', ['exercise', 'lesson']],
   ['the output of a cell', LESSON, /^----$/m, '----\nmore', ['lesson']],
-  ['another protocol', 'src/protocols/multiPaxos.ts', 'code: 11', 'code: 12', ['lesson']],
+  ['another protocol', 'src/protocols/paxos/multiPaxos.ts', 'code: 11', 'code: 12', ['lesson']],
   ['the prose of a lesson', LESSON, /$/, '\nThe end.\n', []],
   ['a comment', 'src/world/budgets.ts', /$/, '\n// The end.\n', []],
 ])('after a change in %s', async (_, file, old, changed, outdated) => {

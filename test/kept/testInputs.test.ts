@@ -23,8 +23,8 @@ const TREE = {
   'lessons/20-paxos.md': 'Ballots.',
   'exercises/17-gossip/start.ts': '// Fill in.',
   'src/base/sum.ts': 'export const sum = (a: number, b: number) => a + b\n',
-  'src/protocols/gossip.ts': protocol('gossip', 'tells'),
-  'src/protocols/rumor.ts': protocol(
+  'src/protocols/gossip/gossip.ts': protocol('gossip', 'tells'),
+  'src/protocols/gossip/rumor.ts': protocol(
     'rumor',
     'tells once',
     "import './gossip.ts'\nimport { it as told } from './gossip.ts'\nexport { told }\n",
@@ -50,8 +50,8 @@ test.each<[file: string, text: string, runsAgain: readonly string[]]>([
   ['lessons/17-gossip.md', 'More rumours.', ['one', 'all']],
   ['exercises/17-gossip/start.ts', '// Fill this in.', ['one']],
   ['README.md', 'Read me twice.', ['page']],
-  ['src/protocols/gossip.ts', protocol('gossip', 'tells all'), ['protocol']],
-  ['src/protocols/gossip.ts', `// Only a comment.\n${TREE['src/protocols/gossip.ts']}`, []],
+  ['src/protocols/gossip/gossip.ts', protocol('gossip', 'tells all'), ['protocol']],
+  ['src/protocols/gossip/gossip.ts', `// Only a comment.\n${TREE['src/protocols/gossip/gossip.ts']}`, []],
   ['src/base/sum.ts', 'export const sum = 0\n', ['one', 'other', 'all', 'protocol', 'page', 'far']],
   ['test/cli/answer.txt', 'a fixture', ['one', 'other', 'all', 'protocol', 'page']],
 ])('after a change of %s to %j', async (file, text, runsAgain) => {
@@ -67,11 +67,11 @@ test.each<[file: string, text: string, runsAgain: readonly string[]]>([
 
 test('a test that reads nothing depends on the protocols that it names', async () => {
   const before = await TestInputs.read(root)
-  write('src/protocols/gossip.ts', protocol('gossip', 'tells nobody'))
+  write('src/protocols/gossip/gossip.ts', protocol('gossip', 'tells nobody'))
   const after = await TestInputs.read(root)
   const changed = tests.filter((file) => before.namedIn([file]) !== after.namedIn([file]))
   expect(changed).toEqual(['test/cli/protocol.test.ts'])
-  expect(['src/protocols/gossip.ts', 'src/base/sum.ts'].map((file) => before.isNamed(file))).toEqual([
+  expect(['src/protocols/gossip/gossip.ts', 'src/base/sum.ts'].map((file) => before.isNamed(file))).toEqual([
     true,
     false,
   ])

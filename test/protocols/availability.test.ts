@@ -1,14 +1,20 @@
 /** What keeps a service available: the numbers of a retry storm, and for each protocol what holds and what a flaw breaks. */
 import { describe, expect, test } from 'vitest'
-import { type Mode, nextMode } from '../../src/protocols/breaker.ts'
-import { circuitBreaker } from '../../src/protocols/circuitBreaker.ts'
-import { fallback } from '../../src/protocols/fallback.ts'
-import { type Habits, IDLE, type Load, playSecond, type Second } from '../../src/protocols/overload.ts'
-import { reconciliation } from '../../src/protocols/reconciliation.ts'
-import { retryStorm } from '../../src/protocols/retryStorm.ts'
-import { rollingUpgrade } from '../../src/protocols/rollingUpgrade.ts'
-import { sessions } from '../../src/protocols/sessions.ts'
-import { tokenBucket } from '../../src/protocols/tokenBucket.ts'
+import { type Mode, nextMode } from '../../src/protocols/availability/breakerState.ts'
+import { circuitBreaker } from '../../src/protocols/availability/circuitBreaker.ts'
+import { fallback } from '../../src/protocols/availability/fallback.ts'
+import {
+  type Habits,
+  IDLE,
+  type Load,
+  playSecond,
+  type Second,
+} from '../../src/protocols/availability/overload.ts'
+import { reconciliation } from '../../src/protocols/availability/reconciliation.ts'
+import { retryStorm } from '../../src/protocols/availability/retryStorm.ts'
+import { rollingUpgrade } from '../../src/protocols/availability/rollingUpgrade.ts'
+import { sessions } from '../../src/protocols/availability/sessions.ts'
+import { tokenBucket } from '../../src/protocols/availability/tokenBucket.ts'
 import type { Budgets } from '../../src/world/budgets.ts'
 import type { ModelInput, Protocol } from '../../src/world/model.ts'
 import { makeModel } from '../../src/world/protocol.ts'

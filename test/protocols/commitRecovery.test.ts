@@ -1,6 +1,6 @@
 /** Commit recovery: what a transaction costs by what is presumed, and what each missing rule breaks. */
 import { describe, expect, test } from 'vitest'
-import { commitRecovery } from '../../src/protocols/commitRecovery.ts'
+import { commitRecovery } from '../../src/protocols/commit/commitRecovery.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import { begin } from '../../src/world/apply.ts'
 import type { Budgets } from '../../src/world/budgets.ts'

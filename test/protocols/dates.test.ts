@@ -1,7 +1,7 @@
 /** Dates: commit wait and hybrid clocks, in every schedule with clocks that are off; and what each missing piece breaks. */
 import { describe, expect, test } from 'vitest'
-import { commitWait } from '../../src/protocols/commitWait.ts'
-import { hybridClocks, isBefore } from '../../src/protocols/hybridClocks.ts'
+import { commitWait } from '../../src/protocols/timestamps/commitWait.ts'
+import { hybridClocks, isBefore } from '../../src/protocols/timestamps/hybridClocks.ts'
 import type { ExploreOptions } from '../../src/run/explore/explore.ts'
 import type { Choice } from '../../src/world/choice.ts'
 import type { ModelInput, Protocol } from '../../src/world/model.ts'

@@ -1,6 +1,6 @@
 /** The payment: each one is booked in the end, and a bank or a shop that does nothing is noticed. */
 import { expect, test } from 'vitest'
-import { deposit } from '../../src/protocols/deposit.ts'
+import { deposit } from '../../src/protocols/basics/deposit.ts'
 import type { Protocol } from '../../src/world/model.ts'
 import { makeModel, variant } from '../../src/world/protocol.ts'
 import { lead, reading, searched } from './stories.ts'

@@ -1,9 +1,9 @@
 /** Failure detectors: the dead are found, the living are trusted in the end, and what each missing rule breaks. */
 import { describe, expect, test } from 'vitest'
 import { randomStream } from '../../src/base/random.ts'
-import { heartbeats } from '../../src/protocols/heartbeats.ts'
-import { swim } from '../../src/protocols/swim.ts'
-import { runCrash } from '../../src/protocols/swimCrowd.ts'
+import { heartbeats } from '../../src/protocols/gossip/heartbeats.ts'
+import { swim } from '../../src/protocols/gossip/swim.ts'
+import { runCrash } from '../../src/protocols/gossip/swimCrowd.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import type { ModelInput, Protocol, TimedRequest } from '../../src/world/model.ts'
 import { reading } from './stories.ts'

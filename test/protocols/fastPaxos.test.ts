@@ -1,6 +1,6 @@
 /** Fast Paxos: what a fast quorum must be, what a collision costs, and which value a later ballot must propose. */
 import { describe, expect, test } from 'vitest'
-import { countOf, fastPaxos, fastPaxosRules } from '../../src/protocols/fastPaxos.ts'
+import { countOf, fastPaxos, fastPaxosRules } from '../../src/protocols/paxos/fastPaxos.ts'
 import { fuzz } from '../../src/run/fuzz/fuzz.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import type { Model } from '../../src/world/model.ts'

@@ -3,19 +3,24 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { hashText } from '../../src/base/random.ts'
 import { byHand } from '../../src/exercise/kit/scriptedRun.ts'
-import { assignPartitions } from '../../src/protocols/fixedPartitions.ts'
+import { assignPartitions } from '../../src/protocols/sharding/fixedPartitions.ts'
 import {
   firstPointFrom,
   maxLoad,
   multiProbe,
   preferenceList,
   ringPoints,
-} from '../../src/protocols/hashRing.ts'
-import { hashSlots } from '../../src/protocols/hashSlots.ts'
-import { jumpHash, maglevTable, preferenceOf, rendezvous } from '../../src/protocols/hashWithoutRing.ts'
-import { keyPlacement } from '../../src/protocols/keyPlacement.ts'
-import { commonSlot, crc16, hashTag, keySlot } from '../../src/protocols/keySlots.ts'
-import { SCHEMES } from '../../src/protocols/placementSchemes.ts'
+} from '../../src/protocols/sharding/hashRing.ts'
+import { hashSlots } from '../../src/protocols/sharding/hashSlots.ts'
+import {
+  jumpHash,
+  maglevTable,
+  preferenceOf,
+  rendezvous,
+} from '../../src/protocols/sharding/hashWithoutRing.ts'
+import { keyPlacement } from '../../src/protocols/sharding/keyPlacement.ts'
+import { commonSlot, crc16, hashTag, keySlot } from '../../src/protocols/sharding/keySlots.ts'
+import { SCHEMES } from '../../src/protocols/sharding/placementSchemes.ts'
 import { begin } from '../../src/world/apply.ts'
 import { makeModel } from '../../src/world/protocol.ts'
 import { reading, searched } from './stories.ts'

@@ -1,9 +1,9 @@
 /** Leases: how long one may be used, in every schedule with clocks that drift; and what each missing piece breaks. */
 import { describe, expect, test } from 'vitest'
-import { fencingToken } from '../../src/protocols/fencingToken.ts'
-import { safeLeaseMs } from '../../src/protocols/leaseDuration.ts'
-import { leases } from '../../src/protocols/leases.ts'
-import { writeLease } from '../../src/protocols/writeLease.ts'
+import { fencingToken } from '../../src/protocols/locks/fencingToken.ts'
+import { safeLeaseMs } from '../../src/protocols/locks/leaseDuration.ts'
+import { leases } from '../../src/protocols/locks/leases.ts'
+import { writeLease } from '../../src/protocols/locks/writeLease.ts'
 import type { ExploreOptions } from '../../src/run/explore/explore.ts'
 import { fuzz } from '../../src/run/fuzz/fuzz.ts'
 import type { Choice } from '../../src/world/choice.ts'

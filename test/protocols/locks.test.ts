@@ -1,9 +1,9 @@
 /** Locks: what they protect in every schedule, and what each missing piece breaks. */
 import { describe, expect, test } from 'vitest'
-import { lockFailover } from '../../src/protocols/lockFailover.ts'
-import { lockStore } from '../../src/protocols/lockStore.ts'
-import { redlock } from '../../src/protocols/redlock.ts'
-import { rowLocks } from '../../src/protocols/rowLocks.ts'
+import { lockFailover } from '../../src/protocols/locks/lockFailover.ts'
+import { lockStore } from '../../src/protocols/locks/lockStore.ts'
+import { redlock } from '../../src/protocols/locks/redlock.ts'
+import { rowLocks } from '../../src/protocols/locks/rowLocks.ts'
 import type { Budgets } from '../../src/world/budgets.ts'
 import type { Choice } from '../../src/world/choice.ts'
 import type { ModelInput, Protocol } from '../../src/world/model.ts'

@@ -1,7 +1,7 @@
 /** Logical clocks: what is asked of them holds however much happens at one node. */
 import { expect, test } from 'vitest'
 import { defineNode } from '../../src/node/node.ts'
-import { lamportClocks, vectorClocks } from '../../src/protocols/logicalClocks.ts'
+import { lamportClocks, vectorClocks } from '../../src/protocols/clocks/logicalClocks.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import { makeModel } from '../../src/world/protocol.ts'
 import { reading, searched } from './stories.ts'

@@ -1,8 +1,8 @@
 /** Outbox, broker, inbox and half message: what they promise, and what each missing piece breaks. */
 import { describe, expect, test } from 'vitest'
-import { halfMessage } from '../../src/protocols/halfMessage.ts'
 import { alternatives, protocols } from '../../src/protocols/index.ts'
-import { outbox } from '../../src/protocols/outbox.ts'
+import { halfMessage } from '../../src/protocols/sagas/halfMessage.ts'
+import { outbox } from '../../src/protocols/sagas/outbox.ts'
 import { brokenNow } from '../../src/run/explore/evaluateProperties.ts'
 import { explore } from '../../src/run/explore/explore.ts'
 import { commands } from '../../src/scenario/commands/index.ts'

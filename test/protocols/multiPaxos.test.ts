@@ -1,6 +1,6 @@
 /** Multi-Paxos: a new leader takes over what may be chosen, fills what nobody voted for, and then needs one round trip. */
 import { describe, expect, test } from 'vitest'
-import { multiPaxos } from '../../src/protocols/multiPaxos.ts'
+import { multiPaxos } from '../../src/protocols/paxos/multiPaxos.ts'
 import { explore } from '../../src/run/explore/explore.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import type { Choice } from '../../src/world/choice.ts'

@@ -1,7 +1,7 @@
 /** Paxos: the counts of Lamport's module, the step counts of wrong readings, and the roles apart under faults. */
 import { describe, expect, test } from 'vitest'
-import { paxos } from '../../src/protocols/paxos.ts'
-import { paxosLamport } from '../../src/protocols/paxosLamport.ts'
+import { paxos } from '../../src/protocols/paxos/paxos.ts'
+import { paxosLamport } from '../../src/protocols/paxos/paxosLamport.ts'
 import { explore } from '../../src/run/explore/explore.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import type { Choice } from '../../src/world/choice.ts'

@@ -1,7 +1,7 @@
 /** Two cures for the single coordinator: a standby, which has to guess or to wait, and Paxos Commit, which needs neither. */
 import { describe, expect, test } from 'vitest'
-import { paxosCommit } from '../../src/protocols/paxosCommit.ts'
-import { standbyCommit } from '../../src/protocols/standbyCommit.ts'
+import { paxosCommit } from '../../src/protocols/commit/paxosCommit.ts'
+import { standbyCommit } from '../../src/protocols/commit/standbyCommit.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import { begin } from '../../src/world/apply.ts'
 import type { Budgets } from '../../src/world/budgets.ts'

@@ -1,6 +1,6 @@
 /** Whether Paxos ends: never without fail while two proposers outbid each other, always once one of them stops. */
 import { describe, expect, test } from 'vitest'
-import { paxosDuel } from '../../src/protocols/paxosDuel.ts'
+import { paxosDuel } from '../../src/protocols/paxos/paxosDuel.ts'
 import { explore } from '../../src/run/explore/explore.ts'
 import type { ModelInput } from '../../src/world/model.ts'
 import { makeModel } from '../../src/world/protocol.ts'

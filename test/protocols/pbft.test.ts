@@ -1,7 +1,7 @@
 /** PBFT: loyal replicas execute the same commands, whoever lies, and a silent primary does not stop them. */
 import { describe, expect, test } from 'vitest'
 import { byHand } from '../../src/exercise/kit/scriptedRun.ts'
-import { pbft } from '../../src/protocols/pbft.ts'
+import { pbft } from '../../src/protocols/byzantine/pbft.ts'
 import { fuzz } from '../../src/run/fuzz/fuzz.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import { makeModel } from '../../src/world/protocol.ts'

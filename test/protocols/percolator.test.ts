@@ -1,6 +1,6 @@
 /** Percolator: what a transaction costs, what others see of it, and what each missing rule breaks. */
 import { describe, expect, test } from 'vitest'
-import { percolator } from '../../src/protocols/percolator.ts'
+import { percolator } from '../../src/protocols/timestamps/percolator.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import { begin } from '../../src/world/apply.ts'
 import type { Budgets } from '../../src/world/budgets.ts'

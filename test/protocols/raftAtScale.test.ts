@@ -1,6 +1,6 @@
 /** Raft with snapshots, batches, a pipeline, parallel writes and applying later: each keeps every promise, and gains what the lesson says. */
 import { describe, expect, test } from 'vitest'
-import { raftAtScale } from '../../src/protocols/raftAtScale.ts'
+import { raftAtScale } from '../../src/protocols/raft/raftAtScale.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import { makeModel } from '../../src/world/protocol.ts'
 import type { Envelope } from '../../src/world/world.ts'

@@ -1,6 +1,6 @@
 /** Raft with all its parts: what each part needs from the others. */
 import { expect, test } from 'vitest'
-import { raftComplete } from '../../src/protocols/raftComplete.ts'
+import { raftComplete } from '../../src/protocols/raft/raftComplete.ts'
 import { fuzz } from '../../src/run/fuzz/fuzz.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import { makeModel } from '../../src/world/protocol.ts'

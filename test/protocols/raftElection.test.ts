@@ -1,8 +1,8 @@
 /** What keeps a Raft cluster quiet: pre-vote, check-quorum, stickiness and random timeouts, and what each is good for. */
 import { describe, expect, test } from 'vitest'
-import { raftElection } from '../../src/protocols/raftElection.ts'
-import { leaderElected } from '../../src/protocols/raftProgress.ts'
-import { electionSafety, steadyLeader } from '../../src/protocols/raftProperties.ts'
+import { raftElection } from '../../src/protocols/raft/raftElection.ts'
+import { leaderElected } from '../../src/protocols/raft/raftProgress.ts'
+import { electionSafety, steadyLeader } from '../../src/protocols/raft/raftProperties.ts'
 import { explore } from '../../src/run/explore/explore.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import { begin } from '../../src/world/apply.ts'

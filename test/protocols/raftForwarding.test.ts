@@ -1,7 +1,7 @@
 /** The map whose followers hand requests on: any server can be asked, and no request is handed on twice. */
 import { expect, test } from 'vitest'
-import { raftForwarding } from '../../src/protocols/raftForwarding.ts'
-import { raftKeyValue } from '../../src/protocols/raftKeyValue.ts'
+import { raftForwarding } from '../../src/protocols/raft/raftForwarding.ts'
+import { raftKeyValue } from '../../src/protocols/raft/raftKeyValue.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import { reading, searched } from './stories.ts'
 

@@ -1,6 +1,6 @@
 /** Many Raft groups on the same servers: what spans two of them is not atomic, and their messages can travel together. */
 import { expect, test } from 'vitest'
-import { raftGroups } from '../../src/protocols/raftGroups.ts'
+import { raftGroups } from '../../src/protocols/raft/raftGroups.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import { reading, searched } from './stories.ts'
 

@@ -1,6 +1,6 @@
 /** The map on Raft's log: what clients see is linearizable because a request takes effect once. */
 import { describe, expect, test } from 'vitest'
-import { raftKeyValue } from '../../src/protocols/raftKeyValue.ts'
+import { raftKeyValue } from '../../src/protocols/raft/raftKeyValue.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import { begin } from '../../src/world/apply.ts'
 import { enter } from '../../src/world/situation.ts'

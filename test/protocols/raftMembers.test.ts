@@ -1,6 +1,6 @@
 /** Changes of Raft's members: who counts, when a change may begin, and what becomes of a leader that removes itself. */
 import { expect, test } from 'vitest'
-import { raftMembers } from '../../src/protocols/raftMembers.ts'
+import { raftMembers } from '../../src/protocols/raft/raftMembers.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import type { TimedRequest } from '../../src/world/model.ts'
 import type { World } from '../../src/world/world.ts'

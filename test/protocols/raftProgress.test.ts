@@ -1,8 +1,8 @@
 /** Raft goes on: a cluster whose servers refuse or ignore each other breaks Progress, the reference does not. */
 import { describe, expect, test } from 'vitest'
-import { raftElection } from '../../src/protocols/raftElection.ts'
-import { raftKeyValue } from '../../src/protocols/raftKeyValue.ts'
-import { raftLog } from '../../src/protocols/raftLog.ts'
+import { raftElection } from '../../src/protocols/raft/raftElection.ts'
+import { raftKeyValue } from '../../src/protocols/raft/raftKeyValue.ts'
+import { raftLog } from '../../src/protocols/raft/raftLog.ts'
 import { explore } from '../../src/run/explore/explore.ts'
 import { fuzz } from '../../src/run/fuzz/fuzz.ts'
 import type { Protocol } from '../../src/world/model.ts'

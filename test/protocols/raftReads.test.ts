@@ -1,6 +1,6 @@
 /** Reads beside Raft's log, under faults. */
 import { expect, test } from 'vitest'
-import { raftReads } from '../../src/protocols/raftReads.ts'
+import { raftReads } from '../../src/protocols/raft/raftReads.ts'
 import { fuzz } from '../../src/run/fuzz/fuzz.ts'
 import { shrink } from '../../src/run/fuzz/shrink.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'

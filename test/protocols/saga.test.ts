@@ -1,7 +1,7 @@
 /** Sagas: whole or undone under crashes and messages that come any number of times; what each missing piece breaks. */
 import { describe, expect, test } from 'vitest'
-import { saga } from '../../src/protocols/saga.ts'
-import { sagaChoreography } from '../../src/protocols/sagaChoreography.ts'
+import { saga } from '../../src/protocols/sagas/saga.ts'
+import { sagaChoreography } from '../../src/protocols/sagas/sagaChoreography.ts'
 import { explore } from '../../src/run/explore/explore.ts'
 import { fuzz } from '../../src/run/fuzz/fuzz.ts'
 import { apply, begin } from '../../src/world/apply.ts'

@@ -1,9 +1,9 @@
 /** Situations of consensus: reachable where they should be, and worth more than random runs from the first world. */
 import { describe, expect, test } from 'vitest'
-import { paxos } from '../../src/protocols/paxos.ts'
-import { raftElection } from '../../src/protocols/raftElection.ts'
-import { raftKeyValue } from '../../src/protocols/raftKeyValue.ts'
-import { raftLog } from '../../src/protocols/raftLog.ts'
+import { paxos } from '../../src/protocols/paxos/paxos.ts'
+import { raftElection } from '../../src/protocols/raft/raftElection.ts'
+import { raftKeyValue } from '../../src/protocols/raft/raftKeyValue.ts'
+import { raftLog } from '../../src/protocols/raft/raftLog.ts'
 import { fuzz } from '../../src/run/fuzz/fuzz.ts'
 import { replay } from '../../src/run/replay.ts'
 import { begin } from '../../src/world/apply.ts'

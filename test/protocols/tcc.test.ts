@@ -1,6 +1,6 @@
 /** TCC: what each missing note breaks, which promises need more than one transaction, and what a transaction costs. */
 import { describe, expect, test } from 'vitest'
-import { tcc } from '../../src/protocols/tcc.ts'
+import { tcc } from '../../src/protocols/sagas/tcc.ts'
 import { explore } from '../../src/run/explore/explore.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import { apply, begin } from '../../src/world/apply.ts'

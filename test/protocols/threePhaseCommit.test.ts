@@ -1,7 +1,7 @@
 /** Three-phase commit: non-blocking where nobody is suspected wrongly, unsafe where somebody is, and two things that are mistaken for it. */
 import { describe, expect, test } from 'vitest'
-import { inquiryCommit } from '../../src/protocols/inquiryCommit.ts'
-import { threePhaseCommit } from '../../src/protocols/threePhaseCommit.ts'
+import { inquiryCommit } from '../../src/protocols/commit/inquiryCommit.ts'
+import { threePhaseCommit } from '../../src/protocols/commit/threePhaseCommit.ts'
 import { explore } from '../../src/run/explore/explore.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import { linksBetween } from '../../src/world/choice.ts'

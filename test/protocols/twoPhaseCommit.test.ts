@@ -1,6 +1,6 @@
 /** Two-phase commit: what a participant in doubt, and a coordinator without a record, must not guess. */
 import { expect, test } from 'vitest'
-import { twoPhaseCommit } from '../../src/protocols/twoPhaseCommit.ts'
+import { twoPhaseCommit } from '../../src/protocols/commit/twoPhaseCommit.ts'
 import { lead, reading, searched } from './stories.ts'
 
 const begin = {

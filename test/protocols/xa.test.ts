@@ -1,6 +1,6 @@
 /** XA: what each missing part of the recovery rule breaks, and in how many steps. */
 import { describe, expect, test } from 'vitest'
-import { xa } from '../../src/protocols/xa.ts'
+import { xa } from '../../src/protocols/commit/xa.ts'
 import type { Budgets } from '../../src/world/budgets.ts'
 import type { ModelInput } from '../../src/world/model.ts'
 import { reading, searched } from './stories.ts'

@@ -1,9 +1,9 @@
 /** Zab: one order for all, whoever leads, and a new leader that loses nothing. */
 import { describe, expect, test } from 'vitest'
 import type { Body } from '../../src/node/node.ts'
-import { zab } from '../../src/protocols/zab.ts'
-import type { ZabState } from '../../src/protocols/zabBroadcast.ts'
-import { successor } from '../../src/protocols/zabProperties.ts'
+import { zab } from '../../src/protocols/zookeeper/zab.ts'
+import type { ZabState } from '../../src/protocols/zookeeper/zabBroadcast.ts'
+import { successor } from '../../src/protocols/zookeeper/zabProperties.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import type { Budgets } from '../../src/world/budgets.ts'
 import type { Model } from '../../src/world/model.ts'

@@ -1,6 +1,6 @@
 /** Small models for the tests of the drivers, with the cut of each stated. */
 import { defineNode } from '../../src/node/node.ts'
-import { atomicCommit } from '../../src/protocols/atomicCommit.ts'
+import { atomicCommit } from '../../src/protocols/commit/atomicCommit.ts'
 import { begin } from '../../src/world/apply.ts'
 import type { Model, Wire } from '../../src/world/model.ts'
 import { property } from '../../src/world/property.ts'

@@ -1,10 +1,10 @@
 /** explore against the plain-object world on models that take it minutes, and on Lamport's two-phase commit at its sizes. */
 import { expect, test } from 'vitest'
-import { paxos } from '../../src/protocols/paxos.ts'
-import { paxosLamport } from '../../src/protocols/paxosLamport.ts'
-import { paxosRegister } from '../../src/protocols/paxosRegister.ts'
-import { threePhaseCommit } from '../../src/protocols/threePhaseCommit.ts'
-import { twoPhase } from '../../src/protocols/twoPhase.ts'
+import { threePhaseCommit } from '../../src/protocols/commit/threePhaseCommit.ts'
+import { twoPhaseLamport } from '../../src/protocols/commit/twoPhaseLamport.ts'
+import { paxos } from '../../src/protocols/paxos/paxos.ts'
+import { paxosLamport } from '../../src/protocols/paxos/paxosLamport.ts'
+import { paxosRegister } from '../../src/protocols/paxos/paxosRegister.ts'
 import { explore } from '../../src/run/explore/explore.ts'
 import type { Model } from '../../src/world/model.ts'
 import { makeModel } from '../../src/world/protocol.ts'
@@ -74,7 +74,7 @@ test.each([...DISTINCT].filter(([n]) => n <= largest))(
   { timeout: 120 * MINUTE },
   (n, distinct) => {
     const names = ['tm', ...Array.from({ length: n }, (_, i) => `rm${i + 1}`)]
-    const model = makeModel(twoPhase, { names })
+    const model = makeModel(twoPhaseLamport, { names })
     const budgets = { timeouts: Number.POSITIVE_INFINITY }
     const before = process.memoryUsage().rss
     const start = process.cpuUsage()

@@ -1,6 +1,6 @@
 /** Lamport's module of Paxos with three ballots, searched from its first world: what the tests of protocols lead to by hand. */
 import { expect, test } from 'vitest'
-import { paxosLamport } from '../../src/protocols/paxosLamport.ts'
+import { paxosLamport } from '../../src/protocols/paxos/paxosLamport.ts'
 import { explore } from '../../src/run/explore/explore.ts'
 import { reading, searched } from '../protocols/stories.ts'
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { canonicalText } from '../../src/base/canonical.ts'
 import { randomStream } from '../../src/base/random.ts'
-import { twoPhaseCommit } from '../../src/protocols/twoPhaseCommit.ts'
+import { twoPhaseCommit } from '../../src/protocols/commit/twoPhaseCommit.ts'
 import { apply, begin } from '../../src/world/apply.ts'
 import { DEFAULT_BUDGETS } from '../../src/world/budgets.ts'
 import type { Choice } from '../../src/world/choice.ts'

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { canonicalText } from '../../../src/base/canonical.ts'
 import { randomStream } from '../../../src/base/random.ts'
-import { twoPhaseCommit } from '../../../src/protocols/twoPhaseCommit.ts'
+import { twoPhaseCommit } from '../../../src/protocols/commit/twoPhaseCommit.ts'
 import { explore } from '../../../src/run/explore/explore.ts'
 import { fairTrap } from '../../../src/run/explore/weakFairness.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'

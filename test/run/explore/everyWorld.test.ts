@@ -1,8 +1,8 @@
 /** everyWorld: the same worlds as the slow search over plain objects finds, each once. */
 import { describe, expect, test } from 'vitest'
-import { inquiryCommit } from '../../../src/protocols/inquiryCommit.ts'
-import { threePhaseCommit } from '../../../src/protocols/threePhaseCommit.ts'
-import { twoPhase } from '../../../src/protocols/twoPhase.ts'
+import { inquiryCommit } from '../../../src/protocols/commit/inquiryCommit.ts'
+import { threePhaseCommit } from '../../../src/protocols/commit/threePhaseCommit.ts'
+import { twoPhaseLamport } from '../../../src/protocols/commit/twoPhaseLamport.ts'
 import { everyWorld } from '../../../src/run/explore/everyWorld.ts'
 import { apply, begin } from '../../../src/world/apply.ts'
 import { DEFAULT_BUDGETS } from '../../../src/world/budgets.ts'
@@ -34,7 +34,7 @@ describe('finds what the obvious search finds', () => {
     ['inquiry-commit', makeModel(inquiryCommit, { params: { votes: 'any' } })],
     ['three-phase-commit', makeModel(threePhaseCommit, { params: { begun: true, votes: 'any' } })],
     // Lamport's TwoPhase has 288 worlds with three resource managers (TLC).
-    ['two-phase', makeModel(twoPhase)],
+    ['two-phase', makeModel(twoPhaseLamport)],
   ])('%s', (_, model) => {
     const worlds: World[] = []
     const { whole } = everyWorld(model, {}, (world) => void worlds.push(world))
@@ -45,7 +45,7 @@ describe('finds what the obvious search finds', () => {
 
 test('says that it has not seen all where it was stopped', () => {
   let seen = 0
-  const result = everyWorld(makeModel(twoPhase), { maxWorlds: 50 }, () => void seen++)
+  const result = everyWorld(makeModel(twoPhaseLamport), { maxWorlds: 50 }, () => void seen++)
   expect(result.whole).toBe(false)
   expect(result.worlds).toBe(seen)
 })

@@ -2,9 +2,9 @@
 import { describe, expect, test, vi } from 'vitest'
 import { randomStream } from '../../../src/base/random.ts'
 import { boundText } from '../../../src/base/verdict.ts'
-import { singleCopyRegister } from '../../../src/protocols/singleCopyRegister.ts'
-import { tCommit } from '../../../src/protocols/tCommit.ts'
-import { twoPhase } from '../../../src/protocols/twoPhase.ts'
+import { tCommit } from '../../../src/protocols/commit/tCommit.ts'
+import { twoPhaseLamport } from '../../../src/protocols/commit/twoPhaseLamport.ts'
+import { singleCopyRegister } from '../../../src/protocols/registers/singleCopyRegister.ts'
 import { explore } from '../../../src/run/explore/explore.ts'
 import type { Budgets } from '../../../src/world/budgets.ts'
 import { choiceText } from '../../../src/world/choice.ts'
@@ -25,7 +25,7 @@ describe('published counts', () => {
     ],
     [
       'TwoPhase: set wire, internal actions as timers, unchanged events handled',
-      twoPhase,
+      twoPhaseLamport,
       { distinct: 288, generated: 1146, depth: 11 },
     ],
   ])('%s', (_cut, protocol, counts) => {

@@ -1,7 +1,7 @@
 /** sameSearch: the packed explorer held against the one over plain objects. */
 import { expect } from 'vitest'
 import { randomStream } from '../../../src/base/random.ts'
-import { twoPhaseCommit } from '../../../src/protocols/twoPhaseCommit.ts'
+import { twoPhaseCommit } from '../../../src/protocols/commit/twoPhaseCommit.ts'
 import { explore } from '../../../src/run/explore/explore.ts'
 import { replay } from '../../../src/run/replay.ts'
 import { apply, begin } from '../../../src/world/apply.ts'

@@ -1,10 +1,10 @@
 /** Traitors in every driver: what they may do, that both explorers count the same, and that their stories replay. */
 import { describe, expect, test } from 'vitest'
 import { randomStream } from '../../../src/base/random.ts'
+import { oralMessages } from '../../../src/protocols/byzantine/oralMessages.ts'
+import { signedMessages } from '../../../src/protocols/byzantine/signedMessages.ts'
 import { alternatives, protocols } from '../../../src/protocols/index.ts'
-import { oralMessages } from '../../../src/protocols/oralMessages.ts'
-import { raftElection } from '../../../src/protocols/raftElection.ts'
-import { signedMessages } from '../../../src/protocols/signedMessages.ts'
+import { raftElection } from '../../../src/protocols/raft/raftElection.ts'
 import { type Exploration, explore } from '../../../src/run/explore/explore.ts'
 import { replay } from '../../../src/run/replay.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'

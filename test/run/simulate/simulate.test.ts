@@ -1,8 +1,8 @@
 /** simulate, replay and tokens: one seed, one story, everywhere. */
 import { describe, expect, test } from 'vitest'
 import { type AnyNode, defineNode } from '../../../src/node/node.ts'
+import { twoPhaseCommit } from '../../../src/protocols/commit/twoPhaseCommit.ts'
 import { alternatives, protocols } from '../../../src/protocols/index.ts'
-import { twoPhaseCommit } from '../../../src/protocols/twoPhaseCommit.ts'
 import { replay } from '../../../src/run/replay.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
 import type { SimulateOptions } from '../../../src/run/simulate/simulator.ts'

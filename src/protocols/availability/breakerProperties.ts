@@ -1,0 +1,94 @@
+/** The properties of a circuit breaker: it spares a service that fails, and lets calls through again after a repair. */
+import { property } from '../../world/property.ts'
+import type { Mode } from './breakerState.ts'
+
+type Calls = {
+  readonly mode: Mode
+  /** How many probes may still be sent while the breaker is half-open. */
+  readonly probes: number
+  /** The orders of the calls since the last change that have no outcome yet, and how many of them failed in a row. */
+  readonly asked: readonly string[]
+  readonly failures: number
+  readonly why: string | null
+}
+
+const NEW: Calls = { mode: 'closed', probes: 0, asked: [], failures: 0, why: null }
+
+export const spares = property<Calls>({
+  name: 'Spares',
+  says: 'Spares: a service that fails is left alone, except for a few probes',
+  first: NEW,
+  see(fold, seen) {
+    if (seen.kind !== 'output' || fold.why !== null) return fold
+    const order = String(seen.body['order'])
+    switch (seen.body.type) {
+      case 'new breaker':
+        return NEW
+      case 'closed':
+      case 'open':
+      case 'half-open':
+        return {
+          mode: seen.body.type,
+          probes: Number(seen.body['probes']),
+          asked: [],
+          failures: 0,
+          why:
+            fold.mode === 'open' && seen.body.type === 'closed'
+              ? `${seen.node} closed its breaker without a probe`
+              : null,
+        }
+      case 'asks':
+        return {
+          ...fold,
+          probes: Math.max(0, fold.probes - 1),
+          asked: [...new Set([...fold.asked, order])].sort(),
+          why: problemOf(fold, seen.node, Number(seen.body['calls'])),
+        }
+      case 'succeeded':
+      case 'failed':
+        if (!fold.asked.includes(order)) return fold
+        return {
+          ...fold,
+          asked: fold.asked.filter((one) => one !== order),
+          failures: seen.body.type === 'failed' ? fold.failures + 1 : 0,
+        }
+      default:
+        return fold
+    }
+  },
+  judge: { kind: 'always', broken: ({ why }) => why },
+})
+
+/** Why this call should not have been sent, or null. `calls` is how many are judged at a time. */
+function problemOf({ mode, probes, failures }: Calls, node: string, calls: number): string | null {
+  if (mode === 'open') return `${node} sent a call while its breaker was open`
+  if (mode === 'half-open' && probes <= 0) return `${node} sent one probe too many`
+  return mode === 'closed' && failures >= calls
+    ? `${node} sent a call after ${failures} had failed in a row`
+    : null
+}
+
+type Pages = { readonly [page: string]: { readonly node: string; readonly isWhole: boolean } }
+
+export const recovers = property<Pages>({
+  name: 'Recovers',
+  says: 'Recovers: once all is repaired, every page can show suggestions again',
+  first: {},
+  see(pages, seen) {
+    if (seen.kind !== 'output' || seen.body.type !== 'shows') return pages
+    const { page, harvest } = seen.body
+    return { ...pages, [String(page)]: { node: seen.node, isWhole: harvest === 'all' } }
+  },
+  judge: {
+    kind: 'afterRepair',
+    open: (pages) =>
+      Object.entries(pages)
+        .filter(([, { isWhole }]) => !isWhole)
+        .map(([page, { node }]) => ({
+          node,
+          what: `${page} shows suggestions`,
+          why: `${page} never shows suggestions again`,
+          state: `${page} is empty`,
+        })),
+  },
+})

@@ -1,0 +1,158 @@
+/**
+ * Circuit breaker: a shop that stops asking a service that does not answer, and tries it again later with a few probes
+ * (Nygard, Release It!, 2007; the counts are those of Resilience4j).
+ */
+import { type Context, defineNode, type OperationId } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { yields } from '../shared/clients.ts'
+import { recovers, spares } from './breakerProperties.ts'
+import { type Mode, nextMode } from './breakerState.ts'
+
+interface BreakerRules {
+  readonly [name: string]: (...args: never[]) => unknown
+  /** True if a call may be sent. `probesSent` counts the calls since the breaker became half-open. */
+  mayAsk(mode: Mode, probesSent: number, probes: number): boolean
+  /** True if the outcome of a call counts. `isCurrent`: the breaker has not changed since the call was sent. */
+  counts(isCurrent: boolean): boolean
+  /** True if a call without an answer is a failure. */
+  isFailure(mode: Mode): boolean
+}
+
+const rules: BreakerRules = {
+  mayAsk: (mode, probesSent, probes) => mode === 'closed' || (mode === 'half-open' && probesSent < probes),
+  counts: (isCurrent) => isCurrent,
+  isFailure: () => true,
+}
+
+type ToShop =
+  | { readonly type: 'checkout'; readonly order: string }
+  | { readonly type: 'suggest'; readonly order: string }
+
+type Client = { readonly from: string; readonly op: OperationId | null }
+
+/** A checkout or a page that waits for suggestions. */
+interface Call {
+  /** Who gets the answer; null for a page. */
+  readonly client: Client | null
+  /** False once the breaker has changed since the call was sent. */
+  readonly isCurrent: boolean
+}
+
+interface State {
+  breaker: Mode
+  /** The outcomes since the last change, true for a success; at most as many as are judged. */
+  outcomes: boolean[]
+  probesSent: number
+  /** By the order or the page. */
+  calls: { [order: string]: Call }
+}
+
+function shop(rule: BreakerRules) {
+  /** Asks for suggestions, or answers without them if the breaker says so. */
+  function ask(state: State, order: string, client: Client | null, ctx: Context): void {
+    const { calls = 0, probes, patienceMs } = ctx.config
+    if (!rule.mayAsk(state.breaker, state.probesSent, Number(probes)))
+      return answer(order, client, 'without suggestions', ctx)
+    if (state.breaker === 'half-open') state.probesSent = Math.min(Number(probes), state.probesSent + 1)
+    state.calls[order] = { client, isCurrent: true }
+    ctx.arm('patience', Number(patienceMs), order)
+    ctx.output({ type: 'asks', order, calls })
+    ctx.send(ctx.peers[0]!, { type: 'ask', order })
+  }
+
+  /** Ends a call, and counts its outcome. Once there are enough outcomes, the breaker may change. */
+  function end(state: State, order: string, isSuccess: boolean, ctx: Context): void {
+    const call = state.calls[order]
+    if (call === undefined) return
+    delete state.calls[order]
+    ctx.disarm('patience', order)
+    ctx.output({ type: isSuccess ? 'succeeded' : 'failed', order })
+    answer(order, call.client, isSuccess ? 'all' : 'without suggestions', ctx)
+    if (!rule.counts(call.isCurrent) || !(isSuccess || rule.isFailure(state.breaker))) return
+    const enough = Number(state.breaker === 'closed' ? ctx.config['calls'] : ctx.config['probes'])
+    state.outcomes = [...state.outcomes, isSuccess].slice(-enough)
+    const mode = nextMode(state.breaker, state.outcomes, { enough, percent: Number(ctx.config['percent']) })
+    if (mode !== null) become(state, mode, ctx)
+  }
+
+  function become(state: State, mode: Mode, ctx: Context): void {
+    state.breaker = mode
+    state.outcomes = []
+    state.probesSent = 0
+    for (const [order, call] of Object.entries(state.calls))
+      state.calls[order] = { ...call, isCurrent: false }
+    if (mode === 'open') ctx.arm('wait', Number(ctx.config['waitMs']))
+    else ctx.disarm('wait')
+    ctx.output({ type: mode, probes: ctx.config['probes'] ?? 0 })
+  }
+
+  return defineNode<State, ToShop>({
+    start(ctx) {
+      if (ctx.boot === 'restart') ctx.output({ type: 'new breaker' })
+      for (let page = 1; page <= Number(ctx.config['pages']); page++) refreshLater(`page ${page}`, ctx)
+      return { breaker: 'closed', outcomes: [], probesSent: 0, calls: {} }
+    },
+    on: {
+      checkout: (state, { from, op, body: { order } }, ctx) => ask(state, order, { from, op }, ctx),
+      suggest: (state, { body: { order } }, ctx) => end(state, order, true, ctx),
+    },
+    timers: {
+      patience: (state, ctx, order) => end(state, String(order), false, ctx),
+      wait: (state, ctx) => become(state, 'half-open', ctx),
+      refresh(state, ctx, page) {
+        if (state.calls[String(page)] === undefined) ask(state, String(page), null, ctx)
+        refreshLater(String(page), ctx)
+      },
+    },
+  })
+}
+
+function answer(order: string, client: Client | null, harvest: string, ctx: Context): void {
+  if (client === null) ctx.output({ type: 'shows', page: order, harvest })
+  else ctx.reply(client, { type: 'checkout_ok', order, harvest })
+}
+
+function refreshLater(page: string, ctx: Context): void {
+  ctx.arm('refresh', Number(ctx.config['refreshMs']), page)
+}
+
+const advice = defineNode<object, { readonly type: 'ask'; readonly order: string }>({
+  start: () => ({}),
+  on: { ask: (_state, { from, body: { order } }, ctx) => ctx.send(from, { type: 'suggest', order }) },
+})
+
+export const circuitBreaker = defineProtocol({
+  name: 'circuit-breaker',
+  source:
+    'Nygard, Release It!, 2007, chapter 5; the counts and their names: Resilience4j, CircuitBreakerConfig',
+  says: 'a shop that stops asking a service that does not answer, and tries it again later',
+  cluster: ['shop', 'advice'],
+  rules,
+  roles: (rule) => ({ shop: shop(rule), advice }),
+  params: {
+    calls: { default: 2, says: 'how many of the last calls are judged' },
+    percent: { default: 50, says: 'how many percent of them must fail to open the breaker' },
+    probes: { default: 1, says: 'how many calls are sent while it is half-open' },
+    waitMs: { default: 200, says: 'how long it stays open' },
+    patienceMs: { default: 50, says: 'how long the shop waits for suggestions' },
+    pages: { default: 0, says: 'how many pages with suggestions the shop has; each asks again and again' },
+    refreshMs: { default: 100, says: 'how often a page asks' },
+  },
+  assign([own, other, ...more], config) {
+    if (own === undefined || other === undefined || more.length > 0)
+      throw new RangeError('circuit-breaker needs two nodes, such as: shop advice')
+    return {
+      [own]: { role: 'shop', peers: [other], config },
+      [other]: { role: 'advice', peers: [own], config: {} },
+    }
+  },
+  requests: { checkout: { to: 'shop', fields: { order: 'o1' }, says: 'pays for what is in the basket' } },
+  properties: [yields, spares, recovers],
+  label(body) {
+    const harvest = body['harvest'] === 'all' ? '' : ', in part'
+    if (['asks', 'succeeded', 'failed'].includes(body.type)) return ''
+    if (body.type === 'checkout_ok') return `paid${harvest}`
+    if (body.type === 'shows') return `${String(body['page'])}${harvest}`
+    return ['closed', 'open', 'half-open'].includes(body.type) ? `breaker ${body.type}` : body.type
+  },
+})

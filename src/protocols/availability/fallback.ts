@@ -1,0 +1,137 @@
+/**
+ * Fallback: a shop whose checkout shows what other services say. If one of them does not answer, the shop answers without it,
+ * unless it needs it: less harvest for the same yield (Fox & Brewer, Harvest, Yield, and Scalable Tolerant Systems, HotOS 1999).
+ */
+import { defineNode, type OperationId } from '../../node/node.ts'
+import type { Observation } from '../../world/property.ts'
+import { property } from '../../world/property.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+
+const rules = {
+  /** Called when the other service has not answered in time. */
+  late: (act: { answerWithout(): void; wait(): void }): void => act.answerWithout(),
+}
+
+type ToShop =
+  | { readonly type: 'checkout'; readonly order: string }
+  | { readonly type: 'suggest'; readonly order: string }
+
+interface State {
+  /** `missing` are the services that have not answered yet. */
+  open: { [order: string]: { from: string; op: OperationId | null; missing: readonly string[] } }
+}
+
+const shop = (rule: typeof rules) =>
+  defineNode<State, ToShop>({
+    start: () => ({ open: {} }),
+    on: {
+      checkout(state, { from, op, body: { order } }, ctx) {
+        state.open[order] = { from, op, missing: ctx.peers }
+        ctx.broadcast({ type: 'ask', order })
+        ctx.arm('patience', Number(ctx.config['patienceMs']), order)
+      },
+      suggest(state, { from, body: { order } }, ctx) {
+        const asked = state.open[order]
+        if (asked === undefined) return
+        asked.missing = asked.missing.filter((name) => name !== from)
+        if (asked.missing.length > 0) return
+        delete state.open[order]
+        ctx.disarm('patience', order)
+        ctx.reply(asked, { type: 'checkout_ok', order, harvest: 'all' })
+      },
+    },
+    timers: {
+      patience(state, ctx, arg) {
+        const order = String(arg)
+        const asked = state.open[order]
+        if (asked === undefined) return
+        const wait = () => ctx.arm('patience', Number(ctx.config['patienceMs']), order)
+        const needed = ctx.config['needed'] as readonly string[]
+        if (asked.missing.some((name) => needed.includes(name))) return wait()
+        rule.late({
+          answerWithout() {
+            delete state.open[order]
+            ctx.reply(asked, { type: 'checkout_ok', order, harvest: 'without suggestions' })
+          },
+          wait,
+        })
+      },
+    },
+  })
+
+const advice = defineNode<object, { readonly type: 'ask'; readonly order: string }>({
+  start: () => ({}),
+  on: { ask: (_state, { from, body: { order } }, ctx) => ctx.send(from, { type: 'suggest', order }) },
+})
+
+type Orders = { readonly [order: string]: string | null }
+
+/** For each order, the harvest of its answer; null while there is no answer. */
+function follow(orders: Orders, seen: Observation): Orders {
+  if (seen.kind === 'invoke') return { ...orders, [String(seen.body['order'])]: null }
+  if (seen.kind !== 'return') return orders
+  return { ...orders, [String(seen.body['order'])]: String(seen.body['harvest']) }
+}
+
+/** Yield is the share of requests that get an answer. Here it must be all of them, without a repair. */
+export const yields = property<Orders>({
+  name: 'Yield',
+  says: 'Yield: every checkout is answered, though what it can do without is down',
+  first: {},
+  see: follow,
+  judge: {
+    kind: 'nonBlocking',
+    open: (orders, { names }) =>
+      Object.keys(orders)
+        .filter((order) => orders[order] === null)
+        .map((order) => ({
+          node: names[0]!,
+          what: `${order} is answered`,
+          why: `the checkout ${order} waits until somebody repairs ${names.length === 2 ? names[1] : 'a service'}`,
+          state: `${order} waits`,
+        })),
+  },
+})
+
+/** Harvest is the share of the data that an answer has. */
+export const harvest = property<Orders>({
+  name: 'Harvest',
+  says: 'Harvest: every answer is whole',
+  first: {},
+  see: follow,
+  judge: {
+    kind: 'always',
+    broken(orders) {
+      const part = Object.entries(orders).find(([, answer]) => answer !== null && answer !== 'all')
+      return part === undefined ? null : `${part[0]} was answered ${part[1]}`
+    },
+  },
+})
+
+export const fallback = defineProtocol({
+  name: 'fallback',
+  source: 'Fox & Brewer, Harvest, Yield, and Scalable Tolerant Systems, HotOS 1999',
+  says: 'a checkout that asks other services, and answers without them if it must',
+  cluster: ['shop', 'advice'],
+  rules,
+  roles: (rule) => ({ shop: shop(rule), advice }),
+  params: {
+    patienceMs: { default: 50, says: 'how long the shop waits for the others' },
+    needed: { default: [], says: 'the services without which the shop cannot answer' },
+  },
+  assign([own, ...others], { patienceMs = 50, needed = [] }) {
+    if (own === undefined || others.length === 0)
+      throw new RangeError('fallback needs two nodes or more, such as: shop advice')
+    const stranger = (needed as readonly string[]).find((name) => !others.includes(name))
+    if (stranger !== undefined)
+      throw new RangeError(`needed names ${stranger}, and the services are ${others.join(', ')}`)
+    return {
+      [own]: { role: 'shop', peers: others, config: { patienceMs, needed } },
+      ...Object.fromEntries(others.map((name) => [name, { role: 'advice', peers: [own], config: {} }])),
+    }
+  },
+  requests: { checkout: { to: 'shop', fields: { order: 'o1' }, says: 'pays for what is in the basket' } },
+  properties: [yields, harvest],
+  label: (body) =>
+    body.type === 'checkout_ok' ? (body['harvest'] === 'all' ? 'paid' : 'paid, in part') : body.type,
+})

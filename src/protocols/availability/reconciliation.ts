@@ -1,0 +1,140 @@
+/**
+ * Reconciliation: one service takes payments, and tells another one to ship. Such a message can get lost, and nobody sees an error. So
+ * every night a job compares what was paid with what was shipped.
+ */
+import { type Context, defineNode } from '../../node/node.ts'
+import { type Observation, property } from '../../world/property.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { answered } from '../shared/clients.ts'
+
+const rules = {
+  /** The orders for which the job raises an alarm. */
+  finds: (
+    paid: readonly string[],
+    shipped: readonly string[],
+    _errors: readonly string[],
+  ): readonly string[] => paid.filter((order) => !shipped.includes(order)),
+}
+
+const payments = defineNode<
+  object,
+  { readonly type: 'pay'; readonly order: string } | { readonly type: 'list' }
+>({
+  start: () => ({}),
+  on: {
+    pay(_state, message, ctx) {
+      const { order } = message.body
+      if (ctx.disk.read(order) !== null) return ctx.reply(message, { type: 'pay_ok' })
+      ctx.disk.write(order, 'paid')
+      ctx.disk.sync()
+      ctx.output({ type: 'paid', order })
+      ctx.reply(message, { type: 'pay_ok' })
+      ctx.send(ctx.peers[0]!, { type: 'ship', order })
+    },
+    list: (_state, { from }, ctx) => ctx.send(from, { type: 'all paid', orders: ctx.disk.keys() }),
+  },
+})
+
+type ToStock =
+  | { readonly type: 'ship'; readonly order: string }
+  | { readonly type: 'all paid'; readonly orders: readonly string[] }
+
+function stock(rule: typeof rules) {
+  const tonight = (ctx: Context) => ctx.arm('night', Number(ctx.config['nightMs']))
+  return defineNode<{ errors: string[] }, ToStock>({
+    start(ctx) {
+      // It may have lost power before it could say so.
+      for (const order of ctx.disk.keys()) ctx.output({ type: 'shipped', order })
+      tonight(ctx)
+      return { errors: [] }
+    },
+    on: {
+      ship(_state, { body: { order } }, ctx) {
+        if (ctx.disk.read(order) !== null) return
+        ctx.disk.write(order, 'shipped')
+        ctx.disk.sync()
+        ctx.output({ type: 'shipped', order })
+      },
+      'all paid'({ errors }, { body: { orders } }, ctx) {
+        for (const order of rule.finds(orders, ctx.disk.keys(), errors)) ctx.output({ type: 'alarm', order })
+      },
+    },
+    timers: {
+      night(_state, ctx) {
+        ctx.send(ctx.peers[0]!, { type: 'list' })
+        tonight(ctx)
+      },
+    },
+  })
+}
+
+/** The orders that were paid, shipped, and named by an alarm. */
+type Orders = {
+  readonly paid: readonly string[]
+  readonly shipped: readonly string[]
+  readonly alarm: readonly string[]
+  readonly falseAlarm: string | null
+}
+
+const NONE: Orders = { paid: [], shipped: [], alarm: [], falseAlarm: null }
+
+function follow(orders: Orders, seen: Observation): Orders {
+  if (seen.kind !== 'output') return orders
+  const { type } = seen.body
+  const order = String(seen.body['order'])
+  if (type !== 'paid' && type !== 'shipped' && type !== 'alarm') return orders
+  const falseAlarm = type === 'alarm' && orders.shipped.includes(order) ? order : orders.falseAlarm
+  return { ...orders, [type]: [...new Set([...orders[type], order])].sort(), falseAlarm }
+}
+
+const noticed = property<Orders>({
+  name: 'Noticed',
+  says: 'Noticed: an order that was paid is shipped, or there is an alarm',
+  first: NONE,
+  see: follow,
+  judge: {
+    kind: 'afterRepair',
+    open: ({ paid, shipped, alarm }, { names }) =>
+      paid
+        .filter((order) => !shipped.includes(order) && !alarm.includes(order))
+        .map((order) => ({
+          node: names[1]!,
+          what: `${order} is noticed`,
+          why: `${order} was paid and is never shipped, and nobody notices`,
+          state: `${order} is missing`,
+        })),
+  },
+})
+
+const noFalseAlarm = property<Orders>({
+  name: 'NoFalseAlarm',
+  says: 'No false alarm: an alarm names an order that has not been shipped',
+  first: NONE,
+  see: follow,
+  judge: {
+    kind: 'always',
+    broken: ({ falseAlarm }) =>
+      falseAlarm === null ? null : `there was an alarm for ${falseAlarm}, which had been shipped`,
+  },
+})
+
+export const reconciliation = defineProtocol({
+  name: 'reconciliation',
+  source: 'Beyer et al., Site Reliability Engineering, 2016, chapter 26: out-of-band checks and balances',
+  says: 'a job that compares what one service has in its books with what the other one has',
+  cluster: ['payments', 'stock'],
+  rules,
+  roles: (rule) => ({ payments, stock: stock(rule) }),
+  params: { nightMs: { default: 1000, says: 'how often the job runs' } },
+  assign([first, second, ...more], config) {
+    if (first === undefined || second === undefined || more.length > 0)
+      throw new RangeError('reconciliation needs two nodes, such as: payments stock')
+    return {
+      [first]: { role: 'payments', peers: [second], config: {} },
+      [second]: { role: 'stock', peers: [first], config },
+    }
+  },
+  requests: { pay: { to: 'payments', fields: { order: 'o1' }, says: 'pays for an order' } },
+  properties: [noticed, noFalseAlarm, answered],
+  label: ({ type, order }) => (order === undefined ? type : `${type} ${String(order)}`),
+})

@@ -1,0 +1,178 @@
+/**
+ * Retry storm: a service that stands still for some seconds, and callers whose retries keep it full afterwards (Bronson et al.,
+ * Metastable Failures in Distributed Systems, HotOS 2021). Each node stands for a service together with its callers.
+ */
+import { defineNode } from '../../node/node.ts'
+import { type Observation, property } from '../../world/property.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { answered } from '../shared/clients.ts'
+import { type Habits, IDLE, type Load, type Overload, playSecond, type Second } from './overload.ts'
+
+interface State {
+  habits: Habits
+  now: Overload
+  startedMs: number
+  /** What happened in each second since the start. They are counted, because the clock may jump. */
+  seconds: Second[]
+}
+
+/** A change of some habits; null leaves one as it is. */
+type Change = { readonly type: 'change' } & { readonly [name in keyof Habits]: Habits[name] | null }
+
+const service = defineNode<State, Change>({
+  start(ctx) {
+    const { attempts, budget, breaker, limit, queue, skips } = ctx.config as unknown as Habits
+    ctx.arm('second', 1000)
+    return {
+      habits: { attempts, budget, breaker, limit, queue, skips },
+      now: { ...IDLE, nextCallUs: ctx.now() * 1000 },
+      startedMs: ctx.now(),
+      seconds: [],
+    }
+  },
+  on: {
+    change(state, message, ctx) {
+      const { type: _type, ...wanted } = message.body
+      const changes = Object.entries(wanted).filter(([, value]) => value !== null)
+      const habits = { ...state.habits, ...Object.fromEntries(changes) }
+      const problem = problemIn(habits)
+      if (problem !== null) return ctx.reply(message, { type: 'error', code: 12, text: problem })
+      state.habits = habits
+      ctx.reply(message, { type: 'change_ok' })
+    },
+  },
+  timers: {
+    second(state, ctx) {
+      const load = ctx.config as unknown as Load
+      const fromMs = state.startedMs + 1000 * state.seconds.length
+      const second = playSecond(state.now, fromMs * 1000, load, state.habits)
+      state.seconds.push(second)
+      const isStalled = fromMs < load.stallAtMs + load.stallMs
+      ctx.output({ type: 'second', ...second, calls: load.callsPerSecond, isStalled })
+      ctx.arm('second', 1000)
+    },
+  },
+})
+
+/** What is wrong with these habits, or null. */
+function problemIn({ attempts, budget, breaker, limit, queue, skips }: Habits): string | null {
+  if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 10))
+    return `attempts is a whole number from 1 to 10, not ${attempts}`
+  for (const [name, value] of Object.entries({ budget, limit, queue }))
+    if (value !== 'none' && !(typeof value === 'number' && value >= 0))
+      return `${name} is a number from 0 on, or none, not ${value}`
+  if (breaker !== 'on' && breaker !== 'off') return `breaker is on or off, not ${breaker}`
+  return skips === 'nothing' || skips === 'hopeless' ? null : `skips is nothing or hopeless, not ${skips}`
+}
+
+function problemWith({ callsPerSecond, serviceMs, timeoutMs, stallAtMs, stallMs }: Load): string | null {
+  for (const [name, value] of Object.entries({ timeoutMs, stallAtMs, stallMs }))
+    if (!(Number.isFinite(value) && value >= 0)) return `${name} is a number from 0 on, not ${value}`
+  if (!(callsPerSecond >= 1 && callsPerSecond <= 1000))
+    return `callsPerSecond is 1 to 1000, not ${callsPerSecond}`
+  return serviceMs >= 1 ? null : `serviceMs is 1 or more, not ${serviceMs}`
+}
+
+/** How one service is doing since its stall ended. */
+type Repaired = {
+  readonly seconds: number
+  /** How many seconds in a row 95 percent of the calls were answered in time, and none was. */
+  readonly good: number
+  readonly bad: number
+  readonly wasDown: boolean
+  readonly isBack: boolean
+}
+type Services = { readonly [node: string]: Repaired }
+
+const JUST_REPAIRED: Repaired = { seconds: 0, good: 0, bad: 0, wasDown: false, isBack: false }
+
+function follow(services: Services, seen: Observation): Services {
+  if (seen.kind !== 'output' || seen.body.type !== 'second' || seen.body['isStalled'] === true)
+    return services
+  const before = services[seen.node] ?? JUST_REPAIRED
+  const answered = Number(seen.body['answered'])
+  const good = answered >= 0.95 * Number(seen.body['calls']) ? before.good + 1 : 0
+  const bad = answered === 0 ? before.bad + 1 : 0
+  const now = {
+    seconds: before.seconds + 1,
+    good,
+    bad,
+    wasDown: before.wasDown || bad >= 5,
+    isBack: before.isBack || good >= 5,
+  }
+  return { ...services, [seen.node]: now }
+}
+
+const recovers = property<Services>({
+  name: 'Recovers',
+  says: 'Recovers: one minute after a stall at the latest, callers get their answers in time for 5 seconds in a row',
+  first: {},
+  see: follow,
+  judge: {
+    kind: 'always',
+    broken(services) {
+      const down = Object.entries(services).find(([, { seconds, isBack }]) => seconds >= 60 && !isBack)
+      return down === undefined
+        ? null
+        : `one minute after the stall the callers of ${down[0]} still get no answers in time`
+    },
+  },
+})
+
+const staysDown = property<Services>({
+  name: 'StaysDown',
+  says: 'Stays down: a service that has answered nobody for 5 seconds after its stall never comes back',
+  byName: true,
+  first: {},
+  see: follow,
+  judge: {
+    kind: 'always',
+    broken(services) {
+      const back = Object.entries(services).find(([, { wasDown, isBack }]) => wasDown && isBack)
+      return back === undefined ? null : `${back[0]} is back`
+    },
+  },
+})
+
+export const retryStorm = defineProtocol({
+  name: 'retry-storm',
+  source: 'Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021',
+  says: 'a service that stands still for a while, and callers who ask again; each node stands for both',
+  cluster: ['shop'],
+  rules: {},
+  roles: () => ({ service }),
+  params: {
+    callsPerSecond: { default: 80, says: 'how many calls come, evenly, without retries' },
+    serviceMs: { default: 10, says: 'how long the service works on one call' },
+    timeoutMs: { default: 1000, says: 'how long a caller waits for an answer' },
+    stallAtMs: { default: 10_000, says: 'when the service stands still' },
+    stallMs: { default: 5000, says: 'for how long' },
+    attempts: { default: 3, says: 'how often a caller asks at most' },
+    budget: {
+      default: 'none',
+      says: 'how many retries there may be for each call, such as 0.1; none: no limit',
+    },
+    breaker: { default: 'off', says: 'on: callers have a circuit breaker' },
+    limit: { default: 'none', says: 'how many calls a second the service admits' },
+    queue: { default: 'none', says: 'how many calls may wait at the service' },
+    skips: { default: 'nothing', says: 'hopeless: the service skips what it cannot finish in time' },
+  },
+  assign(names, config) {
+    const problem = problemIn(config as unknown as Habits) ?? problemWith(config as unknown as Load)
+    if (problem !== null) throw new RangeError(problem)
+    return Object.fromEntries(names.map((name) => [name, { role: 'service', peers: [], config }]))
+  },
+  requests: {
+    change: {
+      to: 'service',
+      fields: { attempts: null, budget: null, breaker: null, limit: null, queue: null, skips: null },
+      says: 'changes settings while the service runs',
+    },
+  },
+  properties: [answered, recovers, staysDown],
+  view(state) {
+    const { seconds, now } = state as unknown as State
+    return { ...(seconds.at(-1) ?? {}), queue: now.vain + now.waiting.length - now.taken }
+  },
+  label: (body) => (body.type === 'second' ? '' : body.type),
+})

@@ -1,0 +1,74 @@
+/**
+ * Rolling upgrade: two servers, of which one runs the old version and one the new. The new version has another field for prices, so
+ * for a while it sends both (expand and contract: Sato, ParallelChange, 2014).
+ */
+import { type Context, defineNode, type Message } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { yields } from '../shared/clients.ts'
+
+/** `cents` is the old field, and `amount` the new one. */
+type Price = { readonly type: 'price'; readonly cents?: number; readonly amount?: string }
+type Fields = Pick<Price, 'cents' | 'amount'>
+
+const euros = (cents: number) => `EUR ${(cents / 100).toFixed(2)}`
+
+const rules = {
+  /** The fields that the new version sends. */
+  sends: (cents: number): Fields => ({ cents, amount: euros(cents) }),
+  /** The price that the new version reads, or null if it finds none. */
+  reads: ({ cents, amount }: Fields): string | null => amount ?? (cents === undefined ? null : euros(cents)),
+}
+
+const OLD: typeof rules = {
+  sends: (cents) => ({ cents }),
+  reads: ({ cents }) => (cents === undefined ? null : euros(cents)),
+}
+
+type Show = { readonly type: 'show' }
+type Ask = { readonly type: 'ask' }
+
+/** A server that knows half of the prices, and asks the other server for the rest. */
+function server(rule: typeof rules) {
+  const versionOf = (ctx: Context) => (ctx.config['version'] === 'old' ? OLD : rule)
+  return defineNode<{ waiting: Message<Show>[] }, Show | Ask | Price>({
+    start: () => ({ waiting: [] }),
+    on: {
+      show(state, message, ctx) {
+        state.waiting.push(message)
+        ctx.broadcast({ type: 'ask' })
+      },
+      ask: (_state, { from }, ctx) => ctx.send(from, { type: 'price', ...versionOf(ctx).sends(4990) }),
+      price(state, { body }, ctx) {
+        const price = versionOf(ctx).reads(body)
+        if (price === null) return ctx.output({ type: 'unreadable' })
+        for (const message of state.waiting) ctx.reply(message, { type: 'show_ok', price })
+        state.waiting = []
+      },
+    },
+  })
+}
+
+export const rollingUpgrade = defineProtocol({
+  name: 'rolling-upgrade',
+  source: 'Sato, ParallelChange, martinfowler.com, 2014: expand and contract',
+  says: 'two servers that ask each other for prices, one of the old version and one of the new',
+  cluster: ['old', 'new'],
+  rules,
+  roles: (rule) => ({ server: server(rule) }),
+  assign(names) {
+    if (names.length !== 2) throw new RangeError('rolling-upgrade needs two nodes, such as: old new')
+    return Object.fromEntries(
+      names.map((name, i) => [
+        name,
+        { role: 'server', peers: [names[1 - i]!], config: { version: i === 0 ? 'old' : 'new' } },
+      ]),
+    )
+  },
+  requests: { show: { to: 'server', fields: {}, says: 'shows a price that the other server knows' } },
+  properties: [yields],
+  label(body) {
+    if (body.type === 'show_ok') return String(body['price'])
+    if (body.type === 'unreadable') return 'finds no price'
+    return ['cents', 'amount'].filter((field) => field in body).join(', ') || body.type
+  },
+})

@@ -1,0 +1,120 @@
+/**
+ * Token bucket: a limit on how often a service is called. A bucket holds a few tokens and gets a new one at fixed intervals; each
+ * call takes one, and is refused if there is none (Linux, net/sched/sch_tbf.c: token bucket filter).
+ */
+import { defineNode } from '../../node/node.ts'
+import { type AnyProperty, property } from '../../world/property.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { answered } from '../shared/clients.ts'
+
+/** A bucket at the time of a call. Its content is counted in milliseconds: one token is worth `everyMs`. */
+export interface Bucket {
+  readonly contentMs: number
+  readonly fullMs: number
+  readonly everyMs: number
+  /** The times of the last call and of this one, by the clock of the limiter. */
+  readonly lastMs: number
+  readonly nowMs: number
+}
+
+const rules = {
+  /** What is in the bucket now. */
+  refill: ({ contentMs, fullMs, lastMs, nowMs }: Bucket): number =>
+    Math.min(fullMs, contentMs + Math.max(0, nowMs - lastMs)),
+  /** True if a call takes a token. */
+  takes: (isAdmitted: boolean): boolean => isAdmitted,
+}
+
+const REFUSAL = { type: 'error', code: 11, text: 'too many calls' }
+
+interface State {
+  contentMs: number
+  lastMs: number
+}
+
+const limiter = (rule: typeof rules) =>
+  defineNode<State, { readonly type: 'call' }>({
+    start: (ctx) => ({
+      contentMs: Number(ctx.config['burst']) * Number(ctx.config['everyMs']),
+      lastMs: ctx.now(),
+    }),
+    on: {
+      call(state, message, ctx) {
+        const everyMs = Number(ctx.config['everyMs'])
+        const fullMs = everyMs * Number(ctx.config['burst'])
+        const nowMs = ctx.now()
+        const contentMs = rule.refill({ ...state, fullMs, everyMs, nowMs })
+        const isAdmitted = contentMs >= everyMs
+        state.contentMs = rule.takes(isAdmitted) ? Math.max(0, contentMs - everyMs) : contentMs
+        state.lastMs = nowMs
+        ctx.output({ type: isAdmitted ? 'admitted' : 'refused', nowMs, everyMs, fullMs })
+        ctx.reply(message, isAdmitted ? { type: 'call_ok' } : REFUSAL)
+      },
+    },
+  })
+
+/** How much of the limit is used up, in milliseconds: each admitted call uses `everyMs`, and time gives it back. */
+type Use = { readonly usedMs: number; readonly atMs: number; readonly why: string | null }
+
+/** A property of the limit. `judge` gets the time that is left before this call, in milliseconds: 0 is just enough for it. */
+function limitProperty(
+  name: string,
+  says: string,
+  judge: (isAdmitted: boolean, leftMs: number) => string | null,
+): AnyProperty {
+  return property<Use>({
+    name,
+    says,
+    first: { usedMs: 0, atMs: 0, why: null },
+    see(use, seen) {
+      if (seen.kind !== 'output' || use.why !== null) return use
+      const [nowMs = 0, everyMs = 0, fullMs = 0] = ['nowMs', 'everyMs', 'fullMs'].map((name) =>
+        Number(seen.body[name]),
+      )
+      const usedMs = Math.max(0, use.usedMs - Math.max(0, nowMs - use.atMs))
+      const isAdmitted = seen.body.type === 'admitted'
+      const why = judge(isAdmitted, fullMs - usedMs - everyMs)
+      return { usedMs: isAdmitted ? usedMs + everyMs : usedMs, atMs: nowMs, why }
+    },
+    judge: { kind: 'always', broken: ({ why }) => why },
+  })
+}
+
+const withinLimit = limitProperty(
+  'WithinLimit',
+  'Within the limit: in any time t no more calls are admitted than the bucket holds, and one for each interval in t',
+  (isAdmitted, leftMs) => (isAdmitted && leftMs < 0 ? `a call was admitted ${-leftMs} ms too early` : null),
+)
+
+const admitted = limitProperty(
+  'Admitted',
+  'Admitted: a call is refused only if it would break the limit',
+  (isAdmitted, leftMs) =>
+    !isAdmitted && leftMs >= 0 ? 'a call was refused, and it was within the limit' : null,
+)
+
+const LABELS: { readonly [type: string]: string } = {
+  call_ok: 'ok',
+  error: 'refused',
+  admitted: 'admits',
+  refused: 'refuses',
+}
+
+export const tokenBucket = defineProtocol({
+  name: 'token-bucket',
+  source: 'Linux, net/sched/sch_tbf.c: token bucket filter',
+  says: 'a service that admits a few calls at once, and then one for each interval',
+  cluster: ['api'],
+  rules,
+  roles: (rule) => ({ limiter: limiter(rule) }),
+  params: {
+    burst: { default: 2, says: 'how many tokens the bucket holds' },
+    everyMs: { default: 10, says: 'how often it gets a new one' },
+  },
+  assign(names, config) {
+    return Object.fromEntries(names.map((name) => [name, { role: 'limiter', peers: [], config }]))
+  },
+  requests: { call: { to: 'limiter', fields: {}, says: 'asks for something; may be refused' } },
+  properties: [withinLimit, admitted, answered],
+  label: ({ type }) => LABELS[type] ?? type,
+})

@@ -1,0 +1,74 @@
+/** The properties of a payment: a confirmed one is kept, a booked one names its request, and each is booked in the end. */
+import { property } from '../../world/property.ts'
+
+/**
+ * Needs outputs `effect` with an id, `opens` with the ids that are `booked` after a restart, and requests and
+ * replies that carry the id.
+ */
+export const confirmedIsKept = property<{
+  readonly kept: readonly string[]
+  readonly told: readonly string[]
+}>({
+  name: 'ConfirmedIsKept',
+  says: 'Confirmed is kept: what a client was told is booked stands in the books, also after a crash',
+  first: { kept: [], told: [] },
+  see(fold, seen) {
+    if (seen.kind === 'return') return { ...fold, told: addOnce(fold.told, String(seen.body['id'])) }
+    if (seen.kind !== 'output') return fold
+    if (seen.body.type === 'effect') return { ...fold, kept: addOnce(fold.kept, String(seen.body['id'])) }
+    if (seen.body.type === 'opens') return { ...fold, kept: seen.body['booked'] as readonly string[] }
+    return fold
+  },
+  judge: {
+    kind: 'always',
+    broken({ kept, told }) {
+      const lost = told.find((id) => !kept.includes(id))
+      return lost === undefined ? null : `a client was told that ${lost} is paid, and it is not in the books`
+    },
+  },
+})
+
+export const attributed = property<{ readonly asked: readonly string[]; readonly stray: string | null }>({
+  name: 'Attributed',
+  says: 'Attributed: every effect names the request that asked for it',
+  first: { asked: [], stray: null },
+  see(fold, seen) {
+    if (seen.kind === 'invoke') return { ...fold, asked: addOnce(fold.asked, String(seen.body['id'])) }
+    if (seen.kind !== 'output' || seen.body.type !== 'effect' || fold.stray !== null) return fold
+    const id = String(seen.body['id'])
+    return fold.asked.includes(id)
+      ? fold
+      : { ...fold, stray: `${seen.node} booked "${id}", and no client asked for that: it cannot be traced` }
+  },
+  judge: { kind: 'always', broken: (fold) => fold.stray },
+})
+
+/** Clients do not retry, so a request that is lost on its way to the shop does not count. */
+export const booked = property<{ readonly asked: readonly string[]; readonly booked: readonly string[] }>({
+  name: 'Booked',
+  says: 'Booked: every payment that a client asks for is booked in the end, if no more faults come',
+  first: { asked: [], booked: [] },
+  see(fold, seen) {
+    if (seen.kind === 'invoke') return { ...fold, asked: addOnce(fold.asked, String(seen.body['id'])) }
+    if (seen.kind !== 'output') return fold
+    const found = seen.body.type === 'opens' ? (seen.body['booked'] as readonly string[]) : []
+    const all = seen.body.type === 'effect' ? [String(seen.body['id'])] : found
+    return { ...fold, booked: all.reduce(addOnce, fold.booked) }
+  },
+  judge: {
+    kind: 'afterRepair',
+    open: ({ asked, booked }, { names, roleOf }) =>
+      asked
+        .filter((id) => !booked.includes(id))
+        .map((id) => ({
+          node: names.find((name) => roleOf[name] === 'bank')!,
+          what: `books ${id}`,
+          why: `a client has asked for the payment ${id}, and it is never booked`,
+          state: 'not booked',
+        })),
+  },
+})
+
+function addOnce(list: readonly string[], one: string): readonly string[] {
+  return list.includes(one) ? list : [...list, one].sort()
+}

@@ -1,0 +1,133 @@
+/** The Byzantine generals: orders, roles, and interactive consistency among the loyal generals (Lamport, Shostak & Pease 1982, section 1). */
+import type { Json } from '../../base/canonical.ts'
+import type { Body } from '../../node/node.ts'
+import type { Assignment, ProtocolDefinition } from '../../world/model.ts'
+import { type Cluster, type Observation, property } from '../../world/property.ts'
+
+export type Order = 'attack' | 'retreat'
+
+export const ORDERS: readonly Order[] = ['attack', 'retreat']
+
+/** The decision if there is no order, or no majority for one. */
+export const DEFAULT_ORDER: Order = 'retreat'
+
+export function otherOrder(order: Order): Order {
+  return order === 'attack' ? 'retreat' : 'attack'
+}
+
+/** The order that more than half of the list have; the default if there is none. */
+export function majority(orders: readonly Order[]): Order {
+  return ORDERS.find((order) => 2 * orders.filter((o) => o === order).length > orders.length) ?? DEFAULT_ORDER
+}
+
+export const generalsParams = {
+  m: { default: 1, says: 'how many traitors the generals can bear; there are m + 1 rounds' },
+  order: {
+    default: 'attack',
+    says: 'what the commander orders; retreat is also the default, and hides mistakes',
+  },
+  roundMs: { default: 10, says: 'how long a round lasts: longer than any message travels' },
+} satisfies ProtocolDefinition['params']
+
+/** The first general commands, the others are lieutenants. */
+export function assignGenerals(
+  names: readonly string[],
+  params: { readonly [name: string]: Json },
+): { readonly [name: string]: Assignment } {
+  const [commander = '', ...lieutenants] = names
+  if (lieutenants.length < 2) throw new RangeError('generals are a commander and at least two lieutenants')
+  const { m = 1, order = 'attack', roundMs = 10 } = params
+  if (order !== 'attack' && order !== 'retreat')
+    throw new RangeError(`an order is attack or retreat, not "${String(order)}"`)
+  const assignment = (name: string): Assignment =>
+    name === commander
+      ? { role: 'commander', peers: lieutenants, config: { order, m } }
+      : {
+          role: 'lieutenant',
+          peers: lieutenants.filter((other) => other !== name),
+          config: { commander, m, roundMs },
+        }
+  return Object.fromEntries(names.map((name) => [name, assignment(name)]))
+}
+
+/** Generals announce `{ type: 'command', value }` and `{ type: 'decide', value }`. */
+type OrderHistory = {
+  readonly command: string | null
+  readonly decided: { readonly [lieutenant: string]: string }
+  readonly traitors: readonly string[]
+  /** A general that has lost its memory does not have to decide. */
+  readonly crashed: boolean
+}
+
+const NO_ORDERS: OrderHistory = { command: null, decided: {}, traitors: [], crashed: false }
+
+function followOrders(fold: OrderHistory, seen: Observation): OrderHistory {
+  if (seen.kind === 'traitor') return { ...fold, traitors: [...fold.traitors, seen.node].sort() }
+  if (seen.kind === 'disturbance') return seen.what === 'crash' ? { ...fold, crashed: true } : fold
+  if (seen.kind !== 'output') return fold
+  const order = orderIn(seen.body)
+  if (seen.body.type === 'command') return { ...fold, command: order }
+  if (seen.body.type !== 'decide') return fold
+  return { ...fold, decided: { ...fold.decided, [seen.node]: order } }
+}
+
+/** If only one lieutenant is loyal, IC1 demands only that it decides. */
+const ic1 = property<OrderHistory>({
+  name: 'IC1',
+  says: 'IC1: all loyal lieutenants decide, and decide the same',
+  first: NO_ORDERS,
+  see: followOrders,
+  judge: {
+    kind: 'atRest',
+    broken(fold, cluster) {
+      const [first, ...others] = decisions(fold, cluster)
+      const other = others.find(({ order }) => order !== first?.order)
+      return other === undefined
+        ? explainUndecided(fold, cluster)
+        : `${first!.node} decided ${first!.order} and ${other.node} decided ${other.order}, and both are loyal`
+    },
+  },
+})
+
+const ic2 = property<OrderHistory>({
+  name: 'IC2',
+  says: 'IC2: if the commander is loyal, every loyal lieutenant decides his order',
+  first: NO_ORDERS,
+  see: followOrders,
+  judge: {
+    kind: 'atRest',
+    broken(fold, cluster) {
+      const commander = cluster.names[0]!
+      if (fold.traitors.includes(commander)) return explainUndecided(fold, cluster)
+      const other = decisions(fold, cluster).find(({ order }) => order !== fold.command)
+      return other === undefined
+        ? explainUndecided(fold, cluster)
+        : `${commander} is loyal and ordered ${fold.command}, and ${other.node}, who is loyal too, decided ${other.order}`
+    },
+  },
+})
+
+export const interactiveConsistency = [ic1, ic2]
+
+function loyal({ traitors }: OrderHistory, { names }: Cluster): readonly string[] {
+  return names.slice(1).filter((name) => !traitors.includes(name))
+}
+
+function decisions(fold: OrderHistory, cluster: Cluster) {
+  return loyal(fold, cluster).flatMap((node) => {
+    const order = fold.decided[node]
+    return order === undefined ? [] : [{ node, order }]
+  })
+}
+
+/** IC1 and IC2 both demand that every loyal lieutenant has decided when the rounds are over. */
+function explainUndecided(fold: OrderHistory, cluster: Cluster): string | null {
+  const node = fold.crashed
+    ? undefined
+    : loyal(fold, cluster).find((name) => fold.decided[name] === undefined)
+  return node === undefined ? null : `the rounds are over, and ${node}, who is loyal, has not decided`
+}
+
+function orderIn(body: Body): string {
+  return String(body['value'])
+}

@@ -1,0 +1,172 @@
+/**
+ * OM(m), the algorithm for oral messages: loyal generals agree if more than two thirds of all generals are loyal (Lamport,
+ * Shostak & Pease 1982, section 3).
+ */
+import { type Context, defineNode } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import {
+  assignGenerals,
+  DEFAULT_ORDER,
+  generalsParams,
+  interactiveConsistency,
+  majority,
+  ORDERS,
+  type Order,
+  otherOrder,
+} from './generals.ts'
+
+/**
+ * The generals that an order has passed through, from the commander to the sender. "l2 told me that l1 told him that c ordered
+ * this" has the path c l1 l2.
+ */
+type Path = readonly string[]
+type Message = { readonly type: 'order'; readonly path: Path; readonly value: Order }
+
+/** The rules of the algorithm. `flawed/generals.ts` replaces one of them at a time. */
+export interface OralMessagesRules {
+  readonly [name: string]: (...args: never[]) => unknown
+  /** The number of rounds: one for the commander, and one for each traitor. */
+  rounds(m: number): number
+  /** True if the last general of the path is the sender. Assumption A2: the receiver knows who sent a message. */
+  mayBelieve(from: string, path: Path): boolean
+  /** The order that a lieutenant passes on when it has received this one. */
+  relay(order: Order): Order
+  /** Replaces an order that did not arrive; null for no order. Assumption A3: its absence can be detected. */
+  absent(): Order | null
+  /** The orders that count for one general. `own` came directly from that general, `others` through other lieutenants. */
+  counted(own: readonly Order[], others: readonly Order[]): readonly Order[]
+  /** The decision for these orders. If there is no majority, all lieutenants must decide the same. */
+  decide(orders: readonly Order[]): Order
+}
+
+const oralMessagesRules: OralMessagesRules = {
+  rounds: (m) => m + 1,
+  mayBelieve: (from, path) => path.at(-1) === from,
+  relay: (order) => order,
+  absent: () => DEFAULT_ORDER,
+  counted: (own, others) => [...own, ...others],
+  decide: majority,
+}
+
+const commander = defineNode<Record<string, never>, never>({
+  start(ctx) {
+    const value = ctx.config['order'] as Order
+    ctx.output({ type: 'command', value })
+    ctx.broadcast({ type: 'order', path: [ctx.self], value })
+    return {}
+  },
+  on: {},
+})
+
+interface Lieutenant {
+  /** The order that came along each path, such as `c l1`. */
+  said: Map<string, Order>
+  decided: boolean
+}
+
+function lieutenant(rule: OralMessagesRules) {
+  const rounds = (ctx: Context) => rule.rounds(Number(ctx.config['m']))
+
+  /** Stores an order, and sends it to every lieutenant that is not in its path (OM(m), step 2). */
+  function storeOrder(state: Lieutenant, ctx: Context, path: Path, order: Order): void {
+    state.said.set(path.join(' '), order)
+    if (path.length >= rounds(ctx)) return
+    for (const peer of without(ctx.peers, path))
+      ctx.send(peer, { type: 'order', path: [...path, ctx.self], value: rule.relay(order) })
+  }
+
+  /** The order of the last general of the path, as this lieutenant computes it (OM(m), step 3). */
+  function orderOf(state: Lieutenant, ctx: Context, path: Path): Order {
+    const own = state.said.get(path.join(' '))
+    if (path.length >= rounds(ctx)) return own ?? DEFAULT_ORDER
+    const heard = without(ctx.peers, path)
+      .map((peer) => [...path, peer])
+      .filter((longer) => state.said.has(longer.join(' ')))
+    const others = heard.map((longer) => orderOf(state, ctx, longer))
+    return rule.decide(rule.counted(own === undefined ? [] : [own], others))
+  }
+
+  return defineNode<Lieutenant, Message>({
+    start(ctx) {
+      ctx.arm('round', Number(ctx.config['roundMs']), 1)
+      return { said: new Map(), decided: false }
+    },
+    on: {
+      order(state, { from, body: { path, value } }, ctx) {
+        const expected = pathsTo(ctx, path.length).some((one) => one.join(' ') === path.join(' '))
+        if (!expected || path.length > rounds(ctx) || !rule.mayBelieve(from, path)) return ctx.refuse()
+        // Only the first order of a path counts. If none arrived in its round, that is the default order.
+        if (state.decided || state.said.has(path.join(' '))) return ctx.refuse()
+        storeOrder(state, ctx, path, value)
+      },
+    },
+    timers: {
+      /** Replaces the orders that did not arrive in this round. Decides after the last round. */
+      round(state, ctx, round) {
+        for (const path of pathsTo(ctx, Number(round))) {
+          const order = state.said.has(path.join(' ')) ? null : rule.absent()
+          if (order !== null) storeOrder(state, ctx, path, order)
+        }
+        if (Number(round) < rounds(ctx))
+          return ctx.arm('round', Number(ctx.config['roundMs']), Number(round) + 1)
+        state.decided = true
+        ctx.output({ type: 'decide', value: orderOf(state, ctx, [String(ctx.config['commander'])]) })
+      },
+    },
+  })
+}
+
+/** All paths of this length from the commander through other lieutenants. */
+function pathsTo(ctx: Context, length: number): readonly Path[] {
+  const all = pathsThrough(ctx.peers, [String(ctx.config['commander'])], length)
+  return all.filter((path) => path.length === length)
+}
+
+/** This path, and all longer paths through these lieutenants up to a length. No path has a general twice. */
+function pathsThrough(peers: readonly string[], path: Path, longest: number): readonly Path[] {
+  if (path.length > longest) return []
+  return [path, ...without(peers, path).flatMap((peer) => pathsThrough(peers, [...path, peer], longest))]
+}
+
+function without(peers: readonly string[], path: Path): readonly string[] {
+  return peers.filter((peer) => !path.includes(peer))
+}
+
+/** The Byzantine generals with oral messages, with the properties `IC1` and `IC2`. */
+export const oralMessages = defineProtocol({
+  name: 'oral-messages',
+  source: 'Lamport, Shostak & Pease, The Byzantine Generals Problem, TOPLAS 1982, section 3',
+  says: 'lieutenants pass on the order of the commander for m + 1 rounds, and take the majority; m traitors need 3m + 1 generals',
+  cluster: ['c', 'l1', 'l2', 'l3'],
+  rules: oralMessagesRules,
+  roles: (rule) => ({ commander, lieutenant: lieutenant(rule) }),
+  params: generalsParams,
+  assign: assignGenerals,
+  properties: interactiveConsistency,
+  rounds: 'round',
+  /** A traitor can send any message that some round expects, and can also claim another sender. */
+  lies(said, liar) {
+    if (said !== null) return [{ ...said, value: otherOrder(said['value'] as Order) }]
+    const { commander: commands, m } = liar.config
+    if (commands === undefined) return ORDERS.map((value) => ({ type: 'order', path: [liar.self], value }))
+    const first = [String(commands)]
+    const own = pathsThrough(liar.peers, first, Number(m)).map((path) => [...path, liar.self])
+    const forged = liar.peers.map((name) => [...first, name])
+    return [...own, ...forged].flatMap((path) => ORDERS.map((value) => ({ type: 'order', path, value })))
+  },
+  label({ type, value, path }) {
+    const through = Array.isArray(path) ? path.slice(1) : []
+    const what =
+      type === 'command'
+        ? `orders ${String(value)}`
+        : type === 'decide'
+          ? `decides ${String(value)}`
+          : String(value)
+    return through.length === 0 ? what : `${what} (${through.join(' ')})`
+  },
+  view(state, role) {
+    if (role === 'commander') return {}
+    const { said } = state as unknown as Lieutenant
+    return Object.fromEntries([...said].map(([path, order]) => [path, order]))
+  },
+})

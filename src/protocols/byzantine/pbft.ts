@@ -1,0 +1,93 @@
+/** Practical Byzantine Fault Tolerance: 3f + 1 replicas agree on one history, though f of them may lie (Castro & Liskov, OSDI 1999). */
+import type { Json } from '../../base/canonical.ts'
+import { EMPTY_TEXT } from '../../base/emptyText.ts'
+import { assignAlike, defineProtocol } from '../../world/protocol.ts'
+import { answered, yields } from '../shared/clients.ts'
+import { loadOf } from '../shared/load.ts'
+import { pbftLies } from './pbftLies.ts'
+import { loyalAgreement, loyalAnswers, loyalExecutes } from './pbftProperties.ts'
+import {
+  type Certificate,
+  type PbftRules,
+  type PbftState,
+  type Proposal,
+  pbftReplica,
+} from './pbftReplica.ts'
+
+const rules: PbftRules = {
+  quorum: (n, f) => Math.floor((n + f) / 2) + 1,
+  changeQuorum: (n, f) => Math.floor((n + f) / 2) + 1,
+  waitsForCommit: () => true,
+  preparesTwo: () => false,
+  repeated: (certificates) =>
+    certificates.reduce<Certificate | null>(
+      (best, one) => (best === null || one.view > best.view ? one : best),
+      null,
+    )?.command ?? null,
+  believes: (verify, by, value, signature) => verify(by, value, signature),
+  checksNewView: () => true,
+  timeout: (usualMs, view) => usualMs * 2 ** Math.min(view, 10),
+}
+
+export const pbft = defineProtocol({
+  name: 'pbft',
+  source: 'Castro & Liskov, Practical Byzantine Fault Tolerance, OSDI 1999',
+  says: '3f + 1 replicas execute the same commands in the same order, though f of them may lie',
+  cluster: ['r0', 'r1', 'r2', 'r3'],
+  rules,
+  roles: (rule) => ({ replica: pbftReplica(rule) }),
+  params: {
+    timeoutMs: {
+      default: 200,
+      says: 'how long a replica waits for a command before it wants another primary',
+    },
+    views: { default: 1_000_000, says: 'views are 0 .. views - 1 (to bound a search)' },
+  },
+  assign: (names, params) => assignAlike('replica', names, params),
+  requests: {
+    submit: { to: 'replica', fields: { command: 'A' }, says: 'asks for a command to be executed' },
+  },
+  properties: [loyalAgreement, loyalExecutes, loyalAnswers, answered, yields],
+  load: loadOf(5, (_dice, i) => ({ type: 'submit', command: `x${i}` })),
+  lies: pbftLies,
+  label(body) {
+    const { type, view, seq, command, certificates, proposals } = body
+    switch (type) {
+      case 'submit':
+      case 'request':
+        return `${type} ${String(command)}`
+      case 'prePrepare':
+        return `propose ${String(seq)}=${String(command)}`
+      case 'prepare':
+      case 'commit':
+        return `${type} ${String(seq)}=${String(command)}`
+      case 'execute':
+        return `execute ${String(body['index'])}: ${String(command)}`
+      case 'viewChange':
+        return `view ${String(view)}? ${certified(certificates)}`
+      case 'newView':
+        return `view ${String(view)}: ${certified(proposals)}`
+      case 'history':
+        return `done: ${(body['commands'] as readonly string[]).join(' ')}`
+      case 'submit_ok':
+        return `done, ${String(body['index'])}`
+      default:
+        return type
+    }
+  },
+  view(state) {
+    const { view, isChanging, accepted, committed } = state as unknown as PbftState
+    const words = (map: Map<number, string>) =>
+      [...map].map(([seq, command]) => `${seq}=${command}`).join(', ') || EMPTY_TEXT
+    return {
+      view: isChanging ? `wants ${view}` : view,
+      proposed: words(accepted),
+      committed: words(committed),
+    }
+  },
+})
+
+function certified(list: Json | undefined): string {
+  const all = Array.isArray(list) ? (list as unknown as readonly Proposal[]) : []
+  return all.map(({ seq, command }) => `${seq}=${command}`).join(' ') || 'none'
+}

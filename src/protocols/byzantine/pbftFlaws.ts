@@ -1,0 +1,47 @@
+/** Flawed rules for Practical Byzantine Fault Tolerance. */
+import type { RuleOverride } from '../../world/model.ts'
+import { overrideOf } from '../shared/overrideOf.ts'
+
+const of = overrideOf('pbft')
+
+export const flawedPbft: readonly RuleOverride[] = [
+  of('quorum', 'f-plus-one', 'f + 1 replicas are enough', (_n: number, f: number) => f + 1),
+  of(
+    'quorum',
+    'two-f-plus-one',
+    'always 2f + 1, also where more than 3f + 1 replicas take part',
+    (_n: number, f: number) => 2 * f + 1,
+  ),
+  of(
+    'changeQuorum',
+    'f-plus-one',
+    'f + 1 replicas are enough to begin a view',
+    (_n: number, f: number) => f + 1,
+  ),
+  of(
+    'waitsForCommit',
+    'never',
+    'a replica executes what a quorum has prepared, without the third phase',
+    () => false,
+  ),
+  of(
+    'preparesTwo',
+    'always',
+    'a replica prepares every proposal that it gets, also a second one for the same place',
+    () => true,
+  ),
+  of('repeated', 'nothing', 'a new primary ignores what was prepared before', () => null),
+  of('believes', 'always', 'nobody checks signatures', () => true),
+  of(
+    'checksNewView',
+    'never',
+    'replicas take over what a new primary proposes, without looking at the reports',
+    () => false,
+  ),
+  of(
+    'timeout',
+    'for-ever',
+    'no replica ever asks for another primary (safe)',
+    () => Number.POSITIVE_INFINITY,
+  ),
+]

@@ -1,0 +1,49 @@
+/** What a traitor among the replicas of PBFT can say. */
+import type { Json } from '../../base/canonical.ts'
+import type { Body } from '../../node/node.ts'
+import type { Liar } from '../../world/model.ts'
+
+/** What a traitor says in the place of a true message, or unasked: other commands, and no certificates. */
+export function pbftLies(said: Body | null, liar: Liar): readonly Body[] {
+  const heard = [
+    ...new Set(liar.heard.flatMap(({ command }) => (typeof command === 'string' ? [command] : []))),
+  ]
+  const others = (command: Json) => [...heard, 'fake'].filter((one) => one !== command).slice(0, 1)
+  const signed = (type: string, view: number, seq: number, command: string): Body => ({
+    type,
+    view,
+    seq,
+    command,
+    signature: liar.sign(liar.self, { view, seq, command }),
+  })
+  if (said === null) {
+    const seen = liar.heard.filter(({ type }) => type === 'prePrepare' || type === 'prepare')
+    return seen.flatMap((one) =>
+      ['prePrepare', 'prepare', 'commit'].flatMap((type) =>
+        [String(one['command']), ...others(one['command']!)].map((command) =>
+          signed(type, Number(one['view']), Number(one['seq']), command),
+        ),
+      ),
+    )
+  }
+  const { type, view, seq, command } = said
+  if (type === 'viewChange') {
+    // Nothing, or a proof that only looks like one: the other names, with its own signature.
+    const change = (certificates: readonly Json[]) => {
+      const content = { view: view!, certificates }
+      return { type, by: liar.self, ...content, signature: liar.sign(liar.self, content) }
+    }
+    const forged = { view: Number(view) - 1, seq: 1, command: 'fake' }
+    const signature = liar.sign(liar.self, forged)
+    const signatures = [liar.self, ...liar.peers].map((by) => ({ by, signature }))
+    return [change([]), change([{ ...forged, signatures }])]
+  }
+  if (type === 'newView')
+    return [...heard, 'fake'].map((other) => {
+      const proposal = { view: view!, seq: 1, command: other }
+      return { ...said, proposals: [{ ...proposal, signature: liar.sign(liar.self, proposal) }] }
+    })
+  return typeof command === 'string' && seq !== undefined
+    ? others(command).map((other) => signed(type, Number(view), Number(seq), other))
+    : []
+}

@@ -1,0 +1,84 @@
+/**
+ * ConsistentCut and CompleteCut. A cut has one record of each node, made while messages are in flight (Chandy & Lamport 1985).
+ *
+ * Nodes announce `{ type: 'event', sent, heard }` with ids of messages or null, `{ type: 'record' }`, and
+ * `{ type: 'on its way', id }` for a message that arrived after the record and belongs to the cut.
+ */
+import { type AnyProperty, type Observation, property } from '../../world/property.ts'
+
+type Messages = { readonly sent: readonly string[]; readonly heard: readonly string[] }
+
+type Cut = {
+  readonly sent: { readonly [node: string]: readonly string[] }
+  readonly heard: { readonly [node: string]: readonly string[] }
+  /** The messages that each record has. */
+  readonly records: { readonly [node: string]: Messages }
+}
+
+const FIRST: Cut = { sent: {}, heard: {}, records: {} }
+
+function see(fold: Cut, seen: Observation): Cut {
+  if (seen.kind !== 'output') return fold
+  const { node, body } = seen
+  if (body.type === 'record') {
+    const record = { sent: fold.sent[node] ?? [], heard: fold.heard[node] ?? [] }
+    return { ...fold, records: { ...fold.records, [node]: record } }
+  }
+  if (body.type !== 'event') return fold
+  const add = (part: 'sent' | 'heard') =>
+    body[part] === null
+      ? fold[part]
+      : { ...fold[part], [node]: [...(fold[part][node] ?? []), String(body[part])].sort() }
+  return { ...fold, sent: add('sent'), heard: add('heard') }
+}
+
+export const consistentCut: AnyProperty = property<Cut>({
+  name: 'ConsistentCut',
+  says: 'Consistent cut: no record holds a message as heard which its sender has not recorded as sent',
+  first: FIRST,
+  see,
+  judge: {
+    kind: 'always',
+    broken({ sent, records }) {
+      for (const [hearer, { heard }] of Object.entries(records))
+        for (const id of heard)
+          for (const [sender, record] of Object.entries(records))
+            if (sent[sender]?.includes(id) && !record.sent.includes(id))
+              return `${hearer} recorded ${id} as heard, and ${sender} did not record it as sent`
+      return null
+    },
+  },
+})
+
+/** Judged when every message has arrived and every node has a record. Demands nothing if a message was lost. */
+export const completeCut: AnyProperty = property<{
+  readonly cut: Cut
+  readonly onTheirWay: readonly string[]
+  readonly disturbed: boolean
+}>({
+  name: 'CompleteCut',
+  says: 'Complete cut: each message that is recorded as sent is recorded as heard, or as on its way',
+  first: { cut: FIRST, onTheirWay: [], disturbed: false },
+  see(fold, seen) {
+    if (seen.kind === 'disturbance' && seen.what !== 'timeout' && seen.what !== 'duplicate')
+      return fold.disturbed ? fold : { ...fold, disturbed: true }
+    if (seen.kind === 'output' && seen.body.type === 'on its way')
+      return { ...fold, onTheirWay: [...new Set([...fold.onTheirWay, String(seen.body['id'])])].sort() }
+    const cut = see(fold.cut, seen)
+    return cut === fold.cut ? fold : { ...fold, cut }
+  },
+  judge: {
+    kind: 'atRest',
+    excused: ({ disturbed }) => disturbed,
+    broken({ cut: { records }, onTheirWay, disturbed }, { names }) {
+      if (disturbed || names.some((name) => records[name] === undefined)) return null
+      const found = [...Object.values(records).flatMap(({ heard }) => heard), ...onTheirWay]
+      for (const [sender, { sent }] of Object.entries(records)) {
+        const missing = sent.find((id) => !found.includes(id))
+        if (missing !== undefined)
+          return `${sender} recorded ${missing} as sent, and nobody recorded it as heard or on its way`
+      }
+      return null
+    },
+  },
+})

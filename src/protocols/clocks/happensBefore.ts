@@ -1,0 +1,112 @@
+/**
+ * Happens-before (Lamport 1978): an event happens after all earlier events of its node, and a message is received after it was
+ * sent. The properties compare this order with the stamps of the events.
+ *
+ * Nodes announce `{ type: 'event', stamp, sent, heard }` with ids of messages or null.
+ */
+import type { Json } from '../../base/canonical.ts'
+import { type AnyProperty, type Observation, property } from '../../world/property.ts'
+
+type Before = (a: Json, b: Json) => boolean
+
+/** An event, and the names of all events that happened before it. `ann 2` is the second event of ann. */
+type KnownEvent = {
+  readonly name: string
+  readonly node: string
+  readonly stamp: Json
+  readonly sent: string | null
+  readonly past: readonly string[]
+}
+
+function withEvent(events: readonly KnownEvent[], seen: Observation): readonly KnownEvent[] {
+  if (seen.kind !== 'output' || seen.body.type !== 'event') return events
+  const own = events.filter((e) => e.node === seen.node)
+  // Found by its name, because `ann 10` is before `ann 9` in this list.
+  const last = own.find((e) => e.name === `${seen.node} ${own.length}`)
+  const sending = events.find((e) => e.sent !== null && e.sent === seen.body['heard'])
+  const past = [last, sending].flatMap((e) => (e === undefined ? [] : [...e.past, e.name]))
+  const event: KnownEvent = {
+    name: `${seen.node} ${own.length + 1}`,
+    node: seen.node,
+    stamp: seen.body['stamp']!,
+    sent: seen.body['sent'] as string | null,
+    past: [...new Set(past)].sort(),
+  }
+  return [...events, event].sort((a, b) => (a.name < b.name ? -1 : 1))
+}
+
+const ordinal = (event: KnownEvent) => `event ${event.name.split(' ')[1]} of ${event.node}`
+
+/** If one event happened before another, its stamp is smaller. */
+export function clockCondition(before: Before): AnyProperty {
+  return property<readonly KnownEvent[]>({
+    name: 'ClockCondition',
+    says: 'Clock condition: if one event happened before another, its stamp says so',
+    first: [],
+    see: withEvent,
+    judge: {
+      kind: 'always',
+      broken(events) {
+        for (const b of events)
+          for (const a of events)
+            if (b.past.includes(a.name) && !before(a.stamp, b.stamp))
+              return `${ordinal(a)} happened before ${ordinal(b)}, and its stamp does not say so`
+        return null
+      },
+    },
+  })
+}
+
+/** The converse: if the stamp of an event is smaller, the event happened before. */
+export function strongClockCondition(before: Before): AnyProperty {
+  return property<readonly KnownEvent[]>({
+    name: 'StrongClockCondition',
+    says: 'Strong clock condition: if a stamp says that one event happened before another, it did',
+    first: [],
+    see: withEvent,
+    judge: {
+      kind: 'always',
+      broken(events) {
+        for (const b of events)
+          for (const a of events)
+            if (a !== b && before(a.stamp, b.stamp) && !b.past.includes(a.name))
+              return `by their stamps ${ordinal(a)} comes before ${ordinal(b)}, and neither knew of the other`
+        return null
+      },
+    },
+  })
+}
+
+/** Nodes that ignore all messages would satisfy the clock condition. This property is judged when every message has arrived. */
+export const nothingIgnored: AnyProperty = property<{
+  readonly asked: number
+  readonly own: number
+  readonly open: readonly string[]
+  readonly disturbed: boolean
+}>({
+  name: 'NothingIgnored',
+  says: 'Nothing ignored: once all messages have arrived, each of them and each request to act was an event',
+  first: { asked: 0, own: 0, open: [], disturbed: false },
+  see(fold, seen) {
+    if (seen.kind === 'disturbance' && seen.what !== 'timeout' && seen.what !== 'duplicate')
+      return fold.disturbed ? fold : { ...fold, disturbed: true }
+    if (seen.kind === 'invoke' && seen.body.type !== 'record') return { ...fold, asked: fold.asked + 1 }
+    if (seen.kind !== 'output' || seen.body.type !== 'event') return fold
+    const { sent, heard } = seen.body
+    if (heard !== null) return { ...fold, open: fold.open.filter((id) => id !== heard) }
+    return {
+      ...fold,
+      own: fold.own + 1,
+      open: sent === null ? fold.open : [...fold.open, String(sent)].sort(),
+    }
+  },
+  judge: {
+    kind: 'atRest',
+    excused: ({ disturbed }) => disturbed,
+    broken({ asked, own, open, disturbed }) {
+      if (disturbed) return null
+      if (own < asked) return `clients asked for ${asked} events, and there were ${own}`
+      return open.length === 0 ? null : `${open[0]} has arrived, and its receiver took no notice`
+    },
+  },
+})

@@ -1,0 +1,267 @@
+/**
+ * Atomic commitment, as outputs show it: AC1 to AC5 and NonBlocking (Bernstein, Hadzilacos & Goodman,
+ * Concurrency Control and Recovery, section 7.3).
+ *
+ * Protocols announce `{ type: 'vote', tx, yes }` and `{ type: 'decide', tx, decision }`. The roles that vote
+ * are the participants.
+ */
+import {
+  entriesOf,
+  findEntry,
+  type GrowingRecord,
+  growingRecord,
+  lookUp,
+  withValue,
+} from '../../base/growingRecord.ts'
+import type { Body } from '../../node/node.ts'
+import {
+  type AnyProperty,
+  type Cluster,
+  type Obligation,
+  type Observation,
+  property,
+} from '../../world/property.ts'
+
+export type Decision = 'commit' | 'abort'
+
+type Vote = { readonly node: string; readonly tx: string; readonly yes: boolean }
+type Decide = { readonly node: string; readonly tx: string; readonly decision: Decision }
+
+/** The text of a vote, a decision or an effect in a picture; null for any other body. */
+export function commitLabel(body: Body): string | null {
+  if (body.type === 'decide') return String(body['decision'])
+  if (body.type === 'vote') return body['yes'] === true ? 'yes' : 'no'
+  if (body.type === 'effect') return Number(body['times']) > 1 ? `applied ${String(body['times'])} times` : ''
+  return null
+}
+
+/** AC1 also holds if nobody ever decides. This property shows that some process commits. */
+export const someCommit: AnyProperty = property<boolean>({
+  name: 'SomeCommit',
+  says: 'Some commit: in some run a process commits',
+  first: false,
+  see: (fold, seen) =>
+    fold || (seen.kind === 'output' && seen.body.type === 'decide' && seen.body['decision'] === 'commit'),
+  judge: { kind: 'sometimes', shown: (fold) => fold },
+})
+
+/** The six properties, for protocols whose participants have the given role. */
+export function atomicCommit(participantRole = 'participant'): readonly AnyProperty[] {
+  return [
+    agreement,
+    stability,
+    commitValidity(participantRole),
+    nonTriviality(participantRole),
+    termination,
+    nonBlocking,
+  ]
+}
+
+/** AC1: no two decisions on a transaction differ, even if a process has crashed since. */
+export const agreement = property<GrowingRecord<readonly string[]>>({
+  name: 'AC1',
+  says: 'Agreement: no two processes decide differently on the same transaction, not even one that crashed later',
+  first: growingRecord(),
+  see(fold, seen) {
+    const decide = decisionOf(seen)
+    return decide === null ? fold : addTo(fold, decide.tx, decide.decision)
+  },
+  judge: {
+    kind: 'always',
+    broken(fold) {
+      const differs = findEntry(fold, (decisions) => decisions.length > 1)
+      return differs === undefined
+        ? null
+        : `${differs[0]} was committed by one process and aborted by another`
+    },
+  },
+})
+
+/** AC2: a process never takes a decision back, not even across a restart. */
+export const stability = property<GrowingRecord<readonly string[]>>({
+  name: 'AC2',
+  says: 'Stability: a process that decided does not change its mind, across restarts too',
+  first: growingRecord(),
+  see(fold, seen) {
+    const decide = decisionOf(seen)
+    if (decide === null) return fold
+    const key = `${decide.node} on ${decide.tx}`
+    const known = lookUp(fold, key) ?? []
+    return known.includes(decide.decision) ? fold : withValue(fold, key, [...known, decide.decision])
+  },
+  judge: {
+    kind: 'always',
+    broken(fold) {
+      const [key, decisions] = findEntry(fold, (all) => all.length > 1) ?? []
+      return decisions === undefined ? null : `${key}: first ${decisions[0]}, later ${decisions[1]}`
+    },
+  },
+})
+
+/** AC3: each commit is preceded by a Yes vote of every participant. */
+function commitValidity(role: string): AnyProperty {
+  return property<GrowingRecord<{ readonly yes: readonly string[]; readonly early: string | null }>>({
+    name: 'AC3',
+    says: 'Commit validity: a commit is decided only after every participant has voted Yes',
+    first: growingRecord(),
+    see(fold, seen, cluster) {
+      const vote = voteOf(seen)
+      if (vote?.yes) {
+        const own = lookUp(fold, vote.tx) ?? { yes: [], early: null }
+        return own.yes.includes(vote.node)
+          ? fold
+          : withValue(fold, vote.tx, { ...own, yes: [...own.yes, vote.node].sort() })
+      }
+      const decide = decisionOf(seen)
+      if (decide?.decision !== 'commit') return fold
+      const own = lookUp(fold, decide.tx) ?? { yes: [], early: null }
+      const missing = participants(cluster, role).filter((name) => !own.yes.includes(name))
+      if (missing.length === 0 || own.early !== null) return fold
+      const early = `${decide.node} committed ${decide.tx}, but ${missing.join(' and ')} had not voted Yes`
+      return withValue(fold, decide.tx, { ...own, early })
+    },
+    judge: {
+      kind: 'always',
+      broken: (fold) => findEntry(fold, (own) => own.early !== null)?.[1].early ?? null,
+    },
+  })
+}
+
+type Undisturbed = {
+  /** True after a fault. The property then demands nothing more. */
+  readonly excused: boolean
+  /** The nodes that voted Yes on each transaction, and those that committed it. */
+  readonly yes: GrowingRecord<readonly string[]>
+  readonly committed: GrowingRecord<readonly string[]>
+}
+
+const UNDISTURBED: Undisturbed = {
+  excused: false,
+  yes: growingRecord(),
+  committed: growingRecord(),
+}
+const EXCUSED: Undisturbed = { ...UNDISTURBED, excused: true }
+
+/** AC4: without a crash, a loss, a partition or a timeout, if all vote Yes, all commit. */
+function nonTriviality(role: string): AnyProperty {
+  return property<Undisturbed>({
+    name: 'AC4',
+    says: 'Non-triviality: if nothing goes wrong and all vote Yes, all commit',
+    first: UNDISTURBED,
+    see(fold, seen) {
+      if (fold.excused || (seen.kind === 'disturbance' && seen.what !== 'duplicate')) return EXCUSED
+      const vote = voteOf(seen)
+      if (vote?.yes) return { ...fold, yes: addTo(fold.yes, vote.tx, vote.node) }
+      const decide = decisionOf(seen)
+      return decide?.decision === 'commit'
+        ? { ...fold, committed: addTo(fold.committed, decide.tx, decide.node) }
+        : fold
+    },
+    judge: {
+      kind: 'atRest',
+      excused: (fold) => fold.excused,
+      broken(fold, cluster) {
+        if (fold.excused) return null
+        const all = participants(cluster, role)
+        for (const [tx, yes] of entriesOf(fold.yes)) {
+          const missing = all.filter((name) => !lookUp(fold.committed, tx)?.includes(name))
+          if (yes.length === all.length && missing.length > 0)
+            return `nothing went wrong and all voted Yes on ${tx}, but ${missing.join(' and ')} did not commit`
+        }
+        return null
+      },
+    },
+  })
+}
+
+type Undecided = GrowingRecord<{ readonly [node: string]: 'voted' | 'decided' }>
+
+/** Follows which processes have voted and not decided. A process that has announced `stop` does not have to decide. */
+const voters = {
+  first: growingRecord() as Undecided,
+  see(fold: Undecided, seen: Observation): Undecided {
+    const vote = voteOf(seen)
+    if (vote !== null && lookUp(fold, vote.tx)?.[vote.node] === undefined)
+      return withValue(fold, vote.tx, { ...lookUp(fold, vote.tx), [vote.node]: 'voted' })
+    if (seen.kind === 'output' && seen.body.type === 'stop') return releaseNode(fold, seen.node)
+    const decide = decisionOf(seen)
+    return decide === null
+      ? fold
+      : withValue(fold, decide.tx, { ...lookUp(fold, decide.tx), [decide.node]: 'decided' })
+  },
+  open(fold: Undecided, cluster: Cluster, why: (node: string, tx: string) => string): Obligation[] {
+    return entriesOf(fold).flatMap(([tx, own]) =>
+      cluster.names
+        .filter((node) => own[node] === 'voted')
+        .map((node) => ({ node, what: `${node} decides ${tx}`, why: why(node, tx), state: 'in doubt' })),
+    )
+  },
+}
+
+function releaseNode(fold: Undecided, node: string): Undecided {
+  return entriesOf(fold)
+    .filter(([, own]) => own[node] === 'voted')
+    .reduce((released, [tx, own]) => withValue(released, tx, { ...own, [node]: 'decided' }), fold)
+}
+
+/** AC5: once everything is repaired and no more faults come, every process that has voted decides. */
+export const termination = property<Undecided>({
+  name: 'AC5',
+  says: 'Termination: once all is repaired and no more faults come, every process that voted decides',
+  first: voters.first,
+  see: voters.see,
+  judge: {
+    kind: 'afterRepair',
+    open: (fold, cluster) =>
+      voters.open(
+        fold,
+        cluster,
+        (node, tx) => `everything was repaired, and still ${node} can never decide ${tx}`,
+      ),
+  },
+})
+
+/** NonBlocking: no process that is up and has voted is left undecided for as long as nothing is repaired. */
+export const nonBlocking = property<Undecided>({
+  name: 'NonBlocking',
+  says: 'Non-blocking: a process that is up and has voted can always come to a decision, without waiting for a repair',
+  first: voters.first,
+  see: voters.see,
+  judge: {
+    kind: 'nonBlocking',
+    open: (fold, cluster) =>
+      voters.open(
+        fold,
+        cluster,
+        (node, tx) =>
+          `${node} voted on ${tx} and is in doubt: nothing that can still happen without a repair lets it decide`,
+      ),
+  },
+})
+
+function participants(cluster: Cluster, role: string): string[] {
+  return cluster.names.filter((name) => cluster.roleOf[name] === role)
+}
+
+function addTo(
+  record: GrowingRecord<readonly string[]>,
+  key: string,
+  one: string,
+): GrowingRecord<readonly string[]> {
+  const known = lookUp(record, key) ?? []
+  return known.includes(one) ? record : withValue(record, key, [...known, one].sort())
+}
+
+function voteOf(seen: Observation): Vote | null {
+  if (seen.kind !== 'output' || seen.body.type !== 'vote') return null
+  return { node: seen.node, tx: String(seen.body['tx']), yes: seen.body['yes'] === true }
+}
+
+function decisionOf(seen: Observation): Decide | null {
+  if (seen.kind !== 'output' || seen.body.type !== 'decide') return null
+  return {
+    node: seen.node,
+    tx: String(seen.body['tx']),
+    decision: seen.body['decision'] === 'commit' ? 'commit' : 'abort',
+  }
+}

@@ -1,0 +1,278 @@
+/**
+ * Commit recovery: two-phase commit whose nodes write and remember as little as they can. What a missing record means is agreed before:
+ * presumed abort or presumed commit (Mohan, Lindsay & Obermarck, Transaction Management in the R* Distributed Database Management System,
+ * 1986). Participants in doubt also ask each other (Bernstein, Hadzilacos & Goodman 1987, section 7.4). There is one transaction, t1.
+ */
+import { type Context, defineNode } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCommit.ts'
+
+/** What a coordinator without a record means. With "nothing" it has a record of every decision, until all have confirmed it. */
+type Presumption = 'nothing' | Decision
+
+/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+interface CommitRecoveryRules {
+  readonly [name: string]: (...args: never[]) => unknown
+  /** True if the coordinator may delete its record. `missing` are the participants that have not confirmed the decision. */
+  mayForget(missing: readonly string[], all: readonly string[]): boolean
+  /** Presumed commit: forces to disk that votes are being collected, before the first question. */
+  forceBegin(ctx: Context): void
+  /** The nodes that a participant in doubt asks. */
+  asks(coordinator: string, peers: readonly string[]): readonly string[]
+  /** What a participant does before it tells another one that it has not voted. */
+  beforeItSaysNoVote(abort: () => void): void
+  /** True if a participant deletes its record of a commit, once it has confirmed it. */
+  forgetsCommit(): boolean
+  /** The reaction of a participant in doubt when all others are in doubt as well. */
+  allInDoubt(): 'wait' | Decision
+}
+
+const rules: CommitRecoveryRules = {
+  mayForget: (missing) => missing.length === 0,
+  forceBegin: (ctx) => ctx.disk.sync(),
+  asks: (coordinator, peers) => [coordinator, ...peers],
+  // Otherwise it could vote yes later, after the other one has aborted.
+  beforeItSaysNoVote: (abort) => abort(),
+  forgetsCommit: () => false,
+  allInDoubt: () => 'wait',
+}
+
+const presumptionOf = (ctx: Context) => ctx.config['presumes'] as Presumption
+
+/** True if this decision is forced to disk and confirmed by the participants. The presumed one needs neither. */
+const isConfirmed = (ctx: Context, decision: Decision) => decision !== presumptionOf(ctx)
+
+interface Coordinator {
+  /** Null if it has no record. */
+  phase: 'collecting' | Decision | null
+  yes: readonly string[]
+  /** The participants that have not confirmed the decision. */
+  missing: readonly string[]
+}
+
+type ToCoordinator =
+  | { readonly type: 'vote'; readonly yes: boolean }
+  | { readonly type: 'inquire' }
+  | { readonly type: 'acknowledge' }
+
+function coordinator(rule: CommitRecoveryRules) {
+  /** The participants that take part in the second phase: all that have changed something. */
+  const writers = (ctx: Context) => ctx.config['writers'] as readonly string[]
+
+  function decide(state: Coordinator, ctx: Context, decision: Decision): void {
+    ctx.disarm('votes')
+    // An abort needs no record where a missing one, or that of the beginning, means the same.
+    if (decision === 'commit' || presumptionOf(ctx) === 'nothing') {
+      ctx.disk.write('record', decision)
+      ctx.disk.sync()
+    }
+    tell(state, ctx, decision)
+  }
+
+  function tell(state: Coordinator, ctx: Context, decision: Decision): void {
+    ctx.output({ type: 'decide', tx: 't1', decision })
+    for (const name of writers(ctx)) ctx.send(name, { type: 'decision', decision })
+    Object.assign(state, { phase: decision, yes: [], missing: writers(ctx) })
+    if (isConfirmed(ctx, decision)) ctx.arm('repeat', Number(ctx.config['inquireMs']))
+    else forget(state, ctx)
+  }
+
+  function forget(state: Coordinator, ctx: Context): void {
+    Object.assign(state, { phase: null, missing: [] })
+    ctx.disarm('repeat')
+    ctx.disk.write('record', null)
+    ctx.output({ type: 'forget' })
+  }
+
+  /** Answers with the decision, or with what is presumed where there is no record. */
+  function answer({ phase }: Coordinator, ctx: Context, to: string): void {
+    if (phase === 'collecting') return
+    const presumed = presumptionOf(ctx) === 'commit' ? 'commit' : 'abort'
+    ctx.send(to, { type: 'decision', decision: phase ?? presumed })
+  }
+
+  return defineNode<Coordinator, ToCoordinator>({
+    start(ctx) {
+      const state: Coordinator = { phase: null, yes: [], missing: [] }
+      if (ctx.boot === 'first') {
+        if (presumptionOf(ctx) === 'commit') {
+          ctx.disk.write('record', 'collecting')
+          rule.forceBegin(ctx)
+        }
+        ctx.broadcast({ type: 'prepare' })
+        ctx.arm('votes', Number(ctx.config['patienceMs']))
+        return { ...state, phase: 'collecting' }
+      }
+      const record = ctx.disk.read<'collecting' | Decision>('record')
+      // Nothing was decided before the crash, and some votes are lost.
+      if (record !== null) tell(state, ctx, record === 'collecting' ? 'abort' : record)
+      return state
+    },
+    on: {
+      vote(state, { from, body: { yes } }, ctx) {
+        if (state.phase !== 'collecting') return answer(state, ctx, from)
+        if (!yes) return decide(state, ctx, 'abort')
+        state.yes = [...new Set([...state.yes, from])].sort()
+        if (state.yes.length === ctx.peers.length) decide(state, ctx, 'commit')
+      },
+      inquire: (state, { from }, ctx) => answer(state, ctx, from),
+      acknowledge(state, { from }, ctx) {
+        if (!state.missing.includes(from)) return
+        state.missing = state.missing.filter((name) => name !== from)
+        if (rule.mayForget(state.missing, writers(ctx))) forget(state, ctx)
+      },
+    },
+    timers: {
+      votes: (state, ctx) => decide(state, ctx, 'abort'),
+      repeat(state, ctx) {
+        for (const name of state.missing) ctx.send(name, { type: 'decision', decision: state.phase })
+        ctx.arm('repeat', Number(ctx.config['inquireMs']))
+      },
+    },
+  })
+}
+
+interface Participant {
+  /** Null if it has no record. A reader has nothing to commit or to undo, so the decision does not matter to it. */
+  phase: 'prepared' | 'reader' | Decision | null
+  /** The others that have said that they are in doubt. */
+  inDoubt: readonly string[]
+}
+
+type ToParticipant =
+  | { readonly type: 'prepare' }
+  | { readonly type: 'decision'; readonly decision: Decision }
+  | { readonly type: 'inquire' }
+  | { readonly type: 'in doubt' }
+
+function participant(rule: CommitRecoveryRules) {
+  function decide(state: Participant, ctx: Context, decision: Decision, force: boolean): void {
+    Object.assign(state, { phase: decision, inDoubt: [] })
+    ctx.disarm('inquire')
+    ctx.disk.write('record', decision)
+    if (force) ctx.disk.sync()
+    ctx.output({ type: 'decide', tx: 't1', decision })
+  }
+
+  function vote(state: Participant, ctx: Context, to: string): void {
+    const choice = ctx.config['votes']
+    const yes = choice === 'any' ? ctx.pick([true, false]) : choice === 'yes'
+    if (!yes) decide(state, ctx, 'abort', true)
+    else if (ctx.config['isReader'] === true && presumptionOf(ctx) !== 'nothing') {
+      state.phase = 'reader'
+    } else {
+      state.phase = 'prepared'
+      ctx.disk.write('record', 'prepared')
+      ctx.disk.sync()
+      ctx.arm('inquire', Number(ctx.config['inquireMs']))
+    }
+    sendVote(ctx, to, yes)
+    if (state.phase === 'reader') ctx.output({ type: 'stop' })
+  }
+
+  return defineNode<Participant, ToParticipant>({
+    start(ctx) {
+      const phase = ctx.disk.read<'prepared' | Decision>('record')
+      if (phase === 'prepared') {
+        ctx.output({ type: 'vote', tx: 't1', yes: true })
+        ctx.arm('inquire', Number(ctx.config['inquireMs']))
+      } else if (phase !== null) ctx.output({ type: 'decide', tx: 't1', decision: phase })
+      else if (ctx.boot === 'restart' && ctx.config['isReader'] === true) ctx.output({ type: 'stop' })
+      return { phase, inDoubt: [] }
+    },
+    on: {
+      prepare(state, { from }, ctx) {
+        if (state.phase === null) return vote(state, ctx, from)
+        sendVote(ctx, from, state.phase !== 'abort')
+      },
+      decision(state, { from, body: { decision } }, ctx) {
+        if (state.phase === 'prepared' || (state.phase === null && decision === 'abort'))
+          decide(state, ctx, decision, isConfirmed(ctx, decision))
+        // A peer that has answered needs no confirmation.
+        if (!isConfirmed(ctx, decision) || from !== ctx.config['coordinator']) return
+        ctx.send(from, { type: 'acknowledge' })
+        if (decision !== 'commit' || !rule.forgetsCommit()) return
+        state.phase = null
+        ctx.disk.write('record', null)
+      },
+      inquire(state, { from }, ctx) {
+        if (state.phase === 'prepared') {
+          // Who waits in any case needs no answer.
+          if (rule.allInDoubt() !== 'wait') ctx.send(from, { type: 'in doubt' })
+          return
+        }
+        if (state.phase === null) rule.beforeItSaysNoVote(() => decide(state, ctx, 'abort', true))
+        if (state.phase !== 'reader') ctx.send(from, { type: 'decision', decision: state.phase ?? 'abort' })
+      },
+      'in doubt'(state, { from }, ctx) {
+        const move = rule.allInDoubt()
+        if (state.phase !== 'prepared' || move === 'wait') return
+        state.inDoubt = [...new Set([...state.inDoubt, from])].sort()
+        if (state.inDoubt.length === ctx.peers.length) decide(state, ctx, move, true)
+      },
+    },
+    timers: {
+      inquire(_state, ctx) {
+        for (const name of rule.asks(String(ctx.config['coordinator']), ctx.peers))
+          ctx.send(name, { type: 'inquire' })
+        ctx.arm('inquire', Number(ctx.config['inquireMs']))
+      },
+    },
+  })
+}
+
+function sendVote(ctx: Context, to: string, yes: boolean): void {
+  ctx.output({ type: 'vote', tx: 't1', yes })
+  ctx.send(to, { type: 'vote', yes })
+}
+
+export const commitRecovery = defineProtocol({
+  name: 'commit-recovery',
+  source:
+    'Mohan, Lindsay & Obermarck, Transaction Management in the R* Distributed Database Management System, ACM TODS 11(4), 1986',
+  says: 'two-phase commit with presumptions, confirmations, and participants that ask each other',
+  cluster: ['tm', 'rm1', 'rm2'],
+  rules,
+  roles: (rule) => ({ coordinator: coordinator(rule), participant: participant(rule) }),
+  params: {
+    presumes: {
+      default: 'abort',
+      says: 'what a coordinator without a record means: "abort", "commit", or "nothing"',
+    },
+    votes: { default: 'yes', says: 'how participants vote: yes, no, or any (every combination is tried)' },
+    readers: { default: 0, says: 'how many of the participants have only read: the last ones' },
+    patienceMs: { default: 100, says: 'how long the coordinator waits for votes' },
+    inquireMs: { default: 200, says: 'how often a participant in doubt asks, and a decision is repeated' },
+  },
+  assign(names, { presumes = 'abort', votes = 'yes', readers = 0, patienceMs = 100, inquireMs = 200 }) {
+    const [tm, ...participants] = names
+    if (tm === undefined || participants.length === 0)
+      throw new RangeError(
+        'commit-recovery needs a coordinator and at least one participant, such as: tm rm1 rm2',
+      )
+    if (!['nothing', 'abort', 'commit'].includes(String(presumes)))
+      throw new RangeError(`presumes is "abort", "commit" or "nothing", not "${String(presumes)}"`)
+    const changed = participants.slice(0, participants.length - Number(readers))
+    const writers = presumes === 'nothing' ? participants : changed
+    const own = (name: string) => ({
+      role: 'participant',
+      peers: writers.filter((other) => other !== name),
+      config: { coordinator: tm, presumes, votes, isReader: !changed.includes(name), inquireMs },
+    })
+    return {
+      [tm]: {
+        role: 'coordinator',
+        peers: participants,
+        config: { presumes, writers, patienceMs, inquireMs },
+      },
+      ...Object.fromEntries(participants.map((name) => [name, own(name)])),
+    }
+  },
+  properties: [...atomicCommit(), someCommit],
+  label(body) {
+    if (body.type === 'forget') return 'has no record'
+    if (body.type === 'stop') return 'has only read'
+    if (body.type === 'decision') return String(body['decision'])
+    return commitLabel(body) ?? body.type
+  },
+})

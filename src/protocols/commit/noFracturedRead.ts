@@ -1,0 +1,30 @@
+/** NoFracturedRead: no reader sees only a part of a transaction. */
+
+import { EMPTY_TEXT } from '../../base/emptyText.ts'
+import { ownValue } from '../../base/ownValue.ts'
+import { property } from '../../world/property.ts'
+
+/**
+ * Clients read the same row at several nodes. Each answer `{ type: 'read_ok', row, tx }` names the transaction that wrote the row
+ * last. All reads of a client count as one query.
+ */
+export const noFracturedRead = property<{ readonly [reader: string]: readonly string[] }>({
+  name: 'NoFracturedRead',
+  says: 'No fractured read: a reader sees the effect of a transaction at all nodes it reads, or at none',
+  first: {},
+  see(fold, seen) {
+    if (seen.kind !== 'return' || seen.body.type !== 'read_ok') return fold
+    const key = `${seen.op.client} reads ${String(seen.body['row'])}`
+    const value = seen.body['tx'] === null ? EMPTY_TEXT : String(seen.body['tx'])
+    return ownValue(fold, key)?.includes(value)
+      ? fold
+      : { ...fold, [key]: [...(ownValue(fold, key) ?? []), value].sort() }
+  },
+  judge: {
+    kind: 'always',
+    broken(fold) {
+      const key = Object.keys(fold).find((k) => fold[k]!.length > 1)
+      return key === undefined ? null : `${key}: it saw ${fold[key]!.join(' at one node and ')} at another`
+    },
+  },
+})

@@ -1,0 +1,250 @@
+/**
+ * Paxos Commit: each participant's vote is a decision of Paxos, stored at several coordinators (Gray & Lamport, Consensus on Transaction Commit, 2006;
+ * tlaplus/Examples, transaction_commit/PaxosCommit.tla). There is one transaction, t1.
+ */
+import { type Context, defineNode } from '../../node/node.ts'
+import { property } from '../../world/property.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { paxosRules } from '../paxos/paxos.ts'
+import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCommit.ts'
+import { type StoredVotes, votingParticipant } from './votingParticipant.ts'
+
+/** For a search of the way out: a transaction that comes to an end breaks it. */
+const staysOpen = property<readonly string[]>({
+  name: 'StaysOpen',
+  says: 'Stays open: not all participants are told a decision',
+  byName: 'always',
+  first: [],
+  see(decided, seen, { roleOf }) {
+    if (seen.kind !== 'output' || seen.body.type !== 'decide' || roleOf[seen.node] !== 'participant')
+      return decided
+    return decided.includes(seen.node) ? decided : [...decided, seen.node].sort()
+  },
+  judge: {
+    kind: 'always',
+    broken: (decided, { names, roleOf }) =>
+      names.every((name) => roleOf[name] !== 'participant' || decided.includes(name))
+        ? `${decided.join(' and ')} have decided`
+        : null,
+  },
+})
+
+/** The vote of a participant, and the ballot in which a coordinator has stored it. */
+export type StoredVote = { readonly ballot: number; readonly yes: boolean }
+
+/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+interface PaxosCommitRules {
+  readonly [name: string]: (...args: never[]) => unknown
+  /** So many coordinators must have stored the votes, or promised a ballot. */
+  quorum(coordinators: number): number
+  /** True if a coordinator may store votes in this ballot. */
+  mayStore(ballot: number, promised: number): boolean
+  /** The vote that a new leader proposes for a participant, from what the others report. */
+  findVote(reported: readonly StoredVote[]): boolean
+  /** True if these participants are enough to commit. */
+  mayCommit(yes: readonly string[], participants: readonly string[]): boolean
+}
+
+const rules: PaxosCommitRules = {
+  quorum: (coordinators) => Math.floor(coordinators / 2) + 1,
+  mayStore: (ballot, promised) => ballot >= promised,
+  // Nobody can have counted a vote that no majority has stored. So the leader may abort.
+  findVote: (reported) => [...reported].sort((a, b) => b.ballot - a.ballot)[0]?.yes ?? false,
+  mayCommit: (yes, participants) => participants.every((name) => yes.includes(name)),
+}
+
+type Store = { readonly [participant: string]: StoredVote }
+
+interface Coordinator {
+  /** The highest ballot that it has promised. On disk. */
+  promised: number
+  /** The votes that it has stored. On disk. */
+  votes: Store
+  /** The ballot that it leads; null if it leads none. The first coordinator leads ballot 0. */
+  leads: number | null
+  /** What others have reported for this ballot; null once it has proposed votes. */
+  promises: { readonly [coordinator: string]: Store } | null
+  /** The coordinators that have stored all votes of this ballot. */
+  stored: readonly string[]
+  decision: Decision | null
+}
+
+type ToCoordinator =
+  | { readonly type: 'vote'; readonly yes: boolean }
+  | { readonly type: 'ballot'; readonly ballot: number }
+  | { readonly type: 'promise'; readonly ballot: number; readonly votes: Store }
+  | { readonly type: 'store'; readonly ballot: number; readonly votes: StoredVotes }
+  | { readonly type: 'stored'; readonly ballot: number; readonly votes: StoredVotes }
+  | { readonly type: 'decision'; readonly decision: Decision }
+
+function coordinator(rule: PaxosCommitRules) {
+  const participantsOf = (ctx: Context) => ctx.config['participants'] as readonly string[]
+  const quorumOf = (ctx: Context) => rule.quorum(ctx.peers.length + 1)
+
+  function remember({ promised, votes }: Coordinator, ctx: Context): void {
+    ctx.disk.write('store', { promised, votes })
+    ctx.disk.sync()
+  }
+
+  function wait(ctx: Context): void {
+    const patienceMs = Number(ctx.config['patienceMs'])
+    ctx.arm('patience', [patienceMs, 2 * patienceMs])
+  }
+
+  /** Stores votes, and tells the leader of the ballot when it has one of each participant. */
+  function store(state: Coordinator, ctx: Context, ballot: number, votes: StoredVotes): void {
+    if (!rule.mayStore(ballot, state.promised)) return
+    state.promised = Math.max(state.promised, ballot)
+    const added = Object.entries(votes).map(([name, yes]) => [name, { ballot, yes }])
+    state.votes = { ...state.votes, ...Object.fromEntries(added) }
+    remember(state, ctx)
+    const all = participantsOf(ctx)
+    if (!all.every((name) => state.votes[name]?.ballot === ballot)) return
+    const whole = Object.fromEntries(all.map((name) => [name, state.votes[name]!.yes]))
+    const order = ctx.config['order'] as readonly string[]
+    const leader = order[ballot % order.length]!
+    if (leader === ctx.self) count(state, ctx, leader, ballot, whole)
+    else ctx.send(leader, { type: 'stored', ballot, votes: whole })
+  }
+
+  /** With a majority the votes cannot change any more, and so neither can the decision. */
+  function count(state: Coordinator, ctx: Context, from: string, ballot: number, votes: StoredVotes): void {
+    if (ballot !== state.leads || state.decision !== null) return
+    state.stored = [...new Set([...state.stored, from])].sort()
+    if (state.stored.length < quorumOf(ctx)) return
+    const all = participantsOf(ctx)
+    const yes = all.filter((name) => votes[name])
+    const decision = rule.mayCommit(yes, all) ? 'commit' : 'abort'
+    decide(state, ctx, decision)
+    // The participants first: a coordinator that knows the decision does not take over.
+    for (const name of all) ctx.send(name, { type: 'decision', decision })
+    ctx.broadcast({ type: 'decision', decision })
+  }
+
+  function decide(state: Coordinator, ctx: Context, decision: Decision): void {
+    state.decision = decision
+    ctx.disarm('patience')
+    ctx.output({ type: 'decide', tx: 't1', decision })
+  }
+
+  /** With a majority of promises a new leader proposes a vote for each participant. */
+  function propose(state: Coordinator, ctx: Context): void {
+    const reports = Object.values(state.promises ?? {})
+    if (state.leads === null || reports.length < quorumOf(ctx)) return
+    state.promises = null
+    const votes = Object.fromEntries(
+      participantsOf(ctx).map((name) => [
+        name,
+        rule.findVote(reports.flatMap((report) => report[name] ?? [])),
+      ]),
+    )
+    ctx.broadcast({ type: 'store', ballot: state.leads, votes })
+    store(state, ctx, state.leads, votes)
+  }
+
+  return defineNode<Coordinator, ToCoordinator>({
+    start(ctx) {
+      const kept = ctx.disk.read<{ promised: number; votes: Store }>('store')
+      const isFirst = ctx.boot === 'first' && (ctx.config['order'] as readonly string[])[0] === ctx.self
+      if (isFirst) for (const name of participantsOf(ctx)) ctx.send(name, { type: 'prepare' })
+      wait(ctx)
+      return {
+        promised: kept?.promised ?? 0,
+        votes: kept?.votes ?? {},
+        leads: isFirst ? 0 : null,
+        promises: null,
+        stored: [],
+        decision: null,
+      }
+    },
+    on: {
+      /** A participant proposes its own vote, in ballot 0. It repeats it while it is in doubt. */
+      vote(state, { from, body: { yes } }, ctx) {
+        if (state.decision !== null) ctx.send(from, { type: 'decision', decision: state.decision })
+        else if (state.votes[from] === undefined) store(state, ctx, 0, { [from]: yes })
+      },
+      ballot(state, { from, body: { ballot } }, ctx) {
+        if (state.decision !== null) return ctx.send(from, { type: 'decision', decision: state.decision })
+        if (ballot <= state.promised) return
+        state.promised = ballot
+        state.leads = null
+        remember(state, ctx)
+        ctx.send(from, { type: 'promise', ballot, votes: state.votes })
+      },
+      promise(state, { from, body: { ballot, votes } }, ctx) {
+        if (ballot !== state.leads || state.promises === null) return
+        state.promises = { ...state.promises, [from]: votes }
+        propose(state, ctx)
+      },
+      store: (state, { body: { ballot, votes } }, ctx) => store(state, ctx, ballot, votes),
+      stored: (state, { from, body: { ballot, votes } }, ctx) => count(state, ctx, from, ballot, votes),
+      decision(state, { body: { decision } }, ctx) {
+        if (state.decision === null) decide(state, ctx, decision)
+      },
+    },
+    timers: {
+      /** Nothing is decided yet: this coordinator leads a ballot of its own. */
+      patience(state, ctx) {
+        const order = ctx.config['order'] as readonly string[]
+        let attempt = 0
+        const ballotOf = () => paxosRules.ballot(attempt, order.indexOf(ctx.self), order.length)
+        while (ballotOf() <= state.promised) attempt++
+        const ballot = ballotOf()
+        if (ballot >= Number(ctx.config['ballots'])) return ctx.refuse()
+        state.promised = ballot
+        state.leads = ballot
+        state.stored = []
+        state.promises = { [ctx.self]: state.votes }
+        remember(state, ctx)
+        ctx.broadcast({ type: 'ballot', ballot })
+        wait(ctx)
+        propose(state, ctx)
+      },
+    },
+  })
+}
+
+export const paxosCommit = defineProtocol({
+  name: 'paxos-commit',
+  source:
+    'Gray & Lamport, Consensus on Transaction Commit, 2006; tlaplus/Examples, transaction_commit/PaxosCommit.tla',
+  says: 'atomic commit in which several coordinators store the votes of the participants, by Paxos',
+  cluster: ['tm1', 'tm2', 'tm3', 'rm1', 'rm2'],
+  rules,
+  roles: (rule) => ({ coordinator: coordinator(rule), participant: votingParticipant('all') }),
+  params: {
+    votes: { default: 'yes', says: 'how participants vote: yes, no, or any (every combination is tried)' },
+    patienceMs: {
+      default: 100,
+      says: 'a coordinator waits this long for a decision, or up to twice as long',
+    },
+    inquireMs: { default: 200, says: 'how often a participant in doubt repeats its vote; 0 is never' },
+    ballots: { default: 1_000_000, says: 'ballots are 0 .. ballots - 1 (to bound a search)' },
+  },
+  assign(names, { votes = 'yes', patienceMs = 100, inquireMs = 200, ballots = 1_000_000 }) {
+    const order = names.filter((name) => name.startsWith('tm'))
+    const participants = names.filter((name) => !order.includes(name))
+    if (order.length === 0 || participants.length === 0)
+      throw new RangeError(
+        'paxos-commit needs coordinators whose names begin with tm, and participants, such as: tm1 tm2 tm3 rm1 rm2',
+      )
+    const lead = (name: string) => ({
+      role: 'coordinator',
+      peers: order.filter((other) => other !== name),
+      config: { order, participants, patienceMs, ballots },
+    })
+    const follow = { role: 'participant', peers: order, config: { votes, inquireMs } }
+    return Object.fromEntries(names.map((name) => [name, order.includes(name) ? lead(name) : follow]))
+  },
+  properties: [...atomicCommit(), someCommit, staysOpen],
+  label(body) {
+    const { type, ballot } = body
+    if (type === 'decision') return String(body['decision'])
+    if (type === 'promise' || type === 'store') {
+      const votes = Object.values(body['votes'] as { readonly [name: string]: boolean | StoredVote })
+      const words = votes.map((vote) => ((typeof vote === 'boolean' ? vote : vote.yes) ? 'yes' : 'no'))
+      return [type, ...words].join(' ')
+    }
+    return commitLabel(body) ?? (ballot === undefined ? type : `${type} ${String(ballot)}`)
+  },
+})

@@ -1,0 +1,48 @@
+/** Flawed rules for commits with more than one coordinator: a standby that guesses, and misreadings of Paxos Commit. */
+import type { RuleOverride } from '../../world/model.ts'
+import { overrideOf } from '../shared/overrideOf.ts'
+import type { StoredVote } from './paxosCommit.ts'
+
+const standby = overrideOf('standby-commit')
+const of = overrideOf('paxos-commit')
+
+export const flawedPaxosCommit: readonly RuleOverride[] = [
+  standby(
+    'onSilence',
+    'abort',
+    'a coordinator aborts if a participant does not answer in time',
+    () => 'abort',
+  ),
+  standby(
+    'onSilence',
+    'first-aborts',
+    'the first coordinator aborts if a participant does not answer in time, and the standby waits',
+    (isStandby: boolean) => (isStandby ? 'wait' : 'abort'),
+  ),
+  of('mayCommit', 'one-yes', 'one yes is enough to commit', (yes: readonly string[]) => yes.length > 0),
+  of(
+    'mayCommit',
+    'majority-of-participants',
+    'the yes of a majority of the participants is enough to commit',
+    (yes: readonly string[], participants: readonly string[]) => 2 * yes.length > participants.length,
+  ),
+  of(
+    'findVote',
+    'guesses-yes',
+    'a new leader that knows no vote of a participant proposes yes',
+    (reported: readonly StoredVote[]) => latest(reported) ?? true,
+  ),
+  of('findVote', 'always-no', 'a new leader aborts, whatever the others report', () => false),
+  of('quorum', 'one', 'a vote counts as soon as one coordinator has stored it', () => 1),
+  of(
+    'quorum',
+    'all',
+    'a vote counts only when all coordinators have stored it',
+    (coordinators: number) => coordinators,
+  ),
+  of('mayStore', 'always', 'a coordinator stores votes of ballots below its promise', () => true),
+]
+
+function latest(reported: readonly StoredVote[]): boolean | undefined {
+  return [...reported].sort((a, b) => b.ballot - a.ballot)[0]?.yes
+}

@@ -1,0 +1,137 @@
+/**
+ * Two-phase commit with a standby: a second coordinator that takes over when the first one is silent. It cannot read the record of the first one. It
+ * looks at the participants (tlaplus/Examples, transaction_commit/2PCwithBTM.tla). There is one transaction, t1.
+ */
+import { type Context, defineNode } from '../../node/node.ts'
+import { property } from '../../world/property.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCommit.ts'
+import { type StoredVotes, votingParticipant } from './votingParticipant.ts'
+
+/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+interface StandbyCommitRules {
+  readonly [name: string]: (...args: never[]) => unknown
+  /** What a coordinator does if a participant does not answer in time. */
+  onSilence(isStandby: boolean): 'wait' | Decision
+}
+
+const rules: StandbyCommitRules = { onSilence: () => 'wait' }
+
+/** Weaker than AC1: what coordinators decide does not matter here. */
+const noHalf = property<{ readonly [participant: string]: string }>({
+  name: 'NoHalf',
+  says: 'No half: no participant commits what another one aborts',
+  first: {},
+  see: (decisions, seen, { roleOf }) =>
+    seen.kind === 'output' && seen.body.type === 'decide' && roleOf[seen.node] === 'participant'
+      ? { ...decisions, [seen.node]: String(seen.body['decision']) }
+      : decisions,
+  judge: {
+    kind: 'always',
+    broken: (decisions) =>
+      new Set(Object.values(decisions)).size < 2
+        ? null
+        : Object.entries(decisions)
+            .map(([name, decision]) => `${name} decided ${decision}`)
+            .join(', and '),
+  },
+})
+
+interface Coordinator {
+  /** The votes that it has heard. */
+  votes: StoredVotes
+  decision: Decision | null
+}
+
+type ToCoordinator =
+  | { readonly type: 'vote'; readonly yes: boolean }
+  | { readonly type: 'decision'; readonly decision: Decision }
+
+function coordinator(rule: StandbyCommitRules) {
+  function decide(state: Coordinator, ctx: Context, decision: Decision): void {
+    if (state.decision !== null) return
+    ctx.disk.write('decision', decision)
+    ctx.disk.sync()
+    tell(state, ctx, decision)
+  }
+
+  function tell(state: Coordinator, ctx: Context, decision: Decision): void {
+    state.decision = decision
+    ctx.disarm('silence')
+    ctx.output({ type: 'decide', tx: 't1', decision })
+    ctx.broadcast({ type: 'decision', decision })
+  }
+
+  function ask(ctx: Context): void {
+    ctx.broadcast({ type: 'prepare' })
+    ctx.arm('silence', Number(ctx.config['patienceMs']))
+  }
+
+  return defineNode<Coordinator, ToCoordinator>({
+    start(ctx) {
+      const state: Coordinator = { votes: {}, decision: null }
+      const decision = ctx.disk.read<Decision>('decision')
+      if (decision !== null) tell(state, ctx, decision)
+      else if (ctx.config['isStandby'] === true) ctx.arm('takeover', Number(ctx.config['patienceMs']))
+      else ask(ctx)
+      return state
+    },
+    on: {
+      vote(state, { from, body: { yes } }, ctx) {
+        if (state.decision !== null) return ctx.send(from, { type: 'decision', decision: state.decision })
+        state.votes = { ...state.votes, [from]: yes }
+        if (!yes) decide(state, ctx, 'abort')
+        else if (ctx.peers.every((name) => state.votes[name])) decide(state, ctx, 'commit')
+      },
+      /** A participant that knows the decision answers with it. */
+      decision: (state, { body: { decision } }, ctx) => decide(state, ctx, decision),
+    },
+    timers: {
+      takeover(state, ctx) {
+        if (state.decision === null) ask(ctx)
+      },
+      silence(state, ctx) {
+        const move = rule.onSilence(ctx.config['isStandby'] === true)
+        if (move === 'wait') ask(ctx)
+        else decide(state, ctx, move)
+      },
+    },
+  })
+}
+
+export const standbyCommit = defineProtocol({
+  name: 'standby-commit',
+  source: 'tlaplus/Examples, transaction_commit/2PCwithBTM.tla',
+  says: 'two-phase commit with a second coordinator that takes over when the first one is silent',
+  cluster: ['tm', 'standby', 'rm1', 'rm2'],
+  rules,
+  roles: (rule) => ({ coordinator: coordinator(rule), participant: votingParticipant('who asked') }),
+  params: {
+    votes: { default: 'yes', says: 'how participants vote: yes, no, or any (every combination is tried)' },
+    patienceMs: {
+      default: 100,
+      says: 'how long the standby waits for a decision, and a coordinator for an answer',
+    },
+    inquireMs: { default: 200, says: 'how often a participant in doubt repeats its vote; 0 is never' },
+  },
+  assign(names, { votes = 'yes', patienceMs = 100, inquireMs = 200 }) {
+    const [tm, standby, ...participants] = names
+    if (tm === undefined || standby === undefined || participants.length === 0)
+      throw new RangeError(
+        'standby-commit needs a coordinator, a standby and at least one participant, such as: tm standby rm1 rm2',
+      )
+    const lead = (isStandby: boolean) => ({
+      role: 'coordinator',
+      peers: participants,
+      config: { isStandby, patienceMs },
+    })
+    const follow = { role: 'participant', peers: [tm, standby], config: { votes, inquireMs } }
+    return {
+      [tm]: lead(false),
+      [standby]: lead(true),
+      ...Object.fromEntries(participants.map((name) => [name, follow])),
+    }
+  },
+  properties: [...atomicCommit(), someCommit, noHalf],
+  label: (body) => (body.type === 'decision' ? String(body['decision']) : (commitLabel(body) ?? body.type)),
+})

@@ -1,0 +1,274 @@
+/** Three-phase commit with Skeen's termination protocol: no process commits while another one is still uncertain (Skeen, Nonblocking Commit Protocols, 1981). */
+import { type Context, defineNode, type Message } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { atomicCommit, commitLabel, type Decision } from './atomicCommit.ts'
+
+/** `wait`: the process has voted Yes and is uncertain. `preCommitted`: it knows that all have voted Yes. */
+export type Phase = 'working' | 'wait' | 'preCommitted' | Decision
+
+/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+interface ThreePhaseCommitRules {
+  readonly [name: string]: (...args: never[]) => unknown
+  /** What the coordinator does when everybody has voted Yes. */
+  afterVotes(): 'preCommit' | 'commit'
+  /** The decision of a new coordinator, from the phases of all running processes. */
+  terminate(phases: readonly Phase[]): Decision | 'preCommit'
+  /** The reaction of a process when the coordinator is silent. `terminate` runs the termination protocol. */
+  onSilence(phase: Phase): 'terminate' | 'wait' | Decision
+}
+
+const rules: ThreePhaseCommitRules = {
+  afterVotes: () => 'preCommit',
+  terminate(phases) {
+    if (phases.includes('commit')) return 'commit'
+    if (phases.includes('abort')) return 'abort'
+    // All processes first move to preCommitted, so that a crash now does not leave any of them uncertain.
+    return phases.includes('preCommitted') ? 'preCommit' : 'abort'
+  },
+  onSilence: () => 'terminate',
+}
+
+type Body =
+  | { readonly type: 'begin' }
+  | { readonly type: 'canCommit' }
+  | { readonly type: 'vote'; readonly yes: boolean }
+  | { readonly type: 'preCommit' }
+  | { readonly type: 'ack' }
+  | { readonly type: 'decision'; readonly decision: Decision }
+  | { readonly type: 'down'; readonly who: string }
+  | { readonly type: 'stateRequest' }
+  | { readonly type: 'state'; readonly phase: Phase }
+
+interface State {
+  phase: Phase
+  /** Crash-stop: a process that has stopped does nothing any more, not even after a restart. */
+  stopped: boolean
+  /** The processes that this one believes to be down. It ignores their messages. */
+  down: string[]
+  /** At the coordinator: the current question, and the answers so far. */
+  asking: 'votes' | 'states' | 'acks' | null
+  answers: { readonly [name: string]: Phase }
+}
+
+/**
+ * Every process has the same handlers, because any participant may become the coordinator. Skeen assumes a perfect failure detector:
+ * a process stops for good, and the others then get the message `down`. With `detector: timeout` they treat a silent coordinator as
+ * down, which may be wrong.
+ */
+function site(rule: ThreePhaseCommitRules) {
+  const others = (state: State, ctx: Context) => ctx.peers.filter((name) => !state.down.includes(name))
+  const order = (ctx: Context) => ctx.config['order'] as readonly string[]
+  const inCharge = (state: State, ctx: Context) => order(ctx).find((name) => !state.down.includes(name))
+  const isDecided = ({ phase }: State) => phase === 'commit' || phase === 'abort'
+
+  function decide(state: State, ctx: Context, decision: Decision): void {
+    state.phase = decision
+    state.asking = null
+    state.answers = {}
+    ctx.disarm('silence')
+    ctx.output({ type: 'decide', tx: 't1', decision })
+    if (inCharge(state, ctx) === ctx.self) sendToOthers(state, ctx, { type: 'decision', decision })
+  }
+
+  function sendToOthers(state: State, ctx: Context, body: Body): void {
+    for (const name of others(state, ctx)) ctx.send(name, body)
+  }
+
+  /** The coordinator asks all running processes, and goes on when all of them have answered. */
+  function ask(state: State, ctx: Context, asking: 'votes' | 'states' | 'acks', body: Body): void {
+    state.asking = asking
+    state.answers = {}
+    sendToOthers(state, ctx, body)
+    armSilence(ctx)
+    continueTermination(state, ctx)
+  }
+
+  const missing = (state: State, ctx: Context) =>
+    others(state, ctx).filter((name) => state.answers[name] === undefined)
+
+  function continueTermination(state: State, ctx: Context): void {
+    if (state.asking === null || missing(state, ctx).length > 0) return
+    if (state.asking === 'acks') return decide(state, ctx, 'commit')
+    if (state.asking === 'votes')
+      return rule.afterVotes() === 'commit' ? decide(state, ctx, 'commit') : preCommit(state, ctx)
+    const move = rule.terminate([state.phase, ...Object.values(state.answers)])
+    if (move === 'preCommit') preCommit(state, ctx)
+    else decide(state, ctx, move)
+  }
+
+  function preCommit(state: State, ctx: Context): void {
+    state.phase = 'preCommitted'
+    ask(state, ctx, 'acks', { type: 'preCommit' })
+  }
+
+  function answer(state: State, ctx: Context, from: string, asking: State['asking'], phase: Phase) {
+    if (state.asking !== asking || state.answers[from] !== undefined) return ctx.refuse()
+    state.answers = { ...state.answers, [from]: phase }
+    return continueTermination(state, ctx)
+  }
+
+  function markDown(state: State, ctx: Context, who: string): void {
+    const wasInCharge = inCharge(state, ctx) === who
+    // A missing vote counts as No. A Yes that has arrived still counts.
+    const lostVote = state.asking === 'votes' && state.answers[who] === undefined
+    state.down = [...state.down, who].sort()
+    if (lostVote) return decide(state, ctx, 'abort')
+    if (!wasInCharge) return continueTermination(state, ctx)
+    const move = isDecided(state) ? 'terminate' : rule.onSilence(state.phase)
+    if (move === 'wait') return
+    if (move !== 'terminate') decide(state, ctx, move)
+    else if (inCharge(state, ctx) !== ctx.self) armSilence(ctx)
+    else if (isDecided(state))
+      sendToOthers(state, ctx, { type: 'decision', decision: state.phase as Decision })
+    else ask(state, ctx, 'states', { type: 'stateRequest' })
+  }
+
+  function armSilence(ctx: Context): void {
+    if (ctx.config['detector'] === 'timeout') ctx.arm('silence', Number(ctx.config['patienceMs']))
+  }
+
+  const ignores = (state: State, { from }: Message<unknown>) => state.stopped || state.down.includes(from)
+
+  return defineNode<State, Body>({
+    start(ctx) {
+      const { begun, mayStop } = ctx.config
+      const state: State = {
+        phase: 'working',
+        stopped: ctx.boot === 'restart',
+        down: [],
+        asking: null,
+        answers: {},
+      }
+      if (state.stopped) return state
+      if ((mayStop as readonly string[]).includes(ctx.self)) ctx.arm('stop', 1)
+      if (begun === true && order(ctx)[0] === ctx.self) ask(state, ctx, 'votes', { type: 'canCommit' })
+      return state
+    },
+    on: {
+      begin(state, message, ctx) {
+        if (ignores(state, message) || state.phase !== 'working' || state.asking !== null) return ctx.refuse()
+        ask(state, ctx, 'votes', { type: 'canCommit' })
+      },
+      canCommit(state, message, ctx) {
+        if (ignores(state, message) || state.phase !== 'working') return ctx.refuse()
+        const yes = ctx.config['votes'] === 'any' ? ctx.pick([true, false]) : ctx.config['votes'] === 'yes'
+        ctx.output({ type: 'vote', tx: 't1', yes })
+        ctx.send(message.from, { type: 'vote', yes })
+        if (!yes) return decide(state, ctx, 'abort')
+        state.phase = 'wait'
+        armSilence(ctx)
+      },
+      vote(state, message, ctx) {
+        if (ignores(state, message) || state.asking !== 'votes') return ctx.refuse()
+        if (!message.body.yes) return decide(state, ctx, 'abort')
+        return answer(state, ctx, message.from, 'votes', 'wait')
+      },
+      preCommit(state, message, ctx) {
+        if (ignores(state, message) || isDecided(state) || state.phase === 'working') return ctx.refuse()
+        state.phase = 'preCommitted'
+        ctx.send(message.from, { type: 'ack' })
+        armSilence(ctx)
+      },
+      ack(state, message, ctx) {
+        if (ignores(state, message)) return ctx.refuse()
+        return answer(state, ctx, message.from, 'acks', 'preCommitted')
+      },
+      decision(state, message, ctx) {
+        if (ignores(state, message) || isDecided(state)) return ctx.refuse()
+        decide(state, ctx, message.body.decision)
+      },
+      down(state, message, ctx) {
+        if (state.stopped || state.down.includes(message.body.who)) return ctx.refuse()
+        markDown(state, ctx, message.body.who)
+      },
+      /** The sender is the new coordinator, so all processes before it are down. */
+      stateRequest(state, message, ctx) {
+        if (ignores(state, message)) return ctx.refuse()
+        const before = order(ctx).slice(0, order(ctx).indexOf(message.from))
+        state.down = [...new Set([...state.down, ...before])].sort()
+        state.asking = null
+        state.answers = {}
+        ctx.send(message.from, { type: 'state', phase: state.phase })
+        if (!isDecided(state)) armSilence(ctx)
+      },
+      state(state, message, ctx) {
+        if (ignores(state, message)) return ctx.refuse()
+        return answer(state, ctx, message.from, 'states', message.body.phase)
+      },
+    },
+    timers: {
+      /** The process stops, and the failure detector tells the others. Both happen in one step. */
+      stop(state, ctx) {
+        state.stopped = true
+        state.asking = null
+        state.answers = {}
+        ctx.disarm('silence')
+        ctx.output({ type: 'stop' })
+        ctx.broadcast({ type: 'down', who: ctx.self })
+      },
+      /** Treats a silent coordinator as down. At the coordinator, treats the processes that have not answered as down. */
+      silence(state, ctx) {
+        if (state.stopped || isDecided(state)) return ctx.refuse()
+        const leader = inCharge(state, ctx)
+        const silent = leader === ctx.self ? missing(state, ctx) : [leader!]
+        for (const who of silent) markDown(state, ctx, who)
+      },
+    },
+  })
+}
+
+export const threePhaseCommit = defineProtocol({
+  name: 'three-phase-commit',
+  source:
+    "Skeen, Nonblocking Commit Protocols, SIGMOD 1981; Skeen's thesis, 1982; Bernstein, Hadzilacos & Goodman 1987, section 7.5",
+  says: 'two-phase commit with one more state between the votes and the commit; assumes crash-stop and a perfect failure detector',
+  cluster: ['c', 'p1', 'p2'],
+  rules,
+  roles: (rule) => ({ coordinator: site(rule), participant: site(rule) }),
+  params: {
+    begun: { default: false, says: 'true if the coordinator asks for votes at the start' },
+    votes: { default: 'yes', says: 'how participants vote: yes, no, or any (every combination is tried)' },
+    detector: {
+      default: 'perfect',
+      says: 'perfect: only a process that has stopped counts as down; timeout: a silent coordinator does too',
+    },
+    mayStop: { default: [], says: 'the processes that may stop for good, at any time' },
+    patienceMs: { default: 100, says: 'how long a process may be silent before it counts as down' },
+  },
+  assign(names, params) {
+    if (names.length < 2)
+      throw new RangeError(
+        'three-phase-commit needs a coordinator and at least one participant, such as: c p1 p2',
+      )
+    return Object.fromEntries(
+      names.map((name, i) => [
+        name,
+        {
+          role: i === 0 ? 'coordinator' : 'participant',
+          peers: names.filter((n) => n !== name),
+          config: { ...params, order: names },
+        },
+      ]),
+    )
+  },
+  requests: { begin: { to: 'coordinator', fields: {}, says: 'begins the transaction t1' } },
+  properties: atomicCommit(),
+  label: (body) =>
+    body.type === 'decision'
+      ? String(body['decision'])
+      : body.type === 'down'
+        ? `${String(body['who'])} is down`
+        : body.type === 'state'
+          ? `state ${String(body['phase'])}`
+          : body.type === 'stop'
+            ? '' // the timer that fired says it already
+            : (commitLabel(body) ?? body.type),
+  view(state) {
+    const { phase, stopped, down, asking, answers } = state as unknown as State
+    return {
+      phase: stopped ? 'stopped' : phase,
+      ...(down.length > 0 && { down }),
+      ...(asking !== null && { asking, heard: Object.keys(answers) }),
+    }
+  },
+})

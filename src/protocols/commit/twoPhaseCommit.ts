@@ -1,0 +1,408 @@
+/**
+ * Two-phase commit with disks, crashes, timeouts and clients (Gray, Notes on Data
+ * Base Operating Systems, 1978; Bernstein, Hadzilacos & Goodman, Concurrency Control and Recovery, 7.4).
+ *
+ * A decision exists once the coordinator has forced it to disk. A Yes vote is a promise, so it is forced to disk before it is sent.
+ * Everything in memory can be lost at any time.
+ */
+import { EMPTY_TEXT } from '../../base/emptyText.ts'
+import { type Context, defineNode, type NodeDisk, type OperationId } from '../../node/node.ts'
+import type { Assignment } from '../../world/model.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { effectOnce } from '../shared/effectOnce.ts'
+import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCommit.ts'
+import { blockedRows, waitsForEverything } from './blockedRows.ts'
+import { inDoubtParticipant } from './inDoubtParticipant.ts'
+import { noFracturedRead } from './noFracturedRead.ts'
+import { noneVisible } from './noneVisible.ts'
+
+export type ToCoordinator =
+  | { readonly type: 'begin'; readonly tx: string; readonly row: string }
+  | { readonly type: 'vote'; readonly tx: string; readonly yes: boolean }
+  | { readonly type: 'inquire'; readonly tx: string }
+  | { readonly type: 'acknowledge'; readonly tx: string }
+
+export type ToParticipant =
+  | { readonly type: 'prepare'; readonly tx: string; readonly row: string }
+  | { readonly type: 'decision'; readonly tx: string; readonly decision: Decision }
+  | { readonly type: 'read'; readonly row: string }
+
+type Phase = 'working' | 'prepared' | Decision
+
+/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+interface TwoPhaseCommitRules {
+  readonly [name: string]: (...args: never[]) => unknown
+  /** Forces the Yes vote to disk before it is sent. */
+  forceVote(disk: NodeDisk): void
+  /** Forces the decision to disk before it is sent. */
+  forceDecision(disk: NodeDisk): void
+  /** True if these Yes votes are enough to commit. */
+  mayCommit(yes: readonly string[], participants: readonly string[]): boolean
+  /** The reaction of a participant that has voted Yes and has heard no decision for a while. */
+  inDoubt(): 'ask' | 'wait' | Decision
+  /** True if a participant in this phase must carry out the decision. False for a copy. */
+  isNew(phase: Phase, decision: Decision): boolean
+  /** True if a transaction on `row` must wait for a transaction that has locked `locked`. */
+  conflicts(row: string, locked: string): boolean
+  /** The decision on a transaction of which the coordinator has no record. */
+  unknown(): Decision
+  /** True if the coordinator may delete its record. `unacknowledged` are the participants that have not confirmed the decision. */
+  mayForget(unacknowledged: readonly string[]): boolean
+}
+
+const rules: TwoPhaseCommitRules = {
+  forceVote: (disk) => disk.sync(),
+  forceDecision: (disk) => disk.sync(),
+  mayCommit: (yes, participants) => participants.every((name) => yes.includes(name)),
+  inDoubt: () => 'ask',
+  isNew: (phase, decision) => phase === 'prepared' || (phase === 'working' && decision === 'abort'),
+  conflicts: (row, locked) => row === locked,
+  unknown: () => 'abort',
+  mayForget: (unacknowledged) => unacknowledged.length === 0,
+}
+
+interface Collecting {
+  readonly yes: readonly string[]
+  readonly client: string
+  readonly op: OperationId | null
+}
+
+interface CoordinatorState {
+  /** Transactions whose votes are not complete. A crash may lose them, because nothing has been decided yet. */
+  collecting: Map<string, Collecting>
+  /** With `acks=yes`: for each decided transaction, the participants that have not acknowledged the decision. */
+  unacknowledged: Map<string, readonly string[]>
+}
+
+function coordinator(rule: TwoPhaseCommitRules) {
+  const decided = (ctx: Context, tx: string) => ctx.disk.read<Decision>(`decision ${tx}`)
+
+  /** Forces the decision to disk and then sends it. After the force it cannot change any more. */
+  function decide(state: CoordinatorState, ctx: Context, tx: string, decision: Decision): void {
+    const own = state.collecting.get(tx)
+    state.collecting.delete(tx)
+    ctx.disarm('votes', tx)
+    ctx.disk.write(`decision ${tx}`, decision)
+    rule.forceDecision(ctx.disk)
+    ctx.output({ type: 'decide', tx, decision })
+    ctx.broadcast({ type: 'decision', tx, decision })
+    if (own?.op) ctx.reply({ from: own.client, op: own.op }, { type: 'begin_ok', tx, decision })
+    keepOrForget(state, ctx, tx, ctx.peers)
+  }
+
+  /** Keeps the record of a decision while a participant may still ask for it, and sends the decision again. */
+  function keepOrForget(state: CoordinatorState, ctx: Context, tx: string, missing: readonly string[]): void {
+    if (rule.mayForget(missing)) {
+      state.unacknowledged.delete(tx)
+      ctx.disarm('repeat', tx)
+      ctx.disk.write(`decision ${tx}`, null)
+      ctx.output({ type: 'forget', tx })
+    } else if (ctx.config['acks'] === 'yes') {
+      state.unacknowledged.set(tx, missing)
+      ctx.arm('repeat', inquireMs(ctx), tx)
+    }
+  }
+
+  return defineNode<CoordinatorState, ToCoordinator>({
+    start(ctx) {
+      const state: CoordinatorState = { collecting: new Map(), unacknowledged: new Map() }
+      // The crash may have come before the decision was announced, so announce it again.
+      for (const key of ctx.disk.keys()) {
+        const tx = key.slice('decision '.length)
+        const decision = decided(ctx, tx)
+        if (decision === null) continue
+        ctx.output({ type: 'decide', tx, decision })
+        keepOrForget(state, ctx, tx, ctx.peers)
+      }
+      return state
+    },
+    on: {
+      begin(state, { from, op, body: { tx, row } }, ctx) {
+        const decision = decided(ctx, tx)
+        if (decision !== null) return ctx.reply({ from, op }, { type: 'begin_ok', tx, decision })
+        if (state.collecting.has(tx)) return
+        state.collecting.set(tx, { yes: [], client: from, op })
+        ctx.broadcast({ type: 'prepare', tx, row })
+        ctx.arm('votes', Number(ctx.config['patienceMs']), tx)
+      },
+      vote(state, { from, body: { tx, yes } }, ctx) {
+        const decision = decided(ctx, tx)
+        if (decision !== null) return ctx.send(from, { type: 'decision', tx, decision })
+        const own = state.collecting.get(tx)
+        if (own === undefined) return decide(state, ctx, tx, rule.unknown())
+        if (!yes) return decide(state, ctx, tx, 'abort')
+        const votes = own.yes.includes(from) ? own.yes : [...own.yes, from].sort()
+        state.collecting.set(tx, { ...own, yes: votes })
+        if (rule.mayCommit(votes, ctx.peers)) decide(state, ctx, tx, 'commit')
+      },
+      inquire(state, { from, body: { tx } }, ctx) {
+        const decision = decided(ctx, tx)
+        if (decision !== null) return ctx.send(from, { type: 'decision', tx, decision })
+        if (!state.collecting.has(tx)) decide(state, ctx, tx, rule.unknown())
+      },
+      acknowledge(state, { from, body: { tx } }, ctx) {
+        const missing = state.unacknowledged.get(tx)
+        if (missing === undefined) return
+        keepOrForget(
+          state,
+          ctx,
+          tx,
+          missing.filter((name) => name !== from),
+        )
+      },
+    },
+    timers: {
+      /** The coordinator does not wait for ever. Until it has decided, it can abort. */
+      votes: (state, ctx, tx) => decide(state, ctx, String(tx), 'abort'),
+      repeat(state, ctx, arg) {
+        const tx = String(arg)
+        const decision = decided(ctx, tx)
+        for (const name of state.unacknowledged.get(tx) ?? [])
+          ctx.send(name, { type: 'decision', tx, decision })
+        ctx.arm('repeat', inquireMs(ctx), tx)
+      },
+    },
+  })
+}
+
+interface ParticipantState {
+  phase: Map<string, Phase>
+  /** The transaction that has locked each row. */
+  locks: Map<string, string>
+  /** The coordinator to ask about each transaction in doubt. */
+  coordinators: Map<string, string>
+  /** Messages `prepare` that wait for a locked row. */
+  waiting: { from: string; tx: string; row: string }[]
+}
+
+function participant(rule: TwoPhaseCommitRules) {
+  function vote(state: ParticipantState, ctx: Context, to: string, tx: string, row: string): void {
+    const choice = ctx.config['votes']
+    const yes = choice === 'any' ? ctx.pick([true, false]) : choice === 'yes'
+    ctx.disarm('patience', tx)
+    if (yes) {
+      state.phase.set(tx, 'prepared')
+      state.locks.set(row, tx)
+      ctx.disk.write(`phase ${tx}`, { phase: 'prepared', row, coordinator: to })
+      state.coordinators.set(tx, to)
+      rule.forceVote(ctx.disk)
+    }
+    // A No means abort. It is on disk before it is sent, so a crash cannot lose it.
+    if (!yes) decide(state, ctx, tx, 'abort')
+    sendVote(ctx, to, tx, yes)
+    if (yes) ctx.arm('inquire', inquireMs(ctx), tx)
+  }
+
+  function decide(state: ParticipantState, ctx: Context, tx: string, decision: Decision): void {
+    const locked = [...state.locks].find(([, holder]) => holder === tx)?.[0]
+    const row = locked ?? ctx.disk.read<TransactionRecord>(`phase ${tx}`)?.row ?? null
+    state.phase.set(tx, decision)
+    ctx.disarm('inquire', tx)
+    ctx.disk.write(`phase ${tx}`, { phase: decision, row, coordinator: null })
+    state.coordinators.delete(tx)
+    if (decision === 'commit') {
+      const last = ctx.disk.read<RowRecord>(`row ${row}`)
+      ctx.disk.write(`row ${row}`, { tx, times: last?.tx === tx ? last.times + 1 : 1 })
+    }
+    ctx.disk.sync()
+    announce(ctx, tx, decision, row)
+    state.waiting = state.waiting.filter((w) => w.tx !== tx)
+    if (locked === undefined) return
+    state.locks.delete(locked)
+    const next = state.waiting.findIndex((w) => rule.conflicts(w.row, locked))
+    if (next < 0) return
+    const [first] = state.waiting.splice(next, 1)
+    if (first !== undefined) vote(state, ctx, first.from, first.tx, first.row)
+  }
+
+  /** The participant has worked on `tx` before the run began. That work is only in memory, so a crash before the vote loses it. */
+  function work(state: ParticipantState, ctx: Context, tx: string): void {
+    state.phase.set(tx, 'working')
+    if (ctx.boot === 'first') ctx.arm('patience', Number(ctx.config['patienceMs']), tx)
+    else giveUp(state, ctx, tx)
+  }
+
+  /** A participant that has not voted has promised nothing, so it may abort alone. */
+  function giveUp(state: ParticipantState, ctx: Context, tx: string): void {
+    decide(state, ctx, tx, 'abort')
+    ctx.output({ type: 'vote', tx, yes: false })
+  }
+
+  return defineNode<ParticipantState, ToParticipant>({
+    start(ctx) {
+      const state: ParticipantState = {
+        phase: new Map(),
+        locks: new Map(),
+        coordinators: new Map(),
+        waiting: [],
+      }
+      for (const [tx, { phase, row, coordinator }] of readRecords(ctx)) {
+        state.phase.set(tx, phase)
+        if (phase === 'commit' || phase === 'abort') announce(ctx, tx, phase, row)
+        if (phase !== 'prepared' || row === null || coordinator === null) continue
+        state.locks.set(row, tx)
+        state.coordinators.set(tx, coordinator)
+        ctx.output({ type: 'vote', tx, yes: true })
+        ctx.arm('inquire', inquireMs(ctx), tx)
+      }
+      const open = ctx.config['open']
+      if (typeof open === 'string' && !state.phase.has(open)) work(state, ctx, open)
+      return state
+    },
+    on: {
+      prepare(state, { from, body: { tx, row } }, ctx) {
+        const phase = state.phase.get(tx) ?? 'working'
+        if (phase === 'prepared') return sendVote(ctx, from, tx, true)
+        if (phase !== 'working') return sendVote(ctx, from, tx, phase === 'commit')
+        const holder = [...state.locks].find(([locked]) => rule.conflicts(row, locked))?.[1]
+        if (holder === undefined) return vote(state, ctx, from, tx, row)
+        ctx.output({ type: 'wait', tx, for: holder })
+        if (!state.waiting.some((w) => w.tx === tx)) state.waiting.push({ from, tx, row })
+      },
+      decision(state, { from, body: { tx, decision } }, ctx) {
+        if (rule.isNew(state.phase.get(tx) ?? 'working', decision)) decide(state, ctx, tx, decision)
+        if (ctx.config['acks'] === 'yes') ctx.send(from, { type: 'acknowledge', tx })
+      },
+      read(_state, message, ctx) {
+        const { row } = message.body
+        ctx.reply(message, { type: 'read_ok', row, tx: ctx.disk.read<RowRecord>(`row ${row}`)?.tx ?? null })
+      },
+    },
+    timers: {
+      inquire(state, ctx, arg) {
+        const tx = String(arg)
+        const move = rule.inDoubt()
+        if (move === 'wait') return
+        if (move !== 'ask') return decide(state, ctx, tx, move)
+        ctx.send(state.coordinators.get(tx)!, { type: 'inquire', tx })
+        ctx.arm('inquire', inquireMs(ctx), tx)
+      },
+      patience: (state, ctx, tx) => giveUp(state, ctx, String(tx)),
+    },
+  })
+}
+
+type TransactionRecord = {
+  readonly phase: Phase
+  readonly row: string | null
+  readonly coordinator: string | null
+}
+
+/** The transaction that wrote a row last, and how often it was applied. */
+type RowRecord = { readonly tx: string; readonly times: number }
+
+function sendVote(ctx: Context, to: string, tx: string, yes: boolean): void {
+  ctx.output({ type: 'vote', tx, yes })
+  ctx.send(to, { type: 'vote', tx, yes })
+}
+
+/** Announces the decision that is on disk. After a restart it is announced again, because the crash may have come before that. */
+function announce(ctx: Context, tx: string, decision: Decision, row: string | null): void {
+  ctx.output({ type: 'decide', tx, decision })
+  const times = ctx.disk.read<RowRecord>(`row ${row}`)?.times
+  if (decision === 'commit' && times !== undefined) ctx.output({ type: 'effect', id: tx, times })
+}
+
+/** Reads the record of each transaction from disk. */
+function readRecords(ctx: Context): [string, TransactionRecord][] {
+  return ctx.disk
+    .keys()
+    .filter((key) => key.startsWith('phase '))
+    .map((key) => [key.slice('phase '.length), ctx.disk.read<TransactionRecord>(key)!])
+}
+
+function inquireMs(ctx: Context): number {
+  return Number(ctx.config['inquireMs'])
+}
+
+export const twoPhaseCommit = defineProtocol({
+  name: 'two-phase-commit',
+  source:
+    'Gray, Notes on Data Base Operating Systems, 1978; Bernstein, Hadzilacos & Goodman 1987, section 7.4',
+  says: 'a coordinator collects votes, forces one decision to disk, and sends it to all participants',
+  cluster: ['tm', 'rm1', 'rm2'],
+  rules,
+  roles: (rule) => ({ coordinator: coordinator(rule), participant: participant(rule) }),
+  params: {
+    votes: { default: 'yes', says: 'how participants vote: yes, no, or any (every combination is tried)' },
+    open: {
+      default: null,
+      says: 'a transaction on which the participants have worked before the run begins',
+    },
+    patienceMs: {
+      default: 100,
+      says: 'how long the coordinator waits for votes, and a participant for the prepare',
+    },
+    inquireMs: {
+      default: 200,
+      says: 'how often a participant in doubt asks, and how often a coordinator repeats a decision without acknowledgement',
+    },
+    acks: {
+      default: 'no',
+      says: 'yes: participants acknowledge a decision, and the coordinator then deletes its record (needs wire=fifo)',
+    },
+  },
+  assign(names, params) {
+    const coordinators = names.filter(
+      (name, i) => name.startsWith('tm') || (i === 0 && !names.some((n) => n.startsWith('tm'))),
+    )
+    const participants = names.filter((name) => !coordinators.includes(name))
+    if (participants.length === 0)
+      throw new RangeError(
+        'two-phase-commit needs a coordinator and at least one participant, such as: tm rm1 rm2',
+      )
+    const { votes = 'yes', open = null, patienceMs = 100, inquireMs = 200, acks = 'no' } = params
+    const assignment = (name: string): Assignment =>
+      coordinators.includes(name)
+        ? { role: 'coordinator', peers: participants, config: { patienceMs, inquireMs, acks } }
+        : {
+            role: 'participant',
+            peers: participants.filter((p) => p !== name),
+            config: { votes, open, patienceMs, inquireMs, acks },
+          }
+    return Object.fromEntries(names.map((name) => [name, assignment(name)]))
+  },
+  requests: {
+    begin: {
+      to: 'coordinator',
+      fields: { tx: 't1', row: 'a' },
+      says: 'runs a transaction that changes one row at every participant',
+    },
+    read: {
+      to: 'participant',
+      fields: { row: 'a' },
+      says: 'reads which transaction last committed on a row',
+    },
+  },
+  properties: [
+    ...atomicCommit(),
+    someCommit,
+    effectOnce,
+    noFracturedRead,
+    blockedRows,
+    waitsForEverything,
+    { ...noneVisible, byName: true },
+  ],
+  situations: [inDoubtParticipant],
+  label(body) {
+    if (body.type === 'forget') return `forgets ${String(body['tx'])}`
+    if (body.type === 'wait') return `${String(body['tx'])} waits for ${String(body['for'])}`
+    if (body.type === 'decision' || body.type === 'begin_ok') return String(body['decision'])
+    if (body.type === 'read_ok') return body['tx'] === null ? EMPTY_TEXT : String(body['tx'])
+    return commitLabel(body) ?? body.type
+  },
+  view(state, role) {
+    if (role === 'coordinator') {
+      const { collecting } = state as unknown as CoordinatorState
+      return { collecting: Object.fromEntries([...collecting].map(([tx, { yes }]) => [tx, yes])) }
+    }
+    const { phase, locks, waiting } = state as unknown as ParticipantState
+    return {
+      ...Object.fromEntries(
+        [...phase].map(([tx, now]) => [tx, now === 'prepared' ? 'prepared (in doubt)' : now]),
+      ),
+      ...(locks.size > 0 && { locked: [...locks].map(([row, tx]) => `row ${row} by ${tx}`) }),
+      ...(waiting.length > 0 && { waiting: waiting.map((w) => w.tx) }),
+    }
+  },
+})

@@ -1,0 +1,29 @@
+/** Flawed rules for two-phase commit. */
+import type { RuleOverride } from '../../world/model.ts'
+import { overrideOf } from '../shared/overrideOf.ts'
+
+const of = overrideOf('two-phase-commit')
+
+export const flawedTwoPhaseCommit: readonly RuleOverride[] = [
+  of('forceVote', 'never', 'a participant sends its Yes vote before the vote is on disk', () => {}),
+  of('forceDecision', 'never', 'the coordinator sends its decision before the decision is on disk', () => {}),
+  of(
+    'mayCommit',
+    'majority',
+    'a majority of Yes votes is enough',
+    (yes: readonly string[], all: readonly string[]) => yes.length * 2 > all.length,
+  ),
+  of('mayCommit', 'never', 'the coordinator never commits', () => false),
+  of('inDoubt', 'abort', 'a participant in doubt aborts after a while', () => 'abort'),
+  of('inDoubt', 'commit', 'a participant in doubt commits after a while', () => 'commit'),
+  of('inDoubt', 'wait', 'a participant in doubt waits and never asks', () => 'wait'),
+  of('isNew', 'always', 'a participant carries out a decision again if it arrives again', () => true),
+  of('conflicts', 'always', 'a transaction in doubt locks all rows', () => true),
+  of('unknown', 'commit', 'a coordinator without a record answers commit', () => 'commit'),
+  of(
+    'mayForget',
+    'at-once',
+    'the coordinator deletes its record as soon as it has sent the decision',
+    () => true,
+  ),
+]

@@ -1,0 +1,76 @@
+/** Flawed rules of XA: recovery jobs that settle too much, and resource managers that promise less than the standard. */
+
+import type { RuleOverride } from '../../world/model.ts'
+import { overrideOf } from '../shared/overrideOf.ts'
+import type { FoundBranch } from './xa.ts'
+
+const of = overrideOf('xa')
+
+export const flawedXa: readonly RuleOverride[] = [
+  of(
+    'recover',
+    'any-manager',
+    'the recovery job also rolls back the branches of other managers',
+    ({ isInProgress, isCommitted }: FoundBranch) =>
+      isInProgress ? null : isCommitted ? 'commit' : 'rollback',
+  ),
+  of(
+    'recover',
+    'in-progress',
+    'the recovery job also rolls back branches whose transaction is still in progress',
+    ({ isMine, isCommitted }: FoundBranch) => (!isMine ? null : isCommitted ? 'commit' : 'rollback'),
+  ),
+  of(
+    'recover',
+    'by-age',
+    'the recovery job rolls back each own branch that is old enough for it, and does not look at the log',
+    ({ isMine, isInProgress }: FoundBranch) => (!isMine || isInProgress ? null : 'rollback'),
+  ),
+  of(
+    'recover',
+    'commit-all',
+    'the recovery job commits each own branch that is prepared',
+    ({ isMine, isInProgress }: FoundBranch) => (!isMine || isInProgress ? null : 'commit'),
+  ),
+  of('recover', 'nothing', 'the recovery job settles nothing', () => null),
+  of('mayCommit', 'without-votes', 'the manager commits without waiting for anybody to prepare', () => true),
+  of(
+    'mayForget',
+    'first-answer',
+    'the manager deletes the commit from its log when the first resource manager has confirmed it',
+    (missing: readonly string[], all: readonly string[]) => missing.length < all.length,
+  ),
+  of(
+    'onUnknown',
+    'repeat',
+    'the manager sends a commit again when the answer is "unknown id"',
+    () => 'repeat',
+  ),
+  of(
+    'onDamage',
+    'says-nothing',
+    'the manager treats a branch that was settled against its decision as a success',
+    (_report: () => void, forget: () => void) => forget(),
+  ),
+  of(
+    'onDamage',
+    'forget-first',
+    'the manager says "forget" before it has reported the damage',
+    (report: () => void, forget: () => void) => {
+      forget()
+      report()
+    },
+  ),
+  of(
+    'outlivesConnection',
+    'never',
+    'a resource manager rolls back a prepared branch when its connection closes, as MySQL did before 5.7.7',
+    () => false,
+  ),
+  of(
+    'canPrepare',
+    'not-the-last',
+    'the last resource manager cannot prepare: it carries out its work at once',
+    (isLast: boolean) => !isLast,
+  ),
+]

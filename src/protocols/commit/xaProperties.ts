@@ -1,0 +1,76 @@
+/** What must hold of XA besides atomic commitment: damage done by hand is reported, and the log of a manager ends. */
+import { entriesOf, type GrowingRecord, growingRecord, lookUp, withValue } from '../../base/growingRecord.ts'
+import { property } from '../../world/property.ts'
+
+/** For each transaction: the decisions by hand, those of everybody else, and where damage was reported. */
+interface Decisions {
+  readonly [key: string]: readonly string[]
+  readonly byHand: readonly string[]
+  readonly others: readonly string[]
+  readonly reported: readonly string[]
+}
+
+const NOTHING: Decisions = { byHand: [], others: [], reported: [] }
+
+/** Nobody can prevent that somebody settles a branch against the decision. But the manager must say so. */
+export const damageReported = property<GrowingRecord<Decisions>>({
+  name: 'DamageReported',
+  says: 'Damage reported: if somebody settles a branch by hand and the others decide differently, a manager reports it in the end',
+  first: growingRecord(),
+  see(fold, seen) {
+    if (seen.kind !== 'output') return fold
+    const { type, tx, decision, at, byHand } = seen.body
+    const own = lookUp(fold, String(tx)) ?? NOTHING
+    const add = (key: string, value: string): GrowingRecord<Decisions> =>
+      own[key]!.includes(value)
+        ? fold
+        : withValue(fold, String(tx), { ...own, [key]: [...own[key]!, value].sort() })
+    if (type === 'report') return add('reported', String(at))
+    if (type !== 'decide') return fold
+    return byHand === true
+      ? add('byHand', `${String(decision)} ${seen.node}`)
+      : add('others', String(decision))
+  },
+  judge: {
+    kind: 'afterRepair',
+    open: (fold) =>
+      entriesOf(fold).flatMap(([tx, { byHand, others, reported }]) =>
+        byHand
+          .map((text) => text.split(' ') as [string, string])
+          .filter(
+            ([decision, node]) => others.some((other) => other !== decision) && !reported.includes(node),
+          )
+          .map(([decision, node]) => ({
+            node,
+            what: `a manager reports what ${node} did with ${tx}`,
+            why: `${node} was settled by hand: ${tx} ${decision}. The others decided differently, and no manager will ever report it`,
+            state: 'damage not reported',
+          })),
+      ),
+  },
+})
+
+/** A log that keeps a commit for ever grows without end. */
+export const logEnds = property<GrowingRecord<'committed' | 'forgotten'>>({
+  name: 'LogEnds',
+  says: 'Log ends: once all is repaired, each manager can delete its commits from its log',
+  first: growingRecord(),
+  see(fold, seen, cluster) {
+    if (seen.kind !== 'output' || cluster.roleOf[seen.node] !== 'manager') return fold
+    const tx = String(seen.body['tx'])
+    if (seen.body.type === 'erase') return withValue(fold, tx, 'forgotten')
+    return seen.body['decision'] === 'commit' ? withValue(fold, tx, 'committed') : fold
+  },
+  judge: {
+    kind: 'afterRepair',
+    open: (fold, cluster) =>
+      entriesOf(fold)
+        .filter(([, state]) => state === 'committed')
+        .map(([tx]) => ({
+          node: cluster.names[0]!,
+          what: `${tx} leaves the log`,
+          why: `everything was repaired, and ${tx} can never leave the log`,
+          state: 'in the log',
+        })),
+  },
+})

@@ -1,0 +1,113 @@
+/**
+ * Read repair: a read asks several replicas, sees which of them have an old copy, and sends them the newest one (DeCandia et al.,
+ * Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007, section 5).
+ */
+import { EMPTY_TEXT } from '../../base/emptyText.ts'
+import { type Context, defineNode, type OperationId } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { isLater, type Stamped } from './lastWriterWins.ts'
+import { convergence } from './replicaProperties.ts'
+
+const rules = {
+  /** Called when a read has found a replica with an old copy. */
+  behind: (repair: () => void): void => repair(),
+}
+
+type Message =
+  | { readonly type: 'put'; readonly value: string }
+  | { readonly type: 'get' }
+  | { readonly type: 'read'; readonly id: string }
+  | { readonly type: 'copy'; readonly id: string; readonly copy: Stamped }
+  | { readonly type: 'write'; readonly copy: Stamped }
+
+interface Read {
+  readonly id: string
+  readonly client: string
+  readonly op: OperationId | null
+  readonly copies: { readonly [node: string]: Stamped }
+}
+
+interface State {
+  copy: Stamped
+  /** The last read of a client. It stays after the answer, because other replicas may still send their copies. */
+  read: Read | null
+}
+
+function server(rule: typeof rules) {
+  function keep(state: State, copy: Stamped, ctx: Context): void {
+    if (!isLater(copy, state.copy)) return
+    state.copy = copy
+    ctx.disk.write('copy', copy)
+    ctx.disk.sync()
+    ctx.output({ type: 'holds', value: copy.value, heard: [] })
+  }
+
+  /** Called for each copy that arrives. The second copy answers the client. Replicas with an old copy get the newest one. */
+  function useCopies(state: State, ctx: Context): void {
+    const { read } = state
+    if (read === null) return
+    const copies = Object.entries(read.copies)
+    const newest = copies.map(([, copy]) => copy).reduce((a, b) => (isLater(b, a) ? b : a))
+    if (copies.length === 2)
+      ctx.reply({ from: read.client, op: read.op }, { type: 'get_ok', value: newest.value })
+    for (const [name, copy] of copies)
+      if (copies.length > 1 && isLater(newest, copy))
+        rule.behind(() =>
+          name === ctx.self ? keep(state, newest, ctx) : ctx.send(name, { type: 'write', copy: newest }),
+        )
+  }
+
+  return defineNode<State, Message>({
+    start(ctx) {
+      const copy = ctx.disk.read<Stamped>('copy') ?? { value: null, at: 0, by: '' }
+      ctx.output({ type: 'holds', value: copy.value, heard: [] })
+      return { copy, read: null }
+    },
+    on: {
+      put(state, message, ctx) {
+        keep(state, { value: message.body.value, at: state.copy.at + 1, by: ctx.self }, ctx)
+        ctx.broadcast({ type: 'write', copy: state.copy })
+        ctx.reply(message, { type: 'put_ok' })
+      },
+      get(state, { from, op }, ctx) {
+        const id = `${from}.${op?.n ?? 0}`
+        state.read = { id, client: from, op, copies: { [ctx.self]: state.copy } }
+        ctx.broadcast({ type: 'read', id })
+      },
+      read: (state, { from, body: { id } }, ctx) => ctx.send(from, { type: 'copy', id, copy: state.copy }),
+      copy(state, { from, body: { id, copy } }, ctx) {
+        if (state.read?.id !== id) return
+        state.read = { ...state.read, copies: { ...state.read.copies, [from]: copy } }
+        useCopies(state, ctx)
+      },
+      write: (state, { body: { copy } }, ctx) => keep(state, copy, ctx),
+    },
+  })
+}
+
+export const readRepair = defineProtocol({
+  name: 'read-repair',
+  source:
+    "DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007, section 5: read repair",
+  says: 'a write is sent to each replica once; a read repairs the replicas with an old copy',
+  cluster: ['a', 'b', 'c'],
+  rules,
+  roles: (rule) => ({ replica: server(rule) }),
+  requests: {
+    put: {
+      to: 'replica',
+      fields: { value: 'A' },
+      says: 'writes the value here, and sends it to the others once',
+    },
+    get: { to: 'replica', fields: {}, says: 'asks all replicas, and answers when two copies are known' },
+  },
+  properties: [convergence],
+  label(body) {
+    const copy = body['copy'] as Stamped | undefined
+    if (copy !== undefined) return `${body.type} ${String(copy.value ?? EMPTY_TEXT)}`
+    if (body.type === 'holds') return `holds ${String(body['value'] ?? EMPTY_TEXT)}`
+    if (body.type === 'get_ok') return String(body['value'] ?? EMPTY_TEXT)
+    return body.type === 'put' ? `put ${String(body['value'])}` : body.type
+  },
+  view: (state) => ({ holds: (state as unknown as State).copy.value ?? EMPTY_TEXT }),
+})

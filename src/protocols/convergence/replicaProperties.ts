@@ -1,0 +1,164 @@
+/**
+ * The properties of replicas that answer at once: they agree in the end, no update is lost, and no removed element comes back.
+ *
+ * A replica announces `{ type: 'holds', value, heard }` when its copy changes and after a restart. `heard` lists the updates that it
+ * knows (`Update`).
+ */
+
+import { canonicalText, type Json } from '../../base/canonical.ts'
+import { EMPTY_TEXT } from '../../base/emptyText.ts'
+import { type AnyProperty, property } from '../../world/property.ts'
+import type { Update } from './replica.ts'
+
+type Holds = { readonly value: Json; readonly heard: readonly Update[] }
+type Fold = { readonly [node: string]: Holds }
+
+const valueText = (value: Json): string =>
+  Array.isArray(value)
+    ? value.map(valueText).join(' ') || EMPTY_TEXT
+    : value === ''
+      ? '(empty)'
+      : String(value ?? EMPTY_TEXT)
+
+const follow = (fold: Fold, seen: Parameters<AnyProperty['see']>[1]): Fold => {
+  if (seen.kind !== 'output' || seen.body.type !== 'holds') return fold
+  const { value = null, heard } = seen.body
+  return { ...fold, [seen.node]: { value, heard: heard as unknown as readonly Update[] } }
+}
+
+const ids = (heard: readonly Update[]) => heard.map((one) => one.id).join(' ')
+
+export const strongConvergence = property<Fold>({
+  name: 'StrongConvergence',
+  says: 'Strong convergence: replicas that have heard of the same updates hold the same',
+  first: {},
+  see: follow,
+  judge: {
+    kind: 'always',
+    broken(fold) {
+      const nodes = Object.entries(fold)
+      for (const [a, one] of nodes)
+        for (const [b, other] of nodes)
+          if (
+            a < b &&
+            ids(one.heard) === ids(other.heard) &&
+            canonicalText(one.value) !== canonicalText(other.value)
+          )
+            return `${a} and ${b} have heard of the same updates; ${a} holds ${valueText(one.value)}, ${b} holds ${valueText(other.value)}`
+      return null
+    },
+  },
+})
+
+export const convergence = property<Fold>({
+  name: 'Convergence',
+  says: 'Convergence: when updates have stopped and everything is repaired, all replicas come to hold the same',
+  first: {},
+  see: follow,
+  judge: {
+    kind: 'afterRepair',
+    open(fold, { names }) {
+      const [first, ...rest] = names
+      const one = fold[first!]
+      return rest
+        .filter((name) => canonicalText(fold[name]?.value ?? null) !== canonicalText(one?.value ?? null))
+        .map((name) => ({
+          node: name,
+          what: `${name} agrees with ${first}`,
+          why: `${first} and ${name} never come to hold the same`,
+          state: `holds ${valueText(fold[name]?.value ?? null)}`,
+        }))
+    },
+  },
+})
+
+/** For a counter. */
+export const noLostCount = replicaProperty(
+  'NoLostUpdate',
+  'No lost update: every increment that a replica has heard of counts there',
+  (node, { value, heard }) => {
+    if (heard.length === 0 || heard.some((one) => one.f === 'put')) return null
+    const sum = heard.reduce((all, one) => all + Number(one.what) * (one.f === 'subtract' ? -1 : 1), 0)
+    return Number(value ?? 0) === sum
+      ? null
+      : `${node} has heard of updates that make ${sum}, and holds ${valueText(value)}`
+  },
+)
+
+/** For a set. */
+const noLostAdd = replicaProperty(
+  'NoLostUpdate',
+  'No lost update: an element is there if some add of it was seen by no remove',
+  (node, { value, heard }) => {
+    const lost = presentElements(heard).find((element) => !(value as readonly Json[]).includes(element))
+    return lost === undefined
+      ? null
+      : `${node} does not hold ${valueText(lost)}, and has heard of an add that no remove had seen`
+  },
+)
+
+export const noResurrection = replicaProperty(
+  'NoResurrection',
+  'No resurrection: what was removed is not there again unless somebody added it again',
+  (node, { value, heard }) => {
+    const here = presentElements(heard)
+    const back = (value as readonly Json[]).find((element) => !here.includes(element))
+    return back === undefined
+      ? null
+      : `${node} has heard that ${valueText(back)} was removed, and holds it${heard.some((one) => one.f === 'remove') ? ' again' : ''}`
+  },
+)
+
+/** Shows that tombstones are removed at all. Needs `notes` in each output. */
+export const tombstonesGo = property<{
+  readonly had: boolean
+  readonly notes: { readonly [node: string]: number }
+}>({
+  name: 'TombstonesGo',
+  says: 'Tombstones go: in some run there was a tombstone, and no replica has it any more',
+  first: { had: false, notes: {} },
+  see(fold, seen) {
+    if (seen.kind !== 'output' || seen.body.type !== 'holds') return fold
+    const own = Number(seen.body['notes'])
+    return { had: fold.had || own > 0, notes: { ...fold.notes, [seen.node]: own } }
+  },
+  judge: {
+    kind: 'sometimes',
+    shown: ({ had, notes }) => had && Object.values(notes).every((own) => own === 0),
+  },
+})
+
+/** The properties of a replicated set. */
+export function replicatedSet(): readonly AnyProperty[] {
+  return [strongConvergence, convergence, noLostAdd, noResurrection]
+}
+
+/** The elements of a set after these updates: those with an add that no remove had seen. */
+export function presentElements(heard: readonly Update[]): readonly Json[] {
+  const isSeen = (add: Update) =>
+    heard.some((one) => one.f === 'remove' && one.what === add.what && one.seen.includes(add.id))
+  return [...new Set(heard.filter((one) => one.f === 'add' && !isSeen(one)).map((one) => one.what))]
+}
+
+function replicaProperty(
+  name: string,
+  sentence: string,
+  wrong: (node: string, holds: Holds) => string | null,
+): AnyProperty {
+  return property<Fold>({
+    name,
+    says: sentence,
+    first: {},
+    see: follow,
+    judge: {
+      kind: 'always',
+      broken(fold) {
+        for (const [node, holds] of Object.entries(fold)) {
+          const why = wrong(node, holds)
+          if (why !== null) return why
+        }
+        return null
+      },
+    },
+  })
+}

@@ -1,0 +1,242 @@
+/**
+ * Anti-entropy by gossip: from time to time a site chooses another one at random, compares digests with it, and exchanges the
+ * rows that differ (Demers et al., Epidemic Algorithms for Replicated Database Maintenance, PODC 1987, sections 1.3 and 2).
+ */
+
+import { EMPTY_TEXT } from '../../base/emptyText.ts'
+import { ownValue } from '../../base/ownValue.ts'
+import { type Context, defineNode, type Message } from '../../node/node.ts'
+import type { Parameter, ProtocolDefinition } from '../../world/model.ts'
+import { assignAlike, defineProtocol } from '../../world/protocol.ts'
+import { isLater, type Stamped } from '../convergence/lastWriterWins.ts'
+import { loadOf } from '../shared/load.ts'
+import { gossipProperties } from './gossipProperties.ts'
+
+/** The value of each key, and when it was written. Null is a death certificate: the key was deleted. */
+export type Rows = { readonly [key: string]: Stamped }
+
+type Versions = { readonly [key: string]: Pick<Stamped, 'at' | 'by'> }
+
+export interface GossipRules {
+  readonly [name: string]: (...args: never[]) => unknown
+  /** The sites that the site `own` may contact, as indexes in the cluster. `where` has the position of each site. */
+  partners(own: number, where: readonly number[]): readonly number[]
+  /** True if the row that has arrived replaces the own one. */
+  wins(theirs: Stamped, mine: Stamped): boolean
+  /** The row that remains after a delete; null for none. */
+  remains(certificate: Stamped): Stamped | null
+  /** True if the timer `collect` removes death certificates. */
+  mayForget(): boolean
+  /** True if a site gossips again and again. */
+  again(): boolean
+}
+
+const rules: GossipRules = {
+  partners: (own, where) => where.flatMap((_, i) => (i === own ? [] : i)),
+  wins: isLater,
+  remains: (certificate) => certificate,
+  mayForget: () => false,
+  again: () => true,
+}
+
+type Change =
+  | { readonly type: 'put'; readonly key: string; readonly value: string }
+  | { readonly type: 'delete'; readonly key: string }
+
+type Request = Change | { readonly type: 'get'; readonly key: string }
+
+type Exchange =
+  /** The versions that the sender has, to get newer rows. With `push` the receiver also says which rows it needs. */
+  | { readonly type: 'digest'; readonly versions: Versions; readonly push: boolean }
+  /** Rows, and the keys of the rows that the sender needs. */
+  | { readonly type: 'rows'; readonly rows: Rows; readonly wants: readonly string[] }
+
+interface Site {
+  rows: Rows
+  /** The requests of clients that this site has carried out. A request that arrives twice is carried out once. */
+  done: readonly string[]
+}
+
+const NEVER: Stamped = { value: null, at: 0, by: '' }
+
+function site(rule: GossipRules) {
+  const { keep, change, startExchange: tell, digest, rows } = copyHandlers<Site>(rule)
+  return defineNode<Site, Exchange | Request>({
+    start(ctx) {
+      ctx.arm('gossip', Number(ctx.config['gossipMs']))
+      if (rule.mayForget()) ctx.arm('collect', Number(ctx.config['collectMs']))
+      return announceCopy(readCopy(ctx), ctx)
+    },
+    on: {
+      put(state, message, ctx) {
+        change(state, message, message.body.value, ctx)
+      },
+      delete(state, message, ctx) {
+        change(state, message, null, ctx)
+      },
+      get: ({ rows }, message, ctx) =>
+        ctx.reply(message, { type: 'get_ok', value: ownValue(rows, message.body.key)?.value ?? null }),
+      digest,
+      rows,
+    },
+    timers: {
+      gossip(state, ctx) {
+        const names = ctx.config['sites'] as readonly string[]
+        const where = names.map((_, i) => (ctx.config['where'] as readonly number[])[i] ?? i)
+        const partners = rule.partners(names.indexOf(ctx.self), where)
+        if (partners.length > 0) tell(state, names[ctx.pick(partners)]!, String(ctx.config['way']), ctx)
+        if (rule.again()) ctx.arm('gossip', Number(ctx.config['gossipMs']))
+      },
+      collect(state, ctx) {
+        state.rows = Object.fromEntries(Object.entries(state.rows).filter(([, row]) => row.value !== null))
+        keep(state, ctx)
+        ctx.arm('collect', Number(ctx.config['collectMs']))
+      },
+    },
+  })
+}
+
+/** The handlers of a copy, which `gossip` and `rumor` share: change it, store it, and exchange rows with another site. */
+export function copyHandlers<S extends Site>(rule: Pick<GossipRules, 'wins' | 'remains'>) {
+  const keep = (state: S, ctx: Context) => {
+    ctx.disk.write('copy', { rows: state.rows, done: state.done })
+    ctx.disk.sync()
+    announceCopy(state, ctx)
+  }
+  const merge = (state: S, theirs: Rows, ctx: Context) => {
+    const won = Object.entries(theirs).filter(([key, row]) =>
+      rule.wins(row, ownValue(state.rows, key) ?? NEVER),
+    )
+    if (won.length === 0) return
+    state.rows = { ...state.rows, ...Object.fromEntries(won) }
+    keep(state, ctx)
+  }
+  return {
+    keep,
+    merge,
+    /** Carries out the request of a client: writes the value, or deletes the key if it is null. Returns the changed keys. */
+    change(state: S, message: Message<Change>, value: string | null, ctx: Context): readonly string[] {
+      const { op, from, body } = message
+      const { key } = body
+      const id = op === null ? `${from}.0` : `${op.client}.${op.n}`
+      const isNew = !state.done.includes(id)
+      if (isNew) {
+        const row = { value, at: (ownValue(state.rows, key) ?? NEVER).at + 1, by: ctx.self }
+        const left = value === null ? rule.remains(row) : row
+        const others = Object.entries(state.rows).filter(([other]) => other !== key)
+        state.rows = Object.fromEntries(left === null ? others : [...others, [key, left]])
+        state.done = [...state.done, id].sort()
+        keep(state, ctx)
+      }
+      ctx.reply(message, { type: `${body.type}_ok` })
+      return isNew ? [key] : []
+    },
+    /** Begins an exchange. `way` is push (send own rows), pull (ask for newer rows) or push-pull (both). */
+    startExchange({ rows }: S, to: string, way: string, ctx: Context): void {
+      if (way === 'push') {
+        if (Object.keys(rows).length > 0) ctx.send(to, { type: 'rows', rows, wants: [] } as never)
+        return
+      }
+      const versions = Object.fromEntries(Object.entries(rows).map(([key, { at, by }]) => [key, { at, by }]))
+      ctx.send(to, { type: 'digest', versions, push: way === 'push-pull' })
+    },
+    digest(state: S, { from, body }: Message<Extract<Exchange, { type: 'digest' }>>, ctx: Context): void {
+      const theirs = (key: string): Stamped => ({ ...NEVER, ...ownValue(body.versions, key) })
+      const news = Object.entries(state.rows).filter(([key, row]) => rule.wins(row, theirs(key)))
+      const lacks = Object.keys(body.versions).filter((key) =>
+        rule.wins(theirs(key), ownValue(state.rows, key) ?? NEVER),
+      )
+      const wants = body.push ? lacks : []
+      if (news.length + wants.length > 0)
+        ctx.send(from, { type: 'rows', rows: Object.fromEntries(news), wants } as never)
+    },
+    rows(state: S, { from, body }: Message<Extract<Exchange, { type: 'rows' }>>, ctx: Context): void {
+      merge(state, body.rows, ctx)
+      const wanted = Object.entries(state.rows).filter(([key]) => body.wants.includes(key))
+      if (wanted.length > 0)
+        ctx.send(from, { type: 'rows', rows: Object.fromEntries(wanted), wants: [] } as never)
+    },
+  }
+}
+
+export function readCopy(ctx: Context): Site {
+  return ctx.disk.read<Site>('copy') ?? { rows: {}, done: [] }
+}
+
+/** Announces the rows of a copy that are not deleted, as `key=value`, sorted. Returns the state. */
+export function announceCopy<S extends Site>(state: S, ctx: Context): S {
+  ctx.output({ type: 'holds', value: liveRows(state.rows), heard: [] })
+  return state
+}
+
+function liveRows(rows: Rows): readonly string[] {
+  return Object.keys(rows)
+    .filter((key) => rows[key]!.value !== null)
+    .sort()
+    .map((key) => `${key}=${rows[key]!.value}`)
+}
+
+const words = (list: readonly string[]) => list.join(' ') || EMPTY_TEXT
+
+/** The text of rows in a picture. A death certificate is a cross. */
+function rowsText(rows: Rows): string {
+  return Object.keys(rows)
+    .sort()
+    .map((key) => (rows[key]!.value === null ? `†${key}` : `${key}=${rows[key]!.value}`))
+    .join(' ')
+}
+
+/** The fields that `gossip` and `rumor` share. */
+export function sites(params: { readonly [name: string]: Parameter }) {
+  return {
+    params,
+    assign: (names, given) => assignAlike('site', names, { ...given, sites: names }),
+    label(body) {
+      if (body.type === 'holds') return `holds ${words(body['value'] as readonly string[])}`
+      if (body.type === 'digest') return `has ${words(Object.keys(body['versions'] as Versions).sort())}`
+      if (body.type === 'rows') {
+        const wants = body['wants'] as readonly string[]
+        return [rowsText(body['rows'] as Rows), ...(wants.length > 0 ? [`want ${words(wants)}`] : [])]
+          .filter((part) => part !== '')
+          .join(', ')
+      }
+      if (body.type === 'rumor') return rowsText(body['rows'] as Rows)
+      if (body.type === 'get_ok') return String(body['value'] ?? EMPTY_TEXT)
+      if (body.type === 'put') return `${body['key']}=${body['value']}`
+      return body.type === 'delete' ? `delete ${body['key']}` : body.type
+    },
+    view: (state) => ({ holds: liveRows((state as unknown as Site).rows) }),
+    properties: gossipProperties(),
+  } satisfies Partial<ProtocolDefinition>
+}
+
+export const gossip = defineProtocol({
+  name: 'gossip',
+  source:
+    'Demers et al., Epidemic Algorithms for Replicated Database Maintenance, PODC 1987: anti-entropy and death certificates',
+  says: 'from time to time each site compares its copy with a random other one, and they exchange what differs',
+  cluster: ['a', 'b', 'c'],
+  rules,
+  roles: (rule) => ({ site: site(rule) }),
+  ...sites({
+    way: {
+      default: 'push-pull',
+      says: 'what the site that begins does: it sends its news (push), asks for news (pull), or does both (push-pull)',
+    },
+    gossipMs: { default: 100, says: 'how often a site gossips' },
+    collectMs: { default: 250, says: 'how often death certificates are removed, if a rule allows it' },
+    where: {
+      default: [],
+      says: 'the position of each site on a line, for rules that ask which sites are near',
+    },
+  }),
+  requests: {
+    put: { to: 'site', fields: { key: 'x', value: 'A' }, says: 'writes the value, here' },
+    delete: { to: 'site', fields: { key: 'x' }, says: 'deletes the key, here' },
+    get: { to: 'site', fields: { key: 'x' }, says: 'reads the value, here' },
+  },
+  // No value is written twice, so a value that appears again is the old one.
+  load: loadOf(8, (dice, i) =>
+    dice.chance(0.3) ? { type: 'delete', key: 'x' } : { type: 'put', key: 'x', value: `v${i}` },
+  ),
+})

@@ -1,0 +1,111 @@
+/**
+ * Rumour mongering: a site sends a new row to random other sites, and stops when enough of them knew it already. Anti-entropy then
+ * reaches the sites that were left out (Demers et al., PODC 1987, sections 1.4 and 1.5).
+ */
+import { type Context, defineNode } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { isLater, type Stamped } from '../convergence/lastWriterWins.ts'
+import { loadOf } from '../shared/load.ts'
+import { announceCopy, copyHandlers, type Rows, readCopy, sites } from './gossip.ts'
+
+interface RumorRules {
+  readonly [name: string]: (...args: never[]) => unknown
+  wins(theirs: Stamped, mine: Stamped): boolean
+  remains(certificate: Stamped): Stamped | null
+  /**
+   * True if a site also sends all its rows to a random other site from time to time (anti-entropy by push). The message is a
+   * rumour, so a row that the receiver had missed becomes a rumour again there.
+   */
+  backstop(): boolean
+}
+
+const rules: RumorRules = { wins: isLater, remains: (certificate) => certificate, backstop: () => true }
+
+type RumorMessage =
+  | { readonly type: 'put'; readonly key: string; readonly value: string }
+  | { readonly type: 'rumor'; readonly rows: Rows }
+  /** The answer to a rumour: the keys that the receiver knew already. */
+  | { readonly type: 'known'; readonly keys: readonly string[] }
+
+interface State {
+  rows: Rows
+  done: readonly string[]
+  /** The rumours that this site still sends, each with the number of sites that knew it already. */
+  hot: { [key: string]: number }
+}
+
+function site(rule: RumorRules) {
+  const copy = copyHandlers<State>(rule)
+  const markHot = (state: State, keys: readonly string[], ctx: Context) => {
+    for (const key of keys) state.hot[key] = 0
+    if (keys.length > 0) ctx.arm('rumor', Number(ctx.config['rumorMs']))
+  }
+  return defineNode<State, RumorMessage>({
+    start(ctx) {
+      if (rule.backstop()) ctx.arm('gossip', Number(ctx.config['gossipMs']))
+      return announceCopy({ ...readCopy(ctx), hot: {} }, ctx)
+    },
+    on: {
+      put(state, message, ctx) {
+        markHot(state, copy.change(state, message, message.body.value, ctx), ctx)
+      },
+      rumor(state, { from, body }, ctx) {
+        const before = state.rows
+        copy.merge(state, body.rows, ctx)
+        const news = Object.keys(body.rows).filter((key) => state.rows[key] !== before[key])
+        const known = Object.keys(body.rows).filter((key) => !news.includes(key))
+        markHot(state, news, ctx)
+        if (known.length > 0) ctx.send(from, { type: 'known', keys: known })
+      },
+      known(state, { body: { keys } }, ctx) {
+        for (const key of keys)
+          if (Object.hasOwn(state.hot, key) && losesInterest(state, key, ctx)) delete state.hot[key]
+        if (Object.keys(state.hot).length === 0) ctx.disarm('rumor')
+      },
+    },
+    timers: {
+      rumor(state, ctx) {
+        const told = Object.keys(state.hot).map((key) => [key, state.rows[key]!] as const)
+        if (told.length === 0) return
+        ctx.send(ctx.pick(ctx.peers), { type: 'rumor', rows: Object.fromEntries(told) })
+        ctx.arm('rumor', Number(ctx.config['rumorMs']))
+      },
+      gossip(state, ctx) {
+        if (Object.keys(state.rows).length > 0)
+          ctx.send(ctx.pick(ctx.peers), { type: 'rumor', rows: state.rows })
+        ctx.arm('gossip', Number(ctx.config['gossipMs']))
+      },
+    },
+  })
+}
+
+/** True if the site stops sending a rumour that another site knew already: after k such answers, or with probability 1/k. */
+function losesInterest({ hot }: State, key: string, ctx: Context): boolean {
+  const k = Number(ctx.config['k'])
+  if (ctx.config['loses'] === 'coin') return ctx.pick(Array.from({ length: k }, (_, i) => i === 0))
+  hot[key] = hot[key]! + 1
+  return hot[key]! >= k
+}
+
+export const rumor = defineProtocol({
+  name: 'rumor',
+  source:
+    'Demers et al., Epidemic Algorithms for Replicated Database Maintenance, PODC 1987, sections 1.4 and 1.5: rumor mongering, backed up by anti-entropy',
+  says: 'sites send new rows to random others, and stop when those know them already',
+  cluster: ['a', 'b', 'c'],
+  rules,
+  roles: (rule) => ({ site: site(rule) }),
+  ...sites({
+    k: {
+      default: 1,
+      says: 'after how many answers "known" a site stops; with a coin, it stops with probability 1/k',
+    },
+    loses: { default: 'counter', says: 'how a site loses interest: counter or coin' },
+    rumorMs: { default: 50, says: 'how often a site sends its new rows' },
+    gossipMs: { default: 500, says: 'how often a site sends all its rows to another one' },
+  }),
+  requests: {
+    put: { to: 'site', fields: { key: 'x', value: 'A' }, says: 'writes the value, here' },
+  },
+  load: loadOf(8, (_dice, i) => ({ type: 'put', key: 'x', value: `v${i}` })),
+})

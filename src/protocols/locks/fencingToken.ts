@@ -1,0 +1,165 @@
+/**
+ * Fencing token: a lock gives out leases with growing numbers. The storage knows nothing about leases, and refuses a write with
+ * a smaller number than one that it has seen (Kleppmann, How to do distributed locking, 2016). Chubby calls such a number a
+ * sequencer (Burrows 2006, section 2.4).
+ */
+import { type Context, defineNode, type Message } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { fencedStorage, storageRules } from './fencedStorage.ts'
+import { leaseParams } from './leaseCluster.ts'
+import { safeLeaseMs } from './leaseDuration.ts'
+import { type LockRules, lockRules } from './leaseLock.ts'
+import { fencedMonotonic, holdersProgress, singleGrant } from './leaseProperties.ts'
+import { numberedLock } from './numberedLock.ts'
+
+/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+interface FencingTokenRules extends LockRules {
+  /** True if the storage accepts a write with this token. `highest` is the largest token that it has seen. */
+  accepts(token: number, highest: number): boolean
+  /** True if a worker may send its write. Its lease ends at `untilMs`. */
+  mayUse(nowMs: number, untilMs: number): boolean
+}
+
+const rules: FencingTokenRules = {
+  ...lockRules,
+  accepts: storageRules.accepts,
+  mayUse: (nowMs, untilMs) => nowMs < untilMs,
+}
+
+type Put = { readonly type: 'put'; readonly value: string }
+type ToWorker =
+  | Put
+  | { readonly type: 'grant'; readonly id: string; readonly token: number }
+  | { readonly type: 'free' }
+  | { readonly type: 'written' | 'refused'; readonly token: number }
+
+interface WorkerState {
+  /** The number of restarts, and of requests since the last one. Together they make ids that are never used twice. */
+  life: number
+  questions: number
+  /** The writes of clients, oldest first. The worker does the first one now. */
+  puts: Message<Put>[]
+  /** The request for a lease that has no answer yet. */
+  asked: { readonly id: string; readonly askedMs: number } | null
+  /** The lease under which the first write was sent. */
+  lease: { readonly id: string; readonly token: number } | null
+}
+
+function worker(rule: FencingTokenRules) {
+  function ask(state: WorkerState, ctx: Context): void {
+    const id = `${ctx.self} ${state.life}.${++state.questions}`
+    state.lease = null
+    state.asked = { id, askedMs: ctx.now() }
+    ctx.send(String(ctx.config['lock']), { type: 'acquire', id })
+    ctx.arm('retry', Number(ctx.config['retryMs']))
+  }
+
+  function write({ puts, lease }: WorkerState, ctx: Context): void {
+    ctx.send(String(ctx.config['storage']), {
+      type: 'write',
+      token: lease!.token,
+      value: puts[0]!.body.value,
+    })
+    ctx.arm('retry', Number(ctx.config['retryMs']))
+  }
+
+  return defineNode<WorkerState, ToWorker>({
+    start(ctx) {
+      const life = (ctx.disk.read<number>('lives') ?? 0) + 1
+      ctx.disk.write('lives', life)
+      ctx.disk.sync()
+      if (ctx.boot === 'restart') ctx.output({ type: 'back' })
+      return { life, questions: 0, puts: [], asked: null, lease: null }
+    },
+    on: {
+      put(state, message, ctx) {
+        state.puts = [...state.puts, message]
+        ctx.output({ type: 'waits' })
+        if (state.puts.length === 1) ask(state, ctx)
+      },
+      grant(state, { body: { id, token } }, ctx) {
+        if (state.asked?.id !== id) return
+        const { termMs, drift } = ctx.config
+        const untilMs = state.asked.askedMs + safeLeaseMs(Number(termMs), Number(drift))
+        state.asked = null
+        if (!rule.mayUse(ctx.now(), untilMs)) return ask(state, ctx)
+        state.lease = { id, token }
+        write(state, ctx)
+      },
+      free(state, _message, ctx) {
+        if (state.asked !== null) ask(state, ctx)
+      },
+      written(state, { body: { token } }, ctx) {
+        if (state.lease?.token !== token) return
+        ctx.reply(state.puts[0]!, { type: 'put_ok' })
+        ctx.send(String(ctx.config['lock']), { type: 'release', id: state.lease.id })
+        ctx.disarm('retry')
+        state.lease = null
+        state.puts = state.puts.slice(1)
+        if (state.puts.length > 0) ask(state, ctx)
+        else ctx.output({ type: 'served' })
+      },
+      refused(state, { body: { token } }, ctx) {
+        if (state.lease?.token === token) ask(state, ctx)
+      },
+    },
+    timers: {
+      // Sends the write again with the same token, even if the lease is over, because only the storage knows whether it was written.
+      retry(state, ctx) {
+        if (state.lease === null) ask(state, ctx)
+        else write(state, ctx)
+      },
+    },
+  })
+}
+
+export const fencingToken = defineProtocol({
+  name: 'fencing-token',
+  source:
+    'Kleppmann, How to do distributed locking, 2016; Burrows, The Chubby Lock Service, OSDI 2006, section 2.4',
+  says: 'a lock whose leases are numbered; the storage refuses a write with a smaller number than one it has seen',
+  cluster: ['lock', 'storage', 'a', 'b'],
+  rules,
+  roles: (rule) => ({
+    lock: numberedLock(rule),
+    storage: fencedStorage({ ...storageRules, accepts: rule.accepts }),
+    worker: worker(rule),
+  }),
+  params: {
+    ...leaseParams,
+    retryMs: { default: 100, says: 'how long a worker waits before it asks again' },
+  },
+  tickMs: 20,
+  assign(names, { termMs = 40, maxDrift = 0.1, retryMs = 100 }) {
+    const [lock, storage, ...workers] = names
+    if (lock === undefined || storage === undefined || workers.length === 0)
+      throw new RangeError(
+        'fencing-token needs a lock, a storage and at least one worker, such as: lock storage a b',
+      )
+    safeLeaseMs(Number(termMs), Number(maxDrift))
+    const config = { lock, storage, termMs, drift: maxDrift, retryMs }
+    return {
+      [lock]: { role: 'lock', peers: workers, config: { termMs } },
+      [storage]: { role: 'storage', peers: workers, config: {} },
+      ...Object.fromEntries(
+        workers.map((name) => [name, { role: 'worker', peers: [lock, storage], config }]),
+      ),
+    }
+  },
+  requests: {
+    put: {
+      to: 'worker',
+      fields: { value: 'A' },
+      says: 'takes the lock, writes the value and gives the lock back',
+    },
+  },
+  properties: [fencedMonotonic, singleGrant, holdersProgress],
+  label(body) {
+    if (body.type === 'write') return `${String(body['value'])} under ${String(body['token'])}`
+    if (body.type === 'grant') return `grant ${String(body['token'])}`
+    if (body.type === 'granted') return `lease ${String(body['number'])} to ${String(body['to'])}`
+    if (body.type === 'ended') return `lease ${String(body['number'])} ended`
+    if (body.type === 'fenced') return `refused ${String(body['token'])}`
+    return body.type === 'wrote' ? `wrote under lease ${String(body['number'])}` : body.type
+  },
+})

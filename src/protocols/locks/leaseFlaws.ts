@@ -1,0 +1,108 @@
+/** Flawed rules for leases. */
+import type { RuleOverride } from '../../world/model.ts'
+import { overrideOf } from '../shared/overrideOf.ts'
+import { safeLeaseMs } from './leaseDuration.ts'
+import type { LeaseGrant } from './leases.ts'
+
+/** Half of the shortest term that the lesson has. */
+const PATIENCE_MS = 20
+
+const lease = overrideOf('leases')
+const writeLease = overrideOf('write-lease')
+const fencingToken = overrideOf('fencing-token')
+
+export const flawedLeases: readonly RuleOverride[] = [
+  lease(
+    'until',
+    'whole-term',
+    'the holder uses the whole term of the server',
+    ({ askedMs, termMs }: LeaseGrant) => askedMs + termMs,
+  ),
+  lease(
+    'until',
+    'one-clock',
+    'the holder allows only for the drift of its own clock',
+    ({ askedMs, termMs, drift }: LeaseGrant) => askedMs + termMs * (1 - drift),
+  ),
+  lease(
+    'until',
+    'from-arrival',
+    'the holder counts the term from the arrival of the grant',
+    ({ grantedMs, termMs, drift }: LeaseGrant) => grantedMs + safeLeaseMs(termMs, drift),
+  ),
+  lease(
+    'mayRead',
+    'to-the-end',
+    'the holder still uses the lease at the very moment of its end',
+    (nowMs: number, untilMs: number) => nowMs <= untilMs,
+  ),
+  lease('notes', 'never', 'the server does not remember who has a copy', () => false),
+  lease(
+    'patienceMs',
+    'short',
+    'a write waits only for a short time, even if a lease has not ended',
+    () => PATIENCE_MS,
+  ),
+  lease('mayRead', 'always', 'a cache uses its copy until the server recalls it', () => true),
+  lease('mayRead', 'never', 'every read asks the server', () => false),
+  lease(
+    'isDated',
+    'always',
+    'the server sends the date at which the lease ends, by its own clock',
+    () => true,
+  ),
+  lease(
+    'answered',
+    'everyone',
+    'a grant answers all waiting reads, even if its lease is over',
+    (_isLive: boolean, _waitedThen: number, waitNow: number) => waitNow,
+  ),
+  lease('mayWrite', 'at-once', 'the server writes at once, and tells the caches afterwards', () => true),
+  lease('mayGrant', 'always', 'the server grants leases while a write waits', () => true),
+  lease('expires', 'never', 'a lease ends only when its holder gives it back', () => false),
+  lease(
+    'recoverMs',
+    'at-once',
+    'a restarted server writes at once, although old leases may still be in use',
+    () => 0,
+  ),
+  lease(
+    'recoverMs',
+    'half-a-term',
+    'a restarted server waits for only half a term',
+    (termMs: number) => termMs / 2,
+  ),
+  writeLease(
+    'until',
+    'from-arrival',
+    'the holder counts the term from the arrival of the grant',
+    ({ grantedMs, termMs, drift }: LeaseGrant) => grantedMs + safeLeaseMs(termMs, drift),
+  ),
+  writeLease('mayUse', 'always', 'a holder uses its lease without looking at its clock', () => true),
+  writeLease('mayGrant', 'always', 'the server grants the lease to everybody who asks', () => true),
+  writeLease(
+    'keepsQuestions',
+    'always',
+    'a request that comes too early is stored, and granted when the lease is free',
+    () => true,
+  ),
+  writeLease('accepts', 'always', 'the server accepts every write, without checking the lease', () => true),
+  fencingToken(
+    'accepts',
+    'always',
+    'the storage accepts every write, without comparing the tokens',
+    () => true,
+  ),
+  fencingToken(
+    'mayUse',
+    'always',
+    'a worker uses its lock without looking at its clock (safe: the storage compares the tokens)',
+    () => true,
+  ),
+  fencingToken(
+    'keepsQuestions',
+    'always',
+    'a request that comes too early is stored, and granted when the lock is free',
+    () => true,
+  ),
+]

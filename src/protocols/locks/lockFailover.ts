@@ -1,0 +1,103 @@
+/**
+ * Lock failover: a lock in one server, and a copy in a replica that takes over when somebody thinks that the master is gone. Redis copies
+ * after it has answered, so the lock can be lost (Redis documentation, Distributed Locks with Redis).
+ */
+import { type Context, defineNode } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { singleBelief, workersProgress } from './lockProperties.ts'
+import { lockLabel, lockWorker, lockWorkerParams } from './lockWorker.ts'
+
+/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+interface LockFailoverRules {
+  readonly [name: string]: (...args: never[]) => unknown
+  /** True if the master says yes only when the replica has a copy of the lock. */
+  awaitsCopy(): boolean
+}
+
+const rules: LockFailoverRules = { awaitsCopy: () => true }
+
+interface Server {
+  lock: { readonly id: string; readonly worker: string; readonly untilMs: number } | null
+  isMaster: boolean
+}
+
+type ToServer =
+  | { readonly type: 'set' | 'del' | 'copied'; readonly id: string }
+  | { readonly type: 'copy'; readonly id: string; readonly worker: string }
+  | { readonly type: 'promote' }
+
+const untilMs = (ctx: Context) => ctx.now() + Number(ctx.config['termMs'])
+
+/** Stores the lock for a worker. Returns false if another one has it. */
+function take(state: Server, id: string, worker: string, ctx: Context): boolean {
+  if (state.lock !== null && state.lock.id !== id && ctx.now() < state.lock.untilMs) return false
+  state.lock = { id, worker, untilMs: untilMs(ctx) }
+  return true
+}
+
+const server = (rule: LockFailoverRules) =>
+  defineNode<Server, ToServer>({
+    start(ctx) {
+      const isMaster = ctx.config['replica'] !== null || ctx.disk.read('promoted') === true
+      // Its memory is empty after a restart, and a worker may still have the lock.
+      const unknown = { id: 'unknown', worker: 'unknown', untilMs: untilMs(ctx) }
+      return { lock: ctx.boot === 'restart' ? unknown : null, isMaster }
+    },
+    on: {
+      set(state, { from, body: { id } }, ctx) {
+        if (!state.isMaster) return
+        if (!take(state, id, from, ctx)) return ctx.send(from, { type: 'no', id })
+        const { replica } = ctx.config
+        if (replica !== null) ctx.send(String(replica), { type: 'copy', id, worker: from })
+        if (replica === null || !rule.awaitsCopy()) ctx.send(from, { type: 'yes', id })
+      },
+      del(state, { body: { id } }) {
+        if (state.lock?.id === id) state.lock = null
+      },
+      // A replica that has taken over stores no more copies, so the old master cannot say yes any more.
+      copy(state, { from, body: { id, worker } }, ctx) {
+        if (!state.isMaster && take(state, id, worker, ctx)) ctx.send(from, { type: 'copied', id })
+      },
+      copied(state, { body: { id } }, ctx) {
+        if (state.lock?.id === id) ctx.send(state.lock.worker, { type: 'yes', id })
+      },
+      promote(state, _message, ctx) {
+        state.isMaster = true
+        ctx.disk.write('promoted', true)
+        ctx.disk.sync()
+        ctx.output({ type: 'takes over' })
+      },
+    },
+  })
+
+export const lockFailover = defineProtocol({
+  name: 'lock-failover',
+  source:
+    'Redis documentation, Distributed Locks with Redis: Why Failover-based Implementations Are Not Enough',
+  says: 'a lock in one server with a copy in another, which can take over',
+  cluster: ['ann', 'bob', 'master', 'replica'],
+  rules,
+  roles: (rule) => ({ worker: lockWorker(() => 1), server: server(rule) }),
+  params: lockWorkerParams,
+  assign(names, config) {
+    const workers = names.slice(0, -2)
+    const [master, replica] = names.slice(-2)
+    if (master === undefined || replica === undefined || workers.length === 0)
+      throw new RangeError(
+        'lock-failover needs at least one worker, a master and a replica, such as: ann bob master replica',
+      )
+    const worker = { role: 'worker', peers: [master, replica], config }
+    return {
+      ...Object.fromEntries(workers.map((name) => [name, worker])),
+      [master]: { role: 'server', peers: [replica], config: { ...config, replica } },
+      [replica]: { role: 'server', peers: [master], config: { ...config, replica: null } },
+    }
+  },
+  requests: { promote: { to: 'server', fields: {}, says: 'takes over as the master' } },
+  load: (dice, { names }, forMs) =>
+    dice.chance(0.5)
+      ? [{ atMs: dice.integer(0, forMs), client: 'sentinel', to: names.at(-1)!, body: { type: 'promote' } }]
+      : [],
+  properties: [singleBelief, workersProgress],
+  label: lockLabel,
+})

@@ -1,0 +1,134 @@
+/**
+ * Lock store: workers take a lock, read a number, and write it plus one. The lock ends by itself after a time, so two workers can
+ * believe that they have it. The store has to refuse the older one (Kleppmann, How to do distributed locking, 2016).
+ */
+import { type Context, defineNode } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { fencedStorage, type StorageRules, storageRules } from './fencedStorage.ts'
+import { type LockRules, lockRules } from './leaseLock.ts'
+import { fencedMonotonic } from './leaseProperties.ts'
+import { doneLabel, noLostUpdate, workersProgress } from './lockProperties.ts'
+import { numberedLock } from './numberedLock.ts'
+
+type ToWorker =
+  | { readonly type: 'grant'; readonly id: string; readonly token: number }
+  | { readonly type: 'value'; readonly token: number; readonly value: number | null }
+  | { readonly type: 'written' | 'refused'; readonly token: number }
+
+interface Worker {
+  /** The number of restarts, and of requests for the lock since the last one. Together they make ids that are never used twice. */
+  life: number
+  asked: number
+  /** The number of the lock, or null while the worker waits for it. */
+  token: number | null
+  /** What it wants to write: what it has read, plus one. Null before it has read. */
+  value: number | null
+  /** How many updates it still has to make. */
+  left: number
+}
+
+const idOf = ({ life, asked }: Worker, ctx: Context) => `${ctx.self} ${life}.${asked}`
+
+/** Takes the lock for each update, and never looks at a clock. Without an answer it asks again. */
+const worker = defineNode<Worker, ToWorker>({
+  start(ctx) {
+    const life = (ctx.disk.read<number>('lives') ?? 0) + 1
+    ctx.disk.write('lives', life)
+    ctx.disk.sync()
+    const left = Number(ctx.config['times'])
+    const state: Worker = { life, asked: 0, token: null, value: null, left }
+    // It does not know any more what it has done, so it begins again.
+    if (ctx.boot === 'restart') ctx.output({ type: 'worked', left })
+    lock(state, ctx)
+    return state
+  },
+  on: {
+    grant(state, { body: { id, token } }, ctx) {
+      if (id !== idOf(state, ctx) || state.token !== null) return
+      state.token = token
+      goOn(state, ctx)
+    },
+    value(state, { body: { token, value } }, ctx) {
+      if (token !== state.token || state.value !== null) return
+      state.value = (value ?? 0) + 1
+      goOn(state, ctx)
+    },
+    written(state, { body: { token } }, ctx) {
+      if (token !== state.token) return
+      ctx.send(String(ctx.config['lock']), { type: 'release', id: idOf(state, ctx) })
+      state.left--
+      ctx.output({ type: 'worked', left: state.left })
+      if (state.left > 0) return lock(state, ctx)
+      // A late copy of the last grant has another id, so it does not begin an update.
+      Object.assign(state, { asked: state.asked + 1, token: null, value: null })
+      ctx.disarm('retry')
+    },
+    // Somebody has a newer lock, so what was read here may be old. The worker begins again when its timer fires.
+    refused(state, { body: { token } }) {
+      if (token === state.token) Object.assign(state, { token: null, value: null })
+    },
+  },
+  timers: {
+    retry: (state, ctx) => (state.token === null ? lock(state, ctx) : goOn(state, ctx)),
+  },
+})
+
+function lock(state: Worker, ctx: Context): void {
+  Object.assign(state, { asked: state.asked + 1, token: null, value: null })
+  ctx.send(String(ctx.config['lock']), { type: 'acquire', id: idOf(state, ctx) })
+  ctx.arm('retry', Number(ctx.config['retryMs']))
+}
+
+/** Reads, or writes what it has made of that. */
+function goOn({ token, value }: Worker, ctx: Context): void {
+  const store = String(ctx.config['store'])
+  ctx.send(store, value === null ? { type: 'read', token } : { type: 'write', token, value })
+  ctx.arm('retry', Number(ctx.config['retryMs']))
+}
+
+/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+interface LockStoreRules extends LockRules, StorageRules {}
+
+const rules: LockStoreRules = { ...lockRules, ...storageRules, keepsQuestions: () => true }
+
+export const lockStore = defineProtocol({
+  name: 'lock-store',
+  source: 'Kleppmann, How to do distributed locking, 2016',
+  says: 'workers take a lock, read a number and write it plus one; the store refuses who has an older lock',
+  cluster: ['ann', 'bob', 'lock', 'store'],
+  rules,
+  roles: (rule) => ({ lock: numberedLock(rule), store: fencedStorage(rule), worker }),
+  params: {
+    times: { default: 1, says: 'how many updates each worker makes' },
+    termMs: { default: 40, says: 'how long the lock lasts if nobody gives it back' },
+    retryMs: { default: 100, says: 'how long a worker waits before it asks again' },
+  },
+  assign(names, { times = 1, termMs = 40, retryMs = 100 }) {
+    const workers = names.slice(0, -2)
+    const [lock, store] = names.slice(-2)
+    if (lock === undefined || store === undefined || workers.length === 0)
+      throw new RangeError(
+        'lock-store needs at least one worker, a lock and a store, such as: ann bob lock store',
+      )
+    const config = { lock, store, times, retryMs }
+    return {
+      [lock]: { role: 'lock', peers: workers, config: { termMs } },
+      [store]: { role: 'store', peers: workers, config: {} },
+      ...Object.fromEntries(workers.map((name) => [name, { role: 'worker', peers: [lock, store], config }])),
+    }
+  },
+  properties: [noLostUpdate, fencedMonotonic, workersProgress],
+  label(body) {
+    const token = String(body['token'] ?? body['number'] ?? '')
+    if (body.type === 'acquire') return 'lock'
+    if (body.type === 'grant') return `lock ${token}`
+    if (body.type === 'granted') return `lock ${token} to ${String(body['to'])}`
+    if (body.type === 'ended') return `lock ${token} ended`
+    if (body.type === 'read') return `read under ${token}`
+    if (body.type === 'value') return String(body['value'] ?? 0)
+    if (body.type === 'write') return `${String(body['value'])} under ${token}`
+    if (body.type === 'wrote') return `wrote ${String(body['value'])}`
+    if (body.type === 'fenced') return `refused ${token}`
+    return body.type === 'worked' ? doneLabel(body) : body.type
+  },
+})

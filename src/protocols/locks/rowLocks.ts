@@ -1,0 +1,84 @@
+/**
+ * Row locks: transactions that read rows of a database, decide, and write one of them. The pessimistic way locks what it reads until it
+ * commits. The optimistic way lets the database compare versions at the end (Kung & Robinson 1981).
+ */
+import { defineProtocol } from '../../world/protocol.ts'
+import { doneLabel, noLostUpdate, noWriteSkew, workersProgress } from './lockProperties.ts'
+import { rowDatabase, rowReplica } from './rowDatabase.ts'
+import { type Decide, type RowLocksRules, transactionApp } from './transactionApp.ts'
+
+const rules: RowLocksRules = { locked: (rows) => rows, compared: (rows) => rows, readsReplica: () => false }
+
+const jobs: { readonly [job: string]: Decide } = {
+  /** Adds one to a counter that all apps share. */
+  count: (read, own) => read[own]!.value + 1,
+  /** Each app is a doctor on call, with a row that is 1. It goes home if somebody else stays. */
+  'go-home': (read, own) =>
+    Object.keys(read).some((row) => row !== own && read[row]!.value === 1) ? 0 : null,
+}
+
+const WAYS = ['pessimistic', 'optimistic']
+
+export const rowLocks = defineProtocol({
+  name: 'row-locks',
+  source: 'Kung & Robinson, On Optimistic Methods for Concurrency Control, ACM TODS 6(2), 1981',
+  says: 'transactions that read rows and write one, with locks or with versions',
+  cluster: ['ann', 'bob', 'database'],
+  rules,
+  roles: (rule) => ({ worker: transactionApp(rule, jobs), database: rowDatabase, replica: rowReplica }),
+  params: {
+    job: {
+      default: 'count',
+      says: 'what the transactions do: "count" adds one to a row, "go-home" leaves if another doctor is on call',
+    },
+    way: { default: 'pessimistic', says: '"pessimistic" locks rows, "optimistic" compares versions' },
+    replicas: { default: 0, says: 'how many of the last names are replicas of the database: 0 or 1' },
+    times: { default: 1, says: 'how many transactions each app makes' },
+    retryMs: { default: 100, says: 'how long an app waits for an answer before it asks again' },
+  },
+  assign(names, { job, way, replicas = 0, times = 1, retryMs = 100 }) {
+    const apps = names.slice(0, -1 - Number(replicas))
+    const [database, replica = null] = names.slice(apps.length)
+    if (database === undefined || apps.length === 0)
+      throw new RangeError('row-locks needs at least one app and a database, such as: ann bob database')
+    if (!Object.hasOwn(jobs, String(job)))
+      throw new RangeError(`the job is ${Object.keys(jobs).join(' or ')}, not ${String(job)}`)
+    if (!WAYS.includes(String(way)))
+      throw new RangeError(`the way is ${WAYS.join(' or ')}, not ${String(way)}`)
+    const isCount = job === 'count'
+    const reads = isCount ? ['counter'] : [...apps].sort()
+    const rows = Object.fromEntries(reads.map((row) => [row, { value: isCount ? 0 : 1, version: 0 }]))
+    const others = replica === null ? [] : [replica]
+    const app = (name: string) => ({
+      role: 'worker',
+      peers: [database, ...others],
+      config: {
+        database,
+        replica,
+        job: String(job),
+        way: String(way),
+        reads,
+        own: isCount ? 'counter' : name,
+        times,
+        retryMs,
+      },
+    })
+    return {
+      ...Object.fromEntries(apps.map((name) => [name, app(name)])),
+      [database]: { role: 'database', peers: others, config: { rows, replicas: others } },
+      ...(replica !== null && { [replica]: { role: 'replica', peers: [database], config: { rows } } }),
+    }
+  },
+  properties: [noLostUpdate, noWriteSkew, workersProgress],
+  label(body) {
+    if (body.type === 'lock' || body.type === 'read') return `${body.type} ${String(body['row'])}`
+    if (body.type === 'row' || body.type === 'copy')
+      return `${String(body['row'])} = ${String(body['value'])}`
+    if (body.type === 'wrote') return `${String(body['row'])} = ${String(body['value'])}`
+    if (body.type === 'waits') return `${String(body['app'])} waits for ${String(body['for'])}`
+    if (body.type === 'worked') return doneLabel(body)
+    if (body.type !== 'commit') return body.type
+    const write = body['write'] as { row: string; value: number } | null
+    return write === null ? 'commit' : `${write.row} = ${write.value}`
+  },
+})

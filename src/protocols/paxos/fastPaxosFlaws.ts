@@ -1,0 +1,44 @@
+/** Flawed rules for Fast Paxos. */
+import type { RuleOverride } from '../../world/model.ts'
+import { overrideOf } from '../shared/overrideOf.ts'
+import { countOf, type Sample } from './fastPaxos.ts'
+
+const of = overrideOf('fast-paxos')
+
+const majority = (n: number) => Math.floor(n / 2) + 1
+
+export const flawedFastPaxos: readonly RuleOverride[] = [
+  of('quorum', 'majority', 'a majority is enough in every ballot, also in a fast one', majority),
+  of(
+    'quorum',
+    'large-classic',
+    'a majority is enough in a fast ballot, and a classic one needs more acceptors (safe)',
+    (n: number, kind: 'classic' | 'fast') => (kind === 'fast' ? majority(n) : 2 * (n - majority(n)) + 1),
+  ),
+  of('quorum', 'all', 'a classic ballot waits for all acceptors', (n: number, kind: 'classic' | 'fast') =>
+    kind === 'fast' ? Math.ceil((3 * n) / 4) : n,
+  ),
+  of('isFast', 'always', 'after a collision the acceptors may again vote for any value', () => true),
+  of('mayVote', 'again', 'an acceptor votes for every value that it gets in a fast ballot', () => true),
+  of('asksFirst', 'never', 'a proposer opens a fast ballot without asking for promises', () => false),
+  of(
+    'chooseValue',
+    'first-vote',
+    'after a fast ballot, a proposer takes the first vote that it sees',
+    (votes: readonly string[]) => votes[0]!,
+  ),
+  of(
+    'chooseValue',
+    'majority',
+    'after a fast ballot, a proposer takes a value only if a majority of all acceptors reports it',
+    (votes: readonly string[], { acceptors }: Sample) =>
+      votes.find((value) => countOf(votes, value) >= majority(acceptors)) ?? null,
+  ),
+  of(
+    'chooseValue',
+    'whole-quorum',
+    'after a fast ballot, a proposer takes a value only if a whole fast quorum reports it',
+    (votes: readonly string[], { fastQuorum }: Sample) =>
+      votes.find((value) => countOf(votes, value) >= fastQuorum) ?? null,
+  ),
+]

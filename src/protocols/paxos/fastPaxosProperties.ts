@@ -1,0 +1,35 @@
+/** What people say about Fast Paxos, as properties. The protocol breaks both of them by design. */
+import { property } from '../../world/property.ts'
+
+/** Proposers announce `{ type: 'decide', value, ballot }`. */
+export const firstBallotDecides = property<string | null>({
+  name: 'FirstBallotDecides',
+  says: 'First ballot decides: nothing is decided in a later ballot',
+  byName: 'always',
+  first: null,
+  see(wrong, seen) {
+    if (seen.kind !== 'output' || seen.body.type !== 'decide' || wrong !== null) return wrong
+    const { value, ballot } = seen.body
+    return ballot === 0 ? null : `${seen.node} decided ${String(value)} in ballot ${String(ballot)}`
+  },
+  judge: { kind: 'always', broken: (wrong) => wrong },
+})
+
+type Conflict = { readonly proposed: readonly string[]; readonly wrong: string | null }
+
+/** Judged by the first ballot. A decision there, after two values were proposed, contradicts it. */
+export const conflictFallsBack = property<Conflict>({
+  name: 'ConflictFallsBack',
+  says: 'Conflict falls back: if two values were proposed, ballot 0 decides nothing',
+  byName: 'always',
+  first: { proposed: [], wrong: null },
+  see(fold, seen) {
+    if (seen.kind !== 'output' || fold.wrong !== null) return fold
+    const value = String(seen.body['value'])
+    if (seen.body.type === 'propose')
+      return fold.proposed.includes(value) ? fold : { ...fold, proposed: [...fold.proposed, value].sort() }
+    if (seen.body.type !== 'decide' || seen.body['ballot'] !== 0 || fold.proposed.length < 2) return fold
+    return { ...fold, wrong: `${fold.proposed.join(' and ')} were proposed, and ballot 0 decided ${value}` }
+  },
+  judge: { kind: 'always', broken: ({ wrong }) => wrong },
+})

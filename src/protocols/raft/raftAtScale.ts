@@ -1,0 +1,99 @@
+/** The replicated map of Raft with snapshots, batches, a pipeline, parallel writes and a timer for applying. Each is a part of its own, and off at first. */
+import { type AnyNode, type Body, type Context, defineNode } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { type ApplyLaterRules, type ApplyLaterState, applyLater } from './raftApplyLater.ts'
+import { type BatchRules, type BatchState, batches } from './raftBatches.ts'
+import type { ElectionMessage } from './raftElectionState.ts'
+import {
+  clientCommand,
+  emptyMap,
+  type ImageRules,
+  imageOfMap,
+  imageRules,
+  type KeyValueState,
+  keyValueMachine,
+  type RaftKeyValueRules,
+  type Request,
+  type RequestMessage,
+  raftKeyValue,
+} from './raftKeyValue.ts'
+import { type ParallelWriteRules, type ParallelWriteState, parallelWrite } from './raftParallelWrite.ts'
+import { pipeline } from './raftPipeline.ts'
+import { type ReplicationMessage, replication } from './raftReplication.ts'
+import { type InstallSnapshot, type SnapshotRules, snapshotRules, snapshots } from './raftSnapshots.ts'
+
+interface Rules
+  extends RaftKeyValueRules,
+    SnapshotRules,
+    ImageRules,
+    BatchRules,
+    ParallelWriteRules,
+    ApplyLaterRules<State> {}
+
+interface State extends KeyValueState, BatchState, ParallelWriteState, ApplyLaterState {}
+
+function server(rule: Rules): AnyNode {
+  const snapshot = snapshots<State>(rule, keyValueMachine<State>(rule), imageOfMap(rule))
+  const writing = parallelWrite<State>(rule)
+  const applying = applyLater<State>(rule, (state, ctx): void => log.applyCommitted(state, ctx))
+  const log = replication<State>(rule, {
+    ...snapshot.machine,
+    ...pipeline,
+    ...writing.machine,
+    ...applying.machine,
+  })
+  const batch = batches<State>(rule, log.submit)
+  const submit = (state: State, message: RequestMessage, ctx: Context) =>
+    batch.submit(state, ctx, clientCommand(message))
+
+  return defineNode<State, ElectionMessage | ReplicationMessage | InstallSnapshot | Request>({
+    start(ctx) {
+      const saved = snapshot.restore(ctx)
+      const first = { ...emptyMap(), batch: [], unstored: null, applies: false }
+      return { ...log.start(ctx, saved?.last), ...first, ...saved?.state }
+    },
+    on: {
+      ...log.on,
+      ...snapshot.on(log.heed),
+      read: submit,
+      write: submit,
+      cas: submit,
+    },
+    timers: { ...log.timers, ...batch.timers, ...writing.timers(log), ...applying.timers },
+  })
+}
+
+export const raftAtScale = defineProtocol({
+  ...raftKeyValue,
+  name: 'raft-at-scale',
+  source: 'Ongaro, Consensus: Bridging Theory and Practice, 2014, chapter 5 and section 10.2',
+  says: 'raft-kv with snapshots, batches, a pipeline, parallel writes and a timer for applying, each of them off at first',
+  rules: {
+    ...(raftKeyValue.rules as unknown as RaftKeyValueRules),
+    ...snapshotRules,
+    answerBatched: () => {},
+    countsStored: () => true,
+    answerCommitted: () => {},
+    ...imageRules,
+  } satisfies Rules,
+  roles: (rule) => ({ server: server(rule) }),
+  params: {
+    ...raftKeyValue.params,
+    snapshotEvery: {
+      default: 0,
+      says: 'after how many applied entries a server takes a snapshot; 0 for never',
+    },
+    batchMs: { default: 0, says: 'how long a leader collects requests for one batch; 0 for not at all' },
+    pipeline: {
+      default: false,
+      says: 'true if a leader sends each entry once, and does not wait for answers',
+    },
+    parallel: { default: false, says: 'true if a leader sends its entries before they are on its own disk' },
+    applyMs: { default: 0, says: 'how much later committed entries are applied; 0 for at once' },
+  },
+  label(body) {
+    if (body.type === 'InstallSnapshot') return `snapshot up to ${String(body['index'])}`
+    if (body.type === 'restore') return `state after ${String(body['index'])}`
+    return raftKeyValue.label?.(body as Body) ?? body.type
+  },
+})

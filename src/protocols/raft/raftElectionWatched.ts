@@ -1,0 +1,131 @@
+/** Raft's election with measurements: does somebody lead, do they stay, and how long is there no leader (Ongaro's thesis, chapter 9)? */
+import { type Context, defineNode } from '../../node/node.ts'
+import { assignAlike, defineProtocol } from '../../world/protocol.ts'
+import {
+  election,
+  electionView,
+  heartbeat,
+  type RaftElectionRules,
+  raftElectionRules,
+  raftLabel,
+  raftParams,
+} from './raftElection.ts'
+import type { ElectionMessage, ElectionState } from './raftElectionState.ts'
+import { deposedLearns, electionEnds, electionSafety, steadyLeader } from './raftProperties.ts'
+
+/** The time in which a server led, by its own clock. */
+export interface Reign {
+  readonly term: number
+  readonly fromMs: number
+  readonly toMs: number
+}
+
+interface State extends ElectionState {
+  /** True if this leader has failed. It then sends and receives nothing until another one leads. */
+  fallen: boolean
+  reigns: Reign[]
+}
+
+type Message =
+  | ElectionMessage
+  | { readonly type: 'AppendEntries'; readonly term: number }
+  | { readonly type: 'AppendEntriesResult'; readonly term: number }
+
+/** A server without a log. With `reignMs` a leader fails within that time, as if it had lost power. */
+function server(rule: RaftElectionRules) {
+  const vote = election<State>(rule, {
+    last: () => ({ term: 0, index: 0 }),
+    lead(state, ctx) {
+      ctx.output({ type: 'elected', term: state.currentTerm })
+      const reignMs = Number(ctx.config['reignMs'])
+      if (reignMs > 0) {
+        state.reigns.push({ term: state.currentTerm, fromMs: ctx.now(), toMs: 0 })
+        ctx.arm('fall', [0, reignMs])
+      }
+      sendHeartbeat(state, ctx)
+    },
+  })
+
+  function sendHeartbeat(state: State, ctx: Context): void {
+    ctx.broadcast({ type: 'AppendEntries', term: state.currentTerm })
+    heartbeat(ctx)
+  }
+
+  type Handler<Received> = (state: State, received: Received, ctx: Context) => unknown
+
+  /** Announces that a leader has stopped leading because of a message. */
+  const announceDeposed =
+    <Received>(handle: Handler<Received>) =>
+    (state: State, received: Received, ctx: Context) => {
+      const { role, currentTerm: term } = state
+      const refused = handle(state, received, ctx)
+      if (role === 'leader' && state.role !== 'leader') ctx.output({ type: 'deposed', term })
+      return refused as undefined
+    }
+
+  /** Ignores messages while the server has failed. */
+  const unlessFallen = <Received>(handle: Handler<Received>) =>
+    announceDeposed<Received>((state, received, ctx) =>
+      state.fallen ? ctx.refuse() : handle(state, received, ctx),
+    )
+
+  return defineNode<State, Message>({
+    start: (ctx) => ({ ...vote.start(ctx), fallen: false, reigns: [] }),
+    on: {
+      RequestVote: unlessFallen(vote.on.RequestVote),
+      RequestVoteResult: unlessFallen(vote.on.RequestVoteResult),
+      PreVote: unlessFallen(vote.on.PreVote),
+      PreVoteResult: unlessFallen(vote.on.PreVoteResult),
+      AppendEntries: announceDeposed((state, { from, body: { term } }, ctx) => {
+        const answer = () => ctx.send(from, { type: 'AppendEntriesResult', term: state.currentTerm })
+        if (state.fallen && term <= state.currentTerm) return ctx.refuse()
+        state.fallen = false
+        if (rule.isStale(term, state.currentTerm)) return rule.answersPast() ? answer() : ctx.refuse()
+        if (vote.seeTerm(state, ctx, term)) vote.remember(state, ctx)
+        vote.follow(state, ctx, from)
+        if (ctx.config['checkQuorum'] === true) answer()
+      }),
+      AppendEntriesResult: unlessFallen((state, { from, body: { term } }, ctx) => {
+        if (vote.seeTerm(state, ctx, term)) return vote.remember(state, ctx)
+        if (state.role !== 'leader' || term < state.currentTerm) return ctx.refuse()
+        vote.hear(state, from)
+      }),
+    },
+    timers: {
+      ...vote.timers,
+      election(state, ctx) {
+        const refused = vote.timers.election(state, ctx)
+        if (state.role === 'candidate') ctx.output({ type: 'stands', term: state.currentTerm })
+        return refused
+      },
+      heartbeat: sendHeartbeat,
+      fall(state, ctx) {
+        if (state.role !== 'leader') return ctx.refuse()
+        const last = state.reigns.length - 1
+        state.reigns[last] = { ...state.reigns[last]!, toMs: ctx.now() }
+        state.fallen = true
+        ctx.disarm('heartbeat')
+        if (ctx.config['checkQuorum'] === true) ctx.disarm('quorum')
+      },
+    },
+  })
+}
+
+export const raftElectionWatched = defineProtocol({
+  name: 'raft-election-watched',
+  source: 'Ongaro, Consensus: Bridging Theory and Practice, 2014, sections 3.4 and 9.1 to 9.4',
+  says: 'the election of Raft alone; leaders can fail, to measure how long the next election takes',
+  cluster: ['n1', 'n2', 'n3', 'n4', 'n5'],
+  rules: raftElectionRules,
+  roles: (rule) => ({ server: server(rule) }),
+  params: {
+    ...raftParams,
+    electionMs: { default: 150, says: 'the shortest election timeout' },
+    rangeMs: { default: 150, says: 'an election timeout is electionMs and a random part of this' },
+    reignMs: { default: 0, says: 'a leader fails within this time after its election; 0: never' },
+  },
+  assign: (names, params) => assignAlike('server', names, params),
+  properties: [electionSafety, electionEnds, steadyLeader, deposedLearns],
+  label: (body) => (body.type === 'stands' || body.type === 'deposed' ? '' : raftLabel(body)),
+  view: electionView,
+})

@@ -1,0 +1,191 @@
+/** Flawed rules for Raft: for the election, for the log, and for the map on the log. */
+import type { RuleOverride } from '../../world/model.ts'
+import { overrideOf } from '../shared/overrideOf.ts'
+import type { LastEntry } from './raftElectionState.ts'
+import type { Conflict, Entry } from './raftEntries.ts'
+
+const of = overrideOf('raft-log')
+
+const election: readonly RuleOverride[] = [
+  of('forceVote', 'never', 'a server sends its term and its vote before they are on disk', () => {}),
+  of('isFree', 'always', 'a server votes for every candidate of a term', () => true),
+  of('isFree', 'never', 'a server votes only for itself (safe, but nobody is ever elected)', () => false),
+  of(
+    'isMajority',
+    'half',
+    'half of the servers can elect a leader',
+    (votes: number, servers: number) => 2 * votes >= servers,
+  ),
+  of('mayCount', 'any-term', 'a candidate also counts votes of earlier terms', () => true),
+  of('isStale', 'never', 'a server follows the leader of an earlier term', () => false),
+  of(
+    'answersPast',
+    'never',
+    'a server ignores messages of earlier terms (safe, but an old leader may never learn that its term is over)',
+    () => false,
+  ),
+  of(
+    'timeoutMs',
+    'equal',
+    'all servers have the same election timeout (safe, but the votes are split for ever)',
+    (electionMs: number) => [electionMs, electionMs],
+  ),
+  of(
+    'heedsLeader',
+    'never',
+    'a heartbeat does not restart the election timeout (safe, but no leader lasts)',
+    () => false,
+  ),
+  of(
+    'askingTerm',
+    'next',
+    'with preVote, a server begins the next term when it asks for pre-votes (safe, but a server that comes back disturbs the leader)',
+    (currentTerm: number) => currentTerm + 1,
+  ),
+  of(
+    'mayStay',
+    'always',
+    'with checkQuorum, a leader stays although nobody answers it (safe, but nothing gets done)',
+    () => true,
+  ),
+  of(
+    'listens',
+    'always',
+    'with checkQuorum or preVote, a server that hears a leader still listens to candidates (safe, but they disturb the leader)',
+    () => true,
+  ),
+]
+
+const log: readonly RuleOverride[] = [
+  of('mayVote', 'any-log', 'a server votes for a candidate without comparing the logs', () => true),
+  of(
+    'mayVote',
+    'longer-log',
+    'a server votes for the longer log, whatever its last term is',
+    (candidate: LastEntry, own: LastEntry) => candidate.index >= own.index,
+  ),
+  of('forceLog', 'never', 'an entry counts for a majority before it is on disk', () => {}),
+  of('conflict', 'never', 'a follower appends entries without checking the entry before them', () => null),
+  of(
+    'conflict',
+    'length-only',
+    'a follower checks only the length of its log, and not the term of the entry before',
+    (own: readonly Entry[], prev: number) =>
+      prev > own.length ? { conflictTerm: 0, conflictIndex: own.length + 1 } : null,
+  ),
+  of(
+    'merge',
+    'replace',
+    'a follower replaces everything after prevLogIndex, even without a conflict',
+    (own: readonly Entry[], prev: number, entries: readonly Entry[]) => [...own.slice(0, prev), ...entries],
+  ),
+  of(
+    'merge',
+    'keep-own',
+    'a follower keeps all its entries, and adds only those beyond its log',
+    (own: readonly Entry[], prev: number, entries: readonly Entry[]) => [
+      ...own,
+      ...entries.slice(Math.max(0, own.length - prev)),
+    ],
+  ),
+  of(
+    'followerCommit',
+    'log-end',
+    'a follower commits up to the end of its log (safe here, because every message has all entries of the leader)',
+    (leaderCommit: number, _lastNew: number, lastIndex: number) => Math.min(leaderCommit, lastIndex),
+  ),
+  of(
+    'matched',
+    'all',
+    'a leader assumes that a follower that says yes has the whole log',
+    (_answered: number, lastIndex: number) => lastIndex,
+  ),
+  of(
+    'matched',
+    'nothing',
+    'a leader does not remember what its followers have (safe, but nothing is ever committed)',
+    () => 0,
+  ),
+  of(
+    'onMajority',
+    'highest',
+    'a leader commits up to the highest matchIndex, although only one server may have that entry',
+    (indexes: readonly number[]) => Math.max(...indexes),
+  ),
+  of(
+    'mayCommit',
+    'any-term',
+    'a leader commits every entry that a majority has, of earlier terms too (Figure 8)',
+    () => true,
+  ),
+  of(
+    'backtrack',
+    'one',
+    'nextIndex goes back by one after each rejection (safe, but slow)',
+    (nextIndex: number, _conflict: Conflict) => Math.max(1, nextIndex - 1),
+  ),
+  of(
+    'backtrack',
+    'never',
+    'nextIndex stays where it is after a rejection (safe, but a follower that lacks an entry never gets it)',
+    (nextIndex: number) => nextIndex,
+  ),
+]
+
+const map: readonly RuleOverride[] = [
+  of(
+    'refusalCode',
+    'definite',
+    'a server that does not lead says that the request will never take effect, although a copy may reach the leader',
+    () => 11,
+  ),
+  of('readsLog', 'never', 'every server answers reads from its own map', () => false),
+  of('isRepeated', 'never', 'a request that arrives twice takes effect twice', () => false),
+  of(
+    'isRepeated',
+    'last-only',
+    'a server recognises only the last request of a client, and not an earlier one that arrives late',
+    (n: number, last: number) => n === last,
+  ),
+]
+
+/** Without a log the rule `isStale` breaks nothing, because no vote changes. */
+function alone({ rule, says }: RuleOverride): string {
+  return rule === 'isStale' ? `${says} (safe without a log, but a new leader gives way)` : says
+}
+
+/** A leader of the map first appends an entry of its own, so no majority has an older entry without that one. */
+function behindFirst({ rule, says }: RuleOverride): string {
+  return rule === 'mayCommit'
+    ? `${says} (safe here, because a leader first appends an entry of its own)`
+    : says
+}
+
+export const flawedRaft: readonly RuleOverride[] = [
+  ...election.flatMap((reading) =>
+    ['raft-election', 'raft-election-watched'].map((protocol) => ({
+      ...reading,
+      protocol,
+      says: alone(reading),
+    })),
+  ),
+  ...election,
+  ...log,
+  of(
+    'firstEntry',
+    'no-op',
+    'a new leader first appends an entry of its own (safe, section 8)',
+    () => 'no-op',
+  ),
+  ...[...election, ...log, ...map].map((reading) => ({
+    ...reading,
+    protocol: 'raft-kv',
+    says: behindFirst(reading),
+  })),
+  overrideOf('raft-kv')(
+    'firstEntry',
+    'none',
+    'a new leader waits for a request (safe, but earlier entries wait too)',
+    () => null,
+  ),
+]

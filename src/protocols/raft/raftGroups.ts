@@ -1,0 +1,237 @@
+/** Many Raft groups on the same servers. Each has a log of its own, and a change that spans two groups is an entry in each. */
+import type { Json } from '../../base/canonical.ts'
+import { type Body, type Context, defineNode, type Message, type NodeDisk } from '../../node/node.ts'
+import { property } from '../../world/property.ts'
+import { assignAlike, defineProtocol } from '../../world/protocol.ts'
+import { answered } from '../shared/clients.ts'
+import { raftElectionRules, raftLabel, raftParams } from './raftElection.ts'
+import { type LogState, type Machine, raftLogRules, replication } from './raftReplication.ts'
+
+/** What an entry adds to accounts. `next` belongs to another group, and is sent there when the first part is done. */
+interface Booking {
+  readonly adds: readonly (readonly [account: string, amount: number])[]
+  readonly next: Booking | null
+}
+
+interface GroupState extends LogState {
+  balances: Map<string, number>
+}
+
+interface State {
+  groups: GroupState[]
+}
+
+interface Transfer {
+  readonly type: 'transfer'
+  readonly from: string
+  readonly to: string
+  readonly amount: number
+}
+
+/** All that one server tells another in one step, whichever groups it is about. */
+interface Bundle {
+  readonly type: 'Bundle'
+  readonly messages: readonly { readonly group: number; readonly body: Body }[]
+}
+
+const FIRST_BALANCES = { a: 100, b: 0 }
+
+/** The letter of an account says in which group it is. */
+function groupOf(account: string, ctx: Context): number {
+  return account.charCodeAt(0) % Number(ctx.config['groups'])
+}
+
+const accounts: Machine<GroupState> = {
+  apply(state, ctx, _index, { command }) {
+    if (command === 'no-op') return { type: 'transfer_ok' }
+    const { adds, next } = command as unknown as Booking
+    for (const [account, amount] of adds)
+      state.balances.set(account, (state.balances.get(account) ?? 0) + amount)
+    if (next !== null && state.role === 'leader')
+      ctx.send(ctx.self, { type: 'book', next: next as unknown as Json })
+    return { type: 'transfer_ok' }
+  },
+}
+
+const log = replication<GroupState>(
+  { ...raftElectionRules, ...raftLogRules, firstEntry: () => 'no-op' },
+  accounts,
+)
+
+type Handler = (state: GroupState, message: Message, ctx: Context) => unknown
+
+/** Runs something of one or more groups, and then sends one message to each server that was told anything. */
+function bundled(ctx: Context, run: (contextOf: (group: number) => Context) => void): void {
+  const messages = new Map<string, Bundle['messages']>()
+  run((group) =>
+    groupContext(ctx, group, (to, body) => messages.set(to, [...(messages.get(to) ?? []), { group, body }])),
+  )
+  for (const [to, list] of messages) ctx.send(to, { type: 'Bundle', messages: list as unknown as Json })
+}
+
+/** What a group sees of its server: a disk and timers of its own. With `coalesced` all heartbeats of a server share one timer. */
+function groupContext(ctx: Context, group: number, send: (to: string, body: Body) => void): Context {
+  const arg = (timer: string) => (timer === 'heartbeat' && ctx.config['coalesced'] === true ? null : group)
+  return {
+    self: ctx.self,
+    peers: ctx.peers,
+    config: ctx.config,
+    get boot() {
+      return ctx.boot
+    },
+    disk: groupDisk(ctx.disk, group),
+    send,
+    broadcast: (body) => {
+      for (const peer of ctx.peers) send(peer, body)
+    },
+    reply: (request, body) => ctx.reply(request, body),
+    arm: (timer, delayMs) => ctx.arm(timer, delayMs, arg(timer)),
+    disarm: (timer) => {
+      // Other groups of this server may still lead.
+      if (arg(timer) !== null) ctx.disarm(timer, group)
+    },
+    now: () => ctx.now(),
+    pick: (list) => ctx.pick(list),
+    sign: (value) => ctx.sign(value),
+    verify: (by, value, signature) => ctx.verify(by, value, signature),
+    output: (body) => ctx.output({ ...body, group }),
+    log: (...parts) => ctx.log(...parts),
+    refuse: () => ctx.refuse(),
+  }
+}
+
+function groupDisk(disk: NodeDisk, group: number): NodeDisk {
+  const own = (name: string) => `${name} of group ${group}`
+  return {
+    read: (key) => disk.read(own(key)),
+    write: (key, value) => disk.write(own(key), value),
+    keys: () => disk.keys(),
+    records: (name) => disk.records(own(name)),
+    torn: (name) => disk.torn(own(name)),
+    append: (name, record) => disk.append(own(name), record),
+    truncate: (name, length) => disk.truncate(own(name), length),
+    sync: () => disk.sync(),
+  }
+}
+
+const server = defineNode<State, Bundle | Transfer | { readonly type: 'total' }>({
+  start(ctx) {
+    const groups: GroupState[] = []
+    bundled(ctx, (contextOf) => {
+      for (let group = 0; group < Number(ctx.config['groups']); group++) {
+        const balances = Object.entries(FIRST_BALANCES).filter(([account]) => groupOf(account, ctx) === group)
+        groups.push({ ...log.start(contextOf(group)), balances: new Map(balances) })
+      }
+    })
+    return { groups }
+  },
+  on: {
+    Bundle(state, { from, body: { messages } }, ctx) {
+      bundled(ctx, (contextOf) => {
+        for (const { group, body } of messages) {
+          if (body.type === 'book') {
+            const next = body['next'] as unknown as Booking
+            const to = groupOf(next.adds[0]![0], ctx)
+            const client = { from: ctx.self, op: null }
+            log.submit(state.groups[to]!, contextOf(to), [{ client, command: next as unknown as Json }])
+          } else {
+            const handler = (log.on as unknown as { readonly [type: string]: Handler })[body.type]
+            handler?.(state.groups[group]!, { from, op: null, body }, contextOf(group))
+          }
+        }
+      })
+    },
+    transfer(state, { from: client, op, body: { from, to, amount } }, ctx) {
+      const [first, second] = [groupOf(from, ctx), groupOf(to, ctx)]
+      const isOne = first === second
+      const next: Booking = { adds: [[to, amount]], next: null }
+      const booking: Booking = {
+        adds: [[from, -amount], ...(isOne ? next.adds : [])],
+        next: isOne ? null : next,
+      }
+      bundled(ctx, (contextOf) =>
+        log.submit(state.groups[first]!, contextOf(first), [
+          { client: { from: client, op }, command: booking as unknown as Json },
+        ]),
+      )
+    },
+    total(state, message, ctx) {
+      const balances = state.groups.flatMap((group) => [...group.balances.values()])
+      ctx.reply(message, { type: 'total_ok', total: balances.reduce((sum, balance) => sum + balance, 0) })
+    },
+  },
+  timers: {
+    election: (state, ctx, group) =>
+      bundled(ctx, (contextOf) =>
+        log.timers.election(state.groups[Number(group)]!, contextOf(Number(group))),
+      ),
+    heartbeat: (state, ctx, one) =>
+      bundled(ctx, (contextOf) => {
+        for (const [group, own] of state.groups.entries())
+          if (own.role === 'leader' && (one === null || one === group))
+            log.timers.heartbeat(own, contextOf(group))
+      }),
+  },
+})
+
+/** Whoever adds up all accounts finds the money that was there at first. */
+const sumKept = property<string | null>({
+  name: 'SumKept',
+  says: 'Sum kept: whoever adds up all accounts finds the money that was there at first',
+  first: null,
+  see(wrong, seen) {
+    if (wrong !== null || seen.kind !== 'return' || seen.body.type !== 'total_ok') return wrong
+    const total = Number(seen.body['total'])
+    return total === 100 ? null : `${seen.op.client} added up all accounts, and found ${total} instead of 100`
+  },
+  judge: { kind: 'always', broken: (wrong) => wrong },
+})
+
+export const raftGroups = defineProtocol({
+  name: 'raft-groups',
+  source: 'Darnell, Scaling Raft, Cockroach Labs, 2015',
+  says: 'several Raft groups on the same servers, with accounts in each',
+  cluster: ['n1', 'n2', 'n3'],
+  rules: {},
+  roles: () => ({ server }),
+  params: {
+    electionMs: raftParams.electionMs,
+    heartbeatMs: raftParams.heartbeatMs,
+    terms: raftParams.terms,
+    groups: { default: 1, says: 'how many groups there are' },
+    coalesced: { default: false, says: 'true if all heartbeats from one server to another are one message' },
+  },
+  assign: (names, params) => assignAlike('server', names, params),
+  requests: {
+    transfer: {
+      to: 'server',
+      fields: { from: 'a', to: 'b', amount: 30 },
+      says: 'moves money from one account to another',
+    },
+    total: { to: 'server', fields: {}, says: 'adds up all accounts of this server' },
+  },
+  properties: [sumKept, answered],
+  label(body) {
+    const { type } = body
+    if (type === 'transfer')
+      return `${String(body['from'])} to ${String(body['to'])}: ${String(body['amount'])}`
+    if (type === 'total_ok') return `total ${String(body['total'])}`
+    if (type === 'elected') return `leads group ${String(body['group'])}`
+    if (type === 'append' || type === 'commit' || type === 'apply')
+      return `group ${String(body['group'])}: ${type} ${String(body['index'])}`
+    if (type !== 'Bundle') return raftLabel(body)
+    const messages = body['messages'] as unknown as Bundle['messages']
+    return messages.length === 1
+      ? `${raftLabel(messages[0]!.body)} of ${messages[0]!.group}`
+      : `${messages.length} messages`
+  },
+  view(state) {
+    const { groups } = state as unknown as State
+    return Object.fromEntries(
+      groups.map(({ role, balances }, group) => [
+        `group ${group}`,
+        `${role}: ${[...balances].map(([account, balance]) => `${account} ${balance}`).join(', ') || 'empty'}`,
+      ]),
+    )
+  },
+})

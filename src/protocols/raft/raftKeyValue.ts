@@ -1,0 +1,231 @@
+/** A replicated map on the log of Raft. Every request is an entry, and a request that arrives twice takes effect once (Ongaro's thesis, sections 6.3 and 6.4). */
+import type { Json } from '../../base/canonical.ts'
+import type { RandomStream } from '../../base/random.ts'
+import { type Body, type Context, defineNode, type OperationId } from '../../node/node.ts'
+import type { ProtocolDefinition } from '../../world/model.ts'
+import { assignAlike, defineProtocol } from '../../world/protocol.ts'
+import { linearizableMap } from '../shared/clients.ts'
+import { loadOf } from '../shared/load.ts'
+import { raftParams } from './raftElection.ts'
+import type { ElectionMessage } from './raftElectionState.ts'
+import { logLabel, logView } from './raftLog.ts'
+import { raftProgress } from './raftProgress.ts'
+import { raftSafety } from './raftProperties.ts'
+import {
+  type ClientCommand,
+  type LogState,
+  type Machine,
+  type RaftLogRules,
+  type ReplicationMessage,
+  raftLogRules,
+  replication,
+} from './raftReplication.ts'
+import { logSituations } from './raftSituations.ts'
+import type { Image } from './raftSnapshots.ts'
+
+/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+export interface RaftKeyValueRules extends RaftLogRules {
+  /** True if request `n` of a client was applied before. `lastApplied` is the last one that was. */
+  isRepeated(n: number, lastApplied: number): boolean
+  /** True if a read is an entry of the log. Otherwise a server answers it from its own map. */
+  readsLog(): boolean
+}
+
+const rules: RaftKeyValueRules = {
+  ...raftLogRules,
+  firstEntry: () => 'no-op',
+  // The result is unknown, because a copy of the request may still reach a leader.
+  refusalCode: () => 0,
+  isRepeated: (n, lastApplied) => n <= lastApplied,
+  readsLog: () => true,
+}
+
+export type Request =
+  | { readonly type: 'read'; readonly key: string }
+  | { readonly type: 'write'; readonly key: string; readonly value: Json }
+  | { readonly type: 'cas'; readonly key: string; readonly from: Json; readonly to: Json }
+
+/** The command of an entry: a request, and the operation of the client. */
+interface Command {
+  readonly op: OperationId | null
+  readonly request: Request
+}
+
+interface Session {
+  readonly n: number
+  readonly answer: Body
+}
+
+/** The state of a server with a map. */
+export interface KeyValueState extends LogState {
+  map: Map<string, Json>
+  /** For each client, the number and the answer of its last applied request. */
+  sessions: Map<string, Session>
+}
+
+export const emptyMap = (): Pick<KeyValueState, 'map' | 'sessions'> => ({
+  map: new Map(),
+  sessions: new Map(),
+})
+
+type Saved = readonly (readonly [string, Json])[]
+
+export interface ImageRules {
+  /** What a snapshot holds of the sessions. Without them a request that arrives again takes effect again. */
+  savedSessions(sessions: Saved): Saved
+}
+
+export const imageRules: ImageRules = { savedSessions: (sessions) => sessions }
+
+/** What a snapshot holds: everything that the entries have changed. That is the map, and what each client was answered last. */
+export function imageOfMap(rule: ImageRules): Image<KeyValueState> {
+  return {
+    take: ({ map, sessions }) => ({
+      map: [...map],
+      sessions: rule.savedSessions([...sessions] as unknown as Saved),
+    }),
+    restore(image) {
+      const { map, sessions } = image as unknown as { readonly map: Saved; readonly sessions: Saved }
+      return { map: new Map(map), sessions: new Map(sessions) as unknown as KeyValueState['sessions'] }
+    },
+  }
+}
+
+/** Applies the entries of the log to the map. */
+export function keyValueMachine<State extends KeyValueState>(
+  rule: Pick<RaftKeyValueRules, 'isRepeated'>,
+): Machine<State> {
+  return {
+    apply(state, _ctx, _index, { command }) {
+      // The first entry of a leader has no request.
+      if (typeof command === 'string') return { type: 'error', code: 13, text: command }
+      const { op, request } = command as unknown as Command
+      const session = op === null ? undefined : state.sessions.get(op.client)
+      if (op !== null && session !== undefined && rule.isRepeated(op.n, session.n)) return session.answer
+      const answer = carryOut(state.map, request)
+      if (op !== null) state.sessions.set(op.client, { n: op.n, answer })
+      return answer
+    },
+  }
+}
+
+/** The log entry for a request, and the client that waits for it. */
+export function clientCommand({ from, op, body }: RequestMessage): ClientCommand {
+  return { client: { from, op }, command: { op, request: body } as unknown as Json }
+}
+
+/** The request of a client, as a handler receives it. */
+export interface RequestMessage {
+  readonly from: string
+  readonly op: OperationId | null
+  readonly body: Request
+}
+
+function server(rule: RaftKeyValueRules) {
+  const log = replication<KeyValueState>(rule, keyValueMachine(rule))
+  const submit = (state: KeyValueState, message: RequestMessage, ctx: Context) =>
+    log.submit(state, ctx, [clientCommand(message)])
+
+  return defineNode<KeyValueState, ElectionMessage | ReplicationMessage | Request>({
+    start: (ctx) => ({ ...log.start(ctx), ...emptyMap() }),
+    on: {
+      ...log.on,
+      read: (state, message, ctx) =>
+        rule.readsLog() ? submit(state, message, ctx) : ctx.reply(message, carryOut(state.map, message.body)),
+      write: submit,
+      cas: submit,
+    },
+    timers: log.timers,
+  })
+}
+
+/** The answers are those of lin-kv in Maelstrom: error 20 if there is no such key, 22 if a `cas` finds another value. */
+export function carryOut(map: Map<string, Json>, request: Request): Body {
+  const { key } = request
+  const value = map.get(key) ?? null
+  switch (request.type) {
+    case 'read':
+      return value === null
+        ? { type: 'error', code: 20, text: `there is no ${key}` }
+        : { type: 'read_ok', value }
+    case 'write':
+      map.set(key, request.value)
+      return { type: 'write_ok' }
+    case 'cas':
+      if (value === null) return { type: 'error', code: 20, text: `there is no ${key}` }
+      if (JSON.stringify(value) !== JSON.stringify(request.from))
+        return { type: 'error', code: 22, text: `${key} is ${JSON.stringify(value)}` }
+      map.set(key, request.to)
+      return { type: 'cas_ok' }
+  }
+}
+
+export const raftKeyValue = defineProtocol({
+  name: 'raft-kv',
+  source: 'Ongaro, Consensus: Bridging Theory and Practice, 2014, chapter 6',
+  says: 'a map on a replicated log: reads and writes are entries, and each takes effect once',
+  cluster: ['n1', 'n2', 'n3'],
+  rules,
+  roles: (rule) => ({ server: server(rule) }),
+  params: raftParams,
+  assign: (names, params) => assignAlike('server', names, params),
+  requests: {
+    write: { to: 'server', fields: { key: 'x', value: 1 }, says: 'sets the value of a key' },
+    read: { to: 'server', fields: { key: 'x' }, says: 'reads the value of a key' },
+    cas: {
+      to: 'server',
+      fields: { key: 'x', from: 1, to: 2 },
+      says: 'sets the value of a key if it is `from`',
+    },
+  },
+  properties: [...raftSafety, raftProgress, linearizableMap],
+  situations: logSituations,
+  load: loadOf(16, drawRequest),
+  ...pictureOf(commandText),
+})
+
+/** What a picture shows of messages and states. `textOf` is the text of a command. */
+export function pictureOf(
+  textOf: (command: Json) => string,
+): Required<Pick<ProtocolDefinition, 'label' | 'view'>> {
+  return {
+    label(body) {
+      if (requestTypes.includes(body.type)) return requestText(body as unknown as Request)
+      if (body.type === 'read_ok') return JSON.stringify(body['value'])
+      return logLabel(body, textOf)
+    },
+    view(state) {
+      const { map } = state as unknown as KeyValueState
+      const values = [...map].map(([key, value]) => `${key}=${JSON.stringify(value)}`)
+      return { ...logView(state, textOf), map: values.join(' ') || 'empty' }
+    },
+  }
+}
+
+/** Chooses a random request for one of two keys. Every write has a new value, and a `cas` may find the value that it expects. */
+function drawRequest(dice: RandomStream, i: number): Request {
+  const key = dice.choose(['x', 'y'])
+  return dice.choose<Request>([
+    { type: 'read', key },
+    { type: 'write', key, value: i },
+    { type: 'cas', key, from: dice.integer(0, i), to: i },
+  ])
+}
+
+const requestTypes = ['read', 'write', 'cas']
+
+export function commandText(command: Json): string {
+  return typeof command === 'string' ? command : requestText((command as unknown as Command).request)
+}
+
+function requestText(request: Request): string {
+  const json = JSON.stringify
+  switch (request.type) {
+    case 'read':
+      return `${request.key}?`
+    case 'write':
+      return `${request.key}=${json(request.value)}`
+    case 'cas':
+      return `${request.key}:${json(request.from)}>${json(request.to)}`
+  }
+}

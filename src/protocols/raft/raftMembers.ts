@@ -1,0 +1,324 @@
+/** Raft whose servers can be added and removed while it works (Ongaro's thesis, chapter 4 and section 3.10). */
+import type { Json } from '../../base/canonical.ts'
+import { type Context, defineNode, type OperationId } from '../../node/node.ts'
+import { assignAlike, defineProtocol } from '../../world/protocol.ts'
+import type { ElectionMessage } from './raftElectionState.ts'
+import {
+  clientCommand,
+  commandText,
+  emptyMap,
+  type KeyValueState,
+  keyValueMachine,
+  pictureOf,
+  type RaftKeyValueRules,
+  type Request,
+  type RequestMessage,
+  raftKeyValue,
+} from './raftKeyValue.ts'
+import { changeDone } from './raftMembersProperties.ts'
+import {
+  type Client,
+  type LogState,
+  type Machine,
+  type ReplicationMessage,
+  replication,
+  termOf,
+} from './raftReplication.ts'
+
+/** The members of the cluster. While a joint change is under way, `before` has the old ones. */
+interface Configuration {
+  readonly members: readonly string[]
+  readonly before?: readonly string[] | undefined
+}
+
+/** What a leader knows when it is asked for a change. */
+interface Readiness {
+  /** True if an entry of its own term is committed. */
+  readonly hasCommitted: boolean
+  /** True if the last change is not committed yet. */
+  readonly isChanging: boolean
+  /** True if the new members have all committed entries. */
+  readonly haveLog: boolean
+}
+
+/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+export interface RaftMembersRules extends RaftKeyValueRules {
+  /** True if a change of so many servers needs joint consensus (4.3). */
+  needsBoth(changed: number): boolean
+  /** The groups that decide during a joint change: a majority in each of them. */
+  groups(members: readonly string[], before: readonly string[]): readonly (readonly string[])[]
+  /** True if a server uses the configuration at this index of its log. It does not wait until the entry is committed (4.1). */
+  isInForce(index: number, commitIndex: number): boolean
+  mayChange(leader: Readiness): boolean
+  /** True if a server may become a candidate. One whose removal is not committed may still be needed as leader (4.2.2). */
+  mayStand(isMember: boolean, isRemovalCommitted: boolean): boolean
+}
+
+const rules: RaftMembersRules = {
+  ...(raftKeyValue.rules as unknown as RaftKeyValueRules),
+  needsBoth: (changed) => changed > 1,
+  groups: (members, before) => [before, members],
+  isInForce: () => true,
+  mayChange: ({ hasCommitted, isChanging, haveLog }) => hasCommitted && !isChanging && haveLog,
+  mayStand: (isMember, isRemovalCommitted) => isMember || !isRemovalCommitted,
+}
+
+const configurationIn = (command: Json): Configuration | null =>
+  typeof command === 'object' && command !== null && 'members' in command
+    ? (command as unknown as Configuration)
+    : null
+
+const missingIn = (some: readonly string[], others: readonly string[]) =>
+  some.filter((name) => !others.includes(name))
+const isSame = (some: readonly string[], others: readonly string[]) =>
+  some.length === others.length && missingIn(some, others).length === 0
+
+type LoggedConfiguration = Configuration & { readonly index: number }
+
+/** What a server knows when it decides about its members. Index 1 is the first entry of its log. */
+interface MembershipView {
+  /** The configurations in its log, the latest one last. The first one has index 0: it is that of the first start. */
+  readonly configurations: readonly LoggedConfiguration[]
+  readonly commitIndex: number
+}
+
+interface LeaderView extends MembershipView {
+  readonly term: number
+  /** The term of the last committed entry. */
+  readonly committedTerm: number
+  /** The last entry that each other server has, as far as the leader knows. */
+  readonly matchIndex: { readonly [name: string]: number }
+}
+
+/** All decisions about members. The rest of the server does what they say. */
+export interface Membership {
+  /** A decision needs a majority in each of these groups. */
+  groups(view: MembershipView, ctx: Context): readonly (readonly string[])[]
+  /** The configuration that the leader logs next; null to wait. `wanted` are the members that somebody has asked for. */
+  next(view: LeaderView, wanted: readonly string[] | null, ctx: Context): Configuration | null
+  /** True if this server may lead, or become a candidate. */
+  mayLead(view: MembershipView, ctx: Context): boolean
+}
+
+const latestOf = ({ configurations }: MembershipView) => configurations.at(-1)!
+
+export function membershipOf(rule: RaftMembersRules): Membership {
+  return {
+    groups({ configurations, commitIndex }) {
+      const { members, before } = configurations.findLast(({ index }) => rule.isInForce(index, commitIndex))!
+      return before === undefined ? [members] : rule.groups(members, before)
+    },
+    next(view, wanted) {
+      const { index, members, before } = latestOf(view)
+      const isChanging = index > view.commitIndex
+      if (before !== undefined) return isChanging ? null : { members }
+      if (wanted === null || isSame(wanted, members)) return null
+      const added = missingIn(wanted, members)
+      const haveLog = added.every((name) => (view.matchIndex[name] ?? 0) >= view.commitIndex)
+      const hasCommitted = view.committedTerm === view.term
+      if (!rule.mayChange({ hasCommitted, isChanging, haveLog })) return null
+      const changed = added.length + missingIn(members, wanted).length
+      return rule.needsBoth(changed) ? { members: wanted, before: members } : { members: wanted }
+    },
+    mayLead({ configurations, commitIndex }, { self }) {
+      const isIn = ({ members, before = [] }: Configuration) => [...members, ...before].includes(self)
+      const committed = configurations.findLastIndex(({ index }) => index <= commitIndex)
+      return rule.mayStand(isIn(configurations.at(-1)!), !configurations.slice(committed).some(isIn))
+    },
+  }
+}
+
+/** A change that somebody has asked the leader of this term for. */
+interface Change {
+  readonly client: Client
+  readonly members: readonly string[]
+  readonly term: number
+}
+
+export interface MembersState extends LogState {
+  /** The changes that are not done yet, in the order in which they were asked for. */
+  changes: readonly Change[]
+  /** The last configuration that was applied. Only servers with snapshots have it: their log may begin after its entry. */
+  applied?: LoggedConfiguration
+}
+
+/** The members of the first start. */
+export const firstConfiguration = (ctx: Context): LoggedConfiguration => ({
+  index: 0,
+  members: ctx.config['members'] as readonly string[],
+})
+
+interface Received<B> {
+  readonly from: string
+  readonly op: OperationId | null
+  readonly body: B
+}
+
+export type MembersMessage =
+  | { readonly type: 'change'; readonly members: readonly string[] }
+  | { readonly type: 'transfer'; readonly to: string }
+  | { readonly type: 'TimeoutNow'; readonly term: number }
+
+type Replication<State extends LogState> = ReturnType<typeof replication<State>>
+
+/** What a server with a log needs so that its members can change. `log` is that log, which is made with `machine`. */
+export function changingMembers<State extends MembersState>(
+  membership: Membership,
+  log: () => Replication<State>,
+) {
+  const viewOf = (state: State, ctx: Context): MembershipView => {
+    const { applied = firstConfiguration(ctx), commitIndex } = state
+    const logged = state.log.flatMap(({ command }, i) => {
+      const found = configurationIn(command)
+      const index = state.lastIncluded.index + i + 1
+      return found === null || index <= applied.index ? [] : [{ index, ...found }]
+    })
+    return { configurations: [applied, ...logged], commitIndex }
+  }
+
+  /** Tells a client that its change is done, and logs what comes next. */
+  function proceed(state: State, ctx: Context): void {
+    const view = viewOf(state, ctx)
+    const { index, members, before } = latestOf(view)
+    const isStable = index <= state.commitIndex && before === undefined
+    const isLogged = (change: Change) => isSame(change.members, members)
+    state.changes = state.changes.filter(({ term }) => term === state.currentTerm)
+    while (isStable && state.changes[0] !== undefined && isLogged(state.changes[0])) {
+      ctx.reply(state.changes[0].client, { type: 'change_ok' })
+      state.changes = state.changes.slice(1)
+    }
+    if (!membership.mayLead(view, ctx)) {
+      log().stepDown(state, ctx)
+      // It does not lead any more, so those who wait get an error.
+      const waiting = state.changes.map(({ client }) => ({ client, command: null }))
+      state.changes = []
+      return log().submit(state, ctx, waiting)
+    }
+    const committedTerm = termOf(state, state.commitIndex)
+    const leader = { ...view, term: state.currentTerm, committedTerm, matchIndex: state.matchIndex }
+    const wanted = state.changes.find((change) => !isLogged(change))?.members ?? null
+    const next = membership.next(leader, wanted, ctx)
+    if (next !== null) log().submit(state, ctx, [{ client: null, command: next as unknown as Json }])
+  }
+
+  return {
+    /** The same machine, which now also applies changes of the members. */
+    machine: (machine: Machine<State>): Machine<State> => ({
+      ...machine,
+      apply(state, ctx, index, entry) {
+        const found = configurationIn(entry.command)
+        if (found === null) return machine.apply(state, ctx, index, entry)
+        if (state.applied !== undefined) state.applied = { index, ...found }
+        return { type: 'change_ok' }
+      },
+      groups: (state, ctx) => membership.groups(viewOf(state, ctx), ctx),
+      learners: (_state, ctx) => ctx.peers,
+      answered: (state, ctx) => proceed(state, ctx),
+    }),
+    mayLead: (state: State, ctx: Context) => membership.mayLead(viewOf(state, ctx), ctx),
+    on: {
+      change(state: State, { from, op, body }: Received<MembersMessage & { type: 'change' }>, ctx: Context) {
+        const members = [...new Set(body.members)].sort()
+        const unknown = missingIn(members, [ctx.self, ...ctx.peers])
+        const error = (text: string) => ctx.reply({ from, op }, { type: 'error', code: 12, text })
+        if (members.length === 0) return error('a cluster needs a member')
+        if (unknown.length > 0) return error(`there is no server ${unknown.join(', ')}`)
+        const client = { from, op }
+        if (state.role !== 'leader') return log().submit(state, ctx, [{ client, command: null }])
+        // The network may have copied the request.
+        const isKnown = state.changes.some((one) => one.client.from === from && one.client.op?.n === op?.n)
+        if (isKnown) return ctx.refuse()
+        state.changes = [...state.changes, { client, members, term: state.currentTerm }]
+        proceed(state, ctx)
+      },
+      /** The leader hands over to another server, which need not wait for its timer (3.10). */
+      transfer(
+        state: State,
+        { from, op, body: { to } }: Received<MembersMessage & { type: 'transfer' }>,
+        ctx: Context,
+      ) {
+        const client = { from, op }
+        if (state.role !== 'leader') return log().submit(state, ctx, [{ client, command: null }])
+        ctx.send(to, { type: 'TimeoutNow', term: state.currentTerm })
+        ctx.reply(client, { type: 'transfer_ok' })
+      },
+      TimeoutNow(state: State, { body }: Received<MembersMessage & { type: 'TimeoutNow' }>, ctx: Context) {
+        if (body.term !== state.currentTerm || state.role === 'leader') return ctx.refuse()
+        log().campaign(state, ctx)
+      },
+    },
+  }
+}
+
+type State = KeyValueState & MembersState
+
+/** A server with a map, whose members change as `membership` says. */
+export function membersServer(rule: RaftKeyValueRules, membership: Membership) {
+  const members = changingMembers<State>(membership, () => log)
+  const log: Replication<State> = replication(rule, members.machine(keyValueMachine(rule)))
+  const submit = (state: State, message: RequestMessage, ctx: Context) =>
+    log.submit(state, ctx, [clientCommand(message)])
+  return defineNode<State, ElectionMessage | ReplicationMessage | Request | MembersMessage>({
+    start: (ctx) => ({ ...log.start(ctx), ...emptyMap(), changes: [] }),
+    on: { ...log.on, ...members.on, read: submit, write: submit, cas: submit },
+    timers: {
+      ...log.timers,
+      /** A server that may not lead waits until it hears a leader again. */
+      election(state, ctx) {
+        if (members.mayLead(state, ctx)) return log.timers.election(state, ctx)
+      },
+    },
+  })
+}
+
+export const raftMembers = defineProtocol({
+  ...raftKeyValue,
+  name: 'raft-members',
+  source: 'Ongaro, Consensus: Bridging Theory and Practice, 2014, chapter 4',
+  says: 'raft-kv whose members can change: one server at a time, or any number by joint consensus',
+  cluster: ['n1', 'n2', 'n3', 'n4'],
+  rules,
+  roles: (rule) => ({ server: membersServer(rule, membershipOf(rule)) }),
+  params: {
+    ...raftKeyValue.params,
+    members: { default: 3, says: 'so many servers are members at the start; the others only get the log' },
+  },
+  assign(names, { members, ...params }) {
+    const first = names.slice(0, Number(members))
+    return assignAlike('server', names, { ...params, members: first })
+  },
+  requests: {
+    ...raftKeyValue.requests,
+    change: {
+      to: 'server',
+      fields: { members: ['n1', 'n2', 'n3'] },
+      says: 'changes the members of the cluster',
+    },
+    transfer: { to: 'server', fields: { to: 'n2' }, says: 'asks the leader to hand over to this server' },
+  },
+  properties: [...raftKeyValue.properties, changeDone],
+  load(dice, cluster, forMs) {
+    const changes = Array.from({ length: dice.integer(0, 3) }, (_, i) => {
+      const members = cluster.names.filter(() => dice.chance(0.6))
+      const atMs = dice.integer(0, Math.floor(forMs))
+      // Only the leader carries it out, so all servers are asked.
+      return cluster.names.map((to) => ({
+        atMs,
+        client: `ops${i + 1} at ${to}`,
+        to,
+        body: { type: 'change', members },
+      }))
+    })
+    return [...raftKeyValue.load!(dice, cluster, forMs), ...changes.flat()]
+  },
+  ...pictureOf((command) => {
+    const found = configurationIn(command)
+    return found === null ? commandText(command) : textOf(found)
+  }),
+})
+
+/** `{n1 n2 n3}`; during a joint change `{n1 n2 n3}+{n3 n4 n5}`. */
+function textOf({ members, before }: Configuration): string {
+  const text = (names: readonly string[]) => `{${names.join(' ')}}`
+  return before === undefined ? text(members) : `${text(before)}+${text(members)}`
+}

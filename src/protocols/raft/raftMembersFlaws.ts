@@ -1,0 +1,51 @@
+/** Flawed rules for changes of Raft's members. */
+import { overrideOf } from '../shared/overrideOf.ts'
+
+const of = overrideOf('raft-members')
+
+interface Readiness {
+  readonly hasCommitted: boolean
+  readonly isChanging: boolean
+  readonly haveLog: boolean
+}
+
+export const flawedMembers = [
+  of('needsBoth', 'never', 'a leader changes any number of members in one step', () => false),
+  of(
+    'groups',
+    'together',
+    'during a joint change a majority of the old and new members together is enough',
+    (members: readonly string[], before: readonly string[]) => [[...new Set([...before, ...members])]],
+  ),
+  of(
+    'isInForce',
+    'committed',
+    'a server uses a new configuration only when it knows that the entry is committed',
+    (index: number, commitIndex: number) => index <= commitIndex,
+  ),
+  of(
+    'mayChange',
+    'new-leader',
+    'a new leader changes the members before an entry of its own term is committed (the mistake of 2014)',
+    ({ isChanging, haveLog }: Readiness) => !isChanging && haveLog,
+  ),
+  of(
+    'mayChange',
+    'again',
+    'a leader begins the next change before the last one is committed',
+    ({ hasCommitted, haveLog }: Readiness) => hasCommitted && haveLog,
+  ),
+  of(
+    'mayChange',
+    'empty-log',
+    'a new member counts before it has the log (safe, but the cluster may stop until it has)',
+    ({ hasCommitted, isChanging }: Readiness) => hasCommitted && !isChanging,
+  ),
+  of('mayChange', 'never', 'a leader never begins a change (safe, but nothing changes)', () => false),
+  of(
+    'mayStand',
+    'members',
+    'a server that is no member by its own log does not lead, and is no candidate (safe, but the cluster may stay without a leader)',
+    (isMember: boolean) => isMember,
+  ),
+]

@@ -1,0 +1,81 @@
+/** Progress of Raft: somebody leads, the entries of the leader are committed, and every server applies them. */
+import type { Cluster, Obligation, Observation } from '../../world/property.ts'
+import { property } from '../../world/property.ts'
+
+/*
+ * Servers announce the same outputs as for the safety properties (raftProperties.ts). They also announce `restore { index }` when
+ * a snapshot replaces all entries up to that index.
+ */
+
+type Progress = {
+  /** The latest leader, and the last entry of its own term; null before the first election. */
+  readonly leader: { readonly node: string; readonly term: number; readonly last: number } | null
+  /** The last entry that this leader has committed. */
+  readonly committed: number
+  /** The last entry that each server has applied. */
+  readonly applied: { readonly [node: string]: number }
+}
+
+export const leaderElected = property<boolean>({
+  name: 'LeaderElected',
+  says: 'Leader elected: once all is repaired, somebody is elected in the end',
+  byName: true,
+  first: false,
+  see: (fold, seen) => fold || (seen.kind === 'output' && seen.body.type === 'elected'),
+  judge: { kind: 'afterRepair', open: (isElected, cluster) => (isElected ? [] : [noLeader(cluster)]) },
+})
+
+/**
+ * Judges only the latest leader and the entries of its own term. It may remove the entries of earlier leaders, or commit them later
+ * together with its own.
+ */
+export const raftProgress = property<Progress>({
+  name: 'Progress',
+  says: 'Progress: once all is repaired, somebody leads, and all servers apply what it has logged',
+  byName: true,
+  first: { leader: null, committed: 0, applied: {} },
+  see(fold, seen) {
+    return seen.kind === 'output' ? follow(fold, seen) : fold
+  },
+  judge: {
+    kind: 'afterRepair',
+    open({ leader, committed, applied }, cluster) {
+      if (leader === null) return [noLeader(cluster)]
+      if (leader.last > committed)
+        return [obligation(leader.node, 'commits what it has logged', `it is entry ${leader.last}`)]
+      return cluster.names
+        .filter((name) => (applied[name] ?? 0) < committed)
+        .map((name) => obligation(name, 'applies what is committed', `it is entry ${committed}`))
+    },
+  },
+})
+
+function follow(fold: Progress, { node, body }: Observation & { kind: 'output' }): Progress {
+  const [index, term] = [Number(body['index']), Number(body['term'])]
+  const { leader, committed, applied } = fold
+  switch (body.type) {
+    case 'elected':
+      return leader !== null && term <= leader.term
+        ? fold
+        : { ...fold, leader: { node, term, last: 0 }, committed: 0 }
+    case 'append':
+      return leader?.node === node && leader.term === term
+        ? { ...fold, leader: { ...leader, last: index } }
+        : fold
+    case 'commit':
+      return index <= committed || leader?.term !== body['by'] ? fold : { ...fold, committed: index }
+    case 'apply':
+    case 'restore':
+      return index <= (applied[node] ?? 0) ? fold : { ...fold, applied: { ...applied, [node]: index } }
+    default:
+      return fold
+  }
+}
+
+function noLeader({ names }: Cluster): Obligation {
+  return { node: names[0]!, what: 'somebody leads', why: 'nobody is ever elected', state: 'no leader' }
+}
+
+function obligation(node: string, what: string, which: string): Obligation {
+  return { node, what: `${node} ${what}`, why: `${node} never ${what}: ${which}`, state: 'waits' }
+}

@@ -1,0 +1,43 @@
+/** Flawed rules of reads beside Raft's log. */
+import { overrideOf } from '../shared/overrideOf.ts'
+
+const of = overrideOf('raft-reads')
+
+export const flawedReads = [
+  of(
+    'confirmedUpTo',
+    'arrival',
+    'an answer that arrives after a read confirms the leader, although the answered message left before the read',
+    (_askedBefore: number, askedNow: number) => askedNow,
+  ),
+  of(
+    'knowsCommitted',
+    'at-once',
+    'a new leader answers reads before it has committed an entry of its own term',
+    () => true,
+  ),
+  of(
+    'isUpToDate',
+    'committed',
+    'a server answers a read when it knows that the entry is committed, and has not applied it yet',
+    (index: number, _lastApplied: number, commitIndex: number) => commitIndex >= index,
+  ),
+  of(
+    'isUpToDate',
+    'always',
+    'a server answers a read from the map that it has, and waits for no entry',
+    () => true,
+  ),
+  of(
+    'asksAgain',
+    'never',
+    'a server asks only once for an index, although the leader may have been replaced (safe, but some reads never get an answer)',
+    () => false,
+  ),
+  of(
+    'mayHavePromised',
+    'never',
+    'a server that was down for a moment votes at once, although it may have answered a leader just before',
+    () => false,
+  ),
+]

@@ -1,0 +1,35 @@
+/** A register on one server. Clients of a linearizable register cannot tell it from this one (after the example of Stateright). */
+import { EMPTY_TEXT } from '../../base/emptyText.ts'
+import { defineNode } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { available, linearizableRegister } from '../shared/clients.ts'
+
+type Request = { readonly type: 'put'; readonly value: string } | { readonly type: 'get' }
+
+const server = defineNode<{ value: string | null }, Request>({
+  start: () => ({ value: null }),
+  on: {
+    put(state, message, ctx) {
+      state.value = message.body.value
+      ctx.reply(message, { type: 'put_ok' })
+    },
+    get: (state, message, ctx) => ctx.reply(message, { type: 'get_ok', value: state.value }),
+  },
+})
+
+export const singleCopyRegister = defineProtocol({
+  name: 'single-copy-register',
+  source: 'the example single-copy-register of Stateright, github.com/stateright/stateright',
+  says: 'one server, one value',
+  cluster: ['s1'],
+  rules: {},
+  roles: () => ({ server }),
+  requests: {
+    put: { to: 'server', fields: { value: 'A' }, says: 'writes the value' },
+    get: { to: 'server', fields: {}, says: 'reads the value' },
+  },
+  properties: [linearizableRegister, available],
+  refusals: 'stay',
+  label: (body) =>
+    body.type === 'get_ok' ? (body['value'] === null ? EMPTY_TEXT : String(body['value'])) : body.type,
+})

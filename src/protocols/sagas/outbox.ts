@@ -1,0 +1,160 @@
+/**
+ * The transactional outbox: the producer writes the event as a row, in the same local transaction as the change. A relay sends the
+ * row to the broker later, perhaps twice (Richardson, Microservices Patterns, 2018, chapter 3).
+ */
+import { type Context, defineNode } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import {
+  type BrokerRules,
+  broker,
+  brokerRules,
+  type ConsumerRules,
+  consumer,
+  consumerRules,
+  type Letter,
+} from './broker.ts'
+import { eventLabel, inOrder, messaging, payRequests } from './messagingProperties.ts'
+
+interface OutboxRules extends BrokerRules, ConsumerRules {
+  /** Called when an order is paid. Says what the producer does, and in which sequence. */
+  place(act: ProducerActs): void
+  /** The rows of the outbox that the relay sends now. `rows` has the oldest first. */
+  sends(rows: readonly Letter[]): readonly Letter[]
+  /** Says how the relay sends a row. */
+  relay(act: { publish(): void; deleteRow(): void }): void
+}
+
+export interface ProducerActs {
+  /** Writes the change and the row of the outbox in one transaction. False if the transaction was rolled back. */
+  commitWithRow(): boolean
+  /** Writes only the change. */
+  commit(): boolean
+  /** Sends the event to the broker at once. */
+  publish(): void
+}
+
+const rules: OutboxRules = {
+  ...brokerRules,
+  ...consumerRules,
+  place: (act) => void act.commitWithRow(),
+  // One at a time, because the network may swap two messages.
+  sends: (rows) => rows.slice(0, 1),
+  // The row stays until the broker has confirmed it, so it is sent again after a crash.
+  relay: (act) => act.publish(),
+}
+
+type ToProducer =
+  | { readonly type: 'pay'; readonly tx: string; readonly poison: boolean }
+  | { readonly type: 'published'; readonly tx: string }
+
+interface Orders {
+  readonly paid: readonly string[]
+  readonly outbox: readonly Letter[]
+}
+
+function producer(rule: OutboxRules) {
+  return defineNode<object, ToProducer>({
+    start(ctx) {
+      const { paid, outbox } = readOrders(ctx)
+      for (const tx of paid) ctx.output({ type: 'decide', tx, decision: 'commit' })
+      if (outbox.length > 0) scheduleRelay(ctx)
+      return {}
+    },
+    on: {
+      pay(_state, message, ctx) {
+        const { tx, poison } = message.body
+        if (readOrders(ctx).paid.includes(tx))
+          return ctx.reply(message, { type: 'pay_ok', tx, decision: 'commit' })
+        const accepts = ctx.config['commits'] === 'any' ? ctx.pick([true, false]) : true
+        const commit = (row: boolean): boolean => {
+          if (accepts) {
+            const orders = readOrders(ctx)
+            keep(ctx, {
+              paid: [...orders.paid, tx].sort(),
+              outbox: row ? [...orders.outbox, { tx, poison }] : orders.outbox,
+            })
+            // With rows in the outbox the timer of the relay runs. To start it again each time would put the relay off for ever.
+            if (row && orders.outbox.length === 0) scheduleRelay(ctx)
+          }
+          const decision = accepts ? 'commit' : 'abort'
+          ctx.output({ type: 'decide', tx, decision })
+          ctx.reply(message, { type: 'pay_ok', tx, decision })
+          return accepts
+        }
+        rule.place({
+          commitWithRow: () => commit(true),
+          commit: () => commit(false),
+          publish: () => publish(ctx, { tx, poison }),
+        })
+      },
+      published(_state, { body: { tx } }, ctx) {
+        deleteRow(ctx, tx)
+        if (readOrders(ctx).outbox.length > 0) ctx.arm('relay', 0)
+      },
+    },
+    timers: {
+      relay(_state, ctx) {
+        for (const row of rule.sends(readOrders(ctx).outbox))
+          rule.relay({ publish: () => publish(ctx, row), deleteRow: () => deleteRow(ctx, row.tx) })
+        if (readOrders(ctx).outbox.length > 0) scheduleRelay(ctx)
+      },
+    },
+  })
+}
+
+function readOrders(ctx: Context): Orders {
+  return ctx.disk.read<Orders>('database') ?? { paid: [], outbox: [] }
+}
+
+/** Runs one local transaction: one write, forced to disk. */
+function keep(ctx: Context, orders: Orders): void {
+  ctx.disk.write('database', orders)
+  ctx.disk.sync()
+}
+
+function deleteRow(ctx: Context, tx: string): void {
+  const orders = readOrders(ctx)
+  if (orders.outbox.some((row) => row.tx === tx))
+    keep(ctx, { ...orders, outbox: orders.outbox.filter((row) => row.tx !== tx) })
+}
+
+function publish(ctx: Context, letter: Letter): void {
+  ctx.send(String(ctx.config['broker']), { type: 'publish', ...letter })
+}
+
+function scheduleRelay(ctx: Context): void {
+  ctx.arm('relay', Number(ctx.config['relayMs']))
+}
+
+export const outbox = defineProtocol({
+  name: 'outbox',
+  source:
+    'Richardson, Microservices Patterns, 2018, chapter 3: transactional outbox, polling publisher, idempotent consumer',
+  says: 'a change and its event are written in one local transaction; a relay sends the event to a broker, and the consumer has an inbox',
+  cluster: ['orders', 'broker', 'stock'],
+  rules,
+  roles: (rule) => ({ producer: producer(rule), broker: broker(rule), consumer: consumer(rule) }),
+  params: {
+    commits: {
+      default: 'yes',
+      says: 'how the local transaction ends: yes (it commits), or any (both are tried)',
+    },
+    attempts: { default: 2, says: 'how often a consumer may refuse an event before the broker gives up' },
+    relayMs: { default: 20, says: 'how often the relay reads the outbox' },
+    redeliverMs: { default: 50, says: 'how long the broker waits for an acknowledgement' },
+  },
+  assign(names, params) {
+    const [orders, queue, stock, ...more] = names
+    if (orders === undefined || queue === undefined || stock === undefined || more.length > 0)
+      throw new RangeError('outbox needs three nodes, such as: orders broker stock')
+    const { commits = 'yes', attempts = 2, relayMs = 20, redeliverMs = 50 } = params
+    return {
+      [orders]: { role: 'producer', peers: [queue], config: { broker: queue, commits, relayMs } },
+      [queue]: { role: 'broker', peers: [orders, stock], config: { consumer: stock, attempts, redeliverMs } },
+      [stock]: { role: 'consumer', peers: [queue], config: {} },
+    }
+  },
+  requests: payRequests,
+  properties: [...messaging(), inOrder],
+  label: eventLabel,
+})

@@ -1,0 +1,264 @@
+/**
+ * A saga with an orchestrator: it calls one service after the other, and each step is a local transaction. If a step is refused,
+ * the earlier steps are undone in reverse order (Garcia-Molina & Salem, Sagas, SIGMOD 1987; Richardson 2018, chapter 4).
+ */
+import { ownValue } from '../../base/ownValue.ts'
+import { type Context, defineNode, type OperationId } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { completes, pivotStays, sagaEnds, sagaProperties } from './sagaProperties.ts'
+import {
+  announceSteps,
+  doStep,
+  restock,
+  type ServiceRules,
+  serviceRules,
+  spend,
+  undoStep,
+} from './sagaService.ts'
+
+interface SagaRules extends ServiceRules {
+  /** The order of two actions: the entry in the saga log, and the call. */
+  log(note: () => void, call: () => void): void
+  /** Called when step `at` has not answered in time. Steps from `pivot` on can only be retried. */
+  onSilence(at: number, pivot: number): { readonly way: 'forward' | 'backward'; readonly at: number }
+  /** Called when step `at` was refused. Returns the step from which to undo, and the order; null to stop; `retry` to ask again. */
+  onRefusal(
+    at: number,
+    pivot: number,
+  ): { readonly at: number; readonly order: 'reverse' | 'forward' } | 'retry' | null
+}
+
+const rules: SagaRules = {
+  ...serviceRules,
+  log(note, call) {
+    note()
+    call()
+  },
+  // The step may have happened, or may still happen, so it is undone as well.
+  onSilence: (at, pivot) => ({ way: at >= pivot ? 'forward' : 'backward', at }),
+  // The pivot itself may be refused. The steps after it are never undone.
+  onRefusal: (at, pivot) => (at > pivot ? 'retry' : { at: at - 1, order: 'reverse' }),
+}
+
+/** The entry of a saga in the saga log. */
+interface Entry {
+  readonly way: 'forward' | 'backward' | 'completed' | 'compensated'
+  readonly at: number
+  /** Used only by the flawed rule that undoes the first step first. */
+  readonly until: number
+}
+
+const isOver = ({ way }: Entry): boolean => way === 'completed' || way === 'compensated'
+
+interface State {
+  asked: { [saga: string]: { readonly from: string; readonly op: OperationId | null } }
+}
+
+type ToOrchestrator =
+  | { readonly type: 'begin'; readonly saga: string }
+  | { readonly type: 'done'; readonly saga: string }
+  | { readonly type: 'refused'; readonly saga: string }
+  | { readonly type: 'undone'; readonly saga: string }
+
+function orchestrator(rule: SagaRules) {
+  const pivot = (ctx: Context) => Number(ctx.config['pivot'])
+  const services = (ctx: Context) => ctx.config['services'] as readonly string[]
+  const read = (ctx: Context, saga: string) => ctx.disk.read<Entry>(`saga ${saga}`)
+
+  /** Writes the new state of the saga to the log, and calls the next service. */
+  function continueSaga(state: State, ctx: Context, saga: string, entry: Entry): void {
+    const over = isOver(entry)
+    rule.log(
+      () => {
+        ctx.disk.write(`saga ${saga}`, entry)
+        ctx.disk.sync()
+      },
+      () => {
+        if (!over) call(ctx, saga, entry)
+      },
+    )
+    if (!over) return
+    ctx.disarm('silence', saga)
+    ctx.output({ type: 'saga', saga, outcome: entry.way })
+    const request = ownValue(state.asked, saga)
+    if (request !== undefined) ctx.reply(request, { type: 'begin_ok', saga, outcome: entry.way })
+  }
+
+  function call(ctx: Context, saga: string, { way, at }: Entry): void {
+    const step = { type: 'do', saga, ...(at > pivot(ctx) && { mustHappen: true }) }
+    ctx.send(services(ctx)[at]!, way === 'forward' ? step : { type: 'undo', saga })
+    ctx.arm('silence', Number(ctx.config['patienceMs']), saga)
+  }
+
+  function compensate(state: State, ctx: Context, saga: string, at: number, until = -1): void {
+    if (at === until) continueSaga(state, ctx, saga, { way: 'compensated', at, until })
+    else continueSaga(state, ctx, saga, { way: 'backward', at, until })
+  }
+
+  return defineNode<State, ToOrchestrator>({
+    start(ctx) {
+      for (const key of ctx.disk.keys()) {
+        const saga = key.slice('saga '.length)
+        const entry = read(ctx, saga)!
+        if (entry.way === 'forward' || entry.way === 'backward') call(ctx, saga, entry)
+        else ctx.output({ type: 'saga', saga, outcome: entry.way })
+      }
+      return { asked: {} }
+    },
+    on: {
+      begin(state, message, ctx) {
+        const { saga } = message.body
+        const entry = read(ctx, saga)
+        // A client may ask again because it got no answer, or because the orchestrator has restarted.
+        if (entry !== null && isOver(entry))
+          return ctx.reply(message, { type: 'begin_ok', saga, outcome: entry.way })
+        state.asked[saga] = { from: message.from, op: message.op }
+        if (entry === null) continueSaga(state, ctx, saga, { way: 'forward', at: 0, until: -1 })
+      },
+      done(state, { from, body: { saga } }, ctx) {
+        const entry = read(ctx, saga)
+        if (entry?.way !== 'forward' || services(ctx)[entry.at] !== from) return ctx.refuse()
+        const at = entry.at + 1
+        continueSaga(state, ctx, saga, {
+          way: at === services(ctx).length ? 'completed' : 'forward',
+          at,
+          until: -1,
+        })
+      },
+      refused(state, { from, body: { saga } }, ctx) {
+        const entry = read(ctx, saga)
+        if (entry?.way !== 'forward' || services(ctx)[entry.at] !== from) return ctx.refuse()
+        const move = rule.onRefusal(entry.at, pivot(ctx))
+        // The timer is still armed, and will call the service again.
+        if (move === 'retry') return
+        if (move === null) continueSaga(state, ctx, saga, { way: 'compensated', at: entry.at, until: -1 })
+        else if (move.order === 'reverse') compensate(state, ctx, saga, move.at)
+        else compensate(state, ctx, saga, 0, move.at + 1)
+      },
+      undone(state, { from, body: { saga } }, ctx) {
+        const entry = read(ctx, saga)
+        if (entry?.way !== 'backward' || services(ctx)[entry.at] !== from) return ctx.refuse()
+        compensate(state, ctx, saga, entry.until < 0 ? entry.at - 1 : entry.at + 1, entry.until)
+      },
+    },
+    timers: {
+      silence(state, ctx, saga) {
+        const id = String(saga)
+        const entry = read(ctx, id)
+        if (entry?.way !== 'forward' && entry?.way !== 'backward') return ctx.refuse()
+        if (entry.way === 'backward') return call(ctx, id, entry)
+        const move = rule.onSilence(entry.at, pivot(ctx))
+        if (move.way === 'forward') call(ctx, id, entry)
+        else compensate(state, ctx, id, move.at)
+      },
+    },
+  })
+}
+
+type ToService =
+  | { readonly type: 'do'; readonly saga: string; readonly mustHappen?: boolean }
+  | { readonly type: 'undo'; readonly saga: string }
+  | { readonly type: 'spend'; readonly amount: number }
+  | { readonly type: 'restock'; readonly amount: number }
+
+function service(rule: ServiceRules) {
+  return defineNode<object, ToService>({
+    start(ctx) {
+      announceSteps(ctx)
+      return {}
+    },
+    on: {
+      do: (_state, { from, body: { saga, mustHappen = false } }, ctx) =>
+        ctx.send(from, { type: doStep(rule, ctx, saga, { mustHappen }), saga }),
+      undo(_state, { from, body: { saga } }, ctx) {
+        if (undoStep(rule, ctx, saga) === null) return ctx.refuse()
+        ctx.send(from, { type: 'undone', saga })
+      },
+      spend: (_state, message, ctx) =>
+        ctx.reply(message, { type: 'spend_ok', taken: spend(ctx, message.body.amount) }),
+      restock(_state, message, ctx) {
+        restock(ctx, message.body.amount)
+        ctx.reply(message, { type: 'restock_ok' })
+      },
+    },
+  })
+}
+
+export const saga = defineProtocol({
+  name: 'saga',
+  source: 'Garcia-Molina & Salem, Sagas, SIGMOD 1987; Richardson, Microservices Patterns, 2018, chapter 4',
+  says: 'steps one after the other, each committed on its own; if one is refused, the earlier ones are undone in reverse order',
+  cluster: ['trip', 'flight', 'hotel', 'car'],
+  rules,
+  roles: (rule) => ({ orchestrator: orchestrator(rule), service: service(rule) }),
+  params: {
+    amounts: {
+      default: [1],
+      says: 'the amount that each service has; the last value is for all further services',
+    },
+    deltas: { default: [-1], says: 'how a step changes the amount of each service: -1 takes one' },
+    pivot: {
+      default: 99,
+      says: 'the step that decides, from 0; it is retried until it answers, and later steps are never undone',
+    },
+    patienceMs: { default: 100, says: 'how long the orchestrator waits for an answer' },
+  },
+  assign([first, ...services], params) {
+    if (first === undefined || services.length === 0)
+      throw new RangeError('saga needs an orchestrator and at least one service, such as: trip flight hotel')
+    const nth = (list: unknown, i: number) => {
+      const values = list as readonly number[]
+      return values[Math.min(i, values.length - 1)] ?? 0
+    }
+    return {
+      [first]: {
+        role: 'orchestrator',
+        peers: services,
+        config: { services, pivot: params['pivot'] ?? 99, patienceMs: params['patienceMs'] ?? 100 },
+      },
+      ...Object.fromEntries(
+        services.map((name, i) => [
+          name,
+          {
+            role: 'service',
+            peers: [first],
+            config: {
+              amount: nth(params['amounts'], i),
+              delta: nth(params['deltas'], i),
+              isPivot: params['pivot'] === i,
+            },
+          },
+        ]),
+      ),
+    }
+  },
+  requests: {
+    begin: { to: 'orchestrator', fields: { saga: 's1' }, says: 'begins a saga' },
+    spend: { to: 'service', fields: { amount: 1 }, says: 'takes some of the amount, outside any saga' },
+    restock: { to: 'service', fields: { amount: 1 }, says: 'adds to the amount of the service' },
+  },
+  properties: [...sagaProperties(), pivotStays, sagaEnds, completes],
+  label: sagaLabel,
+  view: (state, role) => (role === 'service' ? {} : (state as never)),
+})
+
+/** The text of messages and outputs in a picture. */
+export function sagaLabel(body: { readonly type: string; readonly [field: string]: unknown }): string {
+  switch (body.type) {
+    case 'step':
+      return Number(body['times']) === 0
+        ? ''
+        : Number(body['times']) === 1
+          ? 'step done'
+          : `step done ${body['times']} times`
+    case 'undone':
+      return 'undone'
+    case 'saga':
+    case 'begin_ok':
+      return String(body['outcome'])
+    case 'spend_ok':
+      return `took ${String(body['taken'])}`
+    default:
+      return body.type
+  }
+}

@@ -1,0 +1,158 @@
+/**
+ * The properties of a saga: in the end all its steps are in effect or none is, and steps are undone in reverse order (Garcia-Molina
+ * & Salem, Sagas, 1987).
+ *
+ * Each service announces `{ type: 'step', saga, times }`, where `times` says how often its step is in effect now, and
+ * `{ type: 'undone', saga }` when it has undone it.
+ */
+import { ownValue } from '../../base/ownValue.ts'
+import { type AnyProperty, type Cluster, type Observation, property } from '../../world/property.ts'
+
+type Fold = {
+  /** For each saga, how often each step is in effect now, and the undone steps, oldest first. */
+  readonly [saga: string]: {
+    readonly now: { readonly [step: string]: number }
+    readonly undone: readonly number[]
+  }
+}
+
+/** The properties of a saga. `serviceRole` is the role of the nodes that do the steps. */
+export function sagaProperties(serviceRole = 'service'): readonly AnyProperty[] {
+  return [allOrCompensated(serviceRole), reverseOrder, effectPerStep]
+}
+
+function allOrCompensated(role: string): AnyProperty {
+  return property<Fold>({
+    name: 'AllOrCompensated',
+    says: 'All or compensated: in the end every step of a saga is in effect, or each that was has been undone',
+    first: {},
+    see: follow,
+    judge: {
+      kind: 'afterRepair',
+      open: (fold, cluster) =>
+        Object.entries(fold).flatMap(([saga, { now }]) => {
+          const services = cluster.names.filter((name) => cluster.roleOf[name] === role)
+          const inEffect = services.filter((_, i) => (now[i] ?? 0) > 0)
+          if (inEffect.length === 0 || inEffect.length === services.length) return []
+          return [
+            {
+              node: inEffect[0]!,
+              what: `${saga} is whole or undone`,
+              why: `${saga} is in effect at ${inEffect.join(' and ')} and not at ${others(services, inEffect)}, and stays so`,
+              state: 'in effect',
+            },
+          ]
+        }),
+    },
+  })
+}
+
+function others(all: readonly string[], some: readonly string[]): string {
+  return all.filter((name) => !some.includes(name)).join(' and ')
+}
+
+/** The course demands this order. Compensations that commute could also run at the same time. */
+const reverseOrder = property<Fold>({
+  name: 'ReverseOrder',
+  says: 'Reverse order: of two steps that took effect the later is undone first',
+  first: {},
+  see: follow,
+  judge: {
+    kind: 'always',
+    broken(fold) {
+      for (const [saga, { undone }] of Object.entries(fold)) {
+        const at = undone.findIndex((step, i) => i > 0 && step > undone[i - 1]!)
+        if (at > 0) return `${saga}: step ${undone[at]! + 1} was undone after step ${undone[at - 1]! + 1}`
+      }
+      return null
+    },
+  },
+})
+
+const effectPerStep = property<Fold>({
+  name: 'EffectOnce',
+  says: 'Effect once: a step of a saga is in effect at most once, however often it is asked for',
+  first: {},
+  see: follow,
+  judge: {
+    kind: 'always',
+    broken(fold) {
+      for (const [saga, { now }] of Object.entries(fold)) {
+        const step = Object.keys(now).find((key) => now[key]! > 1)
+        if (step !== undefined) return `step ${Number(step) + 1} of ${saga} is in effect ${now[step]} times`
+      }
+      return null
+    },
+  },
+})
+
+function follow(fold: Fold, seen: Observation, cluster: Cluster): Fold {
+  if (seen.kind !== 'output' || (seen.body.type !== 'step' && seen.body.type !== 'undone')) return fold
+  const saga = String(seen.body['saga'])
+  const step = cluster.names.filter((name) => cluster.roleOf[name] === 'service').indexOf(seen.node)
+  const own = ownValue(fold, saga) ?? { now: {}, undone: [] }
+  if (seen.body.type === 'undone')
+    return own.undone.includes(step) ? fold : { ...fold, [saga]: { ...own, undone: [...own.undone, step] } }
+  const times = Number(seen.body['times'])
+  return own.now[step] === times ? fold : { ...fold, [saga]: { ...own, now: { ...own.now, [step]: times } } }
+}
+
+/** For each saga in which a step took effect: `over` if its outcome was announced. */
+type Ends = { readonly [saga: string]: 'open' | 'over' }
+
+/** Services that refuse every step break no other property. This one demands that a saga ends, and `completes` that some saga succeeds. */
+export const sagaEnds = property<Ends>({
+  name: 'Progress',
+  says: 'Progress: a saga of which a step took effect is completed or compensated in the end',
+  first: {},
+  see(fold, seen) {
+    if (seen.kind !== 'output') return fold
+    const saga = String(seen.body['saga'])
+    if (seen.body.type === 'saga') return ownValue(fold, saga) === 'over' ? fold : { ...fold, [saga]: 'over' }
+    if (seen.body.type !== 'step' || seen.body['times'] === 0 || ownValue(fold, saga) !== undefined)
+      return fold
+    return { ...fold, [saga]: 'open' }
+  },
+  judge: {
+    kind: 'afterRepair',
+    open: (fold, cluster) =>
+      Object.keys(fold)
+        .filter((saga) => fold[saga] === 'open')
+        .map((saga) => ({
+          node: cluster.names[0]!,
+          what: `the end of ${saga}`,
+          why: `${saga} has begun, and is neither completed nor compensated`,
+          state: 'under way',
+        })),
+  },
+})
+
+/** Shows that not every saga is refused. */
+export const completes = property<boolean>({
+  name: 'Completes',
+  says: 'in some run a saga is completed',
+  first: false,
+  see: (fold, seen) =>
+    fold || (seen.kind === 'output' && seen.body.type === 'saga' && seen.body['outcome'] === 'completed'),
+  judge: { kind: 'sometimes', shown: (fold) => fold },
+})
+
+type Pivots = { readonly decided: readonly string[]; readonly undone: string | null }
+
+/** The service whose step is the pivot announces its steps with `isPivot`. */
+export const pivotStays = property<Pivots>({
+  name: 'PivotStays',
+  says: 'The pivot stays: once it is in effect, no step of its saga is undone',
+  first: { decided: [], undone: null },
+  see(fold, seen) {
+    if (seen.kind !== 'output' || fold.undone !== null) return fold
+    const saga = String(seen.body['saga'])
+    if (seen.body.type === 'undone' && fold.decided.includes(saga))
+      return { ...fold, undone: `${saga} was undone at ${seen.node} after its pivot` }
+    const decides = seen.body.type === 'step' && seen.body['isPivot'] === true && seen.body['times'] !== 0
+    return decides && !fold.decided.includes(saga)
+      ? { ...fold, decided: [...fold.decided, saga].sort() }
+      : fold
+  },
+  judge: { kind: 'always', broken: ({ undone }) => undone },
+})

@@ -1,0 +1,35 @@
+/** Fixed partitions: the hashes are divided into equal parts once, and a table says which node has each part (DeCandia and others 2007, section 6.2). */
+import { hashText } from '../../base/random.ts'
+
+/**
+ * Makes the table for these nodes from the previous one. Partitions without a node go to the node that has the fewest. Then the
+ * fullest node gives partitions to the emptiest one until they differ by at most one. No other partition moves.
+ */
+export function assignPartitions(
+  before: readonly (string | null)[],
+  nodes: readonly string[],
+): readonly string[] {
+  const count = new Map(nodes.map((node) => [node, 0]))
+  const add = (node: string, by: 1 | -1) => count.set(node, count.get(node)! + by)
+  for (const owner of before) if (owner !== null && count.has(owner)) add(owner, 1)
+  const byCount = () => [...count].sort((a, b) => a[1] - b[1])
+  const table = before.map((owner) => {
+    if (owner !== null && count.has(owner)) return owner
+    const [emptiest] = byCount()[0]!
+    add(emptiest, 1)
+    return emptiest
+  })
+  for (;;) {
+    const ordered = byCount()
+    const [[emptiest, fewest], [fullest, most]] = [ordered[0]!, ordered.at(-1)!]
+    if (most - fewest <= 1) return table
+    table[table.lastIndexOf(fullest)] = emptiest
+    add(fullest, -1)
+    add(emptiest, 1)
+  }
+}
+
+/** The index of the partition that a key is in. */
+export function partitionOf(key: string, partitions: number): number {
+  return Math.floor((hashText(key) / 2 ** 32) * partitions)
+}

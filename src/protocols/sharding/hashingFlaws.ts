@@ -1,0 +1,45 @@
+/** Flawed rules for the hash ring and for the slots of Redis Cluster. */
+import type { RuleOverride } from '../../world/model.ts'
+import { overrideOf } from '../shared/overrideOf.ts'
+import { firstPointFrom, type RingPoint, wrapIndex } from './hashRing.ts'
+
+const ring = overrideOf('key-placement')
+const slots = overrideOf('hash-slots')
+
+export const flawedHashing: readonly RuleOverride[] = [
+  ring(
+    'next',
+    'no-wrap',
+    'a key after the last point of the ring has no node',
+    (index: number, size: number) => (index < size ? index : null),
+  ),
+  ring(
+    'copies',
+    'next-points',
+    'a key is stored at the next points clockwise, even if they belong to the same node',
+    (points: readonly RingPoint[], at: number, most: number) =>
+      Array.from(
+        { length: most },
+        (_, i) => points[wrapIndex(firstPointFrom(points, at) + i, points.length)]!.owner,
+      ),
+  ),
+  slots('onMoved', 'computed', 'a client treats MOVED as if the key did not exist', () => null),
+  slots(
+    'askIsMoved',
+    'always',
+    'a client treats ASK like MOVED and changes its table (safe as long as that server redirects it again)',
+    () => true,
+  ),
+  slots(
+    'servesImporting',
+    'always',
+    'a server answers for a slot before all its keys have arrived (safe as long as only redirected clients ask it)',
+    () => true,
+  ),
+  slots(
+    'servesHalf',
+    'always',
+    'a server answers a command with the keys that it has, and leaves out the others',
+    () => true,
+  ),
+]

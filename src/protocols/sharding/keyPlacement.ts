@@ -1,0 +1,211 @@
+/** Key placement: how evenly keys are spread over nodes, and how many move when a node joins or leaves. One node computes this. */
+import { type Context, defineNode } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { answered } from '../shared/clients.ts'
+import { assignPartitions } from './fixedPartitions.ts'
+import { preferenceList, type RingPoint, wrapIndex } from './hashRing.ts'
+import { evenKeys, evenRequests, monotone, nothingLost, placed } from './placementProperties.ts'
+import { SCHEMES, WEIGHTED } from './placementSchemes.ts'
+import {
+  countLoads,
+  keysLostWith,
+  placesOf,
+  type Survey,
+  spreadOf,
+  visiblePoints,
+} from './placementSurvey.ts'
+
+const rules = {
+  /** The index of the point that gets a key. `index` is the first point at or after the key. Null if no point gets it. */
+  next: (index: number, size: number): number | null => wrapIndex(index, size),
+  /** The nodes that store a key: the first different ones clockwise. */
+  copies: (points: readonly RingPoint[], at: number, most: number): readonly string[] =>
+    preferenceList(points, at, most),
+}
+type Rules = typeof rules
+
+interface State {
+  nodes: string[]
+  /** The number of keys on each node, and of requests for them. */
+  keysAt: { [node: string]: number }
+  requestsAt: { [node: string]: number }
+  /** How many keys moved at the last change. */
+  moved: number
+  /** The points of the ring from 0 to 1, if they are few enough for a picture. */
+  points: { at: number; owner: string }[]
+  /** The counts of every set of names and keys, with the first one. */
+  sets: Survey[]
+  /** The node of each partition, if the scheme has partitions. */
+  table?: readonly string[]
+}
+
+type Change = { readonly type: 'join' | 'leave'; readonly node: string }
+
+/** The node of each key, for every set. */
+type Places = readonly (readonly (string | null)[])[]
+
+type Table = Pick<State, 'table'>
+
+/** Makes the table for these nodes from the previous one. Returns no table if the scheme has no partitions. */
+function tableFor(nodes: readonly string[], { table }: Table, ctx: Context): Table {
+  if (ctx.config['scheme'] !== 'partitions') return {}
+  return { table: assignPartitions(table ?? new Array(Number(ctx.config['parts'])).fill(null), nodes) }
+}
+
+const map = (is: Rules) => {
+  const everywhere = (nodes: readonly string[], table: Table, ctx: Context): Places =>
+    Array.from({ length: Number(ctx.config['sets']) }, (_, set) =>
+      placesOf({ ...is, ...table }, nodes, set, ctx),
+    )
+  /** Counts keys and requests of every set, and announces both. */
+  function survey(nodes: readonly string[], places: Places, ctx: Context): State {
+    const sets = places.map((ofSet, set) => countLoads(is, nodes, ofSet, set, ctx))
+    for (const { nowhere, keysAt, requestsAt } of sets)
+      ctx.output({ type: 'spread', nowhere, keys: spreadOf(keysAt), requests: spreadOf(requestsAt) })
+    const { keysAt, requestsAt } = sets[0]!
+    return { nodes: [...nodes], keysAt, requestsAt, moved: 0, points: visiblePoints(is, nodes, ctx), sets }
+  }
+  /** Computes the node of every key again, and announces how many keys have moved. */
+  function change(state: State, nodes: readonly string[], node: string, ctx: Context): void {
+    const table = tableFor(nodes, state, ctx)
+    const [before, after] = [everywhere(state.nodes, state, ctx), everywhere(nodes, table, ctx)]
+    const { sets, ...counts } = survey(nodes, after, ctx)
+    const isKept = Number(ctx.config['copies']) > 0 && !nodes.includes(node)
+    for (const [set, places] of after.entries()) {
+      const moves = places.flatMap((next, i) => (next === before[set]![i] ? [] : [[before[set]![i], next]]))
+      const needless = moves.filter((move) => !move.includes(node)).length
+      sets[set]!.moved = moves.length
+      const lost = isKept && { lost: keysLostWith(is, state.nodes, node, set, ctx) }
+      ctx.output({ type: 'moved', node, moved: moves.length, needless, ...lost })
+    }
+    Object.assign(state, counts, { moved: sets[0]!.moved, sets }, table)
+  }
+  return defineNode<State, Change>({
+    start(ctx) {
+      mustBeMap(ctx.config)
+      const names = Array.from({ length: Number(ctx.config['nodes']) }, (_, i) => `n${i + 1}`)
+      const table = tableFor(names, {}, ctx)
+      return { ...survey(names, everywhere(names, table, ctx), ctx), ...table }
+    },
+    on: {
+      join(state, message, ctx) {
+        const { node } = message.body
+        if (state.nodes.includes(node)) return ctx.reply(message, { type: 'join_ok', moved: 0 })
+        change(state, [...state.nodes, node], node, ctx)
+        ctx.reply(message, { type: 'join_ok', moved: state.moved })
+      },
+      leave(state, message, ctx) {
+        const { node } = message.body
+        if (!state.nodes.includes(node) || state.nodes.length === 1) return ctx.refuse()
+        change(
+          state,
+          state.nodes.filter((other) => other !== node),
+          node,
+          ctx,
+        )
+        ctx.reply(message, { type: 'leave_ok', moved: state.moved })
+      },
+    },
+  })
+}
+
+const LEAST: { readonly [param: string]: number } = {
+  nodes: 1,
+  keys: 1,
+  points: 1,
+  probes: 1,
+  sets: 1,
+  parts: 1,
+  copies: 0,
+  split: 0,
+  skew: 0,
+  cap: 0,
+}
+
+/** Throws `RangeError` if the parameters make no sense. */
+function mustBeMap(given: { readonly [param: string]: unknown }): void {
+  const scheme = String(given['scheme'])
+  const refuse = (why: string): never => {
+    throw new RangeError(why)
+  }
+  if (!Object.hasOwn(SCHEMES, scheme))
+    refuse(`there is no scheme ${scheme}: one of ${Object.keys(SCHEMES).join(', ')}`)
+  for (const [param, least] of Object.entries(LEAST)) {
+    const value = Number(given[param])
+    const whole = param !== 'skew' && param !== 'cap'
+    if (!(value >= least) || (whole && !Number.isInteger(value)))
+      refuse(`${param} is a${whole ? ' whole' : ''} number from ${least} on, not ${given[param]}`)
+  }
+  const [cap, probes] = [Number(given['cap']), Number(given['probes'])]
+  const weights = given['weights'] as readonly unknown[]
+  if (!Array.isArray(weights) || weights.some((weight) => !(Number(weight) > 0)))
+    refuse(`weights are numbers above 0, with a comma between, such as 1,2, not ${String(weights)}`)
+  if (cap !== 0 && (cap < 1 || scheme !== 'ring'))
+    refuse('cap bounds the load of a ring, and is 1 or more: with less there is no room for all')
+  if (cap !== 0 && (probes > 1 || weights.length > 0))
+    refuse('cap is for nodes of one size and one probe: leave weights and probes out')
+  const [copies, split] = [Number(given['copies']), Number(given['split'])]
+  if (copies > 0 && scheme !== 'ring') refuse(`copies are kept clockwise on a ring, and ${scheme} has none`)
+  if (split > 0 && cap !== 0) refuse('split and cap are two ways to deal with a hot key: choose one')
+  if (probes > 1 && scheme !== 'ring') refuse(`probes are places of a key on a ring, and ${scheme} has none`)
+  if (weights.length > 0 && !WEIGHTED.includes(scheme))
+    refuse(`${scheme} knows no weights: ${WEIGHTED.join(' and ')} do`)
+}
+
+export const keyPlacement = defineProtocol({
+  name: 'key-placement',
+  source:
+    "Karger and others 1997 (the ring); Thaler & Ravishankar 1998; Lamping & Veach 2014; Eisenbud and others 2016; Mirrokni and others 2018 (bounded loads); Appleton & O'Reilly 2015 (probes)",
+  says: 'how evenly keys are spread over nodes, and which keys move when a node joins or leaves',
+  cluster: ['ring'],
+  rules,
+  roles: (is) => ({ map: map(is) }),
+  params: {
+    scheme: { default: 'ring', says: `how a key finds its node: ${Object.keys(SCHEMES).join(', ')}` },
+    nodes: { default: 10, says: 'how many nodes there are: n1, n2 and so on' },
+    keys: { default: 10_000, says: 'how many keys' },
+    points: { default: 100, says: 'how many points on the ring each node has: its virtual nodes' },
+    skew: {
+      default: 0,
+      says: 'how unequal the requests for keys are: the exponent of Zipf; 0: one request for each key',
+    },
+    cap: { default: 0, says: 'bounded loads: how many times the mean a node may take; 0 for no bound' },
+    weights: {
+      default: [],
+      says: 'the weights of n1, n2 and so on; 1 if there is none',
+    },
+    probes: {
+      default: 1,
+      says: 'how many places each key has on the ring; the one nearest to a point counts',
+    },
+    parts: { default: 1000, says: 'how many fixed partitions there are, for the scheme partitions' },
+    copies: {
+      default: 0,
+      says: 'how many nodes store a key; 0: the nodes are a cache, which can read a lost key again',
+    },
+    split: {
+      default: 0,
+      says: 'a key with more requests than this is split into several keys; 0: no key is split',
+    },
+    sets: { default: 1, says: 'how many sets of keys and node names to use' },
+  },
+  assign(names, params) {
+    mustBeMap(params)
+    return Object.fromEntries(names.map((name) => [name, { role: 'map', peers: [], config: params }]))
+  },
+  requests: {
+    join: { to: 'map', fields: { node: 'n11' }, says: 'adds a node' },
+    leave: { to: 'map', fields: { node: 'n3' }, says: 'takes a node away' },
+  },
+  view: (state) => {
+    const { nodes, keysAt, requestsAt, moved, sets } = state as unknown as State
+    const counts = { nodes: nodes.length, keysAt, requestsAt, moved }
+    return sets.length > 1 ? { ...counts, sets } : counts
+  },
+  properties: [placed, monotone, evenKeys, evenRequests, nothingLost, answered],
+  label(body) {
+    if (body.type === 'spread') return `most keys ${(body['keys'] as { most: number }).most}`
+    if (body.type === 'moved') return `${body['moved']} keys move`
+    return body.type.endsWith('_ok') ? `${body['moved']} moved` : `${body.type} ${body['node']}`
+  },
+})

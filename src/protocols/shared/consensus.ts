@@ -1,0 +1,104 @@
+/** Consensus: its properties, judged by what processes announce (Cachin, Guerraoui & Rodrigues 2011, chapter 5). */
+import { type AnyProperty, type Observation, property } from '../../world/property.ts'
+
+/**
+ * Processes announce `{ type: 'propose', value }` and `{ type: 'decide', value }`. Termination is not in
+ * the list: if one process may crash, no deterministic protocol terminates in every schedule (Fischer, Lynch & Paterson
+ * 1985).
+ */
+export function consensus(): readonly AnyProperty[] {
+  return [agreement, validity, integrity]
+}
+
+/** Includes processes that crash later. The fold does not keep who decided first, because that would multiply the worlds. */
+export const agreement = property<{ readonly decided: string | null; readonly wrong: string | null }>({
+  name: 'Agreement',
+  says: 'Agreement: no two processes decide differently',
+  first: { decided: null, wrong: null },
+  see(fold, seen) {
+    const value = valueIn(seen, 'decide')
+    if (value === null || value === fold.decided || fold.wrong !== null) return fold
+    if (fold.decided === null) return { ...fold, decided: value }
+    return { ...fold, wrong: `${fold.decided} had been decided, and then ${nodeOf(seen)} decided ${value}` }
+  },
+  judge: { kind: 'always', broken: (fold) => fold.wrong },
+})
+
+type Proposals = { readonly proposed: readonly string[]; readonly wrong: string | null }
+
+export const validity = property<Proposals>({
+  name: 'Validity',
+  says: 'Validity: only a value that somebody proposed is decided',
+  first: { proposed: [], wrong: null },
+  see(fold, seen) {
+    const proposed = valueIn(seen, 'propose')
+    if (proposed !== null && !fold.proposed.includes(proposed))
+      return { ...fold, proposed: [...fold.proposed, proposed].sort() }
+    const decided = valueIn(seen, 'decide')
+    if (decided === null || fold.wrong !== null || fold.proposed.includes(decided)) return fold
+    return { ...fold, wrong: `${nodeOf(seen)} decided ${decided}, which nobody had proposed` }
+  },
+  judge: { kind: 'always', broken: (fold) => fold.wrong },
+})
+
+type Decisions = { readonly decided: { readonly [node: string]: string }; readonly wrong: string | null }
+
+/** A process may announce the same decision again after a restart. */
+const integrity = property<Decisions>({
+  name: 'Integrity',
+  says: 'Integrity: a process that decided never decides another value',
+  first: { decided: {}, wrong: null },
+  see(fold, seen) {
+    const value = valueIn(seen, 'decide')
+    if (value === null || fold.wrong !== null) return fold
+    const node = nodeOf(seen)
+    const before = fold.decided[node]
+    if (before === undefined) return { ...fold, decided: { ...fold.decided, [node]: value } }
+    return before === value ? fold : { ...fold, wrong: `${node} decided ${before}, and later ${value}` }
+  },
+  judge: { kind: 'always', broken: (fold) => fold.wrong },
+})
+
+/** In every fair run some process decides. The others may never learn of it. */
+export const termination = property<{ readonly decided: boolean }>({
+  name: 'Termination',
+  says: 'Termination: in the end a value is decided',
+  first: { decided: false },
+  see: (fold, seen) => (valueIn(seen, 'decide') === null || fold.decided ? fold : { decided: true }),
+  judge: { kind: 'eventually', met: ({ decided }) => decided, why: 'nobody ever decides' },
+})
+
+/** For a replicated log. Servers announce `{ type: 'apply', index }`. */
+export const appliedByAll = property<{ readonly [node: string]: number }>({
+  name: 'AppliedByAll',
+  says: 'Applied by all: once all is repaired, every server applies what one of them has applied',
+  byName: true,
+  first: {},
+  see(applied, seen) {
+    if (seen.kind !== 'output' || seen.body.type !== 'apply') return applied
+    const index = Number(seen.body['index'])
+    return index <= (applied[seen.node] ?? 0) ? applied : { ...applied, [seen.node]: index }
+  },
+  judge: {
+    kind: 'afterRepair',
+    open(applied, { names }) {
+      const last = Math.max(0, ...Object.values(applied))
+      return names
+        .filter((name) => (applied[name] ?? 0) < last)
+        .map((name) => ({
+          node: name,
+          what: `${name} applies entry ${last}`,
+          why: `${name} never applies entry ${last}, which another server has applied`,
+          state: 'behind',
+        }))
+    },
+  },
+})
+
+function valueIn(seen: Observation, type: 'propose' | 'decide'): string | null {
+  return seen.kind === 'output' && seen.body.type === type ? String(seen.body['value']) : null
+}
+
+function nodeOf(seen: Observation): string {
+  return seen.kind === 'output' ? seen.node : ''
+}

@@ -1,0 +1,159 @@
+/**
+ * Percolator: transactions over many rows, made of steps that change one row each. There is no coordinator. The lock in one of the rows, the
+ * primary, decides about all others (Peng & Dabek, Large-scale Incremental Processing Using Distributed Transactions and Notifications, 2010).
+ */
+import type { Json } from '../../base/canonical.ts'
+import type { Body } from '../../node/node.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { agreement, someCommit, stability } from '../commit/atomicCommit.ts'
+import { type ClientRules, clientRules, type Job, percolatorClient, type Values } from './percolatorClient.ts'
+import {
+  everybodyEnds,
+  nobodyBlocks,
+  noLostChange,
+  serializability,
+  snapshotIsolation,
+} from './percolatorProperties.ts'
+import { percolatorRow, type RowRules, rowRules } from './percolatorRow.ts'
+import { type OracleRules, oracleRules, timestampOracle } from './timestampOracle.ts'
+
+/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+interface PercolatorRules extends ClientRules, RowRules, OracleRules {
+  readonly [name: string]: (...args: never[]) => unknown
+}
+
+const rules: PercolatorRules = { ...clientRules, ...rowRules, ...oracleRules }
+
+const jobs: { readonly [job: string]: { readonly first: readonly number[]; readonly job: Job } } = {
+  /** The first client moves 7 from the first row to the second one. The others only read. */
+  transfer: {
+    first: [10, 2],
+    job: (reads, [from = '', to = ''], client) =>
+      client === 0 ? { [from]: reads[from]! - 7, [to]: reads[to]! + 7 } : {},
+  },
+  /** The clients add 1, 2, 4 and so on to the first row. So the sum shows who is missing. */
+  count: {
+    first: [10],
+    job: (reads, [row = ''], client) => ({ [row]: reads[row]! + 2 ** client }),
+  },
+  /** Each client is a doctor on call, with a row that is 1. It goes home if somebody else stays. */
+  'go-home': {
+    first: [1],
+    job(reads, rows, client) {
+      const own = rows[client] ?? ''
+      return rows.some((row) => row !== own && reads[row] === 1) ? { [own]: 0 } : {}
+    },
+  },
+}
+
+export const percolator = defineProtocol({
+  name: 'percolator',
+  source:
+    'Peng & Dabek, Large-scale Incremental Processing Using Distributed Transactions and Notifications, OSDI 2010',
+  says: 'transactions over several rows without a coordinator: the lock in one row decides',
+  cluster: ['ann', 'carl', 'oracle', 'bob', 'joe'],
+  rules,
+  roles: (rule) => ({
+    client: percolatorClient(
+      rule,
+      Object.fromEntries(Object.entries(jobs).map(([name, { job }]) => [name, job])),
+    ),
+    oracle: timestampOracle(rule),
+    row: percolatorRow(rule),
+  }),
+  params: {
+    job: {
+      default: 'transfer',
+      says: 'what the clients do: "transfer" (the first one; the others read), "count", or "go-home" (doctors on call)',
+    },
+    rows: { default: 2, says: 'how many of the last names are rows; the oracle stands before them' },
+    forUpdate: { default: false, says: 'true if a transaction also locks the rows that it only reads' },
+    tries: { default: 1, says: 'how often a client begins, if its transaction is refused' },
+    laterMs: { default: 0, says: 'how much later than the first client the others begin' },
+    retryMs: {
+      default: 100,
+      says: 'how long a client waits for an answer, or for the lock of another transaction',
+    },
+  },
+  assign(names, params) {
+    const {
+      job = 'transfer',
+      rows: count = 2,
+      laterMs = 0,
+      forUpdate = false,
+      tries = 1,
+      retryMs = 100,
+    } = params
+    const rows = names.slice(-Number(count))
+    const [oracle, ...clients] = names.slice(0, -Number(count)).reverse()
+    if (oracle === undefined || clients.length === 0 || rows.length !== count)
+      throw new RangeError(
+        'percolator needs at least one client, an oracle and its rows, such as: ann carl oracle bob joe',
+      )
+    const own = jobs[String(job)]
+    if (own === undefined)
+      throw new RangeError(`the job is ${Object.keys(jobs).join(', ')}, and not ${String(job)}`)
+    const config = { job, oracle, rows, forUpdate, tries, retryMs }
+    const client = (i: number) => ({
+      role: 'client',
+      peers: [oracle, ...rows],
+      config: { ...config, client: i, laterMs: i === 0 ? 0 : laterMs },
+    })
+    return {
+      ...Object.fromEntries(clients.reverse().map((name, i) => [name, client(i)])),
+      [oracle]: { role: 'oracle', peers: clients, config: {} },
+      ...Object.fromEntries(
+        rows.map((name, i) => [
+          name,
+          { role: 'row', peers: clients, config: { value: own.first[i] ?? own.first.at(-1)! } },
+        ]),
+      ),
+    }
+  },
+  properties: [
+    snapshotIsolation,
+    serializability,
+    noLostChange,
+    agreement,
+    stability,
+    someCommit,
+    nobodyBlocks,
+    everybodyEnds,
+  ],
+  label,
+})
+
+const listed = (values: Json | undefined) => Object.values(values as Values).join(' and ')
+
+function label(body: Body): string {
+  const { type, at, start, commit, value, time } = body
+  switch (type) {
+    case 'time':
+      return time === undefined ? 'time?' : String(time)
+    case 'get':
+      return `read at ${at}`
+    case 'value':
+    case 'holds':
+      return String(value)
+    case 'locked':
+      return `lock of t${start}`
+    case 'prewrite':
+      return `lock, ${value}`
+    case 'prewritten':
+      return 'locked'
+    case 'commit':
+      return `commit at ${commit}`
+    case 'rollback':
+      return `end t${start}`
+    case 'outcome':
+      return commit === null ? 'rolled back' : 'committed'
+    case 'transaction':
+      return `sees ${listed(body['reads'])}`
+    case 'decide':
+      return body['decision'] === 'commit' ? `now ${value}` : `undid ${body['tx']}`
+    case 'ended':
+      return String(body['how'])
+    default:
+      return type
+  }
+}

@@ -1,0 +1,117 @@
+/** The reference Zab: an atomic broadcast of commands, as ZooKeeper uses it for its writes. */
+import { EMPTY_TEXT } from '../../base/emptyText.ts'
+import { defineNode } from '../../node/node.ts'
+import { assignAlike, defineProtocol } from '../../world/protocol.ts'
+import { leaderElected } from '../raft/raftProgress.ts'
+import { stateMachineSafety } from '../raft/raftProperties.ts'
+import { answered } from '../shared/clients.ts'
+import { appliedByAll } from '../shared/consensus.ts'
+import { loadOf } from '../shared/load.ts'
+import {
+  type Report,
+  type Transaction,
+  type ZabMessage,
+  type ZabRules,
+  type ZabState,
+  zabBroadcast,
+  zabRules,
+} from './zabBroadcast.ts'
+import { appliedOnce, nothingLost, primaryOrder, successor } from './zabProperties.ts'
+
+type Message = ZabMessage | { readonly type: 'submit'; readonly command: string }
+
+const zxid = ({ epoch, counter }: Transaction) => `${epoch}.${counter}`
+
+function server(rule: ZabRules) {
+  const zab = zabBroadcast<ZabState>(rule, (_state, ctx, index, transaction) => {
+    ctx.output({ type: 'apply', index, zxid: zxid(transaction), command: transaction.command })
+    return { type: 'submit_ok', index }
+  })
+  return defineNode<ZabState, Message>({
+    start: zab.start,
+    on: { ...zab.on, submit: (state, message, ctx) => zab.submit(state, ctx, message, message.body.command) },
+    timers: zab.timers,
+  })
+}
+
+export const zab = defineProtocol({
+  name: 'zab',
+  source: 'Apache ZooKeeper, ZooKeeper Internals, Atomic Broadcast; Junqueira, Reed & Serafini, DSN 2011',
+  says: 'an atomic broadcast: all servers apply the same commands, in the order of their leaders',
+  cluster: ['n1', 'n2', 'n3'],
+  rules: zabRules,
+  roles: (rule) => ({ server: server(rule) }),
+  params: {
+    electionMs: { default: 150, says: 'a server without a leader waits this long, or up to twice as long' },
+    pingMs: { default: 50, says: 'how often a leader sends a ping' },
+    epochs: { default: 1_000_000, says: 'the last epoch that anybody may lead (to bound a search)' },
+  },
+  assign: (names, params) => assignAlike('server', names, params),
+  requests: {
+    submit: { to: 'server', fields: { command: 'x' }, says: 'asks the leader to have a command applied' },
+  },
+  wire: 'fifo',
+  properties: [
+    stateMachineSafety,
+    primaryOrder,
+    appliedOnce,
+    leaderElected,
+    appliedByAll,
+    answered,
+    nothingLost,
+    successor,
+  ],
+  load: loadOf(12, (_dice, i) => ({ type: 'submit', command: `x${i}` })),
+  label: labelOf,
+  view(state) {
+    const { role, promised, current, history, delivered } = state as unknown as ZabState
+    return {
+      role,
+      promised: promised === 0 ? EMPTY_TEXT : `epoch ${promised}`,
+      synced: current === 0 ? EMPTY_TEXT : `epoch ${current}`,
+      history: history.map((one) => `${zxid(one)} ${String(one.command)}`).join(', ') || EMPTY_TEXT,
+      delivered,
+    }
+  },
+})
+
+const textOf = (history: readonly Transaction[]) => history.map(zxid).join(' ') || 'nothing'
+
+/** The text of messages and outputs in a picture. */
+function labelOf(body: { readonly type: string; readonly [field: string]: unknown }): string {
+  const { type } = body
+  const epoch = String(body['epoch'])
+  switch (type) {
+    case 'newEpoch':
+      return `epoch ${epoch}?`
+    case 'ackEpoch': {
+      const { current, history } = body['report'] as Report
+      return `${current}: ${textOf(history)}`
+    }
+    case 'newLeader':
+      return `sync ${textOf(body['history'] as readonly Transaction[])}`
+    case 'propose': {
+      const next = body['next'] as Transaction
+      return `${zxid(next)} ${String(next.command)}`
+    }
+    case 'ack':
+    case 'commit':
+      return `${type} ${String(body['length'])}`
+    case 'ping':
+      return `ping ${epoch}`
+    case 'sync':
+      return 'asks for sync'
+    case 'apply':
+      return `apply ${String(body['zxid'])} ${String(body['command'])}`
+    case 'submit':
+      return String(body['command'])
+    case 'submit_ok':
+      return `ok, at ${String(body['index'])}`
+    case 'elected':
+      return `leads epoch ${epoch}`
+    case 'error':
+      return String(body['text'])
+    default:
+      return `${type} ${epoch}`
+  }
+}

@@ -1,0 +1,106 @@
+/** Flawed rules for Zab, for ZooKeeper's reads, and for its lock. */
+import type { NodeDisk } from '../../node/node.ts'
+import type { RuleOverride } from '../../world/model.ts'
+import { overrideOf } from '../shared/overrideOf.ts'
+import { compareLast, type Report, type Transaction } from './zabBroadcast.ts'
+
+const of = overrideOf('zab')
+
+const ofZab: readonly RuleOverride[] = [
+  of(
+    'isNewer',
+    'zxid-only',
+    'the history with the largest zxid counts, whatever the epoch of its last sync',
+    (a: Report, b: Report) => compareLast(a, b) > 0,
+  ),
+  of(
+    'isNewer',
+    'longest',
+    'the longest history counts',
+    (a: Report, b: Report) => a.history.length > b.history.length,
+  ),
+  of(
+    'isNewer',
+    'promised',
+    'the history of the server that has promised the latest epoch counts',
+    (a: Report, b: Report) => a.promised > b.promised || (a.promised === b.promised && compareLast(a, b) > 0),
+  ),
+  of(
+    'opensWith',
+    'new-leader',
+    'a new leader writes a transaction of its own into the history (safe)',
+    () => 'new-leader',
+  ),
+  of(
+    'save',
+    'epoch-first',
+    'in a sync the new epoch is written to disk before the history',
+    (disk: NodeDisk, writeHistory: () => void, writeEpoch: () => void) => {
+      writeEpoch()
+      disk.sync()
+      writeHistory()
+      disk.sync()
+    },
+  ),
+  of(
+    'deliversAtOnce',
+    'always',
+    'a new leader delivers what it has inherited at once, and syncs the others after that',
+    () => true,
+  ),
+  of(
+    'takeOver',
+    'keep-more',
+    'a server with more transactions than its new leader keeps them',
+    (own: readonly Transaction[], leader: readonly Transaction[]) => [...leader, ...own.slice(leader.length)],
+  ),
+  of('forceLog', 'never', 'a server acknowledges a proposal before it is on disk', () => {}),
+  of('quorum', 'half', 'half of the servers are enough', (n: number) => Math.ceil(n / 2)),
+  of('quorum', 'all', 'all servers are needed', (n: number) => n),
+  of('quorum', 'alone', 'one server is enough', () => 1),
+  of(
+    'mayPromise',
+    'again',
+    'a server promises the same epoch to everybody who asks',
+    (epoch: number, promised: number) => epoch >= promised,
+  ),
+  of(
+    'follows',
+    'always',
+    'a follower logs every proposal that arrives, whatever was lost before it',
+    () => true,
+  ),
+  of('waitsForCommit', 'never', 'a follower delivers a proposal as soon as it has logged it', () => false),
+  of('isNew', 'always', 'a leader proposes a command again when its client sends it again', () => true),
+]
+
+const ofZooKeeper = overrideOf('zookeeper')
+const ofLock = overrideOf('zookeeper-lock')
+
+/** ZooKeeper has all rules of Zab; one flaw is enough to show that its writes need a majority. */
+export const flawedZab: readonly RuleOverride[] = [
+  ...ofZab,
+  ...ofZab.filter(({ name }) => name === 'alone').map((one) => ({ ...one, protocol: 'zookeeper' })),
+  ofZooKeeper(
+    'mayAnswer',
+    'always',
+    'a server answers every client, also one that has seen more than the server has',
+    () => true,
+  ),
+  ofZooKeeper('asksLeader', 'never', 'a server answers sync without asking its leader', () => false),
+  ofLock('endsNodes', 'never', 'the nodes of a worker stay when its session is over', () => false),
+  ofLock('findsOwn', 'never', 'a worker that asks again gets a second node', () => false),
+  ofLock(
+    'tellsGone',
+    'never',
+    'a worker that watches a node which is gone already hears nothing',
+    () => false,
+  ),
+  ofLock('accepts', 'always', 'the store accepts every write, whatever its number', () => true),
+  ofLock(
+    'watched',
+    'first',
+    'all who wait watch the worker that has the lock, and all wake up when it is done (safe)',
+    (before: readonly number[]) => before[0]!,
+  ),
+]

@@ -1,0 +1,234 @@
+/** The lock of ZooKeeper's recipes: each worker creates a numbered node, and whoever has the lowest number has the lock. */
+import { type Context, defineNode } from '../../node/node.ts'
+import { property } from '../../world/property.ts'
+import { defineProtocol } from '../../world/protocol.ts'
+import { fencedStorage, type StorageRules, storageRules } from '../locks/fencedStorage.ts'
+import { fencedMonotonic } from '../locks/leaseProperties.ts'
+import { doneLabel, workersProgress } from '../locks/lockProperties.ts'
+import {
+  type EphemeralNodeRules,
+  ephemeralNodeRules,
+  ephemeralNodes,
+  type FromService,
+} from './ephemeralNodes.ts'
+
+type ZooKeeperLockRules = EphemeralNodeRules &
+  StorageRules & {
+    /** The node that a waiting worker watches. `before` has the numbers before its own, in order. */
+    watched(before: readonly number[]): number
+  }
+
+const rules: ZooKeeperLockRules = {
+  ...ephemeralNodeRules,
+  ...storageRules,
+  watched: (before) => before.at(-1)!,
+}
+
+type ToWorker = FromService | { readonly type: 'written' | 'refused'; readonly token: number }
+
+interface Worker {
+  /** The number of restarts, of sessions since the last one, and of locks in this session. Together they make ids that are never used twice. */
+  life: number
+  session: number
+  round: number
+  /** Its own node; null before it is created. */
+  number: number | null
+  /** The node that it waits for. */
+  waitsFor: number | null
+  holds: boolean
+  /** True until it knows that its node is gone. Otherwise it could wait for itself. */
+  releases: boolean
+  left: number
+}
+
+const sessionOf = ({ life, session }: Worker, ctx: Context) => `${ctx.self}-${life}.${session}`
+const idOf = (state: Worker, ctx: Context) => `${sessionOf(state, ctx)}.${state.round}`
+
+function worker(rule: ZooKeeperLockRules) {
+  /** Asks what it has to know next. Without an answer it asks the same again. */
+  function goOn(state: Worker, ctx: Context): void {
+    const { number, waitsFor, holds, releases } = state
+    const service = String(ctx.config['service'])
+    const session = sessionOf(state, ctx)
+    if (releases) ctx.send(service, { type: 'remove', session, number: number! })
+    else if (holds) ctx.send(String(ctx.config['store']), { type: 'write', token: number!, value: ctx.self })
+    else if (number === null) ctx.send(service, { type: 'create', session, id: idOf(state, ctx) })
+    else if (waitsFor === null) ctx.send(service, { type: 'list', session })
+    else ctx.send(service, { type: 'watch', session, number: waitsFor })
+    ctx.arm('retry', Number(ctx.config['retryMs']))
+  }
+
+  function begin(state: Worker, ctx: Context): void {
+    Object.assign(state, {
+      round: state.round + 1,
+      number: null,
+      waitsFor: null,
+      holds: false,
+      releases: false,
+    })
+    goOn(state, ctx)
+  }
+
+  return defineNode<Worker, ToWorker>({
+    start(ctx) {
+      const life = (ctx.disk.read<number>('lives') ?? 0) + 1
+      ctx.disk.write('lives', life)
+      ctx.disk.sync()
+      const left = Number(ctx.config['times'])
+      // It does not know any more what it has done, so it begins again.
+      if (ctx.boot === 'restart') ctx.output({ type: 'worked', left })
+      const state = {
+        life,
+        session: 1,
+        round: 0,
+        number: null,
+        waitsFor: null,
+        holds: false,
+        releases: false,
+        left,
+      }
+      begin(state, ctx)
+      ctx.arm('ping', Number(ctx.config['pingMs']))
+      return state
+    },
+    on: {
+      created(state, { body: { id, number } }, ctx) {
+        if (id !== idOf(state, ctx) || state.number !== null) return
+        state.number = number
+        goOn(state, ctx)
+      },
+      nodes(state, { body: { numbers } }, ctx) {
+        const { number, waitsFor, holds, releases } = state
+        if (number === null || waitsFor !== null || holds || releases || !numbers.includes(number)) return
+        const before = numbers.filter((one) => one < number)
+        state.holds = before.length === 0
+        if (!state.holds) {
+          state.waitsFor = rule.watched(before)
+          return goOn(state, ctx)
+        }
+        ctx.output({ type: 'holds', number })
+        ctx.arm('retry', Number(ctx.config['workMs']))
+      },
+      // The node before may have belonged to somebody who was waiting too, so it looks again.
+      gone(state, { body: { number } }, ctx) {
+        if (number !== state.waitsFor) return
+        state.waitsFor = null
+        goOn(state, ctx)
+      },
+      written(state, { body: { token } }, ctx) {
+        if (!state.holds || token !== state.number) return
+        Object.assign(state, { holds: false, releases: true, left: state.left - 1 })
+        ctx.output({ type: 'worked', left: state.left })
+        goOn(state, ctx)
+      },
+      removed(state, { body: { number } }, ctx) {
+        if (!state.releases || number !== state.number) return
+        if (state.left > 0) return begin(state, ctx)
+        state.releases = false
+        ctx.disarm('retry')
+        ctx.disarm('ping')
+      },
+      refused: (state, { body: { token } }, ctx) =>
+        token === state.number ? loseSession(state, ctx) : undefined,
+      expired: (state, { body: { session } }, ctx) =>
+        session === sessionOf(state, ctx) ? loseSession(state, ctx) : undefined,
+    },
+    timers: {
+      /** It has worked for long enough, or there was no answer. */
+      retry: goOn,
+      ping(state, ctx) {
+        ctx.send(String(ctx.config['service']), { type: 'ping', session: sessionOf(state, ctx) })
+        ctx.arm('ping', Number(ctx.config['pingMs']))
+      },
+    },
+  })
+
+  /** Its nodes are gone, and with them the lock. */
+  function loseSession(state: Worker, ctx: Context): void {
+    if (state.left === 0) {
+      ctx.disarm('retry')
+      return ctx.disarm('ping')
+    }
+    if (state.holds) ctx.output({ type: 'worked', left: state.left })
+    Object.assign(state, { session: state.session + 1, round: 0 })
+    begin(state, ctx)
+  }
+}
+
+type Holders = { readonly holder: string | null; readonly two: string | null }
+
+/** Needs the outputs `holds`, and `worked` when a worker gives the lock back or learns that it has lost it. */
+const oneHolder = property<Holders>({
+  name: 'OneHolder',
+  says: 'One holder: at no moment do two workers think that they have the lock',
+  byName: 'always',
+  first: { holder: null, two: null },
+  see(fold, seen) {
+    if (seen.kind !== 'output' || fold.two !== null) return fold
+    const { holder } = fold
+    if (seen.body.type === 'worked') return seen.node === holder ? { ...fold, holder: null } : fold
+    if (seen.body.type !== 'holds') return fold
+    return holder === null || holder === seen.node
+      ? { ...fold, holder: seen.node }
+      : { holder, two: `${seen.node} has the lock, and ${holder} thinks that it has it too` }
+  },
+  judge: { kind: 'always', broken: ({ two }) => two },
+})
+
+export const zookeeperLock = defineProtocol({
+  name: 'zookeeper-lock',
+  source: 'Apache ZooKeeper, ZooKeeper Recipes and Solutions, Locks',
+  says: 'workers that create numbered nodes; the lowest number has the lock, and each other worker watches the one before it',
+  cluster: ['ann', 'bob', 'zk', 'store'],
+  rules,
+  roles: (rule) => ({ service: ephemeralNodes(rule), store: fencedStorage(rule), worker: worker(rule) }),
+  params: {
+    times: { default: 1, says: 'how often each worker takes the lock' },
+    sessionMs: { default: 100, says: 'a session is over when nothing was heard of its client for so long' },
+    workMs: { default: 10, says: 'how long a worker works before it writes' },
+    pingMs: { default: 30, says: 'how often a worker sends a ping' },
+    retryMs: { default: 60, says: 'how long a worker waits before it asks again' },
+  },
+  assign(names, { times = 1, sessionMs = 100, workMs = 10, pingMs = 30, retryMs = 60 }) {
+    const workers = names.slice(0, -2)
+    const [service, store] = names.slice(-2)
+    if (service === undefined || store === undefined || workers.length === 0)
+      throw new RangeError(
+        'zookeeper-lock needs at least one worker, a service and a store, such as: ann bob zk store',
+      )
+    const config = { service, store, times, workMs, pingMs, retryMs }
+    return {
+      [service]: { role: 'service', peers: workers, config: { sessionMs } },
+      [store]: { role: 'store', peers: workers, config: {} },
+      ...Object.fromEntries(
+        workers.map((name) => [name, { role: 'worker', peers: [service, store], config }]),
+      ),
+    }
+  },
+  properties: [fencedMonotonic, oneHolder, workersProgress],
+  label(body) {
+    const [number, token] = [String(body['number']), String(body['token'])]
+    switch (body.type) {
+      case 'created':
+      case 'watch':
+      case 'gone':
+      case 'remove':
+      case 'removed':
+        return `${body.type} ${number}`
+      case 'nodes':
+        return (body['numbers'] as readonly number[]).join(' ') || 'none'
+      case 'holds':
+        return `has the lock, ${number}`
+      case 'write':
+        return `write under ${token}`
+      case 'wrote':
+        return `wrote under ${number}`
+      case 'fenced':
+        return `refused ${token}`
+      case 'ended':
+        return `session of ${String(body['session']).replace(/-[\d.]+$/, '')} ended`
+      default:
+        return body.type === 'worked' ? doneLabel(body) : body.type
+    }
+  },
+})
