@@ -3,7 +3,7 @@ import { Box } from 'ink'
 import { type Line, plain, toned } from '../../src/base/view.ts'
 import { justify } from '../../src/draw/wrap.ts'
 import { useTop } from '../hooks/scroll.ts'
-import { itemLine, type MapItem, unitSigns, unitsOf } from '../lines/mapItems.ts'
+import { itemLine, type MapItem, unitSigns, unitsOf } from '../lines/map/mapItems.ts'
 import { Styled } from './Styled.tsx'
 
 interface ItemListProps {

@@ -13,7 +13,7 @@ import { type Place, useNavigation } from '../hooks/navigation.ts'
 import { useNotice } from '../hooks/notice.ts'
 import { useProgress } from '../hooks/progress.ts'
 import { useRoom } from '../hooks/room.ts'
-import { itemDetail } from '../lines/itemDetail.ts'
+import { itemDetail } from '../lines/map/itemDetail.ts'
 import {
   isDone,
   isSameItem,
@@ -25,7 +25,7 @@ import {
   type Unit,
   unitSigns,
   unitsOf,
-} from '../lines/mapItems.ts'
+} from '../lines/map/mapItems.ts'
 import { progressLine } from '../lines/progressLine.ts'
 import { labelled } from '../terminal/keys.ts'
 import { Glossary } from './Glossary.tsx'

@@ -5,7 +5,7 @@ import type { Course } from '../course/course.ts'
 import { useKeys } from '../hooks/keys.tsx'
 import { useNavigation } from '../hooks/navigation.ts'
 import { useRoom } from '../hooks/room.ts'
-import { firstStartLines } from '../lines/firstStart.ts'
+import { firstStartLines } from '../lines/map/firstStart.ts'
 import { labelled } from '../terminal/keys.ts'
 import { Help } from './Help.tsx'
 

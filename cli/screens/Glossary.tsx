@@ -3,7 +3,7 @@ import { useCallback } from 'react'
 import { glossaryOf } from '../../src/lesson/glossary.ts'
 import { Reading } from '../components/Reading.tsx'
 import type { Course } from '../course/course.ts'
-import { glossaryLines, termsWith } from '../lines/glossary.ts'
+import { glossaryLines, termsWith } from '../lines/map/glossary.ts'
 
 export function Glossary({ course }: { readonly course: Course }) {
   const linesAt = useCallback(

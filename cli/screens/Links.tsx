@@ -12,7 +12,7 @@ import { useNavigation } from '../hooks/navigation.ts'
 import { useNotice } from '../hooks/notice.ts'
 import { useRoom } from '../hooks/room.ts'
 import { useTop } from '../hooks/scroll.ts'
-import { linkRows } from '../lines/linkRows.ts'
+import { linkRows } from '../lines/lesson/linkRows.ts'
 import { labelled } from '../terminal/keys.ts'
 import { Help } from './Help.tsx'
 

@@ -9,7 +9,7 @@ import { useKeys } from '../hooks/keys.tsx'
 import { useNavigation } from '../hooks/navigation.ts'
 import { useRoom } from '../hooks/room.ts'
 import { useTop } from '../hooks/scroll.ts'
-import { type Look, WHOLE } from '../lines/timeline.ts'
+import { type Look, WHOLE } from '../lines/story/timeline.ts'
 import { labelled } from '../terminal/keys.ts'
 import { Help } from './Help.tsx'
 

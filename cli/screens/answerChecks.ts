@@ -3,8 +3,8 @@ import type { CheckReport, CheckResult } from '../../src/exercise/exercise.ts'
 import { resultOf, withExercise } from '../../src/workspace/progress.ts'
 import { CheckStopped, type Course, type ExerciseSession } from '../course/course.ts'
 import { Store } from '../hooks/store.ts'
-import { reportSoFar } from '../lines/exercisePage.ts'
-import { firstFailure } from '../lines/report.ts'
+import { reportSoFar } from '../lines/exercise/exercisePage.ts'
+import { firstFailure } from '../lines/exercise/report.ts'
 
 export class AnswerChecks extends Store {
   /** What is known of the answer: the last report, or what fails already while checks still run. Null before that. */

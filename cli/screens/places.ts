@@ -14,7 +14,7 @@ export function placesOf(course: Course): OpenPlace {
 function openLesson(course: Course, { id }: Place): Promise<OpenScreen> | null {
   const text = course.lessons.find((one) => one.id === id)
   if (text === undefined) return null
-  return Promise.all([import('./Lesson.tsx'), import('./lessonModel.ts')]).then(
+  return Promise.all([import('./lesson/Lesson.tsx'), import('./lesson/lessonModel.ts')]).then(
     ([{ Lesson }, { LessonModel }]) => {
       const lesson = new LessonModel(text, course)
       return { screen: createElement(Lesson, { lesson, course }), closed: () => lesson.close() }

@@ -4,7 +4,7 @@ import type { CellState } from '../../src/notebook/cellState.ts'
 import type { KernelClient } from '../../src/notebook/kernel/kernel.ts'
 import type { KernelRequest } from '../../src/notebook/kernel/kernelMessages.ts'
 import { Store } from '../hooks/store.ts'
-import { type Slide, slidesOf } from '../lines/slides.ts'
+import { type Slide, slidesOf } from '../lines/lesson/slides.ts'
 import { KernelQueue } from './kernelQueue.ts'
 
 export class PresentationModel extends Store {

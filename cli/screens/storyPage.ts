@@ -4,9 +4,9 @@ import { type Line, plain, toned } from '../../src/base/view.ts'
 import { laneColumns } from '../../src/draw/paint.ts'
 import { cutLine, lineWidth, wrapSpans } from '../../src/draw/wrap.ts'
 import type { Walk } from '../course/walk.ts'
-import { sightPage } from '../lines/sight.ts'
-import { BESIDE, type Column, type StateLines, stateColumns } from '../lines/stateColumns.ts'
-import { type Look, shownPicture, timeRows, walkTimeline } from '../lines/timeline.ts'
+import { sightPage } from '../lines/story/sight.ts'
+import { BESIDE, type Column, type StateLines, stateColumns } from '../lines/story/stateColumns.ts'
+import { type Look, shownPicture, timeRows, walkTimeline } from '../lines/story/timeline.ts'
 
 /** What is shown: the timeline with the state under it, or one of them alone. */
 export const PARTS = ['both', 'timeline', 'state'] as const

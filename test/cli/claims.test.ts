@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { claimRows } from '../../cli/commands/claims.ts'
+import { claimRows } from '../../cli/commands/lesson/claims.ts'
 import { newKernel } from '../../cli/course/newSession.ts'
 import { parseLesson } from '../../src/lesson/parseLesson.ts'
 import { CellRunner } from '../../src/notebook/claims/cellRunner.ts'

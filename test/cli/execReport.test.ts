@@ -1,6 +1,6 @@
 /** The report of `simulate --exec` on a machine that was too busy for a fair verdict. */
 import { expect, test } from 'vitest'
-import { execReportToJson } from '../../cli/commands/simulateExecReport.ts'
+import { execReportToJson } from '../../cli/commands/run/simulateExecReport.ts'
 import type { ForeignOptions, ForeignReport } from '../../src/maelstrom/foreignRun.ts'
 
 const options: ForeignOptions = {

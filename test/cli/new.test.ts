@@ -1,9 +1,9 @@
 /** What `new` writes is an exercise that loads, with a wrong answer for each check, and a lesson that parses. */
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { newFiles } from '../../cli/commands/new.ts'
-import { exerciseFiles } from '../../cli/commands/templates/exercise.ts'
-import { lessonText } from '../../cli/commands/templates/lesson.ts'
+import { newFiles } from '../../cli/commands/new/new.ts'
+import { exerciseFiles } from '../../cli/commands/new/templates/exercise.ts'
+import { lessonText } from '../../cli/commands/new/templates/lesson.ts'
 import { knownAnswers } from '../../src/exercise/audit/knownAnswers.ts'
 import { loadExercise } from '../../src/exercise/loadExercise.ts'
 import { parseLesson } from '../../src/lesson/parseLesson.ts'

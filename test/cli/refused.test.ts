@@ -1,12 +1,12 @@
 /** What can be refused at once is refused before the work, which may take minutes. */
 import { expect, test, vi } from 'vitest'
-import { check } from '../../cli/commands/check.ts'
 import type { CliCommand, Io, Options } from '../../cli/commands/command.ts'
-import { exportLesson } from '../../cli/commands/export.ts'
-import { judge } from '../../cli/commands/judge.ts'
-import { fuzz } from '../../cli/commands/search.ts'
-import { simulate } from '../../cli/commands/simulate.ts'
-import { worker } from '../../cli/commands/worker.ts'
+import { check } from '../../cli/commands/exercise/check.ts'
+import { worker } from '../../cli/commands/grade/worker.ts'
+import { exportLesson } from '../../cli/commands/lesson/export.ts'
+import { judge } from '../../cli/commands/run/judge.ts'
+import { fuzz } from '../../cli/commands/run/search.ts'
+import { simulate } from '../../cli/commands/run/simulate.ts'
 import { UsageProblem } from '../../cli/errors.ts'
 
 const WORK = vi.hoisted(() => (): never => {

@@ -1,7 +1,7 @@
 /** Search in a lesson and its links: found wherever it stands, also over line ends and in what is folded away. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { matchesIn, shownIn } from '../../cli/lines/searching.ts'
+import { matchesIn, shownIn } from '../../cli/lines/lesson/searching.ts'
 import { type Line, linesView, lineText, plain } from '../../src/base/view.ts'
 import { renderView } from '../../src/draw/text.ts'
 import { linksOf } from '../../src/lesson/links.ts'

@@ -1,7 +1,7 @@
 /** The text to post: plain, narrow, with what it takes to see the same, and nothing of the hidden checks' code. */
 import { expect, test } from 'vitest'
-import { reportLines } from '../../cli/lines/report.ts'
-import { SHARE_WIDTH, shareText } from '../../cli/lines/share.ts'
+import { reportLines } from '../../cli/lines/exercise/report.ts'
+import { SHARE_WIDTH, shareText } from '../../cli/lines/exercise/share.ts'
 import { lineText } from '../../src/base/view.ts'
 import { textWidth } from '../../src/draw/wrap.ts'
 import type { CheckReport } from '../../src/exercise/exercise.ts'

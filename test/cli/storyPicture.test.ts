@@ -1,6 +1,6 @@
 /** The picture of a story: what happens many times, with nothing else in between, is one row. */
 import { expect, test } from 'vitest'
-import { storyPicture } from '../../cli/lines/storyPicture.ts'
+import { storyPicture } from '../../cli/lines/story/storyPicture.ts'
 import { lineText, type TimelineRow } from '../../src/base/view.ts'
 
 const rowsOf = (...what: readonly TimelineRow['what'][]): readonly TimelineRow[] =>

@@ -1,7 +1,7 @@
 /** A text being written in a cell: every key does what editors do, and the cursor is always on the screen. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { boxLines, inserted, pressedBox, type TextBox, textBox } from '../../cli/lines/textBox.ts'
+import { boxLines, inserted, pressedBox, type TextBox, textBox } from '../../cli/lines/lesson/textBox.ts'
 import { KEYS } from '../../cli/terminal/keys.ts'
 import { lineWidth } from '../../src/draw/wrap.ts'
 

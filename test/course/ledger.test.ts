@@ -1,7 +1,7 @@
 /** The ledger of claims is closed: none is lost, none stands twice, and each says what proves it. */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { claimRows } from '../../cli/commands/claims.ts'
+import { claimRows } from '../../cli/commands/lesson/claims.ts'
 import { loadCourse } from '../../src/lesson/course.ts'
 import type { RunOneCell } from '../../src/notebook/claims/proveClaim.ts'
 import { packageRoot } from '../../src/packageRoot.ts'

@@ -1,6 +1,6 @@
 /** The files for spreadsheets, learning platforms and continuous integration have the form that those read. */
 import { describe, expect, test } from 'vitest'
-import { studentPage } from '../../cli/lines/studentPage.ts'
+import { studentPage } from '../../cli/lines/class/studentPage.ts'
 import { type GradedAnswer, studentsOf } from '../../src/grade/classResult.ts'
 import { classroom50Result } from '../../src/grade/classroom50.ts'
 import { csvText, parseCsv, spreadsheetText } from '../../src/grade/csv.ts'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { newSession } from '../../cli/course/newSession.ts'
 import { sessionWalk } from '../../cli/course/walk.ts'
-import { TWO_LEADERS } from '../../cli/lines/firstStart.ts'
+import { TWO_LEADERS } from '../../cli/lines/map/firstStart.ts'
 import { FirstStart } from '../../cli/screens/FirstStart.tsx'
 import { fakeCourse, LESSON } from '../cli/fakes.ts'
 import { Mounted } from './mounted.tsx'

@@ -1,7 +1,7 @@
 /** A lesson for an audience: one key goes through all of it, and nothing large falls off the screen. */
 import { describe, expect, test } from 'vitest'
 import { newNotebook } from '../../cli/course/newSession.ts'
-import { blockLetters } from '../../cli/lines/blockLetters.ts'
+import { blockLetters } from '../../cli/lines/lesson/blockLetters.ts'
 import { Presentation } from '../../cli/screens/Presentation.tsx'
 import { PresentationModel } from '../../cli/screens/presentationModel.ts'
 import { loadCourse } from '../../src/lesson/course.ts'

@@ -1,0 +1,237 @@
+/** `audit`: tests lessons and exercises. Cells must print what the text says, and wrong answers must fail the check that they name. */
+
+import { dirname, join } from 'node:path'
+import { type Line, plain, toned } from '../../../src/base/view.ts'
+import { cutLine, wrapSpans } from '../../../src/draw/wrap.ts'
+import { type Audit, audit as auditExercise } from '../../../src/exercise/audit/audit.ts'
+import { knownAnswerText } from '../../../src/exercise/audit/knownAnswers.ts'
+import { type Mutation, mutate } from '../../../src/exercise/audit/mutate.ts'
+import { mapConcurrently } from '../../../src/exercise/check/mapConcurrently.ts'
+import type { Exercise } from '../../../src/exercise/exercise.ts'
+import { loadExercise } from '../../../src/exercise/loadExercise.ts'
+import { currentCourse } from '../../../src/lesson/currentCourse.ts'
+import { headingsOf } from '../../../src/lesson/headings.ts'
+import type { Lesson } from '../../../src/lesson/lesson.ts'
+import { nearest } from '../../../src/scenario/words.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { findByName } from '../../course/findByName.ts'
+import { listExercises } from '../../course/listExercises.ts'
+import { findLesson, readLessons } from '../../course/readLessons.ts'
+import { UsageProblem } from '../../errors.ts'
+import { mutationLines } from '../../lines/exercise/mutation.ts'
+import { alignColumns, type CliCommand, EXIT, type Io, print, printJson } from '../command.ts'
+import {
+  type AuditedLesson,
+  isMistake,
+  lessonLines,
+  lessonsToAudit,
+  lessonToJson,
+  readIssues,
+  runLessons,
+} from './auditLessons.ts'
+
+/** Most of the time goes into starting processes, so more than two workers only slow each other down. */
+const WORKERS = [1, 2]
+
+export const audit: CliCommand = {
+  usage: 'audit [name]',
+  says: 'for authors: find the mistakes in lessons, and test the hidden checks of exercises with the right and wrong answers beside them. Without a name it tests all that the course has of its own',
+  summary: 'for authors: test lessons and exercises',
+  options: [
+    ['--lessons', 'only lessons'],
+    ['--update', 'write what the cells of a lesson print into its file; then read it like code'],
+    ['--mutate', 'change the solution in small ways, and list the changes that no check notices'],
+    ['--write <name>', 'print this wrong or right answer as a complete file, which check can run'],
+    ['--json', 'one JSON object'],
+  ],
+  async run(io, [id], options) {
+    if (typeof options['write'] === 'string') return writeAnswer(exercisesCalled(id), options['write'], io)
+    if (options['mutate'] === true) return mutateAll(exercisesCalled(id), io, options['json'] === true)
+    const updates = options['update'] === true
+    const { lessons, exercises } = chosenBy(id, options['lessons'] === true || updates)
+    const audited = await auditLessons(io, lessons, { isWhole: id === undefined, updates })
+    if (options['json'] !== true) print(io, lessonLines(audited, io.columns))
+    const audits = exercises.length === 0 ? [] : await auditAll(exercises, io)
+    if (options['json'] === true) {
+      printJson(io, { lessons: audited.map(lessonToJson), exercises: audits.map(jsonOf) })
+      for (const { id, problems, advice } of audits)
+        for (const sentence of [...problems, ...advice]) io.err(`${id}: ${sentence}\n`)
+    } else if (audits.length > 0)
+      print(io, [
+        plain(''),
+        ...(id === undefined ? [] : wrongLines(audits[0]!, io)),
+        ...tableLines(audits, io),
+      ])
+    const mistakes = audited.flatMap(({ issues }) => issues.filter(isMistake))
+    if (mistakes.some(({ rule }) => rule === 'format')) return EXIT.invalid
+    return mistakes.length === 0 && audits.every(isGood) ? EXIT.good : EXIT.failed
+  },
+}
+
+/** The lesson and the exercise of this name, or all that the course has of its own. */
+function chosenBy(
+  name: string | undefined,
+  onlyLessons: boolean,
+): { readonly lessons: readonly Lesson[]; readonly exercises: readonly Exercise[] } {
+  if (name === undefined)
+    return { lessons: lessonsToAudit(), exercises: onlyLessons ? [] : exercisesCalled(undefined) }
+  if (onlyLessons) return { lessons: [findLesson(name)], exercises: [] }
+  const exercise = tryToFind(() => findByName(listExercises(), name, 'exercise'))
+  const lesson = tryToFind(() => findLesson(name))
+  if (exercise instanceof Error && lesson instanceof Error) throw exercise
+  return {
+    lessons: lesson instanceof Error ? [] : [lesson],
+    exercises: exercise instanceof Error ? [] : [loadExercise(exercise.folder)],
+  }
+}
+
+function tryToFind<T>(find: () => T): T | UsageProblem {
+  try {
+    return find()
+  } catch (error) {
+    if (error instanceof UsageProblem) return error
+    throw error
+  }
+}
+
+function exercisesCalled(name: string | undefined): readonly Exercise[] {
+  const own = join(currentCourse().folder, 'exercises')
+  const all = listExercises()
+  const chosen =
+    name === undefined
+      ? all.filter(({ folder }) => dirname(folder) === own)
+      : [findByName(all, name, 'exercise')]
+  return chosen.map(({ folder }) => loadExercise(folder))
+}
+
+/** Reads the lessons, and runs those that can be read. */
+async function auditLessons(
+  io: Io,
+  lessons: readonly Lesson[],
+  { isWhole, updates }: { readonly isWhole: boolean; readonly updates: boolean },
+): Promise<readonly AuditedLesson[]> {
+  const found = await runLessons(io, lessons, updates)
+  return readIssues(lessons, isWhole).map((one) => ({
+    ...one,
+    issues: [...one.issues, ...(found.get(one.file) ?? [])].sort((a, b) => a.line - b.line),
+  }))
+}
+
+async function writeAnswer(chosen: readonly Exercise[], name: string, io: Io): Promise<number> {
+  const [exercise, ...others] = chosen
+  if (exercise === undefined || others.length > 0)
+    throw new UsageProblem(
+      '--write needs one exercise',
+      `write: ${programName()} audit EXERCISE --write ${name}`,
+    )
+  const text = await knownAnswerText(exercise, name)
+  if (text === null) {
+    const near = nearest(
+      name,
+      [...exercise.wrong, ...exercise.right].map((one) => one.replace(/\.ts$/, '')),
+    )
+    throw new UsageProblem(
+      `${exercise.id} has no known answer called "${name}"`,
+      near === null ? `${programName()} audit ${exercise.id} lists them` : `did you mean ${near}?`,
+    )
+  }
+  io.out(text)
+  return EXIT.good
+}
+
+/** Audits several exercises at once. For a single exercise it tries several answers at once. */
+async function auditAll(exercises: readonly Exercise[], io: Io): Promise<readonly Audit[]> {
+  const { lessons } = readLessons()
+  const linked = lessons.map((lesson) => ({ ...lesson, headings: headingsOf(lesson) }))
+  const workers = exercises.length === 1 ? WORKERS.length : 1
+  let done = 0
+  return mapConcurrently(exercises, WORKERS, async (exercise) => {
+    const found = await auditExercise(exercise, { lessons: linked, workers })
+    done++
+    io.err(`${done} of ${exercises.length}  ${exercise.id}  ${isGood(found) ? 'ok' : 'not ok'}\n`)
+    return found
+  })
+}
+
+/** Mutates one exercise after the other, and tries several changes at once. */
+async function mutateAll(exercises: readonly Exercise[], io: Io, json: boolean): Promise<number> {
+  const found: Mutation[] = []
+  for (const exercise of exercises)
+    found.push(
+      await mutate(exercise, {
+        workers: WORKERS.length,
+        onMutant({ file, line, change }, { kind }, done, all) {
+          if (kind === 'passes' || done % 20 === 0 || done === all)
+            io.err(
+              `${exercise.id}  ${done} of ${all}${kind === 'passes' ? `  unnoticed: ${file}:${line}, ${change}` : ''}\n`,
+            )
+        },
+      }),
+    )
+  if (json)
+    printJson(io, {
+      exercises: found.map(({ survivors, unrunnable, ...rest }) => ({
+        ...rest,
+        survivors: survivors.map(({ text: _, ...one }) => one),
+        unrunnable: unrunnable.map(({ text: _, ...one }) => one),
+      })),
+    })
+  else
+    print(
+      io,
+      found.flatMap((one) => mutationLines(one, io.columns)),
+    )
+  return found.every(({ problems }) => problems.length === 0) ? EXIT.good : EXIT.failed
+}
+
+function isGood({ problems }: Audit): boolean {
+  return problems.length === 0
+}
+
+/** Programs depend on these names: do not change them. */
+function jsonOf(audit: Audit): { readonly [name: string]: unknown } {
+  const { id, start, solution, wrong, right, ms } = audit
+  return { id, start, solution, wrong, right, ok: isGood(audit), ms }
+}
+
+/** Each wrong answer, and the check that caught it. */
+function wrongLines({ wrong }: Audit, io: Io): Line[] {
+  const rows = wrong.map(({ name, expected, actual }) => [
+    actual === expected ? '✓' : '✗',
+    name.replace(/\.ts$/, ''),
+    actual ?? 'passes',
+  ])
+  return [...alignColumns(rows).map((row) => cutLine(plain(row), io.columns)), plain('')]
+}
+
+function tableLines(audits: readonly Audit[], io: Io): Line[] {
+  const rows = audits.map((audit) => {
+    const { id, start, solution, wrong, right, ms } = audit
+    const caught = wrong.filter(({ expected, actual }) => expected === actual).length
+    const passed = right.filter(({ verdict }) => verdict === 'passed').length
+    return [
+      isGood(audit) ? '✓' : '✗',
+      id,
+      start,
+      solution,
+      `${caught} of ${wrong.length}`,
+      `${passed} of ${right.length}`,
+      `${(ms / 1000).toFixed(1)} s`,
+    ]
+  })
+  const [head, ...table] = alignColumns([
+    ['', 'exercise', 'start', 'solution', 'wrong caught', 'right passed', 'took'],
+    ...rows,
+  ])
+  return [
+    cutLine(toned('dim', head!), io.columns),
+    ...table.flatMap((row, i) => [
+      cutLine(toned(isGood(audits[i]!) ? 'plain' : 'bad', row), io.columns),
+      ...[...audits[i]!.problems, ...audits[i]!.advice].flatMap((sentence) => problemLines(sentence, io)),
+    ]),
+  ]
+}
+
+function problemLines(problem: string, io: Io): Line[] {
+  return wrapSpans(plain(problem), io.columns, { first: plain('   - '), rest: plain('     ') })
+}

@@ -1,0 +1,144 @@
+/** auditLessons: reads and runs the lessons of the course for `audit`, and lists the mistakes. */
+
+import { join } from 'node:path'
+import { count } from '../../../src/base/verdict.ts'
+import { type Line, plain, toned } from '../../../src/base/view.ts'
+import { wrapSpans } from '../../../src/draw/wrap.ts'
+import { kitFile } from '../../../src/exercise/check/warmVitest.ts'
+import { exerciseFolders } from '../../../src/exercise/exerciseFolders.ts'
+import { COURSE_FILE } from '../../../src/lesson/courseFolder.ts'
+import { courseIssues, ownLessons } from '../../../src/lesson/courseRules.ts'
+import { currentCourse } from '../../../src/lesson/currentCourse.ts'
+import { cellsOf, type Lesson } from '../../../src/lesson/lesson.ts'
+import type { LessonIssue } from '../../../src/lesson/lessonIssue.ts'
+import { auditLesson } from '../../../src/notebook/auditLesson.ts'
+import { CellCache } from '../../../src/notebook/claims/cellCache.ts'
+import { CellRunner } from '../../../src/notebook/claims/cellRunner.ts'
+import { packageRoot } from '../../../src/packageRoot.ts'
+import { listExercises } from '../../course/listExercises.ts'
+import { newKernel, SESSION_INPUT } from '../../course/newSession.ts'
+import { lessonFolder, readLessons } from '../../course/readLessons.ts'
+import type { Io } from '../command.ts'
+
+/** A search may need two gigabytes. */
+const THREADS = 2
+
+export interface AuditedLesson {
+  /** The id of a lesson; null for what belongs to the course as a whole. */
+  readonly id: string | null
+  readonly file: string
+  readonly cells: number
+  readonly issues: readonly LessonIssue[]
+}
+
+/** The lessons to audit if none is named: those of the course's own folder. */
+export function lessonsToAudit(): readonly Lesson[] {
+  return ownLessons(currentCourse(), readLessons().lessons)
+}
+
+/** The mistakes in the texts of these lessons, and in `course.yaml` if all are audited. Runs nothing. */
+export function readIssues(lessons: readonly Lesson[], isWhole: boolean): readonly AuditedLesson[] {
+  const ours = exerciseFolders(join(packageRoot(), 'exercises'))
+  const issues = courseIssues(
+    currentCourse(),
+    [...listExercises(), ...ours].map(({ id }) => id),
+  )
+  const audited = lessons.map((lesson) => ({
+    id: lesson.id,
+    file: lesson.file,
+    cells: cellsOf(lesson).length,
+    issues: issues.filter(({ file }) => file === lesson.file),
+  }))
+  if (!isWhole) return audited
+  const others = [...new Set(issues.map(({ file }) => file))].filter(
+    (file) => !lessons.some((lesson) => lesson.file === file),
+  )
+  return [
+    ...others.map((file) => ({
+      id: null,
+      file,
+      cells: 0,
+      issues: issues.filter((one) => one.file === file),
+    })),
+    ...audited,
+  ]
+}
+
+/** Runs the cells, claims and challenges of these lessons. `updates` writes what the cells print into the files. */
+export async function runLessons(
+  io: Io,
+  lessons: readonly Lesson[],
+  updates: boolean,
+): Promise<ReadonlyMap<string, readonly LessonIssue[]>> {
+  const { texts } = readLessons()
+  const runner = new CellRunner(newKernel, THREADS)
+  const cache = new CellCache(kitFile('.'))
+  const run = cache.cached((lesson, cell) => runner.run(lesson, cell))
+  const found = new Map<string, readonly LessonIssue[]>()
+  try {
+    for (const [i, lesson] of lessons.entries()) {
+      const source = texts[lesson.file]!
+      const { issues, text } = await auditLesson(lesson, source, {
+        input: SESSION_INPUT,
+        entry: kitFile('kernel.js'),
+        run,
+        updates,
+      })
+      found.set(lesson.file, issues)
+      cache.save()
+      if (updates && text !== source.replace(/\r\n/g, '\n')) {
+        // The file keeps its line ends.
+        const ends = source.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text
+        io.writeFile(join(lessonFolder(lesson.file), lesson.file), ends)
+        io.err(`wrote the output of its cells into ${lesson.file}\n`)
+      }
+      io.err(`${i + 1} of ${lessons.length}  ${lesson.id}\n`)
+    }
+  } finally {
+    runner.close()
+  }
+  return found
+}
+
+export function isMistake({ isAdvice = false }: LessonIssue): boolean {
+  return !isAdvice
+}
+
+/** Each lesson, and below it what is wrong: the place, the rule, the mistake, and what to do. */
+export function lessonLines(audited: readonly AuditedLesson[], width: number): Line[] {
+  return audited.flatMap(({ id, file, cells, issues }) => {
+    const isGood = !issues.some(isMistake)
+    const name = id === null ? file : `${id}  ${count(cells, 'cell')}`
+    return [
+      toned(isGood ? 'plain' : 'bad', `${isGood ? '✓' : '✗'}  ${name}`),
+      ...issues.flatMap(({ line, rule, message, remedy, isAdvice = false }) => [
+        ...wrapSpans(plain(`${placeOf(file)}:${line}  ${rule}${isAdvice ? ' (advice)' : ''}`), width, {
+          first: plain('   - '),
+          rest: plain('     '),
+        }),
+        ...wrapSpans(plain(`${message}; ${remedy}`), width, { first: plain('     '), rest: plain('     ') }),
+      ]),
+    ]
+  })
+}
+
+/** The path from the folder of the course. */
+export function placeOf(file: string): string {
+  return file === COURSE_FILE ? file : `lessons/${file}`
+}
+
+/** Programs depend on these names: do not change them. */
+export function lessonToJson({ id, file, issues }: AuditedLesson): { readonly [name: string]: unknown } {
+  return {
+    id,
+    file: placeOf(file),
+    ok: !issues.some(isMistake),
+    issues: issues.map(({ line, rule, message, remedy, isAdvice = false }) => ({
+      line,
+      rule,
+      message,
+      remedy,
+      advice: isAdvice,
+    })),
+  }
+}

@@ -1,0 +1,162 @@
+/** `check`: runs the hidden checks of an exercise on an answer. */
+
+import { type Line, toned } from '../../../src/base/view.ts'
+import { type CheckOptions, checkExercise } from '../../../src/exercise/check/checker.ts'
+import type { CheckReport, Exercise } from '../../../src/exercise/exercise.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { ProgressFile } from '../../../src/workspace/progressFile.ts'
+import { recordCheck } from '../../../src/workspace/recordCheck.ts'
+import { shellWord } from '../../../src/workspace/shellWord.ts'
+import { openAnswer, openWorkspace, workspaceFolder } from '../../../src/workspace/workspace.ts'
+import { UsageProblem } from '../../errors.ts'
+import { reportLines } from '../../lines/exercise/report.ts'
+import { shareText } from '../../lines/exercise/share.ts'
+import { type CliCommand, EXIT, type Io, type Options, print, printJson } from '../command.ts'
+import { findExercise } from '../findExercise.ts'
+import { nextCommand } from './nextCommand.ts'
+import { reportToJson } from './reportToJson.ts'
+
+export const check: CliCommand = {
+  usage: 'check [exercise] [file]',
+  says: 'check your answer, or another file',
+  options: [
+    ['--watch', 'check again after every save'],
+    ['--all', 'check every exercise that has an answer'],
+    ['--deep', 'thousands of random runs and larger searches; takes minutes'],
+    ['--seed <n>', 'the seed of the random runs'],
+    ['--hints', 'show all hints of the check that failed'],
+    ['--share', 'print a report to post: no colour, 72 columns, no code, none of your scenarios'],
+    ['--json', 'one JSON object'],
+  ],
+  async run(io, [id, given], options) {
+    const checkOptions: CheckOptions = {
+      seed: seedOf(options['seed']),
+      deep: options['deep'] === true,
+      // Others do not have the scenarios of the learner, so a shared report leaves them out.
+      scenarios: options['share'] !== true || options['json'] === true,
+    }
+    validateFlags(options, id)
+    if (options['all'] === true) {
+      const { checkAll } = await import('./checkAll.ts')
+      return checkAll(io, checkOptions, options['json'] === true)
+    }
+    const exercise = await findExercise(id!)
+    // The report says what comes next, so it needs the workspace for another file too. One that is gone is told before the checks.
+    const { workspace } = io
+    if (given !== undefined) requireFile(io, given)
+    const file = given ?? openAnswer(openWorkspace(workspaceFolder(workspace)), exercise)
+    const done = (report: CheckReport): void => {
+      const problem = given === undefined ? recordCheck(workspace, exercise, report) : null
+      if (problem !== null) io.err(`${problem}\n`)
+      printReport(io, exercise, report, file, given, workspace, options)
+    }
+    if (options['watch'] === true) {
+      if (!io.interactive || given !== undefined) {
+        const { checkWatch } = await import('./checkWatch.ts')
+        return checkWatch(io, exercise, file, checkOptions, done)
+      }
+      const { useCourse } = await import('../useCourse.ts')
+      const { showExercise } = await import('../../screens/ui.tsx')
+      return useCourse(io, (course) => showExercise(course, exercise, io.ascii))
+    }
+    const report = await checkExercise(exercise, file, checkOptions)
+    done(report)
+    return exitOf(report)
+  },
+}
+
+function printReport(
+  io: Io,
+  exercise: Exercise,
+  report: CheckReport,
+  file: string,
+  given: string | undefined,
+  workspace: string | undefined,
+  options: Options,
+): void {
+  if (options['json'] === true) return printJson(io, reportToJson(report))
+  if (options['share'] === true) return io.out(shareText(report, exercise, io.versions))
+  print(
+    io,
+    reportLines(report, {
+      width: io.columns,
+      ascii: io.ascii,
+      aloud: io.aloud,
+      hints: options['hints'] === true ? Number.MAX_SAFE_INTEGER : 0,
+      brief: false,
+      keys: false,
+      exercise,
+      next: nextSteps(report, exercise, file, given, workspace),
+    }),
+  )
+}
+
+function exitOf(report: CheckReport): number {
+  switch (report.verdict) {
+    case 'passed':
+      return EXIT.good
+    case 'failed':
+    case 'error':
+      return EXIT.failed
+    case 'gaveUp':
+      return EXIT.gaveUp
+  }
+}
+
+function nextSteps(
+  report: CheckReport,
+  exercise: Exercise,
+  file: string,
+  given: string | undefined,
+  workspace: string | undefined,
+): Line[] {
+  if (report.verdict === 'passed') {
+    const { progress } = new ProgressFile(workspace)
+    return [
+      ...(given === undefined
+        ? [toned('dim', `the reference solution   ${programName()} solution ${exercise.id}`)]
+        : []),
+      toned('dim', `what comes next          ${nextCommand(exercise, progress)}`),
+    ]
+  }
+  const again = `${programName()} check ${exercise.id}${given === undefined ? '' : ` ${shellWord(given)}`}`
+  const token = report.checks.find((one) => one.verdict === 'failed')?.trace?.token
+  return [
+    toned('dim', `your answer   ${file}`),
+    toned('dim', `check again   ${again}`),
+    ...(report.problem === null ? [toned('dim', `a hint        ${programName()} hint ${exercise.id}`)] : []),
+    ...(token === undefined
+      ? []
+      : [
+          toned('dim', 'step through this story, or share it'),
+          toned('dim', `${programName()} debug ${token}${given === undefined ? '' : ` ${shellWord(given)}`}`),
+        ]),
+  ]
+}
+
+function validateFlags(options: Options, id: string | undefined): void {
+  const all = options['all'] === true
+  if (id === undefined && !all)
+    throw new UsageProblem(
+      'check what?',
+      `${programName()} check EXERCISE, or --all; ${programName()} status lists them`,
+    )
+  if (id !== undefined && all)
+    throw new UsageProblem(`--all checks every answer, and "${id}" names one`, 'leave out one of the two')
+  for (const other of ['all', 'json', 'share'])
+    if (options['watch'] === true && options[other] === true)
+      throw new UsageProblem(`--watch and --${other} do not go together`, 'leave out one of the two')
+  if (all && options['share'] === true)
+    throw new UsageProblem('--share is about one exercise', `${programName()} check EXERCISE --share`)
+}
+
+function seedOf(word: string | boolean | undefined): number {
+  if (word === undefined || typeof word === 'boolean') return 1
+  if (/^\d{1,15}$/.test(word)) return Number(word)
+  throw new UsageProblem(`a seed is a whole number, not "${word}"`, 'such as --seed 7')
+}
+
+function requireFile(io: Io, file: string): void {
+  const read = io.readFile(file)
+  if ('problem' in read) throw new UsageProblem(read.problem, 'give the file of an answer')
+}

@@ -1,0 +1,90 @@
+/** `check --all`: checks every answer. It prints a line for each exercise, and the report of the first one that failed. */
+
+import { count } from '../../../src/base/verdict.ts'
+import { type Line, plain, toned } from '../../../src/base/view.ts'
+import { justify, lineWidth } from '../../../src/draw/wrap.ts'
+import { type CheckOptions, checkExercise } from '../../../src/exercise/check/checker.ts'
+import type { CheckReport, Exercise } from '../../../src/exercise/exercise.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { ProgressFile } from '../../../src/workspace/progressFile.ts'
+import { recordCheck } from '../../../src/workspace/recordCheck.ts'
+import { answerFile, hasAnswer, workspaceFolder } from '../../../src/workspace/workspace.ts'
+import { readExercises } from '../../course/readExercises.ts'
+import { reportLines } from '../../lines/exercise/report.ts'
+import { EXIT, type Io, print, printJson } from '../command.ts'
+import { nextCommand } from './nextCommand.ts'
+import { reportToJson } from './reportToJson.ts'
+
+export async function checkAll(io: Io, options: CheckOptions, json: boolean): Promise<number> {
+  const folder = workspaceFolder(io.workspace)
+  const answered = readExercises().filter((exercise) => hasAnswer({ folder }, exercise))
+  const found: { readonly exercise: Exercise; readonly report: CheckReport }[] = []
+  for (const exercise of answered) {
+    const report = await checkExercise(exercise, answerFile({ folder }, exercise), options)
+    const problem = recordCheck(io.workspace, exercise, report)
+    if (problem !== null) io.err(`${problem}\n`)
+    found.push({ exercise, report })
+    if (!json) print(io, summary(exercise, report, io.columns))
+  }
+  if (json) printJson(io, { reports: found.map(({ report }) => reportToJson(report)) })
+  else if (answered.length === 0)
+    print(io, [plain('No exercise has an answer yet.'), toned('dim', `${programName()} status lists them`)])
+  const first = found.find(({ report }) => report.verdict !== 'passed')
+  const last = found.at(-1)
+  if (first === undefined) {
+    if (!json && last !== undefined) {
+      const next = nextCommand(last.exercise, new ProgressFile(io.workspace).progress)
+      print(io, [plain(''), toned('dim', `what comes next  ${next}`)])
+    }
+    return EXIT.good
+  }
+  const { exercise, report } = first
+  if (!json)
+    print(io, [
+      plain(''),
+      ...reportLines(report, {
+        width: io.columns,
+        ascii: io.ascii,
+        aloud: io.aloud,
+        hints: 0,
+        brief: true,
+        keys: false,
+        exercise,
+        next: [toned('dim', `work on it  ${programName()} check ${exercise.id} --watch`)],
+      }),
+    ])
+  return exitOf(found.map((one) => one.report))
+}
+
+/** A failure matters more than a search that gave up. */
+function exitOf(reports: readonly CheckReport[]): number {
+  return reports.some(({ verdict }) => verdict === 'failed' || verdict === 'error')
+    ? EXIT.failed
+    : EXIT.gaveUp
+}
+
+/** One line: how many checks held, and how many of the learner's own scenarios passed. If the screen is narrow, the scenarios get a second line. */
+function summary(exercise: Exercise, report: CheckReport, width: number): Line[] {
+  const passed = report.verdict === 'passed'
+  const held = report.checks.filter((check) => check.verdict === 'passed').length
+  const words = report.problem === null ? `${held} of ${report.checks.length} held` : 'does not run'
+  const name: Line = [
+    { text: passed ? '✓ ' : '✗ ', tone: passed ? 'good' : 'bad' },
+    { text: `${exercise.number} ${exercise.id}`, tone: 'plain' },
+  ]
+  const own = scenarioWords(report)
+  const tone = passed ? 'good' : 'plain'
+  const beside = [
+    { text: words, tone } as const,
+    ...(own === '' ? [] : [{ text: ` · ${own}`, tone: 'dim' } as const]),
+  ]
+  if (lineWidth(name) + lineWidth(beside) < width) return [justify(name, beside, width)]
+  return [justify(name, toned(tone, words), width), ...(own === '' ? [] : [toned('dim', `     ${own}`)])]
+}
+
+function scenarioWords({ scenarios }: CheckReport): string {
+  const passed = scenarios.filter(({ verdict }) => verdict === 'passed').length
+  if (scenarios.length === 0) return ''
+  const all = count(scenarios.length, 'scenario')
+  return passed === scenarios.length ? all : `${passed} of ${all}`
+}

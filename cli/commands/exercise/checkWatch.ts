@@ -1,0 +1,56 @@
+/** `check --watch` as plain text: prints the report after every save, until the learner types q or Ctrl-C. */
+import { dirname } from 'node:path'
+import { plain, toned } from '../../../src/base/view.ts'
+import { Checker, type CheckOptions } from '../../../src/exercise/check/checker.ts'
+import type { CheckReport, Exercise } from '../../../src/exercise/exercise.ts'
+import { watchSaves } from '../../course/watchSaves.ts'
+import { EXIT, type Io, print } from '../command.ts'
+
+/** `show` prints a report. A save during a check stops it, and the new file is checked. */
+export async function checkWatch(
+  io: Io,
+  exercise: Exercise,
+  file: string,
+  options: CheckOptions,
+  show: (report: CheckReport) => void,
+): Promise<number> {
+  const checker = new Checker(exercise)
+  let run: AbortController | null = null
+  let again = false
+  let last: Promise<void> = Promise.resolve()
+  const check = async (): Promise<void> => {
+    run = new AbortController()
+    const { signal } = run
+    print(io, [toned('dim', 'Checking your answer ...')])
+    const report = await checker.check(file, { ...options, signal })
+    run = null
+    if (!signal.aborted) {
+      show(report)
+      print(io, [toned('dim', 'Waiting for the next save. To stop, type q and Enter.'), plain('')])
+    }
+    if (!again) return
+    again = false
+    await check()
+  }
+  const saved = (): void => {
+    if (run === null) last = check()
+    else {
+      again = true
+      run.abort()
+    }
+  }
+  const saves = watchSaves(dirname(file), saved)
+  saved()
+  try {
+    for await (const line of io.lines('', () => [])) if (line.trim() === 'q') return EXIT.good
+    // Standard input has ended and nobody types, so only a signal ends the command.
+    if (!io.interactive) await new Promise<never>(() => {})
+    return EXIT.good
+  } finally {
+    saves.stop()
+    again = false
+    ;(run as AbortController | null)?.abort()
+    await last
+    await checker.close()
+  }
+}

@@ -1,0 +1,43 @@
+/** `exercises`: lists the exercises. */
+
+import { plain } from '../../../src/base/view.ts'
+import { cutLine } from '../../../src/draw/wrap.ts'
+import { readExercises } from '../../course/readExercises.ts'
+import { alignColumns, type CliCommand, EXIT, print, printJson } from '../command.ts'
+
+export const exercises: CliCommand = {
+  usage: 'exercises',
+  says: 'list the exercises',
+  options: [['--json', 'one JSON object']],
+  run(io, _, options) {
+    const all = readExercises()
+    if (options['json'] === true) {
+      printJson(io, {
+        exercises: all.map(({ id, number, title, lesson, checks, wrong, right }) => ({
+          id,
+          number,
+          title,
+          lesson,
+          checks: checks.map(({ name, rung, points }) => ({ name, rung, points })),
+          wrong,
+          right,
+        })),
+      })
+      return EXIT.good
+    }
+    const points = (checks: (typeof all)[number]['checks']): number =>
+      checks.reduce((sum, c) => sum + c.points, 0)
+    const rows = all.map((e) => [
+      e.number,
+      e.id,
+      e.title,
+      `${e.checks.length} checks`,
+      `${points(e.checks)} points`,
+    ])
+    print(
+      io,
+      alignColumns(rows).map((row) => cutLine(plain(row), io.columns)),
+    )
+    return EXIT.good
+  },
+}

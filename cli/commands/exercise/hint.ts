@@ -1,0 +1,69 @@
+/** `hint`: prints the next hint for the check that failed first in the last run. */
+
+import { plain, toned } from '../../../src/base/view.ts'
+import { wrapSpans } from '../../../src/draw/wrap.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { withExercise } from '../../../src/workspace/progress.ts'
+import { ProgressFile } from '../../../src/workspace/progressFile.ts'
+import { UsageProblem } from '../../errors.ts'
+import { type CliCommand, EXIT, print } from '../command.ts'
+import { findExercise } from '../findExercise.ts'
+
+export const hint: CliCommand = {
+  usage: 'hint <exercise> [n]',
+  says: 'show the next hint for the check that failed first, or the one with this number',
+  summary: 'show the next hint for a failed check',
+  async run(io, [id, word]) {
+    const exercise = await findExercise(id!)
+    const progressFile = new ProgressFile(io.workspace)
+    const result = progressFile.progress.exercises[exercise.id]
+    if (result === undefined || result.checks === 0)
+      throw new UsageProblem(
+        `${exercise.id} has not been checked yet, so there is no failed check to give a hint for`,
+        `${programName()} check ${exercise.id}`,
+      )
+    if (result.failing === null) {
+      io.out(`No check failed in the last run of ${exercise.id}, so there is no hint to show.\n`)
+      return EXIT.good
+    }
+    const check = exercise.checks.find((one) => one.name === result.failing)
+    if (check === undefined)
+      throw new UsageProblem(
+        `${exercise.id} no longer has the check "${result.failing}"`,
+        `${programName()} check ${exercise.id}`,
+      )
+    const n = numberOf(word, check.hints.length, result.hints + 1)
+    progressFile.record((p) => withExercise(p, exercise.id, { hints: Math.max(n, result.hints) }))
+    if (progressFile.warning !== null) io.err(`${progressFile.warning}\n`)
+    const label = `hint ${n} of ${check.hints.length}   `
+    print(io, [
+      toned('strong', check.name),
+      plain(''),
+      ...wrapSpans(plain(check.hints[n - 1]!), io.columns, {
+        first: toned('accent', label),
+        rest: plain(' '.repeat(label.length)),
+      }),
+    ])
+    if (n < check.hints.length)
+      print(io, [
+        plain(''),
+        toned(
+          'dim',
+          `the next one  ${programName()} hint ${exercise.id}${n < result.hints ? ` ${n + 1}` : ''}`,
+        ),
+      ])
+    return EXIT.good
+  },
+}
+
+/** The requested number, or the next hint. After the last hint it stays at the last one. */
+function numberOf(word: string | undefined, hints: number, next: number): number {
+  if (hints === 0)
+    throw new UsageProblem('this check has no hint', 'read what the check expected, and its story')
+  const n = word === undefined ? Math.min(next, hints) : Number(word)
+  if (Number.isInteger(n) && n >= 1 && n <= hints) return n
+  throw new UsageProblem(
+    `there is no hint "${word}"`,
+    hints === 1 ? 'this check has one' : `this check has hints 1 to ${hints}`,
+  )
+}

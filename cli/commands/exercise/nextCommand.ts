@@ -1,0 +1,29 @@
+/** nextCommand: what to type next. It leads to the place that the screen offers too. */
+import type { Exercise } from '../../../src/exercise/exercise.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import type { Progress } from '../../../src/workspace/progress.ts'
+import { readExercises } from '../../course/readExercises.ts'
+import { readLessons } from '../../course/readLessons.ts'
+import { isDone, itemAfter, type MapItem, mapItems } from '../../lines/map/mapItems.ts'
+
+/** After an exercise was passed. */
+export function nextCommand({ id }: Exercise, progress: Progress): string {
+  const next = itemAfter(allItems(progress), { kind: 'exercise', id })
+  return next === undefined ? 'nothing: you have done all lessons and exercises' : commandFor(next)
+}
+
+/** After the last exercise that was passed; from the beginning if none was. Null if all is done. */
+export function commandToGoOn(progress: Progress): string | null {
+  const items = allItems(progress)
+  const last = items.findLast((item) => item.kind === 'exercise' && isDone(item))
+  const next = last === undefined ? items.find((item) => !isDone(item)) : itemAfter(items, last)
+  return next === undefined ? null : commandFor(next)
+}
+
+function allItems(progress: Progress): readonly MapItem[] {
+  return mapItems({ lessons: readLessons().lessons, exercises: readExercises(), progress })
+}
+
+function commandFor({ kind, id }: MapItem): string {
+  return kind === 'lesson' ? `${programName()} learn ${id}` : `${programName()} check ${id} --watch`
+}

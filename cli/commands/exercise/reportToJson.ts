@@ -1,0 +1,43 @@
+/** The JSON of `check --json`. Programs depend on these names: do not change them. */
+import type { CheckReport, CheckResult, ScenarioResult } from '../../../src/exercise/exercise.ts'
+
+export function reportToJson(report: CheckReport): { readonly [name: string]: unknown } {
+  return {
+    exercise: report.exercise,
+    verdict: report.verdict,
+    problem: report.problem,
+    checks: report.checks.map(checkJson),
+    scenarios: report.scenarios.map(scenarioJson),
+    types: report.types,
+    seed: report.seed,
+    ms: report.ms,
+  }
+}
+
+function checkJson(check: CheckResult): { readonly [name: string]: unknown } {
+  return {
+    name: check.name,
+    rung: check.rung,
+    verdict: check.verdict,
+    points: check.earned,
+    maxPoints: check.points,
+    expected: check.expected,
+    happened: check.happened,
+    why: check.why,
+    trace: check.trace === null ? null : { steps: check.trace.steps, token: check.trace.token },
+    bound: check.bound,
+    hint: check.hints[0] ?? null,
+    section: check.section,
+    cost: check.cost,
+    reference: check.reference,
+    place: check.place,
+    log: check.log,
+  }
+}
+
+/** Leaves out the printed output and the pictures, which are for people. */
+function scenarioJson({ printed: _, trace, ...scenario }: ScenarioResult): {
+  readonly [name: string]: unknown
+} {
+  return { ...scenario, trace: trace === null ? null : { steps: trace.steps } }
+}

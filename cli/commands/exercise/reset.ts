@@ -1,0 +1,18 @@
+/** `reset`: puts the start file of an exercise back, and keeps the answer as a dated copy. */
+
+import { answerFile, openWorkspace, resetAnswer, workspaceFolder } from '../../../src/workspace/workspace.ts'
+import { type CliCommand, EXIT } from '../command.ts'
+import { findExercise } from '../findExercise.ts'
+
+export const reset: CliCommand = {
+  usage: 'reset <exercise>',
+  says: 'start an exercise over; your answer is kept as a dated copy',
+  async run(io, [id]) {
+    const exercise = await findExercise(id!)
+    const workspace = openWorkspace(workspaceFolder(io.workspace))
+    const kept = resetAnswer(workspace, exercise, new Date())
+    io.out(`The start file is again in ${answerFile(workspace, exercise)}\n`)
+    if (kept !== null) io.out(`Your answer is kept in ${kept}\n`)
+    return EXIT.good
+  },
+}

@@ -1,0 +1,31 @@
+/** `solution`: prints the reference solution after a pass, or if the learner gives up. */
+
+import { solutionText } from '../../../src/exercise/solution.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { withExercise } from '../../../src/workspace/progress.ts'
+import { ProgressFile } from '../../../src/workspace/progressFile.ts'
+import { UsageProblem } from '../../errors.ts'
+import { type CliCommand, EXIT } from '../command.ts'
+import { findExercise } from '../findExercise.ts'
+
+export const solution: CliCommand = {
+  usage: 'solution <exercise>',
+  says: 'print the reference solution after you have passed, or with --give-up',
+  options: [['--give-up', 'print it before you have passed; your progress will say so']],
+  async run(io, [id], options) {
+    const exercise = await findExercise(id!)
+    const progressFile = new ProgressFile(io.workspace)
+    const result = progressFile.progress.exercises[exercise.id]
+    const passed = result?.passed === true
+    if (!passed && options['giveUp'] !== true)
+      throw new UsageProblem(
+        `you have not passed ${exercise.id} yet, and the solution would spoil it`,
+        `for a hint: ${programName()} hint ${exercise.id}; to see the solution anyway, add --give-up`,
+      )
+    const gaveUp = { gaveUp: true, gaveUpAt: result?.failing ?? null }
+    if (!passed) progressFile.record((progress) => withExercise(progress, exercise.id, gaveUp))
+    if (progressFile.warning !== null) io.err(`${progressFile.warning}\n`)
+    io.out(solutionText(exercise))
+    return EXIT.good
+  },
+}

@@ -1,0 +1,77 @@
+/** `status`: lists the exercises with the learner's result in each. */
+
+import { plain, toned } from '../../../src/base/view.ts'
+import { cutLine } from '../../../src/draw/wrap.ts'
+import { checksVersion } from '../../../src/exercise/checksVersion.ts'
+import type { Exercise } from '../../../src/exercise/exercise.ts'
+import { displayPath } from '../../../src/workspace/displayPath.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { NOT_TRIED, type Standing, standingOf } from '../../../src/workspace/progress.ts'
+import { ProgressFile } from '../../../src/workspace/progressFile.ts'
+import { answerFile, hasAnswer, workspaceFolder } from '../../../src/workspace/workspace.ts'
+import { readExercises } from '../../course/readExercises.ts'
+import { alignColumns, type CliCommand, EXIT, print, printJson } from '../command.ts'
+import { commandToGoOn } from './nextCommand.ts'
+
+export const status: CliCommand = {
+  usage: 'status',
+  says: 'list the exercises with your results',
+  options: [['--json', 'one JSON object']],
+  run(io, _, options) {
+    const folder = workspaceFolder(io.workspace)
+    const progressFile = new ProgressFile(io.workspace)
+    if (progressFile.warning !== null) io.err(`${progressFile.warning}\n`)
+    const all = readExercises().map((exercise) => entryOf(exercise, progressFile, folder))
+    if (options['json'] === true) {
+      printJson(io, { workspace: folder, exercises: all })
+      return EXIT.good
+    }
+    print(io, [toned('dim', `workspace  ${displayPath(folder)}`), plain('')])
+    const rows = all.map((one) => [one.number, one.id, wordsOf(one.standing, one)])
+    print(
+      io,
+      alignColumns(rows).map((row) => cutLine(plain(row), io.columns)),
+    )
+    const stale = all.find((one) => one.standing === 'stale')
+    const next =
+      commandToGoOn(progressFile.progress) ??
+      (stale === undefined ? null : `${programName()} check ${stale.id} --watch`)
+    if (next !== null) print(io, [plain(''), toned('dim', `next  ${next}`)])
+    return EXIT.good
+  },
+}
+
+function entryOf(exercise: Exercise, progressFile: ProgressFile, folder: string) {
+  const progress = progressFile.progress.exercises[exercise.id]
+  const edition = checksVersion(exercise)
+  const { held, earned, gaveUp } = progress ?? NOT_TRIED
+  return {
+    id: exercise.id,
+    number: exercise.number,
+    title: exercise.title,
+    standing: standingOf(progress, edition, hasAnswer({ folder }, exercise)),
+    held,
+    checks: progress?.checks || exercise.checks.length,
+    earned,
+    points: progress?.points || exercise.checks.reduce((sum, check) => sum + check.points, 0),
+    gaveUp,
+    answer: answerFile({ folder }, exercise),
+  }
+}
+
+function wordsOf(
+  standing: Standing,
+  { earned, points, gaveUp }: { readonly earned: number; readonly points: number; readonly gaveUp: boolean },
+): string {
+  const shown = gaveUp ? ', the solution was shown' : ''
+  switch (standing) {
+    case 'not started':
+      return `not started${shown}`
+    case 'started':
+      return `${earned}/${points} points${shown}`
+    case 'passed':
+      return `passed${shown}`
+    case 'stale':
+      return `stale: passed, but its checks have changed since; check it again${shown}`
+  }
+}

@@ -1,0 +1,89 @@
+/** `class`: shows where a class struggles, from the progress that students have handed in. */
+
+import { basename, resolve } from 'node:path'
+import { safeLine } from '../../../src/draw/wrap.ts'
+import { countAnswers, countStruggles } from '../../../src/grade/countStruggles.ts'
+import { findProgress, PROGRESS_FILES } from '../../../src/grade/findProgress.ts'
+import { currentCourse } from '../../../src/lesson/currentCourse.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { findByName } from '../../course/findByName.ts'
+import { openCourse } from '../../course/openCourse.ts'
+import { UsageProblem } from '../../errors.ts'
+import { type ClassCounts, classLines } from '../../lines/class/classLines.ts'
+import { classPage } from '../../lines/class/classPage.ts'
+import { type CliCommand, EXIT, print, printJson } from '../command.ts'
+import { readSubmissions } from './readSubmissions.ts'
+
+export const classProgress: CliCommand = {
+  usage: 'class <folder>',
+  says: 'for instructors: show at which checks and questions a class struggles. The folder, or a zip archive as Moodle, Canvas or Gradescope makes it, has for each student a file of `progress export` or a whole workspace',
+  summary: 'for instructors: show where a class struggles',
+  options: [
+    ['--exercise <name>', 'only this exercise'],
+    ['-o, --output <file>', 'also write a page for a browser; it names no student'],
+    ['--json', 'one JSON object'],
+  ],
+  run(io, [folder], options) {
+    const { lessons, exercises } = openCourse(io.workspace)
+    const only =
+      typeof options['exercise'] === 'string' ? findByName(exercises, options['exercise'], 'exercise') : null
+    const page = typeof options['output'] === 'string' ? options['output'] : null
+    if (page === '-') throw new UsageProblem('--output wants the name of a file', 'such as: -o class.html')
+    if (page !== null) io.requireWritable(page)
+    const owner = basename(resolve(folder!)).replace(/\.zip$/i, '')
+    const { students, problems } = findProgress(
+      readSubmissions(folder!, PROGRESS_FILES),
+      owner,
+      currentCourse().id,
+    )
+    for (const { student, file, why } of problems) io.err(`${safeLine(`${student}, ${file}`)}: ${why}\n`)
+    if (students.length === 0)
+      throw new UsageProblem(
+        `${folder} has no progress of students`,
+        `each student makes a file with: ${programName()} progress export FILE`,
+      )
+    const all = students.map(({ progress }) => progress)
+    const counts: ClassCounts = {
+      students: students.length,
+      exercises: countStruggles(only === null ? exercises : [only], all),
+      questions: countAnswers(
+        lessons.filter(({ id }) => only === null || id === only.lesson),
+        all,
+      ),
+    }
+    if (page !== null) io.writeFile(page, classPage(counts))
+    if (options['json'] === true) printJson(io, { ...jsonOf(counts), problems })
+    else print(io, classLines(counts, io.columns))
+    if (page !== null) io.err(`wrote ${page}\n`)
+    return EXIT.good
+  },
+}
+
+/** Programs depend on these names: do not change them. */
+function jsonOf({ students, exercises, questions }: ClassCounts): { readonly [name: string]: unknown } {
+  return {
+    students,
+    exercises: exercises.map(({ exercise, tried, passed, open, gaveUp, hinted, checks }) => ({
+      id: exercise.id,
+      tried,
+      passed,
+      stuck: open,
+      gaveUp,
+      hints: hinted,
+      checks: checks.map((check) => ({
+        name: check.name,
+        passed: check.passed,
+        stuck: check.open,
+        gaveUp: check.gaveUp,
+        hints: check.hinted,
+      })),
+    })),
+    questions: questions.map(({ lesson, question, answered, right, chosen }) => ({
+      lesson: lesson.id,
+      cell: question.id,
+      answered,
+      right,
+      chosen,
+    })),
+  }
+}

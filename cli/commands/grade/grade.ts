@@ -1,0 +1,207 @@
+/** `grade`: grades the answers of a class, and writes the results for the instructor, the students and their learning platform. */
+
+import { basename, resolve } from 'node:path'
+import { count } from '../../../src/base/verdict.ts'
+import { plain, toned } from '../../../src/base/view.ts'
+import { safeLine } from '../../../src/draw/wrap.ts'
+import type { Exercise } from '../../../src/exercise/exercise.ts'
+import { type GradedAnswer, pointsOf, reasonOf } from '../../../src/grade/classResult.ts'
+import { type Answer, findAnswers } from '../../../src/grade/findAnswers.ts'
+import { gradeClass } from '../../../src/grade/gradeClass.ts'
+import type { GradeOptions } from '../../../src/grade/gradeJobs.ts'
+import { mostJudges } from '../../../src/grade/mostJudges.ts'
+import { ResultCache } from '../../../src/grade/resultCache.ts'
+import { WorkQueue } from '../../../src/queue/workQueue.ts'
+import { DEFAULT_LIMITS, type Limits } from '../../../src/sandbox/limits.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { shellWord } from '../../../src/workspace/shellWord.ts'
+import { findByName } from '../../course/findByName.ts'
+import { readExercises } from '../../course/readExercises.ts'
+import { UsageProblem } from '../../errors.ts'
+import { type CliCommand, EXIT, type Io, type Options, print, printJson } from '../command.ts'
+import { reportToJson } from '../exercise/reportToJson.ts'
+import { numberOf } from '../options/numberOption.ts'
+import { queueOf } from '../options/queueOption.ts'
+import { gradeLines } from './gradeLines.ts'
+import { readSubmissions } from './readSubmissions.ts'
+import { checkPlatformFiles, type PlatformFiles, writeGrades } from './writeGrades.ts'
+
+export const grade: CliCommand = {
+  usage: 'grade <folder>',
+  says: `for instructors: grade the answers of a class. The folder, or a zip archive as Moodle, Canvas or Gradescope makes it, has a file, a folder or a git checkout for each student. Results are kept: after a stop the same command goes on. Answers run with your rights, so grade strangers in a container: see SECURITY.md`,
+  summary: 'for instructors: grade a class',
+  options: [
+    ['--exercise <name>', 'only this exercise; needed if no file or folder is called like one'],
+    ['-o, --output <folder>', 'where the results go (default: beside the answers, FOLDER-grades)'],
+    ['--judges <n>', 'how many answers are graded at the same time'],
+    ['--queue <url>', 'let the workers at this Redis server grade them, on any machines: see worker'],
+    ['--seed <n>', 'the seed of the random runs that students know (default: 1, as in check)'],
+    ['--secret-seed <n>', 'a second seed; a check counts if it holds with both'],
+    ['--timeout <seconds>', 'real time for an answer (default: 120)'],
+    ['--memory <mb>', 'memory for an answer (default: 640)'],
+    ['--separator <sign>', 'between the columns of grades.csv: comma, semicolon or tab'],
+    ['--moodle <file>', "fill in Moodle's grading worksheet"],
+    ['--canvas <file>', 'fill in a gradebook that Canvas has exported'],
+    ['--column <heading>', 'the column for the points in these tables'],
+    ['--gradescope <file>', 'in an autograder of Gradescope: write its results.json'],
+    ['--classroom50 <file>', 'in an autograder of Classroom 50: write its result.json'],
+    ['--json', 'one JSON object'],
+  ],
+  async run(io, [folder], options) {
+    const exercises = readExercises()
+    const only =
+      typeof options['exercise'] === 'string' ? findByName(exercises, options['exercise'], 'exercise') : null
+    const output = textOf(options['output']) ?? `${resolve(folder!).replace(/\.zip$/i, '')}-grades`
+    const platform = platformFiles(options)
+    const settings = settingsOf(options)
+    const answers = findAll(folder!, exercises, only)
+    const students = new Set(answers.map(({ student }) => JSON.stringify(student)))
+    checkPlatformFiles(io, platform, students.size)
+    const queue = await openQueue(io, options)
+    const cache = new ResultCache(output, io.writeFile)
+    const graded = await gradeAll(io, answers, exercises, { ...settings, cache, queue }).finally(() =>
+      queue?.close(),
+    )
+    if (graded === null) return EXIT.interrupted
+    const written = writeGrades(io, output, graded, settings.separator, platform)
+    if (options['json'] === true) {
+      printJson(io, { answers: graded.map(jsonOf) })
+      io.err(written.map((line) => `${line}\n`).join(''))
+    } else
+      print(io, [...gradeLines(graded, io.columns), plain(''), ...written.map((line) => toned('dim', line))])
+    return graded.every((answer) => pointsOf(answer) !== null) ? EXIT.good : EXIT.gaveUp
+  },
+}
+
+/** Prints a line for each answer that it grades. Null if somebody stops it. */
+async function gradeAll(
+  io: Io,
+  answers: readonly Answer[],
+  exercises: readonly Exercise[],
+  settings: Settings & Pick<GradeOptions, 'cache' | 'queue'>,
+): Promise<readonly GradedAnswer[] | null> {
+  const all = answers.filter(({ problem, exercise }) => problem === null && exercise !== null).length
+  const stop = new AbortController()
+  io.onInterrupt(() => {
+    stop.abort()
+    return true
+  })
+  let done = 0
+  let isRunning = false
+  const work = gradeClass(answers, exercises, {
+    ...settings,
+    signal: stop.signal,
+    onGrade({ student, exercise }, found) {
+      done++
+      const points = pointsOf({ grade: found })
+      const score = points === null ? 'not graded' : `${points.earned} of ${points.most}`
+      if (isRunning) io.err(`${done} of ${all}  ${safeLine(student.name)}  ${exercise}  ${score}\n`)
+    },
+  })
+  // The kept results are there at once, and the others come later.
+  if (done > 0) io.err(`${count(done, 'answer')} of ${all} graded before\n`)
+  isRunning = true
+  const graded = await work
+  io.onInterrupt(null)
+  if (graded === null)
+    io.err(`Stopped. ${done} of ${all} answers are graded. The same command grades the others.\n`)
+  return graded
+}
+
+/** The queue of `--queue`; undefined without it. */
+async function openQueue(io: Io, options: Options): Promise<WorkQueue | undefined> {
+  const url = textOf(options['queue'])
+  if (url === undefined) return undefined
+  if (options['judges'] !== undefined)
+    throw new UsageProblem(
+      'with --queue the workers grade, and --judges is for them',
+      `${programName()} worker --queue URL --judges ${options['judges']}`,
+    )
+  return WorkQueue.open(queueOf(io, url), 'grade', (sentence) => io.err(`${safeLine(sentence)}\n`))
+}
+
+function findAll(folder: string, exercises: readonly Exercise[], only: Exercise | null): readonly Answer[] {
+  const answers = findAnswers(readSubmissions(folder), {
+    exercises: exercises.map(({ id }) => id),
+    only: only?.id ?? null,
+    owner: basename(resolve(folder)).replace(/\.zip$/i, ''),
+  })
+  if (answers.length === 0)
+    throw new UsageProblem(
+      `${folder} has no answers`,
+      'give a folder or a zip archive with a file or a folder for each student',
+    )
+  if (answers.every(({ exercise }) => exercise === null))
+    throw new UsageProblem(
+      'nothing says which exercise these answers are for',
+      `${programName()} grade ${shellWord(folder)} --exercise EXERCISE; ${programName()} exercises lists them`,
+    )
+  return answers
+}
+
+interface Settings {
+  readonly judges: number
+  readonly seeds: readonly number[]
+  readonly limits: Limits
+  readonly separator: string
+}
+
+function settingsOf(options: Options): Settings {
+  const seed = numberOf(options, 'seed', 1, 0, 1e15)
+  const secret = options['secretSeed'] === undefined ? [] : [numberOf(options, 'secretSeed', 0, 0, 1e15)]
+  if (secret[0] === seed)
+    throw new UsageProblem('--secret-seed is the seed that students know', `give another number than ${seed}`)
+  const separator = SEPARATORS[textOf(options['separator']) ?? 'comma']
+  if (separator === undefined)
+    throw new UsageProblem(
+      `the columns cannot be separated by "${options['separator']}"`,
+      `choose one of ${Object.keys(SEPARATORS).join(', ')}`,
+    )
+  return {
+    judges: numberOf(options, 'judges', mostJudges(), 1, 64),
+    seeds: [seed, ...secret],
+    limits: {
+      ...DEFAULT_LIMITS,
+      totalMs: numberOf(options, 'timeout', DEFAULT_LIMITS.totalMs / 1000, 5, 3600) * 1000,
+      rssMb: numberOf(options, 'memory', DEFAULT_LIMITS.rssMb, 300, 16_384),
+    },
+    separator,
+  }
+}
+
+const SEPARATORS: { readonly [name: string]: string | undefined } = { comma: ',', semicolon: ';', tab: '\t' }
+
+function platformFiles(options: Options): PlatformFiles {
+  return {
+    moodle: textOf(options['moodle']) ?? null,
+    canvas: textOf(options['canvas']) ?? null,
+    column: textOf(options['column']),
+    gradescope: textOf(options['gradescope']) ?? null,
+    classroom50: textOf(options['classroom50']) ?? null,
+  }
+}
+
+function textOf(word: string | boolean | undefined): string | undefined {
+  return typeof word === 'string' ? word : undefined
+}
+
+/** Programs depend on these names: do not change them. */
+function jsonOf(answer: GradedAnswer): { readonly [name: string]: unknown } {
+  const { student, exercise, grade: found, similar } = answer
+  const points = pointsOf(answer)
+  return {
+    student: student.name,
+    number: student.number,
+    late: student.late,
+    exercise: exercise?.id ?? null,
+    points: points?.earned ?? null,
+    maxPoints: points?.most ?? null,
+    reason: reasonOf(answer),
+    similar: similar.map((one) => ({
+      student: one.student.name,
+      number: one.student.number,
+      share: one.share,
+    })),
+    report: found.kind === 'graded' ? reportToJson(found.report) : null,
+  }
+}

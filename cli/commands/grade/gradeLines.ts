@@ -1,0 +1,60 @@
+/** gradeLines: the results of a class as a table for the instructor, and what the instructor has to look at. */
+
+import { count } from '../../../src/base/verdict.ts'
+import { type Line, lineText, plain, toned } from '../../../src/base/view.ts'
+import { cutLine, safeLine, wrapSpans } from '../../../src/draw/wrap.ts'
+import { type GradedAnswer, pointsOf, reasonOf } from '../../../src/grade/classResult.ts'
+import { alignColumns } from '../command.ts'
+
+const NAME_WIDTH = 30
+const MOST_PAIRS = 20
+
+export function gradeLines(answers: readonly GradedAnswer[], width: number): readonly Line[] {
+  const rows = answers.map((answer) => {
+    const { student, exercise } = answer
+    const points = pointsOf(answer)
+    return [
+      `${lineText(cutLine(plain(safeLine(student.name)), NAME_WIDTH))}${student.late ? ' (late)' : ''}`,
+      exercise?.id ?? '?',
+      points === null ? 'not graded' : `${points.earned} of ${points.most}`,
+      safeLine(reasonOf(answer) ?? ''),
+    ]
+  })
+  const [head, ...table] = alignColumns([['student', 'exercise', 'points', 'first reason'], ...rows])
+  return [
+    cutLine(toned('dim', head!), width),
+    ...table.map((row, i) => cutLine(toned(pointsOf(answers[i]!) === null ? 'warn' : 'plain', row), width)),
+    ...similarLines(answers, width),
+    plain(''),
+    ...wrapSpans(plain(summaryOf(answers)), width),
+  ]
+}
+
+function summaryOf(answers: readonly GradedAnswer[]): string {
+  const open = answers.filter((answer) => pointsOf(answer) === null).length
+  const full = answers.filter(({ grade }) => grade.kind === 'graded' && grade.report.verdict === 'passed')
+  const all = `${count(answers.length, 'answer')}. All checks held for ${full.length}.`
+  return open === 0 ? all : `${all} ${open} not graded, which is not the same as 0 points.`
+}
+
+/** Each pair once, the most similar first. */
+function similarLines(answers: readonly GradedAnswer[], width: number): readonly Line[] {
+  const pairs = new Map<string, number>()
+  for (const { student, exercise, similar } of answers)
+    for (const other of similar) {
+      const names = [student, other.student].map(({ name, number }) => `${name} ${number ?? ''}`.trim())
+      pairs.set(`${exercise?.id}: ${names.sort().join(' and ')}`, other.share)
+    }
+  if (pairs.size === 0) return []
+  const sorted = [...pairs].sort(([, a], [, b]) => b - a)
+  const more = sorted.length - MOST_PAIRS
+  return [
+    plain(''),
+    toned('strong', 'Nearly the same code: a reason to look, and no proof'),
+    ...sorted
+      .slice(0, MOST_PAIRS)
+      .map(([pair, share]) => `${safeLine(pair)}, ${Math.round(share * 100)} % the same`)
+      .flatMap((text) => wrapSpans(plain(text), width, { first: plain('  '), rest: plain('    ') })),
+    ...(more > 0 ? [plain(`  and ${more} more pairs, which are in grades.csv`)] : []),
+  ]
+}

@@ -1,0 +1,96 @@
+/** `worker`: does the work that `grade --queue` and `fuzz --queue` give to other machines. */
+
+import { safeLine } from '../../../src/draw/wrap.ts'
+import { kitFile } from '../../../src/exercise/check/warmVitest.ts'
+import { AnswerGrader } from '../../../src/grade/answerGrader.ts'
+import { pointsOf } from '../../../src/grade/classResult.ts'
+import type { JudgeJob } from '../../../src/grade/judgeJob.ts'
+import { mostJudges } from '../../../src/grade/mostJudges.ts'
+import { runFuzzTask } from '../../../src/notebook/kernel/fuzzTask.ts'
+import { placeOf } from '../../../src/queue/openRedis.ts'
+import { takeTasks } from '../../../src/queue/takeTasks.ts'
+import type { Task } from '../../../src/queue/task.ts'
+import type { FuzzJob } from '../../../src/scenario/session.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { listExercises } from '../../course/listExercises.ts'
+import { UsageProblem } from '../../errors.ts'
+import { type CliCommand, EXIT } from '../command.ts'
+import { numberOf } from '../options/numberOption.ts'
+import { queueOf } from '../options/queueOption.ts'
+
+export const worker: CliCommand = {
+  usage: 'worker',
+  says: 'do the work of "grade --queue" and "fuzz --queue" on this machine, until Ctrl-C. Answers run with your rights, and whoever reaches the Redis server can send some: see exercises/GRADING.md',
+  summary: 'grade and fuzz for other machines',
+  options: [
+    ['--queue <url>', 'the Redis server, as for grade: redis://HOST:PORT'],
+    ['--judges <n>', 'how much it does at the same time (default: what this machine can)'],
+  ],
+  async run(io, _, options) {
+    const url = options['queue']
+    if (typeof url !== 'string')
+      throw new UsageProblem(
+        'worker needs the queue from which it takes its work',
+        `${programName()} worker --queue redis://HOST:PORT`,
+      )
+    const atOnce = numberOf(options, 'judges', mostJudges(), 1, 64)
+    const notify = (sentence: string): void => io.err(`${safeLine(sentence)}\n`)
+    const grader = new AnswerGrader(atOnce, listExercises())
+    const stopped = new Promise<void>((resolve) =>
+      io.onInterrupt(() => {
+        resolve()
+        return true
+      }),
+    )
+    try {
+      const running = await takeTasks(queueOf(io, url), {
+        atOnce,
+        notify,
+        async work(task, isLast) {
+          const began = performance.now()
+          const tell = (result: string): void =>
+            notify(`${nameOf(task)}  ${result}  ${((performance.now() - began) / 1000).toFixed(1)} s`)
+          try {
+            const { result, says } = await workOn(grader, task, isLast)
+            tell(says)
+            return result
+          } catch (error) {
+            tell((error as Error).message)
+            throw error
+          }
+        },
+      })
+      notify(`Working for ${placeOf(url)}, ${atOnce} at a time. Ctrl-C ends it after the current work.`)
+      await stopped
+      notify('Ending after the current work. Ctrl-C again leaves it to others.')
+      await running.close()
+    } finally {
+      await grader.close()
+      io.onInterrupt(null)
+    }
+    return EXIT.good
+  },
+}
+
+async function workOn(
+  grader: AnswerGrader,
+  { id, kind, input }: Task,
+  isLast: boolean,
+): Promise<{ readonly result: object; readonly says: string }> {
+  switch (kind) {
+    case 'grade': {
+      const result = await grader.grade(id, input as JudgeJob, isLast)
+      const { earned, most } = pointsOf({ grade: { kind: 'graded', ...result } })!
+      return { result, says: `${earned} of ${most}` }
+    }
+    case 'fuzz': {
+      const job = input as FuzzJob
+      return { result: await runFuzzTask(kitFile('fuzzWorker.js'), job), says: `${job.seeds} runs` }
+    }
+  }
+}
+
+function nameOf({ id, kind, input }: Task): string {
+  const of = kind === 'grade' ? (input as JudgeJob).exercise : (input as FuzzJob).kept.program
+  return `${kind} ${of} ${id.slice(0, 8)}`
+}

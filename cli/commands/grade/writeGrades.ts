@@ -1,0 +1,128 @@
+/** writeGrades: writes the results of a class as files, for the instructor, the students and their learning platform. */
+
+import { join } from 'node:path'
+import { count } from '../../../src/base/verdict.ts'
+import { safeLine } from '../../../src/draw/wrap.ts'
+import { type GradedAnswer, type StudentResult, studentsOf } from '../../../src/grade/classResult.ts'
+import { CLASSROOM50_NEEDS, classroom50Result } from '../../../src/grade/classroom50.ts'
+import { type FilledTable, fillCanvas, fillMoodle, TableProblem } from '../../../src/grade/fillTable.ts'
+import { gradescopeResults } from '../../../src/grade/gradescope.ts'
+import { gradesTable } from '../../../src/grade/gradesTable.ts'
+import { junitXml } from '../../../src/grade/junit.ts'
+import { UsageProblem } from '../../errors.ts'
+import { studentPage } from '../../lines/class/studentPage.ts'
+import type { Io } from '../command.ts'
+
+/** The tables and files that learning platforms take back, as the command line names them. */
+export interface PlatformFiles {
+  /** Tables that the instructor has downloaded. */
+  readonly moodle: string | null
+  readonly canvas: string | null
+  /** The heading of the column for the points in them. */
+  readonly column: string | undefined
+  /** Where the autograder of the platform looks for the results of one student. */
+  readonly gradescope: string | null
+  readonly classroom50: string | null
+}
+
+/** Returns one sentence for each thing that was written, and for what is missing in it. */
+export function writeGrades(
+  io: Io,
+  folder: string,
+  answers: readonly GradedAnswer[],
+  separator: string,
+  platform: PlatformFiles,
+): readonly string[] {
+  const students = studentsOf(answers)
+  io.writeFile(join(folder, 'grades.csv'), gradesTable(answers, separator))
+  io.writeFile(join(folder, 'junit.xml'), junitXml(answers))
+  const names = pageNames(students)
+  students.forEach((student, i) => io.writeFile(join(folder, 'students', names[i]!), studentPage(student)))
+  const { moodle, canvas, column, gradescope, classroom50 } = platform
+  return [
+    `${folder}: grades.csv, junit.xml, and ${count(students.length, 'page')} in students`,
+    ...(moodle === null
+      ? []
+      : writeTable(io, moodle, join(folder, 'moodle.csv'), (text) => fillMoodle(text, students, column))),
+    ...(canvas === null
+      ? []
+      : writeTable(io, canvas, join(folder, 'canvas.csv'), (text) => fillCanvas(text, students, column))),
+    ...(gradescope === null ? [] : writeResult(io, gradescope, gradescopeResults(students[0]!))),
+    ...(classroom50 === null
+      ? []
+      : writeResult(io, classroom50, classroom50Result(students[0]!, process.env, new Date()))),
+  ]
+}
+
+/**
+ * Throws `UsageProblem` if a file for a platform cannot be made. It is better to know this before the answers are graded.
+ * `students` is how many have handed in something.
+ */
+export function checkPlatformFiles(io: Io, platform: PlatformFiles, students: number): void {
+  const { moodle, canvas, column, gradescope, classroom50 } = platform
+  const forOne = gradescope ?? classroom50
+  if (forOne !== null && students !== 1)
+    throw new UsageProblem(
+      `${forOne} is for one student, and there are ${students}`,
+      'give the folder of one student, as the autograder of the platform has it',
+    )
+  for (const result of [gradescope, classroom50]) if (result !== null) io.requireWritable(result)
+  if (moodle !== null) fillFrom(io, moodle, (text) => fillMoodle(text, [], column))
+  if (canvas !== null) fillFrom(io, canvas, (text) => fillCanvas(text, [], column))
+  const missing = classroom50 === null ? [] : CLASSROOM50_NEEDS.filter((name) => !process.env[name])
+  if (missing.length > 0)
+    throw new UsageProblem(
+      `--classroom50 needs ${missing.join(', ')} in the environment`,
+      'use it in the autograder.py of a classroom, whose runner sets them',
+    )
+}
+
+function writeTable(
+  io: Io,
+  table: string,
+  file: string,
+  fill: (text: string) => FilledTable,
+): readonly string[] {
+  const { text, filled, missing } = fillFrom(io, table, fill)
+  io.writeFile(file, text)
+  const names = missing.map(({ student }) => safeLine(student.name))
+  return [
+    `${file}: the points of ${count(filled, 'student')}`,
+    ...(names.length === 0 ? [] : [`not in ${table}: ${names.join(', ')}`]),
+  ]
+}
+
+function fillFrom(io: Io, table: string, fill: (text: string) => FilledTable): FilledTable {
+  const read = io.readFile(table)
+  if ('problem' in read) throw new UsageProblem(read.problem, 'give the table that you have downloaded')
+  try {
+    return fill(read.text)
+  } catch (error) {
+    if (error instanceof TableProblem) throw new UsageProblem(`${table}: ${error.message}`, error.next)
+    throw error
+  }
+}
+
+function writeResult(io: Io, file: string, text: string | null): readonly string[] {
+  if (text === null) return [`${file} is not written, because the answer is not graded`]
+  io.writeFile(file, text)
+  return [file]
+}
+
+/** `Jane Doe.html`. Students whose files would have the same name get their number in it, or another one. */
+function pageNames(students: readonly StudentResult[]): readonly string[] {
+  const used = new Set<string>()
+  return students.map(({ student }) => {
+    const name = fileName(student.name)
+    const numbered = student.number === null ? name : `${name} ${fileName(student.number)}`
+    let free = name
+    for (let n = 1; used.has(free.toLowerCase()); n++) free = n === 1 ? numbered : `${numbered} ${n}`
+    used.add(free.toLowerCase())
+    return `${free}.html`
+  })
+}
+
+function fileName(text: string): string {
+  const safe = text.replace(/[\\/:*?"<>|\u0000-\u001f\u007f]/g, '_').replace(/^\.+|[. ]+$/g, '')
+  return safe.slice(0, 80) || 'student'
+}

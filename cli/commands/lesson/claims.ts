@@ -1,0 +1,161 @@
+/** `claims`: runs the proof of every claim, with and without flaws, and lists the claims with their verdicts. */
+
+import { type Line, plain } from '../../../src/base/view.ts'
+import { wrapSpans } from '../../../src/draw/wrap.ts'
+import { kitFile } from '../../../src/exercise/check/warmVitest.ts'
+import { type ClaimCell, cellsOf, type Lesson } from '../../../src/lesson/lesson.ts'
+import { namesClaim } from '../../../src/lesson/links.ts'
+import { CellCache } from '../../../src/notebook/claims/cellCache.ts'
+import { CellRunner } from '../../../src/notebook/claims/cellRunner.ts'
+import { describeFlaw } from '../../../src/notebook/claims/describeFlaw.ts'
+import {
+  type ClaimProof,
+  isNoticed,
+  proveClaim,
+  type RunOneCell,
+} from '../../../src/notebook/claims/proveClaim.ts'
+import { VERDICT_WORDS } from '../../../src/notebook/claimWords.ts'
+import { alternatives, protocols } from '../../../src/protocols/index.ts'
+import { findByName } from '../../course/findByName.ts'
+import { newKernel } from '../../course/newSession.ts'
+import { readLessons } from '../../course/readLessons.ts'
+import { InvalidFiles } from '../../errors.ts'
+import { VERDICT_LOOKS } from '../../lines/lesson/claimCell.ts'
+import { type CliCommand, EXIT, print, printJson } from '../command.ts'
+
+interface Row extends ClaimProof {
+  readonly id: string
+  readonly verdict: ClaimCell['verdict']
+  readonly statement: string
+  /** The lesson with the claim. */
+  readonly home: string
+  /** All lessons that mention it. */
+  readonly lessons: readonly string[]
+  readonly cells: readonly string[]
+  readonly proven: boolean
+  /** Why the author names no flaw, or no other flaw; else null. */
+  readonly noFlaw: string | null
+  /** The place of the claim, such as `05-cap.md:120`. */
+  readonly at: string
+}
+
+/** A search may need two gigabytes. */
+const THREADS = 2
+
+export const claims: CliCommand = {
+  usage: 'claims [lesson]',
+  says: 'list the claims with their verdicts, and run the proof of each, with and without a flaw',
+  summary: 'list the claims, and prove each',
+  options: [['--json', 'one JSON object']],
+  async run(io, [id], options) {
+    const { lessons, problems } = readLessons()
+    if (problems.length > 0) throw new InvalidFiles(problems)
+    const chosen = id === undefined ? lessons : [findByName(lessons, id, 'lesson')]
+    const rows: Row[] = []
+    const runner = new CellRunner(newKernel, THREADS)
+    const cache = new CellCache(kitFile('.'))
+    const run = cache.cached((lesson, cell) => runner.run(lesson, cell))
+    try {
+      for (const [i, lesson] of chosen.entries()) {
+        const own = await claimRows(lesson, lessons, run)
+        rows.push(...own)
+        cache.save()
+        if (options['json'] !== true) for (const row of own) print(io, rowLines(row, lesson, io.columns))
+        io.err(`${progressText(i + 1, chosen, own)}\n`)
+      }
+    } finally {
+      runner.close()
+    }
+    if (options['json'] === true) printJson(io, { claims: rows })
+    return rows.every((row) => row.proven) ? EXIT.good : EXIT.failed
+  },
+}
+
+/** `  1 of 18  first-faults      2 of 2 proven`, with columns for all lessons. */
+function progressText(done: number, all: readonly Lesson[], rows: readonly Row[]): string {
+  const width = Math.max(...all.map(({ id }) => id.length))
+  const proven = rows.filter((row) => row.proven).length
+  return [
+    `${String(done).padStart(String(all.length).length)} of ${all.length}`,
+    all[done - 1]!.id.padEnd(width),
+    rows.length === 0 ? 'no claims' : `${proven} of ${rows.length} proven`,
+  ].join('  ')
+}
+
+/** The claims of one lesson, with the results of their proofs. */
+export async function claimRows(
+  lesson: Lesson,
+  lessons: readonly Lesson[],
+  run: RunOneCell,
+): Promise<readonly Row[]> {
+  const own = cellsOf(lesson).filter((cell) => cell.kind === 'claim')
+  return Promise.all(
+    own.map(async (claim) => {
+      const others = lessons
+        .filter((other) => other !== lesson && proseOf(other).some((text) => namesClaim(text, claim.id)))
+        .map((other) => other.id)
+      const proof = await proveClaim(lesson, claim, run)
+      return {
+        id: claim.id,
+        verdict: claim.verdict,
+        statement: claim.statement.replace(/\s+/g, ' ').trim(),
+        home: lesson.id,
+        lessons: [lesson.id, ...others],
+        cells: [...new Set(claim.proof.map(({ cell }) => cell))],
+        proven: proof.missing.length === 0,
+        ...proof,
+        noFlaw: claim.noFlaw ?? null,
+        at: `${lesson.file}:${claim.line}`,
+      }
+    }),
+  )
+}
+
+/** The claim, and below it its flaws or what is missing. */
+function rowLines(row: Row, lesson: Lesson, width: number): Line[] {
+  const [, tone] = VERDICT_LOOKS[row.verdict]
+  const claim: Line = [
+    { text: row.id, tone: 'strong' },
+    { text: '  ', tone: 'plain' },
+    { text: VERDICT_WORDS[row.verdict], tone },
+    { text: ` ${row.statement}`, tone: 'plain' },
+  ]
+  const proof = row.proven ? [provenText(row)] : row.missing.map((what) => unprovenText(row, what))
+  const flaws = row.proven ? row.flaws.filter(isNoticed) : []
+  const sentences = new Set(flaws.map((flaw) => describeFlaw(lesson, flaw, { protocols, alternatives })))
+  return [
+    ...wrapSpans(claim, width, { first: [], rest: plain('  ') }),
+    ...proof.flatMap((line) => wrapSpans(line, width, { first: plain('  '), rest: plain('  ') })),
+    ...[...sentences].flatMap((text) =>
+      wrapSpans(plain(text), width, { first: plain('  - '), rest: plain('    ') }),
+    ),
+    [],
+  ]
+}
+
+/** The verdict of a proof, and why there is no flaw if there is none. */
+function provenText({ home, verdict, flaws, noFlaw }: Row): Line {
+  if (verdict === 'opinion' && flaws.length === 0)
+    return plain(`An opinion has no proof. Its cells in ${home} are examples, so there is no flaw to try.`)
+  const isTested = flaws.some(isNoticed)
+  const sentences = [
+    ...(noFlaw === null ? [] : [`No ${isTested ? 'other ' : ''}flaw was tried: ${noFlaw}`]),
+    ...(isTested ? ['With a flaw the proof fails, as it should:'] : []),
+    ...(noFlaw === null && !isTested ? ['No cell has to hold, so there is no flaw to try.'] : []),
+  ]
+  return [
+    { text: `Proven in ${home}.`, tone: 'good' },
+    { text: ` ${sentences.join(' ')}`, tone: 'plain' },
+  ]
+}
+
+function unprovenText({ at }: Row, what: string): Line {
+  return [
+    { text: 'Not proven.', tone: 'bad' },
+    { text: ` ${at}: ${what}`, tone: 'plain' },
+  ]
+}
+
+function proseOf({ parts }: Lesson): readonly string[] {
+  return parts.flatMap((part) => (part.kind === 'prose' ? [part.markdown] : []))
+}

@@ -1,0 +1,103 @@
+/** `export`: writes a lesson with its outputs as a file, or the whole course as a website. */
+
+import type { Lesson } from '../../../src/lesson/lesson.ts'
+import { exportHtml } from '../../../src/notebook/export/exportHtml.ts'
+import type { ExportInput } from '../../../src/notebook/export/exportInput.ts'
+import { exportMarkdown } from '../../../src/notebook/export/exportMarkdown.ts'
+import { exportNotebook } from '../../../src/notebook/export/exportNotebook.ts'
+import { exportPictures } from '../../../src/notebook/export/exportPictures.ts'
+import { beforeQuestions, withoutAnswers } from '../../../src/notebook/export/withoutAnswers.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { runAllCells } from '../../course/newSession.ts'
+import { findLesson } from '../../course/readLessons.ts'
+import { UsageProblem } from '../../errors.ts'
+import { type CliCommand, EXIT, type Io, type Options } from '../command.ts'
+import { writeSite } from './writeSite.ts'
+
+const FORMATS = ['html', 'md', 'ipynb', 'svg'] as const
+
+const TEXTS = { html: exportHtml, md: exportMarkdown, ipynb: exportNotebook }
+
+export const exportLesson: CliCommand = {
+  usage: 'export [lesson]',
+  says: 'write a lesson with its outputs as a file, or with --all the course as a small website',
+  summary: 'write a lesson or the course as files',
+  options: [
+    ['--to <format>', 'html, md, ipynb (a Jupyter notebook) or svg (one file a picture); default: html'],
+    ['--all', 'all lessons as a website, with a map and a search; it needs no server'],
+    [
+      '--without-answers',
+      'a sheet of tasks: the text up to the first question, then all questions, claims and challenges',
+    ],
+    [
+      '-o, --output <path>',
+      'the file, or for svg and --all the folder; default: on standard output, for svg ./LESSON, for --all ./splitbrain-course',
+    ],
+  ],
+  async run(io, [id], options) {
+    const output = typeof options['output'] === 'string' ? options['output'] : null
+    const runOne = options['withoutAnswers'] === true ? runSheet : runWhole
+    if (options['all'] === true) {
+      refuseWithAll(id, options)
+      return writeSite(io, output ?? 'splitbrain-course', runOne)
+    }
+    if (id === undefined)
+      throw new UsageProblem(
+        'which lesson?',
+        `${programName()} export LESSON, or ${programName()} export --all for the whole course`,
+      )
+    const format = formatOf(options['to'])
+    const lesson = findLesson(id)
+    if (format === 'svg') io.requireWritable(`${output ?? lesson.id}/picture.svg`)
+    else if (!isStandardOutput(output)) io.requireWritable(output)
+    const whole = await runOne(lesson)
+    if (format === 'svg') return writePictures(io, whole, output ?? lesson.id)
+    const text = TEXTS[format](whole)
+    if (isStandardOutput(output)) io.out(text)
+    else {
+      io.writeFile(output, text)
+      io.err(`wrote ${output}\n`)
+    }
+    return EXIT.good
+  },
+}
+
+function isStandardOutput(output: string | null): output is null | '-' {
+  return output === null || output === '-'
+}
+
+async function runWhole(lesson: Lesson): Promise<ExportInput> {
+  return { lesson, cells: (await runAllCells(lesson)).cells }
+}
+
+async function runSheet(lesson: Lesson): Promise<ExportInput> {
+  const { cells } = await runAllCells(beforeQuestions(lesson))
+  return withoutAnswers({ lesson, cells })
+}
+
+function refuseWithAll(id: string | undefined, { to }: Options): void {
+  if (id !== undefined)
+    throw new UsageProblem(
+      `--all exports every lesson, not only "${id}"`,
+      'leave out the name of the lesson, or leave out --all',
+    )
+  if (to !== undefined && to !== 'html')
+    throw new UsageProblem(`--all makes a website, not "${to}"`, 'leave out --to, or name one lesson')
+}
+
+function formatOf(given: string | boolean | undefined): (typeof FORMATS)[number] {
+  const format = FORMATS.find((one) => one === (given ?? 'html'))
+  if (format !== undefined) return format
+  throw new UsageProblem(`a lesson cannot be exported to "${given}"`, `choose one of ${FORMATS.join(', ')}`)
+}
+
+function writePictures(io: Io, whole: ExportInput, folder: string): number {
+  const pictures = exportPictures(whole)
+  for (const { name, svg } of pictures) io.writeFile(`${folder}/${name}`, svg)
+  io.err(
+    pictures.length === 0
+      ? 'this lesson has no pictures\n'
+      : `wrote ${pictures.length} ${pictures.length === 1 ? 'picture' : 'pictures'} to ${folder}/\n`,
+  )
+  return EXIT.good
+}

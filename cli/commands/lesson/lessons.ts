@@ -1,0 +1,56 @@
+/** `lessons`: lists the lessons. */
+
+import { plain } from '../../../src/base/view.ts'
+import { cutLine } from '../../../src/draw/wrap.ts'
+import { dateOf } from '../../../src/lesson/currentCourse.ts'
+import type { Lesson } from '../../../src/lesson/lesson.ts'
+import { readLessons } from '../../course/readLessons.ts'
+import { InvalidFiles } from '../../errors.ts'
+import { alignColumns, type CliCommand, EXIT, type Io, print, printJson } from '../command.ts'
+
+export const lessons: CliCommand = {
+  usage: 'lessons',
+  says: 'list the lessons',
+  options: [['--json', 'one JSON object']],
+  run(io, _, options) {
+    const { lessons: all, problems } = readLessons()
+    const isDated = all.some((lesson) => dateOf(lesson) !== null)
+    if (options['json'] === true) {
+      printJson(io, {
+        lessons: all.map((lesson) => {
+          const cells = lesson.parts.flatMap((part) => (part.kind === 'cell' ? [part.cell] : []))
+          return {
+            id: lesson.id,
+            number: lesson.number,
+            title: lesson.title,
+            unit: lesson.unit,
+            minutes: lesson.minutes,
+            ...(isDated && { date: dateOf(lesson) }),
+            needs: lesson.needs,
+            claims: cells.filter((cell) => cell.kind === 'claim').map((cell) => cell.id),
+            exercises: lesson.exercises,
+            cells: cells.map(({ id, kind, line }) => ({ id, kind, line })),
+          }
+        }),
+      })
+    } else list(io, all, isDated)
+    // The valid lessons are printed. Now report the invalid files and set the exit code.
+    if (problems.length > 0) throw new InvalidFiles(problems)
+    return EXIT.good
+  },
+}
+
+function list(io: Io, all: readonly Lesson[], isDated: boolean): void {
+  const rows = all.map((l) => [
+    l.number,
+    ...(isDated ? [dateOf(l) ?? ''] : []),
+    l.id,
+    l.unit,
+    `${l.minutes} min`,
+    l.title,
+  ])
+  print(
+    io,
+    alignColumns(rows).map((row) => cutLine(plain(row), io.columns)),
+  )
+}

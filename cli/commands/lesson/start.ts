@@ -1,0 +1,24 @@
+/** `start`: opens the course at the learner's last place. Without a terminal it prints the first lesson. */
+
+import { readLessons } from '../../course/readLessons.ts'
+import { InvalidFiles } from '../../errors.ts'
+import { type CliCommand, EXIT } from '../command.ts'
+import { useCourse } from '../useCourse.ts'
+
+export const start: CliCommand = {
+  usage: 'start',
+  says: 'open the course; without a terminal, print the first lesson',
+  options: [['--plain', 'the first lesson as text']],
+  async run(io, _, options) {
+    if (options['plain'] === true || !io.interactive) {
+      const { lessons, problems } = readLessons()
+      const first = lessons[0]
+      if (first !== undefined) return (await import('./learn.ts')).playPlain(io, first)
+      if (problems.length > 0) throw new InvalidFiles(problems)
+      io.err('There is no lesson yet.\n')
+      return EXIT.good
+    }
+    const { showCourse } = await import('../../screens/ui.tsx')
+    return useCourse(io, (course) => showCourse(course, { ascii: io.ascii }))
+  },
+}

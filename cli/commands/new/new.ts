@@ -1,0 +1,132 @@
+/** `new`: creates a course, and the files of a lesson, an exercise or a protocol, and lists what is left to do. Never overwrites a file. */
+
+import { join } from 'node:path'
+import { exerciseFolders } from '../../../src/exercise/exerciseFolders.ts'
+import { currentCourse } from '../../../src/lesson/currentCourse.ts'
+import { lessonNames } from '../../../src/lesson/lessonNames.ts'
+import { packageRoot } from '../../../src/packageRoot.ts'
+import { protocols } from '../../../src/protocols/index.ts'
+import { nearest } from '../../../src/scenario/words.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import type { Protocol } from '../../../src/world/model.ts'
+import { UsageProblem } from '../../errors.ts'
+import type { CliCommand, Io } from '../command.ts'
+import { newCourse, newProtocol } from './newCourse.ts'
+import { exerciseFromProtocol } from './newFromProtocol.ts'
+import { newLesson } from './newLesson.ts'
+import { exerciseFiles, type Subject } from './templates/exercise.ts'
+import { linkExercise, printSteps, writeNew } from './writeNew.ts'
+
+export const newFiles: CliCommand = {
+  usage: 'new <kind> <name>',
+  says: 'for authors: create an exercise or a lesson, such as: new exercise 14-leases. "new course FOLDER" creates a course of your own, and "new protocol NAME" a protocol in it',
+  summary: 'for authors: create a lesson, an exercise or a course',
+  options: [
+    [
+      '--protocol <name>',
+      'make the lesson or the exercise from this protocol: its roles are the answer, its properties the checks',
+    ],
+  ],
+  choosesCourse: ([kind]) => kind === 'course',
+  run(io, [kind, word], options) {
+    if (kind === 'course') return newCourse(io, word!)
+    if (kind === 'protocol') return newProtocol(io, word!)
+    const subject = parseName(withNumber(word!))
+    const protocol = typeof options['protocol'] === 'string' ? protocolByName(options['protocol']) : null
+    switch (kind) {
+      case 'exercise':
+        return protocol === null ? newExercise(io, subject) : newFromProtocol(io, subject, protocol)
+      case 'lesson':
+        return newLesson(io, subject, protocol)
+      default:
+        throw new UsageProblem(
+          `new creates a course, a protocol, a lesson or an exercise, not "${kind}"`,
+          `write: ${programName()} new exercise ${subject.name}, or: ${programName()} new lesson ${subject.name}`,
+        )
+    }
+  },
+}
+
+/**
+ * In a course of one's own a name may come without a number. An exercise gets the number of the lesson that has its name, and a
+ * lesson the first one after all others, so that no lesson of splitbrain has it.
+ */
+function withNumber(word: string): string {
+  const course = currentCourse()
+  if (course.id === null || !/^[a-z][a-z0-9-]*$/.test(word)) return word
+  const own = [
+    ...lessonNames(join(course.folder, 'lessons')),
+    ...exerciseFolders(join(course.folder, 'exercises')),
+  ]
+  const same = own.find(({ id }) => id === word)
+  const numbers = [...own, ...lessonNames(join(packageRoot(), 'lessons'))].map(({ number }) => Number(number))
+  const number = same?.number ?? String(Math.max(...numbers) + 1).padStart(2, '0')
+  return `${number}-${word}`
+}
+
+function parseName(name: string) {
+  const [, slug] = /^\d\d-([a-z][a-z0-9]*(?:-[a-z0-9]+)*)$/.exec(name) ?? []
+  if (slug === undefined)
+    throw new UsageProblem(
+      `"${name}" is not a valid name: write two digits, a dash, and a slug of small letters, digits and dashes`,
+      'such as 14-leases; an exercise has the number of its lesson',
+    )
+  const words = slug.replaceAll('-', ' ')
+  return { name, slug, title: words[0]!.toUpperCase() + words.slice(1) }
+}
+
+function protocolByName(word: string): Protocol {
+  const found = protocols.find(({ name }) => name === word.toLowerCase())
+  if (found !== undefined) return found
+  const near = nearest(
+    word,
+    protocols.map(({ name }) => name),
+  )
+  throw new UsageProblem(
+    `no protocol is called "${word}"`,
+    near === null ? `${programName()} repl, then: help cluster` : `did you mean ${near}?`,
+  )
+}
+
+async function newFromProtocol(io: Io, subject: Subject, protocol: Protocol): Promise<number> {
+  const folder = join('exercises', subject.name)
+  const { files, steps } = await exerciseFromProtocol(io, subject, protocol)
+  return printSteps(
+    io,
+    writeFiles(io, folder, files),
+    `Made from ${protocol.name}. The checks expect what the protocol did in a few runs. `,
+    [...steps, ...lastSteps(io, subject)],
+  )
+}
+
+function newExercise(io: Io, subject: Subject): number {
+  const folder = join('exercises', subject.name)
+  const files = writeFiles(io, folder, exerciseFiles(subject))
+  return printSteps(io, files, 'This is a complete exercise about tickets, to change into yours. ', [
+    `${folder}/task.md: say what the learner writes, and what the checks expect`,
+    `${folder}/hidden/solution.ts: write the solution; ${folder}/start.ts: leave out what the learner should find`,
+    `${folder}/hidden/checks.test.ts: write the checks, and a wrong answer for each in hidden/wrong.md`,
+    `${folder}/hidden/right.md: write a right answer that differs from the solution`,
+    ...lastSteps(io, subject),
+  ])
+}
+
+/** Adds the exercise to its lesson, if there is one. */
+function lastSteps(io: Io, exercise: Pick<Subject, 'name' | 'slug'>): string[] {
+  const { slug } = exercise
+  return [
+    ...(linkExercise(io, exercise)
+      ? []
+      : [`lessons/: name ${slug} under "exercises" of its lesson, and the lesson in task.md`]),
+    `run: ${programName()} audit ${slug}`,
+    `run: ${programName()} audit ${slug} --mutate`,
+  ]
+}
+
+/** Writes the files into the folder and returns their paths. */
+function writeFiles(io: Io, folder: string, texts: { readonly [path: string]: string }): readonly string[] {
+  return writeNew(
+    io,
+    Object.entries(texts).map(([path, text]) => ({ path: join(folder, path), text })),
+  )
+}

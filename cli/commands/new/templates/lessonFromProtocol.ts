@@ -1,0 +1,140 @@
+/** The text of a new lesson about a protocol: a run, and a claim that the runs prove if a known mistake breaks it. */
+import { ScenarioProblem } from '../../../../src/scenario/problem.ts'
+import type { Session } from '../../../../src/scenario/session.ts'
+import type { Protocol, RuleOverride } from '../../../../src/world/model.ts'
+
+export interface LessonSubject {
+  readonly title: string
+  readonly exercises: readonly string[]
+  readonly protocol: Protocol
+  readonly flawed: readonly RuleOverride[]
+  newSession(): Session
+}
+
+/** Faults for a search, the cheapest first. */
+const FAULTS: { readonly [words: string]: string } = {
+  'crashes=1': ', with a crash at any point',
+  'dups=1': ', with one message that arrives twice',
+  'drops=1': ', with one message that is lost',
+  '': '',
+}
+const MAX_WORLDS = 20_000
+/** After this time no other mistake is tried. */
+const SEARCH_MS = 20_000
+
+export function lessonFromProtocol(subject: LessonSubject): string {
+  const { title, exercises, protocol } = subject
+  const opening = [`cluster ${protocol.name}`, ...requestLines(subject)]
+  const judged = protocol.properties.filter(({ byName }) => !byName).map(({ name }) => name)
+  const proof = findProof(subject, opening)
+  const cells = [
+    'Without a fault:',
+    cell('run', [
+      ...opening,
+      'run 500ms',
+      ...judged.slice(0, 3).map((name) => `check ${name}`),
+      'show timeline',
+    ]),
+    ...(proof === null ? [] : proofCells(proof, opening, `${title.toUpperCase().replaceAll(' ', '-')}-1`)),
+  ]
+  return `---
+title: ${title}
+unit: Tools
+exercises: [${exercises.join(', ')}]
+sources:${protocol.source ? `\n  - ${JSON.stringify(protocol.source)}` : ' []'}
+---
+
+Begin with a situation from somebody's work.
+Here ${protocol.says || `the nodes run ${protocol.name}`}.
+
+\`\`\`predict
+What will happen?
+- [ ] What most people expect :: Say why it is not so.
+- [x] What happens :: Say why.
+\`\`\`
+
+${cells.join('\n\n')}
+`
+}
+
+interface Proof {
+  readonly property: string
+  readonly says: string
+  readonly faults: string
+  readonly flaw: RuleOverride
+}
+
+/** A property that holds in every schedule, and that a known mistake breaks. Null if the searches find none. */
+function findProof(subject: LessonSubject, opening: readonly string[]): Proof | null {
+  const { protocol, flawed } = subject
+  const end = performance.now() + SEARCH_MS
+  for (const faults of Object.keys(FAULTS))
+    for (const { name: property, says, byName } of protocol.properties) {
+      if (byName) continue
+      if (performance.now() > end) return null
+      const search = `explore ${property} ${faults} worlds=${MAX_WORLDS}`
+      if (verdictOf(subject, [...opening, search]) !== 'held') continue
+      for (const flaw of flawed) {
+        if (performance.now() > end) return null
+        const [cluster = '', ...rest] = opening
+        const wrong = [`${cluster} rule.${flaw.rule}=${flaw.name}`, ...rest, search]
+        if (verdictOf(subject, wrong) === 'broken') return { property, says, faults, flaw }
+      }
+    }
+  return null
+}
+
+/** Null if the lines cannot run. */
+function verdictOf({ newSession }: LessonSubject, lines: readonly string[]): string | null {
+  const session = newSession()
+  try {
+    return lines.map((line) => session.execute(line).verdicts[0]?.kind ?? null).at(-1) ?? null
+  } catch (error) {
+    if (error instanceof ScenarioProblem) return null
+    throw error
+  }
+}
+
+/** Two clients send the first request that the protocol accepts. Some protocols begin by themselves. */
+function requestLines(subject: LessonSubject): readonly string[] {
+  const { protocol, newSession } = subject
+  const session = newSession()
+  session.execute(`cluster ${protocol.name}`)
+  const { names, roleOf } = session.current.model.cluster
+  for (const [type, { to }] of Object.entries(protocol.requests ?? {})) {
+    const node = names.find((name) => roleOf[name] === to)
+    const lines = ['ann', 'bob'].map((client) => `request ${client} ${node} ${type}`)
+    if (
+      node !== undefined &&
+      verdictOf(subject, [`cluster ${protocol.name}`, ...lines, 'check']) !== undefined
+    )
+      return lines
+  }
+  return []
+}
+
+function cell(id: string, lines: readonly string[]): string {
+  return `\`\`\`scenario id=${id}\n${lines.join('\n')}\n----\n\`\`\``
+}
+
+function proofCells(
+  { property, says, faults, flaw }: Proof,
+  opening: readonly string[],
+  id: string,
+): readonly string[] {
+  const [cluster = '', ...rest] = opening
+  const search = `explore ${property} ${faults}`.trimEnd()
+  return [
+    `In every schedule${FAULTS[faults]}:`,
+    cell('right', [...opening, search]),
+    `And if ${flaw.says}:`,
+    cell('wrong', [`${cluster} rule.${flaw.rule}=${flaw.name}`, ...rest, search]),
+    `\`\`\`claim id=${id} verdict=true holds=right:${property} mutant=wrong:${property}\n${sentence(says || `${property} holds`)}\n\`\`\``,
+  ]
+}
+
+/** With a capital letter and a full stop. */
+function sentence(text: string): string {
+  const plain = text.replace(/\.$/, '')
+  return `${plain[0]?.toUpperCase() ?? ''}${plain.slice(1)}.`
+}

@@ -1,0 +1,39 @@
+/** isolationLevel: the value of `--level`, or what to ask instead of a level that other tools have. */
+import { LEVELS, type LevelName } from '../../../src/history/transactions/levels.ts'
+import { nearest } from '../../../src/scenario/words.ts'
+import { UsageProblem } from '../../errors.ts'
+
+export const LEVEL_NAMES = Object.keys(LEVELS)
+
+const BETWEEN =
+  'it lies between read-committed and snapshot-isolation: what breaks the first breaks it, and what keeps the second keeps it'
+
+/** Levels of Elle and of databases that are not judged by their own names. */
+const OTHERS: { readonly [name: string]: string } = {
+  'strong-serializable': 'it is strict-serializable',
+  'conflict-serializable': 'it is serializable',
+  'repeatable-read':
+    "Elle's is serializable here, since no transaction searches by a condition; PostgreSQL's is snapshot-isolation",
+  'read-atomic': BETWEEN,
+  'update-atomic': BETWEEN,
+  'monotonic-atomic-view': BETWEEN,
+  'monotonic-view': BETWEEN,
+  'cursor-stability': BETWEEN,
+  'consistent-view': BETWEEN,
+  'forward-consistent-view': BETWEEN,
+  'monotonic-snapshot-read': BETWEEN,
+  'parallel-snapshot-isolation': BETWEEN,
+  linearizable: 'transactions that are linearizable are strict-serializable',
+}
+
+/** Throws `UsageProblem` for any other value. */
+export function isolationLevel(given: string | boolean): LevelName {
+  const name = String(given)
+  if (LEVEL_NAMES.includes(name)) return name as LevelName
+  const simple = name.toLowerCase().replace(/[\s_]+/g, '-')
+  const near = nearest(simple, LEVEL_NAMES)
+  const next =
+    OTHERS[simple] ??
+    (near === null ? `--level is one of ${LEVEL_NAMES.join(', ')}` : `did you mean ${near}?`)
+  throw new UsageProblem(`--level cannot be "${name}"`, next)
+}

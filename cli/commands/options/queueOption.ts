@@ -1,0 +1,17 @@
+/** queueOf: the queue that `--queue` names, for this build of splitbrain and this course. */
+
+import { createHash } from 'node:crypto'
+import { checksVersion } from '../../../src/exercise/checksVersion.ts'
+import { kitVersion } from '../../../src/grade/judgeJob.ts'
+import { placeOf } from '../../../src/queue/openRedis.ts'
+import type { QueueAddress } from '../../../src/queue/queueAddress.ts'
+import { listExercises } from '../../course/listExercises.ts'
+import type { Io } from '../command.ts'
+
+/** Throws a `QueueProblem` if it is not the address of a Redis server. */
+export function queueOf({ versions }: Pick<Io, 'versions'>, url: string): QueueAddress {
+  placeOf(url)
+  const hash = createHash('sha256').update(kitVersion())
+  for (const exercise of listExercises()) hash.update(exercise.id).update(checksVersion(exercise))
+  return { url, program: versions.split(',')[0]!, build: hash.digest('hex').slice(0, 12) }
+}

@@ -1,0 +1,39 @@
+/** Prints why a history is broken: its smallest part that no order explains, and the cycles of transactions. */
+
+import { count } from '../../../src/base/verdict.ts'
+import { plain } from '../../../src/base/view.ts'
+import { cycleView } from '../../../src/draw/cycle.ts'
+import { historyView } from '../../../src/draw/history.ts'
+import { renderView } from '../../../src/draw/text.ts'
+import type { History } from '../../../src/history/history.ts'
+import type { Anomaly } from '../../../src/history/transactions/isolated.ts'
+import { type Io, print } from '../command.ts'
+
+export function printWitness(
+  io: Io,
+  verdict: { readonly witness: History; readonly anomaly?: Anomaly },
+): void {
+  const look = { width: io.columns, ascii: io.ascii, sentences: io.aloud }
+  const { witness, anomaly } = verdict
+  for (const cycle of anomaly?.cycles ?? []) print(io, [plain(''), ...renderView(cycleView(cycle), look)])
+  const head =
+    anomaly === undefined ? 'No order explains these operations:' : 'The operations of these transactions:'
+  const many = `No order explains these ${count(witness.length, 'operation')}. The last ${MOST_SHOWN} of them:`
+  const isMany = witness.length > MOST_SHOWN
+  const shown = isMany ? witness.slice(-MOST_SHOWN) : witness
+  print(io, [plain(''), plain(isMany ? many : head), ...renderView(historyView(shown), look)])
+}
+
+/** `--json` prints all of them. */
+const MOST_SHOWN = 40
+
+/** Names the transactions. Their operations are in `witness`. */
+export function anomalyJson({ code, called, cycles }: Anomaly) {
+  return {
+    code,
+    called,
+    cycles: cycles.map(({ steps }) =>
+      steps.map(({ from, to, kind, key, why }) => ({ from: from.name, to: to.name, kind, key, why })),
+    ),
+  }
+}

@@ -1,0 +1,108 @@
+/** `repl`: a prompt for scenario commands. */
+
+import { toned, type View } from '../../../src/base/view.ts'
+import { renderView } from '../../../src/draw/text.ts'
+import { completeLine } from '../../../src/notebook/completion.ts'
+import type { Outcome } from '../../../src/notebook/kernel/kernel.ts'
+import { protocols } from '../../../src/protocols/index.ts'
+import { nearest } from '../../../src/scenario/words.ts'
+import { HistoryFile } from '../../../src/workspace/historyFile.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { saveStory } from '../../../src/workspace/saveStory.ts'
+import { newKernel } from '../../course/newSession.ts'
+import { UsageProblem } from '../../errors.ts'
+import { problemLines } from '../../lines/problem.ts'
+import { paint } from '../../terminal/theme.ts'
+import { type CliCommand, EXIT, type Io, type PromptHistory, print } from '../command.ts'
+import { LineRunner, NO_LESSON } from './lineRunner.ts'
+
+export const repl: CliCommand = {
+  usage: 'repl [protocol]',
+  says: 'open a prompt for scenario commands, with a cluster of your own',
+  summary: 'open a prompt for scenario commands',
+  async run(io, [protocol]) {
+    // Behind the name may stand nodes and settings: repl "raft-log n1 n2".
+    if (protocol !== undefined) requireProtocol(protocol.split(' ', 1)[0]!)
+    if (io.interactive) return openPrompt(io, protocol)
+    const runner = new LineRunner(io, 'Esc stops')
+    const { kernel } = runner
+    let code: number = EXIT.good
+    try {
+      if (protocol !== undefined) {
+        const line = `cluster ${protocol}`
+        if (!printOutcome(io, line, await runner.line(line))) code = EXIT.usage
+      }
+      const complete = (head: string) => completeLine(kernel.notebook.session, head)
+      for await (const line of io.lines('> ', complete, () => kernel.stop(), promptHistory())) {
+        if (/^\s*(exit|quit)\s*$/.test(line)) break
+        const outcome = await runner.line(line)
+        // A person sees the message. A script needs the exit code.
+        if (!printOutcome(io, line, outcome) && !io.interactive) code = EXIT.usage
+        if (outcome.kind === 'ended' && !io.interactive) code = EXIT.gaveUp
+      }
+    } finally {
+      runner.close()
+    }
+    return code
+  },
+}
+
+function requireProtocol(protocol: string): void {
+  const names = protocols.map(({ name }) => name)
+  if (names.includes(protocol)) return
+  const near = nearest(protocol, names)
+  throw new UsageProblem(
+    `no protocol is called "${protocol}"`,
+    near === null
+      ? `${programName()} repl, then: help cluster`
+      : `did you mean: ${programName()} repl ${near}`,
+  )
+}
+
+/** Opens the prompt on the whole terminal. */
+async function openPrompt(io: Io, protocol: string | undefined): Promise<number> {
+  const { showRepl } = await import('../../screens/ui.tsx')
+  const first = protocol === undefined ? null : `cluster ${protocol}`
+  return showRepl(newKernel(NO_LESSON), promptHistory(), first, io.ascii, (name, text) =>
+    saveStory(() => io.workspace, name, text),
+  )
+}
+
+/** The prompt history, which all prompts share. */
+function promptHistory(): PromptHistory {
+  const history = new HistoryFile()
+  return {
+    get history() {
+      return history.lines
+    },
+    remember: (line) => history.add(line),
+  }
+}
+
+/** Prints the result of a line. Returns false if the line was invalid. */
+function printOutcome(io: Io, line: string, outcome: Outcome): boolean {
+  switch (outcome.kind) {
+    case 'done': {
+      const { view, note } = outcome.result ?? { view: null, note: null }
+      if (view !== null)
+        print(io, renderView(view, { width: io.columns, ascii: io.ascii, sentences: io.aloud }))
+      if (note !== null) print(io, [toned('dim', note)])
+      // Do not wrap: people copy the whole token.
+      for (const token of tokensOf(view)) io.out(`${programName()} debug ${token}\n`)
+      return true
+    }
+    case 'problem':
+      for (const one of problemLines(line, outcome.problem, io.columns, 2))
+        io.err(`${paint(one, io.theme)}\n`)
+      return false
+    case 'ended':
+      io.err(`${outcome.says}\n`)
+      return true
+  }
+}
+
+/** The tokens of all stories in a view. */
+function tokensOf(view: View | null): readonly string[] {
+  if (view?.kind === 'stack') return view.views.flatMap(tokensOf)
+  return view?.kind === 'verdict' && view.token !== null ? [view.token] : []
+}

@@ -1,0 +1,87 @@
+/** `run`: runs a scenario file. */
+
+import { toned, type View } from '../../../src/base/view.ts'
+import { renderView } from '../../../src/draw/text.ts'
+import { goldenText, LineProblem, parseScenario, play } from '../../../src/scenario/play.ts'
+import type { Result } from '../../../src/scenario/session.ts'
+import { newSession } from '../../course/newSession.ts'
+import { NoVerdict, UsageProblem } from '../../errors.ts'
+import { paint } from '../../terminal/theme.ts'
+import { type CliCommand, EXIT, type Io, print } from '../command.ts'
+import { isMemoryFull } from './isMemoryFull.ts'
+import { printScenarioError } from './printScenarioError.ts'
+
+export const run: CliCommand = {
+  usage: 'run <file>',
+  says: 'run a scenario file, or standard input for -',
+  run(io, [file]) {
+    const { commands, expected } = parseScenario(textOf(io, file!))
+    const session = newSession()
+    try {
+      const { views, verdicts } = io.compute(() => play(session, commands, watchLines(io, commands.length)))
+      print(io, viewLines(views, io))
+      return expected === null ? exitOf(verdicts) : compareOutput(io, goldenText(views), expected)
+    } catch (error) {
+      if (!(error instanceof LineProblem)) throw error
+      const { line, text, problem } = error
+      const column = problem.column + 1
+      const where = file === '-' ? `line ${line}, column ${column}` : `${file}:${line}:${column}`
+      printScenarioError(io, where, text, problem)
+      return EXIT.usage
+    }
+  },
+}
+
+/** Shows how far a long scenario is, and ends it before it has used all memory. */
+function watchLines(io: Io, lines: number): (line: number) => void {
+  const began = performance.now()
+  let shownAt = began
+  return (line) => {
+    if (isMemoryFull())
+      throw new NoVerdict(
+        `the scenario needs more memory than Node.js has. It came to line ${line}`,
+        'Make it shorter, or give more memory: NODE_OPTIONS=--max-old-space-size=8000',
+      )
+    const now = performance.now()
+    if (!io.interactive || now - shownAt < SHOW_EVERY_MS) return
+    shownAt = now
+    io.err(`\rline ${line} of ${lines}\r`)
+  }
+}
+
+const SHOW_EVERY_MS = 1000
+
+function textOf(io: Io, file: string): string {
+  if (file === '-') return io.read()
+  const read = io.readFile(file)
+  if ('problem' in read) throw new UsageProblem(read.problem, 'give a scenario file, or - for standard input')
+  return read.text
+}
+
+function viewLines(views: readonly View[], io: Io) {
+  return views.flatMap((view, i) => [
+    ...(i > 0 ? [[]] : []),
+    ...renderView(view, { width: io.columns, ascii: io.ascii, sentences: io.aloud }),
+  ])
+}
+
+/** The exit code of a file without expected output: a broken property fails the run. */
+function exitOf(verdicts: Result['verdicts']): number {
+  if (verdicts.some((verdict) => verdict.kind === 'broken')) return EXIT.failed
+  return verdicts.some((verdict) => verdict.kind === 'gaveUp') ? EXIT.gaveUp : EXIT.good
+}
+
+/** Compares the output with the expected one, and prints the first line that differs. */
+function compareOutput(io: Io, printed: string, expected: string): number {
+  if (printed === expected) return EXIT.good
+  const [actual, wanted] = [printed.split('\n'), expected.split('\n')]
+  const at = actual.findIndex((line, i) => line !== wanted[i])
+  const n = at < 0 ? actual.length : at
+  io.err(`Line ${n + 1} of the output is not as expected:\n`)
+  for (const [label, tone, line] of [
+    ['expected', 'good', wanted[n]],
+    ['printed ', 'bad', actual[n]],
+  ] as const)
+    io.err(`  ${paint(toned(tone, `${label}  ${line ?? '(nothing)'}`), io.theme)}\n`)
+  return EXIT.failed
+}

@@ -1,0 +1,220 @@
+/** `explore`, `fuzz` and `simulate`: searches and random runs of a protocol. */
+
+import { plain, toned, type View } from '../../../src/base/view.ts'
+import { renderView } from '../../../src/draw/text.ts'
+import { safeLine, wrapSpans } from '../../../src/draw/wrap.ts'
+import type { Outcome } from '../../../src/notebook/kernel/kernel.ts'
+import { protocols } from '../../../src/protocols/index.ts'
+import type { QueueAddress } from '../../../src/queue/queueAddress.ts'
+import { WorkQueue } from '../../../src/queue/workQueue.ts'
+import { problemWithSetting } from '../../../src/scenario/problem.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { begin } from '../../../src/world/apply.ts'
+import { CALM } from '../../../src/world/budgets.ts'
+import { choices } from '../../../src/world/choices.ts'
+import type { AnyProperty } from '../../../src/world/property.ts'
+import { makeModel } from '../../../src/world/protocol.ts'
+import { NoVerdict, UsageProblem } from '../../errors.ts'
+import { type CliCommand, EXIT, type Io, type Options, print, printJson } from '../command.ts'
+import { queueOf } from '../options/queueOption.ts'
+import { LineRunner } from './lineRunner.ts'
+
+export const explore: CliCommand = searchCommand({
+  command: 'explore',
+  says: 'try every schedule of a protocol within budgets, and show a shortest story that breaks a property',
+  summary: 'search every schedule of a protocol',
+  asksNothing: true,
+  options: [
+    ['--crashes <n>', 'how many crashes there may be'],
+    ['--drops <n>', 'how many messages may be lost; any means no limit'],
+    ['--dups <n>', 'how many messages may be copied'],
+    ['--timeouts <n>', 'how many timers may fire; any means no limit'],
+    ['--may-crash <nodes>', 'the nodes that may crash: n1,n2'],
+    ['--traitors <n>', 'how many nodes may be traitors, or which nodes: n1,n2'],
+    ['--lies <n>', 'how often they may lie'],
+    ['--depth <n>', 'search only stories with at most this many steps'],
+    ['--worlds <n>', 'give up after this many worlds'],
+  ],
+})
+
+export const fuzz: CliCommand = searchCommand({
+  command: 'fuzz',
+  says: 'run a protocol many times at random, and show a short story of what broke',
+  summary: 'many random runs of a protocol',
+  cannotJudge: ['nonBlocking', 'sometimes'],
+  takesQueue: true,
+  options: [
+    ['--seeds <n>', 'how many runs'],
+    ['--seed <n>', 'the seed of the first run'],
+    ['--loss <chance>', 'at most this chance that a message is lost'],
+    ['--crashes <n>', 'at most this many crashes in a run'],
+    ['--partitions <n>', 'at most this many partitions in a run'],
+    ['--may-crash <nodes>', 'the nodes that may crash: n1,n2'],
+    ['--traitors <n>', 'at most this many traitors, or which nodes: n1,n2'],
+    ['--lies <chance>', 'the chance that a message of a traitor is a lie; default: 1'],
+    ['--workers <n>', 'how many threads run seeds at the same time; the result is the same; default: 1'],
+  ],
+})
+
+interface SearchDefinition {
+  readonly command: string
+  /** The command takes no properties: every run checks all of them. */
+  readonly checksAll?: boolean
+  /** Kinds of properties that the command cannot check. They are used only if the user names them. */
+  readonly cannotJudge?: readonly string[]
+  /** Other machines can do the work. */
+  readonly takesQueue?: boolean
+  /** Clients ask only what the user says. */
+  readonly asksNothing?: boolean
+  readonly says: string
+  readonly summary?: string
+  readonly options: readonly (readonly [string, string])[]
+}
+
+export function searchCommand(search: SearchDefinition): CliCommand {
+  return {
+    usage: `${search.command} <protocol>${search.checksAll ? '' : ' [property...]'}`,
+    says: search.says,
+    ...(search.summary !== undefined && { summary: search.summary }),
+    options: [
+      ['--cluster <words>', 'the names of the nodes, rules and settings, as after cluster in a scenario'],
+      [
+        '--after <lines>',
+        'scenario lines to run first, separated by semicolons: "request client tm begin tx=t1"',
+      ],
+      ...search.options,
+      ...(search.takesQueue === true
+        ? ([['--queue <url>', 'let the workers at this Redis server make the runs: see worker']] as const)
+        : []),
+      ['--json', 'one JSON object'],
+    ],
+    async run(io, [protocol, ...properties], options) {
+      const names = properties.filter((name) => name !== undefined)
+      const queue = queueFor(io, options)
+      // Tells what is wrong with the queue. The runs are asked for on another thread, which cannot print.
+      const watched =
+        queue && (await WorkQueue.open(queue, 'fuzz', (sentence) => io.err(`${safeLine(sentence)}\n`)))
+      const runner = new LineRunner(io, 'Ctrl-C stops', queue)
+      io.onInterrupt(() => runner.stop(PATIENCE_MS))
+      try {
+        await runLine(runner, `cluster ${protocol} ${options['cluster'] ?? ''}`.trimEnd())
+        for (const before of String(options['after'] ?? '').split(';')) await runLine(runner, before.trim())
+        const { wanted, left } = wantedOf(search, protocol!, names)
+        const line = [search.command, ...wanted, ...settings(search.options, options)].join(' ')
+        const notes = left.length > 0 ? [`random runs cannot judge ${left.join(', ')}; explore can`] : []
+        if (search.asksNothing === true && options['after'] === undefined)
+          notes.push(...adviceToAsk(protocol!))
+        return printResult(io, await runLine(runner, line), notes, options)
+      } finally {
+        io.onInterrupt(null)
+        runner.close()
+        await watched?.close()
+      }
+    },
+  }
+}
+
+function queueFor(io: Io, options: Options): QueueAddress | null {
+  const url = options['queue']
+  if (typeof url !== 'string') return null
+  if (options['workers'] !== undefined)
+    throw new UsageProblem(
+      '--workers is for threads of this machine, and --queue for others',
+      'give one of the two',
+    )
+  return queueOf(io, url)
+}
+
+/** The properties to check (the named ones, or all that the search judges by default), and those that it cannot judge. */
+function wantedOf({ checksAll, cannotJudge }: SearchDefinition, name: string, named: readonly string[]) {
+  if (named.length > 0 || checksAll) return { wanted: named, left: [] }
+  const isDefault = ({ byName }: AnyProperty) => (cannotJudge === undefined ? !byName : byName !== 'always')
+  const all = protocols.find((one) => one.name === name)?.properties.filter(isDefault) ?? []
+  const judged = all.filter(({ judge }) => !cannotJudge?.includes(judge.kind))
+  // If the search can check none of them, pass all: it prints the reason itself.
+  const wanted = judged.length > 0 ? judged : all
+  const names = (list: typeof all) => list.map((one) => one.name)
+  return { wanted: names(wanted), left: names(all.filter((one) => !wanted.includes(one))) }
+}
+
+/** Without a request many protocols do nothing, and then every property holds. */
+function adviceToAsk(name: string): string[] {
+  const protocol = protocols.find((one) => one.name === name)
+  const [request] = Object.entries(protocol?.requests ?? {})
+  if (protocol === undefined || request === undefined) return []
+  const model = makeModel(protocol)
+  if (choices(model, begin(model).world, { ...CALM, timeouts: 1 }).length > 0) return []
+  const [type, { to }] = request
+  const { names, roleOf } = model.cluster
+  const node = names.find((one) => roleOf[one] === to) ?? names[0]!
+  return [`no client asks for anything here; to add a request: --after "request client ${node} ${type}"`]
+}
+
+/** Options as settings of the scenario language: `--may-crash n1` becomes `may-crash=n1`. */
+function settings(flags: readonly (readonly [string, string])[], options: Options): string[] {
+  return flags.flatMap(([flag]) => {
+    const name = /^--([a-z-]+)/.exec(flag)![1]!
+    const value = options[name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase())]
+    return value === undefined ? [] : [`${name}=${value}`]
+  })
+}
+
+/** How long a stopped search may take to report its progress before it is ended by force. */
+const PATIENCE_MS = 2000
+
+type Done = Extract<Outcome, { kind: 'done' }>
+
+async function runLine(runner: LineRunner, line: string): Promise<Done> {
+  const outcome = await runner.line(line)
+  if (outcome.kind === 'done') return outcome
+  if (outcome.kind === 'ended') throw endedBy(outcome)
+  const isCluster = line.startsWith('cluster ')
+  const { message, suggestion, column } = isCluster
+    ? problemWithSetting(line, outcome.problem)
+    : outcome.problem
+  // Name the flag of an invalid value: the user never typed the scenario line.
+  const setting = isCluster ? undefined : /(?:^|\s)([a-z-]+)=$/.exec(line.slice(0, column))?.[1]
+  if (setting !== undefined)
+    throw new UsageProblem(
+      `--${setting}: ${message}`,
+      suggestion === null ? null : `such as --${setting} ${suggestion}`,
+    )
+  throw new UsageProblem(message, suggestion === null ? null : `did you mean "${suggestion}"?`)
+}
+
+/** The error for a search that ended without a verdict. */
+function endedBy({ cause, says }: Extract<Outcome, { kind: 'ended' }>): Error {
+  switch (cause) {
+    case 'stopped':
+      return new NoVerdict('you stopped the search before it had a result', 'This is not a pass.')
+    case 'memory':
+      return new NoVerdict(
+        'the search ran out of memory before it had a result',
+        'This is not a pass. Search less: fewer faults, worlds, seeds or workers.',
+      )
+    case 'mistake':
+      return new Error(says.replace(/^this is our bug, not yours: /, ''))
+  }
+}
+
+/** The tokens of all stories in a view. */
+function tokensIn(view: View | null): readonly string[] {
+  if (view?.kind === 'stack') return view.views.flatMap(tokensIn)
+  return view?.kind === 'verdict' && view.token !== null ? [view.token] : []
+}
+
+function printResult(io: Io, { result }: Done, more: readonly string[], options: Options): number {
+  const { view, note: own, verdicts } = result ?? { view: null, note: null, verdicts: [] }
+  const note = [...(own === null ? [] : [own]), ...more].join('; ') || null
+  if (options['json'] === true) printJson(io, { verdicts, view, note })
+  else {
+    if (view !== null)
+      print(io, renderView(view, { width: io.columns, ascii: io.ascii, sentences: io.aloud }))
+    if (note !== null) print(io, wrapSpans(toned('dim', note), io.columns))
+    // Do not wrap: people copy the whole token.
+    for (const token of tokensIn(view))
+      print(io, [plain(''), toned('dim', `${programName()} debug ${token}`)])
+  }
+  if (verdicts.some((verdict) => verdict.kind === 'broken')) return EXIT.failed
+  return verdicts.some((verdict) => verdict.kind === 'gaveUp') ? EXIT.gaveUp : EXIT.good
+}

@@ -1,0 +1,131 @@
+/** `serve`: runs one node as a process that speaks Maelstrom's protocol on standard input and output. */
+
+import { safeText } from '../../../src/draw/wrap.ts'
+import { AnswerProblem } from '../../../src/exercise/check/servedAnswer.ts'
+import { DiskProblem } from '../../../src/maelstrom/diskFolder.ts'
+import { modelEngine, mustBeServable } from '../../../src/maelstrom/modelEngine.ts'
+import { serve as serveNode } from '../../../src/maelstrom/serve.ts'
+import { TraceProblem } from '../../../src/maelstrom/servedTrace.ts'
+import { CannotStart, type Engine } from '../../../src/maelstrom/server.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { InvalidFiles, UsageProblem } from '../../errors.ts'
+import { type CliCommand, EXIT, type Io, type Options } from '../command.ts'
+import {
+  exerciseForProtocol,
+  findProtocol,
+  findServedAnswer,
+  nearestProtocol,
+  openServedAnswer,
+  servedModel,
+} from './serveTarget.ts'
+
+export const serve: CliCommand = {
+  usage: 'serve <what> [file]',
+  says: "run one node of a protocol, of your answer to an exercise, or of a file, as a process that speaks Maelstrom's protocol",
+  summary: 'run one node as a real process',
+  options: [
+    [
+      '--disk <folder>',
+      'a folder for the disks of the nodes; synced data survives a kill; default: $SPLITBRAIN_DISK, or no disk',
+    ],
+    [
+      '--trace <file>',
+      'record every event in this file, for splitbrain replay; {node} becomes the name of the node',
+    ],
+    ['--set <words>', 'rules and settings, as after cluster in a scenario: "electionMs=300"'],
+    ['--role <export>', 'the node to serve, if the file exports several'],
+  ],
+  async run(io, [what, file], options) {
+    const settings = typeof options['set'] === 'string' ? options['set'] : ''
+    const served = await openServed(io, what!, file, settings, options)
+    try {
+      await serveNode(
+        served.engine,
+        io.lines('', () => []),
+        {
+          program: served.program,
+          settings,
+          role: nameIn(options, 'role'),
+          disk: nameIn(options, 'disk') ?? io.nodeDisk,
+          trace: nameIn(options, 'trace'),
+          keepsRefused: served.keepsRefused,
+          send: (line) => io.out(line),
+          log: (text) => io.err(`${safeText(text)}\n`),
+        },
+      )
+    } catch (error) {
+      if (!(error instanceof AnswerProblem)) throw toExitError(error)
+      io.err(`splitbrain: ${safeText(error.message)}\n`)
+      return EXIT.failed
+    } finally {
+      await served.close()
+    }
+    return EXIT.good
+  },
+}
+
+interface ServedProgram {
+  readonly program: string
+  readonly engine: Engine
+  keepsRefused(): boolean
+  close(): Promise<void>
+}
+
+async function openServed(
+  io: Io,
+  what: string,
+  file: string | undefined,
+  settings: string,
+  options: Options,
+): Promise<ServedProgram> {
+  const isProtocol = file === undefined && findProtocol(what) !== undefined
+  const wanted = isProtocol ? null : await findServedAnswer(io, what, file, nameIn(options, 'role'))
+  if (wanted !== null) {
+    const answer = await openServedAnswer(wanted, settings)
+    return {
+      program: wanted.program,
+      engine: answer.engine(settings),
+      keepsRefused: () => answer.keeps,
+      close: () => answer.close(),
+    }
+  }
+  if (!isProtocol) {
+    const near = nearestProtocol(what)
+    throw new UsageProblem(
+      `"${what}" is not a protocol, an exercise or a file`,
+      near === null ? `${programName()} serve raft-key-value` : `did you mean ${near}?`,
+    )
+  }
+  const exercise = exerciseForProtocol(what)
+  if (exercise !== null)
+    io.err(`This runs the ${what} of the course. To run your answer: ${programName()} serve ${exercise}\n`)
+  // Report a mistake in the settings now. The names of the nodes come later, with the first message.
+  const { refusals } = requireServable(() => servedModel(what, [], settings)).options
+  return {
+    program: what,
+    engine: modelEngine((names) => servedModel(what, names, settings)),
+    keepsRefused: () => refusals === 'stay',
+    close: async () => {},
+  }
+}
+
+function requireServable(model: () => ReturnType<typeof servedModel>) {
+  try {
+    return mustBeServable(model())
+  } catch (error) {
+    throw toExitError(error)
+  }
+}
+
+function nameIn(options: Options, name: string): string | null {
+  const given = options[name]
+  if (given === '') throw new UsageProblem(`--${name} needs a name`)
+  return typeof given === 'string' ? given : null
+}
+
+/** Turns an error of the node into one that has an exit code. */
+function toExitError(error: unknown): unknown {
+  if (error instanceof DiskProblem || error instanceof TraceProblem) return new InvalidFiles([error.message])
+  if (error instanceof RangeError || error instanceof CannotStart) return new UsageProblem(error.message)
+  return error
+}

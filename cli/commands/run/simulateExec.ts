@@ -1,0 +1,126 @@
+/** `simulate --exec`: runs external programs as the nodes of a cluster, and checks the history. */
+
+import { FAULTS, type FaultKind } from '../../../src/maelstrom/faults.ts'
+import { type ForeignOptions, foreignRun, USUAL_LATENCY_MS } from '../../../src/maelstrom/foreignRun.ts'
+import { WORKLOADS } from '../../../src/maelstrom/workloads.ts'
+import { nearest } from '../../../src/scenario/words.ts'
+import { UsageProblem } from '../../errors.ts'
+import { EXIT, type Io, type Options, printJson } from '../command.ts'
+import { isolationLevel, LEVEL_NAMES } from '../options/isolationLevel.ts'
+import { execReportToJson, lastLine, printExecReport, writeExecFiles } from './simulateExecReport.ts'
+
+const NAMES = Object.keys(WORKLOADS)
+
+export const EXEC_OPTIONS: readonly (readonly [flags: string, says: string])[] = [
+  ['--exec <command>', "the command of one node, in any language: it speaks Maelstrom's protocol"],
+  ['--workload <name>', `with --exec, what the clients ask: ${NAMES.join(', ')}`],
+  ['--level <name>', `with --exec, for transactions: ${LEVEL_NAMES.join(', ')}; default: serializable`],
+  ['--nodes <n>', 'with --exec, how many processes; default: 5. They are called n1, n2, ...'],
+  ['--node-count <n>', "the same, called n0, n1, ... as Maelstrom's flag calls them"],
+  ['--faults <names>', `with --exec, the faults: ${FAULTS.join(',')}; default: none`],
+  ['--seconds <n>', 'with --exec, how long clients send requests; default: 10'],
+  ['--rate <n>', 'with --exec, requests per second; default: 50'],
+  [
+    '--latency <ms>',
+    'with --exec, how long a message between nodes takes on average; default: 5. With 0 none overtakes another',
+  ],
+  ['--patience <seconds>', 'with --exec, how long a node may take to start; default: 20'],
+  ['--settle <seconds>', 'with --exec, how long the nodes may take to recover at the end; default: 10'],
+  ['--keep <folder>', 'with --exec, save the history, for splitbrain judge, and the log of each node'],
+]
+
+/** The flags of `maelstrom test` that have another name here, or none. */
+export const MAELSTROM_OPTIONS: { readonly [flag: string]: string } = {
+  '--bin': "Maelstrom's --bin is --exec here",
+  '-w': "Maelstrom's -w is --workload here",
+  '--time-limit': "Maelstrom's --time-limit is --seconds here",
+  '--nemesis': "Maelstrom's --nemesis is --faults here",
+  '--consistency-models': "Maelstrom's --consistency-models is --level here",
+  '--log-stderr': 'with --keep FOLDER the log of each node is saved',
+  '--concurrency': 'leave it out: there are two clients for each node',
+  '--availability': 'leave it out: the report says how many operations failed',
+  '--topology': 'leave it out: the topology is a grid',
+}
+
+/** Runs the cluster and prints the report. Returns the same exit codes as `judge`. */
+export async function simulateExec(io: Io, options: Options): Promise<number> {
+  const runOptions = optionsOf(options)
+  const keep = options['keep']
+  if (typeof keep === 'string') io.requireWritable(`${keep}/history.jsonl`)
+  const report = await foreignRun(runOptions)
+  const { misdeed } = report
+  const [first] = report.nodes.filter(({ node }) => node === misdeed?.node)
+  if (misdeed?.property === 'StaysUp' && /exit code 12[67]\b/.test(misdeed.why) && first?.starts === 1)
+    throw new UsageProblem(`the command cannot be run: ${lastLine(first.stderr)}`, 'try it in a shell first')
+  if (options['json'] === true) printJson(io, execReportToJson(runOptions, report))
+  else printExecReport(io, runOptions, report)
+  if (typeof keep === 'string') writeExecFiles(io, keep, report)
+  return { held: EXIT.good, broken: EXIT.failed, gaveUp: EXIT.gaveUp }[report.verdict.kind]
+}
+
+function optionsOf(options: Options): ForeignOptions {
+  const command = String(options['exec']).trim()
+  if (command === '') throw new UsageProblem('--exec needs a command', '--exec "python3 node.py"')
+  const faults = listOf(options['faults'])
+  for (const fault of faults) requireOneOf('--faults', fault, FAULTS)
+  const workload = options['workload']
+  if (workload === undefined)
+    throw new UsageProblem('simulate --exec needs a workload', `--workload is one of ${NAMES.join(', ')}`)
+  requireOneOf('--workload', String(workload), NAMES)
+  const level = options['level']
+  if (level !== undefined) {
+    if (WORKLOADS[String(workload)]!.hasLevel !== true)
+      throw new UsageProblem(
+        `--level is for transactions, and ${String(workload)} has none`,
+        `workloads with transactions: ${NAMES.filter((name) => WORKLOADS[name]!.hasLevel === true).join(', ')}`,
+      )
+  }
+  const number = (name: string, usual: number, least: number, most: number) => {
+    const given = options[name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase())]
+    if (given === undefined) return usual
+    const value = /^\d+(?:\.\d+)?$/.test(String(given)) ? Number(given) : Number.NaN
+    if (value >= least && value <= most) return value
+    throw new UsageProblem(`--${name} is a number from ${least} to ${most}, not ${String(given)}`)
+  }
+  const whole = (name: string, usual: number, least: number, most: number) => {
+    const value = number(name, usual, least, most)
+    if (!Number.isInteger(value)) throw new UsageProblem(`--${name} is a whole number, not ${value}`)
+    return value
+  }
+  const fromZero = options['nodeCount'] !== undefined
+  if (fromZero && options['nodes'] !== undefined)
+    throw new UsageProblem('--node-count and --nodes say the same', 'leave one of them out')
+  return {
+    command,
+    workload: String(workload),
+    ...(level !== undefined && { level: isolationLevel(level) }),
+    faults: faults as FaultKind[],
+    nodes: whole(fromZero ? 'node-count' : 'nodes', 5, 1, 25),
+    fromZero,
+    seed: whole('seed', 1, 0, 2 ** 31),
+    forMs: 1000 * number('seconds', 10, 0.5, 3600),
+    rate: number('rate', 50, 0.1, 1000),
+    latencyMs: whole('latency', USUAL_LATENCY_MS, 0, 1000),
+    patienceMs: 1000 * number('patience', 20, 0.1, 600),
+    settleMs: 1000 * number('settle', 10, 0.1, 600),
+  }
+}
+
+function listOf(given: Options[string]): readonly string[] {
+  return [
+    ...new Set(
+      String(given ?? '')
+        .split(',')
+        .map((one) => one.trim()),
+    ),
+  ].filter((one) => one !== '')
+}
+
+function requireOneOf(flag: string, given: string, names: readonly string[]): void {
+  if (names.includes(given)) return
+  const near = nearest(given, names)
+  throw new UsageProblem(
+    `${flag} cannot be "${given}"`,
+    near === null ? `${flag} is one of ${names.join(', ')}` : `did you mean ${near}?`,
+  )
+}

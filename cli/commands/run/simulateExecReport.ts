@@ -1,0 +1,237 @@
+/** The report of `simulate --exec`: as text, as JSON, and as files. */
+
+import { count } from '../../../src/base/verdict.ts'
+import { plain, toned } from '../../../src/base/view.ts'
+import { safeText, wrapSpans } from '../../../src/draw/wrap.ts'
+import { LEVELS } from '../../../src/history/transactions/levels.ts'
+import { faultText } from '../../../src/maelstrom/faults.ts'
+import {
+  type ForeignOptions,
+  type ForeignReport,
+  nodeNames,
+  operationsText,
+} from '../../../src/maelstrom/foreignRun.ts'
+import { lastLines, lastWords } from '../../../src/maelstrom/lastWords.ts'
+import type { NodeLife } from '../../../src/maelstrom/member.ts'
+import { lineShown } from '../../../src/maelstrom/message.ts'
+import { WORKLOADS } from '../../../src/maelstrom/workloads.ts'
+import { type Io, print } from '../command.ts'
+import { anomalyJson, printWitness } from './printWitness.ts'
+
+/** Operations whose answer is what they found. */
+const FOUND = ['read', 'poll', 'list_committed_offsets']
+
+/** Writes the history in the format that `judge` reads, and the standard error of each node. */
+export function writeExecFiles(io: Io, folder: string, { history, nodes }: ForeignReport): void {
+  const events = history.flatMap((operation, i) => {
+    const { process: by, f, key, value, result, outcome, invoke } = operation
+    const keyed = (of: unknown) => (key === null ? of : [key, of])
+    // A request without an answer ends just before the next request of the same client.
+    const next = history.find((later, j) => j > i && later.process === by)?.invoke
+    const at = operation.return ?? (next === undefined ? Number.POSITIVE_INFINITY : next - 0.5)
+    const told = f === 'send' ? [result, value] : FOUND.includes(f) ? result : value
+    const answer = keyed(outcome === 'ok' ? told : value)
+    return [
+      { at: invoke, event: { type: 'invoke', process: by, f, value: keyed(value) } },
+      { at, event: { type: outcome, process: by, f, value: answer } },
+    ]
+  })
+  events.sort((a, b) => a.at - b.at || 0)
+  io.writeFile(`${folder}/history.jsonl`, events.map(({ event }) => `${JSON.stringify(event)}\n`).join(''))
+  for (const { node, stderr } of nodes) io.writeFile(`${folder}/${node}.log`, stderr)
+}
+
+export function printExecReport(io: Io, options: ForeignOptions, report: ForeignReport): void {
+  const { verdict, misdeed, history, faults, changes, messages, errors, nodes } = report
+  const { says: promise, hasLevel } = WORKLOADS[options.workload]!
+  const held = hasLevel === true ? LEVELS[options.level ?? 'serializable'].says : promise
+  const says = {
+    held: toned('good', `${verdict.property} held: ${held}`),
+    broken: toned(
+      'bad',
+      `${verdict.property} is broken${verdict.kind === 'broken' ? `: ${safeText(verdict.why)}` : ''}`,
+    ),
+    gaveUp: toned(
+      'warn',
+      `gave up${verdict.kind === 'gaveUp' ? `: ${verdict.why}` : ''}. This is not a pass`,
+    ),
+  }[verdict.kind]
+  const hint = namesHint(options, report) ?? busyHint(report)
+  const facts = [
+    `${operationsText(history)}${downText(report.refused)}; ${count(nodes.length, 'process', 'processes')} of ${options.command}, ${(report.ms / 1000).toFixed(1)} s`,
+    `${count(messages.arrived, 'message')} between nodes arrived, ${messages.lost} were lost${messages.astray === 0 ? '' : `, ${messages.astray} went to unknown nodes${report.astrayTo === null ? '' : `, such as ${shortName(report.astrayTo)}`}`}`,
+    ...effortText(report),
+    ...(faults.length === 0
+      ? []
+      : [`faults with seed ${options.seed}: ${countsOf(faults.map(({ kind }) => kind))}`]),
+    ...(changes.wanted === 0
+      ? []
+      : [`${changes.done} of ${count(changes.wanted, 'change')} of the members confirmed`]),
+    ...(Object.keys(errors).length === 0 ? [] : [`errors by code: ${pairs(errors)}`]),
+  ]
+  print(io, [
+    ...wrapSpans(says, io.columns),
+    ...(hint === null ? [] : wrapSpans(plain(hint), io.columns)),
+    ...facts.flatMap((line) => wrapSpans(toned('dim', safeText(line)), io.columns)),
+  ])
+  if (verdict.kind === 'broken' && verdict.witness.length > 0) printWitness(io, verdict)
+  if (verdict.kind === 'broken' && verdict.property === 'Answers') printSilentNodes(io, report)
+  if (misdeed !== null) {
+    print(io, [
+      plain(''),
+      ...wrapSpans(plain('The run ended there, and all processes were stopped.'), io.columns),
+    ])
+    const { stderr } = nodes.find(({ node }) => node === misdeed.node)!
+    const last = lastLines(stderr, MOST_LINES)
+    if (last.join('') !== '')
+      print(io, [
+        plain(`The end of the log of ${misdeed.node}:`),
+        ...last.flatMap((line) => wrapSpans(toned('dim', safeText(line)), io.columns)),
+      ])
+  }
+  if (verdict.kind === 'broken' && misdeed === null && faults.length > 0) {
+    print(io, [plain(''), plain('The faults, in milliseconds since the first request:')])
+    print(
+      io,
+      faults.map((fault) => plain(`  ${fault.fromMs} to ${fault.untilMs}  ${faultText(fault)}`)),
+    )
+  }
+  const note = `External programs do not replay exactly: seed ${options.seed} repeats the requests and the faults, but not the timing.`
+  print(io, [plain(''), ...wrapSpans(toned('dim', note), io.columns)])
+}
+
+/** What the nodes needed for it. The challenges of Gossip Glomers set limits for these numbers. */
+function effortText({ messages, history, nodes, spread }: ForeignReport): readonly string[] {
+  const sent = messages.arrived + messages.lost + messages.services
+  // The last reads are not what clients wanted: they come in the name of their node.
+  const asked = history.filter(({ process }) => !nodes.some(({ node }) => node === process)).length
+  if (sent === 0 || asked === 0) return []
+  const withServices = messages.services === 0 ? '' : ', those to and from services included'
+  return [
+    `${(sent / asked).toFixed(1)} messages for each operation${withServices}`,
+    ...(spread === null
+      ? []
+      : [
+          `a value was in every read ${spread.medianMs} ms after it was acknowledged (median), and ${spread.mostMs} ms at most`,
+        ]),
+  ]
+}
+
+/** A program that counts its nodes from n0 meets other names with `--nodes`. */
+function namesHint({ nodes, fromZero }: ForeignOptions, { astrayTo, misdeed }: ForeignReport): string | null {
+  const isLostInList = misdeed?.property === 'StaysUp' && /\bindex|out of (?:range|bounds)/i.test(misdeed.why)
+  if (fromZero === true || (astrayTo !== 'n0' && !isLostInList)) return null
+  const begins = astrayTo === 'n0' ? 'Messages went to n0, but the' : 'The'
+  return `${begins} nodes are called ${nodeNames(nodes).join(', ')} here. For a program that expects the names n0, n1, ... use --node-count ${nodes} instead of --nodes.`
+}
+
+/** From here on, nodes that wait for an answer may have given up. */
+const LATE_MS = 500
+
+/** Nodes that lose a race against their own timeouts may be right, and the machine too slow. */
+function busyHint({ verdict, lateMs }: ForeignReport): string | null {
+  if (verdict.kind !== 'broken' || lateMs < LATE_MS) return null
+  return `This machine was busy: a message arrived ${seconds(lateMs)} late. Try a lower --rate before you look for a mistake in the program.`
+}
+
+function downText(refused: number): string {
+  return refused === 0 ? '' : `, ${refused} found no node running`
+}
+
+const MOST_LINES = 8
+/** How many silent nodes the report describes. */
+const MOST_NODES = 3
+
+/** Prints what the nodes that did not answer at the end have printed. */
+function printSilentNodes(io: Io, { silent, nodes }: ForeignReport): void {
+  const shown = nodes.filter(({ node }) => silent.includes(node)).slice(0, MOST_NODES)
+  print(io, [
+    plain(''),
+    ...shown.flatMap((life) => wrapSpans(plain(safeText(printedText(life))), io.columns)),
+  ])
+}
+
+function printedText({
+  node,
+  lines,
+  lastLine,
+  openLine,
+  openIsMessage,
+  unasked,
+  lastUnasked,
+}: NodeLife): string {
+  if (lines === 0 && openLine === '') return `${node} has printed nothing.`
+  const sentences = [
+    ...(lastLine === null
+      ? []
+      : [
+          `${node} printed ${count(lines, 'line')}, the last ${seconds(lastLine.atMs)} after the start: ${lineShown(lastLine.text)}`,
+        ]),
+    ...(openLine === ''
+      ? []
+      : [
+          `${node} printed ${openIsMessage ? 'a whole message' : 'a line'} without a line break at its end${openIsMessage ? ', so nobody gets it' : ''}: ${lineShown(openLine)}`,
+        ]),
+    ...(unasked === 0
+      ? []
+      : [
+          `${count(unasked, 'message')} from ${node} to clients did not answer a request: "in_reply_to" must be the "msg_id" of the request. The last one: ${lineShown(lastUnasked!)}`,
+        ]),
+  ]
+  return sentences.join('\n')
+}
+
+function seconds(ms: number): string {
+  return `${(ms / 1000).toFixed(2)} s`
+}
+
+/** External programs choose these names, so they can be long. */
+function shortName(name: string): string {
+  return name.length > 20 ? `${name.slice(0, 19)}…` : name
+}
+
+export function execReportToJson(options: ForeignOptions, report: ForeignReport) {
+  const { verdict, misdeed, history, nodes, ...rest } = report
+  const isOfTransactions = WORKLOADS[options.workload]!.hasLevel === true
+  const outcomes = countsByName(history.map(({ outcome }) => outcome))
+  return {
+    verdict: verdict.kind,
+    property: verdict.property,
+    why: verdict.kind === 'held' ? null : verdict.why,
+    witness: verdict.kind === 'broken' ? verdict.witness : null,
+    workload: options.workload,
+    ...(isOfTransactions && {
+      level: options.level ?? 'serializable',
+      anomaly: 'anomaly' in verdict ? anomalyJson(verdict.anomaly) : null,
+    }),
+    seed: options.seed,
+    replays: false,
+    operations: { ok: 0, fail: 0, info: 0, ...outcomes },
+    misdeed,
+    hint: namesHint(options, report) ?? busyHint(report),
+    nodes: nodes.map(({ stderr, ...life }) => ({ ...life, lastWords: lastWords(stderr) })),
+    ...rest,
+  }
+}
+
+function countsByName(names: readonly string[]): { readonly [name: string]: number } {
+  const counts: Record<string, number> = {}
+  for (const name of names) counts[name] = (counts[name] ?? 0) + 1
+  return counts
+}
+
+function countsOf(names: readonly string[]): string {
+  return Object.entries(countsByName(names))
+    .map(([name, n]) => `${n} ${name}`)
+    .join(', ')
+}
+
+function pairs(counts: { readonly [name: string]: number }): string {
+  return Object.entries(counts)
+    .map(([name, n]) => `${name} (${n})`)
+    .join(', ')
+}
+
+export function lastLine(text: string): string {
+  return text.trimEnd().split('\n').at(-1) ?? ''
+}

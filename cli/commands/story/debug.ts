@@ -1,0 +1,216 @@
+/** `debug`: opens the debugger on the story of a token, of a file, or of the first check that fails in an exercise. */
+
+import { plain } from '../../../src/base/view.ts'
+import { Checker, checkExercise } from '../../../src/exercise/check/checker.ts'
+import type { Exercise } from '../../../src/exercise/exercise.ts'
+import { checkOf } from '../../../src/exercise/kit/story.ts'
+import { isTrace } from '../../../src/maelstrom/servedTrace.ts'
+import { changedSince } from '../../../src/scenario/replayRun.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { saveStory } from '../../../src/workspace/saveStory.ts'
+import { answerFile, openAnswer, openWorkspace, workspaceFolder } from '../../../src/workspace/workspace.ts'
+import { newSession } from '../../course/newSession.ts'
+import { readStoryFile, readToken, replayStory } from '../../course/readToken.ts'
+import { answerWalk, type OpenStory, sessionWalk } from '../../course/walk.ts'
+import { UsageProblem } from '../../errors.ts'
+import { WHOLE, ZOOMS, type Zoom } from '../../lines/story/timeline.ts'
+import { type CliCommand, EXIT, type Io, type Options, print } from '../command.ts'
+import { findExercise } from '../findExercise.ts'
+import { openScenario } from './openScenario.ts'
+import { openTrace, type PlacesToShow } from './openTrace.ts'
+import {
+  allExcept,
+  makeBranch,
+  parsePlace,
+  printNext,
+  printStory,
+  printStoryJson,
+  type StoryView,
+} from './printStory.ts'
+
+export const debug: CliCommand = {
+  usage: 'debug <story> [file]',
+  says: 'walk through a story: of a token, of a .story or .scenario file, or of the first failed check of an exercise',
+  summary: 'step through a story',
+  options: [
+    ['--at <step>', 'print the state after this step: a number, start, end, fault or broken'],
+    ['--every', 'print the state after every step'],
+    ['--next', 'print a numbered list of what can happen next'],
+    ['--take <numbers>', 'branch: continue from there with these numbers of --next, such as 3 or 3,1'],
+    ['--node <names>', 'only the steps of these nodes, such as n1,n2'],
+    ['--type <types>', 'only messages of these types'],
+    ['--faults', 'only faults'],
+    ['--zoom <level>', 'overview, steps or detail'],
+    ['--save <name>', 'save the story, or the branch, under a name'],
+    ['--json', 'one JSON object'],
+  ],
+  async run(io, [word, file], options) {
+    const story = await openStory(io, word!, file, placesToShow(io, options))
+    if (story === null) return EXIT.good
+    if (typeof story === 'number') return story
+    try {
+      if (isOnScreen(io, options)) {
+        const { showStory } = await import('../../screens/ui.tsx')
+        return await showStory(story, io.ascii, (name, text) => saveStory(() => io.workspace, name, text))
+      }
+      await printWalk(io, story, options)
+    } finally {
+      await story.close()
+    }
+    return story.stopped === null ? EXIT.good : EXIT.failed
+  },
+}
+
+/** With any of these options the story is printed as text. */
+const TEXT_OPTIONS = ['at', 'every', 'next', 'take', 'node', 'type', 'faults', 'zoom', 'save', 'json']
+
+function isOnScreen(io: Io, options: Options): boolean {
+  return io.interactive && !TEXT_OPTIONS.some((option) => options[option] !== undefined)
+}
+
+/** The places that the options ask for; null for all. A place such as `broken` is known only after the replay. */
+function placesToShow(io: Io, options: Options): PlacesToShow {
+  const at = options['at'] ?? 'end'
+  if (isOnScreen(io, options) || options['every'] === true) return null
+  if (at === 'start' || at === 'end') return at === 'start' ? [0] : []
+  return /^\d+$/.test(String(at)) ? [Number(at)] : null
+}
+
+async function printWalk(io: Io, opened: OpenStory, options: Options): Promise<void> {
+  const text = (name: string): string | null => (typeof options[name] === 'string' ? options[name] : null)
+  const take = text('take')
+  const from = parsePlace(opened.walk, text('at') ?? 'end')
+  const numbers = take === null ? [] : take.split(',').map(numberOf)
+  const walk = await makeBranch(opened.walk, from, numbers)
+  const at = take === null ? from : walk.steps.length
+  const zoom = text('zoom') ?? 'steps'
+  if (!ZOOMS.some((one) => one === zoom))
+    throw new UsageProblem(`zoom is ${ZOOMS.join(', ')}, not "${zoom}"`, '--zoom detail')
+  const [nodes, types] = [text('node'), text('type')]
+  const allTypes = [...new Set(walk.steps.flatMap((step) => step.types))].sort()
+  const wanted: StoryView = {
+    look: {
+      ...WHOLE,
+      zoom: zoom as Zoom,
+      faultsOnly: options['faults'] === true,
+      ...(nodes !== null && { hiddenNodes: allExcept(nodes, walk.nodes, 'node') }),
+      ...(types !== null && { hiddenTypes: allExcept(types, allTypes, 'message') }),
+    },
+    places: options['every'] === true ? [...Array(walk.steps.length + 1).keys()] : [at],
+    next: options['next'] === true,
+  }
+  const story = { ...opened, walk }
+  if (options['json'] === true) await printStoryJson(io, story, wanted)
+  else {
+    printStory(io, story, wanted)
+    if (wanted.next) await printNext(io, walk, at)
+    if (take !== null) print(io, [plain(''), plain(walk.token(walk.steps.length) ?? '')])
+  }
+  const name = text('save')
+  if (name !== null) {
+    const message = saveStory(() => io.workspace, name, walk.text())
+    const sentence = message.map((span) => span.text).join('')
+    if (message[0]?.tone !== 'good') throw new UsageProblem(sentence)
+    io.err(`${sentence}\n`)
+  }
+}
+
+function numberOf(word: string): number {
+  if (/^[1-9]\d*$/.test(word)) return Number(word)
+  throw new UsageProblem(`--take needs numbers such as 3 or 3,1, not "${word}"`, '--next lists them')
+}
+
+/** Opens the story of a token, an exercise or a file. Returns null or an exit code if there is no story. */
+async function openStory(
+  io: Io,
+  word: string,
+  file: string | undefined,
+  places: PlacesToShow,
+): Promise<OpenStory | number | null> {
+  if (/^sb\d/.test(word)) return openToken(io, word, file)
+  if (word.endsWith('.scenario')) return openScenario(io, word, file)
+  const read = io.readFile(word)
+  if ('problem' in read) {
+    if (/[./]/.test(word))
+      throw new UsageProblem(read.problem, 'give a token, a story file, or the name of an exercise')
+    return openFailedCheck(io, word, file)
+  }
+  const { text } = read
+  if (isTrace(text)) return openTrace(io, word, text, file, places)
+  if (/^\s*sb\d/.test(text)) return openToken(io, text.trim(), file)
+  return openToken(io, null, undefined, readStoryFile(word, text))
+}
+
+/** Opens the story of a token, or one that was read already. The story of an exercise is replayed with the learner's answer. */
+export async function openToken(
+  io: Io,
+  token: string | null,
+  file: string | undefined,
+  read?: ReturnType<typeof readToken>,
+): Promise<OpenStory> {
+  const story = read ?? readToken(token!)
+  const from = checkOf(story.program)
+  if (from !== null && token !== null) {
+    const exercise = await findExercise(from.exercise)
+    return openAnswerStory(io, exercise, token, file)
+  }
+  const session = newSession()
+  const stopped = replayStory(session, story)
+  const walk = sessionWalk(session)
+  if (walk === null) throw new UsageProblem('this story has no steps')
+  const changed = stopped === null ? changedSince(session, story) : null
+  return { where: ['Splitbrain', story.program, 'story'], walk, stopped, changed, close: async () => {} }
+}
+
+async function openFailedCheck(io: Io, word: string, file: string | undefined): Promise<OpenStory | null> {
+  const exercise = await findExercise(word)
+  const answer = answerOf(io, exercise, file)
+  const report = await checkExercise(exercise, answer, { stopAtFirst: true, types: false })
+  if (report.problem !== null) throw new UsageProblem(report.problem.message, report.problem.next)
+  const failed = report.checks.find((check) => check.verdict === 'failed')
+  if (failed === undefined) {
+    io.out(`No check fails, so there is no story. ${programName()} check ${exercise.id} prints the report.\n`)
+    return null
+  }
+  if (failed.trace === null)
+    throw new UsageProblem(
+      `"${failed.name}" fails without a story: ${failed.happened ?? 'it was stopped'}`,
+      `${programName()} check ${exercise.id} prints more`,
+    )
+  return openAnswerStory(io, exercise, failed.trace.token, file)
+}
+
+async function openAnswerStory(
+  io: Io,
+  exercise: Exercise,
+  token: string,
+  file: string | undefined,
+): Promise<OpenStory> {
+  const answer = answerOf(io, exercise, file)
+  const checker = new Checker(exercise)
+  const replay = await checker.retell(answer, token)
+  if (replay.kind === 'problem') {
+    await checker.close()
+    throw new UsageProblem(
+      replay.problem.place === null
+        ? replay.problem.message
+        : `${replay.problem.place}: ${replay.problem.message}`,
+      replay.problem.next,
+    )
+  }
+  const { stopped, changed } = replay.walked
+  return {
+    where: ['Splitbrain', `${exercise.number} ${exercise.title}`, 'story'],
+    walk: answerWalk(replay.walked, token, (next) => checker.retell(answer, next)),
+    stopped,
+    changed,
+    close: () => checker.close(),
+  }
+}
+
+function answerOf(io: Io, exercise: Exercise, file: string | undefined): string {
+  if (file !== undefined) return file
+  const folder = workspaceFolder(io.workspace)
+  openAnswer(openWorkspace(folder), exercise)
+  return answerFile({ folder }, exercise)
+}

@@ -1,0 +1,101 @@
+/** openTrace: replays a trace that `serve --trace` wrote, on the program as it is now, and opens it as a story. */
+
+import { AnswerProblem } from '../../../src/exercise/check/servedAnswer.ts'
+import { readTrace, type ServedTrace, TraceProblem } from '../../../src/maelstrom/servedTrace.ts'
+import { type ServedWalk, servedWalk } from '../../../src/maelstrom/servedWalk.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { type OpenStory, StoryCannotContinue, type Walk } from '../../course/walk.ts'
+import { InvalidFiles, UsageProblem } from '../../errors.ts'
+import type { Io } from '../command.ts'
+import { findServedAnswer, openServedAnswer, servedModel } from '../run/serveTarget.ts'
+
+/** The places of a story to show besides its end; null for all. */
+export type PlacesToShow = readonly number[] | null
+
+/** The trace of an answer runs the answer as it is now, or the file `answer`. Rejects with `InvalidFiles`, with the name of the file, if the trace is damaged. */
+export async function openTrace(
+  io: Io,
+  file: string,
+  text: string,
+  answer: string | undefined,
+  places: PlacesToShow,
+): Promise<OpenStory> {
+  const { head, events } = traceIn(file, text)
+  const { program, node, names, settings } = head
+  const walk =
+    program.includes(':') || program === 'file'
+      ? await replayOnAnswer(io, head, events, answer, places)
+      : servedWalk(servedModel(program, names, settings), node, events, places && [...places, events.length])
+  const { changedAt } = walk
+  return {
+    where: ['Splitbrain', program, node],
+    walk: walkOf(node, walk),
+    stopped: null,
+    changed:
+      changedAt === null
+        ? null
+        : `${program} has changed since this trace was written. It does something else from step ${changedAt} on.`,
+    close: async () => {},
+  }
+}
+
+async function replayOnAnswer(
+  io: Io,
+  { program, node, names, settings, role }: ServedTrace['head'],
+  events: ServedTrace['events'],
+  answer: string | undefined,
+  places: PlacesToShow,
+): Promise<ServedWalk> {
+  if (program === 'file' && answer === undefined)
+    throw new UsageProblem(
+      'this trace was made with a file, and replay needs that file too',
+      `${programName()} replay TRACE FILE`,
+    )
+  const wanted =
+    program === 'file'
+      ? { program, exercise: null, file: answer!, role }
+      : await findServedAnswer(io, program.slice('exercise:'.length), answer, null)
+  if (wanted === null)
+    throw new UsageProblem(`there is no exercise "${program.slice('exercise:'.length)}" here`)
+  const served = await openServedAnswer(wanted, settings)
+  try {
+    const needed = places === null ? null : [...new Set([...places, events.length])]
+    const { sights, says, ...walk } = await served.retell(names, node, settings, events, needed)
+    const sightOf = new Map(sights)
+    return { ...walk, sightAt: (at) => sightOf.get(at)!, saysAt: (at) => says[at]! }
+  } catch (error) {
+    if (error instanceof AnswerProblem) throw new UsageProblem(error.message, error.next)
+    throw error
+  } finally {
+    await served.close()
+  }
+}
+
+function traceIn(file: string, text: string): ServedTrace {
+  try {
+    return readTrace(text)
+  } catch (error) {
+    if (error instanceof TraceProblem) throw new InvalidFiles([`${file}: ${error.message}`])
+    throw error
+  }
+}
+
+/** A trace has only one node, so its story has no branches. */
+function walkOf(node: string, { picture, steps, sightAt, saysAt }: ServedWalk): Walk {
+  const noBranches = 'This is the trace of a single node. It cannot continue in another way'
+  return {
+    picture,
+    nodes: [node],
+    steps,
+    sightAt,
+    saysAt,
+    token: () => null,
+    nextAt: async () => [],
+    take: async () => {
+      throw new StoryCannotContinue(noBranches)
+    },
+    text() {
+      throw new StoryCannotContinue(noBranches)
+    },
+  }
+}

@@ -1,0 +1,77 @@
+/** `replay`: replays the story of a token or a file, and prints it. */
+
+import { plain, toned } from '../../../src/base/view.ts'
+import { wrapSpans } from '../../../src/draw/wrap.ts'
+import { isTrace } from '../../../src/maelstrom/servedTrace.ts'
+import { retell, type StoryFile } from '../../../src/run/story/story.ts'
+import { newSession } from '../../course/newSession.ts'
+import { readStoryFile, replayStory } from '../../course/readToken.ts'
+import { type OpenStory, sessionWalk } from '../../course/walk.ts'
+import { InvalidFiles, UsageProblem } from '../../errors.ts'
+import { type CliCommand, EXIT, type Io, print } from '../command.ts'
+import { openToken } from './debug.ts'
+import { openTrace } from './openTrace.ts'
+import { printStory } from './printStory.ts'
+
+export const replay: CliCommand = {
+  usage: 'replay <story> [file]',
+  says: 'print the story of a token, of a story file or of a trace from serve; the story of an exercise runs your answer as it is now',
+  summary: 'print a story',
+  options: [['--exact', 'fail if the program no longer does what it did in the recorded story']],
+  async run(io, [word, file], options) {
+    const exact = options['exact'] === true
+    if (!/^sb\d/.test(word!)) {
+      const read = io.readFile(word!)
+      if ('problem' in read)
+        throw new UsageProblem(read.problem, 'give a token, from "sb1." to its end, or a story file')
+      if (!isTrace(read.text)) return replayFile(io, readStoryFile(word!, read.text), exact)
+      return printOpenStory(io, await openTrace(io, word!, read.text, file, []), exact)
+    }
+    const opened = await openToken(io, word!, file)
+    await opened.close()
+    return printOpenStory(io, opened, exact)
+  },
+}
+
+function printOpenStory(io: Io, story: OpenStory, exact: boolean): number {
+  const notice = story.stopped ?? story.changed
+  if (exact && notice !== null) throw new UsageProblem(notice, 'without --exact it replays as far as it can')
+  printStory(io, story)
+  return story.stopped === null ? EXIT.good : EXIT.failed
+}
+
+function replayFile(io: Io, story: StoryFile, exact: boolean): number {
+  const session = newSession()
+  const stopped = replayStory(session, story)
+  const { model, worlds } = session.current
+  const replayed = retell(story, model, worlds[0]!, { exact })
+  if (replayed.kind === 'refused') throw new InvalidFiles([replayed.why])
+  const walk = sessionWalk(session)
+  if (walk === null) throw new UsageProblem('this story has no steps')
+  printStory(io, { walk, stopped, changed: null })
+  if (replayed.changedAt !== null) {
+    const at = replayed.changedAt === 0 ? 'before the first step' : `at step ${replayed.changedAt}`
+    print(io, [
+      plain(''),
+      toned(
+        'warn',
+        `${story.program} has changed since this story was recorded. The first difference is ${at}.`,
+      ),
+    ])
+  }
+  if (story.property !== null) {
+    const now = session.execute(`check ${story.property}`).verdicts[0]?.kind
+    print(io, [plain(''), ...wrapSpans(propertyNow(story, now), io.columns)])
+  }
+  return stopped === null ? EXIT.good : EXIT.failed
+}
+
+/** Says whether the broken property is still broken at the end of the story. */
+function propertyNow({ property, why }: StoryFile, now: string | undefined) {
+  return now === 'broken'
+    ? toned('bad', `${property} is broken: ${why ?? ''}`)
+    : toned(
+        'good',
+        `${property} now holds at the end of this story. It was broken when the story was recorded.`,
+      )
+}

@@ -1,0 +1,53 @@
+/** `init`: creates a workspace and makes it the default. */
+
+import { resolve } from 'node:path'
+import { currentCourse } from '../../../src/lesson/currentCourse.ts'
+import {
+  courseWorkspace,
+  readCourseSetting,
+  writeCourseSetting,
+} from '../../../src/workspace/courseSetting.ts'
+import { displayPath } from '../../../src/workspace/displayPath.ts'
+import { rememberWorkspace } from '../../../src/workspace/preferences.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import {
+  openAnswer,
+  openScenarios,
+  openWorkspace,
+  workspaceFolder,
+} from '../../../src/workspace/workspace.ts'
+import { chooseCourse, KIT_COURSE } from '../../course/chooseCourse.ts'
+import { readExercises } from '../../course/readExercises.ts'
+import { type CliCommand, EXIT } from '../command.ts'
+
+export const init: CliCommand = {
+  usage: 'init [folder]',
+  says: 'create your workspace, or print where it is; your files are never overwritten. With --course it uses that course from now on',
+  summary: 'create your workspace, or print where it is',
+  choosesCourse: () => true,
+  async run(io, [folder], options) {
+    const root = folder === undefined ? workspaceFolder(io.workspaceRoot) : resolve(folder)
+    if (options['course'] === undefined) await chooseCourse(undefined, readCourseSetting(root))
+    const { id, title, folder: course } = currentCourse()
+    const exercises = readExercises()
+    const workspace = openWorkspace(courseWorkspace(root, id)!)
+    for (const exercise of exercises) {
+      openAnswer(workspace, exercise)
+      openScenarios(workspace, exercise)
+    }
+    if (options['course'] !== undefined) writeCourseSetting(root, id === null ? KIT_COURSE : course)
+    const remembered = rememberWorkspace(root)
+    if (id !== null) io.out(`Your course is ${title}\n`)
+    io.out(`Your workspace is ${displayPath(workspace.folder)}\n`)
+    io.out('  answers/        a folder for each exercise: write your answer in start.ts, and\n')
+    io.out('                  your own scenarios beside it, such as first.scenario\n')
+    io.out('  tsconfig.json   for your editor: completion and types\n')
+    if (!remembered)
+      io.out(
+        'This machine cannot remember the folder. Name it each time, with --workspace or SPLITBRAIN_WORKSPACE.\n',
+      )
+    const first = exercises[0]
+    if (first !== undefined) io.out(`Next: ${programName()} check ${first.id} --watch\n`)
+    return EXIT.good
+  },
+}

@@ -1,0 +1,102 @@
+/** `progress`: exports the learner's progress, and imports it on another machine. */
+
+import { count } from '../../../src/base/verdict.ts'
+import { nearest } from '../../../src/scenario/words.ts'
+import { displayPath } from '../../../src/workspace/displayPath.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import {
+  mergeProgress,
+  NO_PROGRESS,
+  type Progress,
+  progressText,
+  readStoredProgress,
+} from '../../../src/workspace/progress.ts'
+import { ProgressFile } from '../../../src/workspace/progressFile.ts'
+import { UsageProblem } from '../../errors.ts'
+import { type CliCommand, EXIT, type Io } from '../command.ts'
+
+export const progress: CliCommand = {
+  usage: 'progress <what> [file]',
+  says: 'progress export FILE writes your progress to a file; progress import FILE merges it into the progress on this machine',
+  summary: 'export or import your progress',
+  run(io, [what, file]) {
+    switch (what) {
+      case 'export':
+        return exportProgress(io, file)
+      case 'import':
+        return importProgress(io, file)
+    }
+    const near = nearest(what!, ['export', 'import'])
+    throw new UsageProblem(
+      `progress can export or import, not "${what}"`,
+      near === null
+        ? `such as: ${programName()} progress export my-progress.json`
+        : `did you mean: ${programName()} progress ${near}`,
+    )
+  },
+}
+
+/** Without a file, or with `-`, it prints the progress. Never exports less than all of it. */
+function exportProgress(io: Io, file: string | undefined): number {
+  const progressFile = new ProgressFile(io.workspace)
+  if (progressFile.damage !== null) io.err(`${progressFile.damage}\n`)
+  const own = displayPath(progressFile.path)
+  if (progressFile.problem !== null)
+    throw new UsageProblem(`nothing was exported, because ${own} cannot be used`, progressFile.problem)
+  if (progressText(progressFile.progress) === progressText(NO_PROGRESS))
+    throw new UsageProblem(
+      `nothing was exported, because ${own} has no progress`,
+      'if your workspace is another folder, name it with --workspace FOLDER',
+    )
+  const text = progressText(progressFile.progress)
+  if (file === undefined || file === '-') {
+    io.out(text)
+    return EXIT.good
+  }
+  const before = io.readFile(file)
+  if (
+    'text' in before &&
+    before.text.trim() !== '' &&
+    readStoredProgress(before.text).progress === NO_PROGRESS
+  )
+    throw new UsageProblem(`${file} has something else in it, not progress`, 'give the name of a new file')
+  io.writeFile(file, text)
+  io.out(`Written to ${file}: ${progressSummary(progressFile.progress)}.\n`)
+  return EXIT.good
+}
+
+/** Merges the file into the progress here and keeps the better result of each exercise. */
+function importProgress(io: Io, file: string | undefined): number {
+  if (file === undefined)
+    throw new UsageProblem('which file?', `${programName()} progress import FILE, or - for standard input`)
+  const read = file === '-' ? { text: io.read() } : io.readFile(file)
+  if ('problem' in read)
+    throw new UsageProblem(read.problem, `make one with: ${programName()} progress export FILE`)
+  const name = file === '-' ? 'standard input' : file
+  const { progress: other, state } = readStoredProgress(read.text)
+  if (read.text.trim() === '')
+    throw new UsageProblem(`${name} is empty`, `make it again: ${programName()} progress export FILE`)
+  if (other === NO_PROGRESS)
+    throw new UsageProblem(
+      `${name} has no progress that this version can read`,
+      `make it with the same version of splitbrain: ${programName()} progress export FILE`,
+    )
+  if (state !== 'whole')
+    io.err(
+      state === 'newer'
+        ? `A newer version of splitbrain has written ${name}. What this version understands is imported.\n`
+        : `Parts of ${name} are damaged. The rest is imported.\n`,
+    )
+  const progressFile = new ProgressFile(io.workspace)
+  if (progressFile.damage !== null) io.err(`${progressFile.damage}\n`)
+  progressFile.record((own) => mergeProgress(other, own))
+  if (progressFile.problem !== null) throw new UsageProblem(progressFile.problem)
+  io.out(`Your progress now: ${progressSummary(progressFile.progress)}.\n`)
+  return EXIT.good
+}
+
+function progressSummary({ lessons, exercises }: Progress): string {
+  const finished = Object.values(lessons).filter((lesson) => lesson.finished).length
+  const passed = Object.values(exercises).filter((exercise) => exercise.passed).length
+  return `${count(finished, 'lesson')} finished, ${count(passed, 'exercise')} passed`
+}

@@ -1,0 +1,81 @@
+/** classLines: where a class struggles, as a table for the terminal. */
+import { count } from '../../../src/base/verdict.ts'
+import { type Line, plain, toned } from '../../../src/base/view.ts'
+import { padLine, wrapSpans } from '../../../src/draw/wrap.ts'
+import {
+  type Counts,
+  type ExerciseCounts,
+  hardestChecks,
+  hardestQuestions,
+  type QuestionCounts,
+} from '../../../src/grade/countStruggles.ts'
+
+export interface ClassCounts {
+  readonly students: number
+  readonly exercises: readonly ExerciseCounts[]
+  readonly questions: readonly QuestionCounts[]
+}
+
+const COLUMNS = ['passed', 'stuck', 'gave up', 'hints'] as const
+const NUMBERS_WIDTH = COLUMNS.reduce((sum, { length }) => sum + length + 2, 0)
+
+export function classLines({ students, exercises, questions }: ClassCounts, width: number): readonly Line[] {
+  const names = Math.max(20, width - NUMBERS_WIDTH)
+  const checks = hardestChecks(exercises)
+  const surprises = hardestQuestions(questions)
+  const item = (text: string): readonly Line[] =>
+    wrapSpans(plain(text), width, { first: plain('  '), rest: plain('    ') })
+  return [
+    plain(`The progress of ${count(students, 'student')}.`),
+    ...(checks.length === 0 ? [] : [plain(''), toned('strong', 'The hardest checks')]),
+    ...checks.flatMap(({ exercise, check }) =>
+      item(`${exercise.title}: "${check.name}". ${struggleWords(check)}`),
+    ),
+    ...(surprises.length === 0 ? [] : [plain(''), toned('strong', 'The hardest questions')]),
+    ...surprises.flatMap(({ lesson, question, answered, right }) =>
+      item(
+        `${right} of ${answered} right: ${lesson.number} ${lesson.title}, "${lastSentence(question.question)}"`,
+      ),
+    ),
+    ...(exercises.length === 0
+      ? [plain(''), plain('Nobody has checked an exercise yet.')]
+      : [plain(''), toned('dim', `${' '.repeat(names)}${COLUMNS.map((name) => `  ${name}`).join('')}`)]),
+    ...exercises.flatMap((one) => [
+      ...row(`${one.exercise.number} ${one.exercise.title}, tried by ${one.tried}`, one, names, 0),
+      ...one.checks.flatMap((check) => row(check.name, check, names, 2)),
+    ]),
+  ]
+}
+
+/** `3 are stuck, 1 gave up, 4 needed hints.` */
+export function struggleWords({ open, gaveUp, hinted }: Counts): string {
+  const parts = [
+    ...(open === 0 ? [] : [`${open} ${open === 1 ? 'is' : 'are'} stuck`]),
+    ...(gaveUp === 0 ? [] : [`${gaveUp} gave up`]),
+    ...(hinted === 0 ? [] : [`${hinted} needed hints`]),
+  ]
+  return `${parts.join(', ')}.`
+}
+
+/** The question itself, without the story before it. */
+function lastSentence(text: string): string {
+  return text
+    .replace(/\s+/g, ' ')
+    .trim()
+    .split(/(?<=[.?!:]) (?=\S)/)
+    .at(-1)!
+}
+
+function row(name: string, counts: Counts, width: number, margin: number): readonly Line[] {
+  const { passed, open, gaveUp, hinted } = counts
+  const cells = [passed, open, gaveUp, hinted].map((number, i) => {
+    const text = `  ${String(number === 0 ? '-' : number).padStart(COLUMNS[i]!.length)}`
+    return i === 1 && open > 0 ? toned('warn', text) : plain(text)
+  })
+  const title = toned(margin === 0 ? 'strong' : 'plain', name)
+  const [first = [], ...rest] = wrapSpans(title, width, {
+    first: plain(' '.repeat(margin)),
+    rest: plain(' '.repeat(margin + 2)),
+  })
+  return [[...padLine(first, width), ...cells.flat()], ...rest]
+}

@@ -1,0 +1,74 @@
+/** classPage: where a class struggles, as a page for a browser. It names no student, so it can be shown to the class. */
+import { count } from '../../../src/base/verdict.ts'
+import { escapeXml } from '../../../src/draw/svgParts.ts'
+import {
+  type Counts,
+  type ExerciseCounts,
+  hardestChecks,
+  hardestQuestions,
+  type QuestionCounts,
+} from '../../../src/grade/countStruggles.ts'
+import { htmlWriter } from '../../../src/notebook/export/htmlWriter.ts'
+import { pageHtml } from '../../../src/notebook/export/pageHtml.ts'
+import { PAGE_STYLE } from '../../../src/notebook/export/pageStyle.ts'
+import { type ClassCounts, struggleWords } from './classLines.ts'
+
+const STYLE = `table{width:100%}td,thead th+th{text-align:right;white-space:nowrap}tbody th{font-weight:400}
+tr.most th,tr.most td{font-weight:700;background:var(--soft)}`
+
+export function classPage({ students, exercises, questions }: ClassCounts): string {
+  const checks = hardestChecks(exercises)
+  const surprises = hardestQuestions(questions)
+  return pageHtml({
+    title: 'Where the class struggles',
+    head: [`<style>\n${PAGE_STYLE}\n${STYLE}\n</style>`],
+    body: [
+      '<main>',
+      '<h1>Where the class struggles</h1>',
+      `<p class="facts">The progress of ${count(students, 'student')}</p>`,
+      ...(checks.length === 0 ? [] : ['<h2>The hardest checks</h2>', '<ul>']),
+      ...checks.map(
+        ({ exercise, check }) =>
+          `<li><b>${escapeXml(check.name)}</b> (${escapeXml(exercise.title)}). ${struggleWords(check)}</li>`,
+      ),
+      ...(checks.length === 0 ? [] : ['</ul>']),
+      ...(surprises.length === 0 ? [] : ['<h2>The hardest questions</h2>']),
+      ...surprises.map(questionHtml),
+      '<h2>Every exercise and check</h2>',
+      ...(exercises.length === 0 ? ['<p>Nobody has checked an exercise yet.</p>'] : exercises.map(tableHtml)),
+      '</main>',
+    ],
+  })
+}
+
+function questionHtml({ lesson, question, answered, right, chosen }: QuestionCounts): string {
+  const { prose, inline } = htmlWriter()
+  const answers = question.answers.map(
+    (answer, i) =>
+      `<li>${inline(answer.text)} <b>${chosen[i]}</b>${answer.right ? ' <span class="good">(right)</span>' : ''}</li>`,
+  )
+  return [
+    `<section class="predict"><p class="kind">${lesson.number} ${escapeXml(lesson.title)}: ${right} of ${answered} right</p>`,
+    prose(question.question),
+    `<ul>\n${answers.join('\n')}\n</ul></section>`,
+  ].join('\n')
+}
+
+function tableHtml(counts: ExerciseCounts): string {
+  const { exercise, tried, checks } = counts
+  const most = Math.max(1, ...checks.map(({ open }) => open))
+  return [
+    `<h3>${exercise.number} ${escapeXml(exercise.title)}</h3>`,
+    `<div class="wide" tabindex="0"><table>`,
+    '<thead><tr><th scope="col">Check</th><th scope="col">passed</th><th scope="col">stuck</th><th scope="col">gave up</th><th scope="col">hints</th></tr></thead>',
+    '<tbody>',
+    rowHtml(`All checks, tried by ${tried}`, counts, false),
+    ...checks.map((check) => rowHtml(check.name, check, check.open === most)),
+    '</tbody></table></div>',
+  ].join('\n')
+}
+
+function rowHtml(name: string, { passed, open, gaveUp, hinted }: Counts, isMost: boolean): string {
+  const cells = [passed, open, gaveUp, hinted].map((number) => `<td>${number}</td>`).join('')
+  return `<tr${isMost ? ' class="most"' : ''}><th scope="row">${escapeXml(name)}</th>${cells}</tr>`
+}

@@ -1,0 +1,72 @@
+/** studentPage: the results of one student as a page for a browser, with the story of the first failure of each answer. */
+
+import { type Line, plain, toned } from '../../../src/base/view.ts'
+import { escapeXml } from '../../../src/draw/svgParts.ts'
+import { wrapSpans } from '../../../src/draw/wrap.ts'
+import { firstFailure, type GradedAnswer, type StudentResult } from '../../../src/grade/classResult.ts'
+import { PAGE_STYLE } from '../../../src/notebook/export/pageStyle.ts'
+import { reportLines } from '../exercise/report.ts'
+import { SHARE_WIDTH, SHARED } from '../exercise/share.ts'
+
+/** Needs no other file. It says nothing of other students, of secret seeds, or of errors that are not the student's. */
+export function studentPage({ student, answers, points }: StudentResult): string {
+  const name = escapeXml(student.name)
+  const sum = points === null ? 'Not everything is graded yet.' : `${points.earned} of ${points.most} points`
+  return `${[
+    '<!doctype html>',
+    '<html lang="en">',
+    '<head>',
+    '<meta charset="utf-8">',
+    '<meta name="viewport" content="width=device-width, initial-scale=1">',
+    `<title>${name} · Splitbrain</title>`,
+    `<style>\n${PAGE_STYLE}\n</style>`,
+    '</head>',
+    '<body>',
+    '<main>',
+    `<h1>${name}</h1>`,
+    `<p class="facts">${sum}</p>`,
+    ...answers.map(
+      (answer) =>
+        `<h2>${escapeXml(answer.exercise?.title ?? 'Another file')}</h2>\n<pre>${answerLines(answer).map(lineHtml).join('\n')}</pre>`,
+    ),
+    '</main>',
+    '</body>',
+    '</html>',
+  ].join('\n')}\n`
+}
+
+function answerLines(answer: GradedAnswer): readonly Line[] {
+  const { grade, problem } = answer
+  if (grade.kind === 'notGraded')
+    return wrapSpans(
+      plain(`This answer is not graded${problem === null ? ' yet' : `: ${problem}`}.`),
+      SHARE_WIDTH,
+    )
+  return reportLines(grade.report, {
+    ...SHARED,
+    next: storyLines(answer),
+  })
+}
+
+function storyLines(answer: GradedAnswer): readonly Line[] {
+  const failed = firstFailure(answer)
+  const { grade } = answer
+  if (grade.kind === 'notGraded' || failed === null || failed.trace === null) return []
+  if (grade.secret.includes(failed.name))
+    return [toned('dim', 'This happened in a run that `check` does not make on your computer.')]
+  return [
+    toned('dim', 'Step through the same story, on your own answer:'),
+    plain(`npx splitbrain debug ${failed.trace.token} start.ts`),
+  ]
+}
+
+function lineHtml(line: Line): string {
+  return line
+    .map(({ text, tone }) =>
+      tone === 'plain' || text.trim() === ''
+        ? escapeXml(text)
+        : `<span class="${tone}">${escapeXml(text)}</span>`,
+    )
+    .join('')
+    .trimEnd()
+}

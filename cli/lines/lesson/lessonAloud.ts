@@ -1,0 +1,135 @@
+/** A lesson from top to bottom to be read aloud: every cell run, pictures as sentences, no signs. */
+
+import { type Line, plain } from '../../../src/base/view.ts'
+import { markdownForScreenReader } from '../../../src/draw/screenReader.ts'
+import { spokenText } from '../../../src/draw/spokenText.ts'
+import { renderView } from '../../../src/draw/text.ts'
+import { wrapSpans } from '../../../src/draw/wrap.ts'
+import {
+  type Cell,
+  type ClaimCell,
+  isNamed,
+  type Lesson,
+  type PredictCell,
+  type RunCell,
+} from '../../../src/lesson/lesson.ts'
+import type { CellState } from '../../../src/notebook/cellState.ts'
+import { claimWords, VERDICT_WORDS } from '../../../src/notebook/claimWords.ts'
+import type { Notebook } from '../../../src/notebook/notebook.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { type Piece, piecesOf, withAnswers } from './pieces.ts'
+import { ANSWER_FOLLOWS } from './predictCell.ts'
+
+/** No line is wider than `width`. The notebook has been run. */
+export function lessonAloud(notebook: Notebook, width: number): Line[] {
+  const { lesson } = notebook
+  return withAnswers(
+    piecesOf(lesson),
+    (piece) => pieceAloud(piece, notebook, width),
+    (cell) => answersAloud(cell, width),
+  ).flatMap((lines) => [...lines, plain('')])
+}
+
+function pieceAloud(piece: Piece, notebook: Notebook, width: number): Line[] {
+  switch (piece.kind) {
+    case 'intro':
+      return intro(notebook.lesson, width)
+    case 'prose':
+      return markdownForScreenReader(piece.markdown, width).slice(0, -1)
+    case 'cell':
+      return cellAloud(piece.cell, notebook, width)
+    case 'fold':
+      return said(`Section: ${piece.title}.`, width)
+    case 'older':
+      return []
+    case 'end':
+      return exercisesAloud(notebook.lesson, width)
+    case 'sources':
+      return notebook.lesson.sources.flatMap((source) => said(`Source: ${source}.`, width))
+  }
+}
+
+function intro({ number, title, unit, minutes }: Lesson, width: number): Line[] {
+  return said(`Lesson ${number}: ${title}. ${unit}. ${minutes} minutes.`, width)
+}
+
+function exercisesAloud({ exercises }: Lesson, width: number): Line[] {
+  const what = exercises.length === 1 ? 'Exercise' : 'Exercises'
+  const how = `${what}: ${exercises.join(', ')}. The command is: ${programName()} check ${exercises[0]}`
+  return exercises.length === 0 ? [] : said(how, width)
+}
+
+function cellAloud(cell: Cell, notebook: Notebook, width: number): Line[] {
+  const state = notebook.cells.find((one) => one.cell.id === cell.id)!
+  switch (cell.kind) {
+    case 'scenario':
+    case 'ts':
+      return [...runAloud(cell, width), ...outcome(state, width)]
+    case 'predict':
+      return questionAloud(cell, width)
+    case 'claim':
+      return claimAloud(cell, state, width)
+    case 'challenge': {
+      const steps = `${cell.steps} ${cell.steps === 1 ? 'step' : 'steps'}`
+      return [
+        ...said(`Challenge: break ${cell.property} in at most ${steps}.`, width),
+        ...markdownForScreenReader(cell.says, width).slice(0, -1),
+        ...commandsAloud(cell.commands, width),
+        ...outcome(state, width),
+      ]
+    }
+  }
+}
+
+function runAloud(cell: RunCell, width: number): Line[] {
+  const name = isNamed(cell.id) ? ` ${cell.id}` : ''
+  return cell.kind === 'scenario'
+    ? [plain(`Run${name}.`), ...commandsAloud(cell.commands, width)]
+    : [plain(`TypeScript${name}:`), ...cell.source.split('\n').flatMap((line) => said(line, width))]
+}
+
+function commandsAloud(commands: readonly { readonly text: string }[], width: number): Line[] {
+  return commands.flatMap(({ text }) => said(`Command: ${text}`, width))
+}
+
+function outcome({ output, problem }: CellState, width: number): Line[] {
+  return [
+    ...(output === null ? [] : [plain('It prints:'), ...renderView(output, { width, sentences: true })]),
+    ...(problem === null ? [] : problem.split('\n').flatMap((line) => said(line, width))),
+  ]
+}
+
+function questionAloud(cell: PredictCell, width: number): Line[] {
+  return [
+    ...markdownForScreenReader(`Question: ${cell.question}`, width).slice(0, -1),
+    ...cell.answers.flatMap(({ text }, i) => paragraph(`Answer ${i + 1}: ${text}`, width)),
+    ...said(ANSWER_FOLLOWS, width),
+  ]
+}
+
+/** Read at the end of the section, so that nobody hears the answer before they have thought about the question. */
+function answersAloud(cell: PredictCell, width: number): Line[] {
+  const reasons = cell.answers.flatMap(({ text, right, reason }, i) =>
+    paragraph(`Answer ${i + 1} is ${right ? 'right' : 'wrong'}: ${text}\n\n${reason}`, width),
+  )
+  return [...paragraph(`What happens? ${cell.question}`, width), ...reasons]
+}
+
+function paragraph(markdown: string, width: number): Line[] {
+  return markdownForScreenReader(markdown, width).filter((line) => line.length > 0 && line[0]!.text !== '')
+}
+
+function claimAloud(cell: ClaimCell, { status, unproven }: CellState, width: number): Line[] {
+  const words =
+    status === 'done'
+      ? [VERDICT_WORDS[cell.verdict], ...claimWords(cell)]
+      : ['Not shown by the cells as they are now.', ...unproven.map((what) => `${what}.`)]
+  return [
+    ...markdownForScreenReader(`Is this true? ${cell.statement}`, width).slice(0, -1),
+    ...said(words.join(' '), width),
+  ]
+}
+
+function said(text: string, width: number): Line[] {
+  return wrapSpans(plain(spokenText(text)), width)
+}

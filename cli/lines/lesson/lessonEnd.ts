@@ -1,0 +1,119 @@
+/** lessonEnd: the last part of a lesson's page. What you did in the lesson, what comes next, and its sources. */
+import { count } from '../../../src/base/verdict.ts'
+import { type Line, plain, toned } from '../../../src/base/view.ts'
+import { justify, wrapSpans } from '../../../src/draw/wrap.ts'
+import type { ClaimVerdict } from '../../../src/lesson/lesson.ts'
+import { listed } from '../../../src/notebook/claimWords.ts'
+
+export interface LessonSummary {
+  readonly title: string
+  /** The names of the cells that are left; cells without a name have the name of their section. */
+  readonly missing: readonly string[]
+  readonly cells: number
+  /** What broke in the challenges: `EffectOnce, in 4 steps`. */
+  readonly broken: readonly string[]
+  readonly claims: readonly ClaimVerdict[]
+  readonly predictions: number
+  /** The sections of the predictions that were wrong. */
+  readonly surprises: readonly string[]
+  /** Words that this lesson introduces. */
+  readonly words: readonly string[]
+  readonly next: readonly NextPlace[]
+  /** How much of the unit is done. */
+  readonly unit: readonly Line[]
+}
+
+/** An exercise or lesson to go on with. */
+export interface NextPlace {
+  readonly kind: 'lesson' | 'exercise'
+  readonly id: string
+  /** `02 Order`. */
+  readonly title: string
+  /** `30 min`. */
+  readonly size: string
+  /** Its first sentences. */
+  readonly says: string
+}
+
+export function lessonEnd(summary: LessonSummary, width: number): Line[] {
+  const { title, missing, cells, next, unit } = summary
+  const done = cells - missing.length
+  const head: Line[] =
+    missing.length === 0
+      ? [[...toned('good', '✓ '), ...toned('strong', `${title} is done.`)]]
+      : [
+          toned('strong', `${done} of ${count(cells, 'cell')} done.`),
+          ...wrapSpans(plain(`Left: ${leftWords(missing)}.`), width),
+        ]
+  return [
+    ...head,
+    plain(''),
+    ...factsOf(summary).flatMap(([name, text]) => fact(name, text, width)),
+    plain(''),
+    ...next.flatMap((place, i) => [...nextLines(place, i === 0 ? 'Next' : 'Or', width), plain('')]),
+    ...unit.flatMap((line) => wrapSpans(line, width)),
+  ]
+}
+
+function leftWords(missing: readonly string[]): string {
+  return missing.length > 6
+    ? `${missing.slice(0, 5).join(', ')} and ${missing.length - 5} more`
+    : listed(missing)
+}
+
+/** Rows without content are left out. */
+function factsOf(summary: LessonSummary): (readonly [name: string, text: string])[] {
+  const { broken, claims, predictions, surprises, words, missing } = summary
+  const right = predictions - surprises.length
+  const surprise = surprises[0] === undefined ? '' : ` The surprise: ${surprises[0]} (s goes there).`
+  const more = words.length > 8 ? ` and ${words.length - 6} more words` : ''
+  return [
+    ['You broke', listed(broken)],
+    ['You judged', claims.length === 0 ? '' : `${count(claims.length, 'claim')}: ${judgement(claims)}`],
+    ['You expected', predictions === 0 ? '' : `${right} of ${count(predictions, 'outcome')}.${surprise}`],
+    [
+      'You can now say',
+      missing.length > 0 ? '' : more === '' ? listed(words) : `${words.slice(0, 6).join(', ')}${more}`,
+    ],
+  ].filter((row): row is [string, string] => row[1] !== '')
+}
+
+const GROUPS = [
+  ['true', 'true'],
+  ['cond', 'true on conditions'],
+  ['imprecise', 'not precise'],
+  ['false', 'false'],
+  ['opinion', 'a matter of opinion'],
+] as const satisfies readonly (readonly [ClaimVerdict, string])[]
+
+/** `2 are false and 1 is true`. */
+function judgement(claims: readonly ClaimVerdict[]): string {
+  const [only, ...others] = GROUPS.filter(([verdict]) => claims.includes(verdict))
+  if (only !== undefined && others.length === 0) {
+    const all = claims.length === 1 ? 'it is' : claims.length === 2 ? 'both are' : 'all are'
+    return `${all} ${only[1]}`
+  }
+  const groups = GROUPS.flatMap(([verdict, words]) => {
+    const many = claims.filter((one) => one === verdict).length
+    return many === 0 ? [] : [`${many} ${many === 1 ? 'is' : 'are'} ${words}`]
+  })
+  return listed(groups)
+}
+
+const COLUMN = 17
+
+function fact(name: string, text: string, width: number): Line[] {
+  return wrapSpans(plain(text), width, {
+    first: plain(name.padEnd(COLUMN)),
+    rest: plain(' '.repeat(COLUMN)),
+  })
+}
+
+function nextLines({ title, size, says }: NextPlace, word: string, width: number): Line[] {
+  const head = [...plain(word.padEnd(7)), ...toned('strong', title)]
+  const margin = plain(' '.repeat(7))
+  return [
+    justify(head, toned('dim', size), width),
+    ...(says === '' ? [] : wrapSpans(plain(says), width, { first: margin, rest: margin })),
+  ]
+}

@@ -1,0 +1,68 @@
+/** lessonMargin: what stands beside a lesson on a wide terminal. Its sections, and the words on this screen. */
+import { type Line, plain, toned } from '../../../src/base/view.ts'
+import { cutLine, justify, wrapSpans } from '../../../src/draw/wrap.ts'
+import type { Term } from '../../../src/lesson/glossary.ts'
+import type { Section } from './pieces.ts'
+
+interface MarginContent {
+  readonly sections: readonly Section[]
+  /** The section that is on the screen. */
+  readonly here: string | null
+  /** The cells that count, and the one where the learner is. */
+  readonly counted: readonly string[]
+  readonly current: string | undefined
+  readonly done: readonly string[]
+  /** The text on the screen. */
+  readonly text: string
+  /** The glossary, the words that came last in the course first. */
+  readonly terms: readonly Term[]
+}
+
+export function lessonMargin(content: MarginContent, width: number, height: number): Line[] {
+  const sections = sectionLines(content, width, Math.ceil(height / 2))
+  const words = wordLines(content, width, height - sections.length - 3)
+  return [
+    toned('strong', 'In this lesson'),
+    ...sections,
+    ...(words.length === 0 ? [] : [plain(''), toned('strong', 'Words on this screen'), ...words]),
+  ]
+}
+
+/** One line a section, with a sign for each of its cells; those around the current one if there is no room for all. */
+function sectionLines(
+  { sections, here, counted, current, done }: MarginContent,
+  width: number,
+  height: number,
+): Line[] {
+  const titled = sections.filter(({ title }) => title !== '')
+  const at = titled.findIndex(({ title }) => title === here)
+  const first = Math.max(0, Math.min(at - Math.floor(height / 2), titled.length - height))
+  return titled.slice(first, first + height).map(({ title, pieces }) => {
+    const signs = pieces.flatMap(({ id }): Line => {
+      if (!counted.includes(id)) return []
+      if (id === current) return toned('strong', '●')
+      return done.includes(id) ? toned('good', '✓') : toned('dim', '○')
+    })
+    const room = width - signs.length - 1
+    return justify(cutLine(toned(title === here ? 'strong' : 'plain', title), room), signs, width)
+  })
+}
+
+/** At most four words with what they mean. One whose sentence has no room is left out. */
+function wordLines({ terms, text }: MarginContent, width: number, height: number): Line[] {
+  const lines: Line[] = []
+  for (const { term, says } of termsIn(text, terms).slice(0, 4)) {
+    const own = wrapSpans([...toned('strong', term), ...plain(`  ${says}`)], width)
+    if (lines.length + own.length <= height) lines.push(...own)
+  }
+  return lines
+}
+
+function termsIn(text: string, terms: readonly Term[]): readonly Term[] {
+  const flat = text.replace(/\s+/g, ' ').toLowerCase()
+  return terms.filter(({ term }) => {
+    const at = flat.indexOf(term.toLowerCase())
+    const end = flat.slice(at + term.length)
+    return at >= 0 && !/[a-z]$/.test(flat.slice(0, at)) && /^(?:e?s)?(?![a-z])/.test(end)
+  })
+}

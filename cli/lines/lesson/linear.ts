@@ -1,0 +1,65 @@
+/** A lesson from top to bottom as plain lines: every cell run, and the answers to its questions at the end of each section. */
+
+import { type Line, plain, toned } from '../../../src/base/view.ts'
+import { renderMarkdown } from '../../../src/draw/markdown.ts'
+import { wrapSpans } from '../../../src/draw/wrap.ts'
+import type { Cell, Lesson } from '../../../src/lesson/lesson.ts'
+import type { Notebook } from '../../../src/notebook/notebook.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { cellLines } from './cells.ts'
+import { introLines, sourceLines } from './pageBlocks.ts'
+import { type Piece, piecesOf, withAnswers } from './pieces.ts'
+import { answerLines } from './predictCell.ts'
+
+/** The whole lesson, no line wider than `width`. The notebook has been run. */
+export function linearLesson(notebook: Notebook, width: number): Line[] {
+  return withAnswers(
+    piecesOf(notebook.lesson),
+    (piece) => pieceLines(piece, notebook, width),
+    (cell) => answerLines(cell, null, width),
+  ).flatMap((lines) => [...lines, []])
+}
+
+function pieceLines(piece: Piece, notebook: Notebook, width: number): Line[] {
+  switch (piece.kind) {
+    case 'intro':
+      return introLines(notebook.lesson, width)
+    case 'prose':
+      return renderMarkdown(piece.markdown, width)
+    case 'cell':
+      return [...cellLines(lookOf(piece.cell, notebook), width).lines]
+    case 'fold':
+      return renderMarkdown(`## ${piece.title}`, width)
+    case 'older':
+      return []
+    case 'end':
+      return exerciseLines(notebook.lesson, width)
+    case 'sources':
+      return sourceLines(notebook.lesson, width)
+  }
+}
+
+function lookOf(cell: Cell, notebook: Notebook) {
+  return {
+    state: notebook.cells.find((one) => one.cell.id === cell.id)!,
+    isRunning: false,
+    ranBefore: false,
+    exchanges: [],
+    missing: [],
+    goal: null,
+    box: null,
+    isPlain: true,
+  }
+}
+
+function exerciseLines({ exercises }: Lesson, width: number): Line[] {
+  const exercise: Line = [
+    ...toned('strong', 'Exercise: '),
+    ...toned('code', exercises.join(', ')),
+    ...plain(`   ${programName()} check ${exercises[0]}`),
+  ]
+  return [
+    toned('dim', '─'.repeat(Math.min(width, 40))),
+    ...(exercises.length === 0 ? [] : wrapSpans(exercise, width)),
+  ]
+}

@@ -1,0 +1,35 @@
+/** linkRows: where a lesson leads, as lines, each with the number of its link. */
+import { type Line, plain, toned } from '../../../src/base/view.ts'
+import { wrapSpans } from '../../../src/draw/wrap.ts'
+import type { Link } from '../../../src/lesson/links.ts'
+
+interface LinkRow {
+  readonly line: Line
+  /** -1 for a heading. */
+  readonly link: number
+}
+
+/** The first line of the link `marked` has a sign. */
+export function linkRows(links: readonly Link[], marked: number, width: number): LinkRow[] {
+  return links.flatMap((link, i): LinkRow[] => {
+    const margin = { first: plain(i === marked ? '▸ ' : '  '), rest: plain('  ') }
+    const lines = wrapSpans(wordsOf(link), width, margin)
+    const isFirst = links[i - 1]?.kind !== link.kind
+    const heading = isFirst ? [...(i === 0 ? [] : [plain('')]), headingOf(link)] : []
+    return [...heading.map((line) => ({ line, link: -1 })), ...lines.map((line) => ({ line, link: i }))]
+  })
+}
+
+function wordsOf(link: Link): Line {
+  if (link.kind === 'lesson')
+    return [
+      ...toned('dim', `${link.lesson.number} `),
+      ...plain(link.lesson.title),
+      ...toned('dim', `   ${link.why}`),
+    ]
+  return link.words === null ? plain(link.text) : [...plain(`${link.words}   `), ...toned('dim', link.text)]
+}
+
+function headingOf({ kind }: Link): Line {
+  return toned('strong', kind === 'lesson' ? 'Lessons' : 'Sources')
+}

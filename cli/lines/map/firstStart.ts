@@ -1,0 +1,69 @@
+/** firstStartLines: what a learner reads before everything else. A run with two leaders, and what the course is about. */
+import { count } from '../../../src/base/verdict.ts'
+import { type Line, plain, toned } from '../../../src/base/view.ts'
+import { lineWidth, wrapSpans } from '../../../src/draw/wrap.ts'
+import type { Lesson } from '../../../src/lesson/lesson.ts'
+
+/** A real run, which a test repeats. The first frame must not wait for a simulation. */
+export const TWO_LEADERS = {
+  commands: ['cluster raft-election n1 n2 n3', 'run 192ms', 'partition n1 | n2 n3', 'run 170ms'],
+  nodes: ['n1', 'n2', 'n3'],
+  /** When each leader was elected, and when the cable between `cut` and the next node was cut. */
+  firstMs: 190,
+  cutMs: 192,
+  secondMs: 356,
+  after: ['leader, term 1', 'leader, term 2', 'follows n2'],
+} as const
+
+const PARAGRAPHS = [
+  'Two leaders, and both take orders. This course is about what happens next, and about programs that survive it.',
+  'You read a little, say what you expect, run it, and break it. Then you write the program that does not break. Nothing here can harm your machine: every cluster is simulated.',
+] as const
+
+/** Paragraphs that have no room are left out. */
+export function firstStartLines(lessons: readonly Lesson[], width: number, height: number): Line[] {
+  const minutes = lessons.reduce((sum, lesson) => sum + lesson.minutes, 0)
+  const hours = count(Math.max(1, Math.round(minutes / 60)), 'hour')
+  const size = `${count(lessons.length, 'lesson')}, about ${hours} in all. The first one needs no theory.`
+  const lines = [
+    ...(height < 12 ? [] : [plain('')]),
+    ...wrapSpans(plain('Three servers elect a leader. Then a cable is cut:'), width),
+    plain(''),
+    ...pictureLines(width),
+  ]
+  for (const paragraph of [...PARAGRAPHS, size]) {
+    const next = [plain(''), ...wrapSpans(plain(paragraph), width)]
+    if (lines.length + next.length > height) break
+    lines.push(...next)
+  }
+  return lines
+}
+
+function pictureLines(width: number): Line[] {
+  const { nodes, firstMs, cutMs, secondMs, after } = TWO_LEADERS
+  const isNarrow = width < 60
+  const start = isNarrow ? 8 : 15
+  const gap = isNarrow ? 10 : 16
+  const line = (label: string, cells: readonly Line[]): Line =>
+    cells.reduce(
+      (so: Line, cell, i) => [...padded(so, start + i * gap), ...cell],
+      toned('dim', `${' '.repeat(Math.max(0, start - 10))}${label}`),
+    )
+  const bar = toned('dim', '│')
+  const leader = [...toned('good', '✓'), ...plain(' leader')]
+  const states = after.map((state) => plain(isNarrow ? state.replace(/, term \d$/, '') : state))
+  return [
+    line(
+      '',
+      nodes.map((node) => toned('strong', node)),
+    ),
+    line(`${firstMs} ms`, [leader, bar, bar]),
+    line(`${cutMs} ms`, [[...padded(bar, gap / 2), ...toned('bad', '╎')], bar, bar]),
+    line(`${secondMs} ms`, [[...padded(bar, gap / 2), ...toned('bad', '╎')], leader, bar]),
+    line('after', states),
+  ]
+}
+
+function padded(line: Line, to: number): Line {
+  return [...line, ...plain(' '.repeat(Math.max(0, to - lineWidth(line))))]
+}

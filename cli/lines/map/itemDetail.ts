@@ -1,0 +1,72 @@
+/** itemDetail: what the map says about one lesson or exercise, enough to decide whether to open it. */
+import { type Line, plain, toned } from '../../../src/base/view.ts'
+import { wrapSpans } from '../../../src/draw/wrap.ts'
+import { dateOf } from '../../../src/lesson/currentCourse.ts'
+import { cellsDone, isBegun, type MapItem, numberOf, titleOf } from './mapItems.ts'
+
+/** At most `height` lines. Sentences are left out whole where there is no room for them. */
+export function itemDetail(item: MapItem, width: number, height: number): Line[] {
+  const head = [
+    toned('strong', item.kind === 'lesson' ? `${numberOf(item)} ${titleOf(item)}` : titleOf(item)),
+    ...wrapSpans(toned('dim', factsOf(item)), width),
+  ]
+  const opening = fitting(openingOf(item), width, height - head.length)
+  const claim = item.kind === 'lesson' ? openClaim(item) : null
+  const question =
+    claim === null ? [] : [[], plain('Is it true that'), ...wrapSpans(plain(`"${claim}"?`), width)]
+  const room = height - head.length - opening.length
+  return [...head, ...opening, ...(question.length <= room ? question : [])]
+}
+
+function factsOf(item: MapItem): string {
+  if (item.kind === 'exercise') {
+    const points = item.exercise.checks.reduce((sum, check) => sum + check.points, 0)
+    return `exercise · ${item.exercise.checks.length} checks · ${points} points`
+  }
+  const date = dateOf(item.lesson)
+  return `${date === null ? '' : `${date} · `}${timeOf(item)}`
+}
+
+function timeOf(item: Extract<MapItem, { kind: 'lesson' }>): string {
+  const { done, of } = cellsDone(item)
+  if (!isBegun(item) || done === 0) return `about ${item.lesson.minutes} min`
+  const left = Math.max(5, 5 * Math.round((item.lesson.minutes * (1 - done / of)) / 5))
+  return `${done} of ${of} cells · about ${left} min left`
+}
+
+/** The first claim of a lesson that was not judged yet, without its quotation marks and last full stop. */
+function openClaim({ lesson, progress }: Extract<MapItem, { kind: 'lesson' }>): string | null {
+  const claims = lesson.parts.flatMap((part) =>
+    part.kind === 'cell' && part.cell.kind === 'claim' ? [part.cell] : [],
+  )
+  const open = claims.find(({ id }) => progress?.done.includes(id) !== true)
+  const words = open?.statement.replace(/\s+/g, ' ').trim()
+  return words?.replace(/^["“]|\.?["”]?\.?$/g, '') ?? null
+}
+
+/** The first paragraph of a lesson or task, as sentences of plain text. One that leads to a picture is left out. */
+export function openingOf(item: MapItem): string[] {
+  const markdown =
+    item.kind === 'exercise'
+      ? item.exercise.task
+      : (item.lesson.parts.find((part) => part.kind === 'prose')?.markdown ?? '')
+  const [paragraph = ''] = markdown
+    .replace(/^#.*$/gm, '')
+    .trim()
+    .split(/\n\s*\n/)
+  return paragraph
+    .replace(/\s+/g, ' ')
+    .replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
+    .replace(/[*`]/g, '')
+    .split(/(?<=[.?!]["”]?) (?=[A-Z"“])/)
+    .filter((sentence) => !sentence.endsWith(':'))
+}
+
+/** As many sentences as fit, wrapped. */
+function fitting(sentences: readonly string[], width: number, height: number): Line[] {
+  for (let count = sentences.length; count > 0; count--) {
+    const lines = wrapSpans(plain(sentences.slice(0, count).join(' ')), width)
+    if (lines.length <= height) return lines
+  }
+  return []
+}

@@ -1,0 +1,170 @@
+/** stateColumns: what there is at one step of a story, each node's part under its column of the timeline. */
+import { type Line, plain, type Tone, toned } from '../../../src/base/view.ts'
+import type { NodeFact, StepDetails } from '../../../src/draw/inspect.ts'
+import { lineWidth, wrapSpans } from '../../../src/draw/wrap.ts'
+import type { SightPage } from './sight.ts'
+
+/** The place of a node or client on the screen. */
+export interface Column {
+  readonly name: string
+  /** The first column of the terminal that belongs to it. */
+  readonly x: number
+  readonly width: number
+}
+
+/** Where the words at the left edge begin, and where those beside them do. */
+const LABEL = 3
+export const BESIDE = 12
+
+/** `broken` is apart from the rest, because it stays in view. */
+export interface StateLines extends SightPage {
+  readonly broken: readonly Line[]
+}
+
+export function stateColumns(sight: StepDetails, columns: readonly Column[], width: number): StateLines {
+  const groups: readonly (readonly Line[])[] = [
+    row('memory', columns, (name) => memoryOf(sight, name)),
+    row('timers', columns, (name) => timersOf(sight, name)),
+    row('disk', columns, (name) => diskOf(sight, name)),
+    row('clock', columns, (name) => clockOf(sight, name)),
+    listed('wire', wireLines(sight, new Set(columns.map(({ name }) => name))), width),
+    listed('cut', sight.cut.length === 0 ? [] : [toned('warn', cutText(sight.cut))], width),
+    listed('open', openLines(sight), width),
+    listed('holds', holding(sight), width),
+  ]
+  const lines: Line[] = []
+  const headings: number[] = []
+  for (const group of groups) {
+    if (group.length > 0) headings.push(lines.length)
+    lines.push(...group)
+  }
+  return { lines, headings, broken: brokenLines(sight, width) }
+}
+
+/** One property after the other, in full. */
+function brokenLines({ properties }: StepDetails, width: number): Line[] {
+  return properties.flatMap(({ kind, property, why }) => {
+    if (kind !== 'broken') return []
+    const name = [...plain(' '.repeat(LABEL)), ...toned('bad', `✗ ${property}  `)]
+    const rest = plain(' '.repeat(Math.min(lineWidth(name), 18)))
+    return wrapSpans(plain(why ?? 'is broken'), width - 1, { first: name, rest })
+  })
+}
+
+/** A label, and below each node its lines. Nothing where no node has any. */
+function row(label: string, columns: readonly Column[], linesOf: (name: string) => readonly Line[]): Line[] {
+  const cells = columns.map((column) => ({
+    ...column,
+    lines: linesOf(column.name).flatMap((line) =>
+      wrapSpans(line, column.width, { first: [], rest: column.width > 12 ? plain(' ') : [] }),
+    ),
+  }))
+  const height = Math.max(0, ...cells.map(({ lines }) => lines.length))
+  return Array.from({ length: height }, (_, i) =>
+    cells.reduce(
+      (line: Line, { x, lines }) => (lines[i] === undefined ? line : [...padded(line, x), ...lines[i]]),
+      i === 0 ? labelOf(label) : [],
+    ),
+  )
+}
+
+/** A label, and lines over the whole width. */
+function listed(label: string, items: readonly Line[], width: number): Line[] {
+  const margin = plain(' '.repeat(BESIDE))
+  return items.flatMap((item, i) =>
+    wrapSpans(item, width - 1, {
+      first: i === 0 ? padded(labelOf(label), BESIDE) : margin,
+      rest: [...margin, ...plain('  ')],
+    }),
+  )
+}
+
+function labelOf(label: string): Line {
+  return [...plain(' '.repeat(LABEL)), ...toned('dim', label)]
+}
+
+function padded(line: Line, to: number): Line {
+  const missing = to - lineWidth(line)
+  return missing > 0 ? [...line, ...plain(' '.repeat(missing))] : line
+}
+
+/** What a fact says when there is nothing to say. */
+const EMPTY = /^(?:none|nothing|empty)$/
+
+function memoryOf({ memory, clients }: StepDetails, name: string): Line[] {
+  const asked = clients.filter(({ client }) => client === name).at(-1)
+  if (asked !== undefined) {
+    const { outcome, answer, change } = asked
+    const words =
+      outcome === 'open'
+        ? 'waits for an answer'
+        : outcome === 'info'
+          ? 'gave up'
+          : `was told ${answer.replaceAll('=', ' ')}`
+    return [toned(change === ' ' ? 'plain' : 'strong', words)]
+  }
+  const facts = memory.filter((fact) => fact.node === name && fact.name !== 'timers')
+  if (facts.some((fact) => fact.name === 'power')) return [toned('bad', 'off')]
+  const shown = facts.filter(({ text, change }) => change !== ' ' || !EMPTY.test(text))
+  return facts.length > 0 && shown.length === 0 ? [toned('dim', '(empty)')] : shown.map(factLine)
+}
+
+function factLine({ name, text, change }: NodeFact): Line {
+  const value = EMPTY.test(text) ? '(empty)' : text.replace(/^\(gone\) .*$/, 'gone')
+  return toned(toneOf(change), `${name} ${value}`)
+}
+
+function toneOf(change: NodeFact['change']): Tone {
+  return change === ' ' ? 'plain' : change === '-' ? 'dim' : 'strong'
+}
+
+function timersOf({ memory }: StepDetails, name: string): Line[] {
+  return memory
+    .filter((fact) => fact.node === name && fact.name === 'timers' && fact.change !== '-')
+    .flatMap(({ text, change }) =>
+      text.split(', ').map((timer) => toned(toneOf(change), timer.replace(' at ', ' '))),
+    )
+}
+
+function diskOf({ disk }: StepDetails, name: string): Line[] {
+  const own = disk.filter(({ node, change }) => node === name && change !== '-')
+  return own.map((fact) => [...factLine(fact), ...(fact.safe ? [] : toned('warn', ' not synced'))])
+}
+
+/** Only a clock that is not right. */
+function clockOf({ clocks, timeUs }: StepDetails, name: string): Line[] {
+  return clocks.flatMap(({ node, us, rate }) => {
+    if (node !== name || (us === timeUs && rate === null)) return []
+    return [toned('warn', `${us / 1000} ms${rate === null ? '' : `, ${rate} as fast`}`)]
+  })
+}
+
+function wireLines({ wire }: StepDetails, names: ReadonlySet<string>): Line[] {
+  return wire
+    .filter(({ from, to }) => names.has(from) || names.has(to))
+    .map(({ from, to, text, dueUs, isNew, isCut }) => [
+      ...toned(isNew ? 'strong' : 'plain', `${from} to ${to}: ${text}`),
+      ...(isCut ? toned('warn', '  cut off') : toned('dim', `  ${dueUs / 1000} ms`)),
+    ])
+}
+
+/** `n1 and n2` cannot hear each other; `n1 to n2` is one direction. */
+function cutText(cut: readonly string[]): string {
+  const texts = cut.flatMap((link) => {
+    const [from = '', to = ''] = link.split('>')
+    if (!cut.includes(`${to}>${from}`)) return [`${from} to ${to}`]
+    return from < to ? [`${from} and ${to}`] : []
+  })
+  return texts.join('; ')
+}
+
+function openLines({ properties }: StepDetails): Line[] {
+  return properties.flatMap(({ kind, property, why }) =>
+    kind === 'open' ? [plain(`${property}${why === null ? '' : `: ${why}`}`)] : [],
+  )
+}
+
+function holding({ properties }: StepDetails): Line[] {
+  const held = properties.filter(({ kind }) => kind === 'holds').map(({ property }) => property)
+  return held.length === 0 ? [] : [plain(held.join(', '))]
+}

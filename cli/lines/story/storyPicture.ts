@@ -1,0 +1,104 @@
+/** storyPicture: the picture of a story. Where there is no room for all of it, its first steps are told in one line. */
+
+import {
+  type Line,
+  plain,
+  type TimelineRow,
+  type TimelineView,
+  toned,
+  type View,
+} from '../../../src/base/view.ts'
+import { paintTimeline } from '../../../src/draw/paint.ts'
+import { renderView } from '../../../src/draw/text.ts'
+import { cutLine } from '../../../src/draw/wrap.ts'
+import { lanesOf } from './timeline.ts'
+
+interface PictureLook {
+  readonly width: number
+  readonly ascii: boolean
+  /** To be read aloud: a sentence for each step. */
+  readonly aloud: boolean
+  /** The most lines; all of them if left out. What broke stands at the end, so the beginning is what is shortened. */
+  readonly rows?: number
+}
+
+const MOST_LANES = 5
+
+/** A picture that lost its headings and nearly all steps would say nothing. */
+const LEAST_ROWS = 8
+
+export function storyPicture(whole: View, { width, ascii, aloud, rows }: PictureLook): Line[] {
+  const view = whole.kind === 'timeline' ? withoutRepeats(whole) : whole
+  if (rows === undefined || aloud || view.kind !== 'timeline')
+    return renderView(view, { width, ascii, sentences: aloud })
+  const painted = paintTimeline(view, width, ascii)
+  const most = Math.max(LEAST_ROWS, rows)
+  if (painted.length <= most) return painted.map(({ line }) => line)
+  const folded = painted.length - most + 1
+  const shown = paintTimeline(withoutIdle(view, folded), width, ascii).map(({ line }) => line)
+  const headings = shown.length - view.rows.length
+  return [
+    ...shown.slice(0, headings),
+    cutLine(foldedLine(view, folded), width),
+    ...shown.slice(headings + folded),
+  ]
+}
+
+/** One row for a timer that fires many times, or for a message that arrives or is lost many times, while nothing else happens. */
+function withoutRepeats(view: TimelineView): TimelineView {
+  const rows: TimelineRow[] = []
+  for (let from = 0, to = 1; from < view.rows.length; from = to, to++) {
+    const first = view.rows[from]!
+    while (isRepeat(first, view.rows[to])) to++
+    const times = to - from
+    const what =
+      first.what.kind === 'note' ? first.what : { ...first.what, text: `${first.what.text} x${times}` }
+    rows.push(...(times < 3 ? view.rows.slice(from, to) : [{ ...first, what }]))
+  }
+  return { ...view, rows }
+}
+
+function isRepeat({ what }: TimelineRow, next: TimelineRow | undefined): boolean {
+  if (next === undefined || next.what.kind !== what.kind || next.what.text !== what.text) return false
+  if (what.kind === 'message' && next.what.kind === 'message')
+    return what.from === next.what.from && what.to === next.what.to && what.fate === next.what.fate
+  if (what.kind !== 'mark' || next.what.kind !== 'mark' || what.mark !== 'timer') return false
+  return next.what.mark === 'timer' && next.what.lane === what.lane
+}
+
+/** Many lanes leave little room for words. The first of those are left out on which nothing happens from a row on. */
+function withoutIdle(view: TimelineView, row: number): TimelineView {
+  const used = new Set(view.rows.slice(row).flatMap(lanesOf))
+  const idle = view.lanes.filter((lane) => !used.has(lane))
+  const left = new Set(idle.slice(0, Math.max(0, view.lanes.length - MOST_LANES)))
+  return { ...view, lanes: view.lanes.filter((lane) => !left.has(lane)) }
+}
+
+/** `1 to 6    begin, prepare x2, yes x2`. */
+function foldedLine({ rows }: TimelineView, count: number): Line {
+  const folded = rows.slice(0, count)
+  const labels = folded.flatMap(({ label }) => (label === '' ? [] : [label]))
+  const [first = '', last = first] = [labels[0], labels.at(-1)]
+  const times = new Map<string, number>()
+  for (const { what } of folded) {
+    const words = wordsOf(what)
+    if (words !== null) times.set(words, (times.get(words) ?? 0) + 1)
+  }
+  const said = [...times].map(([words, n]) => (n === 1 ? words : `${words} x${n}`))
+  return [
+    ...toned('dim', (first === last ? first : `${first} to ${last}`).padStart(8)),
+    ...plain(`    ${said.join(', ')}`),
+  ]
+}
+
+/** What an answer logged and what was on a disk is too much for a summary. */
+function wordsOf(what: TimelineRow['what']): string | null {
+  switch (what.kind) {
+    case 'message':
+      return what.fate === 'lost' ? `${what.text} lost` : what.text
+    case 'mark':
+      return what.mark === 'log' ? null : `${what.lane} ${what.text}`
+    case 'note':
+      return / disk\b/.test(what.text) ? null : what.text
+  }
+}

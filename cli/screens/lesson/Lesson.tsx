@@ -1,0 +1,305 @@
+/** A lesson: prose and cells on one page, a current cell, and a prompt on its world. */
+import { Box } from 'ink'
+import { use, useEffect, useLayoutEffect, useState } from 'react'
+import { count } from '../../../src/base/verdict.ts'
+import { plain, toned } from '../../../src/base/view.ts'
+import { textWidth } from '../../../src/draw/wrap.ts'
+import { completeLine } from '../../../src/notebook/completion.ts'
+import { Cursor } from '../../components/Cursor.tsx'
+import { Frame, Lines } from '../../components/Frame.tsx'
+import { Page } from '../../components/Page.tsx'
+import { hintHeight, PromptBar, promptBarHeight } from '../../components/PromptBar.tsx'
+import type { Course } from '../../course/course.ts'
+import { useCopy } from '../../hooks/clipboard.ts'
+import { useIsFront } from '../../hooks/front.ts'
+import { useBeforeKeys, useInterrupt, useKeys } from '../../hooks/keys.tsx'
+import { useNavigation } from '../../hooks/navigation.ts'
+import { useNotice } from '../../hooks/notice.ts'
+import { usePrompt } from '../../hooks/prompt.ts'
+import { SizeContext, useRoom } from '../../hooks/room.ts'
+import { useStore } from '../../hooks/store.ts'
+import { isRoomy } from '../../lines/frame.ts'
+import { nameOf } from '../../lines/lesson/cellParts.ts'
+import { withHeavyBar } from '../../lines/lesson/cells.ts'
+import { cellText } from '../../lines/lesson/cellText.ts'
+import { lessonEnd } from '../../lines/lesson/lessonEnd.ts'
+import type { Piece } from '../../lines/lesson/pieces.ts'
+import { progressLine } from '../../lines/progressLine.ts'
+import { promptHints } from '../../lines/promptHints.ts'
+import { type Binding, KEYS, labelled } from '../../terminal/keys.ts'
+import { Debugger } from '../Debugger.tsx'
+import { Glossary } from '../Glossary.tsx'
+import { Help } from '../Help.tsx'
+import { Links } from '../Links.tsx'
+import { LessonMargin } from './LessonMargin.tsx'
+import { enterAct } from './lessonEnter.ts'
+import { lessonKeys } from './lessonKeys.ts'
+import type { LessonModel } from './lessonModel.ts'
+import { type LessonPage, useLessonPage } from './lessonPage.ts'
+import { matchWords, type Search, useLessonSearch, withMatches } from './lessonSearch.ts'
+import { followingLesson, missingCells, nextPlaces, summaryOf, surprisesIn } from './lessonSummary.ts'
+import { useOwnCells } from './ownCells.ts'
+
+interface LessonProps {
+  readonly lesson: LessonModel
+  readonly course: Course
+}
+
+/** Text and cells are no wider than this, with their margins. */
+const PAGE_WIDTH = 80
+/** With so many columns beside the page it gets a margin. */
+const MARGIN_WIDTH = 30
+/** Why there is no world yet. To run what follows a question would answer it. */
+const BEHIND = 'The first run comes after the question: answer it, or skip it with n.'
+
+export function Lesson({ lesson, course }: LessonProps) {
+  useStore(lesson)
+  const size = use(SizeContext)
+  const { columns } = size
+  const { show, back, visit, goOn } = useNavigation()
+  const copy = useCopy()
+  const [notice, say] = useNotice()
+  const isFront = useIsFront()
+  const [search, setSearch] = useState<Search | null>(null)
+  /** The cell at whose world the learner types, or null. */
+  const [typingAt, setTypingAt] = useState<string | null>(null)
+
+  const problem = lesson.fileProblem(columns)
+  const barHeight = typingAt !== null ? promptBarHeight(size) : search?.isTyping === true ? 1 : 0
+  const { height } = useRoom(problem.length + barHeight)
+  const width = Math.min(columns, PAGE_WIDTH)
+  const end = (room: number, pieces: readonly Piece[]) => lessonEnd(summaryOf(lesson, course, pieces), room)
+  const page = useLessonPage(lesson, { width, height, isWhole: search !== null, end })
+  const { current, question } = page
+  const cell = current?.kind === 'cell' ? current.cell : null
+  const run = (id: string): void => {
+    lesson.run(id)
+    page.showResult(id)
+  }
+  const own = useOwnCells(lesson, page, course, run, say)
+
+  useEffect(() => lesson.enter(), [lesson])
+  useLayoutEffect(() => {
+    lesson.lineWidth = width - 4
+  }, [lesson, width])
+  useBeforeKeys(() => lesson.say(null))
+
+  const { session } = lesson.kernel.notebook
+  const complete = (head: string): readonly string[] => completeLine(session, head, lesson.declared)
+  const [prompt] = usePrompt({
+    isActive: typingAt !== null,
+    history: course.history,
+    complete,
+    submit(lines) {
+      if (typingAt === null) return
+      lesson.type(typingAt, lines)
+      page.showResult(typingAt)
+    },
+    leave: () => lesson.stop() || setTypingAt(null),
+    pageUp: () => page.turn(-1),
+    pageDown: () => page.turn(1),
+  })
+  const openPrompt = (): void => {
+    const id = page.worldAt(current)
+    if (id === null)
+      return say(question === null ? 'This lesson has no cell with a world to type at.' : BEHIND)
+    setSearch(null)
+    lesson.openWorld(id)
+    page.showResult(id)
+    setTypingAt(id)
+  }
+
+  const walk = (): void => {
+    const id = page.worldAt(current)
+    if (id === null)
+      return say(question === null ? 'This lesson has no cell with a run to walk through.' : BEHIND)
+    lesson.openWorld(id, () => {
+      if (!isFront()) return
+      const [first, ...others] = lesson.walks(id)
+      if (first === undefined)
+        return say('This history was written by hand. It has no steps to walk through.')
+      const where = [`${number} ${title}`, nameOf(lesson.state(id).cell, 'run')]
+      show(<Debugger where={where} stories={[first, ...others]} keepStory={course.keepStory} />)
+    })
+  }
+
+  const next = current?.kind === 'end' ? nextPlaces(lesson, course) : []
+  const nextLesson = next.find(({ kind }) => kind === 'lesson')
+  const answer = (index: number): void => {
+    const open = [current?.id, question?.id].find(
+      (id) => id !== undefined && lesson.isOpenQuestion(id) && page.isSeen(id),
+    )
+    if (open === undefined) return say('There is no open question here.')
+    if (!page.isWhole(open)) return say('Read the whole question first: Enter reads on.')
+    if (!lesson.predict(open, index)) return
+    page.showResult(open)
+  }
+
+  const enter = enterAct(lesson, page, { next, run, openPrompt, goOn, back, say })
+
+  const isReading = search?.isTyping !== true && typingAt === null && lesson.writing === null
+  const { title, number } = lesson.lesson
+  /** While a cell runs, the page can only be read. */
+  const whenIdle = (act: () => void) => (): void =>
+    lesson.isRunning ? say('Something is running. Wait for it, or stop it with Esc.') : act()
+  useKeys(
+    'lesson',
+    {
+      run: enter.act,
+      next: () => page.step(1),
+      previous: () => page.step(-1),
+      answer: ({ name }) => answer(Number(name) - 1),
+      prompt: whenIdle(openPrompt),
+      world: whenIdle(walk),
+      exercise() {
+        const id = lesson.lesson.exercises.find((one) =>
+          course.exercises.some((exercise) => exercise.id === one),
+        )
+        if (id === undefined || !visit({ kind: 'exercise', id })) say('This lesson has no exercise.')
+      },
+      nextLesson() {
+        const place = nextLesson ?? followingLesson(lesson, course)
+        if (place === null) say('This is the last lesson.')
+        else goOn(place)
+      },
+      surprise() {
+        const [first] = surprisesIn(lesson)
+        if (first === undefined) say('None of your answers here was a surprise.')
+        else page.showCell(first)
+      },
+      back: ({ name }) => (name === 'esc' && lesson.stop()) || back(),
+      runAll: whenIdle(() => {
+        page.showAll()
+        lesson.runAll()
+      }),
+      runTo: whenIdle(() => lesson.runAll(current?.id)),
+      rerun: whenIdle(() => {
+        if (cell === null || cell.kind === 'predict') return say('Nothing runs here. Go to a run with n.')
+        lesson.rerun(cell.id)
+        page.showResult(cell.id)
+      }),
+      restart: whenIdle(() => lesson.restart()),
+      change: whenIdle(own.change),
+      editor: whenIdle(own.changeInEditor),
+      add: whenIdle(() => own.add('scenario')),
+      addTypeScript: whenIdle(() => own.add('ts')),
+      remove: whenIdle(own.remove),
+      search: () => setSearch({ query: '', isTyping: true, at: 0, from: page.top }),
+      links: () => show(<Links lesson={lesson.lesson} course={course} />),
+      copy() {
+        if (cell === null) return say('There is no cell here to copy. Go to one with n.')
+        say(copy(cellText(lesson.state(cell.id), lesson.typed(cell.id)), nameOf(cell, 'this cell')))
+      },
+      up: () => page.scroll(-1),
+      down: () => page.scroll(1),
+      pageUp: () => page.turn(-1),
+      pageDown: () => page.turn(1),
+      first: page.toStart,
+      last: page.toEnd,
+      glossary: () => show(<Glossary course={course} />),
+      help: () => show(<Help about={['lesson', 'search', 'found', 'edit', 'confirm', 'prompt']} />),
+    },
+    { isActive: isReading && own.question === null },
+  )
+  // After the keys of the lesson, so that n is the next match.
+  const found = useLessonSearch(page, search, setSearch, say)
+  useInterrupt(() => lesson.stop())
+
+  const { counted } = lesson
+  const { section } = page
+  const at = page.countedAt(counted)
+  const unkept = problem.length > 0 || course.unkept === null ? null : toned('warn', course.unkept)
+  const keys = (): readonly Binding[] => {
+    if (own.question !== null) return KEYS.confirm
+    if (lesson.writing !== null) return KEYS.edit
+    if (typingAt !== null) return promptKeys(lesson, typingAt)
+    if (search !== null) return KEYS[search.isTyping ? 'search' : 'found']
+    return lessonKeys(lesson, current, enter.label, nextLesson?.title ?? null)
+  }
+  return (
+    <Frame
+      where={[`${number} ${title}`, ...(section === null || columns < 60 ? [] : [section])]}
+      status={search === null ? placeWords(lesson, page, columns) : matchWords(search, found)}
+      progress={progressLine(
+        counted.map((id) => (lesson.isDone(id) ? 'done' : 'open')),
+        Math.max(0, at),
+        columns,
+      )}
+      below={typingAt === null ? belowWords(lesson, page, columns) : promptWords(lesson, typingAt)}
+      keys={keys()}
+      notice={own.question === null ? (notice ?? lesson.message ?? unkept) : toned('warn', own.question)}
+      bar={
+        <>
+          <Lines lines={problem} />
+          {search?.isTyping === true && <Lines lines={[[...toned('you', ' / '), ...plain(search.query)]]} />}
+          {search?.isTyping === true && <Cursor x={3 + textWidth(search.query)} y={size.rows - 2} />}
+          {typingAt !== null && (
+            <PromptBar
+              prompt={prompt}
+              hints={promptHints(prompt, session, complete, { width: columns, height: hintHeight(size) })}
+            />
+          )}
+          {own.cursor !== null && <Cursor x={own.cursor.x} y={own.cursor.y + (isRoomy(size) ? 2 : 1)} />}
+        </>
+      }
+    >
+      <Box height={height}>
+        <Page
+          lines={page.rows.map((row) => {
+            const line = search === null ? row.line : withMatches(row, found, search.at)
+            return row.block === current?.id ? withHeavyBar(line) : line
+          })}
+          top={0}
+          width={width}
+          height={height}
+          margin={0}
+        />
+        {columns - width >= MARGIN_WIDTH && (
+          <LessonMargin
+            lesson={lesson}
+            course={course}
+            page={page}
+            width={Math.min(columns - width, 48)}
+            height={height}
+          />
+        )}
+      </Box>
+    </Frame>
+  )
+}
+
+function promptKeys(lesson: LessonModel, id: string): readonly Binding[] {
+  const isChallenge = lesson.state(id).cell.kind === 'challenge'
+  return labelled('prompt', isChallenge ? { submit: 'do this step' } : {})
+}
+
+/** At the right end of the title: `cell 4 of 23`. */
+function placeWords(lesson: LessonModel, page: LessonPage, columns: number): string {
+  const { counted } = lesson
+  const cells = count(counted.length, 'cell')
+  const done = counted.length - missingCells(lesson).length
+  if (page.current?.kind === 'end') return done === counted.length ? `all ${cells}` : `${done} of ${cells}`
+  const at = page.countedAt(counted)
+  return at < 0 ? cells : `${columns < 60 ? '' : 'cell '}${at + 1} of ${counted.length}`
+}
+
+/** In the lower rule: what is going on, or what lies below. */
+function belowWords(lesson: LessonModel, page: LessonPage, columns: number): string {
+  if (lesson.activity !== null) return lesson.activity
+  if (page.question !== null && page.isRead(page.question.id))
+    return columns < 60
+      ? 'it goes on after your answer'
+      : 'the lesson goes on when you have answered; n skips'
+  const hasSources = page.current?.kind === 'end' && !page.isRead('#sources')
+  return hasSources ? `below: ${count(lesson.lesson.sources.length, 'source')}` : ''
+}
+
+/** On which world the prompt works: `prompt: lost-answer, at 104 ms`. */
+function promptWords(lesson: LessonModel, id: string): string {
+  if (lesson.activity !== null) return lesson.activity
+  const { run } = lesson.kernel.notebook.session
+  const { cell } = lesson.state(id)
+  const name = nameOf(cell, cell.kind === 'challenge' ? 'this challenge' : 'this cell')
+  const time = run === null || lesson.world !== id ? '' : `, at ${run.worlds.at(-1)!.timeUs / 1000} ms`
+  return `prompt: ${name}${time}`
+}

@@ -1,0 +1,61 @@
+/** The margin of a lesson on a wide terminal, as in a printed textbook: its sections, and the words on this screen. */
+import { Box } from 'ink'
+import { useMemo } from 'react'
+import { lineText } from '../../../src/base/view.ts'
+import { glossaryOf, type Term } from '../../../src/lesson/glossary.ts'
+import { Lines } from '../../components/Frame.tsx'
+import type { Course } from '../../course/course.ts'
+import { lessonMargin } from '../../lines/lesson/lessonMargin.ts'
+import { sectionsOf } from '../../lines/lesson/pieces.ts'
+import type { LessonModel } from './lessonModel.ts'
+import type { LessonPage } from './lessonPage.ts'
+
+interface LessonMarginProps {
+  readonly lesson: LessonModel
+  readonly course: Course
+  readonly page: LessonPage
+  readonly width: number
+  readonly height: number
+}
+
+export function LessonMargin({ lesson, course, page, width, height }: LessonMarginProps) {
+  const { id } = lesson.lesson
+  const terms = useMemo(() => knownTerms(id, course), [id, course])
+  const { counted } = lesson
+  const { section, pieces, current } = page
+  const cell = current === null ? undefined : counted[page.countedAt(counted)]
+  const text = page.rows.map(({ line }) => lineText(line)).join('\n')
+  const done = counted.filter((id) => lesson.isDone(id)).join(' ')
+  // What is typed at the prompt changes nothing here.
+  const lines = useMemo(
+    () =>
+      lessonMargin(
+        {
+          sections: sectionsOf(pieces),
+          here: section,
+          counted,
+          current: cell,
+          done: done.split(' '),
+          text,
+          terms,
+        },
+        width - 3,
+        height,
+      ),
+    [done, pieces, section, counted, cell, text, terms, width, height],
+  )
+  return (
+    <Box flexDirection="column" width={width} height={height} paddingLeft={2}>
+      <Lines lines={lines} />
+    </Box>
+  )
+}
+
+/** The words that this lesson or one before it uses, the newest first. */
+function knownTerms(id: string, { lessons }: Course): readonly Term[] {
+  const ids = lessons.map((lesson) => lesson.id)
+  const at = (term: Term): number => ids.indexOf(term.lessons[0]!)
+  return glossaryOf(lessons)
+    .filter((term) => at(term) <= ids.indexOf(id))
+    .toSorted((a, b) => at(b) - at(a))
+}

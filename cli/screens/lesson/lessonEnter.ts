@@ -1,0 +1,74 @@
+/** enterAct: what Enter does in a lesson now, and the words for it in the footer. */
+import { nameOf } from '../../lines/lesson/cellParts.ts'
+import type { NextPlace } from '../../lines/lesson/lessonEnd.ts'
+import type { LessonModel } from './lessonModel.ts'
+import type { LessonPage } from './lessonPage.ts'
+import { missingCells } from './lessonSummary.ts'
+
+interface EnterAct {
+  readonly label: string
+  readonly act: () => void
+}
+
+interface EnterActs {
+  /** Where the learner can go on after the lesson. */
+  readonly next: readonly NextPlace[]
+  run(id: string): void
+  openPrompt(): void
+  goOn(place: NextPlace): void
+  back(): void
+  say(words: string): void
+}
+
+/** Nothing is run, opened or left before everything above it has been on the screen. */
+export function enterAct(lesson: LessonModel, page: LessonPage, acts: EnterActs): EnterAct {
+  const readOn = { label: 'read on', act: page.readOn }
+  const { current } = page
+  if (current === null || !page.isRead(current.id)) return readOn
+  // To read on here would carry the learner past the result.
+  if (lesson.running === current.id) return { label: 'wait for the result', act: () => {} }
+  if (lesson.isRunning) return readOn
+  switch (current.kind) {
+    case 'cell':
+      return cellAct(lesson, current.id, acts) ?? readOn
+    case 'fold':
+      if (page.isOpen(current.id)) return readOn
+      return { label: `open "${current.title}"`, act: () => page.toggle(current.id) }
+    case 'end':
+      return endAct(lesson, page, acts)
+  }
+}
+
+/** Null if nothing is left to do in the cell. */
+function cellAct(lesson: LessonModel, id: string, { run, openPrompt, say }: EnterActs): EnterAct | null {
+  const { cell, status, older } = lesson.state(id)
+  switch (cell.kind) {
+    case 'scenario':
+    case 'ts':
+      return status === 'done' && older === null ? null : { label: 'run', act: () => run(id) }
+    case 'claim':
+      return status === 'idle' ? { label: 'find out', act: () => run(id) } : null
+    case 'predict':
+      if (!lesson.isOpenQuestion(id)) return null
+      return {
+        label: 'answer',
+        act: () => say('Press the number of your answer, or n to skip the question.'),
+      }
+    case 'challenge': {
+      const goal = lesson.goal(id)
+      return goal?.done === true ? null : { label: goal === null ? 'begin' : 'go on', act: openPrompt }
+    }
+  }
+}
+
+function endAct(lesson: LessonModel, page: LessonPage, { next, goOn, back }: EnterActs): EnterAct {
+  const [missing] = missingCells(lesson)
+  if (missing !== undefined) {
+    const name = nameOf(lesson.state(missing).cell, 'the first that is left')
+    return { label: `go to ${name}`, act: () => page.showCell(missing) }
+  }
+  const [place] = next
+  return place === undefined
+    ? { label: 'back to the map', act: back }
+    : { label: `next: ${place.title}`, act: () => goOn(place) }
+}

@@ -1,0 +1,311 @@
+/** useLessonPage: which part of a lesson is on the screen, and which of its cells the keys are about. */
+import { useLayoutEffect, useMemo, useState } from 'react'
+import type { Line } from '../../../src/base/view.ts'
+import { isNamed, isRun, type PredictCell } from '../../../src/lesson/lesson.ts'
+import { type PageLook, pieceBlock } from '../../lines/lesson/pageBlocks.ts'
+import { END, type Piece, piecesOf, sectionOf, sectionsOf } from '../../lines/lesson/pieces.ts'
+import { type LineCache, Pages, type Place, type Row } from '../../lines/pages.ts'
+import type { LessonModel } from './lessonModel.ts'
+
+/** A piece that can be current. */
+export type Stop = Extract<Piece, { kind: 'cell' | 'fold' | 'end' }>
+
+/**
+ * What is to be seen. `from` is what was at the top before: the page moves no further than it takes. The place is worked out
+ * for every frame, so it is right when the output of a run arrives, and at every size.
+ */
+type Target =
+  /** This line at the top. */
+  | { readonly kind: 'top'; readonly place: Place }
+  /** The whole cell, or its beginning if it is too long. */
+  | { readonly kind: 'cell'; readonly id: string; readonly from: Place }
+  /** The last line of a cell. */
+  | { readonly kind: 'end'; readonly id: string; readonly from: Place }
+  /** What a cell gave, to its last line if that is possible. */
+  | { readonly kind: 'result'; readonly id: string; readonly from: Place }
+  | { readonly kind: 'line'; readonly place: Place; readonly from: Place }
+
+export interface LessonPage {
+  readonly pieces: readonly Piece[]
+  /** The line at the top. */
+  readonly top: Place
+  readonly rows: readonly Row[]
+  readonly current: Stop | null
+  /** The title of the section that is on the screen, or null before the first one. */
+  readonly section: string | null
+  /** The open question that ends the page, or null. */
+  readonly question: PredictCell | null
+  /** The width of the cells. */
+  readonly cellWidth: number
+  isOpen(fold: string): boolean
+  /** Whether any line of a piece is on the screen. */
+  isSeen(id: string): boolean
+  /** Whether a piece can be seen from its beginning to its end. */
+  isWhole(id: string): boolean
+  /** Whether nothing of a piece lies below the screen. */
+  isRead(id: string): boolean
+  linesOf(piece: Piece): readonly Line[]
+  readOn(): void
+  /** To the next piece that can be current, or the one before. */
+  step(by: 1 | -1): void
+  scroll(by: number): void
+  /** Scrolls by pages. */
+  turn(by: 1 | -1): void
+  toStart(): void
+  toEnd(): void
+  focus(id: string): void
+  showCell(id: string): void
+  /** Shows what a cell gives, now and when it has run. */
+  showResult(id: string): void
+  showLine(place: Place): void
+  /** Puts a line at the top. */
+  goTo(place: Place): void
+  toggle(fold: string): void
+  /** Shows what follows the questions that are still open. */
+  showAll(): void
+  /** The cell whose world a prompt at this place is about: the cell itself, the last one above it, or the first one on the page. */
+  worldAt(stop: Stop | null): string | null
+  /** Which of these cells is current or the last one above; -1 above all of them. */
+  countedAt(ids: readonly string[]): number
+}
+
+interface PageOptions {
+  readonly width: number
+  readonly height: number
+  /** Open questions do not end the page. */
+  readonly isWhole: boolean
+  /** The last part of the page. */
+  readonly end: (width: number, pieces: readonly Piece[]) => readonly Line[]
+}
+
+export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end }: PageOptions): LessonPage {
+  const { text, older } = lesson
+  const pieces = useMemo(() => piecesOf(text, older), [text, older])
+  const sections = useMemo(() => sectionsOf(pieces), [pieces])
+  const [cache] = useState<LineCache>(() => new Map())
+  const [target, see] = useState<Target>(() => ({ kind: 'top', place: lesson.place ?? BEGINNING }))
+  const [focus, setFocus] = useState(() => lesson.place?.focus ?? null)
+  const [open, setOpen] = useState<ReadonlySet<string>>(() => new Set())
+  const [skipped, setSkipped] = useState(() => questionsBefore(pieces, lesson.place))
+
+  const [known, setKnown] = useState(pieces)
+  if (known !== pieces) {
+    setKnown(pieces)
+    see(sameTarget(target, known, pieces))
+    if (focus !== null) setFocus(sameStop(focus, known, pieces))
+  }
+
+  const gate = isWhole ? -1 : openQuestionAt(pieces, lesson, skipped)
+  const shown = (gate < 0 ? pieces : pieces.slice(0, gate + 1)).filter(
+    ({ fold }) => fold === null || open.has(fold),
+  )
+  const look: PageLook = {
+    lesson: text,
+    version: lesson.edition,
+    isOpen: (fold) => open.has(fold),
+    look: (cell) => lesson.look(cell),
+    end: (room) => end(room, pieces),
+  }
+  const pages = new Pages(
+    shown.map((piece) => pieceBlock(piece, look)),
+    width,
+    cache,
+  )
+  const top = topFor(target, pages, height)
+  const stops = shown.filter((piece) => isStop(piece))
+  const rows = pages.rows(top, height)
+  const isSeen = (id: string): boolean => rows.some(({ block }) => block === id)
+  const isRead = (id: string): boolean => !pages.isAbove(pages.move(top, height - 1), lastTextLine(pages, id))
+  const current =
+    stops.find(({ id }) => id === focus && isSeen(id)) ??
+    stops.find(({ id }) => isSeen(id) && isRead(id)) ??
+    null
+
+  useLayoutEffect(() => {
+    lesson.place = { ...top, focus: current?.id ?? null }
+  })
+
+  const at = current === null ? -1 : stops.indexOf(current)
+  const isAboveTop = (id: string): boolean => pages.isAbove({ block: id, offset: 0 }, top)
+  const following = (current === null ? stops.find(({ id }) => !isAboveTop(id)) : stops[at + 1]) ?? null
+  const next = current !== null && !isRead(current.id) ? current : following
+  const isNextSeen = next !== null && isRead(next.id)
+  const gatePiece = pieces[gate]
+
+  const showCell = (id: string): void => {
+    setFocus(id)
+    see({ kind: 'cell', id, from: top })
+  }
+  const scroll = (by: number): void => see({ kind: 'top', place: pages.clamp(pages.move(top, by), height) })
+
+  return {
+    pieces,
+    top,
+    rows: withTitle(pages, rows),
+    current,
+    section: sectionOf(current?.id ?? top.block, sections),
+    question: gatePiece?.kind === 'cell' && gatePiece.cell.kind === 'predict' ? gatePiece.cell : null,
+    cellWidth: width - 1,
+    isOpen: (fold) => open.has(fold),
+    isSeen,
+    isWhole: (id) => isRead(id) && !isAboveTop(id),
+    isRead,
+    linesOf: (piece) => pages.linesOf(pieceBlock(piece, look)),
+    readOn() {
+      if (next === null) return
+      // One line is seen again, and the title of a cell may cover another one.
+      const page = pages.move(top, Math.max(1, height - 2))
+      const isNear = !pages.isAbove(pages.move(page, height - 1), lastTextLine(pages, next.id))
+      if (!isNear) return see({ kind: 'top', place: page })
+      setFocus(next.id)
+      if (!isNextSeen) see({ kind: 'end', id: next.id, from: top })
+    },
+    step(by) {
+      if (by < 0) {
+        const before = current === null ? stops.findLast(({ id }) => isAboveTop(id)) : stops[at - 1]
+        if (before !== undefined) showCell(before.id)
+        return
+      }
+      if (gatePiece !== undefined && (following === null || current?.id === gatePiece.id)) {
+        // Past an open question: what follows is drawn from now on.
+        setSkipped(new Set([...skipped, gatePiece.id]))
+        const after = pieces.slice(gate + 1).find((piece) => isStop(piece) && piece.fold === null)
+        if (after !== undefined) showCell(after.id)
+      } else if (following !== null) showCell(following.id)
+    },
+    scroll,
+    turn: (by) => scroll(by * Math.max(1, height - 2)),
+    goTo: (place) => see({ kind: 'top', place }),
+    toStart: () => see({ kind: 'top', place: BEGINNING }),
+    toEnd() {
+      const isThere = pages.has(END)
+      setFocus(isThere ? END : (gatePiece?.id ?? null))
+      see({ kind: 'top', place: isThere ? { block: END, offset: 0 } : pages.last })
+    },
+    focus: setFocus,
+    showCell,
+    showResult(id) {
+      setFocus(id)
+      see({ kind: 'result', id, from: top })
+    },
+    showLine(place) {
+      const piece = pieces.find(({ id }) => id === place.block)
+      if (piece !== undefined && piece.fold !== null) setOpen(new Set([...open, piece.fold]))
+      if (piece !== undefined && isStop(piece)) setFocus(piece.id)
+      see({ kind: 'line', place, from: top })
+    },
+    toggle(fold) {
+      const others = new Set(open)
+      if (!others.delete(fold)) others.add(fold)
+      setOpen(others)
+    },
+    showAll: () => setSkipped(new Set(pieces.map(({ id }) => id))),
+    worldAt(stop) {
+      const at = shown.findIndex(({ id }) => id === (stop?.id ?? top.block))
+      const worlds = shown.filter(
+        (piece) => piece.kind === 'cell' && (isRun(piece.cell) || piece.cell.kind === 'challenge'),
+      )
+      return (worlds.findLast((piece) => shown.indexOf(piece) <= at) ?? worlds[0])?.id ?? null
+    },
+    countedAt(ids) {
+      const at = pieces.findIndex(({ id }) => id === (current?.id ?? top.block))
+      return ids.indexOf(pieces.slice(0, at + 1).findLast(({ id }) => ids.includes(id))?.id ?? '')
+    },
+  }
+}
+
+const BEGINNING: Place = { block: '#intro', offset: 0 }
+
+function isStop(piece: Piece): piece is Stop {
+  return piece.kind === 'cell' || piece.kind === 'fold' || piece.kind === 'end'
+}
+
+/** The first question that is not answered, where nothing after it was done yet; -1 if there is none. */
+function openQuestionAt(pieces: readonly Piece[], lesson: LessonModel, skipped: ReadonlySet<string>): number {
+  const lastDone = pieces.findLastIndex((piece) => piece.kind === 'cell' && lesson.isDone(piece.id))
+  return pieces.findIndex(
+    (piece, i) =>
+      i > lastDone &&
+      piece.kind === 'cell' &&
+      piece.fold === null &&
+      piece.cell.kind === 'predict' &&
+      !skipped.has(piece.id),
+  )
+}
+
+/** The questions above the place where the learner was. */
+function questionsBefore(pieces: readonly Piece[], place: LessonModel['place']): ReadonlySet<string> {
+  const at = pieces.findIndex(({ id }) => id === place?.block)
+  const focus = pieces.findIndex(({ id }) => id === place?.focus)
+  return new Set(pieces.slice(0, Math.max(0, at, focus)).map(({ id }) => id))
+}
+
+/** The last line of a block that is not empty. */
+function lastTextLine(pages: Pages, id: string): Place {
+  const end = pages.endOf(id)
+  return { ...end, offset: Math.max(0, end.offset - 1) }
+}
+
+function topFor(target: Target, pages: Pages, height: number): Place {
+  if (target.kind === 'top') return pages.clamp(target.place, height)
+  const { from } = target
+  if (target.kind === 'line') {
+    const { place } = target
+    const isSeen = !pages.isAbove(place, from) && pages.isAbove(place, pages.move(from, height - 1))
+    return pages.clamp(isSeen ? from : pages.move(place, -Math.floor(height / 3)), height)
+  }
+  const { id } = target
+  const last = lastTextLine(pages, id)
+  const lowest = pages.move(last, 1 - height)
+  const moved = pages.isAbove(from, lowest) ? lowest : from
+  if (target.kind === 'end') return pages.clamp(moved, height)
+  const beginning = { block: id, offset: 0 }
+  const isTooLong = last.offset >= height
+  // The line before the result has the title of the cell.
+  const result = { block: id, offset: Math.max(0, pages.resultOf(id).offset - 1) }
+  const first = target.kind === 'result' && isTooLong ? result : beginning
+  return pages.clamp(pages.isAbove(first, moved) ? first : moved, height)
+}
+
+/** A cell whose first line is above the screen has it in the top row. */
+function withTitle(pages: Pages, rows: readonly Row[]): readonly Row[] {
+  const [first, ...others] = rows
+  if (first === undefined || first.block.startsWith('#') || first.offset === 0) return rows
+  if (first.offset >= lastTextLine(pages, first.block).offset) return rows
+  return [{ ...first, line: pages.rows({ block: first.block, offset: 0 }, 1)[0]!.line }, ...others]
+}
+
+/** The same place in another version of the lesson. */
+function sameTarget(target: Target, before: readonly Piece[], now: readonly Piece[]): Target {
+  const same = (place: Place): Place => ({ ...place, block: sameId(place.block, before, now) })
+  switch (target.kind) {
+    case 'top':
+      return { ...target, place: same(target.place) }
+    case 'line':
+      return { ...target, place: same(target.place), from: same(target.from) }
+    default:
+      return { ...target, id: sameId(target.id, before, now), from: same(target.from) }
+  }
+}
+
+/** The same piece, or the one above it if it is gone. */
+function sameStop(id: string, before: readonly Piece[], now: readonly Piece[]): string | null {
+  const isThere = (one: string): boolean => now.some((piece) => piece.id === one)
+  const at = before.findIndex((piece) => piece.id === id)
+  // A cell that was just added is in the new version only.
+  if (at < 0) return isThere(id) ? id : null
+  const stops = before.slice(0, at + 1).filter(isStop)
+  return stops.map((stop) => sameId(stop.id, before, now)).findLast(isThere) ?? null
+}
+
+/** The id of the piece that has the text of another one; some ids are only numbers. */
+function sameId(id: string, before: readonly Piece[], now: readonly Piece[]): string {
+  const piece = before.find((one) => one.id === id)
+  const text = piece === undefined ? null : textOf(piece)
+  return text === null ? id : (now.find((one) => textOf(one) === text)?.id ?? id)
+}
+
+function textOf(piece: Piece): string | null {
+  if (piece.kind === 'prose') return piece.markdown
+  return piece.kind === 'cell' && !isNamed(piece.id) ? piece.cell.source : null
+}

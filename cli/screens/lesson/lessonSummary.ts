@@ -1,0 +1,118 @@
+/** summaryOf: what a learner has done in a lesson, and where to go on. */
+import { count } from '../../../src/base/verdict.ts'
+import { type Line, plain } from '../../../src/base/view.ts'
+import { glossaryOf } from '../../../src/lesson/glossary.ts'
+import { cellsOf } from '../../../src/lesson/lesson.ts'
+import type { Course } from '../../course/course.ts'
+import type { Place } from '../../hooks/navigation.ts'
+import { nameOf } from '../../lines/lesson/cellParts.ts'
+import type { LessonSummary, NextPlace } from '../../lines/lesson/lessonEnd.ts'
+import { type Piece, sectionOf, sectionsOf } from '../../lines/lesson/pieces.ts'
+import { openingOf } from '../../lines/map/itemDetail.ts'
+import {
+  isDone,
+  isSameItem,
+  itemAfter,
+  type MapItem,
+  mapItems,
+  numberOf,
+  titleOf,
+  unitSummary,
+  unitsOf,
+} from '../../lines/map/mapItems.ts'
+import type { LessonModel } from './lessonModel.ts'
+
+export function summaryOf(lesson: LessonModel, course: Course, pieces: readonly Piece[]): LessonSummary {
+  const { title, id, unit } = lesson.lesson
+  const sections = sectionsOf(pieces)
+  const cells = pieces.flatMap((piece) => (piece.kind === 'cell' ? [piece.cell] : []))
+  const answered = cells.filter((cell) => cell.kind === 'predict' && lesson.state(cell.id).chosen !== null)
+  return {
+    title,
+    missing: missingCells(lesson).map((id) => {
+      const { cell } = lesson.state(id)
+      const kind = cell.kind === 'predict' ? 'question' : cell.kind === 'challenge' ? 'challenge' : 'run'
+      return nameOf(cell, `the ${kind} in "${sectionOf(id, sections) ?? title}"`)
+    }),
+    cells: lesson.counted.length,
+    broken: cells.flatMap((cell) => {
+      const goal = lesson.goal(cell.id)
+      if (cell.kind !== 'challenge' || goal?.done !== true) return []
+      return [`${cell.property} in ${goal.steps} ${goal.steps === 1 ? 'step' : 'steps'}`]
+    }),
+    claims: cells.flatMap((cell) => (cell.kind === 'claim' && lesson.isDone(cell.id) ? [cell.verdict] : [])),
+    predictions: answered.length,
+    surprises: surprisesIn(lesson).map((cell) => sectionOf(cell, sections) ?? title),
+    words: glossaryOf(course.lessons).flatMap(({ term, lessons }) => (lessons[0] === id ? [term] : [])),
+    next: nextPlaces(lesson, course),
+    unit: unitLines(unit, course),
+  }
+}
+
+/** The cells that count and are not done. */
+export function missingCells(lesson: LessonModel): readonly string[] {
+  return lesson.counted.filter((id) => !lesson.isDone(id))
+}
+
+/** The predictions that turned out otherwise. */
+export function surprisesIn(lesson: LessonModel): readonly string[] {
+  return cellsOf(lesson.text).flatMap((cell) => {
+    const { chosen } = lesson.state(cell.id)
+    return cell.kind === 'predict' && chosen !== null && !cell.answers[chosen]!.right ? [cell.id] : []
+  })
+}
+
+/**
+ * The open exercises of a lesson, then the next open lesson. If all lessons are done, this is the next open exercise; if those
+ * are done too, the lesson that follows.
+ */
+export function nextPlaces({ lesson: { id } }: LessonModel, course: Course): readonly NextPlace[] {
+  const here = { kind: 'lesson', id } as const
+  const items = mapItems(course)
+  const exercises = items.filter(
+    (item) => item.kind === 'exercise' && item.lesson?.id === id && !isDone(item),
+  )
+  const lessons = items.filter(({ kind }) => kind === 'lesson')
+  const others = items.filter((item) => !exercises.includes(item))
+  const next =
+    itemAfter(lessons, here) ??
+    itemAfter(others, here) ??
+    lessons[lessons.findIndex((item) => isSameItem(item, here)) + 1]
+  return [...exercises, ...(next === undefined ? [] : [next])].map(placeOf)
+}
+
+/** The lesson that follows, whatever the learner has done. */
+export function followingLesson({ lesson }: LessonModel, { lessons }: Course): Place | null {
+  const following = lessons[lessons.findIndex(({ id }) => id === lesson.id) + 1]
+  return following === undefined ? null : { kind: 'lesson', id: following.id }
+}
+
+function placeOf(item: MapItem): NextPlace {
+  const isLesson = item.kind === 'lesson'
+  return {
+    kind: item.kind,
+    id: item.id,
+    title: isLesson ? `${numberOf(item)} ${titleOf(item)}` : `the exercise ${titleOf(item)}`,
+    size: isLesson ? `${item.lesson.minutes} min` : `${item.exercise.checks.length} checks`,
+    says: openingOf(item).slice(0, 2).join(' '),
+  }
+}
+
+/** How much of a unit is done; once all its lessons are, also what its claims came to. */
+function unitLines(name: string, course: Course): Line[] {
+  const unit = unitsOf(mapItems(course)).find((one) => one.name === name)
+  if (unit === undefined) return []
+  const lessons = unit.items.filter((item) => item.kind === 'lesson')
+  if (!lessons.every(isDone)) return [unitSummary(unit)]
+  const claims = lessons.flatMap(({ lesson }) => cellsOf(lesson).filter((cell) => cell.kind === 'claim'))
+  const wrong = claims.filter(({ verdict }) => verdict === 'false').length
+  const judged = `${count(claims.length, 'claim')} judged, ${wrong} of them false`
+  const open = course.lessons.filter(({ id }) => course.progress.lessons[id]?.finished !== true)
+  return [
+    unitSummary(unit),
+    plain(`${name} is complete: ${judged}.`),
+    ...(open.length === 0
+      ? [plain(`You have done all ${count(course.lessons.length, 'lesson')} of the course.`)]
+      : []),
+  ]
+}

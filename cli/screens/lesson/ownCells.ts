@@ -1,0 +1,151 @@
+/** useOwnCells: the learner's own texts in a lesson. They change a cell here or in the editor, add one, or take it back. */
+import { useState } from 'react'
+import { toned } from '../../../src/base/view.ts'
+import { isRun } from '../../../src/lesson/lesson.ts'
+import type { Language } from '../../../src/notebook/keptNotebook.ts'
+import type { Course } from '../../course/course.ts'
+import { everyAction, useKeys, useLend } from '../../hooks/keys.tsx'
+import type { Say } from '../../hooks/notice.ts'
+import { boxCursor } from '../../lines/lesson/cells.ts'
+import { OLDER } from '../../lines/lesson/pieces.ts'
+import { inserted, pressedBox, type TextBox } from '../../lines/lesson/textBox.ts'
+import type { LessonModel } from './lessonModel.ts'
+import type { LessonPage } from './lessonPage.ts'
+
+interface OwnCells {
+  /** What is asked before something is removed, or null. */
+  readonly question: string | null
+  /** The cursor in the text that is written, counted from the first row of the page; null if it cannot be seen. */
+  readonly cursor: { readonly x: number; readonly y: number } | null
+  change(): void
+  changeInEditor(): void
+  add(language: Language): void
+  remove(): void
+}
+
+export function useOwnCells(
+  lesson: LessonModel,
+  page: LessonPage,
+  course: Course,
+  run: (id: string) => void,
+  say: Say,
+): OwnCells {
+  const lend = useLend()
+  const [removing, setRemoving] = useState<Removal | null>(null)
+  const { writing } = lesson
+  const { current } = page
+
+  const write = (change: (box: TextBox) => TextBox): void => {
+    if (writing === null) return
+    const box = change(writing.box)
+    lesson.write({ ...writing, box })
+    page.showLine({ block: writing.id, offset: boxCursor(box, page.cellWidth).y })
+  }
+  useKeys(
+    'edit',
+    {
+      ...everyAction('edit', (key) => write((box) => pressedBox(box, key))),
+      leave: () => lesson.finishWriting(),
+      runIt() {
+        lesson.finishWriting()
+        if (writing !== null && lesson.book.textOf(writing.id) !== null) run(writing.id)
+      },
+      pageUp: () => page.turn(-1),
+      pageDown: () => page.turn(1),
+    },
+    {
+      isActive: writing !== null,
+      typed: (text) => write((box) => inserted(box, text)),
+      pasted: (text) => write((box) => inserted(box, text)),
+    },
+  )
+  useKeys(
+    'confirm',
+    {
+      yes() {
+        setRemoving(null)
+        removing?.remove()
+      },
+      no: () => setRemoving(null),
+    },
+    { isActive: removing !== null },
+  )
+
+  const changeable = (): string | null => {
+    if (current !== null && lesson.book.textOf(current.id) !== null) return current.id
+    say(toned('warn', 'Only runs can be changed. o adds a cell of your own below this one.'))
+    return null
+  }
+  const begin = (id: string): void => {
+    lesson.beginWriting(id)
+    page.focus(id)
+    page.showLine({ block: id, offset: 1 })
+  }
+  const at = writing === null ? null : boxCursor(writing.box, page.cellWidth)
+  const row = page.rows.findIndex(({ block, offset }) => block === writing?.id && offset === at?.y)
+
+  return {
+    question: removing?.question ?? null,
+    cursor: at === null || row < 0 ? null : { x: at.x, y: row },
+    change() {
+      const id = changeable()
+      if (id !== null) begin(id)
+    },
+    changeInEditor() {
+      const id = changeable()
+      const seen = id === null ? null : lesson.book.textOf(id)
+      if (id === null || seen === null) return
+      void lend(() => {
+        const edited = course.editText(seen, `.${lesson.book.languageOf(id)}`)
+        if (edited.kind === 'problem') say(toned('warn', edited.says))
+        else lesson.book.setText(id, edited.text, seen)
+      })
+    },
+    add(language) {
+      // What follows an open question is not on the page.
+      if (current !== null && current.id === page.question?.id)
+        return say(toned('warn', 'Answer the question first, or skip it with n: your cell stands below it.'))
+      if (current === null || current.kind === 'fold')
+        return say(
+          toned('warn', 'Your cell stands below another one, and none is chosen: n goes to the next.'),
+        )
+      begin(lesson.book.add(current.kind === 'cell' ? current.id : '', language))
+    },
+    remove() {
+      const removal = removalOf(lesson, current, run)
+      if (removal === null)
+        say(toned('warn', 'This is the text of the lesson: there is nothing of yours to remove.'))
+      else setRemoving(removal)
+    },
+  }
+}
+
+/** Something of the learner that can be removed, and what to ask before that. */
+interface Removal {
+  readonly question: string
+  remove(): void
+}
+
+function removalOf(
+  lesson: LessonModel,
+  current: LessonPage['current'],
+  run: (id: string) => void,
+): Removal | null {
+  if (current?.id === OLDER)
+    return {
+      question: 'Forget all that belongs to an older text of this lesson?',
+      remove: () => lesson.book.forgetOlder(),
+    }
+  if (current?.kind !== 'cell') return null
+  const { id, cell } = current
+  if (isRun(cell) && cell.own !== null)
+    return {
+      question:
+        cell.own === 'scratch'
+          ? 'Remove this cell of yours?'
+          : "Take the lesson's text again? Yours is gone then.",
+      remove: () => lesson.book.remove(id),
+    }
+  if (lesson.typed(id).length === 0) return null
+  return { question: 'Remove the lines that you typed under this cell?', remove: () => run(id) }
+}
