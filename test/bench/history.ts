@@ -6,9 +6,9 @@ import { linearizable } from '../../src/history/linearizable.ts'
 import { keyValue } from '../../src/history/models.ts'
 import { type HistoryEvent, historyOfEvents } from '../../src/history/read.ts'
 import { isolated } from '../../src/history/transactions/isolated.ts'
-import { type Contention, contendedTransactions } from '../history/contendedTransactions.ts'
 import { randomEvents } from '../history/random.ts'
-import { randomTransactions } from '../history/randomTransactions.ts'
+import { type Contention, contendedTransactions } from '../history/transactions/contendedTransactions.ts'
+import { randomTransactions } from '../history/transactions/randomTransactions.ts'
 import { type Figures, heldBytes, peakBytes, timed } from './measure.ts'
 
 export const historyRows: { readonly [name: string]: () => Figures } = {

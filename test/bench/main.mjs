@@ -19,7 +19,7 @@ const bundle = `${root}.build/bench.mjs`
 await freshen()
 await build({
   absWorkingDir: root,
-  entryPoints: [asBugs ? 'test/bench/bugs.ts' : 'test/bench/rows.ts'],
+  entryPoints: [asBugs ? 'test/flaws/bugs.ts' : 'test/bench/rows.ts'],
   outfile: bundle,
   bundle: true,
   platform: 'node',

@@ -27,10 +27,10 @@ import {
   takeLesson,
 } from '../../src/index.ts'
 import { packageRoot } from '../../src/packageRoot.ts'
+import { Terminal } from '../e2e/terminal.ts'
 import { filesUnder, readText } from '../house/source.ts'
 import { typeCheck } from '../library/typeCheck.ts'
 import { testInWhole } from '../sample.ts'
-import { Terminal } from '../terminal/terminal.ts'
 
 const HERE = 'test/compatible'
 const home = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-compatible-')))

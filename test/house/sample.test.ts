@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { sampled } from '../../.vitest.config.ts'
 import { parseLesson } from '../../src/lesson/parseLesson.ts'
-import { sampleLesson } from '../course/sampleLesson.ts'
+import { sampleLesson } from '../content/sampleLesson.ts'
 import { sampleOf, someOf, testSampled } from '../sample.ts'
 import { filesUnder, readText } from './source.ts'
 

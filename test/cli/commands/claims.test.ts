@@ -1,0 +1,99 @@
+/** `claims`: what a run proves is said to be proven, and what it does not is not. */
+import { spawnSync } from 'node:child_process'
+import { fileURLToPath } from 'node:url'
+import { describe, expect, test } from 'vitest'
+import { claimRows } from '../../../cli/commands/lesson/claims.ts'
+import { newKernel } from '../../../cli/course/newSession.ts'
+import { parseLesson } from '../../../src/lesson/parseLesson.ts'
+import { CellRunner } from '../../../src/notebook/claims/cellRunner.ts'
+
+const PROGRAM = fileURLToPath(new URL('../../../cli/splitbrain.cjs', import.meta.url))
+
+function claims(...words: readonly string[]): { code: number | null; out: string; err: string } {
+  const done = spawnSync(process.execPath, [PROGRAM, 'claims', ...words], { encoding: 'utf8' })
+  return { code: done.status, out: done.stdout, err: done.stderr }
+}
+
+/** A lesson whose one claim asks the same run for both verdicts. */
+const lessonOn = (more = '') =>
+  parseLesson(
+    '90-court.md',
+    `---
+title: Court
+unit: Tools
+minutes: 5
+---
+
+Read on.${more}
+
+\`\`\`scenario id=search
+cluster tcommit
+explore AC1 timeouts=any
+----
+\`\`\`
+
+\`\`\`claim id=COURT-1 verdict=false literal=search:AC1 fixed=search:AC1
+"It never holds."
+\`\`\`
+`,
+  )
+
+describe('one lesson', () => {
+  test('prints a sentence for each flaw that breaks a proof, and progress on standard error', () => {
+    const { code, out, err } = claims('first-faults')
+    expect([code, err]).toEqual([0, '1 of 1  first-faults  2 of 2 proven\n'])
+    expect(out).toBe(`MS-4  True. "Distributed systems can be complex and hard to manage."
+  Proven in first-faults. With a flaw the proof fails, as it should:
+  - The cell "careful" breaks EffectOnce if the bank books every request that
+    arrives (rule.isNew=always).
+
+MS-9  True. "Calls must be traced to the concrete service, and the whole system
+  monitored."
+  Proven in first-faults. With a flaw the proof fails, as it should:
+  - The cell "named" breaks Attributed if the books do not say which payment was
+    booked (rule.reference=none).
+
+`)
+  })
+
+  test('as JSON, by its number', () => {
+    const { claims: rows } = JSON.parse(claims('01', '--json').out)
+    expect(rows.map(({ id, home, proven }: { [key: string]: unknown }) => [id, home, proven])).toEqual([
+      ['MS-4', 'first-faults', true],
+      ['MS-9', 'first-faults', true],
+    ])
+  })
+
+  test('that does not exist', () => {
+    expect(claims('nope')).toEqual({
+      code: 2,
+      out: '',
+      err: 'splitbrain: no lesson is called "nope"\nnpx splitbrain lessons lists them all\n',
+    })
+  })
+})
+
+test('a claim is not proven by a run that came out otherwise', async () => {
+  const lesson = lessonOn()
+  const other = lessonOn(' COURT-1 is told elsewhere.')
+  const runner = new CellRunner(newKernel, 1)
+  const rows = await claimRows(lesson, [lesson, { ...other, id: 'elsewhere' }], (one, cell) =>
+    runner.run(one, cell),
+  )
+  runner.close()
+  expect(rows).toEqual([
+    {
+      id: 'COURT-1',
+      verdict: 'false',
+      statement: '"It never holds."',
+      home: 'court',
+      lessons: ['court', 'elsewhere'],
+      cells: ['search'],
+      proven: false,
+      missing: ['literal: the cell search should give AC1 broken, but it gave held'],
+      flaws: [],
+      noFlaw: null,
+      at: '90-court.md:15',
+    },
+  ])
+})

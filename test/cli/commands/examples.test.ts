@@ -1,0 +1,118 @@
+/**
+ * The worked examples of lessons/README.md and exercises/README.md do what the pages say, from nothing to audited; and so
+ * does an exercise that is made from a protocol.
+ */
+import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import type { Io } from '../../../cli/commands/command.ts'
+import { bundleProtocol } from '../../../cli/commands/new/bundleProtocol.ts'
+import { exerciseFromProtocol } from '../../../cli/commands/new/newFromProtocol.ts'
+import { probeProtocol } from '../../../cli/commands/new/probeProtocol.ts'
+import { exerciseFiles } from '../../../cli/commands/new/templates/exercise.ts'
+import { filesFromProtocol } from '../../../cli/commands/new/templates/fromProtocol.ts'
+import { newNotebook } from '../../../cli/course/newSession.ts'
+import { audit } from '../../../src/exercise/audit/audit.ts'
+import { loadExercise } from '../../../src/exercise/loadExercise.ts'
+import { headingsOf } from '../../../src/lesson/headings.ts'
+import { parseLesson } from '../../../src/lesson/parseLesson.ts'
+import { rewrite } from '../../../src/notebook/rewrite.ts'
+import { packageRoot } from '../../../src/packageRoot.ts'
+import { protocols } from '../../../src/protocols/index.ts'
+import { testInWhole } from '../../sample.ts'
+
+// Inside the clone, so that the checks find Vitest.
+const course = mkdtempSync(join(packageRoot(), '.build', 'examples-'))
+afterAll(() => rmSync(course, { recursive: true, force: true }))
+
+const page = ['lessons', 'exercises']
+  .map((folder) => readFileSync(join(packageRoot(), folder, 'README.md'), 'utf8'))
+  .join('\n')
+const examples = new Map(
+  [...page.matchAll(/<!-- example: (.+?) -->\n(`{3,4})\w*\n([\s\S]*?)\n\2\n/g)].map(([, name, , text]) => [
+    name!,
+    `${text!}\n`,
+  ]),
+)
+const example = (name: string) => examples.get(name) ?? expect.unreachable(`no example ${name}`)
+const LESSON = '14-tickets.md'
+
+function write(folder: string, files: { readonly [path: string]: string }): void {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), text)
+  }
+}
+
+const lesson = parseLesson(LESSON, example(`lessons/${LESSON}`))
+const lessons = [{ ...lesson, headings: headingsOf(lesson) }]
+
+test('the lesson prints what is written, and its claim is proven', () => {
+  const text = example(`lessons/${LESSON}`)
+  const notebook = newNotebook(parseLesson(LESSON, text))
+  notebook.runAll()
+  expect(rewrite(text, notebook)).toBe(text)
+  expect(text.split('\n').filter((line) => line.length > 110)).toEqual([])
+  const claims = notebook.cells.filter(({ cell }) => cell.kind === 'claim')
+  expect(claims.map(({ unproven }) => unproven)).toEqual([[]])
+  const broken = text.replace('fixed=careful', 'fixed=carful')
+  const [said] = /14-tickets\.md:\d+: claim [^`]+/.exec(page)!
+  expect(() => parseLesson(LESSON, broken)).toThrow(said.replace(/\s+/g, ' '))
+})
+
+testInWhole(
+  'the exercise, with one check and one wrong answer more, is audited',
+  { timeout: 300_000 },
+  async () => {
+    const home = join(course, '14-tickets')
+    write(home, exerciseFiles({ name: '14-tickets', slug: 'tickets', title: 'Tickets' }))
+    appendFileSync(
+      join(home, 'hidden/checks.test.ts'),
+      example('exercises/14-tickets/hidden/checks.test.ts, at its end'),
+    )
+    appendFileSync(join(home, 'hidden/wrong.md'), example('exercises/14-tickets/hidden/wrong.md, at its end'))
+    const { problems, wrong, right, start, solution } = await audit(loadExercise(home), {
+      lessons,
+      workers: 2,
+    })
+    expect(problems).toEqual([])
+    const printed = example('what it prints')
+    for (const { name, expected } of wrong)
+      expect(printed).toMatch(new RegExp(`^✓ {2}${name.replace('.ts', '')} +${expected}$`, 'm'))
+    expect(printed).toContain(
+      `${start}  ${solution}    ${wrong.length} of ${wrong.length}        ${right.length} of ${right.length}`,
+    )
+  },
+)
+
+testInWhole('an exercise that is made from a protocol passes its audit', { timeout: 600_000 }, async () => {
+  const protocol = protocols.find(({ name }) => name === 'two-generals')!
+  const subject = { name: '15-tickets', slug: 'tickets', title: 'Tickets' }
+  const { files } = await exerciseFromProtocol({ err: () => {} } as unknown as Io, subject, protocol)
+  const home = join(course, subject.name)
+  write(home, files)
+  const exercise = loadExercise(home)
+  const { problems, advice, start, solution, wrong } = await audit(exercise, { lessons, workers: 2 })
+  expect({ problems, advice, start, solution }).toEqual({
+    problems: [],
+    advice: [],
+    start: 'failed',
+    solution: 'passed',
+  })
+  expect(wrong.map(({ expected }) => expected).sort()).toEqual(exercise.checks.map(({ name }) => name).sort())
+})
+
+test('a solution that is made from a protocol names no file of its author', async () => {
+  const solution = await bundleProtocol(protocols.find(({ name }) => name === 'two-generals')!, 65_536)
+  expect(solution).toContain('defineNode(')
+  expect(solution).not.toMatch(/^\/\/ .*(?:\.ts|stubs)$/m)
+})
+
+test.each([
+  ['that announces nothing', 'replicated-register'],
+  ['that begins by itself', 'commit-recovery'],
+])('checks can be made from a protocol %s', (_, name) => {
+  const behavior = probeProtocol(protocols.find((one) => one.name === name)!)!
+  const files = filesFromProtocol({ slug: 'tickets', title: 'Tickets', behavior, solution: null })
+  expect(files['hidden/checks.test.ts']).toContain("test('")
+})

@@ -1,0 +1,43 @@
+/** The report of `simulate --exec` on a machine that was too busy for a fair verdict. */
+import { expect, test } from 'vitest'
+import { execReportToJson } from '../../../cli/commands/run/simulateExecReport.ts'
+import type { ForeignOptions, ForeignReport } from '../../../src/maelstrom/foreignRun.ts'
+
+const options: ForeignOptions = {
+  command: './node',
+  nodes: 2,
+  workload: 'broadcast',
+  faults: [],
+  seed: 1,
+  forMs: 1000,
+  rate: 100,
+  patienceMs: 1000,
+  settleMs: 1000,
+}
+const report: ForeignReport = {
+  verdict: { kind: 'broken', property: 'EventualSet', why: 'n1 never shows 7', witness: [] },
+  misdeed: null,
+  history: [],
+  refused: 0,
+  errors: {},
+  faults: [],
+  changes: { wanted: 0, done: 0 },
+  messages: { arrived: 0, lost: 0, astray: 0, services: 0 },
+  spread: null,
+  lateMs: 2400,
+  astrayTo: null,
+  silent: [],
+  nodes: [],
+  ms: 2000,
+}
+const hintOf = (some: Partial<ForeignReport>) => execReportToJson(options, { ...report, ...some }).hint
+
+test('where messages came late, a broken property may be the fault of the machine', () => {
+  expect(hintOf({})).toMatch(/^This machine was busy: a message arrived 2\.40 s late\. Try a lower --rate /)
+  expect(hintOf({ lateMs: 40 })).toBeNull()
+  expect(hintOf({ verdict: { kind: 'held', property: 'EventualSet', operations: 1 } })).toBeNull()
+})
+
+test('that nodes have other names explains more than a busy machine', () => {
+  expect(hintOf({ astrayTo: 'n0' })).toContain('use --node-count 2')
+})

@@ -1,0 +1,63 @@
+/** `class`, `export` and `learn --present` as an instructor types them. */
+import { spawnSync } from 'node:child_process'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { afterAll, expect, test } from 'vitest'
+import { NO_PROGRESS, progressText, withExercise } from '../../../src/workspace/progress.ts'
+
+const PROGRAM = fileURLToPath(new URL('../../../cli/splitbrain.cjs', import.meta.url))
+const folder = mkdtempSync(join(tmpdir(), 'splitbrain-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+function splitbrain(...words: readonly string[]): { code: number | null; out: string; err: string } {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [PROGRAM, ...words], {
+    cwd: folder,
+    encoding: 'utf8',
+    env: { ...process.env, HOME: folder, SPLITBRAIN_WORKSPACE: join(folder, 'workspace') },
+  })
+  return { code: status, out: stdout, err: stderr }
+}
+
+test('class prints a table, writes a page without names, and names a damaged file', () => {
+  const result = { checks: 19, failing: 'votes yes when it can', hints: 1, gaveUp: true }
+  const progress = progressText(withExercise(NO_PROGRESS, 'two-phase-commit', result))
+  mkdirSync(join(folder, 'hw'))
+  writeFileSync(join(folder, 'hw', 'jane.json'), progress)
+  writeFileSync(join(folder, 'hw', 'bob.json'), progress.slice(0, 99))
+
+  const { code, out, err } = splitbrain('class', 'hw', '--output', 'page.html')
+  expect([code, err]).toEqual([0, 'bob, bob.json: it is damaged, or it is no progress\nwrote page.html\n'])
+  expect(out).toMatch(/^The progress of 1 student\.$/m)
+  expect(out).toMatch(/^09 Two-phase commit, tried by 1 +- +1 +1 +1$/m)
+  expect(out).toMatch(/^ {2}votes yes when it can +- +1 +1 +1$/m)
+  const page = readFileSync(join(folder, 'page.html'), 'utf8')
+  expect(page).toContain('<th scope="row">votes yes when it can</th><td>0</td><td>1</td><td>1</td><td>1</td>')
+  expect(page).not.toMatch(/jane|bob/)
+
+  const { exercises, problems } = JSON.parse(splitbrain('class', 'hw', '--json').out)
+  expect(exercises).toMatchObject([{ id: 'two-phase-commit', tried: 1, stuck: 1, gaveUp: 1, hints: 1 }])
+  expect(problems).toEqual([{ student: 'bob', file: 'bob.json', why: 'it is damaged, or it is no progress' }])
+})
+
+test.each([
+  [['class', 'nowhere'], 'there is no such folder or file'],
+  [['export'], 'npx splitbrain export --all'],
+  [['export', '01', '--all'], 'leave out the name of the lesson'],
+  [['export', '--all', '--to', 'md'], 'leave out --to, or name one lesson'],
+  [['learn', '01', '--present'], 'npx splitbrain learn first-faults --plain'],
+])('%j is usage, and says what to write', (words, says) => {
+  const { code, out, err } = splitbrain(...words)
+  expect([code, out]).toEqual([2, ''])
+  expect(err).toContain(says)
+})
+
+test('a lesson is exported as a notebook, and as a sheet', () => {
+  expect(splitbrain('export', '01', '--to', 'ipynb', '--output', '01.ipynb').code).toBe(0)
+  expect(JSON.parse(readFileSync(join(folder, '01.ipynb'), 'utf8'))).toMatchObject({ nbformat: 4 })
+  const { code, out } = splitbrain('export', '01', '--to', 'md', '--without-answers')
+  expect(code).toBe(0)
+  expect(out).toContain('## Your tasks')
+  expect(existsSync(join(folder, 'workspace'))).toBe(false)
+})

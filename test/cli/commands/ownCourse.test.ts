@@ -1,0 +1,200 @@
+/** A course of one's own, from an empty folder to an audit that finds nothing, with the commands that an instructor types. */
+import { spawn, spawnSync } from 'node:child_process'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { hostname, tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { packageRoot } from '../../../src/packageRoot.ts'
+import { typeCheck } from '../../library/typeCheck.ts'
+
+const home = mkdtempSync(join(tmpdir(), 'splitbrain-course-'))
+const course = join(home, 'distributed-systems')
+const workspace = join(home, 'workspace')
+afterAll(() => rmSync(home, { recursive: true, force: true }))
+
+function splitbrain(line: string, input = ''): { code: number | null; out: string; err: string } {
+  const { CI: _, FORCE_COLOR: __, ...env } = process.env
+  const done = spawnSync(process.execPath, [join(packageRoot(), 'cli/splitbrain.cjs'), ...line.split(' ')], {
+    input,
+    cwd: home,
+    encoding: 'utf8',
+    env: { ...env, HOME: home, SPLITBRAIN_WORKSPACE: workspace },
+  })
+  return { code: done.status, out: done.stdout, err: done.stderr }
+}
+
+beforeAll(() => {
+  for (const line of [
+    'new course distributed-systems',
+    'init --course distributed-systems',
+    'new protocol ticket-server',
+    'new lesson tickets --protocol ticket-server',
+    'new exercise tickets',
+  ])
+    expect(splitbrain(line)).toMatchObject({ code: 0, err: '' })
+}, 120_000)
+
+test('the lesson is in the course, with its exercise, and the claim of its protocol', () => {
+  const { lessons } = JSON.parse(splitbrain('lessons --json').out) as { lessons: readonly object[] }
+  expect(lessons).toMatchObject([
+    { id: 'first-faults' },
+    { id: 'tickets', exercises: ['tickets'], claims: ['TICKETS-1'] },
+  ])
+  expect(splitbrain('lessons --course splitbrain').out).toContain('two-phase-commit')
+})
+
+test('the audit finds nothing in the lesson, and each mistake in it later', { timeout: 120_000 }, () => {
+  expect(splitbrain('audit --lessons').code).toBe(0)
+  const [name] = readdirSync(join(course, 'lessons')).filter((file) => file.endsWith('-tickets.md'))
+  const file = join(course, 'lessons', name!)
+  const text = readFileSync(file, 'utf8')
+  writeFileSync(file, text.replace('```predict', '```predikt').replace('was given twice', 'was lost'))
+  const { code, out } = splitbrain('audit tickets --lessons --json')
+  const [{ issues }] = (JSON.parse(out) as { lessons: [{ issues: { rule: string; advice: boolean }[] }] })
+    .lessons
+  expect([code, issues.filter(({ advice }) => !advice).map(({ rule }) => rule)]).toEqual([
+    1,
+    ['cell kind', 'output'],
+  ])
+  expect(splitbrain('audit tickets --update').code).toBe(1)
+  writeFileSync(file, readFileSync(file, 'utf8').replace('```predikt', '```predict'))
+  expect(readFileSync(file, 'utf8')).toBe(text)
+})
+
+test('a protocol runs on every thread, and cannot leave the sandbox', () => {
+  const search = 'explore ticket-server Unique --crashes 1 --json --after'.split(' ')
+  expect(splitbrain(`${search.join(' ')} request`).code).toBe(2)
+  const story =
+    'cluster ticket-server rule.force=never\nrequest ann n1 take\nrequest bob n1 take\nexplore Unique crashes=1\n'
+  expect(splitbrain('repl', story).out).toContain('Unique  broken in 3 steps')
+  const evil = join(course, 'protocols', 'evil.ts')
+  writeFileSync(
+    evil,
+    "import { readFileSync } from 'node:fs'\nexport const text = readFileSync('course.yaml', 'utf8')\n",
+  )
+  expect(splitbrain('lessons').err).toContain('protocols/evil.ts:1:30: "node:fs" cannot be imported')
+  writeFileSync(evil, 'export const found = process.env\n')
+  expect(splitbrain('lessons').err).toContain('protocols/evil.ts: process is not available here')
+  const own = readFileSync(join(course, 'protocols', 'ticketServer.ts'), 'utf8')
+  writeFileSync(evil, own.replace("'ticket-server'", "'other'").replace("to: 'server'", "to: 'sever'"))
+  expect(splitbrain('lessons').err).toContain(
+    'protocols/evil.ts: the request take of other goes to "sever", which is no role; there are server',
+  )
+  writeFileSync(evil, own.replace("'ticket-server'", "'other'").replace("name: 'Unique',", ''))
+  expect(splitbrain('lessons').err).toContain('protocols/evil.ts: a property of other has no name')
+  rmSync(evil)
+})
+
+test('what a protocol throws is told with its line, by nodes and by properties', () => {
+  const ours = readFileSync(join(course, 'protocols', 'ticketServer.ts'), 'utf8').replaceAll(
+    'ticket-server',
+    'faulty',
+  )
+  const lineOf = (text: string) => ours.split('\n').findIndex((line) => line.includes(text)) + 1
+  const file = join(course, 'protocols', 'faulty.ts')
+  const said = (from: string, to: string) => {
+    writeFileSync(file, ours.replace(from, to))
+    const { out, err } = splitbrain('simulate faulty')
+    return (out + err).replace(/\s+/g, ' ')
+  }
+  const [start, see] = ["ctx.disk.read<number>('given')", 'fold.given.includes(number)']
+  expect(said(start, "ctx.disc.read<number>('given')")).toContain(`(protocols/faulty.ts:${lineOf(start)})`)
+  expect(said(see, 'fold.gven.includes(number)')).toContain(`(protocols/faulty.ts:${lineOf(see)})`)
+  rmSync(file)
+})
+
+test('answers and progress of two courses are apart', () => {
+  expect(splitbrain('init').code).toBe(0)
+  const [own] = readdirSync(join(workspace, 'courses'))
+  expect(own).toMatch(/^distributed-systems-\w{4}$/)
+  expect(existsSync(join(workspace, 'courses', own!, 'answers/tickets/start.ts'))).toBe(true)
+  expect(splitbrain('status --json').out).toContain(join(workspace, 'courses', own!))
+  expect(JSON.parse(splitbrain('status --json --course splitbrain').out)).toMatchObject({ workspace })
+  expect(existsSync(join(workspace, 'answers'))).toBe(false)
+})
+
+test('a damaged setting is named, and the answers of another course are not shown instead', () => {
+  const setting = join(workspace, 'course.json')
+  const text = readFileSync(setting, 'utf8')
+  writeFileSync(setting, text.slice(0, 20))
+  expect(splitbrain('status')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('course.json is damaged'),
+  })
+  expect(splitbrain('status --course splitbrain').code).toBe(0)
+  expect(splitbrain('init --course distributed-systems').code).toBe(0)
+  expect(readFileSync(setting, 'utf8')).toBe(text)
+})
+
+test('an unknown name is told with the course, and where the lesson is', () => {
+  expect(splitbrain('learn nope').err).toContain(
+    'no lesson of the course "Distributed systems" is called "nope"',
+  )
+  expect(splitbrain('learn cap').err).toContain(
+    'it comes with splitbrain: add it to "lessons" in course.yaml',
+  )
+  expect(splitbrain('lessons --course nowhere')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('there is no course nowhere'),
+  })
+})
+
+test('the editor finds no type error in what was written', () => {
+  expect(typeCheck(course, join(course, 'protocols', 'ticketServer.ts')).errors).toEqual([])
+})
+
+test('a lesson with the name of one of ours takes its place, and is listed once', () => {
+  splitbrain('new course other')
+  expect(splitbrain('new lesson first-faults --course other').out).toContain(
+    'It takes the place of the lesson',
+  )
+  const { lessons } = JSON.parse(splitbrain('lessons --json --course other').out) as {
+    lessons: readonly object[]
+  }
+  expect(lessons).toMatchObject([{ id: 'first-faults', title: 'First faults' }])
+  expect(readFileSync(join(home, 'other', 'course.yaml'), 'utf8').match(/- .*first-faults$/gm)).toHaveLength(
+    1,
+  )
+})
+
+test('a course.yaml of Windows keeps its line ends', () => {
+  splitbrain('new course windows')
+  const file = join(home, 'windows', 'course.yaml')
+  writeFileSync(file, readFileSync(file, 'utf8').replaceAll('\n', '\r\n'))
+  splitbrain('new lesson order-of-events --course windows')
+  expect(readFileSync(file, 'utf8')).toMatch(/^(?:.*\r\n)+ {2}- \d\d-order-of-events\r\n$/)
+})
+
+test('lessons that are written at the same time are all listed, also after one was killed', async () => {
+  splitbrain('new course busy')
+  const lock = join(home, 'busy', 'course.yaml.lock')
+  writeFileSync(lock, `${spawnSync(process.execPath, ['--version']).pid} ${hostname()}`)
+  const names = ['ann', 'bob', 'cem', 'dee']
+  const words = (name: string) => `cli/splitbrain.cjs new lesson ${name} --course ${home}/busy`.split(' ')
+  const ended = names.map((name) => {
+    const child = spawn(process.execPath, words(name), { cwd: packageRoot(), stdio: 'ignore' })
+    return new Promise((resolve) => child.once('close', resolve))
+  })
+  expect(await Promise.all(ended)).toEqual([0, 0, 0, 0])
+  const listed = readFileSync(join(home, 'busy', 'course.yaml'), 'utf8').matchAll(/- \d\d-(\w+)$/gm)
+  expect([...listed].map(([, name]) => name).sort()).toEqual(names)
+  expect(existsSync(lock)).toBe(false)
+})
+
+test('the next steps work on the course and the workspace that were named', () => {
+  const places = '--workspace elsewhere --course distributed-systems'
+  const next = new RegExp(`splitbrain ${places} (hint tickets)`)
+  const { out } = splitbrain(`check tickets ${places}`)
+  expect(out).toMatch(next)
+  expect(splitbrain(`${places} ${next.exec(out)![1]}`).code).toBe(0)
+})
+
+test('nothing new is written into an installed package, which the next installation replaces', () => {
+  const folder = join(home, 'node_modules', 'installed')
+  splitbrain('new course node_modules/installed')
+  expect(splitbrain('new lesson locks --course installed')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('the next installation would delete'),
+  })
+  expect(readdirSync(join(folder, 'lessons'))).toEqual(['README.md'])
+})

@@ -1,0 +1,33 @@
+/** The picture of a story: what happens many times, with nothing else in between, is one row. */
+import { expect, test } from 'vitest'
+import { storyPicture } from '../../../cli/lines/story/storyPicture.ts'
+import { lineText, type TimelineRow } from '../../../src/base/view.ts'
+
+const rowsOf = (...what: readonly TimelineRow['what'][]): readonly TimelineRow[] =>
+  what.map((one, step) => ({ label: String(step + 1), step, what: one }))
+
+const fire = (lane: string) => ({ kind: 'mark', lane, mark: 'timer', text: 'again' }) as const
+const ask = (fate: 'received' | 'lost') =>
+  ({ kind: 'message', from: 'a', to: 'b', text: 'ask', fate }) as const
+
+function picture(rows: readonly TimelineRow[]): readonly string[] {
+  const lines = storyPicture(
+    { kind: 'timeline', lanes: ['a', 'b'], rows },
+    { width: 80, ascii: true, aloud: false },
+  )
+  return lines.slice(1).map((line) => lineText(line).trim())
+}
+
+test('a timer that fires many times is one row, and so is a message', () => {
+  const rows = rowsOf(fire('a'), fire('a'), fire('a'), ask('lost'), ask('lost'), ask('lost'), ask('received'))
+  const [timer, lost, received, ...others] = picture(rows)
+  expect(timer).toMatch(/^1 .*again x3/)
+  expect(lost).toMatch(/^4 .*ask x3/)
+  expect(received).toMatch(/^7 .*ask-/)
+  expect(others).toEqual([])
+})
+
+test('two times are two rows, and so are timers of two nodes', () => {
+  expect(picture(rowsOf(fire('a'), fire('a'), ask('received')))).toHaveLength(3)
+  expect(picture(rowsOf(fire('a'), fire('b'), fire('a'), fire('b')))).toHaveLength(4)
+})

@@ -1,0 +1,144 @@
+/** The course map, and the links of a lesson: lists that lead to lessons and exercises. */
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
+import { Links } from '../../../cli/screens/Links.tsx'
+import { placesOf } from '../../../cli/screens/places.ts'
+import { textWidth } from '../../../src/draw/wrap.ts'
+import { parseLesson } from '../../../src/lesson/parseLesson.ts'
+import { withExercise, withLesson } from '../../../src/workspace/progress.ts'
+import { EXERCISE, fakeCourse, LESSON } from '../fakes.ts'
+import { Mounted } from './mounted.tsx'
+
+const named = (file: string, title: string, unit: string, needs = '') =>
+  parseLesson(
+    file,
+    `---\ntitle: ${title}\nunit: ${unit}\nminutes: 20\nneeds: [${needs}]\nsources: [Gray 1978]\n---\n\nA bank loses one of two bookings. Nobody sees it.\n`,
+  )
+const LESSONS = [
+  named('01-first.md', 'First faults', 'Tools'),
+  named('02-order.md', 'Order', 'Tools'),
+  LESSON,
+]
+
+describe('the course map', () => {
+  test('shows every unit, and marks what comes next', async () => {
+    const course = fakeCourse(LESSONS)
+    course.record((progress) => withLesson(progress, 'first', { finished: true }))
+    const map = await Mounted.open(<CourseMap course={course} start={null} />)
+    expect(map.text).toMatch(/1 of 3 lessons · 0 of 1 exercises · 45 min left/)
+    expect(map.text).toMatch(/^ Tools +✓○ /m)
+    expect(map.text).toMatch(/^ Atomic commit +○ /m)
+    expect(map.text).toMatch(/▸○ 02 Order +20 min/)
+    expect(map.text).toContain('[Enter] begin 02 Order')
+    expect(map.text).toContain('A bank loses one')
+    await map.type('<enter>')
+    expect(map.visited).toMatchObject([{ kind: 'lesson', id: 'order' }])
+  })
+
+  test('arrows go through lessons and exercises, and from unit to unit', async () => {
+    const map = await Mounted.open(<CourseMap course={fakeCourse(LESSONS)} start={null} />)
+    await map.type('<right>')
+    expect(map.text).toMatch(/▸○ 09 Two-phase commit/)
+    await map.type('j')
+    expect(map.text).toMatch(/▸○ {2}└ exercise/)
+    expect(map.text).toContain('3 checks · 10 points')
+    expect(map.text).not.toContain('Is it true that')
+    expect(map.lines.at(-1)).toMatch(/\[Enter\] begin the exercise .*\/ find {3}q leave {3}\? keys/)
+    await map.resize(44, 14)
+    expect(map.lines.at(-1)).toMatch(/q leave {3}\? keys/)
+    await map.resize(80, 24)
+    await map.type('<left>k')
+    expect(map.text).toMatch(/▸○ 01 First faults/)
+  })
+
+  test('finds by number and by name in one write, and says when nothing is found', async () => {
+    const map = await Mounted.open(<CourseMap course={fakeCourse(LESSONS)} start={null} />)
+    map.write('/02\r')
+    await expect.poll(() => map.visited, { timeout: 10_000 }).toMatchObject([{ id: 'order' }])
+    await map.sees('Tools')
+    await map.type('1')
+    await map.sees('› 1')
+    await map.type('<backspace>zab<enter>')
+    expect(map.text).toContain('Nothing has that number or name.')
+    await map.type('<esc>')
+    expect(map.text).toMatch(/▸○ 02 Order/)
+  })
+
+  test('after something is done, what follows it is marked', async () => {
+    const course = fakeCourse(LESSONS)
+    const map = await Mounted.open(<CourseMap course={course} start={{ kind: 'lesson', id: 'order' }} />)
+    course.record((progress) => withLesson(progress, 'order', { finished: true }))
+    await map.type('?<esc>')
+    expect(map.text).toMatch(/✓ 02 Order/)
+    expect(map.text).toMatch(/▸○ 09 Two-phase commit/)
+  })
+
+  test('the signs of a unit close into a line when all of it is done', async () => {
+    const course = fakeCourse([LESSON])
+    course.record((progress) => withLesson(progress, LESSON.id, { finished: true }))
+    const result = { held: 3, checks: 3, earned: 10, points: 10, passed: true }
+    const open = await Mounted.open(<CourseMap course={course} start={null} />)
+    expect(open.text).toMatch(/^ Atomic commit +✓ /m)
+    course.record((progress) => withExercise(progress, EXERCISE.id, result))
+    const closed = await Mounted.open(<CourseMap course={course} start={null} />)
+    expect(closed.text).toMatch(/^ Atomic commit +━ /m)
+  })
+
+  test('a narrow terminal has the list alone, a wide one what is marked beside it', async () => {
+    const map = await Mounted.open(<CourseMap course={fakeCourse(LESSONS)} start={null} />, {
+      columns: 40,
+      rows: 20,
+    })
+    expect(map.lines[2]).toMatch(/^ Tools +○○$/)
+    await map.resize(120, 40)
+    expect(map.lines[2]).toMatch(/^ Tools +○○ +Tools +01 First faults$/)
+  })
+})
+
+describe('the links of a lesson', () => {
+  const from = named('09-after.md', 'After', 'Tools', 'order')
+
+  test('lead to other lessons; a source is copied', async () => {
+    const links = await Mounted.open(<Links lesson={from} course={fakeCourse([...LESSONS, from])} />)
+    expect(links.text).toContain('▸ 02 Order   this lesson builds on it')
+    expect(links.text).toContain('[Enter] open 02 Order')
+    await links.type('<enter>')
+    expect(links.visited).toMatchObject([{ kind: 'lesson', id: 'order' }])
+    await links.type('j<enter>')
+    expect(links.copied).toBe('Gray 1978')
+    expect(links.text).toContain('▸ Gray 1978')
+    expect(links.text).toContain('Copied the source.')
+  })
+})
+
+describe('whatever is typed at whatever size', () => {
+  const key = fc.constantFrom(
+    ...['<enter>', '<up>', '<down>', '<left>', '<right>', '<pgdn>', '<pgup>', '<home>', '<end>', '<esc>'],
+    ...['<tab>', 'n', 'p', 'j', 'k', '1', '2', '9', ':', 't', 'e', 'h', 'd', 'l', '?', '/', 'q', 'a', '語'],
+    ...['crash tm<enter>', 'step<enter>', 'x'],
+  )
+  const size = fc.record({ columns: fc.integer({ min: 1, max: 130 }), rows: fc.integer({ min: 1, max: 50 }) })
+
+  test('a screen has exactly the rows of the terminal, and no line is wider', async () => {
+    await fc.assert(
+      fc.asyncProperty(fc.array(fc.tuple(key, size), { minLength: 1, maxLength: 30 }), async (steps) => {
+        const course = fakeCourse()
+        const map = await Mounted.open(
+          <CourseMap course={course} start={null} />,
+          { columns: 80, rows: 24 },
+          placesOf(course),
+        )
+        for (const [keys, { columns, rows }] of steps) {
+          await map.resize(columns, rows)
+          await map.type(keys)
+          if (map.stack.exitCode !== null) break
+          expect(map.lines).toHaveLength(rows)
+          for (const line of map.lines) expect(textWidth(line)).toBeLessThanOrEqual(columns)
+        }
+        map.close()
+      }),
+      { numRuns: 40 },
+    )
+  })
+})

@@ -1,0 +1,221 @@
+/** The debugger as a learner uses it: walking, looking at nodes, filters and branches. */
+import { describe, expect, test } from 'vitest'
+import { newSession } from '../../../cli/course/newSession.ts'
+import { answerWalk, sessionWalk, type Walk } from '../../../cli/course/walk.ts'
+import type { Size } from '../../../cli/lines/frame.ts'
+import { Debugger } from '../../../cli/screens/Debugger.tsx'
+import { EXERCISE, type FakeCourse, fakeCourse, reportOf } from '../fakes.ts'
+import { LOST_COORDINATOR, sessionAfter } from '../lostCoordinator.ts'
+import { Mounted } from './mounted.tsx'
+
+function played(lines = LOST_COORDINATOR): Walk {
+  return sessionWalk(sessionAfter(lines))!
+}
+
+function open(size?: Size, walk = played(), course: FakeCourse = fakeCourse()): Promise<Mounted> {
+  const stories = [{ name: 'the original', walk }] as const
+  return Mounted.open(<Debugger where={['story']} stories={stories} keepStory={course.keepStory} />, size)
+}
+
+const LARGE = { columns: 120, rows: 50 }
+
+describe('walking', () => {
+  test('opens at the end; Home and End, letters and arrows', async () => {
+    const screen = await open()
+    expect(screen.text).toMatch(/step (\d+) of \1/)
+    await screen.type('g')
+    expect(screen.text).toContain('─── before the first step ─')
+    await screen.type('l<right>')
+    expect(screen.text).toContain('─── after step 2: tm receives begin')
+    await screen.type('h<left><left>')
+    expect(screen.text).toContain('step 0 of')
+  })
+
+  test('the state of a node stands under its column, and what is broken below it in full', async () => {
+    const screen = await open(LARGE)
+    await screen.type('gllll')
+    const heading = screen.lines.find((line) => /client +tm +rm1 +rm2/.test(line))!
+    const memory = screen.lines.find((line) => line.includes('memory'))!
+    expect(memory.indexOf('off')).toBe(heading.indexOf('tm'))
+    expect(memory.indexOf('t1 prepared')).toBe(heading.indexOf('rm1'))
+    expect(screen.text).toMatch(/timers +inquire 202 ms/)
+    expect(screen.text).toMatch(/disk +phase t1 coordinator/)
+    expect(screen.text).toMatch(/wire +tm to rm2: prepare/)
+    expect(screen.text).toMatch(/holds +AC1, AC2, AC3/)
+    expect(screen.text).toContain(
+      '✗ NonBlocking  rm1 voted on t1 and is in doubt: nothing that can still happen',
+    )
+    await screen.type('h')
+    expect(screen.text).not.toContain('✗ NonBlocking')
+  })
+
+  test('where the state is longer than the screen, what is broken is in view all the same', async () => {
+    const screen = await open({ columns: 80, rows: 20 })
+    expect(screen.text).toMatch(/─── \d+ more lines?: ↓ ─/)
+    expect(screen.text).toContain('✗ NonBlocking')
+    await screen.type('jjjjjjjjjjjjjjjjjjjjjjjjjjjj')
+    expect(screen.text).not.toContain('more line')
+    expect(screen.text).toContain('✗ NonBlocking')
+  })
+
+  test('a narrow terminal shows one node at a time, first the one of the step', async () => {
+    const screen = await open({ columns: 40, rows: 20 })
+    await screen.type('glll')
+    expect(screen.text).toContain('─── rm1 after step 3 · Tab: rm2 ─')
+    expect(screen.text).toMatch(/memory +t1 prepared/)
+    await screen.type('<tab>')
+    expect(screen.text).toContain('─── rm2 after step 3 · Tab: tm ─')
+  })
+
+  test('z shows the timeline alone, then the state alone with clients and clocks', async () => {
+    const screen = await open(LARGE)
+    await screen.type('zz')
+    expect(screen.text).toContain('every clock shows 2 ms, which is true')
+    expect(screen.text).toMatch(/client +tm +no answer yet +begin/)
+  })
+
+  test('to the next fault and back, to the events of one node, and to the step that breaks a property', async () => {
+    const screen = await open()
+    await screen.type('gx')
+    expect(screen.text).toContain('after step 4: tm crashes')
+    await screen.type('x')
+    expect(screen.text).toContain('the network loses vote')
+    await screen.type('XX')
+    expect(screen.text).toContain('No fault comes before this step.')
+    await screen.type('hn')
+    expect(screen.text).toContain('Nothing happens at rm1 after this step.')
+    await screen.type('lN')
+    expect(screen.text).toContain('after step 2: tm receives begin')
+    await screen.type('Gv')
+    expect(screen.text).toContain('NonBlocking is broken from here on.')
+    expect(screen.text).toContain('after step 4')
+  })
+
+  test('a story in which nothing breaks says so', async () => {
+    const screen = await open(undefined, played(LOST_COORDINATOR.slice(0, 4)))
+    await screen.type('v')
+    expect(screen.text).toContain('No property is broken at the end of this story.')
+  })
+})
+
+describe('looking for something', () => {
+  test('faults only: the others are folded, and walking goes from fault to fault', async () => {
+    const screen = await open()
+    await screen.type('F')
+    expect(screen.lines[0]).toContain('faults only')
+    expect(screen.text).toContain('· 3 steps')
+    expect(screen.text).not.toContain('─begin─')
+    await screen.type('ghl')
+    expect(screen.text).toContain('after step 4')
+    await screen.type('F')
+    expect(screen.text).toContain('─begin─')
+  })
+
+  test('nodes and messages by a list', async () => {
+    const screen = await open()
+    await screen.type('f')
+    expect(screen.text).toContain('[x] rm2')
+    await screen.type('jjj ')
+    expect(screen.text).toContain('[ ] rm2')
+    await screen.type('jj <esc>')
+    expect(screen.lines[0]).toContain('without rm2 prepare')
+    expect(screen.text).not.toContain('prepare──')
+    await screen.type('fa<esc>')
+    expect(screen.text).toContain('prepare──')
+  })
+
+  test('closer: what each node writes and sends; farther: only what the outside sees', async () => {
+    const screen = await open(LARGE)
+    await screen.type('+')
+    expect(screen.text).toContain('■ syncs its disk')
+    expect(screen.text).toContain('» sends prepare to rm1, rm2')
+    await screen.type('--')
+    expect(screen.lines[0]).toContain('overview')
+    expect(screen.text).not.toContain('─prepare─')
+  })
+})
+
+describe('branches', () => {
+  test('Enter lists what can happen, letters narrow it down, and what is taken is a branch; O is the original', async () => {
+    const screen = await open()
+    await screen.type('gllll<enter>')
+    await screen.sees('What happens next?')
+    await screen.type('tm rest')
+    expect(screen.text).toContain('1 of ')
+    await screen.type('<enter>')
+    await screen.sees('branch 1, from step 4')
+    expect(screen.text).toContain('after step 5: tm restarts')
+    await screen.type('<enter>')
+    await screen.sees('What happens next?')
+    await screen.type('timer inq<enter>')
+    await screen.sees('step 6 of 6')
+    await screen.type('o')
+    expect(screen.text).toContain('branch 1, from step 4, 6 steps (here)')
+    await screen.type('<esc>O')
+    expect(screen.text).toContain('step 4 of 7')
+    await screen.type('o<down><enter>')
+    expect(screen.text).toContain('step 6 of 6')
+  })
+
+  test('a branch is saved under a name, as a file that replays it, and its token is copied', async () => {
+    const course = fakeCourse()
+    const screen = await open(undefined, played(), course)
+    await screen.type('gllll<enter>')
+    await screen.sees('What happens next?')
+    await screen.type('restarts<enter>')
+    await screen.sees('branch 1')
+    await screen.type('safter-restart<enter>')
+    expect(screen.text).toContain('Saved: after-restart')
+    const file = JSON.parse(course.stories.get('after-restart')!)
+    expect(file).toMatchObject({ program: 'two-phase-commit', trace: { length: 5 } })
+    await screen.type('o')
+    expect(screen.text).toContain('after-restart, 5 steps (here)')
+    await screen.type('<esc>y')
+    const again = newSession()
+    again.execute(`replay ${screen.copied}`)
+    expect(again.current.moments).toHaveLength(5)
+    await screen.type('<esc>hY')
+    again.execute(`replay ${screen.copied}`)
+    expect(again.current.moments).toHaveLength(4)
+  })
+
+  test('a list that nothing is in says so, and Esc leaves everything as it is', async () => {
+    const screen = await open()
+    await screen.type('<enter>')
+    await screen.sees('What happens next?')
+    await screen.type('no such thing')
+    expect(screen.text).toContain('Nothing has these letters.')
+    await screen.type('<enter><esc>')
+    expect(screen.text).toContain('step 7 of 7')
+  })
+
+  test('the story of an answer branches through the process that has the answer', async () => {
+    const session = fakeCourse().openExercise(EXERCISE)
+    const { token } = reportOf(false).checks.find(({ trace }) => trace !== null)!.trace!
+    const told = await session.retell(token)
+    if (told.kind === 'problem') throw new Error(told.problem.message)
+    const screen = await open(
+      undefined,
+      answerWalk(told.walked, token, (next) => session.retell(next)),
+    )
+    await screen.type('h<enter>')
+    await screen.sees('What happens next?')
+    await screen.type('prepare rm2<enter>')
+    await screen.sees('branch 1, from step 3')
+    expect(screen.text).toContain('after step 4: rm2 receives prepare')
+  })
+})
+
+test.each([
+  [40, 20],
+  [40, 10],
+  [80, 24],
+  [120, 40],
+])('in %i columns and %i rows no line is too long', async (columns, rows) => {
+  const screen = await open({ columns, rows })
+  for (const keys of ['', 'hhh', '+', 'z', 'z', 'zF', '?', '<esc>f', '<esc>s', '<esc><enter>']) {
+    await screen.type(keys)
+    expect(screen.lines, keys).toHaveLength(rows)
+    for (const line of screen.lines) expect(line.length, line).toBeLessThanOrEqual(columns)
+  }
+})

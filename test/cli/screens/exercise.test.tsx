@@ -1,0 +1,187 @@
+/** An exercise as a learner uses it: the task, the verdict after every save, hints, stories, and the way on. */
+import { describe, expect, test } from 'vitest'
+import type { Walk } from '../../../cli/course/walk.ts'
+import type { Size } from '../../../cli/lines/frame.ts'
+import { AnswerChecks } from '../../../cli/screens/answerChecks.ts'
+import { Exercise } from '../../../cli/screens/Exercise.tsx'
+import { EXERCISE, type FakeCourse, fakeCourse, reportOf } from '../fakes.ts'
+import { Mounted } from './mounted.tsx'
+
+interface Opened {
+  readonly screen: Mounted
+  readonly checks: AnswerChecks
+  /** The stories that were opened in the debugger. */
+  readonly walked: { readonly name: string; readonly walk: Walk; readonly notice: string | null }[]
+}
+
+async function open(course: FakeCourse = fakeCourse(), size?: Size): Promise<Opened> {
+  const checks = new AnswerChecks(course.openExercise(EXERCISE), course)
+  const walked: Opened['walked'] = []
+  const screen = await Mounted.open(
+    <Exercise
+      checks={checks}
+      course={course}
+      problem={null}
+      walk={(_, name, walk, notice) => walked.push({ name, walk, notice })}
+    />,
+    size,
+  )
+  return { screen, checks, walked }
+}
+
+async function checked(passes: boolean, size?: Size): Promise<Opened> {
+  const course = fakeCourse()
+  course.passes = passes
+  const opened = await open(course, size)
+  await opened.screen.type('c')
+  await opened.screen.sees('held')
+  return opened
+}
+
+test('before the first check: the task, and where the answer is', async () => {
+  const { screen } = await open()
+  expect(screen.text).toContain('~/splitbrain/answers/two-phase-commit/start.ts')
+  expect(screen.text).toContain('Write a participant and a coordinator that agree.')
+  expect(screen.text).toContain('[Enter] check now')
+  await screen.type('e')
+  expect(screen.text.replace(/\s+/g, ' ')).toContain('$EDITOR is not set: open ~/splitbrain/')
+  // A notice of two lines takes them from the page, not from the title.
+  expect(screen.lines[0]).toContain('09 Two-phase commit · exercise')
+  await screen.type('h')
+  expect(screen.text).toContain('Hints belong to a check that fails.')
+})
+
+describe('a failure', () => {
+  test('begins with the cross and one sentence about what happened', async () => {
+    const { screen } = await checked(false)
+    expect(screen.text).toMatch(/^ Two-phase commit · your answer, saved 14:02 +1 of 3 checks held$/m)
+    expect(screen.lines[2]).toMatch(/^ ✗ a yes vote survives a crash +worth 3 points$/)
+    expect(screen.lines[4]).toBe('   rm1 came back with nothing and aborted t1; tm had logged commit.')
+    for (const part of ['Expected ', 'Why ', 'start.ts:31', '✗ crash']) expect(screen.text).toContain(part)
+  })
+
+  test('has hints, and a story to walk', async () => {
+    const { screen, walked } = await checked(false)
+    await screen.type('h')
+    expect(screen.text).toMatch(/Hint +What is on the disk when the vote leaves\?/)
+    await screen.type('h')
+    expect(screen.text).toContain('There is no further hint for this check.')
+    await screen.type('d')
+    await expect.poll(() => walked).toMatchObject([{ name: 'story', notice: null }])
+    expect(walked[0]!.walk.steps).toHaveLength(4)
+  })
+
+  test("has the learner's scenarios below it, and s walks them", async () => {
+    const { screen, walked } = await checked(false)
+    await screen.type('<end>')
+    for (const part of ['Your scenarios', '✗ first.scenario:4', 'sent vote from rm1 to tm'])
+      expect(screen.text).toContain(part)
+    await screen.type('s')
+    await expect.poll(() => walked).toMatchObject([{ notice: 'Line 4: no vote was sent' }])
+  })
+
+  test('whose story is long is cut at its beginning: what broke is in view', async () => {
+    const course = fakeCourse()
+    const report = reportOf(false)
+    const row = (step: number, text: string) =>
+      ({
+        label: String(step + 1),
+        step,
+        what: { kind: 'message', from: 'tm', to: 'rm1', text, fate: 'received' },
+      }) as const
+    const rows = [...Array(30).keys()].map((step) =>
+      row(step, step < 29 ? `prepare t${step}` : 'the last one'),
+    )
+    const picture = { kind: 'timeline', lanes: ['tm', 'rm1'], rows } as const
+    const checks = report.checks.map((check) =>
+      check.trace === null ? check : { ...check, trace: { ...check.trace, picture } },
+    )
+    const session = { ...course.openExercise(EXERCISE), check: async () => ({ ...report, checks }) }
+    const { screen } = await open({ ...course, openExercise: () => session })
+    await screen.type('c')
+    await screen.sees('the last one')
+    expect(screen.text).toMatch(/1 to \d+ +prepare t0, /)
+    expect(screen.lines[2]).toContain('✗ a yes vote survives a crash')
+  })
+
+  test('stays on the screen while a save is checked, and t shows the task', async () => {
+    const { screen } = await checked(false)
+    await screen.type('t')
+    expect(screen.text).toContain('Write a participant')
+    await screen.type('t')
+    expect(screen.text).toContain('✗ a yes vote survives a crash')
+  })
+})
+
+describe('a pass', () => {
+  test('says what was shown, what was not, and what comes next', async () => {
+    const { screen } = await checked(true)
+    expect(screen.lines[2]).toBe(' ✓ All 3 checks held. 10 of 10 points.')
+    expect(screen.text).toMatch(/Shown +all 41,302 worlds up to depth 14/)
+    expect(screen.text).toMatch(/Not shown +two coordinators at once/)
+    expect(screen.text).toMatch(/Atomic commit {2}○ {2}0 of 1 lesson, 1 of 1 exercise/)
+    expect(screen.text).not.toContain('correct')
+    expect(screen.text).toContain('[Enter] next: 09 Two-phase commit')
+    await screen.type('<enter>')
+    expect(screen.visited).toMatchObject([{ kind: 'lesson', id: 'two-phase-commit' }])
+  })
+
+  test('is recorded', async () => {
+    const course = fakeCourse()
+    course.passes = true
+    const { screen } = await open(course)
+    course.saved()
+    await screen.sees('All 3 checks held')
+    expect(course.progress.exercises[EXERCISE.id]).toMatchObject({ passed: true, earned: 10 })
+    expect(course.progress.last).toEqual({ kind: 'exercise', id: EXERCISE.id })
+  })
+})
+
+test('a reset asks first', async () => {
+  const { screen } = await checked(false)
+  await screen.type('r')
+  expect(screen.text).toContain('Start over?')
+  await screen.type('n')
+  expect(screen.text).toContain('a yes vote survives a crash')
+  await screen.type('ry')
+  expect(screen.text).toContain('Your answer is in start.2026-01-01.ts')
+  expect(screen.text).toContain('Write a participant')
+})
+
+test('a save during a run ends that run, and only the newest verdict is told', async () => {
+  const course = fakeCourse()
+  const runs: ((report: ReturnType<typeof reportOf>) => void)[] = []
+  let stopped = 0
+  const session = {
+    ...course.openExercise(EXERCISE),
+    check: () => new Promise<ReturnType<typeof reportOf>>((resolve) => runs.push(resolve)),
+    stop: () => {
+      stopped++
+      runs[0]!(reportOf(false))
+    },
+  }
+  const checks = new AnswerChecks(session, { ...course, openExercise: () => session })
+  checks.start()
+  checks.start()
+  expect(stopped).toBe(1)
+  await expect.poll(() => runs.length).toBe(2)
+  runs[1]!(reportOf(true))
+  await expect.poll(() => checks.report?.verdict).toBe('passed')
+  expect(checks.results).toBeNull()
+})
+
+test.each([
+  [40, 20],
+  [40, 10],
+  [80, 24],
+  [120, 40],
+])('in %i columns and %i rows no line is too long', async (columns, rows) => {
+  for (const passes of [true, false]) {
+    const { screen } = await checked(passes, { columns, rows })
+    for (const keys of ['', 'h', '<pgdn>', '<end>', 't', 'r']) {
+      await screen.type(keys)
+      expect(screen.lines).toHaveLength(rows)
+      for (const line of screen.lines) expect(line.length, line).toBeLessThanOrEqual(columns)
+    }
+  }
+})

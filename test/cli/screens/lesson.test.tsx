@@ -1,0 +1,461 @@
+/** A lesson as a learner reads it: what Enter does, results that stay in view, questions that end the page. */
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { newNotebook } from '../../../cli/course/newSession.ts'
+import { textWidth } from '../../../src/draw/wrap.ts'
+import { parseLesson } from '../../../src/lesson/parseLesson.ts'
+import { sampleOf, testSampled } from '../../sample.ts'
+import { fakeCourse, LESSON } from '../fakes.ts'
+import { inLesson } from './inLesson.tsx'
+import type { Mounted } from './mounted.tsx'
+
+const SMALL = { columns: 80, rows: 24 }
+
+const lessonOf = (...parts: readonly string[]) =>
+  fakeCourse([
+    parseLesson(
+      '01-first.md',
+      `---\ntitle: First\nunit: Tools\nminutes: 5\nsources: []\n---\n\n${parts.join('\n\n')}\n`,
+    ),
+  ])
+
+/** So many lines of text with their numbers. */
+const numbered = (count: number): string =>
+  Array.from({ length: count }, (_, i) => `- line ${i + 1} of the text`).join('\n')
+
+const RUN = `\`\`\`scenario id=lost
+cluster dual-write orders inventory
+request client orders place tx=t1
+deliver all
+show timeline
+show wire
+show state
+check AC1
+\`\`\``
+
+const QUESTION = `\`\`\`predict id=guess
+What happens?
+- [ ] Nothing :: Something does.
+- [x] Something :: It always does.
+\`\`\``
+
+/** The label of Enter. */
+const enter = (screen: Mounted): string => /\[(.+?\] .+?) {2}/.exec(screen.lines.at(-1)!)![1]!
+
+test('neither a prompt nor a walk runs what an open question hides', async () => {
+  const screen = await inLesson(lessonOf(numbered(3), QUESTION, RUN), SMALL)
+  for (const key of [':', 't']) {
+    await screen.type(key)
+    expect(screen.text).toContain('The first run comes after the question')
+  }
+  await screen.type('2:')
+  expect(screen.text).toContain('help lists the commands')
+})
+
+describe('Enter', () => {
+  test('reads on page by page until a cell is there as a whole, runs it, and reads on', async () => {
+    const screen = await inLesson(lessonOf(numbered(50), RUN, numbered(30)), SMALL)
+    const seen = new Set<string>()
+    const look = (): void => {
+      for (const [line] of screen.text.matchAll(/line \d+ of the text/g)) seen.add(line)
+    }
+    look()
+    for (let i = 0; i < 10 && enter(screen) === 'Enter] read on'; i++) {
+      await screen.type('<enter>')
+      look()
+    }
+    expect(seen.size).toBe(50)
+    expect(enter(screen)).toBe('Enter] run')
+    expect(screen.text).toMatch(/┃ ▷ lost +not run yet\n[\s\S]*┃ {3}> check AC1\n/)
+    await screen.type('<enter>')
+    expect(enter(screen)).toBe('Enter] read on')
+    await screen.type('<enter>')
+    expect(enter(screen)).toBe('Enter] read on')
+  })
+
+  test('does not go past a cell that is still running: its result would be missed', async () => {
+    const course = lessonOf(RUN, numbered(30))
+    const kernelOf = course.kernel
+    let answer = (): void => {}
+    course.kernel = (lesson) => {
+      const kernel = kernelOf(lesson)
+      return {
+        ...kernel,
+        ask(ask, asker) {
+          answer = () => kernel.ask(ask, asker)
+        },
+      }
+    }
+    const screen = await inLesson(course, SMALL)
+    await screen.type('<enter>')
+    expect(enter(screen)).toBe('Enter] wait for the result')
+    await screen.type(':')
+    expect(screen.text).toContain('Something is running.')
+    await screen.type('<enter>')
+    answer()
+    await screen.sees(/held +AC1/)
+    expect(screen.text).toMatch(/^┃ ✓ lost/m)
+    expect(enter(screen)).toBe('Enter] read on')
+  })
+
+  test('on a narrow terminal the first line of a run has its verdict without the property', async () => {
+    const cell = RUN.replace('id=lost', 'id=the-inventory-has-no-order-yet')
+    const screen = await inLesson(lessonOf(cell), { columns: 40, rows: 40 })
+    await screen.type('<enter>')
+    expect(screen.text).toMatch(/^┃ [✓✗] the-inventory-has-no-order-yet +held$/m)
+  })
+
+  test('in a challenge what was done last is in view, however long the picture is', async () => {
+    const text = 'It is second 20.\n----\ncluster retry-storm payments\nrun 20s'
+    const cell = `\`\`\`challenge id=back property=StaysDown steps=30\n${text}\n\`\`\`\n\n<!-- solution:\nrun 1s\n-->`
+    const screen = await inLesson(lessonOf(cell), SMALL)
+    await screen.type('<enter>')
+    expect(screen.text).toContain('20000 ms')
+    await screen.type('run 2s<enter>')
+    expect(screen.text).toContain('22000 ms')
+    await screen.type('<esc>')
+    expect(screen.text).toContain('22000 ms')
+    const narrow = await inLesson(lessonOf(cell), { columns: 40, rows: 40 })
+    expect(narrow.text).toMatch(/Your turn: break StaysDown\n.*in at most 30 steps/)
+  })
+
+  test('after a run its whole output can be read, and its first line says what came of it', async () => {
+    const screen = await inLesson(lessonOf(numbered(18), RUN, 'The end.'), SMALL)
+    await screen.type('n<enter>')
+    const first = screen.lines[2]!
+    expect(first).toMatch(/^┃ [✓✗] lost +(?:held|broken) AC1$/)
+    const pages = [screen.text]
+    for (let i = 0; i < 5 && !screen.text.includes('The end.'); i++) {
+      await screen.type('<enter>')
+      pages.push(screen.text)
+    }
+    for (const part of ['client', 'nothing is in flight', 'node', 'held so far'])
+      expect(pages.join('\n')).toContain(part)
+    expect(pages.at(-1)).toContain('The end.')
+  })
+})
+
+/** The lines of the page on the screen, whichever cell is current. */
+const bodyOf = (screen: Mounted): string[] =>
+  screen.lines.slice(2, -2).map((line) => line.replace('┃', '│').trimEnd())
+
+testSampled(
+  'whoever only presses Enter has seen every line at the end, whatever the lesson and the height',
+  async () => {
+    const text = fc.integer({ min: 1, max: 45 }).map((count) => ({ kind: 'text', count }) as const)
+    const part = fc.oneof(
+      text,
+      fc.constant({ kind: 'run' } as const),
+      fc.constant({ kind: 'question' } as const),
+    )
+    await fc.assert(
+      fc.asyncProperty(
+        fc.array(part, { minLength: 1, maxLength: 7 }),
+        fc.integer({ min: 16, max: 45 }),
+        async (parts, rows) => {
+          let line = 0
+          const source = parts.map((one, i) => {
+            if (one.kind === 'run') return RUN.replace('id=lost', `id=run-${i}`)
+            if (one.kind === 'question') return QUESTION.replace('id=guess', `id=guess-${i}`)
+            return Array.from({ length: one.count }, () => `- line ${++line}`).join('\n')
+          })
+          const screen = await inLesson(lessonOf(...source), { columns: 80, rows })
+          const seen = new Set(bodyOf(screen))
+          for (let i = 0; i < 200 && !enter(screen).includes('next: the exercise'); i++) {
+            await screen.type(enter(screen).includes('answer') ? '1' : '<enter>')
+            for (const one of bodyOf(screen)) seen.add(one)
+          }
+          expect(enter(screen)).toContain('next: the exercise')
+          await screen.type('<home>')
+          const all = new Set<string>()
+          for (let before = ''; before !== screen.text; ) {
+            before = screen.text
+            for (const one of bodyOf(screen)) all.add(one)
+            await screen.type('j')
+          }
+          screen.close()
+          expect([...all].filter((one) => !seen.has(one))).toEqual([])
+        },
+      ),
+      { numRuns: sampleOf(12, 2) },
+    )
+  },
+)
+
+describe('an open question', () => {
+  const course = () => lessonOf('Before.', QUESTION, 'After: something happened.', RUN)
+
+  test('ends the page until it is answered, and then says why', async () => {
+    const screen = await inLesson(course())
+    expect(screen.text).toContain('the lesson goes on when you have answered; n skips')
+    expect(screen.text).not.toContain('After:')
+    expect(enter(screen)).toBe('1-2] answer')
+    await screen.type('1')
+    expect(screen.text).toMatch(
+      /1 Nothing +◀ you\n┃ +Something does\.\n┃ {3}✓ 2 Something\n┃ +It always does\./,
+    )
+    expect(screen.text).not.toContain('✗')
+    expect(screen.text).toContain('After:')
+  })
+
+  test('is skipped by n, and can be answered later', async () => {
+    const screen = await inLesson(course())
+    await screen.type('n')
+    expect(screen.text).toContain('After:')
+    await screen.type('p2')
+    expect(screen.text).toContain('2 Something')
+    expect(screen.text).toContain('◀ you')
+  })
+
+  test('is where the End key goes', async () => {
+    const screen = await inLesson(lessonOf(RUN, 'Then:', QUESTION, 'After.'), SMALL)
+    await screen.type('<end>')
+    expect(enter(screen)).toBe('1-2] answer')
+  })
+
+  test('is not answered by a key while a part of it is below the screen', async () => {
+    const screen = await inLesson(lessonOf(numbered(17), QUESTION, 'After.'), SMALL)
+    expect(screen.text).not.toContain('[2] Something')
+    await screen.type('1')
+    expect(screen.text).toContain('There is no open question here.')
+    await screen.type('<enter>')
+    expect(enter(screen)).toBe('1-2] answer')
+    await screen.resize(80, 16)
+    await screen.type('<up><up><up>')
+    expect(enter(screen)).toBe('Enter] read on')
+    await screen.type('<enter>1')
+    expect(screen.text).toContain('◀ you')
+  })
+
+  test('hides nothing from a search, nor after everything was run', async () => {
+    const screen = await inLesson(course())
+    await screen.type('/something happened')
+    expect(screen.text).toContain('match 1 of 1')
+    await screen.type('<esc>')
+    expect(screen.text).not.toContain('After:')
+    await screen.type('a')
+    expect(screen.text).toContain('After:')
+  })
+})
+
+test('n goes to the first cell of a new lesson, and from the end nowhere', async () => {
+  const screen = await inLesson(lessonOf(numbered(30), RUN, numbered(40)), SMALL)
+  await screen.type('n')
+  expect(screen.text).toContain('┃ ▷ lost')
+  await screen.type('<end>')
+  const end = screen.text
+  await screen.type('n')
+  expect(screen.text).toBe(end)
+})
+
+test('Enter runs a cell with what it depends on', async () => {
+  const screen = await inLesson()
+  await screen.type('nn<enter>')
+  expect(screen.text).toMatch(/✓ next-run +ran/)
+  expect(screen.text).toMatch(/✓ blocked +ran/)
+})
+
+describe('the prompt', () => {
+  test('says on which world it works; a mistake gets a caret and the nearest word', async () => {
+    const screen = await inLesson()
+    await screen.type('n<enter>:')
+    expect(screen.text).toContain('─── prompt: blocked, at 4 ms ───')
+    await screen.type('crash rm9<enter>')
+    expect(screen.text).toMatch(/> crash rm9\n.*\^/)
+    expect(screen.text).toContain('Did you mean')
+    await screen.type('crash tm<enter>')
+    expect(screen.text).toContain('> crash tm')
+    await screen.type('<up>')
+    expect(screen.text).toContain(' › crash tm')
+  })
+
+  test('a mistake in a line of several rows is shown in its row', async () => {
+    const words = 'again '.repeat(20)
+    const cell = await inLesson(lessonOf(RUN.replace('deliver all', `deliver ${words}`)))
+    await cell.type('<enter>')
+    expect(cell.text).toMatch(/^. {3}deliver again .*…\n. +\^ expected "from"/m)
+    const screen = await inLesson()
+    await screen.type(`nn:deliver ${words}<enter>`)
+    expect(screen.text).toMatch(/here: deliver again .*…\n. +\^/)
+    const caret = screen.lines.findIndex((line) => /^. +\^/.test(line))
+    expect(screen.lines[caret - 1]!.slice(screen.lines[caret]!.indexOf('^'))).toMatch(/^again/)
+  })
+
+  test('Ctrl-C first clears what is typed, Esc leaves', async () => {
+    const screen = await inLesson()
+    await screen.type('n:crash<ctrl-c>')
+    expect(screen.text).toMatch(/ › *\n/)
+    expect(screen.stack.exitCode).toBeNull()
+    await screen.type('<esc>')
+    expect(screen.text).not.toContain(' › ')
+  })
+
+  test('shows what could be typed next', async () => {
+    const screen = await inLesson()
+    await screen.type('nn:deliver p')
+    expect(screen.text).not.toContain('deliver prepare')
+    await screen.type('<ctrl-u>request client tm begin tx=t2<enter>deliver b')
+    expect(screen.text).toMatch(/ {3}deliver begin +client to tm/)
+  })
+})
+
+test('a challenge is judged after every line, and draws its picture', async () => {
+  const screen = await inLesson()
+  await screen.type('nnn<enter>')
+  expect(screen.text).toContain('0 of 9 steps')
+  await screen.type('deliver begin<enter>deliver prepare rm1<enter>crash tm<enter>')
+  expect(screen.text).toMatch(/3 of 9 steps/)
+})
+
+test('a folded section opens', async () => {
+  const screen = await inLesson()
+  await screen.type('nnnn')
+  expect(screen.text).toContain('▸ Also said')
+  expect(screen.text).not.toContain('Some say otherwise.')
+  await screen.type('<enter>')
+  expect(screen.text).toContain('Some say otherwise.')
+})
+
+test('t walks the run in both directions and shows what changed', async () => {
+  const screen = await inLesson()
+  await screen.type('n<enter>t<home>')
+  expect(screen.text).toContain('before the first step')
+  await screen.type('<right>')
+  expect(screen.text).toContain('after step 1')
+  await screen.type('<esc>')
+  expect(screen.text).toMatch(/✓ blocked +ran/)
+})
+
+test('t on a cell that found a counterexample walks the counterexample; its run is in the list', async () => {
+  const screen = await inLesson()
+  await screen.type(
+    'n:cluster dual-write orders inventory<enter>request client orders place tx=t1<enter>explore AC1 drops=1<enter><esc>t',
+  )
+  expect(screen.text).toContain('the story that breaks AC1')
+  await screen.type('o')
+  expect(screen.text).toContain('the run of this cell')
+})
+
+test('what was done is kept, and the place on the page', async () => {
+  const course = fakeCourse()
+  const screen = await inLesson(course)
+  await screen.type('2n<enter>q')
+  expect(course.progress.lessons[LESSON.id]?.done).toEqual(['guess', 'blocked'])
+  const again = fakeCourse()
+  again.record(() => course.progress)
+  expect((await inLesson(again)).text).toMatch(/blocked +ran before/)
+})
+
+test('y copies a run as the scenario that reaches the same world, and anything else as its words', async () => {
+  const screen = await inLesson()
+  await screen.type('y')
+  expect(screen.copied).toMatch(
+    /^The coordinator dies .*\n\n1 Commit: everybody voted yes\n2 Nothing but wait\n$/,
+  )
+  await screen.type('n<enter>:crash tm<enter>crahs tm<enter><esc>y')
+  const [commands, printed] = screen.copied!.split('----\n')
+  expect(commands).toBe(
+    'cluster two-phase-commit tm rm1 rm2\nrequest client tm begin tx=t1\ndeliver all\nshow timeline\ncrash tm\n',
+  )
+  const again = newNotebook(LESSON)
+  for (const line of commands!.trimEnd().split('\n')) again.prompt(line)
+  expect(again.session.world.nodes['tm']!.state).toBeNull()
+  expect(printed).toContain('prepare')
+  expect(screen.text).toContain('Copied blocked.')
+})
+
+describe('the end of a lesson', () => {
+  const CLAIM = `\`\`\`claim id=MS-2 verdict=false literal=lost:AC1 fixed=lost:EffectOnce
+"It cannot break."
+\`\`\``
+  const lessons = () => [
+    ...lessonOf(
+      'Before.',
+      QUESTION,
+      RUN.replace('deliver all', 'deliver place\ndeliver deduct\ndrop deducted\nrun 200ms\ncheck EffectOnce'),
+      CLAIM,
+    ).lessons,
+    parseLesson(
+      '02-second.md',
+      `---\ntitle: Second\nunit: Tools\nminutes: 5\nsources: []\n---\n\nIt goes on.\n`,
+    ),
+  ]
+
+  test('names the cells that are left, and Enter goes there', async () => {
+    const screen = await inLesson(fakeCourse(lessons(), []))
+    await screen.type('n<end>')
+    expect(screen.text).toContain('0 of 2 cells done.')
+    expect(screen.text).toContain('Left: the question in "First" and lost.')
+    expect(enter(screen)).toBe('Enter] go to the first that is left')
+    await screen.type('<enter>')
+    expect(enter(screen)).toBe('1-2] answer')
+  })
+
+  test('says what you did, and Enter opens the next lesson in its place', async () => {
+    const screen = await inLesson(fakeCourse(lessons(), []))
+    await screen.type('1n<enter>')
+    expect(screen.text).toContain('✗ False. It breaks in lost. What is true instead: lost keeps EffectOnce.')
+    expect(screen.text).not.toContain('MS-2')
+    await screen.type('<end>')
+    for (const part of [
+      '✓ First is done.',
+      'You judged       1 claim: it is false',
+      'You expected     0 of 1 outcome. The surprise: First (s goes there).',
+      'Next   02 Second',
+      'Tools  ✓○  1 of 2 lessons',
+    ])
+      expect(screen.text).toContain(part)
+    await screen.type('<enter>')
+    await screen.sees('It goes on.')
+    await screen.type('q')
+    await screen.sees('2 lessons')
+  })
+})
+
+test('every size is filled, and nothing is wider than the terminal', async () => {
+  const screen = await inLesson(lessonOf(numbered(9), QUESTION, RUN, numbered(30)), SMALL)
+  for (const [columns, rows] of [
+    [40, 20],
+    [40, 10],
+    [120, 40],
+    [200, 50],
+    [80, 24],
+  ] as const) {
+    await screen.resize(columns, rows)
+    for (const keys of [
+      '<home>',
+      '<enter>',
+      '2',
+      'n',
+      '<enter>',
+      ':',
+      'deliver ',
+      '<esc>',
+      '/line',
+      '<esc>',
+      'x',
+      '<end>',
+    ]) {
+      await screen.type(keys)
+      expect(screen.lines).toHaveLength(rows)
+      for (const line of screen.lines) expect(textWidth(line)).toBeLessThanOrEqual(columns)
+    }
+  }
+})
+
+test('a wide terminal has a margin with sections and words', async () => {
+  const text = '## A first run\n\nA **participant** votes.'
+  const screen = await inLesson(lessonOf('Before.', text, RUN, '## The end', 'It ends.'), {
+    columns: 120,
+    rows: 40,
+  })
+  expect(screen.text).toMatch(/In this lesson\n.*A first run +[○●] ?\n/)
+  expect(Math.max(...screen.lines.slice(2, -2).map(textWidth))).toBeLessThan(120)
+  await screen.type('n<enter>')
+  expect(screen.text).toMatch(/A first run +●/)
+})
+
+test('progress that cannot be saved is told while the notebook can be', async () => {
+  const course = { ...lessonOf(RUN), unkept: 'Your progress is not saved.' }
+  expect((await inLesson(course, SMALL)).text).toContain('Your progress is not saved.')
+})

@@ -1,0 +1,180 @@
+/** A component as it stands on a terminal of any size: what is typed, and what is seen. No process, nothing real. */
+import { EventEmitter } from 'node:events'
+import { stripVTControlCharacters } from 'node:util'
+import { render } from 'ink'
+import type { ReactElement } from 'react'
+import { expect, onTestFinished, vi } from 'vitest'
+import type { Place } from '../../../cli/hooks/navigation.ts'
+import { type OpenPlace, ScreenStack } from '../../../cli/hooks/screenStack.ts'
+import type { Size } from '../../../cli/lines/frame.ts'
+import { App } from '../../../cli/screens/App.tsx'
+
+/** Keys by the names that `type` knows in angle brackets. */
+const SEQUENCES: { readonly [name: string]: string } = {
+  enter: '\r',
+  // As terminals with the kitty protocol send it: a bare escape would be waited on.
+  esc: '\u001b[27u',
+  tab: '\t',
+  'shift-tab': '\u001b[Z',
+  backspace: '\u007f',
+  up: '\u001b[A',
+  down: '\u001b[B',
+  right: '\u001b[C',
+  left: '\u001b[D',
+  home: '\u001b[H',
+  end: '\u001b[F',
+  pgup: '\u001b[5~',
+  pgdn: '\u001b[6~',
+  'ctrl-c': '\u0003',
+  'ctrl-d': '\u0004',
+  'ctrl-r': '\u0012',
+  'ctrl-t': '\u0014',
+  'ctrl-u': '\u0015',
+}
+
+export class Mounted {
+  /** The lessons and exercises that were opened. */
+  readonly visited: Place[] = []
+  /** Called while the next frame is drawn. */
+  set onFrame(call: () => void) {
+    this.#stdout.onFrame = call
+  }
+
+  /** What was copied last. */
+  copied: string | null = null
+  readonly stack: ScreenStack
+  /** For tests that open many; the others are closed at their end. */
+  readonly close: () => void
+  readonly #stdout: FakeStdout
+  readonly #stdin = new FakeStdin()
+
+  private constructor(screen: ReactElement, size: Size, openPlace?: OpenPlace) {
+    this.#stdout = new FakeStdout(size, (text) => {
+      this.copied = text
+    })
+    this.stack = new ScreenStack((place, navigation) => {
+      this.visited.push(place)
+      return openPlace?.(place, navigation) ?? null
+    })
+    this.stack.show(screen)
+    const instance = render(<App stack={this.stack} />, {
+      stdout: this.#stdout as unknown as NodeJS.WritableStream,
+      stdin: this.#stdin as unknown as NodeJS.ReadableStream,
+      debug: true,
+      interactive: true,
+      exitOnCtrlC: false,
+      patchConsole: false,
+    })
+    this.stack.ended = instance.unmount
+    this.close = () => this.stack.end(0)
+    onTestFinished(this.close)
+  }
+
+  /** `openPlace` is for tests that go on from screen to screen. */
+  static async open(
+    screen: ReactElement,
+    size: Size = { columns: 80, rows: 24 },
+    openPlace?: OpenPlace,
+  ): Promise<Mounted> {
+    const mounted = new Mounted(screen, size, openPlace)
+    await drawn()
+    return mounted
+  }
+
+  /** Types letters; names in angle brackets are keys: `n<enter>`. */
+  async type(keys: string): Promise<void> {
+    for (const [, name, text] of keys.matchAll(/<([a-z-]+)>|([\s\S])/g)) {
+      this.#stdin.write(name === undefined ? text! : SEQUENCES[name]!)
+      await drawn()
+    }
+  }
+
+  /** Sends a text as the terminal does that has several keys at once. */
+  write(text: string): void {
+    this.#stdin.write(text)
+  }
+
+  async paste(text: string): Promise<void> {
+    this.#stdin.write(`\u001b[200~${text}\u001b[201~`)
+    await drawn()
+  }
+
+  async resize(columns: number, rows: number): Promise<void> {
+    this.#stdout.resize({ columns, rows })
+    await drawn()
+  }
+
+  get lines(): readonly string[] {
+    return stripVTControlCharacters(this.#stdout.frame).split('\n')
+  }
+
+  get text(): string {
+    return this.lines.join('\n')
+  }
+
+  /** Waits until the screen shows it; fails with the whole screen. */
+  async sees(what: string | RegExp): Promise<void> {
+    await vi.waitFor(() => expect(this.text).toMatch(what), { timeout: 10_000 })
+  }
+}
+
+/** A key is drawn in the turn of the event loop that follows it. */
+async function drawn(): Promise<void> {
+  for (let turn = 0; turn < 2; turn++) await new Promise((resolve) => setImmediate(resolve))
+}
+
+class FakeStdout extends EventEmitter {
+  readonly isTTY = true
+  columns: number
+  rows: number
+  frame = ''
+  onFrame: (() => void) | null = null
+
+  constructor(
+    size: Size,
+    readonly copied: (text: string) => void,
+  ) {
+    super()
+    this.columns = size.columns
+    this.rows = size.rows
+  }
+
+  resize(size: Size): void {
+    Object.assign(this, size)
+    this.emit('resize')
+  }
+
+  write(text: string, done?: () => void): boolean {
+    const copy = /^\u001b\]52;c;([^\u0007]*)\u0007$/.exec(text)
+    if (copy !== null) this.copied(Buffer.from(copy[1]!, 'base64').toString())
+    else if (stripVTControlCharacters(text) !== '') {
+      this.frame = text
+      const { onFrame } = this
+      this.onFrame = null
+      onFrame?.()
+    }
+    done?.()
+    return true
+  }
+}
+
+class FakeStdin extends EventEmitter {
+  readonly isTTY = true
+  #data: string | null = null
+
+  write(data: string): void {
+    this.#data = data
+    this.emit('readable')
+  }
+
+  read(): string | null {
+    const data = this.#data
+    this.#data = null
+    return data
+  }
+
+  setEncoding(): void {}
+  setRawMode(): void {}
+  ref(): void {}
+  unref(): void {}
+}

@@ -1,0 +1,288 @@
+/** The notebook as a learner uses it: run, run again, change, add, take back, come back. */
+import { expect, test } from 'vitest'
+import { parseLesson } from '../../../src/lesson/parseLesson.ts'
+import { fakeCourse, LESSON } from '../fakes.ts'
+import { inLesson } from './inLesson.tsx'
+import type { Mounted } from './mounted.tsx'
+
+/** The lesson as its author has changed it: the first of the two texts is replaced by the second. */
+function changed(from: string, to: string) {
+  const text = SOURCE.replace(from, to)
+  expect(text).not.toBe(SOURCE)
+  return { kind: 'lesson' as const, lesson: parseLesson(LESSON.file, text) }
+}
+
+const SOURCE = `---
+title: Two-phase commit
+unit: Atomic commit
+minutes: 25
+sources: []
+---
+
+Both or neither.
+
+\`\`\`predict id=guess
+What can a participant do?
+- [ ] Commit :: No.
+- [x] Wait :: Yes.
+\`\`\`
+
+\`\`\`scenario id=blocked
+cluster two-phase-commit tm rm1 rm2
+request client tm begin tx=t1
+deliver all
+\`\`\`
+
+\`\`\`scenario id=next-run
+crash tm
+show state
+\`\`\`
+
+The end.
+`
+const small = () => fakeCourse([parseLesson(LESSON.file, SOURCE)])
+
+test('outputs, answers and what was typed come back on the next visit', async () => {
+  const course = small()
+  const first = await inLesson(course)
+  await first.type('2n<enter>:crash rm1<enter>crahs<enter><esc>n<enter>')
+  const seen = first.text
+  await first.type('q')
+  const again = await inLesson(course)
+  await again.type('<home>')
+  await first.type('<home>')
+  for (const part of ['◀ you', '> crash rm1', '> crahs', 'no command is called "crahs"', '✓ next-run'])
+    expect(again.text).toContain(part)
+  expect(again.text.split('\n').slice(2, -2).join('\n')).toContain(seen.split('\n').slice(-20, -4).join('\n'))
+})
+
+test('the prompt is at the world that is shown, also after a visit: lines typed before are typed again', async () => {
+  const course = small()
+  await (await inLesson(course)).type('n<enter>:crash rm1<enter><esc>q')
+  const host = await inLesson(course)
+  await host.type('p<home>n:show state<enter>')
+  const text = host.text
+  expect(text.match(/> crash rm1/g)).toHaveLength(1)
+  expect(text).toMatch(/rm1 .*down/)
+})
+
+test('r runs a cell with the lines under it; x removes them, after a question', async () => {
+  const host = await inLesson(small())
+  await host.type('n<enter>:crash rm1<enter><esc>r')
+  expect(host.text).toContain('> crash rm1')
+  await host.type('x')
+  expect(host.text).toContain('Remove the lines that you typed under this cell?')
+  await host.type('y')
+  expect(host.text).not.toContain('> crash rm1')
+})
+
+test('lines that are not typed again, because somebody stopped, stay where they were', async () => {
+  const course = small()
+  const waiting: (() => void)[] = []
+  const kernelOf = course.kernel
+  course.kernel = (lesson) => {
+    const kernel = kernelOf(lesson)
+    return {
+      ...kernel,
+      ask: (ask, asker) => void waiting.push(() => kernel.ask(ask, asker)),
+      stop: () => waiting.length > 0,
+    }
+  }
+  const answer = (n: number): void => {
+    for (let i = 0; i < n; i++) waiting.shift()!()
+  }
+  const host = await inLesson(course)
+  await host.type('n<enter>')
+  answer(1)
+  await host.type(':')
+  for (const line of ['crash rm1', 'crash rm2', 'show state']) {
+    await host.type(`${line}<enter>`)
+    answer(1)
+  }
+  await host.type('<esc>r')
+  answer(1)
+  await host.sees('running 2 of 4: crash rm1')
+  await host.type('<esc>')
+  answer(1)
+  await host.sees('Stopped.')
+  expect(waiting).toEqual([])
+  expect(host.text).toMatch(
+    /> crash rm1[\s\S]*> crash rm2\n.*not run again[\s\S]*> show state\n.*not run again/,
+  )
+  // The prompt is not at that world: it is made again first.
+  await host.type(':')
+  answer(4)
+  await host.sees('─── prompt: blocked, at 4 ms')
+  expect(host.text).not.toContain('not run again')
+})
+
+test('u runs up to here, a runs all, and both say that all ran as the lesson says', async () => {
+  const host = await inLesson(small())
+  await host.type('nu')
+  expect(host.text).toContain('All ran as the lesson says.')
+  expect(host.text).toContain('▷ next-run')
+  await host.type('a')
+  expect(host.text).toContain('All ran as the lesson says.')
+  expect(host.text).toContain('✓ next-run')
+})
+
+test('R begins anew and runs again what had run, with what was typed; what was saved is forgotten', async () => {
+  const host = await inLesson(small())
+  await host.type('n<enter>:save here<enter>crash rm1<enter><esc>R')
+  expect(host.text).toContain('Begun anew: 1 cell ran again.')
+  expect(host.text.match(/> crash rm1/g)).toHaveLength(1)
+  expect(host.text).toContain('▷ next-run')
+  await host.type('xyR:load here<enter>')
+  expect(host.text).toMatch(/> load here\n.*\^/)
+})
+
+test('after all has run, the prompt is at the world that is shown under a cell: its lines are typed again', async () => {
+  const host = await inLesson(small())
+  await host.type('nn<enter>:crash rm1<enter><esc>a:show wire<enter>')
+  expect(host.text.match(/> crash rm1/g)).toHaveLength(1)
+  await host.type('restart rm1<enter>')
+  expect(host.text).not.toMatch(/> restart rm1\n.*\^/)
+})
+
+test('a cell is changed in place, and says so; x takes the text of the lesson again, after a question', async () => {
+  const course = small()
+  const host = await inLesson(course)
+  await host.type('nnc<ctrl-u>crahs rm1<ctrl-r>')
+  expect(host.text).toMatch(/✗ next-run +changed by you · stopped/)
+  expect(host.lines.at(-1)).toContain('c change')
+  await host.type('c<ctrl-u>crash rm1<ctrl-r>')
+  expect(host.text).toMatch(/✓ next-run +changed by you · ran/)
+  expect(host.text).toContain('> crash rm1')
+  await host.type('q')
+  const again = await inLesson(course)
+  await again.type('x')
+  expect(again.text).toContain("Take the lesson's text again?")
+  await again.type('n')
+  expect(again.text).toContain('> crash rm1')
+  await again.type('xy')
+  expect(again.text).not.toContain('> crash rm1')
+  expect(again.text).toMatch(/next-run +of an older text/)
+})
+
+test('a text that is being written is kept however one leaves', async () => {
+  for (const leave of [(screen: Mounted) => screen.type('<ctrl-c>'), (screen: Mounted) => screen.close()]) {
+    const course = small()
+    const host = await inLesson(course)
+    await host.type('nnc<ctrl-u>crash rm2')
+    await leave(host)
+    expect((await inLesson(course)).text).toContain('> crash rm2')
+  }
+})
+
+test('o adds a cell of one own below; an empty one is not kept; x removes it', async () => {
+  const course = small()
+  const host = await inLesson(course)
+  await host.type('no<esc>')
+  expect(host.text).not.toContain('mine-1')
+  await host.type('ocrash rm1<enter>show state<ctrl-r>')
+  expect(host.text).toMatch(/✓ mine-1 +yours · ran/)
+  // It goes on from the cell above, which has run with it; a cell of one's own does not count.
+  expect(host.text).toContain('1 of 3 cells done')
+  expect(course.progress.lessons[LESSON.id]?.done).toEqual(['blocked'])
+  await host.type('pq')
+  const again = await inLesson(course)
+  expect(again.text).toMatch(/blocked[\s\S]*mine-1[\s\S]*next-run/)
+  await again.type('nxy')
+  expect(again.text).not.toContain('mine-1')
+})
+
+test('v changes a cell in the editor; without one it says how else', async () => {
+  const course = small()
+  const host = await inLesson(course)
+  course.edited = (text) => ({ kind: 'text', text: `${text}\ncrash rm1` })
+  await host.type('nnv')
+  await host.sees(/next-run +changed by you[\s\S]*> crash tm[\s\S]*> show state[\s\S]*> crash rm1/)
+  course.edited = () => ({ kind: 'problem', says: '$EDITOR is not set.' })
+  await host.type('v')
+  await host.sees('$EDITOR is not set.')
+  await host.type('ppv')
+  expect(host.text).toContain('Only runs can be changed.')
+})
+
+test('an author sees a change at once, at the same place; what ran before is marked, not lost', async () => {
+  const course = small()
+  const host = await inLesson(course, { columns: 80, rows: 16 })
+  await host.type('2n<enter>n<enter>')
+  const top = () => host.text.split('\n')[2]
+  const before = top()
+  course.author(changed('Both or neither.', 'Both or neither.\n\nA line more.\n\nAnother one.'))
+  expect(top()).toBe(before)
+  course.author(changed('show state', 'show timeline'))
+  await host.sees(/next-run +of an older text/)
+  await host.type('<enter>')
+  expect(host.text).toMatch(/✓ next-run +ran\n[\s\S]*──prepare──/)
+  course.author(changed('What can a participant do?', 'What is left to do?'))
+  await host.type('<home><enter>')
+  await host.sees('To an older text of this question you answered: Wait')
+})
+
+test('a cell that the author has removed is still there, at the end; x forgets it after a question', async () => {
+  const course = small()
+  const host = await inLesson(course)
+  await host.type('nn<enter>')
+  course.author(changed('```scenario id=next-run\ncrash tm\nshow state\n```\n', ''))
+  await host.sees('▸ From an older text of this lesson (1)')
+  await host.type('n<enter>')
+  expect(host.text).toMatch(/next-run[\s\S]*crash tm[\s\S]*tm .*down/)
+  await host.type('xy')
+  expect(host.text).not.toContain('From an older text')
+})
+
+test('a file that no longer parses shows its line and keeps the last good text, until it parses', async () => {
+  const course = small()
+  const host = await inLesson(course)
+  course.author({ kind: 'problem', says: '09-two-phase-commit.md:11: a prediction needs a right answer' })
+  await host.type('n')
+  await host.sees('✗ 09-two-phase-commit.md:11: a prediction needs a right answer. Shown is')
+  expect(host.text).toContain('Both or neither.')
+  course.author({ kind: 'problem', says: '09-two-phase-commit.md:2: did you mean "title"?' })
+  await host.sees('did you mean "title"? Shown is')
+  course.author(changed('Both or neither.', 'Both, or neither.'))
+  await host.sees('Both, or neither.')
+  expect(host.text).not.toContain('Shown is')
+})
+
+test('a change of the file waits until the learner has written what they write', async () => {
+  const course = small()
+  const host = await inLesson(course)
+  await host.type('nnc<ctrl-u>crash rm1')
+  course.author(changed('Both or neither.', 'Both, or neither.'))
+  await host.sees('Both or neither.')
+  await host.type('<esc>')
+  expect(host.text).toContain('Both, or neither.')
+  expect(host.text).toContain('> crash rm1')
+})
+
+test('o says why where the new cell would not be on the page', async () => {
+  const host = await inLesson(small())
+  await host.type('o')
+  expect(host.text).toContain('Answer the question first, or skip it with n')
+  await host.type('no')
+  expect(host.text).toContain('[Esc] done')
+  const long = SOURCE.replace('Both or neither.', 'Both or neither.\n\n'.repeat(20))
+  const top = await inLesson(fakeCourse([parseLesson(LESSON.file, long)]), { columns: 80, rows: 24 })
+  await top.type('o')
+  expect(top.text).toContain('none is chosen: n goes to the next')
+})
+
+test('two at the same lesson: what each has run and written is there at the end', async () => {
+  const [course, other] = [small(), small()]
+  other.notebook = course.notebook
+  const [a, b] = [await inLesson(course), await inLesson(other)]
+  await a.type('2')
+  await b.type('n<enter>')
+  await a.type('nocrash rm1<esc>')
+  await b.type('ocrash rm2<esc>')
+  await a.type('q')
+  await b.type('q')
+  const { text } = await inLesson(course)
+  expect(text).toContain('◀ you')
+  expect(text).toMatch(/✓ blocked +ran/)
+  expect(text).toContain('> crash rm1')
+  expect(text).toContain('> crash rm2')
+})

@@ -1,0 +1,113 @@
+/** Pages that are only read, and what every screen has: a frame, keys one at a time, the way back. */
+import { Text } from 'ink'
+import { useState } from 'react'
+import { describe, expect, test } from 'vitest'
+import { useKeys, useLend } from '../../../cli/hooks/keys.tsx'
+import { useNavigation } from '../../../cli/hooks/navigation.ts'
+import { Glossary } from '../../../cli/screens/Glossary.tsx'
+import { Help } from '../../../cli/screens/Help.tsx'
+import { fakeCourse } from '../fakes.ts'
+import { Mounted } from './mounted.tsx'
+
+describe('the page of keys', () => {
+  test('explains the keys of a screen, and those that work everywhere', async () => {
+    const screen = await Mounted.open(<Help about={['map', 'find']} />)
+    expect(screen.text).toMatch(/^ Keys/)
+    expect(screen.text).toContain('On the course map')
+    await screen.type('<end>')
+    expect(screen.text).toMatch(/Ctrl-Z +to the shell; fg comes back/)
+  })
+
+  test('says how much lies below, and scrolls no further than its end', async () => {
+    const screen = await Mounted.open(<Help about={['lesson']} />)
+    expect(screen.text).toMatch(/─── \d+ more lines ───/)
+    await screen.type('j')
+    expect(screen.lines[2]).not.toContain('In a lesson')
+    await screen.type('<end><pgdn><down>')
+    expect(screen.text).not.toContain('more line')
+    await screen.type('<home>')
+    expect(screen.lines[2]).toContain('In a lesson')
+  })
+
+  test('fills terminals of every size, and says so where there is no room', async () => {
+    const screen = await Mounted.open(<Help about={['lesson', 'prompt']} />)
+    for (const [columns, rows] of [
+      [120, 40],
+      [40, 20],
+      [40, 10],
+      [80, 24],
+    ] as const) {
+      await screen.resize(columns, rows)
+      expect(screen.lines).toHaveLength(rows)
+      expect(screen.lines.every((line) => line.length <= columns)).toBe(true)
+      expect(screen.lines.at(-1)).toContain('[Enter] close')
+    }
+    await screen.resize(30, 8)
+    expect(screen.text.replaceAll('\n', ' ')).toContain('30 columns and 8 rows')
+  })
+})
+
+test('the glossary says what a word means, and which lesson shows it', async () => {
+  const screen = await Mounted.open(<Glossary course={fakeCourse()} />)
+  expect(screen.text).toMatch(/^ Glossary/)
+  expect(screen.text).not.toMatch(/^ participant/m)
+  await screen.type('/participant')
+  expect(screen.lines[2]).toMatch(/^ participant/)
+  expect(screen.text).toContain('[Enter] close')
+  await screen.type('zzz')
+  expect(screen.text).toContain('No word of the glossary has this in it.')
+  await screen.type('<esc>')
+  expect(screen.text).toContain('/ find')
+  expect(screen.text).not.toMatch(/^ participant/m)
+})
+
+/** Counts what is pressed; Enter opens another one, and page up lends the terminal to somebody for a moment. */
+function Counter({ name }: { readonly name: string }) {
+  const [count, setCount] = useState(0)
+  const { show, back } = useNavigation()
+  const lend = useLend()
+  useKeys('help', {
+    close: ({ name: key }) => (key === 'enter' ? show(<Counter name={`${name}'`} />) : back()),
+    up: () => setCount(count - 1),
+    down: () => setCount(count + 1),
+    pageUp: () => void lend(() => {}),
+    pageDown: () => {},
+    first: () => setCount(0),
+    last: () => false,
+    find: () => {},
+  })
+  return <Text>{`${name} ${count}`}</Text>
+}
+
+describe('keys', () => {
+  test('that are pressed as soon as the screen is back from another program are not lost', async () => {
+    const screen = await Mounted.open(<Counter name="a" />)
+    screen.onFrame = () => screen.write('j')
+    await screen.type('<pgup>')
+    await screen.sees('a 1')
+  })
+
+  test('that come in one write are pressed one after the other', async () => {
+    const screen = await Mounted.open(<Counter name="a" />)
+    screen.write('jjjjk')
+    await screen.sees('a 3')
+    screen.write('jj\rjj')
+    await screen.sees("a' 2")
+    await screen.type('q')
+    expect(screen.text).toBe('a 5')
+  })
+
+  test('go to the screen in front, and the one behind keeps its state', async () => {
+    const screen = await Mounted.open(<Counter name="a" />)
+    await screen.type('j<enter>jj')
+    expect(screen.text).toBe("a' 2")
+    await screen.type('<esc>')
+    expect(screen.text).toBe('a 1')
+  })
+
+  test('that no screen takes still work: Ctrl-C leaves with 130', async () => {
+    const screen = await Mounted.open(<Counter name="a" />)
+    await screen.type('<ctrl-c>')
+    expect(screen.stack.exitCode).toBe(130)
+  })
+})

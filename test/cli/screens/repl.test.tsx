@@ -1,0 +1,136 @@
+/** The prompt alone on the terminal: lines, several lines at once, stopping and leaving, the debugger. */
+import { describe, expect, test } from 'vitest'
+import { Repl } from '../../../cli/screens/Repl.tsx'
+import { ReplModel } from '../../../cli/screens/replModel.ts'
+import type { KernelClient } from '../../../src/notebook/kernel/kernel.ts'
+import { fakeCourse, LESSON } from '../fakes.ts'
+import { Mounted } from './mounted.tsx'
+
+async function typing(first: string | null = null, kernel?: KernelClient): Promise<Mounted> {
+  const course = fakeCourse()
+  const repl = new ReplModel(kernel ?? course.kernel(LESSON), course)
+  if (first !== null) repl.type([first])
+  return Mounted.open(<Repl repl={repl} keepStory={course.keepStory} />)
+}
+
+const BEGUN = 'cluster dual-write orders inventory<enter>request client orders place tx=t1<enter>'
+
+describe('lines', () => {
+  test('begin with the cluster that was asked for, and stay with what came of them', async () => {
+    const host = await typing('cluster two-phase-commit')
+    expect(host.text).toContain('> cluster two-phase-commit')
+    expect(host.text).toContain(' two-phase-commit')
+    await host.type('request client tm begin<enter>deliver begin<enter>')
+    expect(host.text).toContain('step 2 · 1 ms')
+    await host.type('crsh tm<enter>')
+    expect(host.text).toMatch(/> crsh tm\n +\^\n/)
+    expect(host.text).toContain('Did you mean "crash"?')
+    await host.type('<up><up>')
+    expect(host.text).toContain(' › deliver begin')
+  })
+
+  test('scroll by pages, and a new one shows the end again', async () => {
+    const host = await typing('cluster two-phase-commit')
+    await host.type('help<enter>')
+    expect(host.text).not.toContain('Commands act on a cluster')
+    await host.type('<pgup>'.repeat(20))
+    expect(host.text).toContain('Commands act on a cluster')
+    expect(host.text).toContain('more lines below: PgDn')
+    await host.type('step<enter>')
+    expect(host.text).toContain('> step')
+  })
+
+  test('a mistake among pasted lines stops those after it', async () => {
+    const host = await typing()
+    await host.paste('cluster two-phase-commit\nheal-all\ncrash tm\ndeli')
+    expect(host.text).toContain('no command is called "heal-all"')
+    expect(host.text).toContain('Did you mean "heal"?')
+    expect(host.text).toContain('one line after it did not run')
+    expect(host.text).toContain(' › deli')
+    expect(host.text).toContain('step 0')
+  })
+
+  test('lines between open brackets stay together, pasted or typed', async () => {
+    const course = fakeCourse()
+    const asked: string[] = []
+    const kernel = course.kernel(LESSON)
+    const listening: KernelClient = {
+      ...kernel,
+      ask: (ask, { done }) => {
+        if (ask.kind === 'line') asked.push(ask.line)
+        done({ kind: 'done', result: null, challenge: null })
+      },
+    }
+    const host = await typing(null, listening)
+    await host.paste('const f = (x) => {\n  return "("\n}\ncrash tm\n')
+    await host.type('g({<enter>')
+    expect(host.text).toContain(' › g({↵')
+    await host.type('})<enter>')
+    expect(asked).toEqual(['const f = (x) => {\n  return "("\n}', 'crash tm', 'g({\n})'])
+  })
+})
+
+describe('leaving', () => {
+  test('Esc twice, Ctrl-C twice; any other key in between stays', async () => {
+    const host = await typing()
+    await host.type('<esc>')
+    expect(host.text).toContain('Once more leaves')
+    await host.type('x<esc>')
+    expect(host.stack.exitCode !== null).toBe(false)
+    await host.type('<esc>')
+    expect(host.stack.exitCode !== null).toBe(true)
+    const other = await typing()
+    await other.type('abc<ctrl-c><ctrl-c>')
+    expect(other.stack.exitCode).toBeNull()
+    await other.type('<ctrl-c>')
+    expect(other.stack.exitCode).toBe(130)
+  })
+
+  test('Ctrl-D on an empty line, and the word exit', async () => {
+    const host = await typing()
+    await host.type('ab<ctrl-d>')
+    expect(host.stack.exitCode !== null).toBe(false)
+    await host.type('<ctrl-u><ctrl-d>')
+    expect(host.stack.exitCode !== null).toBe(true)
+    const other = await typing()
+    await other.type('exit<enter>')
+    expect(other.stack.exitCode !== null).toBe(true)
+  })
+
+  test('what runs is stopped by the first', async () => {
+    const course = fakeCourse()
+    let stopped = 0
+    const kernel: KernelClient = {
+      ...course.kernel(LESSON),
+      ask: (_, { seen }) => seen?.({ kind: 'explore', worlds: 1_234_567, depth: 9 }, 1_000),
+      stop: () => {
+        stopped++
+        return true
+      },
+    }
+    const host = await typing('explore AC1', kernel)
+    expect(host.text).toContain('exploring  1,234,567 worlds · depth 9')
+    await host.type('<esc>')
+    await host.type('<ctrl-c>')
+    expect([stopped, host.stack.exitCode !== null]).toEqual([2, false])
+  })
+})
+
+test('Ctrl-T walks the story that a search found, with the run in the list', async () => {
+  const host = await typing()
+  await host.type('<ctrl-t>')
+  expect(host.text).toContain('There is no cluster yet')
+  await host.type(`${BEGUN}explore AC1 drops=1<enter><ctrl-t>`)
+  expect(host.text).toContain('the story that breaks AC1')
+  await host.type('<esc>step<enter><ctrl-t>')
+  expect(host.text).toContain('step 2 of 2')
+})
+
+test('? lists all keys where nothing is typed, and is a letter where something is', async () => {
+  const host = await typing()
+  await host.type('?')
+  expect(host.text).toMatch(/^ Keys/)
+  expect(host.text).not.toContain('back to the page; the line is kept')
+  await host.type('<esc>1 ?')
+  expect(host.text).toContain(' › 1 ?')
+})

@@ -1,0 +1,194 @@
+/**
+ * The whole course in one walk. A learner who begins with nothing does every cell and every exercise, and is shown the right
+ * next step each time. Cells answer with what the lesson says that they print: `lessons.test.ts` and `exercises.test.ts` run them.
+ */
+import { describe, expect, test } from 'vitest'
+import { commandToGoOn, nextCommand } from '../../cli/commands/exercise/nextCommand.ts'
+import { newNotebook } from '../../cli/course/newSession.ts'
+import { readExercises } from '../../cli/course/readExercises.ts'
+import { readLessons } from '../../cli/course/readLessons.ts'
+import { countedCells, piecesOf } from '../../cli/lines/lesson/pieces.ts'
+import { type MapItem, mapItems, nameOf, nextItem } from '../../cli/lines/map/mapItems.ts'
+import { CourseMap } from '../../cli/screens/CourseMap.tsx'
+import { LessonModel } from '../../cli/screens/lesson/lessonModel.ts'
+import { missingCells, nextPlaces, summaryOf } from '../../cli/screens/lesson/lessonSummary.ts'
+import { linesView } from '../../src/base/view.ts'
+import type { Exercise } from '../../src/exercise/exercise.ts'
+import { glossaryOf } from '../../src/lesson/glossary.ts'
+import { cellsOf, type Lesson } from '../../src/lesson/lesson.ts'
+import type { CellState } from '../../src/notebook/cellState.ts'
+import type { KernelClient } from '../../src/notebook/kernel/kernel.ts'
+import { withExercise, withLesson } from '../../src/workspace/progress.ts'
+import { type FakeCourse, fakeCourse } from '../cli/fakes.ts'
+import { Mounted } from '../cli/screens/mounted.tsx'
+
+const { lessons } = readLessons()
+const exercises = readExercises()
+
+/** The course of this installation with a learner who has done nothing. */
+function newCourse(): FakeCourse {
+  const course = fakeCourse(lessons, exercises)
+  course.kernel = recordedKernel
+  return course
+}
+
+/** Answers at once with what the lesson expects. The last line of its solution does a challenge. */
+function recordedKernel(lesson: Lesson): KernelClient {
+  const notebook = newNotebook(lesson)
+  let open: CellState | null = null
+  const runCell = (id: string): CellState => {
+    const { states, ...record } = notebook.record
+    const state = states.find(({ cell }) => cell.id === id)!
+    const expected = 'expected' in state.cell ? state.cell.expected : null
+    const done: CellState = { ...state, status: 'done', output: linesView(...(expected ?? '').split('\n')) }
+    notebook.adopt({ ...record, states: states.map((one) => (one === state ? done : one)) }, notebook.session)
+    return done
+  }
+  return {
+    notebook,
+    busy: false,
+    stop: () => false,
+    close: () => {},
+    revise: (text, kept) => notebook.revise(text, kept),
+    restart: () => notebook.restart(),
+    ask(ask, { done }) {
+      if (ask.kind === 'cell') open = runCell(ask.id)
+      const cell = open?.cell.kind === 'challenge' ? open.cell : null
+      const isDone = ask.kind === 'line' && ask.line === cell?.solution.at(-1)
+      const challenge = cell === null ? null : { steps: cell.steps, done: isDone, says: '' }
+      done({ kind: 'done', result: null, challenge })
+    },
+  }
+}
+
+/** Does every cell of a lesson, and closes it. */
+function take(course: FakeCourse, lesson: Lesson) {
+  const model = new LessonModel(lesson, course)
+  model.enter()
+  for (const cell of cellsOf(lesson)) {
+    if (cell.kind === 'predict')
+      model.predict(
+        cell.id,
+        cell.answers.findIndex(({ right }) => right),
+      )
+    else model.run(cell.id)
+    if (cell.kind === 'challenge') model.type(cell.id, cell.solution)
+  }
+  const end = {
+    left: missingCells(model),
+    next: nextPlaces(model, course).map(({ title }) => title),
+    summary: summaryOf(model, course, piecesOf(lesson)),
+  }
+  model.close()
+  return end
+}
+
+function pass(course: FakeCourse, { id, checks }: Exercise): void {
+  const points = checks.reduce((sum, check) => sum + check.points, 0)
+  const result = { held: checks.length, checks: checks.length, earned: points, points, passed: true }
+  course.record((progress) => withExercise(progress, id, result))
+}
+
+const commandFor = ({ kind, id }: MapItem): RegExp =>
+  new RegExp(kind === 'lesson' ? ` learn ${id}$` : ` check ${id} --watch$`)
+
+/** What the map says in its title. */
+async function mapStatus(course: FakeCourse): Promise<string> {
+  const map = await Mounted.open(<CourseMap course={course} start={null} />)
+  return map.lines[0]!
+}
+
+describe('from the first lesson to the last', () => {
+  const course = newCourse()
+  const all = mapItems(course)
+  const words: string[] = []
+
+  test('at first nothing is done', async () => {
+    expect(await mapStatus(course)).toMatch(
+      `0 of ${lessons.length} lessons · 0 of ${exercises.length} exercises`,
+    )
+    expect(commandToGoOn(course.progress)).toMatch(commandFor(all[0]!))
+  })
+
+  test.each(all.map((item, at) => ({ name: `${item.kind} ${item.id}`, item, next: all[at + 1] })))(
+    '$name is next, can be done, and leads on',
+    ({ item, next }) => {
+      expect(nextItem(mapItems(course))).toMatchObject({ kind: item.kind, id: item.id })
+      if (item.kind === 'exercise') {
+        pass(course, item.exercise)
+        const command = nextCommand(item.exercise, course.progress)
+        expect(command).toMatch(next === undefined ? /^nothing: you have done all/ : commandFor(next))
+        return
+      }
+      const { left, next: places, summary } = take(course, item.lesson)
+      expect(left).toEqual([])
+      expect(places[0]).toBe(next === undefined ? undefined : nameOf(next))
+      words.push(...summary.words)
+    },
+  )
+
+  test('no lesson needs one that comes later', () => {
+    const later = lessons.flatMap(({ file, needs }, at) =>
+      needs.filter((id) => !lessons.slice(0, at).some((one) => one.id === id)).map((id) => `${file}: ${id}`),
+    )
+    expect(later).toEqual([])
+  })
+
+  test('at the end everything is done', async () => {
+    const [ofLessons, ofExercises] = [lessons.length, exercises.length]
+    expect(await mapStatus(course)).toMatch(
+      `${ofLessons} of ${ofLessons} lessons · ${ofExercises} of ${ofExercises} exercises · all read`,
+    )
+    expect(commandToGoOn(course.progress)).toBeNull()
+  })
+
+  test('every word of the glossary was introduced once', () => {
+    expect(words.toSorted()).toEqual(
+      glossaryOf(lessons)
+        .map(({ term }) => term)
+        .toSorted(),
+    )
+  })
+})
+
+describe('on other ways', () => {
+  const finish = (course: FakeCourse, isDone: (lesson: Lesson) => boolean): void => {
+    for (const lesson of lessons.filter(isDone))
+      course.record((progress) => withLesson(progress, lesson.id, { finished: true }))
+  }
+  const last = lessons.at(-1)!
+  const called = ({ number, title }: Lesson): string => `${number} ${title}`
+
+  test('who has skipped a lesson is led back to it after the last one', () => {
+    const course = newCourse()
+    finish(course, ({ id }) => id !== 'base')
+    expect(take(course, last).next).toContain('06 BASE and replicated data')
+  })
+
+  test('who reads a lesson again is led to the first one that is open, and not to one that is done', () => {
+    const course = newCourse()
+    finish(course, ({ number }) => number <= '10')
+    expect(take(course, lessons[0]!).next).toEqual([called(lessons[10]!)])
+  })
+
+  test('who has read everything is led to the exercises that are left', () => {
+    const course = newCourse()
+    finish(course, () => true)
+    expect(take(course, last).next).toEqual([
+      nameOf(mapItems(course).find(({ kind }) => kind === 'exercise')!),
+    ])
+  })
+
+  test('a lesson that was finished when it had fewer cells stays finished, and says what is new', () => {
+    const course = newCourse()
+    const [lesson] = lessons
+    const [added, ...old] = countedCells(lesson!)
+    course.record((progress) => withLesson(progress, lesson!.id, { finished: true, done: old }))
+    const model = new LessonModel(lesson!, course)
+    model.enter()
+    expect(missingCells(model)).toEqual([added])
+    model.run(old[0]!)
+    model.close()
+    expect(course.progress.lessons[lesson!.id]?.finished).toBe(true)
+  })
+})

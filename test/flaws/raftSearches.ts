@@ -1,0 +1,193 @@
+/** Looks for readings of Raft that the usual random runs do not show: of more servers or one, or in places where a leader has to stay. */
+
+import { changeDone } from '../../src/protocols/raft/raftMembersProperties.ts'
+import { leaderElected, raftProgress } from '../../src/protocols/raft/raftProgress.ts'
+import { electionSafety, steadyLeader } from '../../src/protocols/raft/raftProperties.ts'
+import { linearizableMap, readsAnswered } from '../../src/protocols/shared/clients.ts'
+import { SYNCHRONOUS_LIMITS } from '../../src/run/fuzz/swarm.ts'
+import {
+  askedToGrow,
+  growing,
+  growingTwice,
+  removedAlone,
+  removingEachOther,
+  shrunk,
+} from '../protocols/raft/raftMembersWorlds.ts'
+import {
+  aheadOfAll,
+  cameBack,
+  cutOff,
+  electedWithoutCommit,
+  led,
+  oldAnswerUnderWay,
+  replacedWhileRead,
+  twoTerms,
+  voterRestarted,
+} from '../protocols/raft/raftWorlds.ts'
+import type { Look } from './flawSearch.ts'
+
+const RAFT = ['raft-election', 'raft-election-watched', 'raft-log', 'raft-kv', 'raft-key-value']
+
+/** The same look for a reading of every protocol with Raft's election. */
+function ofEachRaft(reading: string, look: Look): { readonly [reading: string]: Look } {
+  return Object.fromEntries(RAFT.map((protocol) => [`${protocol}/${reading}`, look]))
+}
+
+/** Nothing goes wrong but what the reading does wrong. */
+export const QUIET = SYNCHRONOUS_LIMITS
+
+/** Three servers, at the timeouts of the paper, and nothing that disturbs them. */
+const quiet: Look = {
+  names: ['n1', 'n2', 'n3'],
+  params: { electionMs: 150, heartbeatMs: 50 },
+  properties: [electionSafety, steadyLeader],
+  limits: QUIET,
+}
+const leaderless: Look = {
+  ...quiet,
+  properties: [leaderElected],
+  inTheEnd: 'LeaderElected',
+  faultsMs: 200,
+}
+const steady: Look = { ...quiet, from: (model) => led(model, []), where: 'where one leads' }
+const deaf: Look = {
+  ...quiet,
+  params: { ...quiet.params, preVote: true },
+  from: (model) => led(model, ['n1>n3']),
+  where: 'where one does not hear the leader',
+}
+
+/** In the election alone a server that obeys an old leader votes no differently; but the new leader gives way to the old. */
+const past: Look = { ...quiet, from: twoTerms, where: 'where two lead, each in a term of its own' }
+
+const write = (value: number) => ({ to: 'n1', body: { type: 'write', key: 'x', value } })
+const read = { to: 'n1', body: { type: 'read', key: 'x' } }
+/** One server, which elects itself; the network copies one message. */
+const resent: Look = {
+  names: ['n1'],
+  clients: { c: [write(1), write(2), read] },
+  within: { timeouts: 1, duplicates: 1 },
+}
+const refused: Look = { ...resent, clients: { c: [read, write(1)], d: [read, read] } }
+
+const appliedLater: Look = { params: { applyMs: 20 }, properties: [linearizableMap] }
+const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5']
+const grown: Look = {
+  names: FIVE,
+  from: growing,
+  where: 'where the leader reaches only the new servers',
+  within: { timeouts: 1 },
+}
+
+export const raftLooks: { readonly [reading: string]: Look } = {
+  ...ofEachRaft('isMajority=half', { names: ['n1', 'n2', 'n3', 'n4'] }),
+  'raft-members/needsBoth=never': grown,
+  'raft-members/groups=together': grown,
+  'raft-members/mayChange=again': { ...grown, from: growingTwice },
+  'raft-complete/mayChange=again': { ...grown, from: growingTwice },
+  'raft-members/mayChange=new-leader': {
+    names: ['n1', 'n2', 'n3', 'n4'],
+    params: { members: 4 },
+    from: removingEachOther,
+    where: 'where two leaders remove one server each',
+    within: { timeouts: 1 },
+  },
+  'raft-members/isInForce=committed': {
+    names: ['n1', 'n2', 'n3'],
+    from: shrunk,
+    where: 'where one member is left',
+    within: { timeouts: 1, crashes: 1 },
+  },
+  ...Object.fromEntries(
+    ['raft-kv', 'raft-key-value'].flatMap((protocol) => [
+      [`${protocol}/isRepeated=never`, resent],
+      [`${protocol}/isRepeated=last-only`, resent],
+      [`${protocol}/refusalCode=definite`, refused],
+    ]),
+  ),
+  'raft-reads/confirmedUpTo=arrival': {
+    from: oldAnswerUnderWay,
+    where: 'where a leader was replaced, and an answer to it is under way',
+    within: { timeouts: 0 },
+  },
+  'raft-reads/knowsCommitted=at-once': {
+    from: electedWithoutCommit,
+    where: 'where a new leader has committed nothing',
+    within: { timeouts: 0 },
+  },
+  'raft-reads/isUpToDate=committed': appliedLater,
+  'raft-reads/isUpToDate=always': appliedLater,
+  'raft-reads/mayHavePromised=never': {
+    params: { electionMs: 150, heartbeatMs: 50, reads: 'lease', checkQuorum: true },
+    clients: { ann: [{ ...write(1), to: 'n3' }, read] },
+    from: voterRestarted,
+    where: 'where a server that answered the leader was restarted, and is asked for its vote',
+    within: { timeouts: 0, ticks: 1, tickMs: 1 },
+  },
+}
+
+/** What readings lose that call themselves safe. */
+export const raftLosses: { readonly [reading: string]: Look } = {
+  'raft-reads/asksAgain=never': {
+    properties: [readsAnswered],
+    inTheEnd: 'ReadsAnswered',
+    limits: QUIET,
+    faultsMs: 200,
+    from: replacedWhileRead,
+    where: 'where a leader is replaced while it is asked for a read',
+  },
+  'raft-election/isStale=never': past,
+  'raft-election-watched/isStale=never': past,
+  'raft-election-watched/answersPast=never': {
+    names: ['n1', 'n2', 'n3'],
+    params: { terms: 2 },
+    options: { wire: 'set' },
+    from: cutOff,
+    where: 'where the next leader cannot reach the old one',
+    within: { timeouts: Number.POSITIVE_INFINITY },
+  },
+  ...ofEachRaft('timeoutMs=equal', leaderless),
+  ...ofEachRaft('isFree=never', leaderless),
+  ...Object.fromEntries(
+    ['raft-log', 'raft-kv', 'raft-key-value'].map((protocol) => [
+      `${protocol}/matched=nothing`,
+      { ...quiet, properties: [raftProgress], inTheEnd: 'Progress', faultsMs: 200 },
+    ]),
+  ),
+  'raft-log/backtrack=never': {
+    names: ['n1', 'n2', 'n3'],
+    params: { terms: 2 },
+    options: { wire: 'set' },
+    properties: [raftProgress],
+    from: aheadOfAll,
+    where: 'where the leader has entries that nobody else has',
+    within: { timeouts: Number.POSITIVE_INFINITY },
+  },
+  'raft-members/mayChange=never': {
+    names: ['n1', 'n2', 'n3'],
+    params: { members: 1, terms: 1 },
+    options: { wire: 'set' },
+    properties: [changeDone],
+    from: askedToGrow,
+    where: 'where one member is asked to add two',
+    within: { timeouts: Number.POSITIVE_INFINITY },
+  },
+  'raft-members/mayStand=members': {
+    ...quiet,
+    names: ['n1', 'n2'],
+    params: { ...quiet.params, members: 2 },
+    properties: [raftProgress],
+    inTheEnd: 'Progress',
+    from: removedAlone,
+    where: 'where the leader has logged its own removal, alone',
+    faultsMs: 200,
+  },
+  ...ofEachRaft('heedsLeader=never', steady),
+  ...ofEachRaft('listens=always', deaf),
+  ...ofEachRaft('askingTerm=next', {
+    ...quiet,
+    params: { ...quiet.params, preVote: true },
+    from: cameBack,
+    where: 'where one comes back that was alone',
+  }),
+}

@@ -1,0 +1,511 @@
+/**
+ * How each flawed reading is looked for: what clients ask, within which budgets, or with how many traitors. What is
+ * not listed here is fuzzed from its first world and its situations, with the settings that the protocol has. Those of
+ * Paxos and of Raft have files of their own.
+ */
+import { resourceConservation } from '../../src/protocols/sagas/tccProperties.ts'
+import type { Budgets } from '../../src/world/budgets.ts'
+import type { Model } from '../../src/world/model.ts'
+import { lead } from '../protocols/stories.ts'
+import { ANY_TIME, type Look, SET } from './flawSearch.ts'
+import { paxosLooks, paxosLosses } from './paxosSearches.ts'
+import { raftScaleLooks, raftScaleLosses } from './raftScaleSearches.ts'
+import { QUIET, raftLooks, raftLosses } from './raftSearches.ts'
+import { zabLooks } from './zabSearches.ts'
+
+const CRASH = { ...ANY_TIME, crashes: 1 }
+
+const pay = (tx: string, poison = false) => ['orders', { type: 'pay', tx, poison }] as const
+const outbox: Look = { ...SET, asks: [pay('t1')], within: CRASH }
+const poisoned: Look = { ...SET, asks: [pay('t1', true), pay('t2')], within: ANY_TIME }
+const dropped: Look = { ...SET, asks: [pay('t1', true)], within: ANY_TIME }
+
+/** The question of the client itself may be lost for good: so the search begins where the shop has it. */
+const paid: Look = {
+  ...SET,
+  from: (model) =>
+    lead(model, [
+      { kind: 'request', client: 'ann', to: 'shop', body: { type: 'pay', id: 'o1' } },
+      'shop receives',
+    ]),
+  within: ANY_TIME,
+}
+
+/** Two clients raise the value of one row. */
+const counting = {
+  names: ['ann', 'carl', 'oracle', 'counter'],
+  params: { rows: 1, job: 'count' },
+  within: { timeouts: 0 },
+} satisfies Look
+
+const purchase: Look = {
+  ...SET,
+  params: { has: [2, 60] },
+  asks: [['app', { type: 'begin' }]],
+  within: CRASH,
+}
+
+const begin = ['trip', { type: 'begin', saga: 's1' }] as const
+const saga: Look = { ...SET, params: { amounts: [1, 1, 0] }, asks: [begin], within: CRASH }
+const short: Look = { ...SET, names: ['trip', 'flight', 'hotel'], asks: [begin], within: CRASH }
+
+const at = (to: string, type: string, body: object = {}) => [to, { type, ...body }] as const
+const puts = [at('a', 'put', { value: 'A' }), at('b', 'put', { value: 'B' })]
+const adds = [at('a', 'add', { by: 1 }), at('b', 'add', { by: 1 })]
+const upAndDown = [...adds, at('a', 'subtract', { by: 1 })]
+const milk = ['add', 'add', 'remove'].map((type, i) => at(i === 1 ? 'b' : 'a', type, { element: 'milk' }))
+const again: Look = { ...SET, asks: puts.slice(0, 1), within: CRASH }
+
+const putX = at('a', 'put', { key: 'x', value: 'A' })
+const deleteX = at('a', 'delete', { key: 'x' })
+const partners: Look = {
+  ...SET,
+  names: ['a', 'b', 'c', 'd'],
+  params: { way: 'push' },
+  asks: [putX],
+  within: { ...ANY_TIME, crashes: 1, mayCrash: ['b'] },
+}
+
+const putAt = (to: string, value: string, at?: string) => ({
+  to,
+  body: { type: 'put', value, ...(at && { at }) },
+})
+const getAt = (to: string) => ({ to, body: { type: 'get' } })
+const readAt = (to: string, seen: number) => ({ to, body: { type: 'get', at: 'here', seen } })
+
+const general = (m: number, lies = 1, order = 'attack', budgets: Partial<Budgets> = {}): Look => ({
+  names: Array.from({ length: m }, (_, i) => (i === 0 ? 'c' : `l${i}`)),
+  params: { m: 1, order },
+  within: { traitors: 1, lies, ...budgets },
+})
+const seven: Look = {
+  names: ['c', 'l1', 'l2', 'l3', 'l4', 'l5', 'l6'],
+  params: { m: 2, order: 'attack' },
+  limits: { traitors: 2, lies: 1 },
+  faultsMs: 200,
+}
+
+/** The coordinator has committed, told only the first participant, and lost power. */
+const oneKnows = (model: Model) => {
+  const participants = model.cluster.names.slice(1)
+  const last = `tm receives vote..${participants.at(-1)}, and crashes after 4 effects`
+  return lead(model, [
+    ...participants.map((name) => `${name} receives prepare`),
+    ...participants.slice(0, -1).map((name) => `tm receives vote..${name}`),
+    last,
+    `${participants[0]} receives decision`,
+  ])
+}
+
+/** Somebody settles a branch by hand. */
+const byHand: Look = {
+  ...SET,
+  names: ['tm', 'rm1', 'rm2'],
+  params: { operator: 'abort' },
+  within: CRASH,
+}
+/** One manager, and every call of the interface. */
+const allCalls: Look = {
+  names: ['tm', 'rm1', 'rm2'],
+  params: { from: 'start' },
+  within: { timeouts: 1 },
+}
+
+const three: Look = { params: { begun: true, mayStop: ['c'] }, within: ANY_TIME }
+
+/** Two holders want to write at the same time; messages are quick beside a term. */
+const bothInTheEnd: Look = {
+  clients: { ann: [putAt('a', 'A')], bob: [putAt('b', 'B')] },
+  inTheEnd: 'Progress',
+  limits: { delayMs: 10, loss: 0, duplicate: 0, crashInside: 0, crashes: 0, partitions: 0, pauses: 0 },
+}
+
+const leaseOfA = [
+  { kind: 'request', client: 'ann', ...getAt('a') },
+  'a receives get',
+  'server receives fetch',
+  'a receives grant',
+  'ann receives',
+] as const
+/** A cache has its lease; then Bob saves A, and looks at it through the cache. */
+const held: Look = {
+  names: ['server', 'a'],
+  clients: { bob: [putAt('server', 'A'), getAt('a')] },
+  from: (model) => lead(model, leaseOfA),
+  within: { ...ANY_TIME, ticks: 3 },
+}
+const asked: Look = {
+  ...held,
+  from: (model) => lead(model, [{ kind: 'request', client: 'ann', ...getAt('a') }]),
+}
+/** Two clocks as far from true time as is allowed for, in opposite directions; Ann writes at s1, and then at s2. */
+const apart: Look = {
+  clients: { ann: [putAt('s1', 'A'), putAt('s2', 'B')] },
+  from: (model) =>
+    lead(model, [
+      { kind: 'clock', node: 's1', stepUs: 4000, rate: null },
+      { kind: 'clock', node: 's2', stepUs: -4000, rate: null },
+    ]),
+  within: { ...ANY_TIME, ticks: 4, tickMs: 5 },
+}
+const acts: Look = {
+  names: ['ann', 'bob'],
+  asks: [at('ann', 'tell', { to: 'bob' }), at('ann', 'act'), at('bob', 'act')],
+  within: { ...ANY_TIME, ticks: 2, drift: [1, 10] },
+}
+const readAtA = { ann: [getAt('a')], bob: [putAt('b', 'B'), getAt('a')] }
+
+/** Two members lose sight of each other for a while. */
+const trusted: Look = { inTheEnd: 'LiveIsTrusted', limits: { ...QUIET, partitions: 2, delayMs: 10 } }
+
+const twice = <T>(one: T): T[] => [one, one]
+
+const pages = (count: number): Look => ({
+  ...SET,
+  params: { pages: count },
+  within: { ...ANY_TIME, crashes: 1, mayCrash: ['advice'] },
+})
+const calls = [...twice({ to: 'api', body: { type: 'call' } }), { to: 'api', body: { type: 'call' } }]
+
+/** A slot with two keys moves, while both are read. */
+export const slots: Look = {
+  clients: {
+    operator: [{ to: 'a', body: { type: 'move', key: '{ann}name', to: 'b' } }],
+    ann: [{ to: 'app', body: { type: 'get', key: '{ann}name' } }],
+    bob: [{ to: 'app', body: { type: 'get', key: '{ann}town' } }],
+  },
+  within: {},
+}
+
+/** In any order: one tells the other, who does something twice; and both record themselves. */
+const clocks: Look = {
+  asks: [
+    at('ann', 'record'),
+    at('ann', 'tell', { to: 'bob' }),
+    ...twice(at('bob', 'act')),
+    at('bob', 'record'),
+  ],
+  within: {},
+}
+
+/** Three workers want a lock in one server; time passes once, for as long as a lock lasts. */
+const oneServer: Look = {
+  names: ['ann', 'bob', 'carl', 'redis'],
+  params: { workers: 3 },
+  within: { ...ANY_TIME, ticks: 1, tickMs: 40 },
+}
+const threeServers: Look = { names: ['ann', 'bob', 's1', 's2', 's3'] }
+
+/** By `protocol/rule=reading`, or by `protocol/` for all of its readings that have no line of their own. */
+export const looks: { readonly [reading: string]: Look } = {
+  'lamport-clocks/': clocks,
+  'vector-clocks/': clocks,
+  // A cut is complete only where everybody has a record.
+  'vector-clocks/wasOnItsWay=never': { ...clocks, names: ['ann', 'bob'] },
+  'causal-broadcast/': {
+    asks: [at('ann', 'write', { text: 'who comes?' }), at('bob', 'write', { text: 'I do' })],
+    within: {},
+  },
+
+  'deposit/again=never': paid,
+
+  'two-phase-commit/mayCommit=majority': { names: ['tm', 'rm1', 'rm2', 'rm3'], params: { votes: 'any' } },
+  'two-phase-commit/mayCommit=never': {
+    asks: [at('tm', 'begin', { tx: 't1' })],
+    within: { timeouts: 1, crashes: 1 },
+  },
+  'two-phase-commit/forceVote=never': { params: { open: 't1' } },
+
+  'commit-recovery/': { ...SET, within: CRASH },
+  'commit-recovery/forceBegin=never': { ...SET, params: { presumes: 'commit' }, within: CRASH },
+  'commit-recovery/asks=coordinator': { ...SET, from: oneKnows, within: ANY_TIME },
+  'commit-recovery/asks=one-other': {
+    ...SET,
+    names: ['tm', 'rm1', 'rm2', 'rm3'],
+    from: oneKnows,
+    within: ANY_TIME,
+  },
+
+  'xa/': { ...SET, within: CRASH },
+  'xa/mayCommit=without-votes': allCalls,
+  'xa/canPrepare=not-the-last': allCalls,
+  'xa/onDamage=says-nothing': byHand,
+  'xa/onDamage=forget-first': byHand,
+
+  'three-phase-commit/': three,
+  'three-phase-commit/terminate=commit-at-once': {
+    ...three,
+    params: { begun: true, mayStop: ['c', 'p1'] },
+  },
+
+  'abd/quorum=half': { names: ['s1', 's2', 's3', 's4'] },
+  'abd/writeBack=never': {
+    params: { durable: false },
+    clients: { c1: [putAt('s1', 'A')], c2: [getAt('s2'), getAt('s3')] },
+    from: (model) =>
+      lead(model, ['s1 receives put', 's2 receives query', 's1 receives queried', 's3 receives query']),
+    where: 'while a client writes',
+    within: {},
+  },
+  'abd/next=count-only': {
+    names: ['s1', 's2'],
+    params: { durable: false },
+    clients: { c1: [putAt('s1', 'A'), getAt('s1'), getAt('s2')], c2: [putAt('s2', 'B')] },
+    within: {},
+  },
+  'replicated-register/mayAnswer=always': {
+    clients: { c: [putAt('p', 'A', 'primary'), readAt('r1', 1)] },
+    within: {},
+  },
+  'replicated-register/keep=last-arrived': {
+    clients: {
+      w: [putAt('p', 'A', 'primary'), putAt('p', 'B', 'primary')],
+      c: [readAt('r1', 0), readAt('r1', 0)],
+    },
+    within: {},
+  },
+  'cart/merge=last-writer-wins': {
+    clients: {
+      ann: [{ to: 'n1', body: { type: 'add', item: 'milk' } }],
+      bob: [{ to: 'n2', body: { type: 'add', item: 'bread' } }],
+    },
+    within: {},
+  },
+
+  ...paxosLooks,
+  ...raftLooks,
+  ...raftScaleLooks,
+  ...zabLooks,
+
+  'outbox/': outbox,
+  'outbox/place=send-then-commit': {
+    ...outbox,
+    params: { commits: 'any' },
+    options: { wire: 'bag' },
+    within: {},
+  },
+  'outbox/consume=ack-first': { inTheEnd: 'NoLostEvent' },
+  'outbox/sends=all': { ...SET, asks: [pay('t1'), pay('t2')], within: ANY_TIME },
+  'outbox/refused=for-ever': poisoned,
+  'outbox/refused=drop': dropped,
+  'half-message/': outbox,
+  'half-message/consume=ack-first': { inTheEnd: 'NoLostEvent' },
+  'half-message/refused=for-ever': poisoned,
+  'half-message/refused=drop': dropped,
+
+  'tcc/': purchase,
+  // These two change an account without end, so only this property is looked at.
+  'tcc/onConfirm=always': { ...purchase, properties: [resourceConservation] },
+  'tcc/onCancel=always': { ...purchase, properties: [resourceConservation] },
+  'tcc/repeats=never': { inTheEnd: 'NoHangingTry' },
+
+  'saga/': saga,
+  'saga/log=after': short,
+  'saga/onSilence=not-executed': short,
+  'saga/onDo=refused-once': {
+    ...SET,
+    names: ['trip', 'flight', 'hotel'],
+    params: { amounts: [2, 1] },
+    asks: [begin, ['trip', { type: 'begin', saga: 's2' }]],
+    within: ANY_TIME,
+  },
+  'saga/onRefusal=undo-the-pivot': { ...saga, params: { amounts: [1, 1, 0], pivot: 1 } },
+  'saga/onDo=every-time': { ...saga, params: { amounts: [5] } },
+  'saga-choreography/': { ...saga, asks: [at('flight', 'begin', { saga: 's1' })] },
+  'saga-choreography/tell=once': {
+    clients: { c: [{ to: 'flight', body: { type: 'begin', saga: 's1' } }] },
+    inTheEnd: 'AllOrCompensated',
+    limits: { crashes: 0, crashInside: 0 },
+  },
+  'saga-choreography/onDo=every-time': {
+    ...saga,
+    params: { amounts: [5] },
+    asks: [at('flight', 'begin', { saga: 's1' })],
+  },
+
+  'leases/': held,
+  'leases/until=whole-term': { ...held, within: { ...ANY_TIME, ticks: 3, drift: [1, 10] } },
+  'leases/until=one-clock': { ...held, within: { ...ANY_TIME, ticks: 2, tickMs: 18, drift: [1, 10] } },
+  'leases/until=from-arrival': asked,
+  // Clocks run true, and nothing is allowed for: the end of the holder's time is that of the server's.
+  'leases/mayRead=to-the-end': { ...asked, params: { maxDrift: 0 } },
+  'leases/answered=everyone': asked,
+  'leases/mayRead=never': {
+    names: ['server', 'a'],
+    params: { termMs: 400 },
+    clients: { ann: [getAt('a'), getAt('a')] },
+    within: { ...ANY_TIME, ticks: 1 },
+  },
+  'leases/isDated=always': {
+    ...held,
+    from: (model) =>
+      lead(model, [{ kind: 'clock', node: 'a', stepUs: -3_600_000_000, rate: null }, ...leaseOfA]),
+  },
+  'leases/recoverMs=half-a-term': {
+    ...held,
+    within: { ...ANY_TIME, ticks: 3, crashes: 1, mayCrash: ['server'] },
+  },
+  'leases/mayGrant=always': {
+    asks: [at('a', 'get'), at('b', 'get'), at('server', 'put', { value: 'A' })],
+    within: { ticks: 1, timeouts: 0 },
+  },
+  'leases/expires=never': { ...held, within: { ...ANY_TIME, ticks: 3, drops: 1 } },
+  'leases/recoverMs=at-once': {
+    ...held,
+    within: { ticks: 1, timeouts: 0, crashes: 1, mayCrash: ['server'] },
+  },
+  'write-lease/': { clients: readAtA, within: { ...ANY_TIME, ticks: 3 } },
+  'write-lease/mayGrant=always': {
+    asks: [at('a', 'get'), at('b', 'get')],
+    within: { ticks: 1, timeouts: 0 },
+  },
+  'write-lease/accepts=always': {
+    clients: { ann: [putAt('a', 'A')], bob: [putAt('b', 'B')] },
+    within: { ...ANY_TIME, ticks: 3 },
+  },
+  'write-lease/keepsQuestions=always': bothInTheEnd,
+  'fencing-token/accepts=always': {
+    asks: [at('a', 'put', { value: 'A' }), at('b', 'put', { value: 'B' })],
+    within: { ...ANY_TIME, ticks: 3 },
+  },
+  'fencing-token/keepsQuestions=always': bothInTheEnd,
+  'lock-store/': { within: { timeouts: 1 } },
+  'lock-store/accepts=never': { inTheEnd: 'Progress' },
+  'lock-store/forceMark=never': { within: { timeouts: 1, crashes: 1, mayCrash: ['store'] } },
+  'redlock/': oneServer,
+  'redlock/recoverMs=at-once': {
+    ...threeServers,
+    within: { ticks: 1, tickMs: 1, timeouts: 2, crashes: 1, mayCrash: ['s2'] },
+  },
+  'redlock/quorum=half': {
+    ...threeServers,
+    names: ['ann', 'bob', 's1', 's2'],
+    within: { ticks: 1, tickMs: 1, timeouts: 2 },
+  },
+  'lock-failover/': { asks: [at('replica', 'promote')], within: { ...ANY_TIME, ticks: 1, tickMs: 1 } },
+  'row-locks/locked=none': { within: {} },
+  'row-locks/locked=only-written': { params: { job: 'go-home' }, within: {} },
+  'row-locks/locked=own-first': { ...SET, params: { job: 'go-home' }, within: ANY_TIME },
+  'row-locks/compared=none': { params: { way: 'optimistic' }, within: {} },
+  'row-locks/compared=only-written': { params: { job: 'go-home', way: 'optimistic' }, within: {} },
+  'row-locks/readsReplica=always': {
+    names: ['ann', 'bob', 'database', 'replica'],
+    params: { replicas: 1 },
+    within: {},
+  },
+  'percolator/': { ...SET, within: ANY_TIME },
+  'percolator/mayLock=unless-locked': counting,
+  'percolator/mayLock=unless-newer': counting,
+  'percolator/keepsReads=always': { ...counting, params: { ...counting.params, tries: 2 } },
+  'percolator/mayEndOthers=never': { ...SET, within: { ...CRASH, mayCrash: ['ann'] } },
+  'percolator/forceTime=never': { within: { timeouts: 0, crashes: 1, mayCrash: ['oracle'] } },
+  'commit-wait/': apart,
+  'commit-wait/mayRead=at-once': {
+    ...apart,
+    clients: { ann: [putAt('s1', 'A')], bob: [getAt('s1'), putAt('s2', 'B')] },
+  },
+  'hybrid-clocks/': acts,
+
+  'last-writer-wins/': { asks: puts, within: { timeouts: 1 } },
+  'last-writer-wins/again=never': again,
+  'g-counter/': { asks: adds, within: { timeouts: 1 } },
+  'g-counter/again=never': { ...again, asks: adds.slice(0, 1) },
+  'pn-counter/': { asks: upAndDown, within: { timeouts: 1 } },
+  'pn-counter/again=never': { ...again, asks: adds.slice(0, 1) },
+  'or-set/': { asks: milk, within: {} },
+  'or-set/again=never': { ...again, asks: milk.slice(0, 1) },
+  'tombstones/': { asks: [at('a', 'remove', { element: 'milk' })], within: { timeouts: 5, crashes: 1 } },
+  'tombstones/again=never': {
+    clients: { ann: [{ to: 'a', body: { type: 'remove', element: 'milk' } }] },
+    inTheEnd: 'Convergence',
+  },
+  'heartbeats/patienceMs=fixed': {
+    params: { beatMs: 100, patienceMs: 150 },
+    limits: { ...QUIET, delayMs: 120 },
+  },
+  'heartbeats/patienceMs=for-ever': { inTheEnd: 'DeadIsFound', limits: QUIET },
+  'swim/': { inTheEnd: 'DeadIsFound', limits: { ...QUIET, delayMs: 10 } },
+  'swim/wins=no-incarnations': trusted,
+  'swim/wins=dead-is-final': trusted,
+  // With more time the suspect hears of it by way of the others, and answers. One of them may stop.
+  'swim/relays=nobody': {
+    names: ['a', 'b', 'c', 'd'],
+    params: { suspicionMs: 50 },
+    from: (model) => lead(model, [{ kind: 'cut', links: ['a>b', 'b>a'] }]),
+    limits: { ...QUIET, delayMs: 10 },
+  },
+  'swim/unanswered=dead': { limits: { ...QUIET, loss: 0.1, delayMs: 10 } },
+  'gossip/': { ...SET, names: ['a', 'b'], asks: [putX, deleteX], within: { timeouts: 3 } },
+  'gossip/again=never': {
+    ...SET,
+    names: ['a', 'b'],
+    params: { way: 'push' },
+    asks: [putX],
+    within: ANY_TIME,
+  },
+  'gossip/partners=children': partners,
+  'gossip/partners=always-the-same': partners,
+  'gossip/partners=nearest': { ...partners, params: { way: 'push', where: [0, 1, 2, 100] } },
+  'hash-slots/': slots,
+  'hash-slots/servesHalf=always': {
+    clients: {
+      operator: [{ to: 'a', body: { type: 'move', key: '{ann}name', to: 'b' } }],
+      ann: [{ to: 'app', body: { type: 'mget', key: '{ann}name', other: '{ann}town' } }],
+    },
+    within: {},
+  },
+  'rumor/': { inTheEnd: 'Convergence' },
+  'read-repair/': {
+    // One replica has missed the write, and a client reads.
+    from: (model) =>
+      lead(model, [
+        { kind: 'request', client: 'w', to: 'a', body: { type: 'put', value: 'A' } },
+        'a receives put',
+        'b receives write',
+        'the network loses write..c',
+        { kind: 'request', client: 'r', to: 'a', body: { type: 'get' } },
+      ]),
+    within: {},
+  },
+  'fallback/': {
+    asks: [at('shop', 'checkout', { order: 'o1' })],
+    within: { ...ANY_TIME, crashes: 1, mayCrash: ['advice'] },
+  },
+
+  'circuit-breaker/': pages(2),
+  'circuit-breaker/counts=always': pages(3),
+  'token-bucket/': { clients: { ann: calls, bob: calls }, within: { ticks: 4, tickMs: 5 } },
+  'sessions/': {
+    clients: {
+      ann: [
+        { to: 'balancer', body: { type: 'login' } },
+        { to: 'balancer', body: { type: 'show' } },
+      ],
+    },
+    within: { ...ANY_TIME, crashes: 1, mayCrash: ['a'] },
+  },
+  'rolling-upgrade/': { asks: [at('old', 'show'), at('new', 'show')], within: {} },
+  'reconciliation/': {
+    ...SET,
+    asks: [at('payments', 'pay', { order: 'o1' }), at('payments', 'pay', { order: 'o2' })],
+    within: ANY_TIME,
+  },
+
+  'oral-messages/': general(4),
+  'oral-messages/mayBelieve=any': general(4, 2, 'attack', { traitors: ['l1'] }),
+  'oral-messages/absent=nothing': seven,
+  'signed-messages/': general(3),
+  'pbft/': { limits: { traitors: 1, lies: 0.5 } },
+  'pbft/quorum=two-f-plus-one': {
+    names: ['r0', 'r1', 'r2', 'r3', 'r4'],
+    limits: { traitors: 1, lies: 0.5 },
+  },
+  'pbft/checksNewView=never': { limits: { traitors: ['r1'], lies: 1 } },
+}
+
+/** What readings lose that call themselves safe, where a property says so. */
+export const losses: { readonly [reading: string]: Look } = {
+  ...paxosLosses,
+  ...raftLosses,
+  ...raftScaleLosses,
+}

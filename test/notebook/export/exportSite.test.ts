@@ -1,0 +1,144 @@
+/** The website of a course: every link leads somewhere, and the search finds what is on the pages. */
+import { runInNewContext } from 'node:vm'
+import { expect, test } from 'vitest'
+import { parseLesson } from '../../../src/lesson/parseLesson.ts'
+import {
+  exportLessonPage,
+  exportSiteFrame,
+  type SiteCourse,
+} from '../../../src/notebook/export/exportSite.ts'
+import { Notebook } from '../../../src/notebook/notebook.ts'
+import { alternatives, protocols } from '../../../src/protocols/index.ts'
+import { commands } from '../../../src/scenario/commands/index.ts'
+
+const lesson = (file: string, title: string, body: string) =>
+  parseLesson(file, `---\ntitle: ${title}\nunit: Tools\nminutes: 30\nsources: []\n---\n\n${body}\n`)
+
+const RUN =
+  '```scenario id=paid\ncluster deposit shop bank\nrequest ann shop pay id=o1\ndeliver all\nshow timeline\n```'
+const QUESTION =
+  '```predict\nHow often is it booked?\n- [x] Twice :: Because of perseverance.\n- [ ] Once :: No.\n```'
+
+const lessons = [
+  lesson(
+    '01-faults.md',
+    'Faults & <more>',
+    `A ticket.\n\n## Two wires\n\n| | b |\n|---|---|\n| 1 | 2 |\n\n${RUN}`,
+  ),
+  lesson(
+    '02-locks.md',
+    'Locks',
+    `See [faults](01-faults.md), [order](07-order.md).\n\n## Wires\n\n${QUESTION}\n\n## Wires\n\nA lease on a wire, wire, wire.`,
+  ),
+]
+const course: SiteCourse = {
+  title: 'A & B',
+  dateOf: ({ id }) => (id === 'locks' ? '2027-02-15' : null),
+  lessons,
+  exercises: [{ id: 'ring', title: 'Hash ring', lesson: 'locks', task: '# Hash ring\n\nWrite a node.\n' }],
+  terms: [{ term: 'lost update', chinese: '', says: 'A write that nobody sees.', lessons: ['locks'] }],
+}
+const pages = lessons.map((one) => {
+  const notebook = new Notebook(one, { protocols, alternatives, commands })
+  notebook.runAll()
+  return exportLessonPage({ lesson: one, cells: notebook.cells }, course)
+})
+const files = new Map([...pages, ...exportSiteFrame(course, pages)].map(({ name, text }) => [name, text]))
+const html = [...files].filter(([name]) => name.endsWith('.html'))
+
+test('every link leads to a file, and to a place that it has', () => {
+  const links = html.flatMap(([name, text]) =>
+    [...text.matchAll(/(?:href|src)="(?!https:)([^"]*)"/g)].map(([, target]) => {
+      const [file, place] = target!.split('#')
+      return { name, target, text: files.get(file || name), place }
+    }),
+  )
+  expect(links.length).toBeGreaterThan(20)
+  const dead = links.filter(
+    ({ text, place }) => text === undefined || (place !== undefined && !text.includes(`id="${place}"`)),
+  )
+  expect(dead).toEqual([])
+})
+
+test('every page has a title, a main part, one first heading, and a way past the links', () => {
+  for (const [name, text] of html) {
+    expect(text, name).toMatch(/<title>[^<]+ · Splitbrain<\/title>/)
+    expect(text.match(/<h1/g), name).toHaveLength(1)
+    expect(text, name).toContain('<a class="skip" href="#main">')
+    expect(text.match(/<main id="main">/g), name).toHaveLength(1)
+    const ids = [...text.matchAll(/\bid="([^"]*)"/g)].map(([, id]) => id)
+    expect(new Set(ids).size, name).toBe(ids.length)
+    if (name !== 'search.html') expect(text, name).not.toContain('<script')
+  }
+})
+
+test('a wide table can be scrolled with the keyboard, and its empty corner is no heading', () => {
+  expect(files.get('01-faults.html')).toMatch(
+    /<div class="wide" tabindex="0"><table>\n<thead>\n<tr>\n<td><\/td>\n<th>b<\/th>[\s\S]*<\/table><\/div>/,
+  )
+})
+
+test('the map says when the class takes a lesson', () => {
+  expect(files.get('index.html')).toContain('<time>2027-02-15</time> · 30 minutes')
+  expect(files.get('index.html')!.match(/<time>/g)).toHaveLength(1)
+})
+
+test('a link to a lesson that the course does not have is only its words', () => {
+  expect(files.get('02-locks.html')).toContain('See <a href="01-faults.html">faults</a>, order.')
+})
+
+interface Found {
+  readonly href: string
+  readonly textContent: string
+}
+
+/** Types words into the search page, in a browser that has only what its script uses. */
+function search(words: string): { readonly count: string; readonly found: readonly Found[] } {
+  const count = { textContent: '' }
+  let found: readonly Found[] = []
+  const element = () => {
+    const children: unknown[] = []
+    return { children, append: (...more: unknown[]) => children.push(...more) }
+  }
+  const elements: { readonly [id: string]: unknown } = {
+    words: { value: '', addEventListener() {} },
+    count,
+    found: {
+      replaceChildren: (...items: { readonly children: readonly Found[] }[]) => {
+        found = items.map(({ children }) => children[0]!)
+      },
+    },
+  }
+  runInNewContext(`${files.get('search-index.js')}\n${files.get('search.js')}`, {
+    document: {
+      querySelector: () => ({ addEventListener() {} }),
+      getElementById: (id: string) => elements[id],
+      createElement: element,
+    },
+    location: { search: `?words=${encodeURIComponent(words)}` },
+    URLSearchParams,
+  })
+  return { count: count.textContent, found }
+}
+
+test('the search finds sections that have all words, those in headings first', () => {
+  expect(search('wire')).toMatchObject({
+    count: '3 places',
+    found: [
+      { href: '02-locks.html#wires-2', textContent: '02 Locks: Wires' },
+      { href: '01-faults.html#two-wires' },
+      { href: '02-locks.html#wires' },
+    ],
+  })
+  expect(search('LEASE  wire').found.map(({ href }) => href)).toEqual(['02-locks.html#wires-2'])
+  expect(search('lost update').found[0]?.href).toBe('glossary.html#term-lost-update')
+})
+
+test('the search tells no answer to a question, and says what to do if it finds nothing', () => {
+  expect(search('booked').found).toHaveLength(1)
+  expect(search('perseverance')).toEqual({
+    count: 'Nothing found. Try fewer or shorter words.',
+    found: [],
+  })
+  expect(search(' ')).toEqual({ count: '', found: [] })
+})

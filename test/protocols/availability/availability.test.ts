@@ -1,0 +1,172 @@
+/** What keeps a service available: the numbers of a retry storm, and for each protocol what holds and what a flaw breaks. */
+import { describe, expect, test } from 'vitest'
+import { type Mode, nextMode } from '../../../src/protocols/availability/breakerState.ts'
+import { circuitBreaker } from '../../../src/protocols/availability/circuitBreaker.ts'
+import { fallback } from '../../../src/protocols/availability/fallback.ts'
+import {
+  type Habits,
+  IDLE,
+  type Load,
+  playSecond,
+  type Second,
+} from '../../../src/protocols/availability/overload.ts'
+import { reconciliation } from '../../../src/protocols/availability/reconciliation.ts'
+import { retryStorm } from '../../../src/protocols/availability/retryStorm.ts'
+import { rollingUpgrade } from '../../../src/protocols/availability/rollingUpgrade.ts'
+import { sessions } from '../../../src/protocols/availability/sessions.ts'
+import { tokenBucket } from '../../../src/protocols/availability/tokenBucket.ts'
+import type { Budgets } from '../../../src/world/budgets.ts'
+import type { ModelInput, Protocol } from '../../../src/world/model.ts'
+import { makeModel } from '../../../src/world/protocol.ts'
+import { reading, searched } from '../stories.ts'
+
+const LOAD: Load = { callsPerSecond: 80, serviceMs: 10, timeoutMs: 1000, stallAtMs: 10_000, stallMs: 5000 }
+const USUAL: Habits = {
+  attempts: 3,
+  budget: 'none',
+  breaker: 'off',
+  limit: 'none',
+  queue: 'none',
+  skips: 'nothing',
+}
+
+function play(habits: Partial<Habits>, load: Partial<Load> = {}): readonly Second[] {
+  const state = structuredClone(IDLE)
+  const all = { ...LOAD, ...load }
+  return Array.from({ length: 120 }, (_, i) => playSecond(state, i * 1e6, all, { ...USUAL, ...habits }))
+}
+
+/** Seconds after the stall until 95 percent of the calls are answered in time for 5 seconds in a row; -1 for never. */
+function secondsBack(seconds: readonly Second[], stallMs = LOAD.stallMs): number {
+  const good = seconds.slice((LOAD.stallAtMs + stallMs) / 1000).map(({ answered }) => answered >= 76)
+  return good.findIndex((_, i) => i + 5 <= good.length && good.slice(i, i + 5).every(Boolean))
+}
+
+describe('a retry storm', () => {
+  // Computed with a separate model: 100 calls a second can be answered, 80 come, evenly.
+  test.each<[string, Partial<Habits>, number, number]>([
+    ['after a stall of one second all is well', {}, 1000, 0],
+    ['after two seconds it never ends', {}, 2000, -1],
+    ['after five seconds it never ends', {}, 5000, -1],
+    ['one attempt', { attempts: 1 }, 5000, 16],
+    ['a budget of a tenth', { budget: 0.1 }, 5000, 30],
+    ['a queue of 50', { queue: 50 }, 5000, 1],
+    ['a service that skips what it cannot finish in time', { skips: 'hopeless' }, 5000, 0],
+    ['a circuit breaker', { breaker: 'on' }, 5000, 2],
+    ['a limit of 90 calls a second', { limit: 90 }, 5000, 36],
+  ])('%s', (_, habits, stallMs, seconds) => {
+    expect(secondsBack(play(habits, { stallMs }), stallMs)).toBe(seconds)
+  })
+
+  test('triples the load, and answers nobody', () => {
+    expect(play({})[100]).toEqual({ load: 240, answered: 0, refused: 0 })
+  })
+
+  test('a budget of a tenth allows a tenth more calls, and ten that were saved up', () => {
+    const load = play({ budget: 0.1 }).reduce((sum, second) => sum + second.load, 0)
+    expect(load).toBeGreaterThan(120 * 80)
+    expect(load).toBeLessThanOrEqual(120 * 80 * 1.1 + 10)
+  })
+
+  test.each([
+    [{ attempts: 0 }, 'attempts is a whole number from 1 to 10, not 0'],
+    [{ budget: 'much' }, 'budget is a number from 0 on, or none, not much'],
+    [{ breaker: true }, 'breaker is on or off, not true'],
+    [{ skips: 'all' }, 'skips is nothing or hopeless, not all'],
+    [{ callsPerSecond: 0 }, 'callsPerSecond is 1 to 1000, not 0'],
+    [{ serviceMs: 0 }, 'serviceMs is 1 or more, not 0'],
+    [{ stallMs: -1 }, 'stallMs is a number from 0 on, not -1'],
+  ])('%j is no setting', (params, message) => {
+    expect(() => makeModel(retryStorm, { params })).toThrow(message)
+  })
+})
+
+describe('a breaker that looks at 100 calls, and opens at 50 percent', () => {
+  const opensAfter = (before: readonly boolean[]) => {
+    const ends = [...before]
+    let mode: Mode | null = null
+    while (mode === null) {
+      ends.push(false)
+      mode = nextMode('closed', ends.slice(-100), { enough: 100, percent: 50 })
+    }
+    return ends.length - before.length
+  }
+  test('opens after 100 failures if it is new, and after 50 if it has seen 100 good calls', () => {
+    expect(opensAfter([])).toBe(100)
+    expect(opensAfter(Array.from({ length: 100 }, () => true))).toBe(50)
+  })
+})
+
+const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
+const SET = { options: { wire: 'set' } } as const
+
+const ask = (to: string, type: string, fields = {}) => ({ to, body: { type, ...fields } })
+const pages: ModelInput = { ...SET, params: { pages: 2 } }
+const checkouts: ModelInput = {
+  clients: { ann: [ask('shop', 'checkout', { order: 'a' })], bob: [ask('shop', 'checkout', { order: 'b' })] },
+}
+const calls = [1, 2, 3].map(() => ask('api', 'call'))
+const callers: ModelInput = { clients: { ann: calls, bob: calls } }
+const users: ModelInput = {
+  clients: { ann: [ask('balancer', 'login'), ask('balancer', 'show')] },
+}
+const shows: ModelInput = { clients: { ann: [ask('old', 'show')], bob: [ask('new', 'show')] } }
+const paid: ModelInput = {
+  ...SET,
+  clients: {
+    ann: [ask('payments', 'pay', { order: 'o1' })],
+    bob: [ask('payments', 'pay', { order: 'o2' })],
+  },
+}
+const adviceMayCrash = { ...ANY_TIME, crashes: 1, mayCrash: ['advice'] }
+const TICKS = { ticks: 4, tickMs: 5 }
+
+describe('in every schedule', () => {
+  test.each<[string, Protocol, ModelInput, Partial<Budgets>]>([
+    ['Recovers', circuitBreaker, pages, adviceMayCrash],
+    ['Spares', circuitBreaker, pages, adviceMayCrash],
+    ['Yield', circuitBreaker, checkouts, adviceMayCrash],
+    ['WithinLimit', tokenBucket, callers, TICKS],
+    ['Admitted', tokenBucket, callers, TICKS],
+    ['SessionKept', sessions, users, { ...ANY_TIME, crashes: 1, mayCrash: ['a'] }],
+    ['Yield', sessions, users, { ...ANY_TIME, crashes: 1, mayCrash: ['a'] }],
+    ['Yield', rollingUpgrade, shows, {}],
+    ['Noticed', reconciliation, paid, { ...ANY_TIME, crashes: 1 }],
+    ['NoFalseAlarm', reconciliation, paid, { ...ANY_TIME, crashes: 1 }],
+  ])('%s holds (%#)', (property, protocol, input, budgets) => {
+    expect(searched(makeModel(protocol, input), property, { budgets })).toBe('held')
+  })
+
+  test.each<[string, string, string, Protocol, ModelInput, Partial<Budgets>]>([
+    ['isFailure=unless-probe', 'Recovers', 'broken in 8', circuitBreaker, pages, adviceMayCrash],
+    ['mayAsk=always', 'Spares', 'broken in 5', circuitBreaker, pages, adviceMayCrash],
+    ['mayAsk=unless-open', 'Spares', 'broken in 7', circuitBreaker, pages, adviceMayCrash],
+    ['refill=whole-tokens', 'Admitted', 'broken in 6', tokenBucket, callers, TICKS],
+    ['refill=by-window', 'WithinLimit', 'broken in 8', tokenBucket, callers, TICKS],
+    ['refill=no-cap', 'WithinLimit', 'broken in 6', tokenBucket, callers, TICKS],
+    ['takes=always', 'Admitted', 'broken in 8', tokenBucket, callers, TICKS],
+    ['place=memory', 'SessionKept', 'broken in 9', sessions, users, ANY_TIME],
+    ['sends=new-field', 'Yield', 'broken in 0', rollingUpgrade, shows, {}],
+    ['reads=new-field', 'Yield', 'broken in 0', rollingUpgrade, shows, {}],
+    ['finds=errors', 'Noticed', 'broken in 3', reconciliation, paid, ANY_TIME],
+    ['finds=all', 'NoFalseAlarm', 'broken in 5', reconciliation, paid, ANY_TIME],
+  ])('%s breaks %s', (flaw, property, verdict, protocol, input, budgets) => {
+    expect(searched(reading(protocol, [flaw], input), property, { budgets })).toBe(verdict)
+  })
+
+  test('a shop answers without the services that it does not need, and not without the others', () => {
+    const model = makeModel(fallback, {
+      names: ['shop', 'stock', 'advice', 'reviews'],
+      params: { needed: ['stock'] },
+      ...checkouts,
+    })
+    const crash = (mayCrash: readonly string[]) => ({
+      budgets: { ...ANY_TIME, crashes: mayCrash.length, mayCrash },
+    })
+    expect(searched(model, 'Yield', crash(['advice', 'reviews']))).toBe('held')
+    expect(searched(model, 'Yield', crash(['stock']))).toBe('broken in 1')
+    expect(() => makeModel(fallback, { params: { needed: ['stock'] } })).toThrow(
+      'needed names stock, and the services are advice',
+    )
+  })
+})

@@ -1,0 +1,71 @@
+/** PBFT: loyal replicas execute the same commands, whoever lies, and a silent primary does not stop them. */
+import { describe, expect, test } from 'vitest'
+import { byHand } from '../../../src/exercise/kit/scriptedRun.ts'
+import { pbft } from '../../../src/protocols/byzantine/pbft.ts'
+import { fuzz } from '../../../src/run/fuzz/fuzz.ts'
+import { simulate } from '../../../src/run/simulate/simulate.ts'
+import { makeModel } from '../../../src/world/protocol.ts'
+import { sampleOf, testSampled, testSome } from '../../sample.ts'
+import { reading } from '../stories.ts'
+
+describe('the quorum', () => {
+  test.each([
+    [4, 1, 3],
+    [5, 1, 4],
+    [6, 1, 4],
+    [7, 2, 5],
+    [10, 3, 7],
+  ])('of %i replicas with %i liars is %i', (n, f, size) => {
+    expect(pbft.rules['quorum']!(n, f)).toBe(size)
+    // Two of them have f + 1 replicas in common, and the loyal ones alone are enough.
+    expect(2 * size - n).toBeGreaterThan(f)
+    expect(size).toBeLessThanOrEqual(n - f)
+  })
+})
+
+describe('one of four lies', () => {
+  const runsOf = (flaws: string[], seeds: number, properties: string[]) =>
+    fuzz(reading(pbft, flaws), {
+      seeds,
+      properties,
+      limits: { traitors: 1, lies: 0.5 },
+    }).verdicts.map(({ property, kind }) => `${property} ${kind}`)
+
+  testSampled('the loyal ones agree, and everybody gets an answer', () => {
+    expect(runsOf([], sampleOf(300, 30), ['Agreement', 'Answered'])).toEqual([
+      'Agreement held',
+      'Answered held',
+    ])
+  })
+
+  testSome(1).each([['quorum=f-plus-one'], ['repeated=nothing'], ['believes=always']])(
+    'not with %s',
+    (flaw) => {
+      expect(runsOf([flaw], 300, ['Agreement'])).toEqual(['Agreement broken'])
+    },
+  )
+})
+
+test('a client that asks again and again does not keep a silent primary', () => {
+  const requests = Array.from({ length: 20 }, (_, i) => ({
+    atMs: 100 * i,
+    client: `c${i}`,
+    to: 'r1',
+    body: { type: 'submit', command: `x${i}` },
+  }))
+  const silent = { untilMs: 2000, traitors: ['r0'], lies: 1, strategies: ['withhold'] as const }
+  const { moments } = simulate(makeModel(pbft), { seed: 1, untilMs: 2000, requests, faults: silent })
+  const first = moments.find(({ outputs }) => outputs.some(({ node }) => node !== 'r0'))
+  expect(first?.timeUs).toBeLessThan(1_000_000)
+})
+
+test('a proposal may overtake the message that begins its view', () => {
+  const run = byHand(makeModel(pbft)).cut(['r0'], ['r1', 'r2', 'r3'])
+  run.request('r1', { type: 'submit', command: 'A' }).deliverAll()
+  for (const node of ['r1', 'r2'])
+    run.take({ kind: 'fire', node, timer: 'timeout', arg: null }).deliverAll({ type: 'newView' })
+  expect(run.sent.some(({ to, body }) => to === 'r2' && body.type === 'prePrepare')).toBe(true)
+  run.deliverAll()
+  for (const node of ['r1', 'r2', 'r3'])
+    expect(run.outputs).toContainEqual({ node, body: { type: 'execute', index: 1, command: 'A' } })
+})

@@ -1,0 +1,77 @@
+/** Two cures for the single coordinator: a standby, which has to guess or to wait, and Paxos Commit, which needs neither. */
+import { describe, expect, test } from 'vitest'
+import { paxosCommit } from '../../../src/protocols/commit/paxosCommit.ts'
+import { standbyCommit } from '../../../src/protocols/commit/standbyCommit.ts'
+import { simulate } from '../../../src/run/simulate/simulate.ts'
+import { begin } from '../../../src/world/apply.ts'
+import type { Budgets } from '../../../src/world/budgets.ts'
+import type { ModelInput } from '../../../src/world/model.ts'
+import { makeModel } from '../../../src/world/protocol.ts'
+import { halfStored } from '../paxos/paxosWorlds.ts'
+import { reading, searched } from '../stories.ts'
+
+const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
+
+describe('a standby', () => {
+  test.each([
+    ['onSilence=abort', { timeouts: 2 }],
+    ['onSilence=first-aborts', { timeouts: 2 }],
+  ])('%s breaks AC1 in 6 steps', (flaw, budgets) => {
+    expect(searched(reading(standbyCommit, [flaw]), 'AC1', { budgets })).toBe('broken in 6')
+    expect(searched(reading(standbyCommit, []), 'AC1', { budgets })).toBe('held')
+  })
+
+  test('that waits is stopped by one participant that is down', () => {
+    const model = reading(standbyCommit, [], { options: { wire: 'set' } })
+    expect(searched(model, 'NonBlocking', { budgets: { ...ANY_TIME, crashes: 1 } })).toBe('broken in 2')
+  })
+})
+
+describe('Paxos Commit', () => {
+  const small = { ballots: 2, inquireMs: 0 }
+
+  test.each<[string, string, number, Partial<Budgets>]>([
+    ['quorum=one', 'AC1', 1, ANY_TIME],
+    ['findVote=always-no', 'AC1', 7, ANY_TIME],
+    ['mayStore=always', 'AC1', 7, ANY_TIME],
+    ['quorum=all', 'NonBlocking', 1, { ...ANY_TIME, crashes: 1, mayCrash: ['tm1'] }],
+  ])('%s breaks %s in %i steps, where some votes are stored', (flaw, property, steps, budgets) => {
+    const found = (flaws: readonly string[]) => {
+      const model = reading(paxosCommit, flaws, { params: small })
+      return searched(model, property, { budgets, from: halfStored(model) })
+    }
+    expect(found([flaw])).toBe(`broken in ${steps}`)
+    expect(found([])).toBe('held')
+  })
+
+  test.each<[string, number, ModelInput, Partial<Budgets>]>([
+    ['findVote=guesses-yes', 5, { params: small }, { timeouts: 1 }],
+    ['mayCommit=one-yes', 7, { params: { ...small, votes: 'any' } }, { timeouts: 0 }],
+    [
+      'mayCommit=majority-of-participants',
+      6,
+      { names: ['tm1', 'rm1', 'rm2', 'rm3'], params: { ...small, votes: 'any' } },
+      { timeouts: 0 },
+    ],
+  ])('%s breaks AC3 in %i steps', (flaw, steps, input, budgets) => {
+    expect(searched(reading(paxosCommit, [flaw], input), 'AC3', { budgets })).toBe(`broken in ${steps}`)
+  })
+
+  // Each participant tells each coordinator, and the leader tells all.
+  test.each([
+    [1, 2],
+    [3, 2],
+    [5, 3],
+  ])('messages with %i coordinators and %i participants', (coordinators, participants) => {
+    const names = [
+      ...Array.from({ length: coordinators }, (_, i) => `tm${i + 1}`),
+      ...Array.from({ length: participants }, (_, i) => `rm${i + 1}`),
+    ]
+    const model = makeModel(paxosCommit, { names })
+    const moments = [...begin(model).moments, ...simulate(model, { seed: 1, untilMs: 50 }).moments]
+    const others = coordinators - 1
+    expect(moments.flatMap(({ sent }) => sent)).toHaveLength(
+      2 * participants + coordinators * participants + 2 * others,
+    )
+  })
+})

@@ -1,0 +1,104 @@
+/** Failure detectors: the dead are found, the living are trusted in the end, and what each missing rule breaks. */
+import { describe, expect, test } from 'vitest'
+import { randomStream } from '../../../src/base/random.ts'
+import { heartbeats } from '../../../src/protocols/gossip/heartbeats.ts'
+import { swim } from '../../../src/protocols/gossip/swim.ts'
+import { runCrash } from '../../../src/protocols/gossip/swimCrowd.ts'
+import { simulate } from '../../../src/run/simulate/simulate.ts'
+import type { ModelInput, Protocol, TimedRequest } from '../../../src/world/model.ts'
+import { reading } from '../stories.ts'
+
+const SLOW = { params: { beatMs: 100, patienceMs: 150 }, options: { delayMs: [1, 120] } } as const
+const QUICK = { options: { delayMs: [1, 10] } } as const
+const SEEDS = [1, 2, 3, 4, 5]
+
+/** One member stops after a second. */
+const oneStops: readonly TimedRequest[] = [{ atMs: 1000, client: 'ops', to: 'b', body: { type: 'stop' } }]
+
+interface Run extends ModelInput {
+  readonly flaw?: string
+  readonly requests?: readonly TimedRequest[]
+  readonly partitions?: number
+}
+
+/** The properties that break in some of a few random runs of eight seconds, whose faults end after two. */
+function brokenBy(
+  protocol: Protocol,
+  { flaw, requests = [], partitions = 0, ...input }: Run,
+): readonly string[] {
+  const model = reading(protocol, flaw === undefined ? [] : [flaw], input)
+  const broken = SEEDS.flatMap((seed) =>
+    simulate(model, {
+      seed,
+      untilMs: 8000,
+      maxSteps: 20_000,
+      requests,
+      faults: { untilMs: 2000, partitions, partitionMs: 1000 },
+    }).verdicts.flatMap((verdict) => (verdict.kind === 'broken' ? [verdict.property] : [])),
+  )
+  return [...new Set(broken)].filter((name) => name !== 'NoFalseAlarm').sort()
+}
+
+describe('heartbeats', () => {
+  test('with growing timeouts mistakes end, and the dead are found', () => {
+    expect(brokenBy(heartbeats, SLOW)).toEqual([])
+    expect(brokenBy(heartbeats, { ...SLOW, requests: oneStops })).toEqual([])
+  })
+
+  test('with a fixed timeout mistakes never end', () => {
+    expect(brokenBy(heartbeats, { ...SLOW, flaw: 'patienceMs=fixed' })).toContain('MistakesEnd')
+  })
+
+  test('without a timeout nobody is ever found', () => {
+    const flaw = 'patienceMs=for-ever'
+    expect(brokenBy(heartbeats, { ...SLOW, flaw })).toEqual([])
+    expect(brokenBy(heartbeats, { ...SLOW, flaw, requests: oneStops })).toEqual(['DeadIsFound'])
+  })
+})
+
+describe('swim', () => {
+  test('after partitions all who are up trust each other, and a dead member is found', () => {
+    expect(brokenBy(swim, { ...QUICK, partitions: 2 })).toEqual([])
+    expect(brokenBy(swim, { ...QUICK, requests: oneStops })).toEqual([])
+  })
+
+  test.each(['wins=no-incarnations', 'wins=dead-is-final'])(
+    '%s: who was listed as dead stays dead, and the dead are found',
+    (flaw) => {
+      expect(brokenBy(swim, { ...QUICK, partitions: 2, flaw })).toEqual(['LiveIsTrusted'])
+      expect(brokenBy(swim, { ...QUICK, requests: oneStops, flaw })).toEqual([])
+    },
+  )
+
+  test.each(['wins=alive-wins-a-tie', 'wins=only-higher', 'mayRefute=friends-too'])(
+    '%s passes as long as nobody dies, and finds no dead member',
+    (flaw) => {
+      expect(brokenBy(swim, { ...QUICK, partitions: 2, flaw })).toEqual([])
+      expect(brokenBy(swim, { ...QUICK, requests: oneStops, flaw })).toEqual(['DeadIsFound'])
+    },
+  )
+})
+
+describe('swim in a crowd', () => {
+  const crashes = (n: number, pings: 'everybody' | 'one-member' = 'everybody') =>
+    Array.from({ length: 200 }, (_, i) => runCrash({ n, pings, suspicion: 4 }, randomStream(1, `crash ${i}`)))
+  const mean = (numbers: readonly (number | null)[]): number =>
+    numbers.reduce<number>((sum, one) => sum + (one ?? Number.POSITIVE_INFINITY), 0) / numbers.length
+
+  test('the first member pings the dead one as early as probability says', () => {
+    for (const n of [5, 10, 200]) {
+      const nobody = (1 - 1 / (n - 1)) ** (n - 1)
+      expect(mean(crashes(n).map(({ first }) => first)), `${n} members`).toBeCloseTo(1 / (1 - nobody), 0)
+    }
+  })
+
+  test('the last member knows it later in a larger cluster', () => {
+    const [small, large] = [10, 200].map((n) => mean(crashes(n).map(({ last }) => last)))
+    expect(large! - small!).toBeGreaterThan(2)
+  })
+
+  test('if only one member pings, the first one knows it later in a larger cluster too', () => {
+    const early = crashes(200, 'one-member').filter(({ first }) => first !== null && first <= 10)
+    expect(early.length).toBeLessThan(30)
+  })
+})

@@ -1,0 +1,150 @@
+/** Locks: what they protect in every schedule, and what each missing piece breaks. */
+import { describe, expect, test } from 'vitest'
+import { lockFailover } from '../../../src/protocols/locks/lockFailover.ts'
+import { lockStore } from '../../../src/protocols/locks/lockStore.ts'
+import { redlock } from '../../../src/protocols/locks/redlock.ts'
+import { rowLocks } from '../../../src/protocols/locks/rowLocks.ts'
+import type { Budgets } from '../../../src/world/budgets.ts'
+import type { Choice } from '../../../src/world/choice.ts'
+import type { ModelInput, Protocol } from '../../../src/world/model.ts'
+import { lead, reading, searched } from '../stories.ts'
+
+const ANY = Number.POSITIVE_INFINITY
+
+interface Run {
+  readonly protocol: Protocol
+  readonly flaws?: readonly string[]
+  readonly input?: ModelInput
+  readonly steps?: readonly (string | Choice)[]
+  readonly budgets: Partial<Budgets>
+}
+
+function verdictOf({ protocol, flaws = [], input, steps = [], budgets }: Run, property: string): string {
+  const model = reading(protocol, flaws, input)
+  return searched(model, property, { budgets, from: lead(model, steps) })
+}
+
+const three: ModelInput = { names: ['ann', 'bob', 'carl', 'lock', 'store'] }
+
+/**
+ * A model apart from the engine, in which a lock, a read, a write and an expiry are one step each, has 7 steps where these have 11: here each
+ * lock and each read has an answer.
+ */
+describe('a number that two workers raise under a lock that runs out', () => {
+  const once = { timeouts: 1 }
+  test.each<[string, readonly string[], string, string]>([
+    ['no token', ['accepts=always'], 'broken in 11', 'broken in 11'],
+    ['a token on writes', ['marksReads=never'], 'broken in 11', 'held'],
+    ['a token on reads and writes', [], 'held', 'held'],
+  ])('%s', (_, flaws, update, fence) => {
+    const run = { protocol: lockStore, flaws, budgets: once }
+    expect(verdictOf(run, 'NoLostUpdate')).toBe(update)
+    expect(verdictOf(run, 'FencedMonotonic')).toBe(fence)
+  })
+
+  test('three workers, and a lock that runs out twice', () => {
+    const run = { protocol: lockStore, input: three, budgets: { timeouts: 2 } }
+    for (const property of ['NoLostUpdate', 'FencedMonotonic']) expect(verdictOf(run, property)).toBe('held')
+  })
+})
+
+describe('a worker that believes that it has the lock', () => {
+  const oneTerm = { timeouts: ANY, ticks: 1, tickMs: 40 }
+  const at = (...names: string[]): ModelInput => ({ names, params: { workers: names.length - 1 } })
+
+  test('is alone at one server, unless the server deletes a lock for anybody', () => {
+    const three: Run = { protocol: redlock, input: at('ann', 'bob', 'carl', 'redis'), budgets: oneTerm }
+    expect(verdictOf(three, 'SingleBelief')).toBe('held')
+    const flaws = ['mayDelete=always']
+    expect(verdictOf({ ...three, flaws }, 'SingleBelief')).toBe('broken in 11')
+    // The third worker gets the lock that the first one has deleted.
+    expect(verdictOf({ ...three, flaws, input: at('ann', 'bob', 'redis') }, 'SingleBelief')).toBe('held')
+  })
+
+  // One step for each SET and its answer, for each of the two attempts, and for the jump.
+  test.each([
+    [['s1', 's2', 's3'], 11],
+    [['s1', 's2', 's3', 's4', 's5'], 15],
+  ])('is not alone if the clock of one of %j jumps', (servers, steps) => {
+    const majority = servers.slice(0, (servers.length + 1) / 2)
+    const held = [
+      "ann's timer attempt",
+      ...majority.map((server) => `${server} receives set..ann`),
+      ...majority.map((server) => `ann receives yes..${server}`),
+    ]
+    const run: Run = {
+      protocol: redlock,
+      input: { names: ['ann', 'bob', ...servers] },
+      steps: held,
+      budgets: { timeouts: 1, ticks: 1, tickMs: 1 },
+    }
+    const jump = { clockSteps: 1, clockStepMs: 40, badClocks: majority.slice(-1) }
+    const found = verdictOf({ ...run, budgets: { ...run.budgets, ...jump } }, 'SingleBelief')
+    expect(found).toBe(`broken in ${steps - held.length}`)
+    expect(verdictOf(run, 'SingleBelief')).toBe('held')
+  })
+
+  test('is alone after a failover if the master has waited for the copy', () => {
+    const promote = {
+      kind: 'request',
+      client: 'sentinel',
+      to: 'replica',
+      body: { type: 'promote' },
+    } as const
+    const run: Run = { protocol: lockFailover, steps: [promote], budgets: oneTerm }
+    expect(verdictOf(run, 'SingleBelief')).toBe('held')
+    expect(verdictOf({ ...run, flaws: ['awaitsCopy=never'] }, 'SingleBelief')).toBe('broken in 7')
+  })
+})
+
+describe('transactions that read rows and write one', () => {
+  const goHome = { job: 'go-home' }
+  const optimistic = { way: 'optimistic' }
+  const replica: ModelInput = { names: ['ann', 'bob', 'database', 'replica'], params: { replicas: 1 } }
+  test.each<[string, string, readonly string[], ModelInput, string]>([
+    ['locks on what is read', 'NoLostUpdate', [], {}, 'held'],
+    ['no locks', 'NoLostUpdate', ['locked=none'], {}, 'broken in 6'],
+    ['versions', 'NoLostUpdate', [], { params: optimistic }, 'held'],
+    ['no versions', 'NoLostUpdate', ['compared=none'], { params: optimistic }, 'broken in 6'],
+    [
+      'a lock at the database, a read at the replica',
+      'NoLostUpdate',
+      ['readsReplica=always'],
+      replica,
+      'broken in 10',
+    ],
+    [
+      'a read at the replica, and versions',
+      'NoLostUpdate',
+      ['readsReplica=always'],
+      { ...replica, params: { ...replica.params, ...optimistic } },
+      'held',
+    ],
+    ['locks on both doctors', 'NoWriteSkew', [], { params: goHome }, 'held'],
+    ['a lock on the own row', 'NoWriteSkew', ['locked=only-written'], { params: goHome }, 'broken in 10'],
+    ['versions of both rows', 'NoWriteSkew', [], { params: { ...goHome, ...optimistic } }, 'held'],
+    [
+      'the version of the own row',
+      'NoWriteSkew',
+      ['compared=only-written'],
+      { params: { ...goHome, ...optimistic } },
+      'broken in 10',
+    ],
+  ])('%s: %s', (_, property, flaws, input, verdict) => {
+    expect(verdictOf({ protocol: rowLocks, flaws, input, budgets: { timeouts: 0 } }, property)).toBe(verdict)
+  })
+
+  test('a database that restarts does not accept a transaction whose locks it has lost', () => {
+    const input: ModelInput = { params: goHome, options: { wire: 'set' } }
+    const budgets = { timeouts: ANY, crashes: 1, mayCrash: ['database'] }
+    expect(verdictOf({ protocol: rowLocks, input, budgets }, 'NoWriteSkew')).toBe('held')
+  })
+
+  test('each gets its turn, unless they lock the rows in different orders', () => {
+    const set: ModelInput = { params: goHome, options: { wire: 'set' } }
+    const run: Run = { protocol: rowLocks, input: set, budgets: { timeouts: ANY, crashes: 1 } }
+    expect(verdictOf(run, 'Progress')).toBe('held')
+    // Two locks, and the repair that does not help.
+    expect(verdictOf({ ...run, flaws: ['locked=own-first'] }, 'Progress')).toBe('broken in 3')
+  })
+})

@@ -1,0 +1,34 @@
+/** Many Raft groups on the same servers: what spans two of them is not atomic, and their messages can travel together. */
+import { expect, test } from 'vitest'
+import { raftGroups } from '../../../src/protocols/raft/raftGroups.ts'
+import { simulate } from '../../../src/run/simulate/simulate.ts'
+import { reading, searched } from '../stories.ts'
+
+const transfer = { to: 'n1', body: { type: 'transfer', from: 'a', to: 'b', amount: 30 } }
+const total = { to: 'n1', body: { type: 'total' } }
+
+/** Cut: one server, which leads all groups; one transfer, and one client who adds up. */
+test('a transfer between two groups is seen half done, and one inside of a group is not', () => {
+  const found = (groups: number) => {
+    const clients = { ann: [transfer], bob: [total] }
+    const model = reading(raftGroups, [], { names: ['n1'], params: { groups }, clients })
+    return searched(model, 'SumKept', { budgets: { timeouts: 2, crashes: 1 } })
+  }
+  expect([found(2), found(1)]).toEqual(['broken in 4', 'held'])
+})
+
+/** The messages between three servers in a second, and how many groups have one leader in the end. */
+function oneSecond(params: { readonly [name: string]: number | boolean }) {
+  const { last, moments } = simulate(reading(raftGroups, [], { params }), { untilMs: 1000, maxSteps: 20_000 })
+  const groups = Object.values(last.nodes).map(
+    ({ state }) => (state as unknown as { groups: readonly { role: string }[] }).groups,
+  )
+  const leaders = groups[0]!.map((_, i) => groups.filter((own) => own[i]!.role === 'leader').length)
+  return { leaders, messages: moments.flatMap(({ sent }) => sent).length }
+}
+
+test('every group has a leader, and shared messages cost less than half', () => {
+  const [apart, together] = [{ groups: 10 }, { groups: 10, coalesced: true }].map(oneSecond)
+  for (const { leaders } of [apart!, together!]) expect(leaders).toEqual(Array.from({ length: 10 }, () => 1))
+  expect(together!.messages).toBeLessThan(apart!.messages / 2)
+})

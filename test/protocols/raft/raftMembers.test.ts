@@ -1,0 +1,111 @@
+/** Changes of Raft's members: who counts, when a change may begin, and what becomes of a leader that removes itself. */
+import { expect, test } from 'vitest'
+import { raftMembers } from '../../../src/protocols/raft/raftMembers.ts'
+import { simulate } from '../../../src/run/simulate/simulate.ts'
+import type { TimedRequest } from '../../../src/world/model.ts'
+import type { World } from '../../../src/world/world.ts'
+import { lead, reading, searched } from '../stories.ts'
+import { change, cut, growing, led, removedAlone } from './raftMembersWorlds.ts'
+
+const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5']
+const modelOf = (flaws: string[] = [], names = FIVE, members = 3) =>
+  reading(raftMembers, flaws, { names, params: { members } })
+const model = modelOf()
+
+const stateOf = (world: World, node: string) =>
+  world.nodes[node]!.state as unknown as { role: string; currentTerm: number; log: readonly unknown[] }
+const answersOf = (world: World) =>
+  Object.values(world.clients)
+    .flat()
+    .map(({ answer }) => (answer as { readonly type?: string } | null)?.type ?? null)
+const write = { type: 'write', key: 'x', value: 7 }
+const ask = (atMs: number, body: TimedRequest['body'], to = 'n1'): TimedRequest => ({
+  atMs,
+  client: `c${atMs}`,
+  to,
+  body,
+})
+
+test('a server that is no member gets the log, and does not count', () => {
+  const alone = lead(model, [cut('n1>n2', 'n1>n3')], led(model))
+  const { last } = simulate(model, { from: alone, untilMs: 40, requests: [ask(1, write)] })
+  expect(answersOf(last)).toEqual([null])
+  expect(stateOf(last, 'n4').log).toHaveLength(2)
+})
+
+test('a leader that removes itself tells its client, and makes way for a member', () => {
+  const requests = [ask(60, change('n1', 'n2', 'n3', 'n4')), ask(120, change('n2', 'n3', 'n4'))]
+  const { last, verdicts } = simulate(model, { from: led(model), untilMs: 1500, requests })
+  expect(answersOf(last)).toEqual(['change_ok', 'change_ok'])
+  const leaders = FIVE.filter((name) => stateOf(last, name).role === 'leader')
+  expect(leaders).toHaveLength(1)
+  expect(['n2', 'n3', 'n4']).toContain(leaders[0])
+  expect(verdicts.filter(({ kind }) => kind !== 'held')).toEqual([])
+})
+
+test('three servers are replaced by two others in one change, and the leader that leaves refuses the next one', () => {
+  const requests = [ask(60, change('n4', 'n5')), ask(61, change('n4', 'n5', 'n3'))]
+  const { last } = simulate(model, { from: led(model), untilMs: 1500, requests })
+  expect(answersOf(last)).toEqual(['change_ok', 'error'])
+})
+
+test('a second change waits until the first is committed', () => {
+  const requests = [ask(60, change('n1', 'n2', 'n3', 'n4')), ask(61, change(...FIVE))]
+  const { last } = simulate(model, { from: led(model), untilMs: 200, requests })
+  expect(answersOf(last)).toEqual(['change_ok', 'change_ok'])
+})
+
+test('a change that cannot be done is refused with a reason', () => {
+  const requests = [ask(60, change()), ask(61, change('n1', 'n9')), ask(62, change('n1'), 'n2')]
+  const { last } = simulate(model, { from: led(model), untilMs: 200, requests })
+  const texts = Object.values(last.clients).flatMap((asked) =>
+    asked.map(({ answer }) => (answer as { readonly text?: string } | null)?.text),
+  )
+  expect(texts).toEqual(['a cluster needs a member', 'there is no server n9', 'the leader is n1'])
+})
+
+/** n4 is cut off while it is added. Then n3 crashes, and a client writes. */
+function addedWhileDown(flaws: string[]): unknown[] {
+  const adding = modelOf(flaws, FIVE.slice(0, 4))
+  const from = lead(adding, [cut('n1>n4', 'n4>n1')], led(adding))
+  const fresh = simulate(adding, { from, untilMs: 20, requests: [ask(1, write)] }).last
+  const asked = simulate(adding, {
+    from: fresh,
+    untilMs: 40,
+    requests: [ask(21, change(...FIVE.slice(0, 4)))],
+  })
+  const down = lead(adding, ['n3 crashes'], asked.last)
+  return answersOf(simulate(adding, { from: down, untilMs: 300, requests: [ask(50, write)] }).last)
+}
+
+test('a new member counts when it has the log: until then three copies survive a crash', () => {
+  expect(addedWhileDown([])).toEqual(['write_ok', null, 'write_ok'])
+  expect(addedWhileDown(['mayChange=empty-log'])).toEqual(['write_ok', 'change_ok', null])
+})
+
+test('a leader that is asked to hands over', () => {
+  const requests = [ask(60, { type: 'transfer', to: 'n3' })]
+  const { last } = simulate(model, { from: led(model), untilMs: 100, requests })
+  expect([stateOf(last, 'n3').role, stateOf(last, 'n3').currentTerm]).toEqual(['leader', 2])
+})
+
+test('a server whose removal is not committed can still lead, and must', () => {
+  const leaders = (flaws: string[]) => {
+    const names = ['n1', 'n2']
+    const of = modelOf(flaws, names, 2)
+    const { last } = simulate(of, { from: removedAlone(of), untilMs: 20_000 })
+    return names.filter((name) => stateOf(last, name).role === 'leader')
+  }
+  expect(leaders([])).toEqual(['n2'])
+  expect(leaders(['mayStand=members'])).toEqual([])
+})
+
+test('two servers are added in one step only by majorities of the old and of the new members', () => {
+  const grown = (...flaws: string[]) => {
+    const of = modelOf(flaws)
+    return searched(of, 'LeaderCompleteness', { from: growing(of), budgets: { timeouts: 1 } })
+  }
+  expect(grown()).toBe('held')
+  expect(grown('needsBoth=never')).toBe('broken in 7')
+  expect(grown('groups=together')).toBe('broken in 7')
+})

@@ -1,0 +1,95 @@
+/** Places in the life of a cluster that changes its members, from which a flaw is a few steps away. */
+import { simulate } from '../../../src/run/simulate/simulate.ts'
+import type { Choice } from '../../../src/world/choice.ts'
+import type { Model } from '../../../src/world/model.ts'
+import type { World } from '../../../src/world/world.ts'
+import { lead } from '../stories.ts'
+
+const silence = (world: World): World => ({ ...world, wire: [] })
+export const change = (...members: string[]) => ({ type: 'change', members })
+export const cut = (...links: string[]): Choice => ({ kind: 'cut', links: [...links].sort() })
+const asks = (client: string, to: string, ...members: string[]): Choice => ({
+  kind: 'request',
+  client,
+  to,
+  body: change(...members),
+})
+const between = (some: readonly string[], others: readonly string[]) =>
+  cut(...some.flatMap((a) => others.flatMap((b) => [`${a}>${b}`, `${b}>${a}`])))
+
+/** This server leads by the votes of these, and all have its first entry. */
+export function led(model: Model, leader = 'n1', voters: readonly string[] = ['n2']): World {
+  const votes = voters.flatMap((name) => [
+    `${name} receives RequestVote`,
+    `${leader} receives RequestVoteResult`,
+  ])
+  const from = lead(model, [`${leader}'s timer election`, ...votes])
+  return silence(simulate(model, { from, untilMs: 10 }).last)
+}
+
+/** n1 leads n2 and n3, reaches only n4 and n5, and has logged the list of all five: in one step, or in two. */
+export function growing(model: Model): World {
+  const all = model.cluster.names
+  return lead(
+    model,
+    [between(['n1', 'n4', 'n5'], ['n2', 'n3']), asks('ann', 'n1', ...all), 'n1 receives change'],
+    led(model),
+  )
+}
+
+export function growingTwice(model: Model): World {
+  const all = model.cluster.names
+  const steps = [
+    asks('ann', 'n1', ...all.slice(0, 4)),
+    'n1 receives change',
+    asks('bob', 'n1', ...all),
+    'n1 receives change',
+  ]
+  return lead(model, [between(['n1', 'n4', 'n5'], ['n2', 'n3']), ...steps], led(model))
+}
+
+/** Of four members n2 led term 1, and has logged alone that n1 is removed. n1 leads term 2, and is asked to remove n2. */
+export function removingEachOther(model: Model): World {
+  const alone = lead(
+    model,
+    [between(['n2'], ['n1', 'n3', 'n4']), asks('bob', 'n2', 'n2', 'n3', 'n4'), 'n2 receives change'],
+    led(model, 'n2', ['n3', 'n4']),
+  )
+  const votes = ['n3', 'n4'].flatMap((name) => [
+    `${name} receives RequestVote`,
+    'n1 receives RequestVoteResult',
+  ])
+  return lead(
+    model,
+    [{ kind: 'heal' }, between(['n1'], ['n2']), asks('cid', 'n1', 'n1', 'n3', 'n4')],
+    lead(model, ["n1's timer election", ...votes], alone),
+  )
+}
+
+/** n1 is the only member that is left, n2 and n3 have heard so, and a client writes. */
+export function shrunk(model: Model): World {
+  const [, ...others] = model.cluster.names
+  const steps = others.map((_, i) => ['n1', ...others.slice(0, others.length - 1 - i)])
+  const small = steps.reduce((from, members, i) => {
+    const requests = [{ atMs: 20 + 200 * i, client: `c${i}`, to: 'n1', body: change(...members) }]
+    return simulate(model, { from, untilMs: 200 * (i + 1), requests }).last
+  }, led(model))
+  return lead(
+    model,
+    [{ kind: 'request', client: 'bob', to: 'n1', body: { type: 'write', key: 'x', value: 1 } }],
+    silence(small),
+  )
+}
+
+/** Of two members n1 has logged, alone, that only n2 is left. Then it has lost power for a moment. */
+export function removedAlone(model: Model): World {
+  const asked = lead(model, [asks('ann', 'n1', 'n2'), 'n1 receives change'], led(model))
+  return lead(model, ['n1 crashes', 'n1 restarts'], silence(asked))
+}
+
+/** n1 is the only member, and has heard that it should add the others. */
+export function askedToGrow(model: Model): World {
+  const steps = ["n1's timer election", asks('ann', 'n1', ...model.cluster.names), 'n1 receives change']
+  const world = lead(model, steps)
+  return { ...world, wire: world.wire.filter(({ from }) => from !== 'ann') }
+}

@@ -1,0 +1,65 @@
+/** Raft goes on: a cluster whose servers refuse or ignore each other breaks Progress, the reference does not. */
+import { describe, expect, test } from 'vitest'
+import { raftElection } from '../../../src/protocols/raft/raftElection.ts'
+import { raftKeyValue } from '../../../src/protocols/raft/raftKeyValue.ts'
+import { raftLog } from '../../../src/protocols/raft/raftLog.ts'
+import { explore } from '../../../src/run/explore/explore.ts'
+import { fuzz } from '../../../src/run/fuzz/fuzz.ts'
+import type { Protocol } from '../../../src/world/model.ts'
+import { lead, reading, searched } from '../stories.ts'
+import { aheadOfAll } from './raftWorlds.ts'
+
+const names = ['n1', 'n2', 'n3']
+
+function fuzzed(protocol: Protocol, flaws: string[], property: string): string | undefined {
+  const model = reading(protocol, flaws, { names })
+  return fuzz(model, { properties: [property], seeds: 8, shrink: false }).verdicts[0]?.kind
+}
+
+describe('random runs', () => {
+  test.each([
+    [raftElection, 'LeaderElected'],
+    [raftLog, 'Progress'],
+    [raftKeyValue, 'Progress'],
+  ])('%# a cluster in which nobody votes for others goes nowhere', (protocol, property) => {
+    expect(fuzzed(protocol, [], property)).toBe('held')
+    expect(fuzzed(protocol, ['isFree=never'], property)).toBe('broken')
+  })
+
+  test('a leader that does not note what its followers hold commits nothing', () => {
+    expect(fuzzed(raftKeyValue, ['matched=nothing'], 'Progress')).toBe('broken')
+  })
+})
+
+test('what n1 logs is committed and applied by all, also where messages are lost for good', () => {
+  const judged = (flaws: string[]) => {
+    const model = reading(raftLog, flaws, { names, params: { terms: 1 }, options: { wire: 'set' } })
+    const led = lead(model, [
+      "n1's timer election",
+      'n2 receives RequestVote',
+      'n1 receives RequestVoteResult',
+      { kind: 'request', client: 'ann', to: 'n1', body: { type: 'submit', command: 'a' } },
+      'n1 receives submit',
+    ])
+    // A request that may come any number of times would make the log longer for ever.
+    const from = { ...led, wire: led.wire.filter(({ body }) => body.type !== 'submit') }
+    const budgets = { timeouts: Number.POSITIVE_INFINITY }
+    return explore(model, { from, properties: ['Progress'], budgets }).verdicts[0]
+  }
+  expect(judged([])).toMatchObject({ kind: 'held' })
+  expect(judged(['matched=nothing'])).toMatchObject({
+    kind: 'broken',
+    why: expect.stringContaining('n1 never commits what it has logged: it is entry 1'),
+  })
+})
+
+test('followers that lack an entry get it from a leader that goes back, and never from one that does not', () => {
+  const outcome = (flaws: string[]) => {
+    const model = reading(raftLog, flaws, { names, params: { terms: 2 }, options: { wire: 'set' } })
+    return searched(model, 'Progress', {
+      from: aheadOfAll(model),
+      budgets: { timeouts: Number.POSITIVE_INFINITY },
+    })
+  }
+  expect([outcome(['backtrack=never']), outcome([])]).toEqual(['broken in 1', 'held'])
+})

@@ -1,0 +1,54 @@
+/** Places from which it shows what a snapshot must keep: led to step by step. */
+import type { Choice } from '../../../src/world/choice.ts'
+import type { Model } from '../../../src/world/model.ts'
+import type { World } from '../../../src/world/world.ts'
+import { lead } from '../stories.ts'
+
+const silent = (world: World): World => ({ ...world, wire: [] })
+const elected = ["n1's timer election", 'n2 receives RequestVote', 'n1 receives RequestVoteResult']
+const write = (client: string, value: number): (string | Choice)[] => [
+  { kind: 'request', client, to: 'n1', body: { type: 'write', key: 'x', value } },
+  'n1 receives write',
+]
+
+/** n1 leads by the vote of n2, and nobody else has its first entry. */
+export function ledAlone(model: Model): World {
+  return silent(lead(model, elected))
+}
+
+/** n1 has a batch of two entries, and n2 too: the second one comes after a snapshot of the first. n3 has nothing. */
+export function batchBehind(model: Model): World {
+  const asked = lead(model, [...write('ann', 1), ...write('bob', 2), "n1's timer batch"], ledAlone(model))
+  const counted = ['n2 receives AppendEntries', 'n1 receives AppendEntriesResult', "n1's timer heartbeat"]
+  return lead(model, counted, asked)
+}
+
+/** n1 and n2 have committed two entries, and n1 has only the snapshot of them. n3 has nothing. Nothing is in flight. */
+export function behind(model: Model): World {
+  const answered = ['n2 receives AppendEntries', 'n1 receives AppendEntriesResult']
+  return silent(lead(model, [...write('ann', 1), ...answered], ledAlone(model)))
+}
+
+/** n3 got this snapshot, and has since confirmed two more entries with n1. A copy of the snapshot is still on its way. */
+export function lateSnapshot(model: Model): World {
+  const sent = lead(model, ["n1's timer heartbeat"], behind(model))
+  const copy = sent.wire.filter(({ body }) => body.type === 'InstallSnapshot')
+  const answered = ['n3 receives AppendEntries', 'n1 receives AppendEntriesResult']
+  const installed = silent(
+    lead(model, ['n3 receives InstallSnapshot', 'n1 receives AppendEntriesResult'], sent),
+  )
+  const later = [...write('bob', 2), ...answered, ...write('cid', 3), ...answered]
+  const confirmed = lead(model, later, installed)
+  const told = lead(model, ["n1's timer heartbeat", 'n3 receives AppendEntries'], silent(confirmed))
+  return { ...told, wire: copy }
+}
+
+/** n1 leads, and n2 has confirmed its first entry. Nothing is in flight. */
+export function begun(model: Model): World {
+  return silent(lead(model, [...elected, 'n2 receives AppendEntries', 'n1 receives AppendEntriesResult']))
+}
+
+/** Two entries are on their way to n2, each in a message of its own. */
+export function inPipeline(model: Model): World {
+  return lead(model, [...write('ann', 1), ...write('bob', 2)], begun(model))
+}

@@ -1,0 +1,115 @@
+/** Zab: one order for all, whoever leads, and a new leader that loses nothing. */
+import { describe, expect, test } from 'vitest'
+import type { Body } from '../../../src/node/node.ts'
+import { zab } from '../../../src/protocols/zookeeper/zab.ts'
+import type { ZabState } from '../../../src/protocols/zookeeper/zabBroadcast.ts'
+import { successor } from '../../../src/protocols/zookeeper/zabProperties.ts'
+import { simulate } from '../../../src/run/simulate/simulate.ts'
+import type { Budgets } from '../../../src/world/budgets.ts'
+import type { Model } from '../../../src/world/model.ts'
+import type { World } from '../../../src/world/world.ts'
+import { sampleOf, testSampled } from '../../sample.ts'
+import { lead, reading, searched } from '../stories.ts'
+import { alone, committed, silence, submit, twoAlone } from './zabWorlds.ts'
+
+/** The commands of a server, in the order of its history. */
+const historyOf = (world: World, node: string) =>
+  (world.nodes[node]!.state as unknown as ZabState).history.map(({ command }) => command)
+
+describe('a new leader', () => {
+  const found = (
+    flaws: string[],
+    from: (model: Model) => World,
+    epochs: number,
+    budgets: Partial<Budgets>,
+  ) => {
+    const model = reading(zab, flaws, { params: { epochs } })
+    return searched(model, 'StateMachineSafety', { from: from(model), budgets })
+  }
+
+  test.each([
+    ['isNewer=zxid-only', (model: Model) => twoAlone(model), 4, { timeouts: 2 }, 'broken in 10'],
+    ['isNewer=longest', (model: Model) => twoAlone(model, ['a', 'c']), 3, { timeouts: 2 }, 'broken in 10'],
+    ['deliversAtOnce=always', alone, 3, { timeouts: 2 }, 'broken in 11'],
+    [
+      'save=epoch-first',
+      (model: Model) => lead(model, [submit('n2', 'b')[0]!], committed(model)),
+      3,
+      { timeouts: 1, crashes: 1 },
+      'broken in 9',
+    ],
+  ])('with %s loses what was applied; the right one does not', (flaw, from, epochs, budgets, broken) => {
+    expect([found([flaw], from, epochs, budgets), found([], from, epochs, budgets)]).toEqual([broken, 'held'])
+  })
+
+  test('takes over what is committed, and removes what a server has logged alone', () => {
+    const model = reading(zab, [])
+    const without = (from: World) =>
+      simulate(model, { from: lead(model, ['n1 crashes'], silence(from)), untilMs: 2000 }).last
+    const back = (from: World) =>
+      simulate(model, { from: lead(model, ['n1 restarts'], without(from)), untilMs: 4000 }).last
+    expect(zab.cluster.map((node) => historyOf(back(committed(model)), node))).toEqual([['a'], ['a'], ['a']])
+    expect(zab.cluster.map((node) => historyOf(back(alone(model)), node))).toEqual([[], [], []])
+  })
+})
+
+test.each([3, 5])('a command costs 3(n - 1) messages at a leader of %i', (n) => {
+  const names = Array.from({ length: n }, (_, i) => `n${i + 1}`)
+  const model = reading(zab, [], { names })
+  const requests = [{ atMs: 320, client: 'c', to: 'n1', body: { type: 'submit', command: 'a' } }]
+  const from = lead(model, ["n1's timer election"])
+  const { moments } = simulate(model, { from, untilMs: 330, requests })
+  const sent = moments.flatMap((moment) => moment.sent.map(({ body }) => body))
+  const isOfCommand = ({ type, length }: Body) =>
+    type === 'propose' || (type === 'commit' && length === 1) || (type === 'ack' && length === 1)
+  expect(sent.filter(isOfCommand)).toHaveLength(3 * (n - 1))
+})
+
+test('a leader that is cut off has a successor, unless all must agree', () => {
+  const found = (flaws: string[]) => {
+    const model = reading(zab, flaws, { params: { epochs: 2 }, properties: [successor] })
+    const from = simulate(model, { from: lead(model, ["n1's timer election"]), untilMs: 20 }).last
+    const links = ['n1>n2', 'n1>n3', 'n2>n1', 'n3>n1']
+    return searched(model, 'Successor', {
+      from: lead(model, [{ kind: 'cut', links }], from),
+      budgets: { timeouts: 2 },
+    })
+  }
+  expect([found([]), found(['quorum=all'])]).toEqual(['held', 'broken in 0'])
+})
+
+testSampled('random runs with losses, crashes and partitions: one history, and work goes on', () => {
+  let answered = 0
+  const seeds = sampleOf(60, 15)
+  for (let seed = 1; seed <= seeds; seed++) {
+    const requests = Array.from({ length: 8 }, (_, i) => ({
+      atMs: 300 + i * 120,
+      client: `c${i % 2}`,
+      to: zab.cluster[(seed + i) % 3]!,
+      body: { type: 'submit', command: `x${i}` },
+    }))
+    const { last, verdicts } = simulate(reading(zab, [], { options: { delayMs: [1, 10] } }), {
+      seed,
+      untilMs: 2500,
+      requests,
+      faults: {
+        untilMs: 800,
+        loss: 0.05,
+        crashInside: 0.003,
+        crashes: 2,
+        partitions: 1,
+        downMs: 300,
+        partitionMs: 300,
+      },
+    })
+    // The other two are for searches alone.
+    const promised = verdicts.filter(({ property }) => !['Successor', 'NothingLost'].includes(property))
+    expect(promised.filter(({ kind }) => kind !== 'held')).toEqual([])
+    const histories = zab.cluster.map((node) => historyOf(last, node))
+    expect(histories).toEqual([histories[0], histories[0], histories[0]])
+    answered += Object.values(last.clients)
+      .flat()
+      .filter(({ outcome }) => outcome === 'ok').length
+  }
+  expect(answered).toBeGreaterThan(seeds)
+})
