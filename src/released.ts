@@ -591,32 +591,6 @@ export {
 } from './notebook/export/exportPictures.ts'
 export {
   /** @deprecated Run `splitbrain export LESSON`. */
-  type Exchange,
-  /** @deprecated Run `splitbrain export LESSON`. */
-  type KeptCell,
-  /** @deprecated Run `splitbrain export LESSON`. */
-  type KeptNotebook,
-  /** @deprecated Run `splitbrain export LESSON`. */
-  type Language,
-  /** @deprecated Run `splitbrain export LESSON`. */
-  NOTHING_KEPT,
-  /** @deprecated Run `splitbrain export LESSON`. */
-  notebookText,
-  /** @deprecated Run `splitbrain export LESSON`. */
-  readNotebook,
-  /** @deprecated Run `splitbrain export LESSON`. */
-  withCell,
-  /** @deprecated Run `splitbrain export LESSON`. */
-  withoutCell,
-  /** @deprecated Run `splitbrain export LESSON`. */
-  withoutText,
-  /** @deprecated Run `splitbrain export LESSON`. */
-  withScratch,
-  /** @deprecated Run `splitbrain export LESSON`. */
-  withText,
-} from './notebook/keptNotebook.ts'
-export {
-  /** @deprecated Run `splitbrain export LESSON`. */
   Kernel,
   /** @deprecated Run `splitbrain export LESSON`. */
   type KernelClient as Computing,
@@ -647,7 +621,33 @@ export {
 } from './notebook/rewrite.ts'
 export {
   /** @deprecated Run `splitbrain export LESSON`. */
-  MOST_CHARACTERS,
+  EMPTY_NOTEBOOK as NOTHING_KEPT,
+  /** @deprecated Run `splitbrain export LESSON`. */
+  type Exchange,
+  /** @deprecated Run `splitbrain export LESSON`. */
+  type Language,
+  /** @deprecated Run `splitbrain export LESSON`. */
+  notebookText,
+  /** @deprecated Run `splitbrain export LESSON`. */
+  readNotebook,
+  /** @deprecated Run `splitbrain export LESSON`. */
+  type SavedCell as KeptCell,
+  /** @deprecated Run `splitbrain export LESSON`. */
+  type SavedNotebook as KeptNotebook,
+  /** @deprecated Run `splitbrain export LESSON`. */
+  withCell,
+  /** @deprecated Run `splitbrain export LESSON`. */
+  withoutCell,
+  /** @deprecated Run `splitbrain export LESSON`. */
+  withoutText,
+  /** @deprecated Run `splitbrain export LESSON`. */
+  withScratch,
+  /** @deprecated Run `splitbrain export LESSON`. */
+  withText,
+} from './notebook/savedNotebook.ts'
+export {
+  /** @deprecated Run `splitbrain export LESSON`. */
+  MAX_CHARACTERS as MOST_CHARACTERS,
   /** @deprecated Run `splitbrain export LESSON`. */
   truncateCell as shortened,
 } from './notebook/truncateCell.ts'

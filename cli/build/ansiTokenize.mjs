@@ -7,7 +7,7 @@ import * as library from '../../node_modules/@alcalzone/ansi-tokenize/build/inde
 export * from '../../node_modules/@alcalzone/ansi-tokenize/build/index.js'
 
 /** About ten full screens. */
-const MOST_LINES = 600
+const MAX_LINES = 600
 
 /** @type {Map<string, library.Token[]>} */
 const tokensByText = new Map()
@@ -19,7 +19,7 @@ export function tokenize(text, endChar) {
   if (endChar !== undefined) return library.tokenize(text, endChar)
   let tokens = tokensByText.get(text)
   if (tokens === undefined) {
-    if (tokensByText.size >= MOST_LINES) tokensByText.clear()
+    if (tokensByText.size >= MAX_LINES) tokensByText.clear()
     tokens = library.tokenize(text)
     tokensByText.set(text, tokens)
   }

@@ -1,6 +1,7 @@
 /** exchangeOf: what came of a typed line, as it is shown below it and kept. */
-import type { Exchange } from '../../src/notebook/keptNotebook.ts'
+
 import type { Outcome } from '../../src/notebook/kernel/kernel.ts'
+import type { Exchange } from '../../src/notebook/savedNotebook.ts'
 import { problemLines } from './problem.ts'
 
 /** `skipped` is the number of lines after it that did not run because of it. */

@@ -20,7 +20,7 @@ import { useNotice } from '../hooks/notice.ts'
 import { SizeContext, useRoom } from '../hooks/room.ts'
 import { progressLine } from '../lines/progressLine.ts'
 import { EMPTY_PROMPT, type Prompt, press, promptLine } from '../lines/prompt.ts'
-import { isShown, type Look, stopsOf, WHOLE, ZOOMS } from '../lines/story/timeline.ts'
+import { isShown, stopsOf, type TimelineFilter, WHOLE, ZOOMS } from '../lines/story/timeline.ts'
 import { KEYS, labelled } from '../terminal/keys.ts'
 import { Choose } from './Choose.tsx'
 import { Help } from './Help.tsx'
@@ -60,7 +60,7 @@ export function Debugger({
     stories: first.map((one): OpenStory => ({ ...one, at: one.walk.steps.length, isBranch: false })),
     current: 0,
   }))
-  const [look, setLook] = useState<Look>(WHOLE)
+  const [look, setLook] = useState<TimelineFilter>(WHOLE)
   const [part, setPart] = useState<Part>('both')
   /** The name that is being typed, or null. */
   const [name, setName] = useState<Prompt | null>(null)
@@ -265,7 +265,7 @@ const HELP = ['world', 'filter', 'choose'] as const
 /** Nothing is run, completed or recalled where a name is typed. */
 const NAMING = { submit: 'save', complete: '', older: '', pageUp: '' }
 
-function hiddenText({ hiddenNodes, hiddenTypes }: Look): string[] {
+function hiddenText({ hiddenNodes, hiddenTypes }: TimelineFilter): string[] {
   const hidden = [...hiddenNodes, ...hiddenTypes]
   return hidden.length === 0 ? [] : [`without ${hidden.join(' ')}`]
 }

@@ -3,7 +3,7 @@ import { use, useLayoutEffect, useState } from 'react'
 import { plain, toned } from '../../src/base/view.ts'
 import { wrapSpans } from '../../src/draw/wrap.ts'
 import { completeLine } from '../../src/notebook/completion.ts'
-import type { Exchange } from '../../src/notebook/keptNotebook.ts'
+import type { Exchange } from '../../src/notebook/savedNotebook.ts'
 import { Frame } from '../components/Frame.tsx'
 import { Page } from '../components/Page.tsx'
 import { hintHeight, PromptBar, promptBarHeight } from '../components/PromptBar.tsx'
@@ -142,7 +142,7 @@ const GREETING: Block = {
 }
 
 /** So many lines of one answer are shown. */
-const MOST_LINES = 1_000
+const MAX_LINES = 1_000
 
 function exchangeBlock(exchange: Exchange, i: number): Block {
   return {
@@ -150,9 +150,9 @@ function exchangeBlock(exchange: Exchange, i: number): Block {
     uses: [exchange],
     draw(width) {
       const lines = exchangeLines(exchange, width)
-      const more = lines.length - MOST_LINES
+      const more = lines.length - MAX_LINES
       if (more <= 0) return { lines }
-      return { lines: [...lines.slice(0, MOST_LINES), toned('warn', `  ... and ${more} more lines`)] }
+      return { lines: [...lines.slice(0, MAX_LINES), toned('warn', `  ... and ${more} more lines`)] }
     },
   }
 }

@@ -9,7 +9,7 @@ import { useKeys } from '../hooks/keys.tsx'
 import { useNavigation } from '../hooks/navigation.ts'
 import { useRoom } from '../hooks/room.ts'
 import { useTop } from '../hooks/scroll.ts'
-import { type Look, WHOLE } from '../lines/story/timeline.ts'
+import { type TimelineFilter, WHOLE } from '../lines/story/timeline.ts'
 import { labelled } from '../terminal/keys.ts'
 import { Help } from './Help.tsx'
 
@@ -21,9 +21,9 @@ interface Item {
 interface StoryFilterProps {
   readonly where: readonly string[]
   readonly walk: Walk
-  readonly look: Look
+  readonly look: TimelineFilter
   /** Hears of every change at once. */
-  readonly changed: (look: Look) => void
+  readonly changed: (look: TimelineFilter) => void
 }
 
 export function StoryFilter({ where, walk, look: first, changed }: StoryFilterProps) {
@@ -38,7 +38,7 @@ export function StoryFilter({ where, walk, look: first, changed }: StoryFilterPr
     ...types.map((name) => ({ kind: 'type', name }) as const),
   ]
   const item = items[at]!
-  const change = (next: Look): void => {
+  const change = (next: TimelineFilter): void => {
     setLook(next)
     changed(next)
   }
@@ -77,12 +77,12 @@ export function StoryFilter({ where, walk, look: first, changed }: StoryFilterPr
 
 const HELP = ['filter'] as const
 
-function isOn(look: Look, { kind, name }: Item): boolean {
+function isOn(look: TimelineFilter, { kind, name }: Item): boolean {
   if (kind === 'faults') return look.faultsOnly
   return !(kind === 'node' ? look.hiddenNodes : look.hiddenTypes).has(name)
 }
 
-function toggled(look: Look, { kind, name }: Item): Look {
+function toggled(look: TimelineFilter, { kind, name }: Item): TimelineFilter {
   switch (kind) {
     case 'faults':
       return { ...look, faultsOnly: !look.faultsOnly }
@@ -98,7 +98,7 @@ function flipped(names: ReadonlySet<string>, name: string): ReadonlySet<string> 
 }
 
 /** Hides all others of its kind. */
-function only(look: Look, item: Item, items: readonly Item[]): Look {
+function only(look: TimelineFilter, item: Item, items: readonly Item[]): TimelineFilter {
   const others = new Set(items.filter((one) => one.kind === item.kind && one !== item).map((one) => one.name))
   if (item.kind === 'faults') return { ...look, faultsOnly: true }
   return item.kind === 'node' ? { ...look, hiddenNodes: others } : { ...look, hiddenTypes: others }

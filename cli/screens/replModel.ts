@@ -1,7 +1,8 @@
 /** ReplModel: the lines that were typed at a prompt of its own, and what came of them. */
-import type { Exchange } from '../../src/notebook/keptNotebook.ts'
+
 import type { KernelClient } from '../../src/notebook/kernel/kernel.ts'
 import type { KernelRequest } from '../../src/notebook/kernel/kernelMessages.ts'
+import type { Exchange } from '../../src/notebook/savedNotebook.ts'
 import type { Course } from '../course/course.ts'
 import { Store } from '../hooks/store.ts'
 import { exchangeOf } from '../lines/exchange.ts'

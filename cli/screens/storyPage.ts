@@ -6,7 +6,7 @@ import { cutLine, lineWidth, wrapSpans } from '../../src/draw/wrap.ts'
 import type { Walk } from '../course/walk.ts'
 import { sightPage } from '../lines/story/sight.ts'
 import { BESIDE, type Column, type StateLines, stateColumns } from '../lines/story/stateColumns.ts'
-import { type Look, shownPicture, timeRows, walkTimeline } from '../lines/story/timeline.ts'
+import { shownPicture, type TimelineFilter, timeRows, walkTimeline } from '../lines/story/timeline.ts'
 
 /** What is shown: the timeline with the state under it, or one of them alone. */
 export const PARTS = ['both', 'timeline', 'state'] as const
@@ -16,7 +16,7 @@ interface StoryPageProps {
   readonly walk: Walk
   /** After how many steps. */
   readonly at: number
-  readonly look: Look
+  readonly look: TimelineFilter
   readonly part: Part
   readonly width: number
   readonly height: number
@@ -32,10 +32,10 @@ interface StoryPage {
 }
 
 /** How far apart nodes stand where there is room, so that their state fits under them. */
-const LEAST_GAP = 14
-const MOST_GAP = 24
+const MIN_GAP = 14
+const MAX_GAP = 24
 /** A column that is smaller has no room for a state. */
-const LEAST_COLUMN = 12
+const MIN_COLUMN = 12
 const MARGIN = { first: plain(' '), rest: plain(' ') }
 /** The pointer before a step. */
 const POINTER = 2
@@ -47,7 +47,7 @@ export function useStoryPage({ walk, at, look, part, width, height }: StoryPageP
 
   const { columns, rows } = useMemo(() => {
     const { lanes } = shownPicture(walk.picture, walk.steps, look)
-    const gap = Math.max(LEAST_GAP, Math.min(MOST_GAP, Math.floor((width - BESIDE - POINTER) / lanes.length)))
+    const gap = Math.max(MIN_GAP, Math.min(MAX_GAP, Math.floor((width - BESIDE - POINTER) / lanes.length)))
     return {
       columns: columnsOf(walk, look, width, gap),
       rows: timeRows(walk.picture, walk.steps, look, width - POINTER, false, gap),
@@ -121,11 +121,11 @@ function stepRule(words: string, width: number): Line {
 }
 
 /** The columns of the timeline, or null if they are too narrow to have a state under them. */
-function columnsOf(walk: Walk, look: Look, width: number, gap: number): readonly Column[] | null {
+function columnsOf(walk: Walk, look: TimelineFilter, width: number, gap: number): readonly Column[] | null {
   const places = [...laneColumns(shownPicture(walk.picture, walk.steps, look), width - POINTER, gap)]
   const columns = places.map(([name, x], i): Column => {
-    const next = places[i + 1]?.[1] ?? Math.min(width - POINTER, x + MOST_GAP + 8)
+    const next = places[i + 1]?.[1] ?? Math.min(width - POINTER, x + MAX_GAP + 8)
     return { name, x: x + POINTER, width: next - x - 2 }
   })
-  return columns.slice(0, -1).some((column) => column.width < LEAST_COLUMN) ? null : columns
+  return columns.slice(0, -1).some((column) => column.width < MIN_COLUMN) ? null : columns
 }

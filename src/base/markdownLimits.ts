@@ -1,15 +1,15 @@
 /** findExcess: what a Markdown file has too much of. Parsers of Markdown need minutes for such files, or never end. */
 
-const MOST_CHARACTERS = 500_000
+const MAX_CHARACTERS = 500_000
 const LONGEST_LINE = 10_000
 const DEEPEST = 50
 
 /** Returns the line, from 1, and a sentence about the limit; null if the file is within all limits. */
 export function findExcess(text: string): { readonly line: number; readonly message: string } | null {
-  if (text.length > MOST_CHARACTERS)
+  if (text.length > MAX_CHARACTERS)
     return {
       line: 1,
-      message: `the file has ${count(text.length)} characters; it may have ${count(MOST_CHARACTERS)}`,
+      message: `the file has ${count(text.length)} characters; it may have ${count(MAX_CHARACTERS)}`,
     }
   for (const [i, line] of text.split('\n').entries()) {
     if (line.length > LONGEST_LINE)

@@ -3,8 +3,8 @@ import { byText } from '../base/canonical.ts'
 import type { Axis, BarsView, CurveView, RingView, Tone } from '../base/view.ts'
 
 /** The most bars of a chart. */
-const MOST_BARS = 60
-const MOST_POINTS = 5_000
+const MAX_BARS = 60
+const MAX_POINTS = 5_000
 
 type Bar = BarsView['bars'][number]
 
@@ -15,9 +15,9 @@ export function bars(
   unit = '',
 ): BarsView {
   const list = isList(values) ? values : Object.entries(values).map(([label, value]) => ({ label, value }))
-  if (list.length > MOST_BARS)
+  if (list.length > MAX_BARS)
     throw new RangeError(
-      `a bar chart of ${list.length} bars cannot be read: ${MOST_BARS} at most, or a histogram`,
+      `a bar chart of ${list.length} bars cannot be read: ${MAX_BARS} at most, or a histogram`,
     )
   for (const { label, value } of list)
     if (!Number.isFinite(value) || value < 0)
@@ -32,8 +32,8 @@ function isList(values: readonly Bar[] | { readonly [label: string]: number }): 
 /** How many of the values fall into each of `bins` equal stretches between the least and the greatest. */
 export function histogram(title: string, values: readonly number[], bins = 10, unit = ''): BarsView {
   if (values.length === 0) throw new RangeError('a histogram needs at least one value')
-  if (!Number.isInteger(bins) || bins < 1 || bins > MOST_BARS)
-    throw new RangeError(`a histogram has 1 to ${MOST_BARS} bins, not ${bins}`)
+  if (!Number.isInteger(bins) || bins < 1 || bins > MAX_BARS)
+    throw new RangeError(`a histogram has 1 to ${MAX_BARS} bins, not ${bins}`)
   const odd = values.find((value) => !Number.isFinite(value))
   if (odd !== undefined) throw new RangeError(`a histogram needs finite numbers, not ${odd}`)
   const low = values.reduce((a, b) => Math.min(a, b))
@@ -69,8 +69,8 @@ export function curve(
   const named = Object.entries(series)
   const points = named.flatMap(([, list]) => list)
   if (points.length === 0) throw new RangeError('a curve needs at least one point')
-  if (points.length > MOST_POINTS)
-    throw new RangeError(`a curve of ${points.length} points: ${MOST_POINTS} at most`)
+  if (points.length > MAX_POINTS)
+    throw new RangeError(`a curve of ${points.length} points: ${MAX_POINTS} at most`)
   for (const [name, list] of named)
     for (const point of list)
       if (!Number.isFinite(point[0]) || !Number.isFinite(point[1]))

@@ -86,12 +86,12 @@ const MARK_TONES: { readonly [mark in Mark]: Tone } = {
 }
 
 const USUAL_LABEL_WIDTH = 6
-const LEAST_START = 10
+const MIN_START = 10
 const MIN_GAP = 6
 const USUAL_GAP = 16
-const MOST_HEADINGS = 3
+const MAX_HEADINGS = 3
 /** Columns kept for the last lane, however many lanes a narrow picture holds: `a…4`. */
-const LEAST_NAME = 3
+const MIN_NAME = 3
 
 /** Lines of a timeline, the first of them, of step -1, with the names of the lanes. With `gap` lanes stand so far apart where there is room. */
 export function paintTimeline(
@@ -128,11 +128,11 @@ class Canvas {
     private readonly glyphs: Glyphs,
     usualGap: number,
   ) {
-    this.labelWidth = view.rows.reduce((widest, { label }) => Math.max(widest, label.length), LEAST_START - 2)
-    this.start = Math.max(LEAST_START, this.labelWidth + 1)
+    this.labelWidth = view.rows.reduce((widest, { label }) => Math.max(widest, label.length), MIN_START - 2)
+    this.start = Math.max(MIN_START, this.labelWidth + 1)
     const gaps = Math.max(1, view.lanes.length - 1)
     const room = Math.floor((width - this.start - 11) / gaps)
-    const most = Math.floor((width - this.start - LEAST_NAME) / gaps)
+    const most = Math.floor((width - this.start - MIN_NAME) / gaps)
     const asked = view.rows.flatMap(({ what }) => (what.kind === 'mark' && isAsk(what.mark) ? what.text : []))
     const wanted = Math.max(usualGap, ...asked.map((text) => text.length + 4))
     this.gap = Math.max(1, Math.min(most, Math.max(MIN_GAP, Math.min(wanted, room))))
@@ -143,7 +143,7 @@ class Canvas {
   headings(): Line[] {
     const { lanes } = this.view
     const longest = Math.max(0, ...lanes.slice(0, -1).map((lane) => lane.length))
-    const count = Math.max(1, Math.min(MOST_HEADINGS, lanes.length, Math.ceil((longest + 1) / this.gap)))
+    const count = Math.max(1, Math.min(MAX_HEADINGS, lanes.length, Math.ceil((longest + 1) / this.gap)))
     return Array.from({ length: count }, (_, row) => {
       const cells = new Cells(this.width)
       let end = 0

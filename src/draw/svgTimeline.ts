@@ -4,7 +4,7 @@ import { type Drawing, ROW, round, svgText, textPixels } from './svgParts.ts'
 
 const LABELS = 70
 const STEP = 24
-const LEAST_GAP = 120
+const MIN_GAP = 120
 
 const SIGNS: { readonly [mark in Mark]: { readonly sign: string; readonly tone: Tone } } = {
   crash: { sign: '✗', tone: 'bad' },
@@ -24,7 +24,7 @@ const SIGNS: { readonly [mark in Mark]: { readonly sign: string; readonly tone: 
 }
 
 export function svgTimeline(view: TimelineView): Drawing {
-  const gap = Math.max(LEAST_GAP, ...view.rows.map(({ what }) => roomFor(what)))
+  const gap = Math.max(MIN_GAP, ...view.rows.map(({ what }) => roomFor(what)))
   const x = (lane: string) => LABELS + 30 + Math.max(0, view.lanes.indexOf(lane)) * gap
   const y = (row: number) => ROW + 22 + row * STEP
   const height = y(view.rows.length)

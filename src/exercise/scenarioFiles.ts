@@ -5,19 +5,19 @@ import { decodeText } from '../base/decodeText.ts'
 import type { ScenarioFile } from './exercise.ts'
 
 /** Nobody writes larger files by hand, so one that is larger is there by mistake. */
-const MOST_BYTES = 64 * 1024
-const MOST_FILES = 50
+const MAX_BYTES = 64 * 1024
+const MAX_FILES = 50
 
 /** Sorted by name. A file that cannot be played has a `problem`, and so has the first of those that are too many. */
 export function scenariosIn(folder: string): readonly ScenarioFile[] {
   return namesIn(folder)
     .filter((name) => /^[^.]+\.scenario$/.test(name))
     .sort()
-    .slice(0, MOST_FILES + 1)
+    .slice(0, MAX_FILES + 1)
     .map((name, i) =>
-      i < MOST_FILES
+      i < MAX_FILES
         ? readScenario(folder, name)
-        : { name, text: '', problem: `only the first ${MOST_FILES} scenarios of a folder are played` },
+        : { name, text: '', problem: `only the first ${MAX_FILES} scenarios of a folder are played` },
     )
 }
 
@@ -34,8 +34,8 @@ function namesIn(folder: string): readonly string[] {
 function readScenario(folder: string, name: string): ScenarioFile {
   const file = join(folder, name)
   try {
-    if (statSync(file).size <= MOST_BYTES) return { name, text: decodeText(readFileSync(file)) }
-    return { name, text: '', problem: `the file is larger than ${MOST_BYTES / 1024} KB` }
+    if (statSync(file).size <= MAX_BYTES) return { name, text: decodeText(readFileSync(file)) }
+    return { name, text: '', problem: `the file is larger than ${MAX_BYTES / 1024} KB` }
   } catch {
     return { name, text: '', problem: 'the file cannot be read' }
   }

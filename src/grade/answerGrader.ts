@@ -1,7 +1,7 @@
 /** AnswerGrader: grades the answers that a queue gives to this machine. */
 import type { Exercise } from '../exercise/exercise.ts'
 import { gradeOf, isDoubtful } from './gradeOf.ts'
-import type { Judge } from './judge.ts'
+import type { Judge } from './judgeHandle.ts'
 import { type JudgeJob, jobKey } from './judgeJob.ts'
 import { Judges } from './judges.ts'
 import type { GradedReport } from './mergeRuns.ts'

@@ -69,7 +69,7 @@ interface Struggle {
 }
 
 /** How many checks and questions stand above the table. */
-const MOST_FIRST = 5
+const MAX_FIRST = 5
 
 /** The checks at which most students are stuck or gave up. */
 export function hardestChecks(counts: readonly ExerciseCounts[]): readonly Struggle[] {
@@ -78,7 +78,7 @@ export function hardestChecks(counts: readonly ExerciseCounts[]): readonly Strug
     .flatMap(({ exercise, checks }) => checks.map((check) => ({ exercise, check })))
     .filter((one) => weight(one) > 0)
     .sort((a, b) => weight(b) - weight(a) || b.check.hinted - a.check.hinted)
-    .slice(0, MOST_FIRST)
+    .slice(0, MAX_FIRST)
 }
 
 /** The answers of a class to a question of a lesson. */
@@ -117,5 +117,5 @@ export function hardestQuestions(counts: readonly QuestionCounts[]): readonly Qu
   return counts
     .filter(({ answered, right }) => right < answered)
     .sort((a, b) => a.right / a.answered - b.right / b.answered || b.answered - a.answered)
-    .slice(0, MOST_FIRST)
+    .slice(0, MAX_FIRST)
 }

@@ -24,7 +24,7 @@ interface AnswerOptions {
   readonly owner: string
 }
 
-const MOST_CHARACTERS = 1024 * 1024
+const MAX_CHARACTERS = 1024 * 1024
 
 /** Sorted by student and exercise. Each student who has handed in anything is there, if only with a problem. */
 export function findAnswers(submitted: SubmittedFiles, options: AnswerOptions): readonly Answer[] {
@@ -106,7 +106,7 @@ function filesOf(entry: SubmittedFile, code: readonly SubmittedFile[]): Pick<Ans
   for (const { name, text } of others) add(name.replace(/-\d+(?=\.\w+$)/, ''), text)
   const unread = beside.find(({ problem }) => problem !== null)
   const size = [...files.values()].reduce((sum, text) => sum + text.length, 0)
-  const tooLarge = size > MOST_CHARACTERS ? 'the files of the answer are larger than 1 MB together' : null
+  const tooLarge = size > MAX_CHARACTERS ? 'the files of the answer are larger than 1 MB together' : null
   return {
     files: [...files].map(([name, text]) => ({ name, text })),
     problem: unread === undefined ? tooLarge : `${nameOf(unread.path)} cannot be read: ${unread.problem}`,

@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { temporaryFolder } from '../workspace/temporaryFolder.ts'
-import { Judge } from './judge.ts'
+import { Judge } from './judgeHandle.ts'
 
 export class Judges {
   readonly all: readonly Judge[]

@@ -24,10 +24,10 @@ export interface SubmittedFiles {
 const CODE = /\.[cm]?[jt]s(?:\.txt)?$/i
 /** The list of names that Gradescope adds. */
 const NAMES = /(?:^|\/)submission_metadata\.yml$/i
-const MOST_BYTES = 1024 * 1024
-const MOST_LIST_BYTES = 64 * 1024 * 1024
+const MAX_BYTES = 1024 * 1024
+const MAX_LIST_BYTES = 64 * 1024 * 1024
 /** A zip archive that a student has handed in. */
-const MOST_ARCHIVE_BYTES = 32 * 1024 * 1024
+const MAX_ARCHIVE_BYTES = 32 * 1024 * 1024
 const LEFT_OUT = ['node_modules', '__MACOSX']
 /** What `grade` writes, where its results go into the folder of the answers. */
 const RESULTS = /^(?:kept|students\/[^/]+\.html)$/
@@ -104,12 +104,11 @@ function readEntry(
   const problem = (why: string): readonly SubmittedFile[] => [{ path, text: null, problem: why }]
   try {
     if (/\.zip$/i.test(path) && opensArchives)
-      return bytes > MOST_ARCHIVE_BYTES
+      return bytes > MAX_ARCHIVE_BYTES
         ? problem('it is larger than 32 MB')
         : unpack(read(), path, wanted, false)
     if (!wanted.test(path) && !NAMES.test(path)) return [{ path, text: null, problem: null }]
-    if (bytes > (path.endsWith('.yml') ? MOST_LIST_BYTES : MOST_BYTES))
-      return problem('it is larger than 1 MB')
+    if (bytes > (path.endsWith('.yml') ? MAX_LIST_BYTES : MAX_BYTES)) return problem('it is larger than 1 MB')
     return [{ path, text: decodeText(read()), problem: null }]
   } catch (error) {
     if (error instanceof ZipProblem) return problem(error.message)

@@ -21,7 +21,7 @@ import type { HistoryVerdict } from './verdict.ts'
 
 /** The most transactions for which all orders are tried. */
 export const MOST = 10
-const MOST_STATES = 200_000
+const MAX_STATES = 200_000
 
 interface Step {
   readonly verb: 'read' | 'write'
@@ -128,7 +128,7 @@ function judged(property: string, history: History, judge: Judge): HistoryVerdic
     return { kind: 'gaveUp', property, why: `all orders are tried, and that of at most ${MOST} transactions` }
   const aborted = all.filter(({ operation }) => operation.outcome === 'fail')
   const why = judge(happened, aborted)
-  if (why === undefined) return { kind: 'gaveUp', property, why: `${MOST_STATES} situations were not enough` }
+  if (why === undefined) return { kind: 'gaveUp', property, why: `${MAX_STATES} situations were not enough` }
   if (why === null) return { kind: 'held', property, operations: history.length }
   return { kind: 'broken', property, why, witness: all.map(({ operation }) => operation) }
 }
@@ -249,7 +249,7 @@ function fromSnapshots(all: readonly Transaction[]): string | null | undefined {
       running.map(({ transaction, at }) => [operationName(transaction.operation), at]),
     ])
     if (seen.has(place)) return false
-    if (seen.size >= MOST_STATES) return undefined
+    if (seen.size >= MAX_STATES) return undefined
     seen.add(place)
     for (const each of running) {
       const { transaction, at } = each

@@ -8,7 +8,7 @@ import { relevant, unwritten } from './relevant.ts'
 import { Search } from './search.ts'
 import type { HistoryVerdict } from './verdict.ts'
 import { type Explanation, explain, type Shortcut } from './witness.ts'
-import { zones } from './zones.ts'
+import { checkByZones } from './zones.ts'
 
 /** How many configurations each search visits in the first round. Every round doubles it. */
 const FIRST_TURN = 1_000
@@ -43,7 +43,7 @@ export function linearizable(
 ): HistoryVerdict {
   const property = 'Linearizable'
   mustFit(history, model)
-  const found = judgeParts(history, model, realTime, Budget.of(limits), zones)
+  const found = judgeParts(history, model, realTime, Budget.of(limits), checkByZones)
   switch (found.kind) {
     case 'held':
       return { kind: 'held', property, operations: history.length }

@@ -25,7 +25,7 @@ const COST_OF_OPERATION = 4
 const SHOWN = 4
 /** Above this number, old operations are dropped in groups. */
 const MANY = 300
-const MOST_BYTES = 64 * 1_048_576
+const MAX_BYTES = 64 * 1_048_576
 const DEAD_ENDS = 3
 
 /** True if an order exists. Null if only a search can tell. */
@@ -42,7 +42,7 @@ export function explain(
   orderOf: (history: Operations) => Order,
   shortcut: Shortcut = () => null,
 ): Explanation {
-  const purse = new Budget(PATIENCE + PATIENCE_PER_LENGTH * history.length, MOST_BYTES)
+  const purse = new Budget(PATIENCE + PATIENCE_PER_LENGTH * history.length, MAX_BYTES)
   const broken = (operations: Operations): boolean => {
     if (!purse.left) return false
     const held = shortcut(operations, model)
@@ -51,7 +51,7 @@ export function explain(
       return !held
     }
     const patience = Math.max(PATIENCE_EACH, operations.length * PATIENCE_PER_OPERATION)
-    const budget = new Budget(patience, MOST_BYTES)
+    const budget = new Budget(patience, MAX_BYTES)
     const result = new Search(orderOf(operations), model, budget).run(patience)
     purse.configurations += budget.configurations + operations.length * COST_OF_OPERATION
     return result === 'broken'
@@ -59,7 +59,7 @@ export function explain(
   const start = orderOf === realTime ? firstBroken(history, model, broken) : relevant(history, model)
   const late = loosenOldest(start, model, broken) ?? start
   const order = orderOf(doubtMost(late, model, broken, () => purse.left))
-  const search = new Search(order, model, new Budget(PATIENCE, MOST_BYTES), DEAD_ENDS)
+  const search = new Search(order, model, new Budget(PATIENCE, MAX_BYTES), DEAD_ENDS)
   const { operations } = order
   const ends = search.run(PATIENCE) === 'broken' ? search.deadEnds : []
   const used = new Set(ends.flatMap(({ path, tried }) => (tried.length > SHOWN ? path : [...path, ...tried])))

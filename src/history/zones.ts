@@ -1,4 +1,4 @@
-/** zones: whether a register whose values were all written once is linearizable, without a search. */
+/** checkByZones: whether a register whose values were all written once is linearizable, without a search. */
 import { canonicalText, type Json } from '../base/canonical.ts'
 import type { HistoryOperation } from './history.ts'
 import type { SequentialModel } from './models.ts'
@@ -28,7 +28,7 @@ interface Block {
  * Null if this cannot be said: there is another operation than `read`, `write` and `cas`, or a value was written twice,
  * or was there at first. `history` has what is `relevant`: of unknown outcome only what somebody saw.
  */
-export function zones(history: readonly HistoryOperation[], model: SequentialModel): boolean | null {
+export function checkByZones(history: readonly HistoryOperation[], model: SequentialModel): boolean | null {
   if (!model.operations.every((f) => f === 'read' || f === 'write' || f === 'cas')) return null
   const values = valuesOf(history, model.text(model.init))
   if (values === null) return null

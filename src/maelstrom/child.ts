@@ -22,7 +22,7 @@ export interface Ended {
 }
 
 /** How much input may wait for a program that does not read. */
-const MOST_WAITING = 8_000_000
+const MAX_WAITING = 8_000_000
 /** How much of the end of its standard error is kept. */
 const KEPT_STDERR = 100_000
 
@@ -106,7 +106,7 @@ export class Child {
   send(line: string, from: string): void {
     const stdin = this.process.stdin!
     if (this.isOver || !stdin.writable) return
-    if (stdin.writableLength > MOST_WAITING) {
+    if (stdin.writableLength > MAX_WAITING) {
       if (!this.isStopped) this.listener.odd(this.unread())
       return
     }
@@ -119,7 +119,7 @@ export class Child {
     const [[from, most]] = [...this.waiting].sort(([, a], [, b]) => b - a) as [[string, number]]
     const all = [...this.waiting.values()].reduce((sum, one) => sum + one, 0)
     const whose = most > all / 2 ? `, most of them from ${from}` : ''
-    return `does not read its standard input as fast as others write: ${MOST_WAITING / 1_000_000} MB wait for it${whose}`
+    return `does not read its standard input as fast as others write: ${MAX_WAITING / 1_000_000} MB wait for it${whose}`
   }
 
   /** Turns reading of its output on or off. Unread output waits in its pipe. */

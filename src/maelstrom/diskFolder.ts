@@ -28,7 +28,7 @@ export class DiskProblem extends Error {
 }
 
 /** With more lines than this, the file is rewritten as one line when the disk is opened. */
-const MOST_LINES = 256
+const MAX_LINES = 256
 
 const EMPTY: DiskImage = { keys: {}, logs: {} }
 
@@ -58,7 +58,7 @@ export class DiskFolder {
       makeFolder(folder)
       const { head, image, length, lines } = readDisk(path, owner)
       const beganMs = head?.beganMs ?? nowMs
-      if (head === null || lines > MOST_LINES) writeAnew(path, { ...owner, beganMs }, image)
+      if (head === null || lines > MAX_LINES) writeAnew(path, { ...owner, beganMs }, image)
       else truncateSync(path, length)
       return new DiskFolder(openSync(path, 'a'), path, image, head !== null, beganMs)
     })

@@ -71,7 +71,7 @@ const CLIENT_WAITS_MS = 1000
 /** It waits longer where messages take long: for at least so many of them, one after another. */
 const CLIENT_WAITS_FOR = 20
 /** Nodes that still get what they lack have at most so many times `settleMs`. */
-const MOST_SETTLES = 6
+const MAX_SETTLES = 6
 /** The pause between two rounds of last requests, and between those that read on where the last ones ended. */
 const LOOK_MS = 200
 const READ_ON_MS = 20
@@ -225,7 +225,7 @@ class ForeignRun {
     const { names } = this.network
     const { settles, oneIsEnough = false } = this.workload
     const { settleMs } = this.options
-    const latestMs = this.network.nowMs + MOST_SETTLES * settleMs
+    const latestMs = this.network.nowMs + MAX_SETTLES * settleMs
     let untilMs = this.network.nowMs + settleMs
     let most = Number.NEGATIVE_INFINITY
     const found = new Map<string, HistoryOperation>()

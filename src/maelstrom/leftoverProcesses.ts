@@ -4,14 +4,14 @@ import { readdirSync, readFileSync } from 'node:fs'
 import process from 'node:process'
 
 /** The most rounds of search. A process may start others meanwhile, but not for ever. */
-const MOST_ROUNDS = 50
+const MAX_ROUNDS = 50
 
 /**
  * Ends all that have one of these marks (NAME=VALUE) in their environment, and what those have started: processes that
  * left the group of their parent and stayed, with `setsid` or as a daemon. Where the system has no /proc it ends nothing.
  */
 export function killLeftoverProcesses(marks: readonly string[]): void {
-  for (let round = 0; round < MOST_ROUNDS; round++) {
+  for (let round = 0; round < MAX_ROUNDS; round++) {
     const found = markedProcesses(marks)
     if (found.length === 0) return
     for (const pid of found) end(pid)

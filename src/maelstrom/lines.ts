@@ -8,7 +8,7 @@ interface LineListener {
 }
 
 /** The longest line in bytes. */
-const MOST_LINE = 16_000_000
+const MAX_LINE = 16_000_000
 /** How much of a binary output is shown. */
 const SHOWN = 40
 
@@ -35,7 +35,7 @@ export class Lines {
     if (at === chunk.length) return
     this.rest.push(chunk.subarray(at))
     this.length += chunk.length - at
-    if (this.length <= MOST_LINE) return
+    if (this.length <= MAX_LINE) return
     const begins = JSON.stringify(this.open.slice(0, SHOWN))
     const { length } = this
     this.forget()

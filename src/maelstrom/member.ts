@@ -3,7 +3,7 @@ import type { Child } from './child.ts'
 import { readEnvelope } from './message.ts'
 
 /** A line on its way to a node. */
-export interface Parcel {
+export interface MessageInFlight {
   readonly src: string
   readonly dest: string
   readonly line: string
@@ -49,7 +49,7 @@ export class Member {
   /** Messages of other nodes reach it. */
   hears = false
   /** Messages that arrived before that. */
-  early: Parcel[] = []
+  early: MessageInFlight[] = []
   starts = 0
   kills = 0
   private lines = 0

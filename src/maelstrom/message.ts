@@ -66,8 +66,8 @@ export function readEnvelope(line: string, exactly = false): Envelope | string {
 /** A line as a message of the protocol, with a type, or in one sentence why it is none. `exactly` as above. */
 export function readMessage(line: string, exactly = false): WireMessage | string {
   const deep = depthOf(line)
-  if (deep > MOST_DEEP)
-    return `its values lie ${deep} deep in each other, and no more than ${MOST_DEEP} are read`
+  if (deep > MAX_DEPTH)
+    return `its values lie ${deep} deep in each other, and no more than ${MAX_DEPTH} are read`
   const envelope = readEnvelope(line, exactly)
   if (typeof envelope === 'string') return envelope
   const { body } = envelope
@@ -79,12 +79,12 @@ export function readMessage(line: string, exactly = false): WireMessage | string
 }
 
 /** The deepest nesting that is read. */
-const MOST_DEEP = 1000
+const MAX_DEPTH = 1000
 
 /** How deep lists and objects lie in each other, as far as a line is JSON. */
 function depthOf(line: string): number {
   let [depth, deepest, inText] = [0, 0, false]
-  if (line.length < MOST_DEEP) return 0
+  if (line.length < MAX_DEPTH) return 0
   for (let i = 0; i < line.length; i++) {
     const char = line[i]
     if (inText && char === '\\') i++

@@ -8,7 +8,7 @@ import { Child, type Ended } from './child.ts'
 import type { PlannedFault } from './faults.ts'
 import { lastWords } from './lastWords.ts'
 import { endWithUs } from './leftoverProcesses.ts'
-import { Member, type NodeLife, type Parcel } from './member.ts'
+import { Member, type MessageInFlight, type NodeLife } from './member.ts'
 import {
   digits,
   type Envelope,
@@ -47,7 +47,7 @@ const MARK = 'SPLITBRAIN_DISK'
 /** The client that sends `init` and other first messages to each node. */
 const SETUP = 'c0'
 /** The most messages that wait for a node that has not answered `init` yet. */
-const MOST_EARLY = 10_000
+const MAX_EARLY = 10_000
 
 export class Network {
   private readonly told: WireBody | null
@@ -295,7 +295,7 @@ export class Network {
     })
   }
 
-  private route(from: Member, parcel: Parcel): void {
+  private route(from: Member, parcel: MessageInFlight): void {
     // Who talks to other nodes before it has answered `init` hears them as well.
     if (!from.isReady) this.open(from)
     if (this.transport.loses(from.name, parcel.dest)) {
@@ -312,10 +312,10 @@ export class Network {
     })
   }
 
-  private deliver(parcel: Parcel): void {
+  private deliver(parcel: MessageInFlight): void {
     const member = this.member(parcel.dest)
     if (member.hears) member.child?.send(parcel.line, parcel.src)
-    else if (member.child !== null && member.early.length < MOST_EARLY) member.early.push(parcel)
+    else if (member.child !== null && member.early.length < MAX_EARLY) member.early.push(parcel)
   }
 
   private request(client: string, to: string, body: WireBody, waitMs: number): Promise<Reply> {

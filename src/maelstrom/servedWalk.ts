@@ -140,7 +140,7 @@ function choiceOf(name: string, event: Event): Choice {
 }
 
 /** More clients than these share a lane. */
-const MOST_CLIENTS = 2
+const MAX_CLIENTS = 2
 const CLIENTS = 'clients'
 
 /**
@@ -167,7 +167,7 @@ function withSent(
   const others = new Set(all.flatMap(({ what }) => (what.kind === 'message' ? [what.from, what.to] : [])))
   const { names } = model.cluster
   const clients = [...others].filter((other) => !names.includes(other)).sort(byText)
-  const lane = (of: string) => (clients.length > MOST_CLIENTS && clients.includes(of) ? CLIENTS : of)
+  const lane = (of: string) => (clients.length > MAX_CLIENTS && clients.includes(of) ? CLIENTS : of)
   const rows = all.map(({ label, step, what }): TimelineRow => {
     const inWhole = label === '' ? '' : `${Math.round(moments[step]!.timeUs / 1000)} ms`
     const moved = what.kind === 'message' ? { ...what, from: lane(what.from), to: lane(what.to) } : what

@@ -63,9 +63,9 @@ export interface Surroundings {
 }
 
 /** A protocol's own network may keep what a node refuses until it takes it; ours keeps so much. */
-const MOST_KEPT = 1000
+const MAX_KEPT = 1000
 /** How many timers fire before the next line is read. */
-const MOST_AT_ONCE = 10
+const MAX_AT_ONCE = 10
 
 type Received = Event & { readonly kind: 'receive' }
 
@@ -101,7 +101,7 @@ export class Server {
   wake(): Promise<void> {
     return this.afterAll(async () => {
       // A timer that is armed again without a delay must not block everything else.
-      for (let fired = 0; fired < MOST_AT_ONCE; fired++) {
+      for (let fired = 0; fired < MAX_AT_ONCE; fired++) {
         const { next } = this
         const nowUs = this.around.nowUs()
         if (next === null || next.dueUs > nowUs) break
@@ -125,7 +125,7 @@ export class Server {
     const { type } = message.body
     if (type === 'init') return this.init(message)
     if (this.names === null) {
-      if (this.early.length < MOST_KEPT) this.early.push(message)
+      if (this.early.length < MAX_KEPT) this.early.push(message)
       return
     }
     if (message.dest !== this.self) {
@@ -198,7 +198,7 @@ export class Server {
       else this.around.log(`no handler for "${body.type}" from ${src}`)
     } else if (this.keepsRefused()) {
       this.kept.push(event)
-      if (this.kept.length > MOST_KEPT) this.kept.shift()
+      if (this.kept.length > MAX_KEPT) this.kept.shift()
     } else if (isClient)
       this.answer(message, errorBody(ERROR.temporarilyUnavailable, `this node refuses "${body.type}" now`))
     return true

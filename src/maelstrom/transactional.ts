@@ -12,7 +12,7 @@ const WRITE = { 'list-append': 'append', 'rw-register': 'w' } as const
 /** As histories of transactions call the steps. */
 const VERBS: { readonly [word: string]: string } = { r: 'read', append: 'append', w: 'write' }
 
-const MOST_STEPS = 4
+const MAX_STEPS = 4
 
 /** `[f, key, value]`; what a read found is null in the question. */
 type MicroOp = readonly [f: string, key: Json, value: Json]
@@ -26,14 +26,14 @@ export function transactional(model: TransactionModel): Workload {
     says: 'the transactions keep their isolation level',
     draw(dice, i) {
       const steps: MicroOp[] = []
-      for (let left = dice.integer(1, MOST_STEPS); left > 0; left--) {
+      for (let left = dice.integer(1, MAX_STEPS); left > 0; left--) {
         const next = step(dice, i, steps.length)
         const [f, key] = next
         const isBlind = f === 'w' && !steps.some(([, before]) => before === key)
         if (isBlind && !dice.chance(BLIND)) steps.push(['r', key, null])
         steps.push(next)
       }
-      return { type: 'txn', txn: steps.slice(0, MOST_STEPS) }
+      return { type: 'txn', txn: steps.slice(0, MAX_STEPS) }
     },
     last: { type: 'txn', txn: [['r', 0, null]] },
     call: (request, answer) => callOf(model, request, answer),
@@ -45,7 +45,7 @@ export function transactional(model: TransactionModel): Workload {
 
   function step(dice: RandomStream, i: number, at: number): MicroOp {
     const key = someKey(dice, i)
-    return dice.chance(0.5) ? ['r', key, null] : [WRITE[model], key, i * 2 * MOST_STEPS + at]
+    return dice.chance(0.5) ? ['r', key, null] : [WRITE[model], key, i * 2 * MAX_STEPS + at]
   }
 }
 

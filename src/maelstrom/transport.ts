@@ -4,7 +4,7 @@ import type { RandomStream } from '../base/random.ts'
 /** The delay of messages differs by at most this much from its mean, so that messages overtake each other. */
 const DELAY_DIFFERS_MS = 5
 /** With more messages than this in flight, the output of nodes is not read for a while. */
-const MOST_UNDER_WAY = 20_000
+const MAX_UNDER_WAY = 20_000
 
 export class Transport {
   /** The chance that a message between nodes is lost. */
@@ -37,11 +37,11 @@ export class Transport {
   /** Calls `arrive` after the delay of a message. */
   carry(arrive: () => void, delayMs = this.delayMs()): void {
     this.underWay++
-    if (this.underWay === MOST_UNDER_WAY) this.takeAll(false)
+    if (this.underWay === MAX_UNDER_WAY) this.takeAll(false)
     const dueMs = performance.now() + delayMs
     this.wait(delayMs, () => {
       this.lateMs = Math.max(this.lateMs, Math.round(performance.now() - dueMs))
-      if (this.underWay-- === MOST_UNDER_WAY / 2) this.takeAll(true)
+      if (this.underWay-- === MAX_UNDER_WAY / 2) this.takeAll(true)
       arrive()
     })
   }

@@ -2,11 +2,11 @@
 
 import { type Cell, isRun, type Lesson, type Part } from '../lesson/lesson.ts'
 import { runCell } from '../lesson/readCell.ts'
-import type { KeptNotebook } from './keptNotebook.ts'
+import type { SavedNotebook } from './savedNotebook.ts'
 
 export function applyEdits(
   lesson: Lesson,
-  { changed, scratch }: Pick<KeptNotebook, 'changed' | 'scratch'>,
+  { changed, scratch }: Pick<SavedNotebook, 'changed' | 'scratch'>,
 ): Lesson {
   if (changed.length === 0 && scratch.length === 0) return lesson
   const placed = new Set<string>()
@@ -24,7 +24,7 @@ export function applyEdits(
   return { ...lesson, parts: [...parts, ...orphans] }
 }
 
-function editCell(cell: Cell, changed: KeptNotebook['changed']): Cell {
+function editCell(cell: Cell, changed: SavedNotebook['changed']): Cell {
   const own = changed.find((one) => one.id === cell.id)
   if (own === undefined || !isRun(cell)) return cell
   return {

@@ -2,14 +2,14 @@
 
 import { cellsOf, type Lesson } from '../lesson/lesson.ts'
 import { applyEdits } from './applyEdits.ts'
-import { type KeptNotebook, withScratch } from './keptNotebook.ts'
+import { type SavedNotebook, withScratch } from './savedNotebook.ts'
 
 /**
  * An entry goes to the cell with the same text, even if the cell has another name now. If no cell has that text, the entry
  * stays with the cell of the same name and is marked as older. All other entries are put aside in `older`. If the learner has
  * changed a cell that no longer exists, the text becomes a cell of the learner's own.
  */
-export function migrateNotebook(kept: KeptNotebook, lesson: Lesson): KeptNotebook {
+export function migrateNotebook(kept: SavedNotebook, lesson: Lesson): SavedNotebook {
   const changes = matchEntries(kept.changed, cellsOf(lesson))
   const rehomed = changes.rest.reduce(
     (all, { text, language }) => withScratch(all, '', text, language).kept,

@@ -22,8 +22,8 @@ import {
   type SessionInput,
 } from '../scenario/session.ts'
 import { type CellState, type ChallengeState, IDLE } from './cellState.ts'
-import type { KeptCell } from './keptNotebook.ts'
 import { runSteps, runStepsWith, type Steps, type TypeScriptRunner } from './notebookSteps.ts'
+import type { SavedCell } from './savedNotebook.ts'
 import { unprovenPart } from './unprovenPart.ts'
 
 /** The state of a notebook without its current run, as plain data. */
@@ -165,7 +165,7 @@ export class Notebook {
   }
 
   /** Replaces the text of the lesson and the kept results of its cells. The session keeps its world. */
-  revise(lesson: Lesson, kept: readonly KeptCell[]): void {
+  revise(lesson: Lesson, kept: readonly SavedCell[]): void {
     this.text = lesson
     const cells = cellsOf(lesson)
     this.states = new Map(
@@ -197,7 +197,7 @@ export class Notebook {
       .join('\n')
   }
 
-  private restoreCell(cell: Cell, kept: KeptCell): CellState {
+  private restoreCell(cell: Cell, kept: SavedCell): CellState {
     const same = kept.source === cell.source
     switch (cell.kind) {
       case 'claim':

@@ -2,19 +2,19 @@
 
 import { grouped } from '../base/verdict.ts'
 import type { View } from '../base/view.ts'
-import type { KeptCell } from './keptNotebook.ts'
+import type { SavedCell } from './savedNotebook.ts'
 
 /** The most that is stored of one cell, in characters of JSON. The learner can run the cell again. */
-export const MOST_CHARACTERS = 400_000
+export const MAX_CHARACTERS = 400_000
 
 /** Returns the cell itself if it is short enough. Keeps the last of the lines typed below it. */
-export function truncateCell(cell: KeptCell, most: number = MOST_CHARACTERS): KeptCell {
+export function truncateCell(cell: SavedCell, most: number = MAX_CHARACTERS): SavedCell {
   if (sizeOf(cell) <= most) return cell
   const bare = sizeOf({ ...cell, output: null, typed: [] })
   let room = Math.max(0, most - bare - 1_000)
   const output = cell.output === null ? null : headOf(cell.output, room)
   room -= output === null ? 0 : sizeOf(output)
-  const typed: KeptCell['typed'][number][] = []
+  const typed: SavedCell['typed'][number][] = []
   for (const exchange of cell.typed.toReversed()) {
     const own = sizeOf({ ...exchange, output: null })
     if (own > room) break

@@ -15,7 +15,7 @@ import { type DRAW_NAMES, promptGlobals, TYPED_NAMES } from './completion.ts'
 
 /** More than a handler has, because a line may loop over thousands of keys. */
 const FUEL = 20_000_000
-const MOST_PICTURES = 20
+const MAX_PICTURES = 20
 const DRAWS: { readonly [name in (typeof DRAW_NAMES)[number]]: (...args: never[]) => View } = {
   bars,
   histogram,
@@ -44,8 +44,8 @@ export class TypeScriptPrompt {
     const prompt = new Prompt({ ...DEFAULT_LIMITS, fuel: FUEL }, this.log)
     for (const [name, draw] of Object.entries(DRAWS))
       prompt.give(name, (...args) => {
-        if (this.pictures.length === MOST_PICTURES)
-          throw new ValueProblem(name, 'one picture too many', `one line draws at most ${MOST_PICTURES}`)
+        if (this.pictures.length === MAX_PICTURES)
+          throw new ValueProblem(name, 'one picture too many', `one line draws at most ${MAX_PICTURES}`)
         this.pictures.push(checkLabels(name, draw(...(args as never[]))))
         return undefined
       })

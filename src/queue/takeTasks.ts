@@ -12,7 +12,7 @@ import type { Task } from './task.ts'
 const LOCK_MS = 10_000
 const LOOK_FOR_KILLED_MS = 5000
 /** A task that was begun three times, and whose worker has ended each time, is set aside. */
-const MOST_KILLED = 2
+const MAX_KILLED = 2
 const RENEW_MS = 3000
 const LEAVE_MS = 1000
 
@@ -51,7 +51,7 @@ export async function takeTasks(
       concurrency: atOnce,
       lockDuration: LOCK_MS,
       stalledInterval: LOOK_FOR_KILLED_MS,
-      maxStalledCount: MOST_KILLED,
+      maxStalledCount: MAX_KILLED,
     },
   )
   const tellRefusal = refusalTeller(notify)

@@ -13,7 +13,7 @@ const LEAVE_MS = 1000
 /** Two tries, as on one machine. What nobody has asked for again is removed after a day. */
 const TASK_OPTIONS = { attempts: 2, removeOnComplete: { age: 86_400 }, removeOnFail: { age: 86_400 } }
 /** Events have the results in them: not too many may stay in the memory of Redis. */
-const MOST_EVENTS = 1000
+const MAX_EVENTS = 1000
 
 interface Waiting {
   readonly task: Task
@@ -43,7 +43,7 @@ export class WorkQueue {
     const { bullmq, redis } = await openRedis(address.url, notify)
     const name = queueNameOf(address)
     const common = { connection: redis, prefix: PREFIX }
-    const queue = new bullmq.Queue(name, { ...common, streams: { events: { maxLen: MOST_EVENTS } } })
+    const queue = new bullmq.Queue(name, { ...common, streams: { events: { maxLen: MAX_EVENTS } } })
     // From the newest one on, so that none is missed before the first look.
     const [newest] = await redis.xrevrange(queue.toKey('events'), '+', '-', 'COUNT', 1)
     const events = new bullmq.QueueEvents(name, { ...common, lastEventId: newest?.[0] ?? '0' })

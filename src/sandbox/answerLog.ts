@@ -4,7 +4,7 @@ import { textOf } from './copyData.ts'
 import type { Limits } from './limits.ts'
 
 /** After this many lines that were not kept, `console.log` throws. */
-const MOST_DROPPED = 10_000
+const MAX_DROPPED = 10_000
 
 export interface LoggedLines {
   readonly lines: readonly string[]
@@ -23,8 +23,8 @@ export class AnswerLog {
   write(parts: readonly unknown[]): void {
     const { logLines, logChars } = this.limits
     if (this.lines.length >= logLines || this.characters >= logChars) {
-      if (++this.dropped > MOST_DROPPED)
-        throw new RangeError(`console.log was called more than ${MOST_DROPPED} times in one check: log less`)
+      if (++this.dropped > MAX_DROPPED)
+        throw new RangeError(`console.log was called more than ${MAX_DROPPED} times in one check: log less`)
       return
     }
     const text = parts.map(textOf).join(' ')

@@ -63,11 +63,11 @@ export class GuestModule {
   /** The first few names of exports, sorted. Call it inside `realm.enter`. */
   get someNames(): readonly string[] {
     if (types.isProxy(this.module.exports)) return []
-    return Object.keys(this.module.exports).filter(isShortName).sort().slice(0, MOST_NAMES)
+    return Object.keys(this.module.exports).filter(isShortName).sort().slice(0, MAX_NAMES)
   }
 }
 
-const MOST_NAMES = 3
+const MAX_NAMES = 3
 
 function isShortName(name: string): boolean {
   return /^[A-Za-z_$][\w$]{0,39}$/.test(name)

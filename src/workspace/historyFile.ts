@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import envPaths from 'env-paths'
 import { makeFolder, writeAtomically } from './writeAtomically.ts'
 
-const MOST_LINES = 500
+const MAX_LINES = 500
 
 export class HistoryFile {
   readonly lines: string[]
@@ -12,7 +12,7 @@ export class HistoryFile {
 
   constructor() {
     this.lines = existsSync(this.#file)
-      ? readFileSync(this.#file, 'utf8').split('\n').filter(Boolean).slice(-MOST_LINES)
+      ? readFileSync(this.#file, 'utf8').split('\n').filter(Boolean).slice(-MAX_LINES)
       : []
   }
 
@@ -23,7 +23,7 @@ export class HistoryFile {
     this.lines.push(line)
     try {
       makeFolder(dirname(this.#file))
-      writeAtomically(this.#file, `${this.lines.slice(-MOST_LINES).join('\n')}\n`)
+      writeAtomically(this.#file, `${this.lines.slice(-MAX_LINES).join('\n')}\n`)
     } catch {
       // The prompt works without a history file.
     }

@@ -2,12 +2,12 @@
 import { basename, join } from 'node:path'
 import {
   type ChangedCell,
-  type KeptNotebook,
-  NOTHING_KEPT,
+  EMPTY_NOTEBOOK,
   notebookText,
   readStoredNotebook,
+  type SavedNotebook,
   type ScratchCell,
-} from '../notebook/keptNotebook.ts'
+} from '../notebook/savedNotebook.ts'
 import { displayPath } from './displayPath.ts'
 import { newerFile, notSaved, WorkspaceProblem } from './fileErrors.ts'
 import { readWorkspaceFile, updateFile } from './updateFile.ts'
@@ -17,16 +17,16 @@ import { workspaceFolder } from './workspace.ts'
 export interface NotebookStore {
   /** Why the notebook is not saved, or what was wrong with its file; null if all is well. It can change with each call below. */
   readonly problem: string | null
-  read(): KeptNotebook
+  read(): SavedNotebook
   /** Changes the latest version, whichever process wrote it, and returns the result. */
-  change(by: (notebook: KeptNotebook) => KeptNotebook): KeptNotebook
+  change(by: (notebook: SavedNotebook) => SavedNotebook): SavedNotebook
 }
 
-type Change = (notebook: KeptNotebook) => KeptNotebook
+type Change = (notebook: SavedNotebook) => SavedNotebook
 
 /** While the file cannot be used, `problem` says so, and the notebook lives in memory. The next change tries again. */
 export class NotebookFile implements NotebookStore {
-  #notebook: KeptNotebook = NOTHING_KEPT
+  #notebook: SavedNotebook = EMPTY_NOTEBOOK
   /** Changes that are not in the file yet. */
   #unsaved: readonly Change[] = []
   #notSaved: string | null = null
@@ -46,7 +46,7 @@ export class NotebookFile implements NotebookStore {
     return this.#notSaved ?? this.#damage
   }
 
-  read(): KeptNotebook {
+  read(): SavedNotebook {
     this.#useFile(() => {
       const text = readWorkspaceFile({ folder: this.#folder }, this.#name)
       this.#notebook = this.#changed(text)
@@ -55,7 +55,7 @@ export class NotebookFile implements NotebookStore {
     return this.#notebook
   }
 
-  change(by: Change): KeptNotebook {
+  change(by: Change): SavedNotebook {
     const changed = by(this.#notebook)
     const before = this.#notebook
     this.#unsaved = [...this.#unsaved, by]
@@ -84,10 +84,10 @@ export class NotebookFile implements NotebookStore {
   }
 
   /** What the text of the file says, with the changes that are not in it yet. */
-  #changed(text: string | null): KeptNotebook {
+  #changed(text: string | null): SavedNotebook {
     const stored = text === null ? null : readStoredNotebook(text)
     if (stored?.state === 'newer') throw newerFile(this.#path)
-    return this.#unsaved.reduce((notebook, by) => by(notebook), stored?.notebook ?? NOTHING_KEPT)
+    return this.#unsaved.reduce((notebook, by) => by(notebook), stored?.notebook ?? EMPTY_NOTEBOOK)
   }
 
   get #path(): string {

@@ -8,13 +8,13 @@ import type { CheckReport, CheckResult, Exercise, ScenarioResult } from '../../s
 import type { StoryWalk } from '../../src/exercise/kit/story.ts'
 import type { Lesson } from '../../src/lesson/lesson.ts'
 import { parseLesson } from '../../src/lesson/parseLesson.ts'
+import type { KernelClient } from '../../src/notebook/kernel/kernel.ts'
 import {
-  type KeptNotebook,
-  NOTHING_KEPT,
+  EMPTY_NOTEBOOK,
   notebookText,
   readNotebook,
-} from '../../src/notebook/keptNotebook.ts'
-import type { KernelClient } from '../../src/notebook/kernel/kernel.ts'
+  type SavedNotebook,
+} from '../../src/notebook/savedNotebook.ts'
 import { storyOf, tokenOf } from '../../src/run/story/token.ts'
 import { ScenarioProblem } from '../../src/scenario/problem.ts'
 import { replayRun } from '../../src/scenario/replayRun.ts'
@@ -224,9 +224,9 @@ function directKernel(lesson: Lesson): KernelClient {
 }
 
 /** Keeps a notebook as a file does: as text. */
-export function fakePlace(text = notebookText(NOTHING_KEPT)): NotebookStore {
+export function fakePlace(text = notebookText(EMPTY_NOTEBOOK)): NotebookStore {
   let now = text
-  const read = (): KeptNotebook => readNotebook(now)!
+  const read = (): SavedNotebook => readNotebook(now)!
   return {
     problem: null,
     read,

@@ -5,7 +5,7 @@ import { type Cell, cellsOf, chainTo, type Lesson } from '../../src/lesson/lesso
 const SEARCHES = ['explore', 'fuzz', 'simulate']
 
 /** How many scenarios run, each with those that continue it. */
-const MOST_CHAINS = 6
+const MAX_CHAINS = 6
 
 /**
  * The lesson with few of its cells: its first scenarios without a search, or the very first one if all of them search. Cells
@@ -16,7 +16,7 @@ export function sampleLesson(lesson: Lesson): Lesson {
   const chains = scenarios
     .map((first) => scenarios.filter((cell) => chainTo(lesson, cell)[0]!.id === first.id))
     .filter((chain) => chain.length > 0)
-  const quick = chains.slice(0, MOST_CHAINS).filter((chain) => !chain.some(searches))
+  const quick = chains.slice(0, MAX_CHAINS).filter((chain) => !chain.some(searches))
   const chosen = (quick.length > 0 ? quick : chains.slice(0, 1)).flat()
   return {
     ...lesson,

@@ -3,7 +3,7 @@ import { alternatives, protocols } from '../../src/protocols/index.ts'
 import type { Protocol, RuleOverride } from '../../src/world/model.ts'
 import { makeModel, variant } from '../../src/world/protocol.ts'
 import { type Found, findBug, findNothing, Reference } from './findBug.ts'
-import type { Look } from './flawSearch.ts'
+import type { FlawSearch } from './flawSearch.ts'
 import { looks, losses } from './searches.ts'
 import { type Setting, settings } from './settings.ts'
 
@@ -13,11 +13,11 @@ export interface Row {
 }
 
 /** What a protocol keeps, by protocol and look: readings that are looked for in the same way share a reference. */
-const references = new Map<Look, Map<string, Reference>>()
+const references = new Map<FlawSearch, Map<string, Reference>>()
 
-const NO_LOOK: Look = {}
+const NO_LOOK: FlawSearch = {}
 /** Elections that time out soon are held often. */
-const HASTY: Look = { params: { electionMs: 50, heartbeatMs: 20 } }
+const HASTY: FlawSearch = { params: { electionMs: 50, heartbeatMs: 20 } }
 
 export const bugRows: readonly Row[] = [...alternatives.map(rowOf), ...settings.map(settingRow)]
 
@@ -40,15 +40,15 @@ function foundSafe(name: string, reading: RuleOverride): Found {
   return { ...lost, how: `${lost.how}; else safe in ${safe.how}` }
 }
 
-function found(reading: RuleOverride, look: Look): Found {
+function found(reading: RuleOverride, look: FlawSearch): Found {
   return findBug(pairOf(reading, look), look)
 }
 
-function lookFor(name: string, { protocol }: RuleOverride): Look {
+function lookFor(name: string, { protocol }: RuleOverride): FlawSearch {
   return looks[name] ?? looks[`${protocol}/`] ?? (protocol.startsWith('raft') ? HASTY : NO_LOOK)
 }
 
-function pairOf({ protocol, name, rule, is }: RuleOverride, look: Look) {
+function pairOf({ protocol, name, rule, is }: RuleOverride, look: FlawSearch) {
   const base = protocolOf(protocol)
   return { wrong: modelOf(variant(base, name, { [rule]: is }), look), right: referenceOf(base, look) }
 }
@@ -69,7 +69,7 @@ function settingRow({ protocol, says, readings = [], wrong, right }: Setting): R
   }
 }
 
-function referenceOf(base: Protocol, look: Look): Reference {
+function referenceOf(base: Protocol, look: FlawSearch): Reference {
   const byName = references.get(look) ?? new Map<string, Reference>()
   references.set(look, byName)
   const known = byName.get(base.name) ?? new Reference(modelOf(base, look), look)
@@ -77,7 +77,7 @@ function referenceOf(base: Protocol, look: Look): Reference {
   return known
 }
 
-function modelOf(protocol: Protocol, { names, clients, options, overrides, properties, params }: Look) {
+function modelOf(protocol: Protocol, { names, clients, options, overrides, properties, params }: FlawSearch) {
   const isRaft = protocol.name.startsWith('raft')
   return makeModel(protocol, {
     ...(names && { names }),

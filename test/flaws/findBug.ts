@@ -12,10 +12,10 @@ import { apply, begin } from '../../src/world/apply.ts'
 import { budgetsOf, budgetWords } from '../../src/world/budgets.ts'
 import type { Model } from '../../src/world/model.ts'
 import type { World } from '../../src/world/world.ts'
-import type { Look } from './flawSearch.ts'
+import type { FlawSearch } from './flawSearch.ts'
 
-export const MOST_SEEDS = 2000
-const MOST_WORLDS = 1_000_000
+export const MAX_SEEDS = 2000
+const MAX_WORLDS = 1_000_000
 /** On so many seeds the reference must keep what a reading breaks; and a reading that is said to be safe, all. */
 const ENOUGH_SEEDS = 100
 
@@ -48,7 +48,7 @@ export class Reference {
 
   constructor(
     private readonly model: Model,
-    private readonly look: Look,
+    private readonly look: FlawSearch,
   ) {}
 
   /** The properties that hold in all worlds. */
@@ -78,12 +78,12 @@ export class Reference {
 }
 
 /** Looks for the bug in all worlds, where the look has budgets, and otherwise seed by seed. */
-export function findBug({ wrong, right }: Pair, look: Look): Found {
+export function findBug({ wrong, right }: Pair, look: FlawSearch): Found {
   return look.within === undefined ? fuzzed(wrong, right, look) : explored(wrong, right, look)
 }
 
 /** Looks whether a reading that is said to be safe keeps every safety property that the reference keeps. */
-export function findNothing({ wrong, right }: Pair, look: Look): Found {
+export function findNothing({ wrong, right }: Pair, look: FlawSearch): Found {
   const found =
     look.within === undefined ? fuzzed(wrong, right, look, ENOUGH_SEEDS) : explored(wrong, right, look, true)
   if (found.kind === 'found')
@@ -91,7 +91,7 @@ export function findNothing({ wrong, right }: Pair, look: Look): Found {
   return found.what === VAIN ? found : { kind: 'safe', what: 'safe', how: found.how.replace(/:[^:]*$/, '') }
 }
 
-function fuzzed(wrong: Model, right: Reference, look: Look, most = MOST_SEEDS): Found {
+function fuzzed(wrong: Model, right: Reference, look: FlawSearch, most = MAX_SEEDS): Found {
   const runs = runsOf(wrong, look)
   let left = runs.properties ?? []
   for (let seed = 1; seed <= most && left.length > 0; seed++) {
@@ -112,7 +112,7 @@ function fuzzed(wrong: Model, right: Reference, look: Look, most = MOST_SEEDS): 
   return { kind: 'not found', what, how: `${most} seeds: ${left.join(' ')}${boundOf(wrong, look)}` }
 }
 
-function runsOf(model: Model, look: Look): RunOptions {
+function runsOf(model: Model, look: FlawSearch): RunOptions {
   const { inTheEnd, limits = {}, faultsMs = 2000, from } = look
   const always = model.properties.filter(({ judge }) => FUZZED.includes(judge.kind)).map((p) => p.name)
   const judged = inTheEnd === undefined ? { properties: always, calmMs: 0 } : { properties: [inTheEnd] }
@@ -120,7 +120,7 @@ function runsOf(model: Model, look: Look): RunOptions {
 }
 
 /** The limits of a look that are not those of every fuzz. */
-function boundOf(model: Model, look: Look): string {
+function boundOf(model: Model, look: FlawSearch): string {
   const usual = model.protocol.rounds === undefined ? SWARM_LIMITS : SYNCHRONOUS_LIMITS
   const limits = limitWords(limitsOf(model, look.limits === undefined ? {} : { limits: look.limits }))
   const other = limits.filter((word) => !limitWords(usual).includes(word))
@@ -129,12 +129,12 @@ function boundOf(model: Model, look: Look): string {
 }
 
 /** How a look is set up, and where it begins, in words. */
-function startOf({ params = {}, from, where = 'led to by hand' }: Look): string[] {
+function startOf({ params = {}, from, where = 'led to by hand' }: FlawSearch): string[] {
   const set = Object.entries(params).map(([name, value]) => `${name}=${canonicalText(value)}`)
   return [...(set.length > 0 ? [set.join(' ')] : []), ...(from === undefined ? [] : [where])]
 }
 
-function explored(wrong: Model, right: Reference, look: Look, onlySafety = false): Found {
+function explored(wrong: Model, right: Reference, look: FlawSearch, onlySafety = false): Found {
   const kept = right.inWorlds()
   const seen = searched(wrong, look)
   const isSafety = (name: string) => kindOf(wrong, name) === 'always' || kindOf(wrong, name) === 'atRest'
@@ -165,12 +165,12 @@ function missed({ verdicts, distinct }: Exploration, kept: readonly string[], bo
   return { kind: 'not found', what, how: `${distinct} worlds${bound}: ${said}` }
 }
 
-function searched(model: Model, look: Look, properties?: readonly string[]): Exploration {
+function searched(model: Model, look: FlawSearch, properties?: readonly string[]): Exploration {
   const { within = {}, from, asks } = look
   return explore(model, {
     budgets: within,
     from: from?.(model) ?? asked(model, asks),
-    maxWorlds: MOST_WORLDS,
+    maxWorlds: MAX_WORLDS,
     ...(properties && { properties }),
   })
 }
@@ -180,7 +180,7 @@ function kindOf(model: Model, property: string) {
 }
 
 /** The first world once the clients have asked, each a client of its own. */
-function asked(model: Model, asks: Look['asks'] = []): World {
+function asked(model: Model, asks: FlawSearch['asks'] = []): World {
   return asks.reduce((world, [to, said], i) => {
     const body = { ...model.protocol.requests?.[said.type]?.fields, ...said }
     const applied = apply(model, world, { kind: 'request', client: `c${i + 1}`, to, body })

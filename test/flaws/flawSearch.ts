@@ -4,7 +4,7 @@ import type { Budgets } from '../../src/world/budgets.ts'
 import type { Model, ModelInput } from '../../src/world/model.ts'
 import type { World } from '../../src/world/world.ts'
 
-export interface Look extends ModelInput {
+export interface FlawSearch extends ModelInput {
   /** What clients ask before it begins, each a client of its own: whom, and what. */
   readonly asks?: readonly (readonly [to: string, body: Ask])[]
   /** Where it begins, in place of what clients ask; `where` says it in words. */

@@ -14,11 +14,11 @@ import {
   threeBallots,
 } from '../protocols/paxos/paxosWorlds.ts'
 import { lead } from '../protocols/stories.ts'
-import { ANY_TIME, type Look, SET } from './flawSearch.ts'
+import { ANY_TIME, type FlawSearch, SET } from './flawSearch.ts'
 
-const whole: Look = { within: ANY_TIME }
+const whole: FlawSearch = { within: ANY_TIME }
 /** Lamport's module from where these messages have been sent. */
-const lamport = (given: readonly string[], params: ModelInput['params'] = {}): Look => ({
+const lamport = (given: readonly string[], params: ModelInput['params'] = {}): FlawSearch => ({
   params,
   from: (model) => said(model, given),
   where: `after ${given.length} messages`,
@@ -59,7 +59,7 @@ const ledAndAsked = (model: Model): World => {
     ({ kind: 'request', client: command, to: 'n1', body: { type: 'submit', command } }) as const
   return lead(model, [submit('a'), submit('b')], { ...elected, wire: [] })
 }
-const asked: Look = {
+const asked: FlawSearch = {
   from: ledAndAsked,
   where: 'where one leads, and was asked for two commands',
   within: { timeouts: 0 },
@@ -83,24 +83,24 @@ const allVoted = (model: Model): World => {
   const world = lead(model, ["p1's timer propose", ...votes, "p2's timer propose", "p2's timer attempt"])
   return { ...world, wire: world.wire.filter(({ from, to }) => to === 'p1' || from === 'p2') }
 }
-const split: Look = {
+const split: FlawSearch = {
   params: { ballots: 2 },
   from: fourVoted,
   where: 'where three of four have voted for B',
   within: { timeouts: 1 },
 }
-const oneDown: Look = { names: ['p1', 'a1', 'a2', 'a3'], params: { ballots: 2 }, within: ANY_TIME }
+const oneDown: FlawSearch = { names: ['p1', 'a1', 'a2', 'a3'], params: { ballots: 2 }, within: ANY_TIME }
 
 /** Paxos Commit, where one more ballot can follow. */
-const commits: Look = { params: { ballots: 2, inquireMs: 0 }, within: ANY_TIME }
-const stored: Look = { ...commits, from: halfStored, where: 'where some votes are stored' }
-const opinions: Look = {
+const commits: FlawSearch = { params: { ballots: 2, inquireMs: 0 }, within: ANY_TIME }
+const stored: FlawSearch = { ...commits, from: halfStored, where: 'where some votes are stored' }
+const opinions: FlawSearch = {
   names: ['tm1', 'rm1', 'rm2', 'rm3'],
   params: { ballots: 1, inquireMs: 0, votes: 'any' },
   within: { timeouts: 0 },
 }
 
-export const paxosLooks: { readonly [reading: string]: Look } = {
+export const paxosLooks: { readonly [reading: string]: FlawSearch } = {
   'paxos/quorum=half': { names: ['p1', 'p2', 'a1', 'a2', 'a3', 'a4'] },
   'paxos/quorum=flexible': { names: ['p1', 'p2', 'a1', 'a2', 'a3', 'a4'] },
   'paxos/mayAccept=higher': {
@@ -185,7 +185,7 @@ export const paxosLooks: { readonly [reading: string]: Look } = {
 }
 
 /** What a reading loses that calls itself safe. */
-export const paxosLosses: { readonly [reading: string]: Look } = {
+export const paxosLosses: { readonly [reading: string]: FlawSearch } = {
   'paxos/mayAccept=equal': {
     params: { ballots: 1 },
     from: (model) => lead(model, promiserDied),

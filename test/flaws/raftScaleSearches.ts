@@ -2,13 +2,13 @@
 import { raftProgress } from '../../src/protocols/raft/raftProgress.ts'
 import { leaderCompleteness, logMatching } from '../../src/protocols/raft/raftProperties.ts'
 import { batchBehind, behind, inPipeline, lateSnapshot, ledAlone } from '../protocols/raft/raftScaleWorlds.ts'
-import { ANY_TIME, type Look } from './flawSearch.ts'
+import { ANY_TIME, type FlawSearch } from './flawSearch.ts'
 
 const write = (key: string, value: number) => ({ to: 'n1', body: { type: 'write', key, value } })
 const read = { to: 'n1', body: { type: 'read', key: 'x' } }
-const three = { names: ['n1', 'n2', 'n3'], properties: [leaderCompleteness] } satisfies Look
+const three = { names: ['n1', 'n2', 'n3'], properties: [leaderCompleteness] } satisfies FlawSearch
 
-export const raftScaleLooks: { readonly [reading: string]: Look } = {
+export const raftScaleLooks: { readonly [reading: string]: FlawSearch } = {
   'raft-at-scale/savedSessions=none': {
     names: ['n1'],
     params: { snapshotEvery: 2 },
@@ -66,7 +66,7 @@ export const raftScaleLooks: { readonly [reading: string]: Look } = {
 }
 
 /** What a leader loses that never sends its snapshot. */
-export const raftScaleLosses: { readonly [reading: string]: Look } = {
+export const raftScaleLosses: { readonly [reading: string]: FlawSearch } = {
   'raft-at-scale/sendsSnapshot=never': {
     ...three,
     properties: [raftProgress],

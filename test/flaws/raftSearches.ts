@@ -24,12 +24,12 @@ import {
   twoTerms,
   voterRestarted,
 } from '../protocols/raft/raftWorlds.ts'
-import type { Look } from './flawSearch.ts'
+import type { FlawSearch } from './flawSearch.ts'
 
 const RAFT = ['raft-election', 'raft-election-watched', 'raft-log', 'raft-kv', 'raft-key-value']
 
 /** The same look for a reading of every protocol with Raft's election. */
-function ofEachRaft(reading: string, look: Look): { readonly [reading: string]: Look } {
+function ofEachRaft(reading: string, look: FlawSearch): { readonly [reading: string]: FlawSearch } {
   return Object.fromEntries(RAFT.map((protocol) => [`${protocol}/${reading}`, look]))
 }
 
@@ -37,20 +37,20 @@ function ofEachRaft(reading: string, look: Look): { readonly [reading: string]: 
 export const QUIET = SYNCHRONOUS_LIMITS
 
 /** Three servers, at the timeouts of the paper, and nothing that disturbs them. */
-const quiet: Look = {
+const quiet: FlawSearch = {
   names: ['n1', 'n2', 'n3'],
   params: { electionMs: 150, heartbeatMs: 50 },
   properties: [electionSafety, steadyLeader],
   limits: QUIET,
 }
-const leaderless: Look = {
+const leaderless: FlawSearch = {
   ...quiet,
   properties: [leaderElected],
   inTheEnd: 'LeaderElected',
   faultsMs: 200,
 }
-const steady: Look = { ...quiet, from: (model) => led(model, []), where: 'where one leads' }
-const deaf: Look = {
+const steady: FlawSearch = { ...quiet, from: (model) => led(model, []), where: 'where one leads' }
+const deaf: FlawSearch = {
   ...quiet,
   params: { ...quiet.params, preVote: true },
   from: (model) => led(model, ['n1>n3']),
@@ -58,28 +58,28 @@ const deaf: Look = {
 }
 
 /** In the election alone a server that obeys an old leader votes no differently; but the new leader gives way to the old. */
-const past: Look = { ...quiet, from: twoTerms, where: 'where two lead, each in a term of its own' }
+const past: FlawSearch = { ...quiet, from: twoTerms, where: 'where two lead, each in a term of its own' }
 
 const write = (value: number) => ({ to: 'n1', body: { type: 'write', key: 'x', value } })
 const read = { to: 'n1', body: { type: 'read', key: 'x' } }
 /** One server, which elects itself; the network copies one message. */
-const resent: Look = {
+const resent: FlawSearch = {
   names: ['n1'],
   clients: { c: [write(1), write(2), read] },
   within: { timeouts: 1, duplicates: 1 },
 }
-const refused: Look = { ...resent, clients: { c: [read, write(1)], d: [read, read] } }
+const refused: FlawSearch = { ...resent, clients: { c: [read, write(1)], d: [read, read] } }
 
-const appliedLater: Look = { params: { applyMs: 20 }, properties: [linearizableMap] }
+const appliedLater: FlawSearch = { params: { applyMs: 20 }, properties: [linearizableMap] }
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5']
-const grown: Look = {
+const grown: FlawSearch = {
   names: FIVE,
   from: growing,
   where: 'where the leader reaches only the new servers',
   within: { timeouts: 1 },
 }
 
-export const raftLooks: { readonly [reading: string]: Look } = {
+export const raftLooks: { readonly [reading: string]: FlawSearch } = {
   ...ofEachRaft('isMajority=half', { names: ['n1', 'n2', 'n3', 'n4'] }),
   'raft-members/needsBoth=never': grown,
   'raft-members/groups=together': grown,
@@ -127,7 +127,7 @@ export const raftLooks: { readonly [reading: string]: Look } = {
 }
 
 /** What readings lose that call themselves safe. */
-export const raftLosses: { readonly [reading: string]: Look } = {
+export const raftLosses: { readonly [reading: string]: FlawSearch } = {
   'raft-reads/asksAgain=never': {
     properties: [readsAnswered],
     inTheEnd: 'ReadsAnswered',

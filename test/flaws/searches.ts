@@ -7,7 +7,7 @@ import { resourceConservation } from '../../src/protocols/sagas/tccProperties.ts
 import type { Budgets } from '../../src/world/budgets.ts'
 import type { Model } from '../../src/world/model.ts'
 import { lead } from '../protocols/stories.ts'
-import { ANY_TIME, type Look, SET } from './flawSearch.ts'
+import { ANY_TIME, type FlawSearch, SET } from './flawSearch.ts'
 import { paxosLooks, paxosLosses } from './paxosSearches.ts'
 import { raftScaleLooks, raftScaleLosses } from './raftScaleSearches.ts'
 import { QUIET, raftLooks, raftLosses } from './raftSearches.ts'
@@ -16,12 +16,12 @@ import { zabLooks } from './zabSearches.ts'
 const CRASH = { ...ANY_TIME, crashes: 1 }
 
 const pay = (tx: string, poison = false) => ['orders', { type: 'pay', tx, poison }] as const
-const outbox: Look = { ...SET, asks: [pay('t1')], within: CRASH }
-const poisoned: Look = { ...SET, asks: [pay('t1', true), pay('t2')], within: ANY_TIME }
-const dropped: Look = { ...SET, asks: [pay('t1', true)], within: ANY_TIME }
+const outbox: FlawSearch = { ...SET, asks: [pay('t1')], within: CRASH }
+const poisoned: FlawSearch = { ...SET, asks: [pay('t1', true), pay('t2')], within: ANY_TIME }
+const dropped: FlawSearch = { ...SET, asks: [pay('t1', true)], within: ANY_TIME }
 
 /** The question of the client itself may be lost for good: so the search begins where the shop has it. */
-const paid: Look = {
+const paid: FlawSearch = {
   ...SET,
   from: (model) =>
     lead(model, [
@@ -36,9 +36,9 @@ const counting = {
   names: ['ann', 'carl', 'oracle', 'counter'],
   params: { rows: 1, job: 'count' },
   within: { timeouts: 0 },
-} satisfies Look
+} satisfies FlawSearch
 
-const purchase: Look = {
+const purchase: FlawSearch = {
   ...SET,
   params: { has: [2, 60] },
   asks: [['app', { type: 'begin' }]],
@@ -46,19 +46,19 @@ const purchase: Look = {
 }
 
 const begin = ['trip', { type: 'begin', saga: 's1' }] as const
-const saga: Look = { ...SET, params: { amounts: [1, 1, 0] }, asks: [begin], within: CRASH }
-const short: Look = { ...SET, names: ['trip', 'flight', 'hotel'], asks: [begin], within: CRASH }
+const saga: FlawSearch = { ...SET, params: { amounts: [1, 1, 0] }, asks: [begin], within: CRASH }
+const short: FlawSearch = { ...SET, names: ['trip', 'flight', 'hotel'], asks: [begin], within: CRASH }
 
 const at = (to: string, type: string, body: object = {}) => [to, { type, ...body }] as const
 const puts = [at('a', 'put', { value: 'A' }), at('b', 'put', { value: 'B' })]
 const adds = [at('a', 'add', { by: 1 }), at('b', 'add', { by: 1 })]
 const upAndDown = [...adds, at('a', 'subtract', { by: 1 })]
 const milk = ['add', 'add', 'remove'].map((type, i) => at(i === 1 ? 'b' : 'a', type, { element: 'milk' }))
-const again: Look = { ...SET, asks: puts.slice(0, 1), within: CRASH }
+const again: FlawSearch = { ...SET, asks: puts.slice(0, 1), within: CRASH }
 
 const putX = at('a', 'put', { key: 'x', value: 'A' })
 const deleteX = at('a', 'delete', { key: 'x' })
-const partners: Look = {
+const partners: FlawSearch = {
   ...SET,
   names: ['a', 'b', 'c', 'd'],
   params: { way: 'push' },
@@ -73,12 +73,12 @@ const putAt = (to: string, value: string, at?: string) => ({
 const getAt = (to: string) => ({ to, body: { type: 'get' } })
 const readAt = (to: string, seen: number) => ({ to, body: { type: 'get', at: 'here', seen } })
 
-const general = (m: number, lies = 1, order = 'attack', budgets: Partial<Budgets> = {}): Look => ({
+const general = (m: number, lies = 1, order = 'attack', budgets: Partial<Budgets> = {}): FlawSearch => ({
   names: Array.from({ length: m }, (_, i) => (i === 0 ? 'c' : `l${i}`)),
   params: { m: 1, order },
   within: { traitors: 1, lies, ...budgets },
 })
-const seven: Look = {
+const seven: FlawSearch = {
   names: ['c', 'l1', 'l2', 'l3', 'l4', 'l5', 'l6'],
   params: { m: 2, order: 'attack' },
   limits: { traitors: 2, lies: 1 },
@@ -98,23 +98,23 @@ const oneKnows = (model: Model) => {
 }
 
 /** Somebody settles a branch by hand. */
-const byHand: Look = {
+const byHand: FlawSearch = {
   ...SET,
   names: ['tm', 'rm1', 'rm2'],
   params: { operator: 'abort' },
   within: CRASH,
 }
 /** One manager, and every call of the interface. */
-const allCalls: Look = {
+const allCalls: FlawSearch = {
   names: ['tm', 'rm1', 'rm2'],
   params: { from: 'start' },
   within: { timeouts: 1 },
 }
 
-const three: Look = { params: { begun: true, mayStop: ['c'] }, within: ANY_TIME }
+const three: FlawSearch = { params: { begun: true, mayStop: ['c'] }, within: ANY_TIME }
 
 /** Two holders want to write at the same time; messages are quick beside a term. */
-const bothInTheEnd: Look = {
+const bothInTheEnd: FlawSearch = {
   clients: { ann: [putAt('a', 'A')], bob: [putAt('b', 'B')] },
   inTheEnd: 'Progress',
   limits: { delayMs: 10, loss: 0, duplicate: 0, crashInside: 0, crashes: 0, partitions: 0, pauses: 0 },
@@ -128,18 +128,18 @@ const leaseOfA = [
   'ann receives',
 ] as const
 /** A cache has its lease; then Bob saves A, and looks at it through the cache. */
-const held: Look = {
+const held: FlawSearch = {
   names: ['server', 'a'],
   clients: { bob: [putAt('server', 'A'), getAt('a')] },
   from: (model) => lead(model, leaseOfA),
   within: { ...ANY_TIME, ticks: 3 },
 }
-const asked: Look = {
+const asked: FlawSearch = {
   ...held,
   from: (model) => lead(model, [{ kind: 'request', client: 'ann', ...getAt('a') }]),
 }
 /** Two clocks as far from true time as is allowed for, in opposite directions; Ann writes at s1, and then at s2. */
-const apart: Look = {
+const apart: FlawSearch = {
   clients: { ann: [putAt('s1', 'A'), putAt('s2', 'B')] },
   from: (model) =>
     lead(model, [
@@ -148,7 +148,7 @@ const apart: Look = {
     ]),
   within: { ...ANY_TIME, ticks: 4, tickMs: 5 },
 }
-const acts: Look = {
+const acts: FlawSearch = {
   names: ['ann', 'bob'],
   asks: [at('ann', 'tell', { to: 'bob' }), at('ann', 'act'), at('bob', 'act')],
   within: { ...ANY_TIME, ticks: 2, drift: [1, 10] },
@@ -156,11 +156,11 @@ const acts: Look = {
 const readAtA = { ann: [getAt('a')], bob: [putAt('b', 'B'), getAt('a')] }
 
 /** Two members lose sight of each other for a while. */
-const trusted: Look = { inTheEnd: 'LiveIsTrusted', limits: { ...QUIET, partitions: 2, delayMs: 10 } }
+const trusted: FlawSearch = { inTheEnd: 'LiveIsTrusted', limits: { ...QUIET, partitions: 2, delayMs: 10 } }
 
 const twice = <T>(one: T): T[] => [one, one]
 
-const pages = (count: number): Look => ({
+const pages = (count: number): FlawSearch => ({
   ...SET,
   params: { pages: count },
   within: { ...ANY_TIME, crashes: 1, mayCrash: ['advice'] },
@@ -168,7 +168,7 @@ const pages = (count: number): Look => ({
 const calls = [...twice({ to: 'api', body: { type: 'call' } }), { to: 'api', body: { type: 'call' } }]
 
 /** A slot with two keys moves, while both are read. */
-export const slots: Look = {
+export const slots: FlawSearch = {
   clients: {
     operator: [{ to: 'a', body: { type: 'move', key: '{ann}name', to: 'b' } }],
     ann: [{ to: 'app', body: { type: 'get', key: '{ann}name' } }],
@@ -178,7 +178,7 @@ export const slots: Look = {
 }
 
 /** In any order: one tells the other, who does something twice; and both record themselves. */
-const clocks: Look = {
+const clocks: FlawSearch = {
   asks: [
     at('ann', 'record'),
     at('ann', 'tell', { to: 'bob' }),
@@ -189,15 +189,15 @@ const clocks: Look = {
 }
 
 /** Three workers want a lock in one server; time passes once, for as long as a lock lasts. */
-const oneServer: Look = {
+const oneServer: FlawSearch = {
   names: ['ann', 'bob', 'carl', 'redis'],
   params: { workers: 3 },
   within: { ...ANY_TIME, ticks: 1, tickMs: 40 },
 }
-const threeServers: Look = { names: ['ann', 'bob', 's1', 's2', 's3'] }
+const threeServers: FlawSearch = { names: ['ann', 'bob', 's1', 's2', 's3'] }
 
 /** By `protocol/rule=reading`, or by `protocol/` for all of its readings that have no line of their own. */
-export const looks: { readonly [reading: string]: Look } = {
+export const looks: { readonly [reading: string]: FlawSearch } = {
   'lamport-clocks/': clocks,
   'vector-clocks/': clocks,
   // A cut is complete only where everybody has a record.
@@ -504,7 +504,7 @@ export const looks: { readonly [reading: string]: Look } = {
 }
 
 /** What readings lose that call themselves safe, where a property says so. */
-export const losses: { readonly [reading: string]: Look } = {
+export const losses: { readonly [reading: string]: FlawSearch } = {
   ...paxosLosses,
   ...raftLosses,
   ...raftScaleLosses,

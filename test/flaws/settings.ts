@@ -1,6 +1,6 @@
 /** Mistakes that are not one rule: the reference where it is out of its depth, or two readings that are safe one by one. */
 import { electionSafety, steadyLeader } from '../../src/protocols/raft/raftProperties.ts'
-import type { Look } from './flawSearch.ts'
+import type { FlawSearch } from './flawSearch.ts'
 import { QUIET } from './raftSearches.ts'
 import { slots } from './searches.ts'
 
@@ -9,31 +9,35 @@ export interface Setting {
   readonly says: string
   /** Readings in force in the wrong setting, as a lesson names them: `mayVote=any-log`. */
   readonly readings?: readonly string[]
-  readonly wrong: Look
+  readonly wrong: FlawSearch
   /** The nearest setting in which the reference keeps what the wrong one breaks. */
-  readonly right: Look
+  readonly right: FlawSearch
 }
 
-const generals = (count: number, m: number, traitors: number): Look => ({
+const generals = (count: number, m: number, traitors: number): FlawSearch => ({
   names: Array.from({ length: count }, (_, i) => (i === 0 ? 'c' : `l${i}`)),
   params: { m, order: 'attack' },
   limits: { traitors, lies: 1 },
   faultsMs: 200,
 })
-const watched = (heartbeatMs: number): Look => ({
+const watched = (heartbeatMs: number): FlawSearch => ({
   names: ['n1', 'n2', 'n3'],
   params: { electionMs: 150, heartbeatMs },
   properties: [electionSafety, steadyLeader],
   limits: QUIET,
 })
 /** A hundred sites, five epidemics, each site told by push. */
-const crowd = (stops: string, backstop: number): Look => ({
+const crowd = (stops: string, backstop: number): FlawSearch => ({
   params: { n: 100, runs: 5, stops, backstop },
   limits: QUIET,
 })
 /** A minute and a half: a stall, and what the retries make of it. */
-const storm = (budget: number | 'none'): Look => ({ params: { budget }, limits: QUIET, faultsMs: 90_000 })
-const liars = (traitors: number): Look => ({
+const storm = (budget: number | 'none'): FlawSearch => ({
+  params: { budget },
+  limits: QUIET,
+  faultsMs: 90_000,
+})
+const liars = (traitors: number): FlawSearch => ({
   params: { terms: 1 },
   within: { timeouts: 2, traitors, lies: traitors },
 })

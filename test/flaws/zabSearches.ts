@@ -7,7 +7,7 @@ import { type Choice, linksBetween } from '../../src/world/choice.ts'
 import type { Model } from '../../src/world/model.ts'
 import { lead } from '../protocols/stories.ts'
 import { alone, committed, submit, twoAlone } from '../protocols/zookeeper/zabWorlds.ts'
-import type { Look } from './flawSearch.ts'
+import type { FlawSearch } from './flawSearch.ts'
 
 const b = { to: 'n3', body: { type: 'submit', command: 'b' } }
 const cut = (...groups: readonly (readonly string[])[]): Choice => ({
@@ -15,7 +15,7 @@ const cut = (...groups: readonly (readonly string[])[]): Choice => ({
   links: linksBetween(groups),
 })
 
-export const zabLooks: { readonly [reading: string]: Look } = {
+export const zabLooks: { readonly [reading: string]: FlawSearch } = {
   'zab/isNewer=zxid-only': {
     params: { epochs: 4 },
     from: (model) => twoAlone(model),

@@ -5,7 +5,7 @@ import type { History, HistoryOperation } from '../../src/history/history.ts'
 import { linearizable } from '../../src/history/linearizable.ts'
 import { casRegister, keyValue, queue } from '../../src/history/models.ts'
 import { relevant } from '../../src/history/relevant.ts'
-import { zones } from '../../src/history/zones.ts'
+import { checkByZones } from '../../src/history/zones.ts'
 import { sampleOf, testSampled } from '../sample.ts'
 import { explainable, inRealTime } from './oracle.ts'
 import { RECIPES, randomHistory } from './random.ts'
@@ -41,7 +41,7 @@ testSampled('say what trying every order says', () => {
   for (let seed = 1; seed <= seeds; seed++) {
     const history = distinctWrites(seed)
     const held = explainable(history, model, inRealTime)
-    expect([seed, zones(relevant(history, model), model)]).toEqual([seed, held])
+    expect([seed, checkByZones(relevant(history, model), model)]).toEqual([seed, held])
     seen[held ? 'held' : 'broken']++
     if (held && history.some(({ f, outcome }) => f === 'cas' && outcome === 'ok')) seen.cas++
   }
@@ -62,7 +62,7 @@ test.each([
       value: value as HistoryOperation['value'],
     }),
   )
-  expect(zones(history, model)).toBeNull()
+  expect(checkByZones(history, model)).toBeNull()
 })
 
 describe.each([0, 0.4])(

@@ -3,17 +3,17 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { View } from '../../src/base/view.ts'
 import { viewText } from '../../src/draw/text.ts'
-import type { KeptCell } from '../../src/notebook/keptNotebook.ts'
-import { MOST_CHARACTERS, truncateCell } from '../../src/notebook/truncateCell.ts'
+import type { SavedCell } from '../../src/notebook/savedNotebook.ts'
+import { MAX_CHARACTERS, truncateCell } from '../../src/notebook/truncateCell.ts'
 
 const line = (text: string): View => ({ kind: 'lines', lines: [[{ text, tone: 'plain' }]] })
 
-function cellWith(output: View | null, typed: KeptCell['typed'] = []): KeptCell {
+function cellWith(output: View | null, typed: SavedCell['typed'] = []): SavedCell {
   const still = { verdicts: [], problem: null, answer: null, goal: null }
   return { id: 'one', source: 'show state', above: '', status: 'done', output, typed, ...still }
 }
 
-const exchange = (n: number, length: number): KeptCell['typed'][number] => ({
+const exchange = (n: number, length: number): SavedCell['typed'][number] => ({
   line: `line ${n}`,
   output: line('x'.repeat(length)),
   note: null,
@@ -21,7 +21,7 @@ const exchange = (n: number, length: number): KeptCell['typed'][number] => ({
 })
 
 test('what is not too long is kept as it is', () => {
-  const cell = cellWith(line('x'.repeat(MOST_CHARACTERS - 1_000)), [exchange(1, 100)])
+  const cell = cellWith(line('x'.repeat(MAX_CHARACTERS - 1_000)), [exchange(1, 100)])
   expect(truncateCell(cell)).toBe(cell)
 })
 
@@ -37,7 +37,7 @@ test('an output of half a million characters is cut between its lines, and says 
     /^Cut here: the notebook does not store the other \d\d\d,\d\d\d characters. Run the cell again to see them.$/,
   )
   expect(lines.length).toBeGreaterThan(2_000)
-  expect(JSON.stringify(kept).length).toBeLessThanOrEqual(MOST_CHARACTERS)
+  expect(JSON.stringify(kept).length).toBeLessThanOrEqual(MAX_CHARACTERS)
 })
 
 test('of lines that were typed the outputs of the last are kept, and those before say that they are cut', () => {

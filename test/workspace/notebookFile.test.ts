@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { NOTHING_KEPT, notebookText, withScratch } from '../../src/notebook/keptNotebook.ts'
+import { EMPTY_NOTEBOOK, notebookText, withScratch } from '../../src/notebook/savedNotebook.ts'
 import { NotebookFile } from '../../src/workspace/notebookFile.ts'
 
 let folder: string
@@ -37,7 +37,7 @@ test('a text that cannot be saved is named at once, stays, and is saved when the
 
 test('a damaged notebook is kept under another name, which is said, and what can be read stays', () => {
   mkdirSync(notebooks())
-  const { kept } = withScratch(NOTHING_KEPT, '', 'crash n1', 'scenario')
+  const { kept } = withScratch(EMPTY_NOTEBOOK, '', 'crash n1', 'scenario')
   const odd = { id: 'mine-2', language: 'scenario', below: '', text: 7 }
   const damaged = [
     notebookText({ ...kept, scratch: [...kept.scratch, odd as never] }),

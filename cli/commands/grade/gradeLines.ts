@@ -7,7 +7,7 @@ import { type GradedAnswer, pointsOf, reasonOf } from '../../../src/grade/classR
 import { alignColumns } from '../command.ts'
 
 const NAME_WIDTH = 30
-const MOST_PAIRS = 20
+const MAX_PAIRS = 20
 
 export function gradeLines(answers: readonly GradedAnswer[], width: number): readonly Line[] {
   const rows = answers.map((answer) => {
@@ -47,12 +47,12 @@ function similarLines(answers: readonly GradedAnswer[], width: number): readonly
     }
   if (pairs.size === 0) return []
   const sorted = [...pairs].sort(([, a], [, b]) => b - a)
-  const more = sorted.length - MOST_PAIRS
+  const more = sorted.length - MAX_PAIRS
   return [
     plain(''),
     toned('strong', 'Nearly the same code: a reason to look, and no proof'),
     ...sorted
-      .slice(0, MOST_PAIRS)
+      .slice(0, MAX_PAIRS)
       .map(([pair, share]) => `${safeLine(pair)}, ${Math.round(share * 100)} % the same`)
       .flatMap((text) => wrapSpans(plain(text), width, { first: plain('  '), rest: plain('    ') })),
     ...(more > 0 ? [plain(`  and ${more} more pairs, which are in grades.csv`)] : []),

@@ -47,7 +47,7 @@ const NOT_NODES = [
 ]
 
 /** Returns null if the sources are not installed, or if the file would be too large for an answer. */
-export async function bundleProtocol(protocol: Protocol, mostBytes: number): Promise<string | null> {
+export async function bundleProtocol(protocol: Protocol, maxBytes: number): Promise<string | null> {
   const file = sourceOf(protocol)
   if (file === null) return null
   const [{ build }, { parseSource, walk }] = await Promise.all([
@@ -108,7 +108,7 @@ export async function bundleProtocol(protocol: Protocol, mostBytes: number): Pro
     // Without the names of the files that were bundled, which lie on the author's machine.
     outputFiles[0]!.text.replace(/^\/\/ (?:stubs:stubs|\S.*\.ts)\n/gm, ''),
   ].join('\n')
-  return Buffer.byteLength(text) > mostBytes ? null : text
+  return Buffer.byteLength(text) > maxBytes ? null : text
 }
 
 /** A call, as far as a definition needs it. */

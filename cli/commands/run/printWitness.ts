@@ -18,14 +18,14 @@ export function printWitness(
   for (const cycle of anomaly?.cycles ?? []) print(io, [plain(''), ...renderView(cycleView(cycle), look)])
   const head =
     anomaly === undefined ? 'No order explains these operations:' : 'The operations of these transactions:'
-  const many = `No order explains these ${count(witness.length, 'operation')}. The last ${MOST_SHOWN} of them:`
-  const isMany = witness.length > MOST_SHOWN
-  const shown = isMany ? witness.slice(-MOST_SHOWN) : witness
+  const many = `No order explains these ${count(witness.length, 'operation')}. The last ${MAX_SHOWN} of them:`
+  const isMany = witness.length > MAX_SHOWN
+  const shown = isMany ? witness.slice(-MAX_SHOWN) : witness
   print(io, [plain(''), plain(isMany ? many : head), ...renderView(historyView(shown), look)])
 }
 
 /** `--json` prints all of them. */
-const MOST_SHOWN = 40
+const MAX_SHOWN = 40
 
 /** Names the transactions. Their operations are in `witness`. */
 export function anomalyJson({ code, called, cycles }: Anomaly) {

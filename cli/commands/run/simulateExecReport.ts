@@ -82,7 +82,7 @@ export function printExecReport(io: Io, options: ForeignOptions, report: Foreign
       ...wrapSpans(plain('The run ended there, and all processes were stopped.'), io.columns),
     ])
     const { stderr } = nodes.find(({ node }) => node === misdeed.node)!
-    const last = lastLines(stderr, MOST_LINES)
+    const last = lastLines(stderr, MAX_LINES)
     if (last.join('') !== '')
       print(io, [
         plain(`The end of the log of ${misdeed.node}:`),
@@ -138,13 +138,13 @@ function downText(refused: number): string {
   return refused === 0 ? '' : `, ${refused} found no node running`
 }
 
-const MOST_LINES = 8
+const MAX_LINES = 8
 /** How many silent nodes the report describes. */
-const MOST_NODES = 3
+const MAX_NODES = 3
 
 /** Prints what the nodes that did not answer at the end have printed. */
 function printSilentNodes(io: Io, { silent, nodes }: ForeignReport): void {
-  const shown = nodes.filter(({ node }) => silent.includes(node)).slice(0, MOST_NODES)
+  const shown = nodes.filter(({ node }) => silent.includes(node)).slice(0, MAX_NODES)
   print(io, [
     plain(''),
     ...shown.flatMap((life) => wrapSpans(plain(safeText(printedText(life))), io.columns)),

@@ -9,7 +9,7 @@ import { choiceText } from '../../../src/world/choice.ts'
 import { breakingPlace, StoryCannotContinue, type Walk } from '../../course/walk.ts'
 import { UsageProblem } from '../../errors.ts'
 import { sightPage, sightSentences } from '../../lines/story/sight.ts'
-import { isShown, type Look, timeRows } from '../../lines/story/timeline.ts'
+import { isShown, type TimelineFilter, timeRows } from '../../lines/story/timeline.ts'
 import { type Io, print, printJson } from '../command.ts'
 
 interface PlainStory {
@@ -22,7 +22,7 @@ interface PlainStory {
 
 /** What to print of a story. */
 export interface StoryView {
-  readonly look: Look
+  readonly look: TimelineFilter
   /** The places to show; null for the last one. */
   readonly places: readonly number[]
   /** True to list what can happen at the last of these places. */
@@ -39,7 +39,7 @@ export function printStory(io: Io, story: PlainStory, wanted: Partial<StoryView>
   if (notice !== null) print(io, [plain(''), ...wrapSpans(toned('warn', notice), io.columns)])
 }
 
-function pictureLines(io: Io, { picture, steps }: Walk, look: Look | null): Line[] {
+function pictureLines(io: Io, { picture, steps }: Walk, look: TimelineFilter | null): Line[] {
   if (look === null || io.aloud) {
     const shown = look === null ? picture.rows : picture.rows.filter((row) => isShown(steps[row.step]!, look))
     return renderView(

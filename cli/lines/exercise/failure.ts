@@ -9,7 +9,7 @@ import { storyPicture } from '../story/storyPicture.ts'
 import { labelled, mark, NARROW, type ReportLook, SIGNS } from './reportLook.ts'
 
 /** Lines that an answer logs are many; so many of them stand under a check without a story. */
-const MOST_LOGGED = 12
+const MAX_LOGGED = 12
 
 export function failureLines(report: CheckReport, check: CheckResult, look: ReportLook): Line[] {
   const facts = [
@@ -66,7 +66,7 @@ function lanesOf(view: View | null): readonly string[] {
 /** What the answer logged stands in the story, at its step; where there is no story, here. */
 function logged({ log }: CheckResult, look: ReportLook): Line[] {
   return log
-    .slice(0, MOST_LOGGED)
+    .slice(0, MAX_LOGGED)
     .flatMap((line, i) => labelled(i === 0 ? 'It logged' : '', toned('dim', line), look))
 }
 

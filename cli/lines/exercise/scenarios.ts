@@ -8,7 +8,7 @@ import { problemLines } from '../problem.ts'
 import { labelled, mark, type ReportLook } from './reportLook.ts'
 
 /** Lines that an answer logs are many; so many of them stand under a scenario. */
-const MOST_LOGGED = 8
+const MAX_LOGGED = 8
 
 /** Nothing where there are none. */
 export function scenarioLines(scenarios: readonly ScenarioResult[], look: ReportLook): Line[] {
@@ -95,10 +95,10 @@ function isSearch({ text }: ScenarioResult): boolean {
 /** What the answer logged is in the story; where there is none to see, it stands here. */
 function logged(one: ScenarioResult, look: ReportLook): Line[] {
   if (one.verdict !== 'passed' && one.trace !== null) return []
-  const rest = one.log.length - MOST_LOGGED
+  const rest = one.log.length - MAX_LOGGED
   return [
     ...one.log
-      .slice(0, MOST_LOGGED)
+      .slice(0, MAX_LOGGED)
       .flatMap((line, i) => labelled(i === 0 ? 'It logged' : '', toned('dim', line), look)),
     ...(rest > 0 ? labelled('', toned('dim', `... ${count(rest, 'line')} more`), look) : []),
   ]

@@ -4,7 +4,7 @@ import { type Line, plain, type Tone } from '../../../src/base/view.ts'
 import { justify } from '../../../src/draw/wrap.ts'
 import { type Cell, isNamed, isRun } from '../../../src/lesson/lesson.ts'
 import type { CellState, ChallengeState } from '../../../src/notebook/cellState.ts'
-import type { Exchange } from '../../../src/notebook/keptNotebook.ts'
+import type { Exchange } from '../../../src/notebook/savedNotebook.ts'
 import type { TextBox } from './textBox.ts'
 
 /** Everything that decides how a cell looks, except its width. */

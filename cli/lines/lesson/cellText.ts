@@ -2,7 +2,7 @@
 
 import type { View } from '../../../src/base/view.ts'
 import type { CellState } from '../../../src/notebook/cellState.ts'
-import type { Exchange } from '../../../src/notebook/keptNotebook.ts'
+import type { Exchange } from '../../../src/notebook/savedNotebook.ts'
 import { goldenText } from '../../../src/scenario/play.ts'
 
 /** What was typed under a run belongs to it: the text is a scenario that reaches the same world. */

@@ -5,7 +5,7 @@ import { renderMarkdown } from '../../../src/draw/markdown.ts'
 import { renderView } from '../../../src/draw/text.ts'
 import { wrapSpans } from '../../../src/draw/wrap.ts'
 import { type Cell, isNamed, type Lesson } from '../../../src/lesson/lesson.ts'
-import type { KeptCell } from '../../../src/notebook/keptNotebook.ts'
+import type { SavedCell } from '../../../src/notebook/savedNotebook.ts'
 import type { Block, DrawnBlock } from '../pages.ts'
 import { type CellLook, INDENTED } from './cellParts.ts'
 import { cellLines } from './cells.ts'
@@ -76,7 +76,7 @@ function inMargin(lines: readonly Line[]): Line[] {
 }
 
 /** A cell that the lesson no longer has: its text, the answer that was given, what it printed, what was typed. */
-function olderLines(kept: KeptCell, width: number): Line[] {
+function olderLines(kept: SavedCell, width: number): Line[] {
   const words = (tone: Tone, text: string): Line[] =>
     text.split('\n').flatMap((line) => wrapSpans(toned(tone, line), width, INDENTED))
   const printed = [kept.output, ...kept.typed.map((one) => one.output)].flatMap((view) => view ?? [])

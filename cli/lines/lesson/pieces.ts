@@ -1,6 +1,6 @@
 /** A lesson cut into the pieces a page is made of: prose, cells, and folded sections such as *Also said*. */
 import type { Cell, Lesson, PredictCell } from '../../../src/lesson/lesson.ts'
-import type { KeptCell } from '../../../src/notebook/keptNotebook.ts'
+import type { SavedCell } from '../../../src/notebook/savedNotebook.ts'
 
 export type Piece =
   | { readonly kind: 'intro'; readonly id: string; readonly fold: null }
@@ -15,14 +15,14 @@ export type Piece =
   | { readonly kind: 'cell'; readonly id: string; readonly cell: Cell; readonly fold: string | null }
   | { readonly kind: 'fold'; readonly id: string; readonly title: string; readonly fold: null }
   /** What is kept of a cell that the lesson no longer has. */
-  | { readonly kind: 'older'; readonly id: string; readonly kept: KeptCell; readonly fold: string }
+  | { readonly kind: 'older'; readonly id: string; readonly kept: SavedCell; readonly fold: string }
   | { readonly kind: 'end'; readonly id: string; readonly fold: null }
   | { readonly kind: 'sources'; readonly id: string; readonly fold: null }
 
 const TAG = /<details[^>]*>\s*(?:<summary>([\s\S]*?)<\/summary>)?|<\/details>/gi
 
 /** The pieces of a lesson, from top to bottom. What stands in a folded section carries the id of its fold. */
-export function piecesOf(lesson: Lesson, older: readonly KeptCell[] = []): Piece[] {
+export function piecesOf(lesson: Lesson, older: readonly SavedCell[] = []): Piece[] {
   const pieces: Piece[] = [{ kind: 'intro', id: '#intro', fold: null }]
   let fold: string | null = null
   let folds = 0
@@ -125,7 +125,7 @@ export function sectionOf(id: string, sections: readonly Section[]): string | nu
 /** The fold that holds what belongs to older texts. */
 export const OLDER = '#older'
 
-function olderPieces(older: readonly KeptCell[]): Piece[] {
+function olderPieces(older: readonly SavedCell[]): Piece[] {
   if (older.length === 0) return []
   const title = `From an older text of this lesson (${older.length})`
   return [

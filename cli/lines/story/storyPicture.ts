@@ -22,17 +22,17 @@ interface PictureLook {
   readonly rows?: number
 }
 
-const MOST_LANES = 5
+const MAX_LANES = 5
 
 /** A picture that lost its headings and nearly all steps would say nothing. */
-const LEAST_ROWS = 8
+const MIN_ROWS = 8
 
 export function storyPicture(whole: View, { width, ascii, aloud, rows }: PictureLook): Line[] {
   const view = whole.kind === 'timeline' ? withoutRepeats(whole) : whole
   if (rows === undefined || aloud || view.kind !== 'timeline')
     return renderView(view, { width, ascii, sentences: aloud })
   const painted = paintTimeline(view, width, ascii)
-  const most = Math.max(LEAST_ROWS, rows)
+  const most = Math.max(MIN_ROWS, rows)
   if (painted.length <= most) return painted.map(({ line }) => line)
   const folded = painted.length - most + 1
   const shown = paintTimeline(withoutIdle(view, folded), width, ascii).map(({ line }) => line)
@@ -70,7 +70,7 @@ function isRepeat({ what }: TimelineRow, next: TimelineRow | undefined): boolean
 function withoutIdle(view: TimelineView, row: number): TimelineView {
   const used = new Set(view.rows.slice(row).flatMap(lanesOf))
   const idle = view.lanes.filter((lane) => !used.has(lane))
-  const left = new Set(idle.slice(0, Math.max(0, view.lanes.length - MOST_LANES)))
+  const left = new Set(idle.slice(0, Math.max(0, view.lanes.length - MAX_LANES)))
   return { ...view, lanes: view.lanes.filter((lane) => !left.has(lane)) }
 }
 

@@ -10,21 +10,21 @@ export const ZOOMS = ['overview', 'steps', 'detail'] as const
 export type Zoom = (typeof ZOOMS)[number]
 
 /** What is looked for. */
-export interface Look {
+export interface TimelineFilter {
   readonly zoom: Zoom
   readonly faultsOnly: boolean
   readonly hiddenNodes: ReadonlySet<string>
   readonly hiddenTypes: ReadonlySet<string>
 }
 
-export const WHOLE: Look = {
+export const WHOLE: TimelineFilter = {
   zoom: 'steps',
   faultsOnly: false,
   hiddenNodes: new Set(),
   hiddenTypes: new Set(),
 }
 
-export function isShown(step: Step, look: Look): boolean {
+export function isShown(step: Step, look: TimelineFilter): boolean {
   if (look.faultsOnly && !step.isFault) return false
   if (look.zoom === 'overview' && !step.isFault && !step.isSeen) return false
   if (step.types.length > 0 && step.types.every((type) => look.hiddenTypes.has(type))) return false
@@ -32,7 +32,7 @@ export function isShown(step: Step, look: Look): boolean {
 }
 
 /** The places where a walk stops: before the first step, after each that is shown, and at the end. */
-export function stopsOf(steps: readonly Step[], look: Look): number[] {
+export function stopsOf(steps: readonly Step[], look: TimelineFilter): number[] {
   return [0, ...steps.flatMap((step, i) => (isShown(step, look) || i === steps.length - 1 ? [i + 1] : []))]
 }
 
@@ -43,7 +43,11 @@ interface TimeRow {
 }
 
 /** The part of a picture that is shown under a look: nodes that are hidden and take part in nothing are left out. */
-export function shownPicture(picture: TimelineView, steps: readonly Step[], look: Look): TimelineView {
+export function shownPicture(
+  picture: TimelineView,
+  steps: readonly Step[],
+  look: TimelineFilter,
+): TimelineView {
   const rows = look.zoom === 'detail' ? withDetails(picture.rows, steps) : picture.rows
   const shown = rows.filter(({ step }) => step < 0 || steps[step] === undefined || isShown(steps[step], look))
   const named = new Set(shown.flatMap(lanesOf))
@@ -58,7 +62,7 @@ export function shownPicture(picture: TimelineView, steps: readonly Step[], look
 export function timeRows(
   picture: TimelineView,
   steps: readonly Step[],
-  look: Look,
+  look: TimelineFilter,
   width: number,
   ascii: boolean,
   gap?: number,

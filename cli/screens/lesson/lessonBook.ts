@@ -2,23 +2,23 @@
 
 import { cellsOf, isRun, type Lesson, type RunCell } from '../../../src/lesson/lesson.ts'
 import { applyEdits } from '../../../src/notebook/applyEdits.ts'
+import type { KernelClient } from '../../../src/notebook/kernel/kernel.ts'
+import { migrateNotebook } from '../../../src/notebook/migrateNotebook.ts'
 import {
-  type KeptCell,
-  type KeptNotebook,
+  EMPTY_NOTEBOOK,
   type Language,
-  NOTHING_KEPT,
+  type SavedCell,
+  type SavedNotebook,
   withCell,
   withoutText,
   withScratch,
   withText,
-} from '../../../src/notebook/keptNotebook.ts'
-import type { KernelClient } from '../../../src/notebook/kernel/kernel.ts'
-import { migrateNotebook } from '../../../src/notebook/migrateNotebook.ts'
+} from '../../../src/notebook/savedNotebook.ts'
 import { truncateCell } from '../../../src/notebook/truncateCell.ts'
 import type { NotebookStore } from '../../../src/workspace/notebookFile.ts'
 
 export class LessonBook {
-  kept: KeptNotebook = NOTHING_KEPT
+  kept: SavedNotebook = EMPTY_NOTEBOOK
   /** What is known to be in the file, by cell. */
   readonly #written = new Map<string, string>()
 
@@ -42,7 +42,7 @@ export class LessonBook {
   }
 
   /** Keeps the results that are not in the file yet. */
-  keep(results: readonly KeptCell[]): void {
+  keep(results: readonly SavedCell[]): void {
     const news = results.flatMap((result) => {
       const cell = truncateCell(result)
       const text = JSON.stringify(cell)
@@ -103,11 +103,11 @@ export class LessonBook {
     this.#change((kept) => ({ ...kept, older: [] }))
   }
 
-  #change(by: (kept: KeptNotebook) => KeptNotebook): void {
+  #change(by: (kept: SavedNotebook) => SavedNotebook): void {
     this.#take(this.file.change((fresh) => by(migrateNotebook(fresh, this.lesson))))
   }
 
-  #take(kept: KeptNotebook): void {
+  #take(kept: SavedNotebook): void {
     this.kept = migrateNotebook(kept, this.lesson)
     this.#written.clear()
     for (const cell of this.kept.cells) this.#written.set(cell.id, JSON.stringify(cell))
@@ -116,6 +116,6 @@ export class LessonBook {
   }
 }
 
-function ownTexts({ changed, scratch }: KeptNotebook): string {
+function ownTexts({ changed, scratch }: SavedNotebook): string {
   return JSON.stringify([changed, scratch])
 }

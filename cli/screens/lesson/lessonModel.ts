@@ -2,7 +2,7 @@
 import { type Line, toned } from '../../../src/base/view.ts'
 import { type Cell, type ClaimCell, cellsOf, type Lesson } from '../../../src/lesson/lesson.ts'
 import { cellsOfProof } from '../../../src/notebook/claimWords.ts'
-import type { KeptCell } from '../../../src/notebook/keptNotebook.ts'
+import type { SavedCell } from '../../../src/notebook/savedNotebook.ts'
 import { type LessonProgress, NOT_BEGUN, withLesson } from '../../../src/workspace/progress.ts'
 import type { Course } from '../../course/course.ts'
 import type { CellLook } from '../../lines/lesson/cellParts.ts'
@@ -72,7 +72,7 @@ export class LessonModel extends LessonRuns {
   }
 
   /** What is kept of cells that the lesson no longer has. */
-  get older(): readonly KeptCell[] {
+  get older(): readonly SavedCell[] {
     return this.book.kept.older
   }
 

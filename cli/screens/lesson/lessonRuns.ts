@@ -3,9 +3,9 @@ import { count } from '../../../src/base/verdict.ts'
 import { type Line, plain, toned, type View } from '../../../src/base/view.ts'
 import { chainTo, isRun } from '../../../src/lesson/lesson.ts'
 import type { CellState, ChallengeState } from '../../../src/notebook/cellState.ts'
-import type { Exchange, KeptCell } from '../../../src/notebook/keptNotebook.ts'
 import type { KernelClient, Outcome } from '../../../src/notebook/kernel/kernel.ts'
 import type { KernelRequest } from '../../../src/notebook/kernel/kernelMessages.ts'
+import type { Exchange, SavedCell } from '../../../src/notebook/savedNotebook.ts'
 import type { Course } from '../../course/course.ts'
 import { brokenStories, type NamedWalk, sessionWalk } from '../../course/walk.ts'
 import { Store } from '../../hooks/store.ts'
@@ -272,7 +272,7 @@ export abstract class LessonRuns extends Store {
   }
 
   /** Brings back what is kept of the cells of another text. The world stays if its cell does. */
-  protected restore(kept: readonly KeptCell[]): void {
+  protected restore(kept: readonly SavedCell[]): void {
     this.#typed.clear()
     this.#goals.clear()
     this.#pictures.clear()
@@ -286,11 +286,11 @@ export abstract class LessonRuns extends Store {
   }
 
   /** What cells gave, to be kept. */
-  protected get results(): readonly KeptCell[] {
+  protected get results(): readonly SavedCell[] {
     return this.kernel.notebook.cells.flatMap(({ cell }) => this.#resultOf(this.state(cell.id)) ?? [])
   }
 
-  #resultOf(state: CellState): KeptCell | null {
+  #resultOf(state: CellState): SavedCell | null {
     const { cell, status, output, verdicts, problem, chosen, older } = state
     const typed = this.typed(cell.id)
     const goal = this.goal(cell.id)

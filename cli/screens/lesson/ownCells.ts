@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import { toned } from '../../../src/base/view.ts'
 import { isRun } from '../../../src/lesson/lesson.ts'
-import type { Language } from '../../../src/notebook/keptNotebook.ts'
+import type { Language } from '../../../src/notebook/savedNotebook.ts'
 import type { Course } from '../../course/course.ts'
 import { everyAction, useKeys, useLend } from '../../hooks/keys.tsx'
 import type { Say } from '../../hooks/notice.ts'

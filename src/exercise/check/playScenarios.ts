@@ -18,9 +18,9 @@ import { type StoryWalk, storyOf, walkedStory } from '../kit/story.ts'
 /** How many bytes the worlds of a search may take. The fork has little more. */
 const SEARCH_BYTES = 96 * 1024 ** 2
 /** Limits for the output in characters, for the rows of the story, and for the lines of the log. */
-const MOST_PRINTED = 200_000
-const MOST_ROWS = 400
-const MOST_LOGGED = 100
+const MAX_PRINTED = 200_000
+const MAX_ROWS = 400
+const MAX_LOGGED = 100
 
 /** Plays all scenarios that the host wants, each on an answer that has not run yet. */
 export function playScenarios(run: CheckRun): void {
@@ -182,7 +182,7 @@ function differenceOf(printed: string, text: string): Stop | null {
 
 /** The steps that the scenario has played, and what the answer logged at each. */
 function storyOfSession(run: CheckRun, session: Run | null): Pick<ScenarioOutcome, 'trace' | 'log'> {
-  const lines = run.takeLog().lines.slice(0, MOST_LOGGED)
+  const lines = run.takeLog().lines.slice(0, MAX_LOGGED)
   if (session === null) return { trace: null, log: lines }
   const { model, moments, origin } = session
   const trace = moments.map(({ choice }) => choice)
@@ -194,8 +194,8 @@ function storyOfSession(run: CheckRun, session: Run | null): Pick<ScenarioOutcom
       : [],
   )
   return {
-    trace: steps === 0 ? null : { steps, picture: { ...rest, rows: rows.slice(-MOST_ROWS) } },
-    log: log.slice(0, MOST_LOGGED),
+    trace: steps === 0 ? null : { steps, picture: { ...rest, rows: rows.slice(-MAX_ROWS) } },
+    log: log.slice(0, MAX_LOGGED),
   }
 }
 
@@ -213,7 +213,7 @@ function walkOf(run: CheckRun, { outcome, session }: Played): StoryWalk | null {
 /** The output without tokens, because those would be played on the reference of the same name. */
 function withinLimit(views: readonly View[]): readonly View[] {
   const printed = views.map(withoutToken)
-  if (JSON.stringify(printed).length <= MOST_PRINTED) return printed
+  if (JSON.stringify(printed).length <= MAX_PRINTED) return printed
   return [linesView(toned('dim', 'The output is too long to be shown here.'))]
 }
 

@@ -18,9 +18,9 @@ interface EndlessMessages {
 }
 
 /** After this many messages, each of which led to the next, there is no end. Some right answers need thirty. */
-const MOST_IN_A_ROW = 80
+const MAX_IN_A_ROW = 80
 /** How many of the messages in flight are followed. */
-const MOST_FOLLOWED = 12
+const MAX_FOLLOWED = 12
 
 /**
  * Looks for such messages after these steps. The trace of the result begins in the first world of the model: it has the
@@ -105,7 +105,7 @@ function follow(model: Model, from: World, first: Envelope): EndlessMessages | n
   const trace: Choice[] = []
   const path: Envelope[] = []
   let [world, next, sent] = [from, first, 0]
-  while (path.length < MOST_IN_A_ROW) {
+  while (path.length < MAX_IN_A_ROW) {
     const choice: Choice = { kind: 'deliver', parcel: parcelOf(next) }
     const applied = apply(model, world, choice)
     if (applied.kind === 'refused' || applied.moment.threw !== null) return null
@@ -142,5 +142,5 @@ function isBetweenNodes(model: Model, { nodes, cut }: World, { from, to }: Envel
 function firstOfEachType(wire: readonly Envelope[]): readonly Envelope[] {
   const types = new Map<string, Envelope>()
   for (const one of wire) if (!types.has(one.body.type)) types.set(one.body.type, one)
-  return [...types.values()].slice(0, MOST_FOLLOWED)
+  return [...types.values()].slice(0, MAX_FOLLOWED)
 }

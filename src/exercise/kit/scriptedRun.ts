@@ -33,9 +33,9 @@ export interface Output {
 }
 
 /** After this many messages in a row the nodes will never stop answering each other. Right answers need up to 72. */
-const MOST_MESSAGES = 500
+const MAX_MESSAGES = 500
 /** After this many steps without a fault or a request, a run is too long to be a story. */
-const MOST_STEPS = 20_000
+const MAX_STEPS = 20_000
 /** After so many steps a run asks whether its messages have an end, if there are as many in flight, or if it is long. */
 const LOOKS_EVERY = 100
 
@@ -90,7 +90,7 @@ export class ScriptedRun {
 
   /** Delivers everything that can be delivered, and what the nodes then send, oldest first. No timer fires. */
   deliverAll(except?: Pattern): this {
-    for (let steps = 1; steps < MOST_MESSAGES; steps++) {
+    for (let steps = 1; steps < MAX_MESSAGES; steps++) {
       const next = this.world.wire.find((e) => this.reachable(e) && !(except && matches(except, e)))
       if (next === undefined) return this
       this.take({ kind: 'deliver', parcel: parcelOf(next) })
@@ -167,7 +167,7 @@ export class ScriptedRun {
   wait(ms: number): this {
     const [began, beganUs] = [this.trace.length, this.world.timeUs]
     const untilUs = beganUs + ms * 1000
-    for (let steps = 1; steps < MOST_STEPS; steps++) {
+    for (let steps = 1; steps < MAX_STEPS; steps++) {
       const next = this.soonest(untilUs)
       if (next === null) return this.take({ kind: 'wait', untilUs })
       this.take(next)

@@ -42,8 +42,8 @@ export interface StoryWalk {
 type TakeLines = () => readonly string[]
 
 /** How many logged lines of one step the picture shows. */
-const MOST_LINES = 4
-const MOST_CHARACTERS = 60
+const MAX_LINES = 4
+const MAX_CHARACTERS = 60
 /** How many worlds the properties that look ahead may explore, for all places of a story together. */
 const LOOK_AHEAD_IN_ALL = 40_000
 
@@ -124,8 +124,8 @@ function withLines(moment: StepRecord, lines: readonly string[]): StepRecord {
   const node = actorOf(moment.choice)
   if (node === null || lines.length === 0) return moment
   const shown =
-    lines.length > MOST_LINES
-      ? [...lines.slice(0, MOST_LINES - 1), `... ${lines.length - MOST_LINES + 1} lines more`]
+    lines.length > MAX_LINES
+      ? [...lines.slice(0, MAX_LINES - 1), `... ${lines.length - MAX_LINES + 1} lines more`]
       : lines
   const logged = shown.map((text) => ({ node, text: cut(text) }))
   return { ...moment, logs: [...moment.logs, ...logged] }
@@ -215,7 +215,7 @@ function onDisk(world: World, node: string): string {
 
 function cut(text: string): string {
   const line = text.replace(/\s+/g, ' ')
-  return line.length <= MOST_CHARACTERS ? line : `${line.slice(0, MOST_CHARACTERS - 1)}…`
+  return line.length <= MAX_CHARACTERS ? line : `${line.slice(0, MAX_CHARACTERS - 1)}…`
 }
 
 /** The program that the tokens of a check name: its exercise and its own name. */

@@ -1,7 +1,7 @@
 /** exactNumber: reads a number so that two different numbers are never equal. */
 
 /** A double holds any number with this many digits. */
-const MOST_DIGITS = 15
+const MAX_DIGITS = 15
 
 /** Returns text if a double cannot hold the number exactly: whole numbers without leading zeros and plus sign, others unchanged. Null if it is not a number. */
 export function exactNumber(text: string): number | string | null {
@@ -12,7 +12,7 @@ export function exactNumber(text: string): number | string | null {
   const number = Number(text)
   if (Number.isNaN(number)) return null
   const digits = text.replace(/e.*$/i, '').replace(/[-+.]/g, '').replace(/^0+/, '')
-  const isExact = digits === '' || (digits.length <= MOST_DIGITS && number !== 0)
+  const isExact = digits === '' || (digits.length <= MAX_DIGITS && number !== 0)
   return isExact && (Number.isSafeInteger(number) || !Number.isInteger(number)) && Number.isFinite(number)
     ? number
     : text

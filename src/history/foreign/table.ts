@@ -6,7 +6,7 @@ import { exactNumber } from './number.ts'
 import type { Placed } from './problem.ts'
 
 /** How many lines may stand above the names of the columns, such as a title or the `sep=,` of Excel. */
-const MOST_ABOVE = 10
+const MAX_ABOVE = 10
 /** No names of columns are longer together. */
 const LONGEST_HEAD = 1000
 
@@ -16,7 +16,7 @@ export function isTable(text: string): boolean {
 
 /** The line that names the columns. */
 function headOf(text: string): { readonly line: number; readonly names: readonly string[] } | null {
-  const heads = text.slice(0, MOST_ABOVE * LONGEST_HEAD).split('\n', MOST_ABOVE)
+  const heads = text.slice(0, MAX_ABOVE * LONGEST_HEAD).split('\n', MAX_ABOVE)
   for (const [line, head] of heads.entries()) {
     const names = head.length > LONGEST_HEAD ? [] : cellsOf(head)
     if (names.length > 2 && names.some(isColumn)) return { line, names }

@@ -86,7 +86,7 @@ function components(
 }
 
 /** How many edges a search for a smallest cycle looks at; then it is content with the smallest so far. */
-const MOST_EDGES = 20_000_000
+const MAX_EDGES = 20_000_000
 
 /** A smallest cycle of a class among some transactions, or null. `edgesFrom` lists what leaves one. Of equal ones the first in the order of the history. */
 export function smallestCycle(
@@ -98,7 +98,7 @@ export function smallestCycle(
   let best: readonly Edge[] | null = null
   let looked = 0
   for (const start of among) {
-    if (best !== null && (best.length === 2 || looked > MOST_EDGES)) break
+    if (best !== null && (best.length === 2 || looked > MAX_EDGES)) break
     const came = new Map<number, { readonly edge: Edge; readonly state: number }>()
     let layer = [start * 2]
     let found: readonly Edge[] | null = null

@@ -9,7 +9,7 @@ import { isBefore } from './outside.ts'
 import type { TransactionModel } from './transaction.ts'
 
 /** Among more transactions than this a chain of real time is not made one step. */
-const MOST_DIRECT = 1000
+const MAX_DIRECT = 1000
 
 /** Null if the level forbids nothing in the graph. What needs no session and no real time is named first. */
 export function worstCycle(
@@ -54,7 +54,7 @@ function nearby(
   plain: boolean,
 ): (from: number) => readonly Edge[] {
   if (plain) return (from) => graph[from]!.filter((edge) => outsideOf(edge) === null)
-  if (order === null || group.length > MOST_DIRECT) return (from) => graph[from]!
+  if (order === null || group.length > MAX_DIRECT) return (from) => graph[from]!
   const known = new Map<number, readonly Edge[]>()
   return (from) => {
     const before = known.get(from)

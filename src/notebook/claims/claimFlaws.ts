@@ -17,7 +17,7 @@ interface RuleFlaw {
 }
 
 /** The limit of a search for a flaw, if the cell has no `worlds=` of its own. */
-const MOST_WORLDS = 1_000_000
+const MAX_WORLDS = 1_000_000
 
 /** The properties that hold in one cell of the claim and break in another one. */
 export function contestedProperties({ proof }: ClaimCell): readonly (string | null)[] {
@@ -126,7 +126,7 @@ function withFlaw(
 function limitSearch(judging: readonly string[], flaw: readonly string[]): string {
   const words = replaceValues(judging, flaw).filter((word) => !word.endsWith('='))
   const isSearch = judging[0] === 'explore' && !hasName(judging, 'worlds=')
-  return [...words, ...(isSearch ? [`worlds=${MOST_WORLDS}`] : [])].join(' ')
+  return [...words, ...(isSearch ? [`worlds=${MAX_WORLDS}`] : [])].join(' ')
 }
 
 /** Replaces each `name=value` for which the flaw has another value. */

@@ -9,10 +9,10 @@ import { type FromFuzzWorker, type FuzzWorkerStart, failureOf, wake } from './fu
 import type { FuzzTaskResult } from './fuzzTask.ts'
 
 /** A task takes about a second. A small fuzz is shared as well. */
-const MOST_SEEDS = 50
-const LEAST_TASKS = 8
+const MAX_SEEDS = 50
+const MIN_TASKS = 8
 /** Tasks that wait when somebody stops are done for nothing, so there are never many. */
-const MOST_TASKS = 32
+const MAX_TASKS = 32
 
 const start = workerData as FuzzWorkerStart & { readonly queue: QueueAddress }
 const { counters, port, firstSeed, seeds } = start
@@ -30,7 +30,7 @@ try {
       queue.forget(task)
     }
   }
-  await Promise.all(Array.from({ length: MOST_TASKS }, askOne))
+  await Promise.all(Array.from({ length: MAX_TASKS }, askOne))
   await queue.close()
 } catch (error) {
   say({ kind: 'failed', failure: failureOf(error) })
@@ -41,7 +41,7 @@ interface FuzzTask extends Task {
 }
 
 function* tasksOf({ kept, options }: FuzzJob): Generator<FuzzTask> {
-  const size = Math.max(1, Math.min(MOST_SEEDS, Math.ceil(seeds / LEAST_TASKS)))
+  const size = Math.max(1, Math.min(MAX_SEEDS, Math.ceil(seeds / MIN_TASKS)))
   // Only a search of every schedule has budgets. They may be infinite, which JSON cannot say.
   const run = { ...kept, budgets: {} }
   for (let at = 0; at < seeds; at += size) {

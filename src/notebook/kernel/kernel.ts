@@ -18,8 +18,8 @@ import type { QueueAddress } from '../../queue/queueAddress.ts'
 import { ScenarioProblem } from '../../scenario/problem.ts'
 import { keep } from '../../scenario/replayRun.ts'
 import type { Progress, SessionInput } from '../../scenario/session.ts'
-import type { KeptCell } from '../keptNotebook.ts'
 import { Notebook } from '../notebook.ts'
+import type { SavedCell } from '../savedNotebook.ts'
 import {
   applyChange,
   type FromKernelThread,
@@ -52,7 +52,7 @@ export interface KernelClient {
   readonly busy: boolean
   ask(ask: KernelRequest, asker: RequestCallbacks): void
   /** Replaces the text of the lesson and the kept results of its cells. Only while nothing is running. */
-  revise(lesson: Lesson, kept: readonly KeptCell[]): void
+  revise(lesson: Lesson, kept: readonly SavedCell[]): void
   /** Starts again without a world, saved runs or declared names. Outputs of cells are still shown. */
   restart(): void
   /** Stops what is running, by force after `timeoutMs`. Returns false if nothing is running. */
@@ -103,7 +103,7 @@ export class Kernel implements KernelClient {
     return true
   }
 
-  revise(lesson: Lesson, kept: readonly KeptCell[]): void {
+  revise(lesson: Lesson, kept: readonly SavedCell[]): void {
     this.notebook.revise(lesson, kept)
     this.worker?.postMessage({ revise: { lesson, kept } } satisfies ToKernelThread)
   }

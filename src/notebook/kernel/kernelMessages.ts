@@ -14,8 +14,8 @@ import {
   type SessionInput,
 } from '../../scenario/session.ts'
 import type { ChallengeState } from '../cellState.ts'
-import type { KeptCell } from '../keptNotebook.ts'
 import type { Notebook, NotebookRecord } from '../notebook.ts'
+import type { SavedCell } from '../savedNotebook.ts'
 
 /** The work for a kernel: run a cell, all cells, or a line typed at the prompt. */
 export type KernelRequest =
@@ -35,7 +35,7 @@ export interface KernelStart {
 
 export type ToKernelThread =
   | { readonly ask: KernelRequest }
-  | { readonly revise: { readonly lesson: Lesson; readonly kept: readonly KeptCell[] } }
+  | { readonly revise: { readonly lesson: Lesson; readonly kept: readonly SavedCell[] } }
 
 export type KernelAnswer =
   | { readonly kind: 'done'; readonly result: Result | null; readonly challenge: ChallengeState | null }

@@ -75,7 +75,7 @@ export const IDLE: Overload = {
 
 const SECOND_US = 1_000_000
 /** How many retries and places can be saved up. */
-const MOST_SAVED = 10
+const MAX_SAVED = 10
 const BREAKER = { calls: 100, probes: 10, percent: 50, openUs: 5 * SECOND_US }
 
 /** Plays one second, which begins at `fromUs`. Changes the state. */
@@ -176,9 +176,9 @@ export function playSecond(state: Overload, fromUs: number, load: Load, habits: 
       serveNext(nowUs)
     } else {
       state.nextCallUs += Math.round(SECOND_US / load.callsPerSecond)
-      if (habits.budget !== 'none') state.retries = Math.min(MOST_SAVED, state.retries + habits.budget)
+      if (habits.budget !== 'none') state.retries = Math.min(MAX_SAVED, state.retries + habits.budget)
       if (habits.limit !== 'none')
-        state.places = Math.min(MOST_SAVED, state.places + habits.limit / load.callsPerSecond)
+        state.places = Math.min(MAX_SAVED, state.places + habits.limit / load.callsPerSecond)
       send(1, nowUs)
     }
   }

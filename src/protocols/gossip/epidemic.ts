@@ -40,12 +40,12 @@ export interface Epidemic {
   readonly last: number
 }
 
-const MOST_ROUNDS = 20_000
+const MAX_ROUNDS = 20_000
 
 /** Runs one epidemic until nobody sends the update any more, or until every running site knows it. */
 export function runEpidemic(input: EpidemicInput, dice: RandomStream): Epidemic {
   const { n, way, stops, backstop } = input
-  const mostRounds = input.rounds || MOST_ROUNDS
+  const mostRounds = input.rounds || MAX_ROUNDS
   const isUp = upSites(input, dice)
   const up = isUp.filter(Boolean).length
   const knows = new Array<boolean>(n).fill(false)

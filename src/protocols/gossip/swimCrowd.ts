@@ -12,7 +12,7 @@ interface CrashInput {
   readonly suspicion: number
 }
 
-/** Periods are counted from the crash. Null: not within `MOST_PERIODS`. */
+/** Periods are counted from the crash. Null: not within `MAX_PERIODS`. */
 export interface Crash {
   /** When the first member notices that the dead one does not answer. */
   readonly first: number | null
@@ -20,7 +20,7 @@ export interface Crash {
   readonly last: number | null
 }
 
-const MOST_PERIODS = 100
+const MAX_PERIODS = 100
 
 /** What a member believes about the dead one. The higher number wins. */
 const ALIVE = 0
@@ -34,7 +34,7 @@ export function runCrash({ n, pings, suspicion }: CrashInput, dice: RandomStream
   let beliefs = new Array<number>(up).fill(ALIVE)
   const suspectedAt = new Array<number | null>(up).fill(null)
   let first: number | null = null
-  for (let period = 1; period <= MOST_PERIODS; period++) {
+  for (let period = 1; period <= MAX_PERIODS; period++) {
     const next = beliefs.slice()
     for (let own = 0; own < pinging; own++) {
       const other = otherThan(own, n, dice)
@@ -105,7 +105,7 @@ function knownSoon(
       if (fold.late !== null || seen.kind !== 'output' || seen.body.type !== 'known') return fold
       const periods = seen.body[who] as number | null
       if (periods !== null && periods <= SOON) return fold
-      return { late: late(Number(seen.body['n']), periods ?? `more than ${MOST_PERIODS}`) }
+      return { late: late(Number(seen.body['n']), periods ?? `more than ${MAX_PERIODS}`) }
     },
     judge: { kind: 'always', broken: (fold) => fold.late },
   })
@@ -147,8 +147,8 @@ function mustBeCrowd(given: { readonly [name: string]: unknown }): void {
   if (!isWhole(n, 3, 5000)) throw new RangeError(`n is 3 to 5,000 members, not ${n}`)
   if (pings !== 'everybody' && pings !== 'one-member')
     throw new RangeError(`pings is everybody or one-member, not ${pings}`)
-  if (!isWhole(suspicion, 0, MOST_PERIODS))
-    throw new RangeError(`suspicion is 0 to ${MOST_PERIODS} periods, not ${suspicion}`)
+  if (!isWhole(suspicion, 0, MAX_PERIODS))
+    throw new RangeError(`suspicion is 0 to ${MAX_PERIODS} periods, not ${suspicion}`)
   if (!isWhole(runs, 1, 500)) throw new RangeError(`runs is 1 to 500, not ${runs}`)
 }
 

@@ -10,7 +10,7 @@ type Rules = Pick<SchemeInput, 'next' | 'table'> & {
 }
 
 /** A picture cannot show more points than this. */
-const MOST_SHOWN = 60
+const MAX_SHOWN = 60
 
 /** The counts of one set of keys and node names. */
 export type Survey = {
@@ -160,7 +160,7 @@ export function visiblePoints(
   nodes: readonly string[],
   ctx: Context,
 ): { at: number; owner: string }[] {
-  if (ctx.config['scheme'] !== 'ring' || nodes.length * Number(ctx.config['points']) > MOST_SHOWN) return []
+  if (ctx.config['scheme'] !== 'ring' || nodes.length * Number(ctx.config['points']) > MAX_SHOWN) return []
   const points = namedPoints(is, nodes, 0, ctx)
-  return points.length > MOST_SHOWN ? [] : points.map(({ at, owner }) => ({ at: at / 2 ** 32, owner }))
+  return points.length > MAX_SHOWN ? [] : points.map(({ at, owner }) => ({ at: at / 2 ** 32, owner }))
 }

@@ -18,7 +18,7 @@ import type { Model } from '../../world/model.ts'
 import type { AnyProperty } from '../../world/property.ts'
 import { defaultProperties } from '../../world/protocol.ts'
 import type { World } from '../../world/world.ts'
-import { NO_THROW, threwAtFirst } from '../judge.ts'
+import { NO_THROW, threwAtFirst } from '../judgeRun.ts'
 import { replay } from '../replay.ts'
 import { type FinishedSearch, isFutureJudge, judgeFutures, SearchStopped } from './judgeFutures.ts'
 import { rootsOf } from './roots.ts'
@@ -91,7 +91,7 @@ const NARROW = 0.01
 const PROGRESS_EVERY = 64
 const BY_HAND = 'stopped by hand'
 const DEPTH = 'depth '
-const MOST_WORLDS = 2_000_000
+const MAX_WORLDS = 2_000_000
 const NEVER_SHOWN =
   'no schedule within the budgets shows it: whatever rests on it has not been put to the test'
 
@@ -176,7 +176,7 @@ class Search {
   }
 
   private breadthFirst(): void {
-    const { maxWorlds = MOST_WORLDS, maxDepth = Number.POSITIVE_INFINITY } = this.options
+    const { maxWorlds = MAX_WORLDS, maxDepth = Number.POSITIVE_INFINITY } = this.options
     const row = new Row(this.space.fixed)
     let levelEnd = this.rows.size
     for (let index = 0; index < this.rows.size; index++) {
@@ -207,7 +207,7 @@ class Search {
   /** Leaves the rest to several threads, if they are there. `first` is the first row of a level. */
   private searchTogether(first: number): boolean {
     const { model, space, rows, depth, options } = this
-    const { helpers, maxWorlds = MOST_WORLDS, maxDepth = Number.POSITIVE_INFINITY } = options
+    const { helpers, maxWorlds = MAX_WORLDS, maxDepth = Number.POSITIVE_INFINITY } = options
     if (helpers === undefined || options.exact || rows.size < helpers.joinAfter) return false
     if (rows.size - first < NARROW * rows.size || !helpers.areReady()) return false
     const settled = new Set([...this.found.keys(), ...this.shown])

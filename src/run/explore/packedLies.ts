@@ -8,7 +8,7 @@ import type { PackedParcels } from './packedParcels.ts'
 import { Pairs } from './pairs.ts'
 
 /** What traitors know of the world. */
-export interface Treason {
+export interface Traitors {
   readonly traitors: readonly string[]
   readonly heard: readonly Body[]
 }
@@ -17,7 +17,7 @@ export interface Treason {
 export const WITHHELD = -1
 
 export class PackedLies {
-  private readonly known = new Interner<Treason>(canonicalText)
+  private readonly known = new Interner<Traitors>(canonicalText)
   /** By what the traitors know, and by the message that is replaced or the node that makes one up. */
   private readonly insteadAt = new Pairs()
   private readonly unaskedAt = new Pairs()
@@ -29,7 +29,7 @@ export class PackedLies {
   ) {}
 
   /** Messages that may take the place of one, at the same place in its link; `WITHHELD` for none. */
-  instead(treason: Treason, parcel: number): readonly number[] {
+  instead(treason: Traitors, parcel: number): readonly number[] {
     return this.remembered(this.insteadAt, treason, parcel, () => {
       const said = this.parcels.value(parcel)
       const place = this.parcels.places[parcel]!
@@ -39,7 +39,7 @@ export class PackedLies {
     })
   }
 
-  unasked(treason: Treason, node: number): readonly number[] {
+  unasked(treason: Traitors, node: number): readonly number[] {
     const from = this.model.cluster.names[node]!
     return this.remembered(this.unaskedAt, treason, node, () =>
       liesUnasked(this.model, treason, from).map(({ to, body }) =>
@@ -50,7 +50,7 @@ export class PackedLies {
 
   private remembered(
     at: Pairs,
-    { traitors, heard }: Treason,
+    { traitors, heard }: Traitors,
     what: number,
     make: () => readonly number[],
   ): readonly number[] {

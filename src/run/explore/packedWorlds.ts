@@ -17,13 +17,13 @@ import {
 import { Interner, type SharedIds } from '../intern.ts'
 import { PackedClients } from './packedClients.ts'
 import { PackedFolds } from './packedFolds.ts'
-import type { Treason } from './packedLies.ts'
+import type { Traitors } from './packedLies.ts'
 import { atZero, fromZero, PackedNodes, type PackedOutcome, withoutTimes } from './packedNodes.ts'
 import { PackedParcels } from './packedParcels.ts'
 import { Row } from './rows.ts'
 
 /** What was used of the budgets, what is cut, and whether everything has been repaired for good. */
-export interface Phase extends Treason {
+export interface Phase extends Traitors {
   readonly spent: Spent
   readonly calm: boolean
   /** Cut links, sorted. */

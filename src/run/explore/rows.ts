@@ -188,9 +188,9 @@ export class Row {
 const HEAD = 4
 
 /** Where cells begin is kept in 32 bits. */
-const MOST_CELLS = 2 ** 32 - CHUNK
+const MAX_CELLS = 2 ** 32 - CHUNK
 /** Numbers of rows, and where their heads lie, are 32 bits as well. */
-const MOST_ROWS = 2 ** 29
+const MAX_ROWS = 2 ** 29
 
 /**
  * A set of rows. Two rows count as equal if their 64-bit fingerprints are equal. In exact mode their contents are
@@ -260,7 +260,7 @@ export class RowSet {
 
   /** True if the table is nearly full, however much memory there is. */
   get isFull(): boolean {
-    return this.size >= MOST_ROWS - CHUNK || this.cells.length >= MOST_CELLS
+    return this.size >= MAX_ROWS - CHUNK || this.cells.length >= MAX_CELLS
   }
 
   /** Bytes held now; with those it takes to double the table if that comes within the next `soon` rows. */

@@ -8,7 +8,7 @@
  */
 import type { Choice } from '../../world/choice.ts'
 import type { Model } from '../../world/model.ts'
-import { NO_THROW } from '../judge.ts'
+import { NO_THROW } from '../judgeRun.ts'
 import {
   BY_PROPERTY,
   FIRST_CUT,

@@ -7,7 +7,7 @@ const [LOCK, WRITTEN] = [0, 1]
 /** Each value is written behind its kind and the numbers of bytes of its text and of its content. */
 const HEAD = 12
 /** Who holds the lock writes one value. If it is not free by then, its thread has died. */
-const MOST_WAITS = 10_000
+const MAX_WAITS = 10_000
 const QUICK_TRIES = 1_000
 
 export interface ValueMemory {
@@ -72,7 +72,7 @@ export class SharedValues {
     for (let tries = 0; Atomics.compareExchange(control, LOCK, 0, 1) !== 0; tries++) {
       // The lock is mostly free again before a thread could fall asleep.
       if (tries < QUICK_TRIES) continue
-      if (tries > QUICK_TRIES + MOST_WAITS)
+      if (tries > QUICK_TRIES + MAX_WAITS)
         throw new SharingFailed('a thread does not free the lock of the shared values')
       Atomics.wait(control, LOCK, 1, 1)
     }

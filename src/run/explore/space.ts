@@ -8,7 +8,7 @@ import { NOTHING_SPENT, type World } from '../../world/world.ts'
 import { PLAIN_PATH, Tried, type Visit } from './choiceLog.ts'
 import { PackedClocks } from './packedClocks.ts'
 import { PackedFaults } from './packedFaults.ts'
-import { PackedTreason } from './packedTreason.ts'
+import { PackedTraitors } from './packedTraitors.ts'
 import { PackedWorlds } from './packedWorlds.ts'
 import type { Row } from './rows.ts'
 
@@ -21,7 +21,7 @@ export interface Aftermath {
 export class Space extends PackedWorlds {
   private readonly tried = new Tried(this)
   private readonly faults: PackedFaults
-  private readonly treason: PackedTreason
+  private readonly treason: PackedTraitors
   private readonly clocks: PackedClocks
   /** The round that each node is in; written anew for every row. */
   private readonly rounds: (number | null)[] = []
@@ -29,7 +29,7 @@ export class Space extends PackedWorlds {
   constructor(model: Model, budgets: Budgets, root: World) {
     super(model, budgets, root)
     this.faults = new PackedFaults(this, this.tried)
-    this.treason = new PackedTreason(this, this.tried)
+    this.treason = new PackedTraitors(this, this.tried)
     this.clocks = new PackedClocks(this, this.tried, root)
   }
 

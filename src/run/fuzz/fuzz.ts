@@ -4,7 +4,7 @@ import { begin } from '../../world/apply.ts'
 import type { Choice } from '../../world/choice.ts'
 import type { Model, ModelOptions } from '../../world/model.ts'
 import type { World } from '../../world/world.ts'
-import { judgeOf, NO_THROW } from '../judge.ts'
+import { judgeOf, NO_THROW } from '../judgeRun.ts'
 import {
   type FuzzRun,
   fuzzRuns,

@@ -5,7 +5,7 @@ import type { Choice } from '../../world/choice.ts'
 import type { Model, Situation } from '../../world/model.ts'
 import { enter } from '../../world/situation.ts'
 import type { World } from '../../world/world.ts'
-import { CALM_MS, NO_THROW } from '../judge.ts'
+import { CALM_MS, NO_THROW } from '../judgeRun.ts'
 import { simulate } from '../simulate/simulate.ts'
 import type { SimulateOptions } from '../simulate/simulator.ts'
 import {

@@ -5,7 +5,7 @@ import type { Choice } from '../../world/choice.ts'
 import type { Model } from '../../world/model.ts'
 import type { World } from '../../world/world.ts'
 import { explore } from '../explore/explore.ts'
-import { NO_THROW } from '../judge.ts'
+import { NO_THROW } from '../judgeRun.ts'
 
 /**
  * Fewer steps than `rest` from `world` to one that breaks the property; null if the search finds none within

@@ -13,7 +13,7 @@ import {
   leavesNodesBehind,
   NO_THROW,
   threwAtFirst,
-} from '../judge.ts'
+} from '../judgeRun.ts'
 import { shorterEnding } from './shorterEnding.ts'
 import { carried, lessThan, shrinkableValues, sizeOf } from './shrinkableValues.ts'
 

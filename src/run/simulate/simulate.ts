@@ -11,7 +11,7 @@ import {
 } from '../../node/stepStrategies.ts'
 import type { Choice } from '../../world/choice.ts'
 import type { Model } from '../../world/model.ts'
-import { NO_THROW } from '../judge.ts'
+import { NO_THROW } from '../judgeRun.ts'
 import { MutableWorld } from './mutableWorld.ts'
 import { BOUND, type SimulateOptions, type Simulation, Simulator } from './simulator.ts'
 

@@ -13,7 +13,7 @@ import type { AnyProperty } from '../../world/property.ts'
 import { insteadBy, STRATEGIES } from '../../world/strategies.ts'
 import { localUs, type World } from '../../world/world.ts'
 import type { Due } from '../due.ts'
-import { NO_THROW } from '../judge.ts'
+import { NO_THROW } from '../judgeRun.ts'
 import { type FaultPlan, type Planned, type PlannedRequest, planOf } from './faultPlan.ts'
 import type { SimulationBackend } from './mutableWorld.ts'
 import type { RecordedStep } from './recordedStep.ts'
@@ -49,7 +49,7 @@ export interface Simulation {
 export const BOUND = { driver: 'simulate', runs: 1, budgets: [] } as const
 
 /** How many messages traitors may make up in one run. Without a limit, each could lead to another. */
-const MOST_UNASKED = 20
+const MAX_UNASKED = 20
 
 export class Simulator {
   private readonly model: Model
@@ -217,7 +217,7 @@ export class Simulator {
     const bodies = insteadBy(strategy, this.model, treason, parcel)
     if (bodies.length === 0) return due
     const unasked = strategy === 'replay' || strategy === 'forge'
-    if (unasked && ++this.unasked > MOST_UNASKED) return due
+    if (unasked && ++this.unasked > MAX_UNASKED) return due
     const body = strategy === 'equivocate' ? this.toldTo(to, parcel, bodies) : dice.choose(bodies)
     if (body === parcel.body) return due
     const lie: Choice = { kind: 'lie', node, to, instead: unasked ? null : parcel, body }

@@ -8,12 +8,12 @@ import type { StepRecord } from '../../world/draft.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, type Result, type Run, type Session } from '../session.ts'
 import { endOf, jsonOf, nearest, oneOf, setting } from '../words.ts'
-import { judgeNow, propertiesOf, propertyNames } from './judge.ts'
+import { judgeNow, propertiesOf, propertyNames } from './checkAndExplore.ts'
 
 type Body = StepRecord['outputs'][number]['body']
 
 /** A message or an output: the sender, the receiver and the content. */
-interface Deed {
+interface MessageOrOutput {
   readonly step: number
   readonly by: string
   readonly to: string | null
@@ -101,8 +101,8 @@ function expectDeed(run: Run, { verb, not, words, all }: Wanted): Result {
 }
 
 /** One test for each word: the sender, the receiver, or the value of a field. */
-function readWants(run: Run, verb: Verb, words: readonly Word[]): ((deed: Deed) => boolean)[] {
-  const wants: ((deed: Deed) => boolean)[] = []
+function readWants(run: Run, verb: Verb, words: readonly Word[]): ((deed: MessageOrOutput) => boolean)[] {
+  const wants: ((deed: MessageOrOutput) => boolean)[] = []
   const sides = verb === 'sent' ? ['from', 'to'] : ['by']
   for (let i = 0; i < words.length; i++) {
     const word = words[i]!
@@ -137,10 +137,10 @@ function expectProperties(session: Session, words: readonly Word[]): Result {
 }
 
 /** What nodes did, also when they were started. What clients ask stands in the scenario itself. */
-function deedsOf({ model, moments }: Run, verb: Verb): Deed[] {
+function deedsOf({ model, moments }: Run, verb: Verb): MessageOrOutput[] {
   const started = begin(model).moments.map((moment) => ({ moment, step: 0 }))
   const all = [...started, ...moments.map((moment, i) => ({ moment, step: i + 1 }))]
-  return all.flatMap(({ moment, step }): Deed[] =>
+  return all.flatMap(({ moment, step }): MessageOrOutput[] =>
     verb === 'sent'
       ? moment.sent
           .filter(({ from }) => model.cluster.names.includes(from))
@@ -154,7 +154,7 @@ function namesIn({ model, moments }: Run): string[] {
   return [...new Set([...model.cluster.names, ...Object.keys(model.clients), ...clients])]
 }
 
-function deedText(verb: Verb, { by, to, body }: Deed): string {
+function deedText(verb: Verb, { by, to, body }: MessageOrOutput): string {
   return `${by} ${verb} ${bodyText(body)}${to === null ? '' : ` to ${to}`}`
 }
 

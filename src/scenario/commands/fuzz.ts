@@ -11,8 +11,8 @@ import { keep } from '../replayRun.ts'
 import type { Command, Session } from '../session.ts'
 import { countOf, millisOf, nearest, setting } from '../words.ts'
 import { mustLieAndMay } from './budgets.ts'
+import { judgedViews, propertyNames, wantedProperties } from './checkAndExplore.ts'
 import { FAULT_SETTINGS, type Faults, readFault } from './faultSettings.ts'
-import { judgedViews, propertyNames, wantedProperties } from './judge.ts'
 
 const SETTINGS = ['seeds', 'seed', ...FAULT_SETTINGS, 'delay', 'workers'] as const
 
@@ -55,14 +55,14 @@ export const fuzz: Command = {
 }
 
 /** The most workers. Each takes memory, and more would not be faster. */
-const MOST_WORKERS = 64
+const MAX_WORKERS = 64
 
 function workersOf(words: readonly Word[]): number {
   const given = words.map(setting).find((set) => set?.name === 'workers')?.value
   if (given === undefined) return 1
   const workers = countOf(given)
-  if (workers >= 1 && workers <= MOST_WORKERS) return workers
-  throw new ScenarioProblem(given.column, `expected from 1 to ${MOST_WORKERS} workers, found ${workers}`, '2')
+  if (workers >= 1 && workers <= MAX_WORKERS) return workers
+  throw new ScenarioProblem(given.column, `expected from 1 to ${MAX_WORKERS} workers, found ${workers}`, '2')
 }
 
 /** Runs made by a pool of workers, if there is one. The result is the same, only faster. */

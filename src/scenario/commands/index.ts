@@ -1,6 +1,7 @@
 /** The list of commands. One line each. */
 import type { Command } from '../session.ts'
 import { branch, load, replay, save } from './branches.ts'
+import { check, explore } from './checkAndExplore.ts'
 import { client } from './client.ts'
 import { clock, delay, pause, resume } from './clocks.ts'
 import { cluster } from './cluster.ts'
@@ -12,7 +13,6 @@ import { corrupt, crash, drop, dup, heal, partition, restart } from './faults.ts
 import { fuzz } from './fuzz.ts'
 import { help } from './help.ts'
 import { history } from './history.ts'
-import { check, explore } from './judge.ts'
 import { judge } from './judgeHistory.ts'
 import { request } from './request.ts'
 import { show } from './show.ts'

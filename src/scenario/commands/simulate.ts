@@ -11,8 +11,8 @@ import { keep, replayRun } from '../replayRun.ts'
 import type { Command, Session } from '../session.ts'
 import { countOf, endOf, millisOf, nearest, setting } from '../words.ts'
 import { mustLieAndMay } from './budgets.ts'
+import { resultOf } from './checkAndExplore.ts'
 import { FAULT_SETTINGS, type Faults, faultCalled, readFault } from './faultSettings.ts'
-import { resultOf } from './judge.ts'
 
 const SETTINGS = ['seed', 'until', ...FAULT_SETTINGS] as const
 

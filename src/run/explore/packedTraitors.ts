@@ -1,11 +1,11 @@
-/** PackedTreason: how traitors in a search change their messages, make up others, and repeat what they received. */
+/** PackedTraitors: how traitors in a search change their messages, make up others, and repeat what they received. */
 import { addHeard } from '../../world/lies.ts'
 import { PLAIN_PATH, type Tried, type Visit } from './choiceLog.ts'
 import { PackedLies, WITHHELD } from './packedLies.ts'
 import type { PackedWorlds } from './packedWorlds.ts'
 import type { Row } from './rows.ts'
 
-export class PackedTreason {
+export class PackedTraitors {
   private readonly lies: PackedLies
   private readonly most: number
 

@@ -1,5 +1,5 @@
 /**
- * KeptNotebook: the content of a notebook file.
+ * SavedNotebook: the content of a notebook file.
  *
  * It has the outputs of cells, the answers to predictions and the lines typed at prompts, each with the text of its cell. It
  * also has the texts that the learner has written. If the lesson has changed since, `migrateNotebook` finds the cell that each
@@ -20,7 +20,7 @@ export interface Exchange {
 }
 
 /** The result of a cell, with the text that gave it. */
-export interface KeptCell {
+export interface SavedCell {
   readonly id: string
   /** The text of the cell when it ran or was answered. */
   readonly source: string
@@ -57,26 +57,32 @@ export interface ScratchCell {
   readonly text: string
 }
 
-export interface KeptNotebook {
+export interface SavedNotebook {
   readonly schemaVersion: 1
-  readonly cells: readonly KeptCell[]
+  readonly cells: readonly SavedCell[]
   readonly changed: readonly ChangedCell[]
   readonly scratch: readonly ScratchCell[]
   /** Results of texts that the lesson no longer has. */
-  readonly older: readonly KeptCell[]
+  readonly older: readonly SavedCell[]
 }
 
-export const NOTHING_KEPT: KeptNotebook = { schemaVersion: 1, cells: [], changed: [], scratch: [], older: [] }
+export const EMPTY_NOTEBOOK: SavedNotebook = {
+  schemaVersion: 1,
+  cells: [],
+  changed: [],
+  scratch: [],
+  older: [],
+}
 
 /** Reads the text of a notebook file. Null if it is not a notebook, or if another version of the program wrote it. */
-export function readNotebook(text: string): KeptNotebook | null {
+export function readNotebook(text: string): SavedNotebook | null {
   return readStoredNotebook(text).notebook
 }
 
 /** What the text of a notebook file says. */
 interface StoredNotebook {
   /** Everything that this version of the program understands; null if that is nothing. */
-  readonly notebook: KeptNotebook | null
+  readonly notebook: SavedNotebook | null
   /** `damaged`: something in the text is not understood. `newer`: a later version of the program has written it. */
   readonly state: 'whole' | 'damaged' | 'newer'
 }
@@ -114,7 +120,7 @@ function withoutControls(_: string, value: unknown): unknown {
   return typeof value === 'string' ? value.replace(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f]/g, '') : value
 }
 
-function isDrawable({ output, typed }: KeptCell): boolean {
+function isDrawable({ output, typed }: SavedCell): boolean {
   return [output, ...typed.map((one) => one.output)].every((view) => view === null || isValidView(view))
 }
 
@@ -151,7 +157,7 @@ const EXCHANGE = v.looseObject({
   problem: v.nullable(v.custom<readonly Line[]>((value) => v.is(LINES, value))),
 })
 
-const CELL: v.GenericSchema<unknown, KeptCell> = v.looseObject({
+const CELL: v.GenericSchema<unknown, SavedCell> = v.looseObject({
   id: text,
   source: text,
   above: text,
@@ -177,28 +183,28 @@ const SCRATCH: v.GenericSchema<unknown, ScratchCell> = v.looseObject({
   text,
 })
 
-export function notebookText(kept: KeptNotebook): string {
+export function notebookText(kept: SavedNotebook): string {
   return `${JSON.stringify(kept, null, 1)}\n`
 }
 
 /** Stores the result of a cell. */
-export function withCell(kept: KeptNotebook, cell: KeptCell): KeptNotebook {
+export function withCell(kept: SavedNotebook, cell: SavedCell): SavedNotebook {
   const others = kept.cells.filter((one) => one.id !== cell.id)
   return { ...kept, cells: [...others, cell] }
 }
 
 /** Removes the result of a cell. */
-export function withoutCell(kept: KeptNotebook, id: string): KeptNotebook {
+export function withoutCell(kept: SavedNotebook, id: string): SavedNotebook {
   return { ...kept, cells: kept.cells.filter((one) => one.id !== id) }
 }
 
 /** Adds a cell of the learner directly below another one, and returns its id too. */
 export function withScratch(
-  kept: KeptNotebook,
+  kept: SavedNotebook,
   below: string,
   text: string,
   language: Language,
-): { readonly kept: KeptNotebook; readonly id: string } {
+): { readonly kept: SavedNotebook; readonly id: string } {
   const numbers = kept.scratch.map((cell) => Number(/^mine-(\d+)$/.exec(cell.id)?.[1] ?? 0))
   const id = `mine-${Math.max(0, ...numbers) + 1}`
   return { kept: { ...kept, scratch: [{ id, language, below, text }, ...kept.scratch] }, id }
@@ -209,9 +215,9 @@ export function withScratch(
  * meantime, that other text becomes a cell of its own.
  */
 export function withText(
-  kept: KeptNotebook,
+  kept: SavedNotebook,
   { id, language, text, source, seen }: ChangedCell & { readonly seen: string },
-): KeptNotebook {
+): SavedNotebook {
   const mine = kept.scratch.find((one) => one.id === id)
   const theirs = mine?.text ?? kept.changed.find((one) => one.id === id)?.text ?? null
   const safe =
@@ -225,7 +231,7 @@ export function withText(
 }
 
 /** Removes a cell that the learner has added, or restores the text of the lesson. Does nothing if another process has changed the cell. */
-export function withoutText(kept: KeptNotebook, id: string, seen: string): KeptNotebook {
+export function withoutText(kept: SavedNotebook, id: string, seen: string): SavedNotebook {
   const stays = (one: ScratchCell | ChangedCell): boolean => one.id !== id || one.text !== seen
   const gone = kept.scratch.find((one) => !stays(one))
   const scratch = kept.scratch

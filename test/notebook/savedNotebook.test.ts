@@ -3,19 +3,19 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { parseLesson } from '../../src/lesson/parseLesson.ts'
 import { applyEdits } from '../../src/notebook/applyEdits.ts'
+import { migrateNotebook } from '../../src/notebook/migrateNotebook.ts'
+import { Notebook } from '../../src/notebook/notebook.ts'
 import {
-  type KeptCell,
-  type KeptNotebook,
-  NOTHING_KEPT,
+  EMPTY_NOTEBOOK,
   notebookText,
   readNotebook,
+  type SavedCell,
+  type SavedNotebook,
   withCell,
   withoutText,
   withScratch,
   withText,
-} from '../../src/notebook/keptNotebook.ts'
-import { migrateNotebook } from '../../src/notebook/migrateNotebook.ts'
-import { Notebook } from '../../src/notebook/notebook.ts'
+} from '../../src/notebook/savedNotebook.ts'
 import { alternatives, protocols } from '../../src/protocols/index.ts'
 import { commands } from '../../src/scenario/commands/index.ts'
 
@@ -31,7 +31,7 @@ const CLUSTER = ['cluster two-phase-commit tm rm1 rm2', 'request client tm begin
 const QUESTION = '```predict id=guess\nWhich?\n- [x] this :: yes\n- [ ] that :: no\n```'
 const CLAIM = '```claim id=X-1 verdict=opinion numbers=first\nIt is so.\n```'
 
-function keptOf(notebook: Notebook): KeptCell[] {
+function keptOf(notebook: Notebook): SavedCell[] {
   return notebook.cells.flatMap(({ cell, status, output, verdicts, problem, chosen }) => {
     if (cell.kind === 'claim' || status === 'idle') return []
     const answer = cell.kind === 'predict' && chosen !== null ? cell.answers[chosen]!.text : null
@@ -42,14 +42,14 @@ function keptOf(notebook: Notebook): KeptCell[] {
 }
 
 /** What is kept after all of a lesson was run and its question answered. */
-function taken(of: ReturnType<typeof lesson>): KeptNotebook {
+function taken(of: ReturnType<typeof lesson>): SavedNotebook {
   const notebook = new Notebook(of, INPUT)
   notebook.runAll()
   if (notebook.cells.some(({ cell }) => cell.id === 'guess')) notebook.predict('guess', 1)
-  return keptOf(notebook).reduce(withCell, NOTHING_KEPT)
+  return keptOf(notebook).reduce(withCell, EMPTY_NOTEBOOK)
 }
 
-function opened(of: ReturnType<typeof lesson>, kept: KeptNotebook) {
+function opened(of: ReturnType<typeof lesson>, kept: SavedNotebook) {
   const now = migrateNotebook(kept, of)
   const notebook = new Notebook(of, INPUT)
   notebook.revise(applyEdits(of, now), now.cells)
@@ -81,7 +81,7 @@ describe('the same text again', () => {
 test('what a file may hold by somebody else is left out: what cannot be drawn, and what a terminal would obey', () => {
   const kept = taken(lesson(QUESTION, FIRST, SECOND))
   const [guess, first, second] = kept.cells
-  const odd = { ...first!, output: { kind: 'timeline', lanes: ['a', null] } } as unknown as KeptCell
+  const odd = { ...first!, output: { kind: 'timeline', lanes: ['a', null] } } as unknown as SavedCell
   const hostile = { ...second!, problem: 'a\u001b]52;c;AAAA\u0007b\u009b2J' }
   expect(readNotebook(notebookText({ ...kept, cells: [guess!, odd, hostile] }))?.cells).toEqual([
     guess,
@@ -125,7 +125,7 @@ describe('another text', () => {
   })
 
   test('a change of a cell that is gone becomes a cell of one own; one of a cell with another text says so', () => {
-    const changed = withText(NOTHING_KEPT, {
+    const changed = withText(EMPTY_NOTEBOOK, {
       language: 'scenario',
       id: 'second',
       text: 'crash rm1',
@@ -143,7 +143,7 @@ describe('another text', () => {
 
 describe("the learner's own cells", () => {
   test('go on from the lesson, and the lesson never from them', () => {
-    const added = withScratch(NOTHING_KEPT, 'first', 'crash rm1', 'scenario').kept
+    const added = withScratch(EMPTY_NOTEBOOK, 'first', 'crash rm1', 'scenario').kept
     const { notebook, state } = opened(lesson(FIRST, SECOND), added)
     expect(notebook.cells.map(({ cell }) => cell.id)).toEqual(['first', 'mine-1', 'second'])
     notebook.run('mine-1')
@@ -155,7 +155,7 @@ describe("the learner's own cells", () => {
 
   test('a claim is not proven by what the learner has changed, nor by what goes on from it', () => {
     const claim = CLAIM.replace('numbers=first', 'numbers=second')
-    const changed = withText(NOTHING_KEPT, {
+    const changed = withText(EMPTY_NOTEBOOK, {
       language: 'scenario',
       id: 'first',
       text: `${CLUSTER.join('\n')}\nshow state`,
@@ -177,9 +177,9 @@ describe("the learner's own cells", () => {
       source: 'crash tm',
       seen: 'crash tm',
     }
-    const changed = withText(NOTHING_KEPT, change)
-    expect(withText(changed, { ...change, text: 'crash tm', seen: 'crash rm1' })).toEqual(NOTHING_KEPT)
-    expect(withoutText(changed, 'second', 'crash rm1')).toEqual(NOTHING_KEPT)
+    const changed = withText(EMPTY_NOTEBOOK, change)
+    expect(withText(changed, { ...change, text: 'crash tm', seen: 'crash rm1' })).toEqual(EMPTY_NOTEBOOK)
+    expect(withoutText(changed, 'second', 'crash rm1')).toEqual(EMPTY_NOTEBOOK)
   })
 })
 
@@ -192,7 +192,7 @@ test('two who write at once lose nothing: every text that somebody wrote and nob
   })
   fc.assert(
     fc.property(fc.array(deed, { maxLength: 25 }), (deeds) => {
-      let file = NOTHING_KEPT
+      let file = EMPTY_NOTEBOOK
       // What each of the two has on the screen, which may be older than the file.
       const seen = [file, file]
       const alive = new Set<string>()

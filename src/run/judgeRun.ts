@@ -127,7 +127,7 @@ export function disturbs(choice: Choice): boolean {
 }
 
 /** The most that something may wait in a run that is judged at its end. Stories of a run have other delays, and each pause is as short. */
-const MOST_LATE_MS = 500
+const MAX_LATE_MS = 500
 
 /**
  * True if a step to this time leaves out what was due long before it. The clock would then say that the nodes had time, and
@@ -135,7 +135,7 @@ const MOST_LATE_MS = 500
  */
 export function leavesNodesBehind(model: Model, world: World, timeUs: number): boolean {
   if (timeUs === world.timeUs) return false
-  return applyNextDue(model, world, timeUs - MOST_LATE_MS * 1000) !== null
+  return applyNextDue(model, world, timeUs - MAX_LATE_MS * 1000) !== null
 }
 
 function needsRepair(world: World): boolean {
