@@ -68,7 +68,15 @@ export {
 
 // What a protocol is, and what it promises.
 
-export type { Model, ModelInput, Protocol, ProtocolDefinition, Situation } from './world/model.ts'
+export type {
+  Flaw,
+  Model,
+  ModelInput,
+  Protocol,
+  ProtocolDefinition,
+  RulesOf,
+  Situation,
+} from './world/model.ts'
 export {
   type AnyProperty,
   type Obligation,

@@ -1,6 +1,6 @@
 /** guestProtocol: makes a protocol of a course of one's own usable as one of ours. Its code runs in the sandbox. */
 import type { Value } from '../base/canonical.ts'
-import type { AnyNode, Body } from '../node/node.ts'
+import type { AnyNode, Body, StateView } from '../node/node.ts'
 import { atomicCommit } from '../protocols/commit/atomicCommit.ts'
 import {
   electionSafety,
@@ -192,9 +192,17 @@ class ProtocolReader {
           throw new RangeError(
             `${this.protocolName}: the role "${role}" is not a node: write defineNode({ ... })`,
           )
-        return [role, node]
+        return [role, { ...node, ...this.nodeView(role, value) }]
       }),
     )
+  }
+
+  /** A view runs while a diagram is drawn, so one that fails shows the whole state instead. */
+  private nodeView(role: string, node: unknown): Pick<AnyNode, 'view'> {
+    const { view } = fieldsOf(this.module, node)
+    if (typeof view !== 'function') return {}
+    const wrapped = this.function(view, `view of ${role}`)
+    return { view: (state: Value) => attempt(() => wrapped(state), state) as StateView }
   }
 
   private properties(): readonly AnyProperty[] {

@@ -1,11 +1,11 @@
 /** What a protocol author writes: a node, as handlers of one event each. */
-import type { Json } from '../base/canonical.ts'
+import type { Json, Value } from '../base/canonical.ts'
 
 /** A message body: JSON with a `type`. */
 export type Body = { readonly type: string } & { readonly [field: string]: Json }
 
 /** The identity of a client's operation; a reply carries it back. */
-export interface OperationId {
+export type OperationId = {
   readonly client: string
   readonly n: number
 }
@@ -68,14 +68,20 @@ export interface NodeDisk {
   sync(): void
 }
 
-/** Everything a handler can reach besides its state. */
-export interface Context {
+/** The config of a node that declares no type for it. */
+export type AnyConfig = { readonly [name: string]: Json }
+
+/** The fields that diagrams and the debugger show for a node's state. */
+export type StateView = { readonly [field: string]: Value }
+
+/** Everything a handler can reach besides its state. `Config` is the type of `ctx.config`. */
+export interface Context<Config = AnyConfig> {
   /** This node's name. */
   readonly self: string
   /** The names of the nodes it works with, in a fixed order. */
   readonly peers: readonly string[]
   /** Parameters of this node, as the protocol assigned them. */
-  readonly config: { readonly [name: string]: Json }
+  readonly config: Readonly<Config>
   /** In `start` only: the first boot, or a restart after a crash. An empty disk alone cannot tell. */
   readonly boot: 'first' | 'restart'
   readonly disk: NodeDisk
@@ -106,23 +112,31 @@ export interface Context {
 // biome-ignore lint/suspicious/noConfusingVoidType: a handler that falls off its end returns void
 type HandlerResult = void | Refusal
 
-type Handler<State, Messages, Type> = (
+type Handler<State, Messages, Type, Config> = (
   state: State,
   message: Message<Extract<Messages, { type: Type }>>,
-  ctx: Context,
+  ctx: Context<Config>,
 ) => HandlerResult
 
 /**
  * A node. `State` is what it holds in memory (JSON, Map, Set); `Messages` is a union of bodies by `type`.
  * Handlers are synchronous, edit their own draft of the state, and ask for effects through `ctx`.
  */
-export interface NodeDefinition<State = never, Messages extends { type: string } = never> {
+export interface NodeDefinition<
+  State = never,
+  Messages extends { type: string } = never,
+  Config = AnyConfig,
+> {
   /** First boot, and again after every restart: returns the state to begin with. */
-  start(ctx: Context): State
+  start(ctx: Context<Config>): State
   /** One handler a message type. A message without a handler is refused. */
-  readonly on: { readonly [Type in Messages['type']]?: Handler<State, Messages, Type> }
+  readonly on: { readonly [Type in Messages['type']]?: Handler<State, Messages, Type, Config> }
   /** One handler a timer name; `arg` is what the timer was armed with, or null. */
-  readonly timers?: { readonly [timer: string]: (state: State, ctx: Context, arg: Json) => HandlerResult }
+  readonly timers?: {
+    readonly [timer: string]: (state: State, ctx: Context<Config>, arg: Json) => HandlerResult
+  }
+  /** Selects the fields that diagrams and the debugger show. Default: the whole state. */
+  view?(state: State): StateView
 }
 
 /** A node of any state and messages, as the engine holds it. */
@@ -130,6 +144,7 @@ export interface AnyNode {
   start(ctx: Context): unknown
   readonly on: { readonly [type: string]: unknown }
   readonly timers?: { readonly [timer: string]: unknown }
+  view?(state: never): StateView
 }
 
 /**
@@ -153,9 +168,9 @@ export interface AnyNode {
  * console.log(Object.keys(counter.on)) // [ 'add' ]
  * ```
  */
-export function defineNode<State, Messages extends { type: string }>(
-  definition: NodeDefinition<State, Messages>,
-): NodeDefinition<State, Messages> {
+export function defineNode<State, Messages extends { type: string }, Config = AnyConfig>(
+  definition: NodeDefinition<State, Messages, Config>,
+): NodeDefinition<State, Messages, Config> {
   if (typeof definition?.start !== 'function')
     throw new TypeError('defineNode: "start" must be a function that returns the first state')
   for (const [group, handlers] of [

@@ -1,7 +1,7 @@
 /** Protocol: what an author defines. Model: a protocol with a cluster, parameters and rules filled in. */
 import type { Json, Value } from '../base/canonical.ts'
 import type { RandomStream } from '../base/random.ts'
-import type { AnyNode, Body } from '../node/node.ts'
+import type { AnyNode, Body, StateView } from '../node/node.ts'
 import type { Signatures } from '../node/signatures.ts'
 import type { Choice } from './choice.ts'
 import type { DiskMode } from './disk.ts'
@@ -18,6 +18,12 @@ export type Wire = (typeof WIRES)[number]
 /** A named decision of a protocol, as a plain function. Each protocol types its own. */
 // biome-ignore lint/suspicious/noExplicitAny: the one place where rules of all protocols meet
 export type Rule = (...args: any[]) => unknown
+
+/** The rules of a protocol whose rule types are not known. */
+export type AnyRules = { readonly [name: string]: Rule }
+
+/** Requires every member of `Rules` to be a function. Unlike `AnyRules`, it accepts an interface. */
+export type RuleSet<Rules> = { readonly [Name in keyof Rules]: Rule }
 
 export interface Parameter {
   readonly default: Json
@@ -39,9 +45,7 @@ export interface Assignment {
 }
 
 /** What `defineProtocol` takes. Only `name`, `cluster`, `roles` and `properties` are required. */
-export interface ProtocolDefinition<
-  Rules extends { readonly [name: string]: Rule } = { readonly [name: string]: Rule },
-> {
+export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
   /** Lower case with dashes. */
   readonly name: string
   /** Where it is published: author, title, section. */
@@ -91,13 +95,59 @@ export interface ProtocolDefinition<
   readonly unchanged?: 'refused' | 'handled'
   /** The few words an arrow carries for a message; its type if it is left out. `fits` tells a true signature from a forged one. */
   label?(body: Body, fits?: (by: string, value: Json, signature: Json) => boolean): string
-  /** What a picture may show of a state; the whole state if it is left out. */
-  view?(state: Value, role: string): { readonly [field: string]: Value }
+  /** Selects the fields that diagrams show, for all roles. Prefer `view` in `defineNode`, where the state is typed. */
+  view?(state: Value, role: string): StateView
 }
 
-/** A protocol with its defaults filled in, as drivers and lists hold it. */
-export type Protocol = ProtocolDefinition &
-  Required<Pick<ProtocolDefinition, 'source' | 'says' | 'rules' | 'assign'>>
+/**
+ * A protocol with its defaults filled in. `_Rules` only records the type of its rules, for `Flaw` and `RulesOf`. It
+ * doesn't affect assignability, so any protocol can be used in place of any other.
+ */
+export interface Protocol<_Rules = AnyRules> extends ProtocolDefinition {
+  readonly source: string
+  readonly says: string
+  readonly rules: AnyRules
+  assign: NonNullable<ProtocolDefinition['assign']>
+}
+
+/** The type of a protocol's rules: `RulesOf<typeof lock>`. */
+export type RulesOf<Of extends Protocol> = Of extends Protocol<infer Rules> ? Rules : never
+
+/** The signature of a replacement for the rule `Of`. A rule such as `() => true` may be replaced by any boolean. */
+export type Replacement<Of> = Of extends (...args: infer Args) => infer Result
+  ? (...args: Args) => Result extends boolean ? boolean : Result
+  : never
+
+/**
+ * A faulty variant of one rule of the protocol `Of`. The compiler rejects an unknown rule, and a function whose
+ * signature differs from that rule's.
+ *
+ * ```ts
+ * import { defineNode, defineProtocol, type Flaw, variant } from 'splitbrain'
+ *
+ * const voting = defineProtocol({
+ *   name: 'voting',
+ *   cluster: ['n1', 'n2'],
+ *   rules: { quorum: (nodes: number) => Math.floor(nodes / 2) + 1 },
+ *   roles: () => ({ voter: defineNode<null, never>({ start: () => null, on: {} }) }),
+ *   properties: [],
+ * })
+ * const half: Flaw<typeof voting> = { rule: 'quorum', name: 'half', is: (nodes) => nodes / 2 }
+ * console.log(variant(voting, half.name, { [half.rule]: half.is }).name) // voting/half
+ * ```
+ */
+export type Flaw<Of extends Protocol> = {
+  [Name in keyof RulesOf<Of>]: {
+    /** The protocol's name. Needed only in a file that exports several protocols. */
+    readonly protocol?: string
+    readonly rule: Name
+    /** The name that selects it in a scenario: `rule.RULE=NAME`. */
+    readonly name: string
+    /** A clause that describes the bug, such as "the server replies before it syncs". */
+    readonly says?: string
+    readonly is: Replacement<RulesOf<Of>[Name]>
+  }
+}[keyof RulesOf<Of>]
 
 /** A named replacement of one rule, kept apart from the reference: the flawed reading a claim is about. */
 export interface RuleOverride {

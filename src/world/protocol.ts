@@ -1,9 +1,10 @@
 /** Defines protocols, replaces their rules, and fills them in. */
 import { canonicalJson, type Json } from '../base/canonical.ts'
 import { UnknownName } from '../base/unknownName.ts'
-import type { AnyNode, Body } from '../node/node.ts'
+import type { AnyNode, Body, StateView } from '../node/node.ts'
 import { ed25519, tags } from '../node/signatures.ts'
 import type {
+  AnyRules,
   Assignment,
   Model,
   ModelInput,
@@ -11,6 +12,7 @@ import type {
   Protocol,
   ProtocolDefinition,
   Rule,
+  RuleSet,
 } from './model.ts'
 import { problemWithName } from './names.ts'
 
@@ -29,9 +31,9 @@ import { problemWithName } from './names.ts'
  * console.log(makeModel(ping).assignment['n1']?.peers) // [ 'n2' ]
  * ```
  */
-export function defineProtocol<const Rules extends { readonly [name: string]: Rule }>(
+export function defineProtocol<const Rules extends RuleSet<Rules> = AnyRules>(
   definition: ProtocolDefinition<Rules>,
-): Protocol {
+): Protocol<Rules> {
   const { name } = definition
   if (!/^[a-z][a-z0-9-]*$/.test(name))
     throw new TypeError(`a protocol's name is lower case with dashes, not "${name}"`)
@@ -43,7 +45,33 @@ export function defineProtocol<const Rules extends { readonly [name: string]: Ru
     assign: (names) => assignAlike(onlyRole(name, protocol.roles(rules)), names),
     ...protocol,
     rules,
+    view: viewOf(protocol),
   }
+}
+
+type View = NonNullable<ProtocolDefinition['view']>
+
+/** The views that `viewOf` created, as opposed to those that an author wrote. */
+const derivedViews = new WeakSet<View>()
+
+/**
+ * Returns the protocol's own `view`, or else one that delegates to the node of each role. A protocol that is spread from
+ * another one inherits that protocol's views for the nodes that have none.
+ */
+function viewOf({ view, roles, rules = {} }: ProtocolDefinition): View {
+  if (view !== undefined && !derivedViews.has(view)) return view
+  let nodes: ReturnType<typeof roles> | undefined
+  const derived: View = (state, role) => {
+    nodes ??= roles(rules)
+    return nodes[role]?.view?.(state as never) ?? view?.(state, role) ?? (state as StateView)
+  }
+  derivedViews.add(derived)
+  return derived
+}
+
+/** Returns the rules of a protocol with their types, for a protocol that builds on it. */
+export function rulesOf<Rules>(protocol: Protocol<Rules>): Rules {
+  return protocol.rules as Rules
 }
 
 /** Gives every node the same role, and all others as its peers. */

@@ -11,6 +11,7 @@ import type { Protocol } from '../../../src/world/model.ts'
 const STUBS = `export { defineNode } from 'splitbrain'
 export const defineProtocol = (definition) => definition
 export const assignAlike = null
+export const rulesOf = (protocol) => protocol.rules
 export const requestBody = (_protocol, type, fields) => ({ ...fields, type })
 export const enter = (situation) => situation
 export class Walk {}
@@ -46,6 +47,12 @@ const NOT_NODES = [
   'tickMs',
 ]
 
+/** The fields to remove from the argument of each function. */
+const OMITTED_FIELDS = new Map([
+  ['defineProtocol', NOT_NODES],
+  ['defineNode', ['view']],
+])
+
 /** Returns null if the sources are not installed, or if the file would be too large for an answer. */
 export async function bundleProtocol(protocol: Protocol, maxBytes: number): Promise<string | null> {
   const file = sourceOf(protocol)
@@ -66,15 +73,18 @@ export async function bundleProtocol(protocol: Protocol, maxBytes: number): Prom
         return
       if (PROPERTY_MAKERS.includes(callee.name ?? ''))
         edits.push({ start: node.start, end: node.start, by: '/* @__PURE__ */ ' })
-      if (callee.name !== 'defineProtocol') return
+      const omitted = OMITTED_FIELDS.get(callee.name ?? '')
+      if (omitted === undefined) return
       for (const { key, start, end } of given[0]?.properties ?? [])
-        if (NOT_NODES.includes(key?.name ?? '')) edits.push({ start, end, by: '' })
+        if (omitted.includes(key?.name ?? '')) edits.push({ start, end, by: '' })
     })
-    return edits.reduceRight(
-      (rest, { start, end, by }) =>
-        rest.slice(0, start) + by + (by === '' ? rest.slice(end).replace(/^\s*,/, '') : rest.slice(end)),
-      text,
-    )
+    return edits
+      .toSorted((a, b) => a.start - b.start)
+      .reduceRight(
+        (rest, { start, end, by }) =>
+          rest.slice(0, start) + by + (by === '' ? rest.slice(end).replace(/^\s*,/, '') : rest.slice(end)),
+        text,
+      )
   }
   const nodesOnly: Plugin = {
     name: 'nodes-only',

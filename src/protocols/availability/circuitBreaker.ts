@@ -9,7 +9,6 @@ import { recovers, spares } from './breakerProperties.ts'
 import { type Mode, nextMode } from './breakerState.ts'
 
 interface BreakerRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** True if a call may be sent. `probesSent` counts the calls since the breaker became half-open. */
   mayAsk(mode: Mode, probesSent: number, probes: number): boolean
   /** True if the outcome of a call counts. `isCurrent`: the breaker has not changed since the call was sent. */

@@ -24,7 +24,6 @@ type Message = { readonly type: 'order'; readonly path: Path; readonly value: Or
 
 /** The rules of the algorithm. `flawed/generals.ts` replaces one of them at a time. */
 export interface OralMessagesRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** The number of rounds: one for the commander, and one for each traitor. */
   rounds(m: number): number
   /** True if the last general of the path is the sender. Assumption A2: the receiver knows who sent a message. */

@@ -22,7 +22,6 @@ type Message = { readonly type: 'order'; readonly value: Order; readonly chain: 
 
 /** The rules of the algorithm. `flawed/generals.ts` replaces one of them at a time. */
 export interface SignedMessagesRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** The number of rounds: one for the commander, and one for each traitor. */
   rounds(m: number): number
   /** True if every signature is valid. */

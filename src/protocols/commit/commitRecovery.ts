@@ -12,7 +12,6 @@ type Presumption = 'nothing' | Decision
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface CommitRecoveryRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** True if the coordinator may delete its record. `missing` are the participants that have not confirmed the decision. */
   mayForget(missing: readonly string[], all: readonly string[]): boolean
   /** Presumed commit: forces to disk that votes are being collected, before the first question. */

@@ -34,7 +34,6 @@ export type StoredVote = { readonly ballot: number; readonly yes: boolean }
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface PaxosCommitRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** So many coordinators must have stored the votes, or promised a ballot. */
   quorum(coordinators: number): number
   /** True if a coordinator may store votes in this ballot. */

@@ -10,7 +10,6 @@ import { type StoredVotes, votingParticipant } from './votingParticipant.ts'
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface StandbyCommitRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** What a coordinator does if a participant does not answer in time. */
   onSilence(isStandby: boolean): 'wait' | Decision
 }

@@ -8,7 +8,6 @@ export type Phase = 'working' | 'wait' | 'preCommitted' | Decision
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface ThreePhaseCommitRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** What the coordinator does when everybody has voted Yes. */
   afterVotes(): 'preCommit' | 'commit'
   /** The decision of a new coordinator, from the phases of all running processes. */

@@ -31,7 +31,6 @@ type Phase = 'working' | 'prepared' | Decision
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface TwoPhaseCommitRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** Forces the Yes vote to disk before it is sent. */
   forceVote(disk: NodeDisk): void
   /** Forces the decision to disk before it is sent. */

@@ -20,7 +20,6 @@ export interface FoundBranch {
 
 /** The rules of the protocol. Each entry of `flawed/xa.ts` replaces one of them. */
 interface XaRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** What the recovery job does with a branch; null if it leaves it alone. */
   recover(branch: FoundBranch): 'commit' | 'rollback' | null
   /** True if the manager may commit. `prepared` are the resource managers that have prepared. */

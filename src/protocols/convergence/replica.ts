@@ -34,7 +34,6 @@ export interface ReplicatedType<S> {
 }
 
 export interface GossipRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** True if a replica sends its state again and again. A single message may be lost. */
   again(): boolean
 }

@@ -18,7 +18,6 @@ export type Rows = { readonly [key: string]: Stamped }
 type Versions = { readonly [key: string]: Pick<Stamped, 'at' | 'by'> }
 
 export interface GossipRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** The sites that the site `own` may contact, as indexes in the cluster. `where` has the position of each site. */
   partners(own: number, where: readonly number[]): readonly number[]
   /** True if the row that has arrived replaces the own one. */

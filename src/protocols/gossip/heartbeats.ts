@@ -8,7 +8,6 @@ import { stopsOne } from '../shared/load.ts'
 import { membershipProperties } from './membershipProperties.ts'
 
 interface HeartbeatRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** How long a silence may last. `mistakes` says how often the member was listed as dead and then heard again. Null: for ever. */
   patienceMs(firstMs: number, mistakes: number): number | null
 }

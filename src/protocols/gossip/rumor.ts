@@ -9,7 +9,6 @@ import { loadOf } from '../shared/load.ts'
 import { announceCopy, copyHandlers, type Rows, readCopy, sites } from './gossip.ts'
 
 interface RumorRules {
-  readonly [name: string]: (...args: never[]) => unknown
   wins(theirs: Stamped, mine: Stamped): boolean
   remains(certificate: Stamped): Stamped | null
   /**

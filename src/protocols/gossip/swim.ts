@@ -17,7 +17,6 @@ export type News = {
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface SwimRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** True if the news replaces what a member believes. */
   wins(news: News, own: News): boolean
   /** The members that are asked to ping for another one. */

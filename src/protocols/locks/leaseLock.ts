@@ -3,7 +3,6 @@ import type { Context, Message } from '../../node/node.ts'
 
 /** The rules of the lock. */
 export interface LockRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** True if a lease is granted now. `isFree` is false if another holder may still have one. */
   mayGrant(isFree: boolean): boolean
   /** True if a request that cannot be granted yet is stored and granted later. */

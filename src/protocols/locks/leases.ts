@@ -30,7 +30,6 @@ export interface LeaseGrant {
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface LeaseRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** The time, by its own clock, until which a holder may use the lease. */
   until(lease: LeaseGrant): number
   /** True if a grant carries the date of its end, by the clock of the server. */

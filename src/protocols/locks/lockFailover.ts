@@ -9,7 +9,6 @@ import { lockLabel, lockWorker, lockWorkerParams } from './lockWorker.ts'
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface LockFailoverRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** True if the master says yes only when the replica has a copy of the lock. */
   awaitsCopy(): boolean
 }

@@ -9,7 +9,6 @@ import { lockLabel, lockWorker, lockWorkerParams } from './lockWorker.ts'
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface RedlockRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** True if a server deletes the lock `held` for the worker that had the lock `id`. */
   mayDelete(held: string, id: string): boolean
   /** How long a restarted server gives the lock to nobody. Its memory is empty, and a worker may still have the lock. */

@@ -4,7 +4,6 @@ import type { Lock, Read, Row, Rows } from './rowDatabase.ts'
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 export interface RowLocksRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** Pessimistic: the rows that a transaction locks, in this order. It reads `rows`, sorted by name, and writes `own`. */
   locked(rows: readonly string[], own: string): readonly string[]
   /** Optimistic: the rows that must have the same version at the end as when they were read. */

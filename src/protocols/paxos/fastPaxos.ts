@@ -17,7 +17,6 @@ export interface Sample {
 
 /** The rules of the protocol. `flawed/fastPaxos.ts` replaces one of them at a time. */
 interface FastPaxosRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** How many acceptors a ballot needs. Any two fast quorums and a classic one must have an acceptor in common. */
   quorum(acceptors: number, kind: 'classic' | 'fast'): number
   /** In a fast ballot, acceptors may vote for what any proposer sends them. */

@@ -23,7 +23,6 @@ export interface Vote {
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 export interface PaxosRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** How many acceptors a phase needs. Every quorum of phase 1 must share a member with every quorum of phase 2. */
   quorum(acceptors: number, phase: 1 | 2): number
   /** The ballot of attempt n of a proposer; n and rank count from 0. Two proposers must never use the same ballot. */

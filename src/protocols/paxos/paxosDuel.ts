@@ -6,7 +6,6 @@ import { agreement, termination } from '../shared/consensus.ts'
 
 /** The rule that `flawed/paxos.ts` replaces. */
 interface PaxosDuelRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** True if a proposer that has lost against a higher ballot tries again. */
   mayRetry(): boolean
 }

@@ -4,7 +4,6 @@ import type { Election, ElectionState } from './raftElectionState.ts'
 
 /** The rules of a cluster with `checkQuorum`. */
 export interface CheckQuorumRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** True if a leader stays the leader. `isAnswered` says if a majority has answered it within the last election timeout. */
   mayStay(isAnswered: boolean): boolean
   /** True if a server listens to candidates. If not, it changes no term and gives no vote. */

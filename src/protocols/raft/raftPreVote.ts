@@ -4,7 +4,6 @@ import type { Election, ElectionState, LastEntry, Received } from './raftElectio
 
 /** The rules of a cluster with `preVote`. */
 export interface PreVoteRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** The term of a server while it asks who would vote for it. It must not change yet. */
   askingTerm(currentTerm: number): number
 }

@@ -10,7 +10,6 @@ export type Tag = { readonly count: number; readonly server: string }
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface AbdRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** How many servers are enough, in both phases. Any two such groups must share a member. */
   quorum(servers: number): number
   /** True if a read first sends its result to a quorum. Otherwise a later read may return an older value. */

@@ -12,7 +12,6 @@ type Cart = {
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface CartRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** Merges the own copy with one that has arrived. */
   merge(own: Cart, arrived: Cart): Cart
 }

@@ -13,7 +13,6 @@ export type Copy = { readonly version: Version; readonly value: string | null }
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface ReplicatedRegisterRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** The place where a request is carried out. `asked` is the one that the client wants. */
   place(asked: Where): Where
   /** True if a read may be answered from this copy. `seen` is the version that the client has seen before. */

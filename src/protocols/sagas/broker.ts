@@ -13,13 +13,11 @@ export interface Letter {
 }
 
 export interface BrokerRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** What the broker does with a message that was refused this many times. */
   refused(times: number, limit: number): 'retry' | 'dead-letter' | 'drop'
 }
 
 export interface ConsumerRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** Called for each event. Says what the consumer does, and in which order. */
   consume(knows: { readonly database: boolean; readonly memory: boolean }, act: ConsumerActs): void
 }

@@ -6,7 +6,6 @@ import { ownValue } from '../../base/ownValue.ts'
 import type { Context } from '../../node/node.ts'
 
 export interface ServiceRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** Called when the step is requested. `before` is its state. */
   onDo(before: StepState): 'do' | 'answer done' | 'answer refused'
   /** Called when the compensation is requested. */

@@ -22,7 +22,6 @@ export interface Entry {
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface TccRules {
-  readonly [name: string]: (...args: never[]) => unknown
   onTry(note: Note): 'reserve' | 'answer' | 'refuse' | 'refuse and forget'
   onConfirm(note: Note): 'spend' | 'answer' | 'refuse'
   onCancel(note: Note): 'give back' | 'note' | 'answer'

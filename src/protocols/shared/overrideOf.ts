@@ -1,9 +1,21 @@
-/** overrideOf: makes the flawed rules of one protocol. */
-import type { RuleOverride } from '../../world/model.ts'
+/** overrideOf: defines the faulty variants of one protocol's rules. */
+import type { AnyRules, Protocol, Replacement, RuleOverride } from '../../world/model.ts'
 
-/** `says` is a clause that says what a node does with this rule, such as "the shop asks only once". */
-export function overrideOf(
-  protocol: string,
-): (rule: string, name: string, says: string, is: RuleOverride['is']) => RuleOverride {
-  return (rule, name, says, is) => ({ protocol, rule, name, says, is })
+/** `says` is a clause that describes the bug, such as "the shop asks only once". */
+export type DefineOverride<Rules> = <Name extends keyof Rules & string>(
+  rule: Name,
+  name: string,
+  says: string,
+  is: Replacement<Rules[Name]>,
+) => RuleOverride
+
+/** The compiler checks the name and the signature of each variant against the protocol's rules. */
+export function overrideOf<Rules = AnyRules>(protocol: Protocol<Rules> | string): DefineOverride<Rules> {
+  return (rule, name, says, is) => ({
+    protocol: typeof protocol === 'string' ? protocol : protocol.name,
+    rule,
+    name,
+    says,
+    is,
+  })
 }

@@ -11,7 +11,6 @@ import { externalConsistency, noInversion } from './externalConsistency.ts'
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface CommitWaitRules {
-  readonly [name: string]: (...args: never[]) => unknown
   /** The date of a write. The clock shows `nowMs`, and its error is at most `epsilonMs`. */
   date(nowMs: number, epsilonMs: number): number
   /** The clock must be past this time before a write with this date is shown and its client gets an answer. */

@@ -18,9 +18,7 @@ import { percolatorRow, type RowRules, rowRules } from './percolatorRow.ts'
 import { type OracleRules, oracleRules, timestampOracle } from './timestampOracle.ts'
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
-interface PercolatorRules extends ClientRules, RowRules, OracleRules {
-  readonly [name: string]: (...args: never[]) => unknown
-}
+interface PercolatorRules extends ClientRules, RowRules, OracleRules {}
 
 const rules: PercolatorRules = { ...clientRules, ...rowRules, ...oracleRules }
 

@@ -1,0 +1,39 @@
+/** Atomic commit: 2PC, 3PC, Paxos Commit and XA. */
+import type { Family } from '../shared/family.ts'
+import { commitRecovery } from './commitRecovery.ts'
+import { flawedRecovery } from './commitRecoveryFlaws.ts'
+import { dualWrite } from './dualWrite.ts'
+import { inquiryCommit } from './inquiryCommit.ts'
+import { paxosCommit } from './paxosCommit.ts'
+import { flawedPaxosCommit } from './paxosCommitFlaws.ts'
+import { standbyCommit } from './standbyCommit.ts'
+import { tCommit } from './tCommit.ts'
+import { threePhaseCommit } from './threePhaseCommit.ts'
+import { flawedThreePhaseCommit } from './threePhaseCommitFlaws.ts'
+import { twoPhaseCommit } from './twoPhaseCommit.ts'
+import { flawedTwoPhaseCommit } from './twoPhaseCommitFlaws.ts'
+import { twoPhaseLamport } from './twoPhaseLamport.ts'
+import { xa } from './xa.ts'
+import { flawedXa } from './xaFlaws.ts'
+
+export const commitFamily: Family = {
+  protocols: [
+    dualWrite,
+    twoPhaseCommit,
+    commitRecovery,
+    standbyCommit,
+    paxosCommit,
+    tCommit,
+    twoPhaseLamport,
+    threePhaseCommit,
+    inquiryCommit,
+    xa,
+  ],
+  flaws: [
+    ...flawedTwoPhaseCommit,
+    ...flawedRecovery,
+    ...flawedPaxosCommit,
+    ...flawedThreePhaseCommit,
+    ...flawedXa,
+  ],
+}

@@ -1,0 +1,15 @@
+/** Gossip and failure detection. */
+import type { Family } from '../shared/family.ts'
+import { epidemic } from './epidemic.ts'
+import { flawedFailureDetection } from './failureDetectionFlaws.ts'
+import { gossip } from './gossip.ts'
+import { flawedGossip } from './gossipFlaws.ts'
+import { heartbeats } from './heartbeats.ts'
+import { rumor } from './rumor.ts'
+import { swim } from './swim.ts'
+import { swimCrowd } from './swimCrowd.ts'
+
+export const gossipFamily: Family = {
+  protocols: [gossip, rumor, epidemic, heartbeats, swim, swimCrowd],
+  flaws: [...flawedGossip, ...flawedFailureDetection],
+}

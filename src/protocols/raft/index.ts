@@ -1,0 +1,41 @@
+/** Raft, from leader election to a complete key-value service. */
+import type { Family } from '../shared/family.ts'
+import { raftAtScale } from './raftAtScale.ts'
+import { flawedAtScale } from './raftAtScaleFlaws.ts'
+import { raftComplete } from './raftComplete.ts'
+import { flawedComplete } from './raftCompleteFlaws.ts'
+import { raftElection } from './raftElection.ts'
+import { raftElectionWatched } from './raftElectionWatched.ts'
+import { flawedRaft } from './raftFlaws.ts'
+import { raftForwarding } from './raftForwarding.ts'
+import { flawedForwarding } from './raftForwardingFlaws.ts'
+import { raftGroups } from './raftGroups.ts'
+import { raftKeyValue } from './raftKeyValue.ts'
+import { raftLog } from './raftLog.ts'
+import { raftMembers } from './raftMembers.ts'
+import { flawedMembers } from './raftMembersFlaws.ts'
+import { raftReads } from './raftReads.ts'
+import { flawedReads } from './raftReadsFlaws.ts'
+
+export const raftFamily: Family = {
+  protocols: [
+    raftElection,
+    raftElectionWatched,
+    raftLog,
+    raftKeyValue,
+    raftForwarding,
+    raftReads,
+    raftAtScale,
+    raftGroups,
+    raftMembers,
+    raftComplete,
+  ],
+  flaws: [
+    ...flawedRaft,
+    ...flawedForwarding,
+    ...flawedReads,
+    ...flawedAtScale,
+    ...flawedMembers,
+    ...flawedComplete,
+  ],
+}

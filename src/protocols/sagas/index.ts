@@ -1,0 +1,15 @@
+/** Transactions across services: the outbox, TCC and sagas. */
+import type { Family } from '../shared/family.ts'
+import { halfMessage } from './halfMessage.ts'
+import { flawedMessaging } from './messagingFlaws.ts'
+import { outbox } from './outbox.ts'
+import { saga } from './saga.ts'
+import { sagaChoreography } from './sagaChoreography.ts'
+import { flawedSaga } from './sagaFlaws.ts'
+import { tcc } from './tcc.ts'
+import { flawedTcc } from './tccFlaws.ts'
+
+export const sagasFamily: Family = {
+  protocols: [outbox, halfMessage, tcc, saga, sagaChoreography],
+  flaws: [...flawedMessaging, ...flawedTcc, ...flawedSaga],
+}

@@ -1,0 +1,11 @@
+/** Partitioning data: hot rows, consistent hashing and hash slots. */
+import type { Family } from '../shared/family.ts'
+import { flawedHashing } from './hashingFlaws.ts'
+import { hashSlots } from './hashSlots.ts'
+import { hotRow } from './hotRow.ts'
+import { keyPlacement } from './keyPlacement.ts'
+
+export const shardingFamily: Family = {
+  protocols: [hotRow, keyPlacement, hashSlots],
+  flaws: [...flawedHashing],
+}

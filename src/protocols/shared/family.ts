@@ -1,0 +1,8 @@
+/** Family: the contents of one folder of `src/protocols`. */
+import type { Protocol, RuleOverride } from '../../world/model.ts'
+
+export interface Family {
+  readonly protocols: readonly Protocol[]
+  /** The faulty variants of these protocols' rules. */
+  readonly flaws: readonly RuleOverride[]
+}
