@@ -1,4 +1,7 @@
-/** Prints how many tests passed, failed and were skipped in several runs of Vitest. A test that ran in two of them counts once. */
+/**
+ * Totals the results of several Vitest runs. Each test counts once, and as skipped only if no run executed
+ * it.
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import process from 'node:process'
 
@@ -17,10 +20,10 @@ for (const report of process.argv.slice(2)) {
   const seen = new Map()
   const { testResults } = JSON.parse(readFileSync(report, 'utf8'))
   for (const { name: file, status, assertionResults: tests } of testResults) {
-    // A file that cannot be loaded has no tests to count: it counts as one that failed.
+    // A file that fails to load has no tests, so it counts as one failure.
     if (status === 'failed' && tests.length === 0) add(file, 'failed')
     for (const test of tests) {
-      // Two tests of a file may have the same name.
+      // Two tests in a file may have the same name.
       const name = `${file} ${test.fullName}`
       seen.set(name, (seen.get(name) ?? 0) + 1)
       add(
@@ -32,7 +35,7 @@ for (const report of process.argv.slice(2)) {
 }
 
 /**
- * A test that failed once has failed, and one that passed once was not skipped.
+ * Records a result. A failure overrides a pass, and a pass overrides a skip.
  * @param {string} test
  * @param {Status} status
  */

@@ -2,6 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { readForeign } from '../../src/history/foreign/foreign.ts'
 import { linearizable } from '../../src/history/linearizable.ts'
 import { keyValue } from '../../src/history/models.ts'
 import { type HistoryEvent, historyOfEvents } from '../../src/history/read.ts'
@@ -12,6 +13,15 @@ import { randomTransactions } from '../history/transactions/randomTransactions.t
 import { type Figures, heldBytes, peakBytes, timed } from './measure.ts'
 
 export const historyRows: { readonly [name: string]: () => Figures } = {
+  'read 60,000 EDN events on one line': () => {
+    const events = ['{:type :invoke, :process 1, :f :read}', '{:type :ok, :process 1, :f :read}']
+    const seconds = (separator: string): number => {
+      const text = `[${(events.join(separator) + separator).repeat(30_000)}]`
+      return timed(() => readForeign(text)).seconds
+    }
+    seconds('\n')
+    return { seconds: seconds(' '), 'one event per line, seconds': seconds('\n') }
+  },
   'serializable, 100,000 appends and reads in 25,000 transactions': () => {
     const history = randomTransactions(
       {

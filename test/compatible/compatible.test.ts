@@ -30,7 +30,6 @@ import { packageRoot } from '../../src/packageRoot.ts'
 import { Terminal } from '../e2e/terminal.ts'
 import { filesUnder, readText } from '../house/source.ts'
 import { typeCheck } from '../library/typeCheck.ts'
-import { testInWhole } from '../sample.ts'
 
 const HERE = 'test/compatible'
 const home = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-compatible-')))
@@ -70,25 +69,17 @@ test('a lesson is read, its cells print what they say, and its claim is proven',
   expect(notebook.cells.map(({ unproven }) => unproven)).toEqual(notebook.cells.map(() => []))
 })
 
-testInWhole(
-  'an exercise is audited: its checks, its scenario, and its answers in files of their own',
-  {
-    timeout: 300_000,
-  },
-  () => {
-    const { exit, out } = run('cli/splitbrain.cjs', 'audit', 'tickets', '--json')
-    const [exercise] = (JSON.parse(out) as { exercises: { wrong: { expected: string; actual: string }[] }[] })
-      .exercises
-    expect(exercise).toMatchObject({ ok: true, start: 'failed', solution: 'passed' })
-    expect(exercise!.wrong.map(({ expected, actual }) => expected === actual)).toEqual([
-      true,
-      true,
-      true,
-      true,
-    ])
-    expect(exit).toBe(0)
-  },
-)
+test('an exercise is audited: its checks, its scenario, and its answers in files of their own', {
+  tags: 'full',
+  timeout: 300_000,
+}, () => {
+  const { exit, out } = run('cli/splitbrain.cjs', 'audit', 'tickets', '--json')
+  const [exercise] = (JSON.parse(out) as { exercises: { wrong: { expected: string; actual: string }[] }[] })
+    .exercises
+  expect(exercise).toMatchObject({ ok: true, start: 'failed', solution: 'passed' })
+  expect(exercise!.wrong.map(({ expected, actual }) => expected === actual)).toEqual([true, true, true, true])
+  expect(exit).toBe(0)
+})
 
 test('a protocol that fills in every field is searched, run and told as before', () => {
   const { exit, out } = run('protocol/results.ts')

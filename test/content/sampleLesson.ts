@@ -1,4 +1,4 @@
-/** sampleLesson: the part of a lesson that `npm test` runs if nobody has edited the lesson. */
+/** sampleLesson: the part of a lesson that `npm test` runs. */
 import { type Cell, cellsOf, chainTo, type Lesson } from '../../src/lesson/lesson.ts'
 
 /** The commands that take long. */

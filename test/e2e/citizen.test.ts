@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, expect, test, vi } from 'vitest'
-import { testInWhole, testSome } from '../sample.ts'
 import { KEYS, PROGRAM, Terminal } from './terminal.ts'
 
 const NODE = process.execPath
@@ -27,7 +26,7 @@ function isCursorShown({ written }: Pick<Terminal, 'written'>): boolean {
   return written.lastIndexOf('\u001b[?25h') >= written.lastIndexOf('\u001b[?25l')
 }
 
-testSome(1).each([
+test.each([
   ['the prompt', `${COMMAND} repl two-phase-commit`, 'two-phase-commit: tm rm1 rm2', 'quit'],
   ['the course map', COMMAND, '? keys', 'q'],
   ['the course map under npm', 'npm start', '? keys', 'q'],
@@ -74,7 +73,7 @@ test('a screen that crashes gives the terminal back, says so, and the exit code 
   )
 })
 
-testSome(1).each([
+test.each([
   ['the course map', ''],
   ['a lesson', 'learn first-faults'],
   ['the prompt', 'repl two-phase-commit'],
@@ -97,7 +96,7 @@ testSome(1).each([
   },
 )
 
-testInWhole('a pipe that closes early ends the program without a word', async () => {
+test('a pipe that closes early ends the program without a word', async () => {
   const program = spawn(NODE, [PROGRAM, 'learn', '09', '--plain'], { stdio: ['ignore', 'pipe', 'pipe'] })
   let said = ''
   program.stderr.on('data', (text) => {

@@ -2,8 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, expect, test } from 'vitest'
-import { describeSome, testInWhole } from '../sample.ts'
+import { afterEach, describe, expect, test } from 'vitest'
 import { KEYS, type Start, Terminal } from './terminal.ts'
 
 let terminal: Terminal | null = null
@@ -18,7 +17,7 @@ afterEach(() => {
   terminal = null
 })
 
-describeSome(1).each([
+describe.each([
   [80, 24],
   [120, 40],
 ])('in %i columns and %i rows', (columns, rows) => {
@@ -67,7 +66,7 @@ test('a screen that nothing happens on writes nothing, and is never cleared', as
   expect(t.written.slice(before)).not.toContain('\u001b[2J')
 })
 
-testInWhole('a change of one line costs few bytes', async () => {
+test('a change of one line costs few bytes', async () => {
   const t = open({ words: ['learn', '09'] })
   await t.sees('? keys')
   await t.toFirstRun()
@@ -97,7 +96,7 @@ test('a prediction, a prompt with a mistake, and its completion', async () => {
   await t.sees('? keys')
 })
 
-testInWhole('y puts the cell on the clipboard of the terminal, and draws only what it says', async () => {
+test('y puts the cell on the clipboard of the terminal, and draws only what it says', async () => {
   const t = open({ words: ['learn', '09'] })
   t.type('ny')
   await t.sees('Copied this cell')
@@ -157,7 +156,7 @@ test('what is typed while the course starts is not written into its first line',
   expect(t.text()).not.toContain('##')
 })
 
-testInWhole('NO_COLOR leaves weight, and what is reversed', async () => {
+test('NO_COLOR leaves weight, and what is reversed', async () => {
   const t = open({ env: { NO_COLOR: '1', FORCE_COLOR: '' } })
   await t.sees('? keys')
   expect(t.written).not.toMatch(/\u001b\[(?:\d+;)*(?:3|4|9|10)\d(?:;\d+)*m/)

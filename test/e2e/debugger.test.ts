@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { LOST_COORDINATOR, sessionAfter } from '../cli/lostCoordinator.ts'
-import { testSome } from '../sample.ts'
 import { KEYS, Terminal } from './terminal.ts'
 
 let terminal: Terminal | null = null
@@ -13,7 +12,7 @@ afterEach(() => {
   terminal = null
 })
 
-testSome(1).each([
+test.each([
   [80, 24],
   [120, 40],
   [40, 20],

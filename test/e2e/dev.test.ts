@@ -1,7 +1,6 @@
 /** `npm run dev`: the course from its source, with a kernel thread and fuzz workers, and a check in a fork. */
 import { afterEach, expect, test } from 'vitest'
 import { packageRoot } from '../../src/packageRoot.ts'
-import { testInWhole } from '../sample.ts'
 import { KEYS, Terminal } from './terminal.ts'
 
 const DEV = ['npm', '--prefix', packageRoot(), 'run', '-s', 'dev', '--'] as const
@@ -9,7 +8,7 @@ let terminal: Terminal | null = null
 
 afterEach(() => terminal?.close())
 
-testInWhole('from the map to the prompt of a lesson, where fuzz runs', { timeout: 200_000 }, async () => {
+test('from the map to the prompt of a lesson, where fuzz runs', { timeout: 200_000 }, async () => {
   terminal = new Terminal({ columns: 100, rows: 30, run: DEV })
   const t = terminal
   await t.sees('see the whole course', 60_000)

@@ -1,4 +1,4 @@
-/** Golden screens: what a learner sees, as the pictures that the docs show. `npm test -- --update` draws them anew. */
+/** Golden screens: what a learner sees, as the pictures that the docs show. `npm run test:all -- golden --update` draws them anew. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

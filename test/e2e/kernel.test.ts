@@ -1,6 +1,5 @@
 /** A search of millions of worlds in a real terminal: the screen lives on, Esc stops it, Ctrl-C leaves nothing behind. */
-import { afterEach, expect, test } from 'vitest'
-import { describeSome } from '../sample.ts'
+import { afterEach, describe, expect, test } from 'vitest'
 import { KEYS, type Start, Terminal } from './terminal.ts'
 
 const HEAVY = 'explore LogMatching crashes=2 drops=2 timeouts=6 worlds=50000000'
@@ -26,7 +25,7 @@ async function searching(start: Partial<Start> = {}): Promise<Terminal> {
   return t
 }
 
-describeSome(1).each([
+describe.each([
   [80, 24],
   [120, 40],
 ])('in %i columns and %i rows', (columns, rows) => {

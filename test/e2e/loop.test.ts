@@ -10,7 +10,6 @@ import { loadExercise } from '../../src/exercise/loadExercise.ts'
 import { packageRoot } from '../../src/packageRoot.ts'
 import { AnswerFolder } from '../exercise/answers.ts'
 import { commandOf, descendants } from '../exercise/processes.ts'
-import { testInWhole } from '../sample.ts'
 
 // Each step waits for output or for the end of a process. This limit only ends a test that hangs.
 vi.setConfig({ testTimeout: 300_000 })
@@ -90,7 +89,7 @@ test("a scenario of one's own is played with the checks, and debug walks it", ()
   rmSync(own)
 })
 
-testInWhole('--all: a line for every answer, the first failure at the end', () => {
+test('--all: a line for every answer, the first failure at the end', () => {
   copyFileSync(join(HIDDEN, 'solution.ts'), answer)
   appendFileSync(join(workspace, 'answers', 'outbox', 'start.ts'), '\n// begun\n')
   const own = join(workspace, 'answers', 'two-phase-commit', 'mine.scenario')

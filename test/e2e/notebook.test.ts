@@ -13,7 +13,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { testSome } from '../sample.ts'
 import { KEYS, type Start, Terminal } from './terminal.ts'
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url))
@@ -79,7 +78,7 @@ async function visit(start: Partial<Start> = {}): Promise<Terminal> {
   return t
 }
 
-testSome(1).each([
+test.each([
   [80, 24],
   [120, 40],
   [40, 20],

@@ -6,7 +6,6 @@ import { basename, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { packageRoot } from '../../src/packageRoot.ts'
 import { filesUnder } from '../house/source.ts'
-import { describeInWhole, isWhole } from '../sample.ts'
 
 // Each step waits for npm to end. This limit only ends a test that hangs.
 vi.setConfig({ testTimeout: 300_000 })
@@ -20,7 +19,7 @@ beforeAll(() => {
   const [pack] = JSON.parse(npm(packageRoot(), words)) as [{ filename: string; files: { path: string }[] }]
   tarball = join(folder, pack.filename)
   packed = pack.files.map((file) => file.path)
-  if (isWhole) npm(folder, ['install', '--prefer-offline', '--no-audit', '--no-fund', tarball])
+  npm(folder, ['install', '--prefer-offline', '--no-audit', '--no-fund', tarball])
 }, 300_000)
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -49,7 +48,7 @@ describe('the tarball', () => {
   })
 })
 
-describeInWhole('installed in an empty folder', () => {
+describe('installed in an empty folder', () => {
   test('npx splitbrain --version', () => {
     expect(splitbrain('--version')).toMatchObject({ status: 0, stderr: '', stdout: '0.1.0\n' })
   })
@@ -65,7 +64,7 @@ describeInWhole('installed in an empty folder', () => {
 })
 
 // Without lessons and exercises, as on a branch of the house alone, there is nothing to use.
-describeInWhole('used there', () => {
+describe('used there', () => {
   test('the lessons are all there', () => {
     const { lessons } = json('lessons', '--json') as { lessons: { number: string; id: string }[] }
     expect(lessons.map(({ number, id }) => `lessons/${number}-${id}.md`)).toEqual(
@@ -106,7 +105,7 @@ describeInWhole('used there', () => {
   })
 })
 
-describeInWhole('as a library', () => {
+describe('as a library', () => {
   const project = join(packageRoot(), 'test', 'library', 'project')
   const lock = readFileSync(join(project, 'lock.ts'), 'utf8')
   const vitest = () => {

@@ -8,7 +8,6 @@ import { gzipSync } from 'node:zlib'
 import { afterAll, describe, expect, test } from 'vitest'
 import { textWidth } from '../../src/draw/wrap.ts'
 import { storyOf, tokenOf } from '../../src/run/story/token.ts'
-import { testInWhole } from '../sample.ts'
 
 const PROGRAM = fileURLToPath(new URL('../../cli/splitbrain.cjs', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-'))
@@ -174,18 +173,15 @@ test('a protocol that does not exist is told once, with the one that was meant',
   })
 })
 
-testInWhole(
-  'a mistake in what is piped into the repl shows in the exit code, and the next line runs all the same',
-  () => {
-    const { code, out, err } = splitbrain(['repl', 'two-phase-commit'], 'crahs tm\nshow wire\n')
-    expect(code).toBe(2)
-    expect(err).toContain('no command is called "crahs"')
-    expect(out).not.toBe('')
-    expect(splitbrain(['repl', 'two-phase-commit'], 'crash tm\n').code).toBe(0)
-  },
-)
+test('a mistake in what is piped into the repl shows in the exit code, and the next line runs all the same', () => {
+  const { code, out, err } = splitbrain(['repl', 'two-phase-commit'], 'crahs tm\nshow wire\n')
+  expect(code).toBe(2)
+  expect(err).toContain('no command is called "crahs"')
+  expect(out).not.toBe('')
+  expect(splitbrain(['repl', 'two-phase-commit'], 'crash tm\n').code).toBe(0)
+})
 
-testInWhole('simulate: the same seed is the same run, and what it breaks is told by the exit code', () => {
+test('simulate: the same seed is the same run, and what it breaks is told by the exit code', () => {
   const words = ['simulate', 'two-phase-commit', '--seed', '3', '--loss', '0.3', '--crashes', '1']
   const first = splitbrain(words)
   expect([first.code, first.err]).toEqual([0, ''])
@@ -209,42 +205,39 @@ test('explore: where no client asks for anything, the advice to add a request is
   expect([worldsOf(alone), worldsOf(asked) > 100]).toEqual([1, true])
 })
 
-testInWhole(
-  'a failure that explore found is exported, and replayed from the file; a changed or damaged one is told apart',
-  () => {
-    const words = ['dual-write', 'AC1', '--drops', '1', '--after', 'request client orders place tx=t1']
-    const found = splitbrain(['explore', ...words, '--json'])
-    expect(found.code).toBe(1)
-    const { view, verdicts } = JSON.parse(found.out)
-    expect(splitbrain(['explore', ...words]).out).toMatch(`\nnpx splitbrain debug ${view.token}\n`)
-    expect(verdicts[0]).toMatchObject({ property: 'AC1', kind: 'broken' })
-    const { code, out: text } = splitbrain(['story', 'export', view.token])
-    expect(code).toBe(0)
-    const told = splitbrain(['replay', file('told.story', text)])
-    expect(told.code).toBe(0)
-    expect(told.out).toContain('AC1 is broken: ')
-    expect(told.out).not.toContain('has changed')
-    const story = JSON.parse(text)
-    story.worlds[1] = '0'.repeat(12)
-    const changed = file('changed.story', JSON.stringify(story))
-    expect(splitbrain(['replay', changed]).out).toContain('The first difference is at step 1')
-    expect(splitbrain(['replay', changed, '--exact']).code).toBe(3)
-    expect(splitbrain(['replay', view.token]).out).not.toContain('has changed')
-    const elsewhere = tokenOf({ ...storyOf(view.token), met: '00000000' })
-    expect(splitbrain(['replay', elsewhere])).toMatchObject({
-      code: 0,
-      out: expect.stringContaining('dual-write has changed since this story was recorded'),
-    })
-    expect(splitbrain(['replay', view.token, '--exact']).code).toBe(0)
-    expect(splitbrain(['replay', elsewhere, '--exact'])).toMatchObject({
-      code: 2,
-      err: expect.stringContaining('The same choices now lead to another state'),
-    })
-    expect(splitbrain(['replay', file('half.story', text.slice(0, 40))]).code).toBe(3)
-    expect(splitbrain(['replay', 'sb1.xyz']).code).toBe(2)
-    expect(splitbrain(['replay', 'no-such.story']).code).toBe(2)
-  },
-)
+test('a failure that explore found is exported, and replayed from the file; a changed or damaged one is told apart', () => {
+  const words = ['dual-write', 'AC1', '--drops', '1', '--after', 'request client orders place tx=t1']
+  const found = splitbrain(['explore', ...words, '--json'])
+  expect(found.code).toBe(1)
+  const { view, verdicts } = JSON.parse(found.out)
+  expect(splitbrain(['explore', ...words]).out).toMatch(`\nnpx splitbrain debug ${view.token}\n`)
+  expect(verdicts[0]).toMatchObject({ property: 'AC1', kind: 'broken' })
+  const { code, out: text } = splitbrain(['story', 'export', view.token])
+  expect(code).toBe(0)
+  const told = splitbrain(['replay', file('told.story', text)])
+  expect(told.code).toBe(0)
+  expect(told.out).toContain('AC1 is broken: ')
+  expect(told.out).not.toContain('has changed')
+  const story = JSON.parse(text)
+  story.worlds[1] = '0'.repeat(12)
+  const changed = file('changed.story', JSON.stringify(story))
+  expect(splitbrain(['replay', changed]).out).toContain('The first difference is at step 1')
+  expect(splitbrain(['replay', changed, '--exact']).code).toBe(3)
+  expect(splitbrain(['replay', view.token]).out).not.toContain('has changed')
+  const elsewhere = tokenOf({ ...storyOf(view.token), met: '00000000' })
+  expect(splitbrain(['replay', elsewhere])).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('dual-write has changed since this story was recorded'),
+  })
+  expect(splitbrain(['replay', view.token, '--exact']).code).toBe(0)
+  expect(splitbrain(['replay', elsewhere, '--exact'])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('The same choices now lead to another state'),
+  })
+  expect(splitbrain(['replay', file('half.story', text.slice(0, 40))]).code).toBe(3)
+  expect(splitbrain(['replay', 'sb1.xyz']).code).toBe(2)
+  expect(splitbrain(['replay', 'no-such.story']).code).toBe(2)
+})
 
 describe('judge', () => {
   const op = (type: string, process: number, f: string, value: string) =>

@@ -3,7 +3,6 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
-import { testInWhole } from '../sample.ts'
 import { KEYS, Terminal } from './terminal.ts'
 
 let terminal: Terminal | null = null
@@ -67,7 +66,7 @@ test('with --plain it is a line at a time, and a name that is no protocol is tol
   expect(await terminal.ended()).toBe(0)
 })
 
-testInWhole('a prompt without the screen knows what was typed before, on whichever of the two', async () => {
+test('a prompt without the screen knows what was typed before, on whichever of the two', async () => {
   const state = mkdtempSync(join(tmpdir(), 'splitbrain-'))
   const size = { columns: 80, rows: 24, env: { XDG_STATE_HOME: state } }
   try {

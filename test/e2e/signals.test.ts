@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { testInWhole, testSome } from '../sample.ts'
 
 const PROGRAM = fileURLToPath(new URL('../../cli/splitbrain.cjs', import.meta.url))
 const HEAVY = 'explore LogMatching crashes=2 drops=2 timeouts=6 worlds=50000000'
@@ -24,7 +23,7 @@ function runs(pid: number): boolean {
   }
 }
 
-testSome(1).each([
+test.each([
   ['SIGINT', 130],
   ['SIGTERM', 143],
   ['SIGHUP', 129],
@@ -58,7 +57,7 @@ testSome(1).each([
 const FUZZ = ['fuzz', 'raft-log', 'LogMatching', '--seeds', '9999999']
 
 describe('a search that is asked for by a command tells how far it was', { timeout: 60_000 }, () => {
-  testSome(1).each([
+  test.each([
     ['SIGINT', 130, FUZZ, /^LogMatching {2}gave up: stopped after [\d,]+ runs?$/],
     ['SIGTERM', 143, [...FUZZ, '--workers', '3'], /^LogMatching {2}gave up: stopped after [\d,]+ runs?$/],
     [
@@ -82,25 +81,21 @@ describe('a search that is asked for by a command tells how far it was', { timeo
     expect(JSON.parse(out)).toMatchObject({ verdicts: [{ property: 'LogMatching', kind: 'gaveUp' }] })
   })
 
-  testInWhole('before the search has begun there is nothing to tell, and nothing else begins', async () => {
+  test('before the search has begun there is nothing to tell, and nothing else begins', async () => {
     const after = Array.from({ length: 60 }, () => 'run 20s').join('; ')
     const { out, exit } = await signalled([...FUZZ, '--after', after], 'SIGINT')
     expect([out, exit]).toEqual(['', 130])
   })
 })
 
-testInWhole(
-  'Ctrl-C ends a scenario file at once, although its thread is busy',
-  { timeout: 60_000 },
-  async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'splitbrain-signals-'))
-    const file = join(folder, 'heavy.scenario')
-    writeFileSync(file, `cluster raft-log n1 n2 n3\n${HEAVY}\n`)
-    // A process that a signal has ended has no exit code; a shell shows 130.
-    expect(await signalled(['run', file], 'SIGINT')).toEqual({ exit: null, out: '' })
-    rmSync(folder, { recursive: true })
-  },
-)
+test('Ctrl-C ends a scenario file at once, although its thread is busy', { timeout: 60_000 }, async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-signals-'))
+  const file = join(folder, 'heavy.scenario')
+  writeFileSync(file, `cluster raft-log n1 n2 n3\n${HEAVY}\n`)
+  // A process that a signal has ended has no exit code; a shell shows 130.
+  expect(await signalled(['run', file], 'SIGINT')).toEqual({ exit: null, out: '' })
+  rmSync(folder, { recursive: true })
+})
 
 /** How long a process has computed: `00:00:02`, or `0:02.31`. */
 function cpuSeconds(pid: number): number {

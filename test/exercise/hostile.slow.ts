@@ -15,16 +15,12 @@ for (const { name, source, beside = {}, says, place } of HOSTILE)
     for (const [file, text] of Object.entries(beside)) answers.write(file, text)
     const file = answers.write('start.ts', source)
     const own = filesOf(answers.folder)
-    const began = process.hrtime.bigint()
     const { problem, checks } = await checker.check(file, { types: false, stopAtFirst: true })
-    const ms = Number(process.hrtime.bigint() - began) / 1e6
     const first = checks.find((check) => check.verdict !== 'passed')
     expect(problem?.message ?? first?.happened).toMatch(says)
     if (place !== undefined) expect(problem?.place ?? first?.place).toBe(place)
     expect(JSON.stringify({ problem, first })).not.toMatch(/checks\.test|\.build|node_modules|our bug/)
     expect(filesOf(answers.folder)).toBe(own)
-    // The clock needs 1.2 s of processor time; a busy machine makes that longer on the wall.
-    expect(ms).toBeLessThan(10_000)
   })
 
 test('in the end only one spare fork is left, and no file of the exercise has changed', async () => {

@@ -5,7 +5,6 @@ import process from 'node:process'
 import { setTimeout as pause } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { packageRoot } from '../../src/packageRoot.ts'
-import { sampleCases, testInWhole, testSampled, testSome } from '../sample.ts'
 import { AnswerFolder, answerThat, CheckedAnswers, firstFailure } from './answers.ts'
 import { commandOf, descendants } from './processes.ts'
 
@@ -25,7 +24,7 @@ test('a loop that never ends names the check and the handler, and the rest is sk
   expect(after.every((one) => one.verdict === 'skipped')).toBe(true)
 })
 
-testInWhole('a loop outside any handler has a message of its own', async () => {
+test('a loop outside any handler has a message of its own', { tags: 'full' }, async () => {
   const report = await answers.check(answerThat('', 'while (true);'))
   expect(firstFailure(report).happened).toMatch(
     /^the code outside any handler was stopped: it had not returned/,
@@ -51,7 +50,7 @@ test('a throw is reported with its line, and the other checks still run', async 
   expect(report.checks.some((one) => one.verdict === 'skipped')).toBe(false)
 })
 
-testInWhole('process.exit is not available', async () => {
+test('process.exit is not available', { tags: 'full' }, async () => {
   const report = await answers.check(
     answerThat('process.exit(0)', 'declare const process: { exit(code: number): never }'),
   )
@@ -71,7 +70,7 @@ test('memory that grows without end is stopped', async () => {
   expect(firstFailure(report).happened).toMatch(/used up its memory/)
 })
 
-testInWhole('a million lines of output are capped', async () => {
+test('a million lines of output are capped', { tags: 'full' }, async () => {
   const report = await answers.check(
     answerThat(
       "for (let i = 0; i < 1e6; i++) console.log('line', i)",
@@ -88,14 +87,14 @@ testInWhole('a million lines of output are capped', async () => {
   expect(flooded.log[0]).toBe('line 0')
 })
 
-testSampled('time, chance and waiting are not available', async () => {
+test('time, chance and waiting are not available', { tags: 'full' }, async () => {
   const cases = [
     ['Date.now()', 'Date is not available here: read the time with ctx.now()'],
     ['Math.random()', 'Math.random is not available here: choose at random with ctx.pick(list)'],
     ['setTimeout(() => {}, 1)', 'setTimeout is not available here: arm a timer'],
     ["Function('return 1')()", 'Function is not available here'],
   ] as const
-  for (const [use, advice] of sampleCases(cases, 2)) {
+  for (const [use, advice] of cases) {
     const report = await answers.check(
       answerThat(use, 'declare const setTimeout: (f: () => void, ms: number) => void'),
     )
@@ -106,25 +105,26 @@ testSampled('time, chance and waiting are not available', async () => {
 /** No assignment in this code names the object that it changes. */
 const INCREMENT = 'const ZERO = 0; function increment(box: { n: number }) { return box.n++ }'
 
-testInWhole.each([
+test.each([
   ['a variable', 'let calls = 0; const next = () => calls++'],
   ['an object', `${INCREMENT}; const calls = { n: ZERO }; const next = () => increment(calls)`],
   [
     'a closure',
     `${INCREMENT}; function counter() { const calls = { n: ZERO }; return () => increment(calls) }; const next = counter()`,
   ],
-])('state outside the node is detected in %s', async (_where, top) => {
+])('state outside the node is detected in %s', { tags: 'full' }, async (_where, top) => {
   const report = await answers.check(
     answerThat("ctx.send(from, { type: 'vote', tx: body.tx, yes: next() % 2 === 0 })", top),
   )
   expect(firstFailure(report).happened).toContain('is not deterministic')
 })
 
-testSome(1).each([
+test.each([
   { hang: 'for (;;);', place: 'start.ts:5:21', happened: /1,000,000 turns of loops and calls/ },
   { hang: 'let n = 7n; for (;;) n = n ** 9n', place: 'start.ts:5:9', happened: /by the clock/ },
 ])(
   'after a hang in the fifth check ($hang) the four before are reported, the rest is skipped',
+  { tags: 'full' },
   async ({ hang, place, happened }) => {
     const source = answerThat('').replace('on: { begin', `on: { inquire() { ${hang} }, begin`)
     const { checks } = await answers.check(source.replace("{ type: 'begin'; tx: string }>", 'never>'))
@@ -171,7 +171,7 @@ test('an answer that does not compile gives a problem with its place, and no che
   expect(report.checks.every((one) => one.verdict === 'skipped')).toBe(true)
 })
 
-testInWhole('a link does not lead out of the answer’s folder', async () => {
+test('a link does not lead out of the answer’s folder', { tags: 'full' }, async () => {
   const elsewhere = new AnswerFolder()
   writeFileSync(`${elsewhere.folder}/secret.ts`, 'export const secret = 1\n')
   symlinkSync(`${elsewhere.folder}/secret.ts`, `${answers.folder}/linked.ts`)
@@ -180,7 +180,7 @@ testInWhole('a link does not lead out of the answer’s folder', async () => {
   expect(problem?.message).toBe('"./linked.ts" lies outside the folder of the code')
 })
 
-testInWhole('for a folder the message says which file to give', async () => {
+test('for a folder the message says which file to give', { tags: 'full' }, async () => {
   const { problem } = await answers.checker.check(answers.folder, { types: false })
   expect(problem).toMatchObject({ message: `${answers.folder} is a folder`, place: null })
   expect(problem?.next).toContain('start.ts')
@@ -202,12 +202,12 @@ test('async, node modules and other folders are refused with a reason', async ()
   }
 })
 
-testInWhole('a reply without its request says what is missing', async () => {
+test('a reply without its request says what is missing', { tags: 'full' }, async () => {
   const report = await answers.check(answerThat("ctx.reply(undefined as never, { type: 'vote' })"))
   expect(firstFailure(report).happened).toMatch(/^on\.prepare threw: ctx\.reply needs the request to answer/)
 })
 
-testInWhole('the message for a missing export says what to write', async () => {
+test('the message for a missing export says what to write', { tags: 'full' }, async () => {
   const report = await answers.check(
     "import { defineNode } from 'splitbrain'\nexport const coordinator = defineNode<{}, never>({ start: () => ({}), on: {} })\n",
   )
@@ -216,7 +216,7 @@ testInWhole('the message for a missing export says what to write', async () => {
   )
 })
 
-testInWhole('a missing file gives a problem with a next step', async () => {
+test('a missing file gives a problem with a next step', { tags: 'full' }, async () => {
   const report = await answers.checker.check(`${answers.folder}/nowhere.ts`)
   expect(report.problem?.message).toBe(`there is no file ${answers.folder}/nowhere.ts`)
   expect(report.problem?.next).toContain('reset the exercise')

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest'
 import { alternatives, protocols } from '../../src/protocols/index.ts'
 import type { RuleOverride } from '../../src/world/model.ts'
 import { makeModel, variant } from '../../src/world/protocol.ts'
-import { testSome } from '../sample.ts'
 import { bugRows, type Row, rowOf } from './bugRows.ts'
 import { printTable } from './bugTable.ts'
 import { findBug, Reference } from './findBug.ts'
@@ -45,28 +44,29 @@ const FOUND: readonly (readonly [name: string, line: string])[] = [
 ]
 
 describe('a bug', () => {
-  testSome(2).each(FOUND)('%s is found', (name, line) => {
+  test.each(FOUND)('%s is found', { tags: 'full' }, (name, line) => {
     const [[first], missing] = tableOf(rowOf(readingOf(name)))
     expect([first!.slice(name.length).trim(), missing]).toEqual([line, 0])
   })
 })
 
 describe('the right rule in its place', () => {
-  testSome(2).each([
+  test.each([
     ['leases/mayWrite=at-once'],
     ['three-phase-commit/onSilence=by-phase'],
     ['signed-messages/mayBelieve=last'],
     ['paxos-lamport/mayAccept=higher'],
     ['vector-clocks/onHear=take-over'],
-  ])('%s is not found in any world', (name) => {
+  ])('%s is not found in any world', { tags: 'full' }, (name) => {
     const [lines, missing] = tableOf(rowOf(corrected(readingOf(name))))
     expect(lines[0]).toMatch(/NOT FOUND {2}\d+ worlds/)
     expect(lines.at(-1)).toBe(`NOT FOUND: ${name}`)
     expect(missing).toBe(1)
   })
 
-  testSome(1).each([['deposit/isNew=always'], ['two-phase-commit/inDoubt=abort']])(
+  test.each([['deposit/isNew=always'], ['two-phase-commit/inDoubt=abort']])(
     '%s is not found on any seed',
+    { tags: 'full' },
     (name) => {
       const [lines, missing] = tableOf(rowOf(corrected(readingOf(name))))
       expect(lines[0]).toMatch(/NOT FOUND {2}2000 seeds/)
@@ -84,8 +84,9 @@ describe('a reading that calls itself safe', () => {
     expect(missing).toBe(0)
   })
 
-  testSome(1).each([['deposit/isNew=always'], ['leases/mayWrite=at-once']])(
+  test.each([['deposit/isNew=always'], ['leases/mayWrite=at-once']])(
     'and is not, as %s, counts as missed',
+    { tags: 'full' },
     (name) => {
       const [lines, missing] = tableOf(rowOf(safe(name)))
       expect(lines[0]).toMatch(/said to be safe, and breaks/)

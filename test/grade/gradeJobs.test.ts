@@ -11,7 +11,6 @@ import { ResultCache } from '../../src/grade/resultCache.ts'
 import { DEFAULT_LIMITS } from '../../src/sandbox/limits.ts'
 import { AnswerFolder } from '../exercise/answers.ts'
 import { descendants } from '../exercise/processes.ts'
-import { testInWhole } from '../sample.ts'
 
 const exercises = loadExercises().filter(({ id }) => id === 'hash-ring')
 const solution = readFileSync(join(exercises[0]!.folder, 'hidden/solution.ts'), 'utf8')
@@ -78,7 +77,7 @@ test('two judges and kept results say the same', { timeout: 300_000 }, async () 
   expect((await graded('two', 1)).grades).toEqual(two.grades)
 })
 
-testInWhole('one judge says the same as two', { timeout: 300_000 }, async () => {
+test('one judge says the same as two', { tags: 'full', timeout: 300_000 }, async () => {
   const [two, one] = [await graded('both', 2), await graded('one', 1)]
   expect(one.grades).toEqual(two.grades)
   expect(filesIn('one')).toEqual(filesIn('both'))

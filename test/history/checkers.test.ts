@@ -1,5 +1,5 @@
 /** The checkers against every order of short random histories. */
-import { describe, expect } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { linearizable } from '../../src/history/linearizable.ts'
 import {
   casRegister,
@@ -11,11 +11,10 @@ import {
   type SequentialModel,
 } from '../../src/history/models.ts'
 import { sequential } from '../../src/history/sequential.ts'
-import { sampleOf, testSampled } from '../sample.ts'
 import { explainable, inProgram, inRealTime } from './oracle.ts'
 import { RECIPES, type Recipe, randomHistory } from './random.ts'
 
-const HISTORIES = sampleOf(1_000, 200)
+const HISTORIES = 1_000
 
 const MODELS = { register, casRegister, keyValue, queue, growSet, counter }
 
@@ -28,8 +27,9 @@ describe.each(Object.keys(RECIPES) as (keyof typeof RECIPES)[])('%s', (name) => 
   const recipe: Recipe = RECIPES[name]
   const model: SequentialModel = MODELS[name]()
 
-  testSampled.each(Object.keys(CHECKERS) as (keyof typeof CHECKERS)[])(
+  test.each(Object.keys(CHECKERS) as (keyof typeof CHECKERS)[])(
     '%s agrees with every order',
+    { tags: 'full' },
     (checker) => {
       const { check, order } = CHECKERS[checker]
       const counts = { held: 0, broken: 0, gaveUp: 0, infos: 0 }

@@ -12,12 +12,11 @@ import {
   writesFollowReads,
 } from '../../src/history/sessions.ts'
 import type { HistoryVerdict } from '../../src/history/verdict.ts'
-import { sampleOf, testSampled } from '../sample.ts'
 import { tell } from './tell.ts'
 
 const GUARANTEES = { readYourWrites, monotonicReads, monotonicWrites, writesFollowReads }
 type Name = keyof typeof GUARANTEES
-const HISTORIES = sampleOf(800, 200)
+const HISTORIES = 800
 const NAMES = Object.keys(GUARANTEES) as Name[]
 
 function brokenOnes(history: History, options?: SessionOptions): Name[] {
@@ -207,23 +206,29 @@ function randomHistory(seed: number): History {
 }
 
 describe.each(NAMES)('%s', (name) => {
-  testSampled.each(['sessions', 'realTime'] as const)('agrees with all pairs, versions: %s', (versions) => {
-    const counts = { held: 0, broken: 0, gaveUp: 0 }
-    for (let seed = 1; seed <= HISTORIES; seed++) {
-      const history = randomHistory(seed)
-      const verdict = GUARANTEES[name](history, { versions })
-      counts[verdict.kind]++
-      if (verdict.kind === 'gaveUp') continue
-      const expected = contradicts(history, name, versions === 'realTime') ? 'broken' : 'held'
-      expect(verdict.kind, `seed ${seed}: ${JSON.stringify(history, null, 1)} ${why(verdict)}`).toBe(expected)
-      if (verdict.kind === 'broken')
-        expect(
-          contradicts(verdict.witness, name, versions === 'realTime'),
-          `seed ${seed}: ${verdict.why}`,
-        ).toBe(true)
-    }
-    expect(counts.held).toBeGreaterThan(HISTORIES / 20)
-    expect(counts.broken).toBeGreaterThan(HISTORIES / 20)
-    expect(counts.gaveUp).toBeLessThan(HISTORIES / 5)
-  })
+  test.each(['sessions', 'realTime'] as const)(
+    'agrees with all pairs, versions: %s',
+    { tags: 'full' },
+    (versions) => {
+      const counts = { held: 0, broken: 0, gaveUp: 0 }
+      for (let seed = 1; seed <= HISTORIES; seed++) {
+        const history = randomHistory(seed)
+        const verdict = GUARANTEES[name](history, { versions })
+        counts[verdict.kind]++
+        if (verdict.kind === 'gaveUp') continue
+        const expected = contradicts(history, name, versions === 'realTime') ? 'broken' : 'held'
+        expect(verdict.kind, `seed ${seed}: ${JSON.stringify(history, null, 1)} ${why(verdict)}`).toBe(
+          expected,
+        )
+        if (verdict.kind === 'broken')
+          expect(
+            contradicts(verdict.witness, name, versions === 'realTime'),
+            `seed ${seed}: ${verdict.why}`,
+          ).toBe(true)
+      }
+      expect(counts.held).toBeGreaterThan(HISTORIES / 20)
+      expect(counts.broken).toBeGreaterThan(HISTORIES / 20)
+      expect(counts.gaveUp).toBeLessThan(HISTORIES / 5)
+    },
+  )
 })

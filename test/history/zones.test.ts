@@ -6,7 +6,6 @@ import { linearizable } from '../../src/history/linearizable.ts'
 import { casRegister, keyValue, queue } from '../../src/history/models.ts'
 import { relevant } from '../../src/history/relevant.ts'
 import { checkByZones } from '../../src/history/zones.ts'
-import { sampleOf, testSampled } from '../sample.ts'
 import { explainable, inRealTime } from './oracle.ts'
 import { RECIPES, randomHistory } from './random.ts'
 
@@ -34,10 +33,10 @@ function distinctWrites(seed: number): History {
   })
 }
 
-testSampled('say what trying every order says', () => {
+test('say what trying every order says', { tags: 'full' }, () => {
   const seen = { held: 0, broken: 0, cas: 0 }
   const model = casRegister()
-  const seeds = sampleOf(5000, 1000)
+  const seeds = 5000
   for (let seed = 1; seed <= seeds; seed++) {
     const history = distinctWrites(seed)
     const held = explainable(history, model, inRealTime)

@@ -5,7 +5,6 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { packageRoot } from '../../src/packageRoot.ts'
 import { codeFiles, readText } from '../house/source.ts'
-import { testSome } from '../sample.ts'
 import { typeCheck } from './typeCheck.ts'
 
 const inComments = codeFiles('src').flatMap((file) =>
@@ -60,7 +59,7 @@ test('all of them compile', () => {
 })
 
 describe('each prints what it says', () => {
-  testSome(4).each(examples)('$name', { timeout: 120_000 }, ({ name, text }) => {
+  test.each(examples)('$name', { tags: 'full', timeout: 120_000 }, ({ name, text }) => {
     const file = fileOf(name, text)
     const vitest = join(packageRoot(), 'node_modules', 'vitest', 'vitest.mjs')
     const isTest = file.endsWith('.test.ts')

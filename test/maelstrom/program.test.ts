@@ -8,7 +8,6 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, test } from 'vitest'
 import { historyOfEvents } from '../../src/history/read.ts'
 import { planFaults } from '../../src/maelstrom/faults.ts'
-import { describeInWhole, testInWhole, testSome } from '../sample.ts'
 
 const rootFile = (name: string) => fileURLToPath(new URL(`../../${name}`, import.meta.url))
 const PROGRAM = rootFile('cli/splitbrain.cjs')
@@ -136,14 +135,14 @@ describe('a served protocol', () => {
     expect(splitbrain('debug', file, '--at', '1', '--plain').out).toContain('n1 starts for the first time')
   })
 
-  testInWhole('that is called like an exercise says how the answer is served', () => {
+  test('that is called like an exercise says how the answer is served', () => {
     expect(splitbrain('serve', 'two-phase-commit').err).toContain(
       'To run your answer: npx splitbrain serve 09-two-phase-commit',
     )
     expect(splitbrain('serve', 'raft-kv').err).toBe('')
   })
 
-  testInWhole('without a disk forgets', async () => {
+  test('without a disk forgets', async () => {
     const first = new Talk('raft-kv')
     await first.init()
     await first.until({ type: 'write', key: 'x', value: 1 }, 'write_ok')
@@ -156,7 +155,7 @@ describe('a served protocol', () => {
     await second.kill()
   })
 
-  testInWhole('with too few nodes, or on the disk of another, says so and ends', async () => {
+  test('with too few nodes, or on the disk of another, says so and ends', async () => {
     const alone = new Talk('two-phase-commit')
     const ended = alone.ended()
     alone.process.stdin.write(
@@ -175,7 +174,7 @@ describe('a served protocol', () => {
 })
 
 describe('a trace', () => {
-  testSome(1).each([
+  test.each([
     [
       'of another node',
       'other.jsonl',
@@ -197,7 +196,7 @@ describe('a trace', () => {
     expect(readFileSync(file, 'utf8')).toBe(text)
   })
 
-  testInWhole('that cannot be written ends the node', async () => {
+  test('that cannot be written ends the node', async () => {
     const talk = new Talk('raft-kv', '--trace', join(folder, '{node}'))
     mkdirSync(join(folder, 'n1'))
     const ended = talk.ended()
@@ -206,7 +205,7 @@ describe('a trace', () => {
   })
 })
 
-describeInWhole('Raft as processes', () => {
+describe('Raft as processes', () => {
   test('is linearizable through partitions and kills', () => {
     const { code, out } = simulate(
       serving('raft-key-value'),
@@ -252,7 +251,7 @@ describe('simulate --exec', () => {
     expect(simulate(serving('two-phase-commit'), '--workload', 'lin-kv', '--settle', '0.3').code).toBe(1)
   })
 
-  testInWhole('says how a run ended that was ended, with what the node logged', () => {
+  test('says how a run ended that was ended, with what the node logged', () => {
     const { code, out } = simulate(echo('crashes'), '--workload', 'echo', '--seconds', '20')
     expect(code).toBe(1)
     expect(out).toContain('StaysUp is broken: n2 ended by itself with exit code 3')
@@ -260,7 +259,7 @@ describe('simulate --exec', () => {
     expect(out).toContain('The end of the log of n2:\nfatal: something is wrong')
   })
 
-  testInWhole('judges transactions by a level, and shows the cycle', () => {
+  test('judges transactions by a level, and shows the cycle', () => {
     const txn = `"${NODE}" "${TXN}" each`
     const words = ['--workload', 'txn-rw-register', '--rate', '80']
     const serial = simulate(txn, ...words)
@@ -273,7 +272,7 @@ describe('simulate --exec', () => {
     ])
   })
 
-  testInWhole('tells what those printed that do not answer', () => {
+  test('tells what those printed that do not answer', () => {
     const { code, out } = simulate(echo('half'), '--workload', 'echo', '--settle', '0.3', '--seconds', '3')
     expect([code, out]).toEqual([1, expect.stringContaining('Answers is broken: n2 did not carry out echo')])
     const flat = out.replaceAll('\n', ' ')
@@ -282,7 +281,7 @@ describe('simulate --exec', () => {
     expect(simulate(echo('twice'), '--workload', 'echo').out).toContain('AnswersOnce is broken')
   })
 
-  testInWhole('a program that counts from n0 is told of --node-count, with which it holds', () => {
+  test('a program that counts from n0 is told of --node-count, with which it holds', () => {
     const counts = written(
       'counts.mjs',
       `import { createInterface } from 'node:readline'
@@ -310,7 +309,7 @@ createInterface({ input: process.stdin }).on('line', (line) => {
     ])
   })
 
-  testInWhole('keeps a history that judge reads', () => {
+  test('keeps a history that judge reads', () => {
     const keep = join(folder, 'kept')
     const words = ['--workload', 'lin-kv', '--faults', 'kill', '--keep', keep]
     const { code } = simulate(serving('raft-key-value'), ...words)
@@ -328,7 +327,7 @@ createInterface({ input: process.stdin }).on('line', (line) => {
   })
 
   // What kills us at once leaves it to a guard.
-  testSome(1).each(['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGKILL'] as const)(
+  test.each(['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGKILL'] as const)(
     '%s ends every process, also those that are paused or stay where nobody asks them',
     async (signal) => {
       const mark = `signal-${process.pid}-${signal}`
@@ -352,7 +351,7 @@ createInterface({ input: process.stdin }).on('line', (line) => {
     },
   )
 
-  testSome(5).each([
+  test.each([
     [['simulate'], 'simulate needs to know what to run'],
     [['simulate', '--exec', 'x'], 'simulate --exec needs a workload'],
     [['simulate', '--exec', ' ', '--workload', 'echo'], '--exec needs a command'],
@@ -388,30 +387,26 @@ createInterface({ input: process.stdin }).on('line', (line) => {
   })
 })
 
-testInWhole(
-  'the node of the README keeps its word, and loses what the page says',
-  { timeout: 120_000 },
-  () => {
-    const [, text] = /<!-- example: node\.py -->\n```python\n([\s\S]*?)```/.exec(
-      readFileSync(rootFile('src/maelstrom/README.md'), 'utf8'),
-    )!
-    const judged = (name: string, changed: string, ...words: readonly string[]) =>
-      simulate(`python3 "${written(name, changed)}"`, '--workload', 'broadcast', '--seconds', '2', ...words)
-    const all = judged('node.py', text!, '--faults', 'partition,loss,kill,pause')
-    const quiet = text!.replace(
-      '        with lock:\n            for other',
-      '        for other in ():\n            for other',
-    )
-    expect(quiet).not.toBe(text)
-    // Where there is no Python, the command is told not to be one.
-    const hasPython = spawnSync('python3', ['--version']).status === 0
-    const missing = { code: 2, err: expect.stringContaining('the command cannot be run') }
-    const held = { code: 0, out: expect.stringContaining('EventualSet held') }
-    const broken = { code: 1, out: expect.stringMatching(/EventualSet is broken: n\d never shows \d+/) }
-    expect(all).toMatchObject(hasPython ? held : missing)
-    expect(judged('quiet.py', quiet, '--settle', '0.5')).toMatchObject(hasPython ? broken : missing)
-  },
-)
+test('the node of the README keeps its word, and loses what the page says', { timeout: 120_000 }, () => {
+  const [, text] = /<!-- example: node\.py -->\n```python\n([\s\S]*?)```/.exec(
+    readFileSync(rootFile('src/maelstrom/README.md'), 'utf8'),
+  )!
+  const judged = (name: string, changed: string, ...words: readonly string[]) =>
+    simulate(`python3 "${written(name, changed)}"`, '--workload', 'broadcast', '--seconds', '2', ...words)
+  const all = judged('node.py', text!, '--faults', 'partition,loss,kill,pause')
+  const quiet = text!.replace(
+    '        with lock:\n            for other',
+    '        for other in ():\n            for other',
+  )
+  expect(quiet).not.toBe(text)
+  // Where there is no Python, the command is told not to be one.
+  const hasPython = spawnSync('python3', ['--version']).status === 0
+  const missing = { code: 2, err: expect.stringContaining('the command cannot be run') }
+  const held = { code: 0, out: expect.stringContaining('EventualSet held') }
+  const broken = { code: 1, out: expect.stringMatching(/EventualSet is broken: n\d never shows \d+/) }
+  expect(all).toMatchObject(hasPython ? held : missing)
+  expect(judged('quiet.py', quiet, '--settle', '0.5')).toMatchObject(hasPython ? broken : missing)
+})
 
 describe('a served answer', () => {
   const own = (body: string) =>
@@ -445,7 +440,7 @@ describe('a served answer', () => {
     })
   })
 
-  testInWhole('is looked at where one asks, and not at each of 2,500 places of a log that grows', () => {
+  test('is looked at where one asks, and not at each of 2,500 places of a log that grows', () => {
     const file = written('log.ts', own("ctx.disk.append('log', message.body)\n      ctx.disk.sync()"))
     const head = { served: 1, program: 'file', settings: '', role: null, node: 'n1', names: ['n1'] }
     const start = { event: { kind: 'start', boot: 'first' }, disk: { keys: {}, logs: {} } }
@@ -462,7 +457,7 @@ describe('a served answer', () => {
     expect(splitbrain('debug', trace, file, '--at', '7').out).toContain('After step 7 of 2501')
   })
 
-  testInWhole('that loops is stopped at its line, and the node ends', async () => {
+  test('that loops is stopped at its line, and the node ends', async () => {
     const talk = new Talk(written('loop.ts', own('while (state.n === 2) {}')))
     await talk.init()
     await talk.ask({ type: 'echo', echo: 'a' })
@@ -472,7 +467,7 @@ describe('a served answer', () => {
     expect(talk.err).toMatch(/loop\.ts:7:\d+: node: on\.echo was stopped/)
   })
 
-  testInWhole('that loops as it starts is told at its line', async () => {
+  test('that loops as it starts is told at its line', async () => {
     const text = own('').replace('({ n: 0 })', '{ for (;;) {} }')
     const talk = new Talk(written('start.ts', text))
     const ended = talk.ended()
@@ -481,7 +476,7 @@ describe('a served answer', () => {
     expect(talk.err).toMatch(/start\.ts:3:\d+: node: start was stopped: it had not returned/)
   })
 
-  testInWhole('of an exercise is filled in as its checks fill it in', async () => {
+  test('of an exercise is filled in as its checks fill it in', async () => {
     const solution = rootFile('exercises/09-two-phase-commit/hidden/solution.ts')
     const talk = new Talk('two-phase-commit', solution, '--disk', join(folder, 'tm'))
     await talk.init('n1', 'n2', 'n3')
@@ -492,7 +487,7 @@ describe('a served answer', () => {
     await talk.kill()
   })
 
-  testSome(2).each([
+  test.each([
     ['none.ts', 'export const x = 1', 'the file exports no node'],
     ['two.ts', `${own('')}export const other = node`, 'the file exports node, other: say which with --role'],
     [

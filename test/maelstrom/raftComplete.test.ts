@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
-import { testInWhole } from '../sample.ts'
 
 const PROGRAM = fileURLToPath(new URL('../../cli/splitbrain.cjs', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-'))
@@ -35,7 +34,7 @@ test('stays linearizable, and the members are others in the end', () => {
 })
 
 /** The seed does not decide when real processes run, so a run can miss what the next one shows. */
-testInWhole('does not stay so where reads need no round of heartbeats', { timeout: 120_000 }, () => {
+test('does not stay so where reads need no round of heartbeats', { timeout: 120_000 }, () => {
   const isBroken = [1, 2, 3, 4, 5, 6].some((seed) => {
     const { verdict, property } = simulate('rule.readsNeedRound=never', 'members', seed)
     return verdict === 'broken' && property === 'Linearizable'

@@ -15,7 +15,6 @@ import { DEFAULT_REQUEST } from '../../src/exercise/kit/checkMessages.ts'
 import { ForkSupply } from '../../src/sandbox/fork.ts'
 import { DEFAULT_LIMITS } from '../../src/sandbox/limits.ts'
 import { runAnswer } from '../../src/sandbox/runAnswer.ts'
-import { testInWhole } from '../sample.ts'
 
 function supply() {
   const forks = checkForks('worker.js', DEFAULT_LIMITS)
@@ -92,7 +91,7 @@ test('a fork that cannot start rejects, because that is our mistake', async () =
   ).rejects.toThrow('the sandbox did not start')
 })
 
-testInWhole('forks do not outlive a host that was killed', async () => {
+test('forks do not outlive a host that was killed', { tags: 'full' }, async () => {
   const source = `
     import { fork } from 'node:child_process'
     const child = fork(${JSON.stringify(kitFile('worker.js').pathname)}, [], { execArgv: [], serialization: 'advanced', stdio: ['ignore', 'ignore', 'ignore', 'ipc', 'pipe'] })

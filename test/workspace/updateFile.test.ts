@@ -14,7 +14,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { kitFile } from '../../src/exercise/check/warmVitest.ts'
 import { updateFile } from '../../src/workspace/updateFile.ts'
 
@@ -45,14 +45,15 @@ test('four processes that each add fifty items lose none of them', async () => {
 
 test('the lock of a killed process holds nobody up, whatever its date', () => {
   const dead = spawnSync(process.execPath, ['--version']).pid
+  const wait = vi.spyOn(Atomics, 'wait')
+  onTestFinished(() => wait.mockRestore())
   for (const hours of [-1, 0, 1]) {
     writeFileSync(file('progress.json.lock'), String(dead))
     writeFileSync(file(`progress.json.${dead}.new`), '{')
     const date = new Date(Date.now() + hours * 3_600_000)
     utimesSync(file('progress.json.lock'), date, date)
-    const began = performance.now()
     updateFile({ folder }, 'progress.json', () => `{ "schemaVersion": 1, "hours": ${hours} }`, now)
-    expect(performance.now() - began).toBeLessThan(1000)
+    expect(wait).not.toHaveBeenCalled()
     expect(readdirSync(folder)).toEqual(['progress.json'])
   }
 })

@@ -28,7 +28,6 @@ import {
   resetAnswer,
   workspaceFolder,
 } from '../../src/workspace/workspace.ts'
-import { testInWhole } from '../sample.ts'
 
 const exercise = loadExercise(`${EXERCISES}/09-two-phase-commit`)
 const now = new Date('2026-11-22T21:15:00Z')
@@ -129,7 +128,7 @@ test('an editor finds the declarations of splitbrain', async () => {
   ])
 })
 
-testInWhole('a compiler that has ended is not ended again, however late that is noticed', () => {
+test('a compiler that has ended is not ended again, however late that is noticed', { tags: 'full' }, () => {
   const file = openAnswer(openWorkspace(folder), exercise)
   writeFileSync(file, "export const sum: number = 'one'\n")
   const compiler = new URL('../../src/exercise/check/findTypeErrors.ts', import.meta.url).href

@@ -1,6 +1,7 @@
 /** CellCache: keeps the results of cells in a file, so that `claims` runs only what has changed. */
 import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
+import process from 'node:process'
 import type { PlatformUrl } from '../../base/platformTypes.ts'
 import { ownProtocols } from '../../course/ownProtocols.ts'
 import { cellsOf, isRun } from '../../lesson/lesson.ts'
@@ -15,6 +16,8 @@ interface Content {
   readonly outcomes: { readonly [key: string]: CellOutcome }
 }
 
+const EMPTY: Content = { program: '', outcomes: {} }
+
 /** Never fails: without a file that can be read and written, every cell is run. */
 export class CellCache {
   private readonly program: string
@@ -22,10 +25,14 @@ export class CellCache {
   private readonly file: URL
 
   /** `folder` has the built program, and gets the file. */
-  constructor(folder: PlatformUrl) {
+  constructor(
+    folder: PlatformUrl,
+    /** Whether results are read from and saved to the file. `SPLITBRAIN_NO_CACHE=1` turns that off. */
+    private readonly isPersistent: boolean = !process.env['SPLITBRAIN_NO_CACHE'],
+  ) {
     this.file = new URL('claims.json', folder)
     this.program = hashOf(PROGRAM.map((name) => readFileSync(new URL(name, folder), 'utf8')))
-    const { program, outcomes } = read(this.file)
+    const { program, outcomes } = isPersistent ? read(this.file) : EMPTY
     this.outcomes = new Map(program === this.program ? Object.entries(outcomes) : [])
   }
 
@@ -50,6 +57,7 @@ export class CellCache {
   }
 
   save(): void {
+    if (!this.isPersistent) return
     const content: Content = { program: this.program, outcomes: Object.fromEntries(this.outcomes) }
     try {
       // A process that reads a half-written file finds no results in it, and runs every cell.
@@ -64,7 +72,7 @@ function read(file: URL): Content {
   try {
     return JSON.parse(readFileSync(file, 'utf8')) as Content
   } catch {
-    return { program: '', outcomes: {} }
+    return EMPTY
   }
 }
 

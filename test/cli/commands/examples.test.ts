@@ -19,7 +19,6 @@ import { parseLesson } from '../../../src/lesson/parseLesson.ts'
 import { rewrite } from '../../../src/notebook/rewrite.ts'
 import { packageRoot } from '../../../src/packageRoot.ts'
 import { protocols } from '../../../src/protocols/index.ts'
-import { testInWhole } from '../../sample.ts'
 
 // Inside the clone, so that the checks find Vitest.
 const course = mkdtempSync(join(packageRoot(), '.build', 'examples-'))
@@ -60,32 +59,28 @@ test('the lesson prints what is written, and its claim is proven', () => {
   expect(() => parseLesson(LESSON, broken)).toThrow(said.replace(/\s+/g, ' '))
 })
 
-testInWhole(
-  'the exercise, with one check and one wrong answer more, is audited',
-  { timeout: 300_000 },
-  async () => {
-    const home = join(course, '14-tickets')
-    write(home, exerciseFiles({ name: '14-tickets', slug: 'tickets', title: 'Tickets' }))
-    appendFileSync(
-      join(home, 'hidden/checks.test.ts'),
-      example('exercises/14-tickets/hidden/checks.test.ts, at its end'),
-    )
-    appendFileSync(join(home, 'hidden/wrong.md'), example('exercises/14-tickets/hidden/wrong.md, at its end'))
-    const { problems, wrong, right, start, solution } = await audit(loadExercise(home), {
-      lessons,
-      workers: 2,
-    })
-    expect(problems).toEqual([])
-    const printed = example('what it prints')
-    for (const { name, expected } of wrong)
-      expect(printed).toMatch(new RegExp(`^✓ {2}${name.replace('.ts', '')} +${expected}$`, 'm'))
-    expect(printed).toContain(
-      `${start}  ${solution}    ${wrong.length} of ${wrong.length}        ${right.length} of ${right.length}`,
-    )
-  },
-)
+test('the exercise, with one check and one wrong answer more, is audited', { timeout: 300_000 }, async () => {
+  const home = join(course, '14-tickets')
+  write(home, exerciseFiles({ name: '14-tickets', slug: 'tickets', title: 'Tickets' }))
+  appendFileSync(
+    join(home, 'hidden/checks.test.ts'),
+    example('exercises/14-tickets/hidden/checks.test.ts, at its end'),
+  )
+  appendFileSync(join(home, 'hidden/wrong.md'), example('exercises/14-tickets/hidden/wrong.md, at its end'))
+  const { problems, wrong, right, start, solution } = await audit(loadExercise(home), {
+    lessons,
+    workers: 2,
+  })
+  expect(problems).toEqual([])
+  const printed = example('what it prints')
+  for (const { name, expected } of wrong)
+    expect(printed).toMatch(new RegExp(`^✓ {2}${name.replace('.ts', '')} +${expected}$`, 'm'))
+  expect(printed).toContain(
+    `${start}  ${solution}    ${wrong.length} of ${wrong.length}        ${right.length} of ${right.length}`,
+  )
+})
 
-testInWhole('an exercise that is made from a protocol passes its audit', { timeout: 600_000 }, async () => {
+test('an exercise that is made from a protocol passes its audit', { timeout: 600_000 }, async () => {
   const protocol = protocols.find(({ name }) => name === 'two-generals')!
   const subject = { name: '15-tickets', slug: 'tickets', title: 'Tickets' }
   const { files } = await exerciseFromProtocol({ err: () => {} } as unknown as Io, subject, protocol)

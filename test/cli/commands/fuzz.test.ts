@@ -2,7 +2,6 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { testInWhole } from '../../sample.ts'
 
 const PROGRAM = fileURLToPath(new URL('../../../cli/splitbrain.cjs', import.meta.url))
 
@@ -36,18 +35,14 @@ test('what is named is judged, or it says that it cannot be', () => {
   )
 })
 
-testInWhole(
-  'the same is said, and the same data given, with any number of workers',
-  { timeout: 60_000 },
-  () => {
-    for (const more of [[], ['--json']]) {
-      const one = fuzz(...FLAWED, 'AC1', 'AC2', ...more)
-      expect(one).toMatchObject({ exit: 1, err: '' })
-      expect(one.out).toContain('AC1: seed 9, from: in-doubt participant')
-      expect(fuzz(...FLAWED, 'AC1', 'AC2', ...more, '--workers', '3')).toEqual(one)
-    }
-  },
-)
+test('the same is said, and the same data given, with any number of workers', { timeout: 60_000 }, () => {
+  for (const more of [[], ['--json']]) {
+    const one = fuzz(...FLAWED, 'AC1', 'AC2', ...more)
+    expect(one).toMatchObject({ exit: 1, err: '' })
+    expect(one.out).toContain('AC1: seed 9, from: in-doubt participant')
+    expect(fuzz(...FLAWED, 'AC1', 'AC2', ...more, '--workers', '3')).toEqual(one)
+  }
+})
 
 test('nothing is wider than 80 columns but the word that is to be copied', () => {
   const { out } = fuzz(...FLAWED, 'AC1', 'AC3', '--workers', '2')

@@ -6,7 +6,6 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
 import { AnswerFolder } from '../../exercise/answers.ts'
 import { commandOf, descendants } from '../../exercise/processes.ts'
-import { testInWhole } from '../../sample.ts'
 
 const PROGRAM = fileURLToPath(new URL('../../../cli/splitbrain.cjs', import.meta.url))
 const SOLUTION = new URL('../../../exercises/19-hash-ring/hidden/solution.ts', import.meta.url)
@@ -56,40 +55,34 @@ function filesIn(place: string): readonly (readonly [string, string])[] {
     .map((file) => [file, readFileSync(file, 'utf8')])
 }
 
-testInWhole(
-  'after Ctrl-C and after a kill it goes on, and leaves no process behind',
-  {
-    timeout: 300_000,
-  },
-  async () => {
-    const interrupted = await stopped('SIGINT')
-    expect(interrupted.code).toBe(130)
-    expect(interrupted.err).toContain(
-      'Stopped. 1 of 3 answers are graded. The same command grades the others.',
-    )
+test('after Ctrl-C and after a kill it goes on, and leaves no process behind', {
+  timeout: 300_000,
+}, async () => {
+  const interrupted = await stopped('SIGINT')
+  expect(interrupted.code).toBe(130)
+  expect(interrupted.err).toContain('Stopped. 1 of 3 answers are graded. The same command grades the others.')
 
-    const killed = await stopped('SIGKILL')
-    expect(killed.err).toMatch(/^1 answer of 3 graded before\n2 of 3 /)
+  const killed = await stopped('SIGKILL')
+  expect(killed.err).toMatch(/^1 answer of 3 graded before\n2 of 3 /)
 
-    const { code, out, err } = grade(answers, '--exercise', 'hash-ring')
-    expect(err).toMatch(/^2 answers of 3 graded before\n3 of 3 .*\n$/)
-    expect(code).toBe(0)
-    expect(out).toMatch(/^alice +hash-ring +17 of 17$/m)
-    expect(out).toMatch(/^bob +hash-ring +\d+ of 17 +\w/m)
-    const files = filesIn(results)
-    expect(
-      files.map(([file]) => file.slice(results.length + 1)).filter((file) => !/^kept/.test(file)),
-    ).toEqual(['grades.csv', 'junit.xml', 'students/alice.html', 'students/bob.html', 'students/carl.html'])
+  const { code, out, err } = grade(answers, '--exercise', 'hash-ring')
+  expect(err).toMatch(/^2 answers of 3 graded before\n3 of 3 .*\n$/)
+  expect(code).toBe(0)
+  expect(out).toMatch(/^alice +hash-ring +17 of 17$/m)
+  expect(out).toMatch(/^bob +hash-ring +\d+ of 17 +\w/m)
+  const files = filesIn(results)
+  expect(files.map(([file]) => file.slice(results.length + 1)).filter((file) => !/^kept/.test(file))).toEqual(
+    ['grades.csv', 'junit.xml', 'students/alice.html', 'students/bob.html', 'students/carl.html'],
+  )
 
-    const json = grade(answers, '--exercise', 'hash-ring', '--json')
-    expect(JSON.parse(json.out).answers.map((one: { student: string }) => one.student)).toEqual([
-      'alice',
-      'bob',
-      'carl',
-    ])
-    expect(filesIn(results)).toEqual(files)
-  },
-)
+  const json = grade(answers, '--exercise', 'hash-ring', '--json')
+  expect(JSON.parse(json.out).answers.map((one: { student: string }) => one.student)).toEqual([
+    'alice',
+    'bob',
+    'carl',
+  ])
+  expect(filesIn(results)).toEqual(files)
+})
 
 test.each([
   [['nowhere'], 'there is no such folder or file'],

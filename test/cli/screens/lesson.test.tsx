@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest'
 import { newNotebook } from '../../../cli/course/newSession.ts'
 import { textWidth } from '../../../src/draw/wrap.ts'
 import { parseLesson } from '../../../src/lesson/parseLesson.ts'
-import { sampleOf, testSampled } from '../../sample.ts'
 import { fakeCourse, LESSON } from '../fakes.ts'
 import { inLesson } from './inLesson.tsx'
 import type { Mounted } from './mounted.tsx'
@@ -139,48 +138,47 @@ describe('Enter', () => {
 const bodyOf = (screen: Mounted): string[] =>
   screen.lines.slice(2, -2).map((line) => line.replace('┃', '│').trimEnd())
 
-testSampled(
-  'whoever only presses Enter has seen every line at the end, whatever the lesson and the height',
-  async () => {
-    const text = fc.integer({ min: 1, max: 45 }).map((count) => ({ kind: 'text', count }) as const)
-    const part = fc.oneof(
-      text,
-      fc.constant({ kind: 'run' } as const),
-      fc.constant({ kind: 'question' } as const),
-    )
-    await fc.assert(
-      fc.asyncProperty(
-        fc.array(part, { minLength: 1, maxLength: 7 }),
-        fc.integer({ min: 16, max: 45 }),
-        async (parts, rows) => {
-          let line = 0
-          const source = parts.map((one, i) => {
-            if (one.kind === 'run') return RUN.replace('id=lost', `id=run-${i}`)
-            if (one.kind === 'question') return QUESTION.replace('id=guess', `id=guess-${i}`)
-            return Array.from({ length: one.count }, () => `- line ${++line}`).join('\n')
-          })
-          const screen = await inLesson(lessonOf(...source), { columns: 80, rows })
-          const seen = new Set(bodyOf(screen))
-          for (let i = 0; i < 200 && !enter(screen).includes('next: the exercise'); i++) {
-            await screen.type(enter(screen).includes('answer') ? '1' : '<enter>')
-            for (const one of bodyOf(screen)) seen.add(one)
-          }
-          expect(enter(screen)).toContain('next: the exercise')
-          await screen.type('<home>')
-          const all = new Set<string>()
-          for (let before = ''; before !== screen.text; ) {
-            before = screen.text
-            for (const one of bodyOf(screen)) all.add(one)
-            await screen.type('j')
-          }
-          screen.close()
-          expect([...all].filter((one) => !seen.has(one))).toEqual([])
-        },
-      ),
-      { numRuns: sampleOf(12, 2) },
-    )
-  },
-)
+test('whoever only presses Enter has seen every line at the end, whatever the lesson and the height', {
+  tags: 'full',
+}, async () => {
+  const text = fc.integer({ min: 1, max: 45 }).map((count) => ({ kind: 'text', count }) as const)
+  const part = fc.oneof(
+    text,
+    fc.constant({ kind: 'run' } as const),
+    fc.constant({ kind: 'question' } as const),
+  )
+  await fc.assert(
+    fc.asyncProperty(
+      fc.array(part, { minLength: 1, maxLength: 7 }),
+      fc.integer({ min: 16, max: 45 }),
+      async (parts, rows) => {
+        let line = 0
+        const source = parts.map((one, i) => {
+          if (one.kind === 'run') return RUN.replace('id=lost', `id=run-${i}`)
+          if (one.kind === 'question') return QUESTION.replace('id=guess', `id=guess-${i}`)
+          return Array.from({ length: one.count }, () => `- line ${++line}`).join('\n')
+        })
+        const screen = await inLesson(lessonOf(...source), { columns: 80, rows })
+        const seen = new Set(bodyOf(screen))
+        for (let i = 0; i < 200 && !enter(screen).includes('next: the exercise'); i++) {
+          await screen.type(enter(screen).includes('answer') ? '1' : '<enter>')
+          for (const one of bodyOf(screen)) seen.add(one)
+        }
+        expect(enter(screen)).toContain('next: the exercise')
+        await screen.type('<home>')
+        const all = new Set<string>()
+        for (let before = ''; before !== screen.text; ) {
+          before = screen.text
+          for (const one of bodyOf(screen)) all.add(one)
+          await screen.type('j')
+        }
+        screen.close()
+        expect([...all].filter((one) => !seen.has(one))).toEqual([])
+      },
+    ),
+    { numRuns: 12 },
+  )
+})
 
 describe('an open question', () => {
   const course = () => lessonOf('Before.', QUESTION, 'After: something happened.', RUN)

@@ -2,23 +2,20 @@
 import { describe, expect, test } from 'vitest'
 import { audit } from '../../../src/exercise/audit/audit.ts'
 import { mapConcurrently } from '../../../src/exercise/check/mapConcurrently.ts'
-import { testInWhole, testSome } from '../../sample.ts'
 import { checks, exerciseOf, lesson, RIGHT, RULES, SILENT, small } from './auditRules.ts'
 
 const QUICK = ['all its rules kept', 'a check that rolls dice, and one that looks at the clock']
 
-testSome(1).each(RULES.filter(([rule]) => QUICK.includes(rule)))(
+test.each(RULES.filter(([rule]) => QUICK.includes(rule)))(
   'the audit of an exercise with %s',
-  {
-    timeout: 300_000,
-  },
+  { tags: 'full', timeout: 300_000 },
   async (rule, files, problems) => {
     const found = await audit(exerciseOf(rule, files), { lessons: [lesson] })
     expect([...found.problems, ...found.advice]).toEqual(problems)
   },
 )
 
-testInWhole('the audit of an exercise that breaks many at once', { timeout: 300_000 }, async () => {
+test('the audit of an exercise that breaks many at once', { tags: 'full', timeout: 300_000 }, async () => {
   const files = {
     'start.ts': RIGHT,
     'hidden/checks.test.ts': checks({ section: ", section: 'Elsewhere'" }),

@@ -6,7 +6,6 @@ import { audit } from '../../../src/exercise/audit/audit.ts'
 import { type KnownAnswer, knownAnswers, knownAnswerText } from '../../../src/exercise/audit/knownAnswers.ts'
 import { checkExercise } from '../../../src/exercise/check/checker.ts'
 import { ExerciseProblem } from '../../../src/exercise/exerciseFolders.ts'
-import { testInWhole } from '../../sample.ts'
 import { AnswerFolder } from '../answers.ts'
 import { exerciseOf, FORGETS, lesson } from './auditRules.ts'
 
@@ -88,25 +87,22 @@ test('each wrong one is caught by the check that it names, and the right ones pa
   ])
 })
 
-testInWhole(
-  'a right answer that fails or has a type error is told with its line',
-  {
-    timeout: 300_000,
-  },
-  async () => {
-    const exercise = exerciseOf('a right answer that is wrong', {
-      'hidden/right.md': rightEntry(
-        'begins-at-one',
-        'Begins with a word.',
-        "- start: () => ({ n: 0 }),\n+ start: () => ({ n: 'one' }),",
-      ),
-    })
-    expect((await audit(exercise, { lessons: [lesson] })).problems).toEqual([
-      expect.stringMatching(/^right\.md:1: begins-at-one has a type error at solution\.ts:3: Type 'string'/),
-      expect.stringMatching(/^right\.md:1: begins-at-one must pass, but "counts" ends as failed: /),
-    ])
-  },
-)
+test('a right answer that fails or has a type error is told with its line', {
+  tags: 'full',
+  timeout: 300_000,
+}, async () => {
+  const exercise = exerciseOf('a right answer that is wrong', {
+    'hidden/right.md': rightEntry(
+      'begins-at-one',
+      'Begins with a word.',
+      "- start: () => ({ n: 0 }),\n+ start: () => ({ n: 'one' }),",
+    ),
+  })
+  expect((await audit(exercise, { lessons: [lesson] })).problems).toEqual([
+    expect.stringMatching(/^right\.md:1: begins-at-one has a type error at solution\.ts:3: Type 'string'/),
+    expect.stringMatching(/^right\.md:1: begins-at-one must pass, but "counts" ends as failed: /),
+  ])
+})
 
 test('one of them as a single file can be checked by hand', { timeout: 300_000 }, async () => {
   expect(await knownAnswerText(several, 'nobody')).toBeNull()

@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { testInWhole, testSome } from '../../sample.ts'
 import { AnswerFolder, CheckedAnswers, firstFailure } from '../answers.ts'
 
 const answers = new CheckedAnswers('02-vector-clock')
@@ -15,12 +14,12 @@ function changed(from: string, to: string): string {
   return solution.replace(from, to)
 }
 
-testSome(3).each([
+test.each([
   { what: 'the fences alone', source: `\`\`\`typescript\n${solution}\`\`\`\n`, line: 1 },
   { what: 'text around them', source: `Here is the solution:\n\n\`\`\`ts\n${solution}\`\`\`\nBye!`, line: 3 },
   // Between two fences this is one long template text, which compiles.
   { what: 'code without a template', source: '```\nexport const process = 1\n```\n', line: 1 },
-])('a Markdown fence is named at its line: $what', async ({ source, line }) => {
+])('a Markdown fence is named at its line: $what', { tags: 'full' }, async ({ source, line }) => {
   const { problem } = await answers.check(source)
   expect(problem).toEqual({
     message: 'this line is a Markdown fence and not code',
@@ -36,7 +35,7 @@ test('a fence in a comment is a comment', async () => {
 const ADVICE = 'write: export const process = defineNode({ ... })'
 const object = '{ start: () => ({}), on: {} }'
 
-testSome(3).each([
+test.each([
   [`export default ${object}`, 'the answer has a default export, but no "process"', '1:8'],
   [`export const Process = ${object}`, 'the answer exports "Process", but no "process"', '1:14'],
   [`const process = ${object}\nprocess.on`, 'the answer exports no "process"', '1:7'],
@@ -56,7 +55,7 @@ testSome(3).each([
     'the export "process" is not a node but an object whose "on" has something else than functions',
     '1:14',
   ],
-])('%s', async (source, happened, place) => {
+])('%s', { tags: 'full' }, async (source, happened, place) => {
   expect(firstFailure(await answers.check(source))).toMatchObject({
     happened: `${happened}; ${ADVICE}`,
     place: `start.ts:${place}`,
@@ -102,7 +101,7 @@ test('messages without end are named before what they hide, and no other check r
   expect(checks.slice(at + 1).every(({ verdict }) => verdict === 'skipped')).toBe(true)
 })
 
-testInWhole('a state that is too large ends the checks, and its handler is named', async () => {
+test('a state that is too large ends the checks, and its handler is named', { tags: 'full' }, async () => {
   const write = 'write(state, { body: { text } }, ctx) {'
   const fill = 'for (let i = 0; i < 300_000; i++) state.stamps.set(text + i, {})'
   const report = await answers.check(changed(write, `${write}\n      ${fill}`))

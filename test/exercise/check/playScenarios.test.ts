@@ -7,7 +7,6 @@ import { Checker } from '../../../src/exercise/check/checker.ts'
 import type { CheckReport, ScenarioResult } from '../../../src/exercise/exercise.ts'
 import { loadExercise } from '../../../src/exercise/loadExercise.ts'
 import { packageRoot } from '../../../src/packageRoot.ts'
-import { testInWhole } from '../../sample.ts'
 import { AnswerFolder } from '../answers.ts'
 
 const TWO_PHASE_COMMIT = join(packageRoot(), 'exercises', '09-two-phase-commit')
@@ -144,7 +143,7 @@ test('an answer that loops, or keeps the process busy, ends its scenario and no 
   expect(good).toMatchObject({ verdict: 'passed', held: 1 })
 })
 
-testInWhole('scenarios are played also where a check has ended the process', async () => {
+test('scenarios are played also where a check has ended the process', { tags: 'full' }, async () => {
   own.write('start.ts', preparing('      for (;;) {}'))
   own.write('one.scenario', `${BEGUN}expect no sent prepare\n`)
   const { scenarios, verdict } = await played()

@@ -4,7 +4,6 @@ import { Checker } from '../../../src/exercise/check/checker.ts'
 import { SharedChecker } from '../../../src/exercise/check/sharedChecker.ts'
 import type { CheckReport } from '../../../src/exercise/exercise.ts'
 import { loadExercises } from '../../../src/exercise/loadExercise.ts'
-import { testInWhole } from '../../sample.ts'
 import { AnswerFolder, answerThat } from '../answers.ts'
 
 const exercise = loadExercises().find(({ id }) => id === 'two-phase-commit')!
@@ -25,24 +24,23 @@ function upToTheFirst({ verdict, problem, checks }: CheckReport) {
   return { verdict, problem, checks: last < 0 ? checks : checks.slice(0, last + 1) }
 }
 
-testInWhole(
-  'an answer that ends the shared fork gets the same report as alone, and so does the next one',
-  async () => {
-    const harm = {
-      'fuel.ts': answerThat('while (true);'),
-      'load.ts': answerThat('', 'throw new Error("at once")'),
-      'strange.ts': 'this is no TypeScript',
-    }
-    const files = Object.entries(harm).map(([name, text]) => answers.write(name, text))
-    const wrong = await answers.writeKnown(exercise, 'silent-no')
-    for (const file of files.flatMap((one) => [one, wrong])) {
-      const found = upToTheFirst(await shared.check(file, toTheFirst))
-      expect(found, file).toEqual(upToTheFirst(await alone.check(file, toTheFirst)))
-      expect(found.verdict, file).not.toBe('passed')
-    }
-  },
-  120_000,
-)
+test('an answer that ends the shared fork gets the same report as alone, and so does the next one', {
+  tags: 'full',
+  timeout: 120_000,
+}, async () => {
+  const harm = {
+    'fuel.ts': answerThat('while (true);'),
+    'load.ts': answerThat('', 'throw new Error("at once")'),
+    'strange.ts': 'this is no TypeScript',
+  }
+  const files = Object.entries(harm).map(([name, text]) => answers.write(name, text))
+  const wrong = await answers.writeKnown(exercise, 'silent-no')
+  for (const file of files.flatMap((one) => [one, wrong])) {
+    const found = upToTheFirst(await shared.check(file, toTheFirst))
+    expect(found, file).toEqual(upToTheFirst(await alone.check(file, toTheFirst)))
+    expect(found.verdict, file).not.toBe('passed')
+  }
+})
 
 test('the run stops at the first failure, and a single check gives the same result', async () => {
   const file = await answers.writeKnown(exercise, 'silent-no')

@@ -6,7 +6,6 @@ import { viewText } from '../../../src/draw/text.ts'
 import type { CheckResult } from '../../../src/exercise/exercise.ts'
 import { checkOf } from '../../../src/exercise/kit/story.ts'
 import { storyOf } from '../../../src/run/story/token.ts'
-import { testInWhole } from '../../sample.ts'
 import { answerThat, CheckedAnswers, firstFailure } from '../answers.ts'
 
 const answers = new CheckedAnswers('09-two-phase-commit')
@@ -59,21 +58,20 @@ test('stops on an answer that forces the vote first, and says at which step', as
   )
 })
 
-testInWhole(
-  'runs to its end on an answer with more state, and says that the answer has changed',
-  async () => {
-    const text = readFileSync(early, 'utf8')
-    const more = text.replace('({ collecting: new Map() })', '({ collecting: new Map(), more: 1 })')
-    expect(more).not.toBe(text)
-    const told = await checker.retell(answers.write('more.ts', more), failed.trace!.token)
-    expect(told).toMatchObject({
-      kind: 'walked',
-      walked: { stopped: null, changed: expect.stringContaining('The answer has changed') },
-    })
-  },
-)
+test('runs to its end on an answer with more state, and says that the answer has changed', {
+  tags: 'full',
+}, async () => {
+  const text = readFileSync(early, 'utf8')
+  const more = text.replace('({ collecting: new Map() })', '({ collecting: new Map(), more: 1 })')
+  expect(more).not.toBe(text)
+  const told = await checker.retell(answers.write('more.ts', more), failed.trace!.token)
+  expect(told).toMatchObject({
+    kind: 'walked',
+    walked: { stopped: null, changed: expect.stringContaining('The answer has changed') },
+  })
+})
 
-testInWhole('the story of a random run finds its model by names and parameters', async () => {
+test('the story of a random run finds its model by names and parameters', { tags: 'full' }, async () => {
   const file = await answers.writeKnown(exercise, 'waits-for-ever')
   const { checks } = await checker.check(file, { types: false })
   const chaos = checks.find((check) => check.rung === 3 && check.trace !== null)!
@@ -81,7 +79,7 @@ testInWhole('the story of a random run finds its model by names and parameters',
   expect(told).toMatchObject({ kind: 'walked', walked: { stopped: null } })
 })
 
-testInWhole('an answer that does not compile gives a problem with its place', async () => {
+test('an answer that does not compile gives a problem with its place', { tags: 'full' }, async () => {
   const told = await checker.retell(answers.write('broken.ts', 'export const = 1\n'), failed.trace!.token)
   expect(told).toMatchObject({ kind: 'problem', problem: { place: 'broken.ts:1:14' } })
 })

@@ -268,18 +268,6 @@ test('a log that is none says what an operation looks like', () => {
   )
 })
 
-test('a history of one long line takes no longer than one of many', () => {
-  const operations = (between: string) =>
-    `[${`{:type :invoke, :process 1, :f :read}${between}{:type :ok, :process 1, :f :read}${between}`.repeat(30_000)}]`
-  const millisecondsFor = (text: string) => {
-    const began = performance.now()
-    readForeign(text)
-    return performance.now() - began
-  }
-  millisecondsFor(operations('\n'))
-  expect(millisecondsFor(operations(' '))).toBeLessThan(10 * millisecondsFor(operations('\n')) + 500)
-})
-
 test('a transaction may be called by what it does', () => {
   const text = (found: number) =>
     lines([

@@ -31,9 +31,14 @@ function lessonWith(command: string, { prose = 'Read on.', saved = 'cluster saga
 }
 
 /** Runs a cell as a new process does, and says how often that took a run. */
-async function runsOf(folder: string, asked: ReturnType<typeof lessonWith>, outcome = HELD): Promise<number> {
+async function runsOf(
+  folder: string,
+  asked: ReturnType<typeof lessonWith>,
+  outcome = HELD,
+  isPersistent = true,
+): Promise<number> {
   let runs = 0
-  const cache = new CellCache(pathToFileURL(`${folder}/`))
+  const cache = new CellCache(pathToFileURL(`${folder}/`), isPersistent)
   const run = cache.cached(async () => {
     runs++
     return outcome
@@ -57,6 +62,20 @@ test('a cell is run once for the same cells, whatever is written around them', a
     'fuzzWorker.js',
     'kernel.js',
   ])
+})
+
+test('a cache that is turned off neither reads nor writes its file', async () => {
+  const folder = programFolder()
+  const asked = lessonWith('cluster tcommit')
+  await runsOf(folder, asked, HELD, false)
+  expect(await runsOf(folder, asked)).toBe(1)
+  expect(await runsOf(folder, asked, HELD, false)).toBe(1)
+})
+
+test('the cache is turned off while tests run', () => {
+  const folder = programFolder()
+  new CellCache(pathToFileURL(`${folder}/`)).save()
+  expect(readdirSync(folder)).not.toContain('claims.json')
 })
 
 test('a cell is run again by another program', async () => {
@@ -84,7 +103,7 @@ test('a search that gave up is remembered with its limit', async () => {
 
 test('a cell that two claims ask for at once is run once', async () => {
   let runs = 0
-  const run = new CellCache(pathToFileURL(`${programFolder()}/`)).cached(async () => {
+  const run = new CellCache(pathToFileURL(`${programFolder()}/`), true).cached(async () => {
     runs++
     return HELD
   })

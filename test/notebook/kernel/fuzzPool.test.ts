@@ -7,7 +7,6 @@ import { commands } from '../../../src/scenario/commands/index.ts'
 import { keep } from '../../../src/scenario/replayRun.ts'
 import type { Result } from '../../../src/scenario/session.ts'
 import { type Progress, Session, type WorkerPool } from '../../../src/scenario/session.ts'
-import { testInWhole, testSome } from '../../sample.ts'
 
 const PARTS = { fuzzer: kitFile('fuzzWorker.js'), supervisor: kitFile('fuzzSupervisor.js') }
 const crew = fuzzPool(PARTS)
@@ -49,22 +48,22 @@ const crewThat = (does: string, parts: Partial<FuzzPoolParts> = {}) =>
   fuzzPool({ ...PARTS, ...parts, fuzzer: fuzzerThat(does) })
 
 describe('however many workers there are, the same is said', () => {
-  testSome(1).each([
+  test.each([
     [COMMIT, 'fuzz AC1 AC2 AC3 AC5 seeds=40'],
     [ELECTION, 'fuzz ElectionSafety seeds=40'],
     ['cluster saga', `fuzz ${SAGA.join(' ')} seeds=30`],
-  ])('%s: %s', { timeout: 60_000 }, (cluster, fuzz) => {
+  ])('%s: %s', { tags: 'full', timeout: 60_000 }, (cluster, fuzz) => {
     const one = given({ lines: [cluster, fuzz] })
     for (const workers of [1, 2, 3, 5])
       expect(given({ lines: [cluster, `${fuzz} workers=${workers}`], crew })).toBe(one)
   })
 
-  testSome(1).each([
+  test.each([
     ['first', 95],
     ['in the middle', 86],
     ['last', 76],
     ['after the last', 75],
-  ])('a run that breaks it is %s of 20', { timeout: 60_000 }, (where, first) => {
+  ])('a run that breaks it is %s of 20', { tags: 'full', timeout: 60_000 }, (where, first) => {
     const fuzz = `fuzz AC2 AC3 seeds=20 seed=${first}`
     const one = given({ lines: [RARE, fuzz] })
     expect(one.includes('AC3: seed 95,')).toBe(where !== 'after the last')
@@ -83,13 +82,16 @@ describe('however many workers there are, the same is said', () => {
       ).toBe(one)
   })
 
-  testInWhole('from the middle of a run, whose choices the workers make again', { timeout: 60_000 }, () => {
+  test('from the middle of a run, whose choices the workers make again', {
+    tags: 'full',
+    timeout: 60_000,
+  }, () => {
     const begun = [COMMIT, 'request client tm begin tx=t1', 'step']
     const one = given({ lines: [...begun, 'fuzz AC1 seeds=40'] })
     expect(given({ lines: [...begun, 'fuzz AC1 seeds=40 workers=2'], crew })).toBe(one)
   })
 
-  testInWhole('of more workers than seeds only so many begin', () => {
+  test('of more workers than seeds only so many begin', { tags: 'full' }, () => {
     const one = given({ lines: [COMMIT, 'fuzz AC2 seeds=2'] })
     expect(given({ lines: [COMMIT, 'fuzz AC2 seeds=2 workers=64'], crew })).toBe(one)
     const dies = crewThat('process.exit(7)')
@@ -128,39 +130,42 @@ describe('a worker that does not come back', { timeout: 60_000 }, () => {
     return { verdicts: all.filter((one) => one?.kind === 'verdict'), note }
   }
 
-  testSome(2).each([
+  test.each([
     ['process.exit(7)', {}, /^gave up: worker \d of 3 ended in the run of seed 90, with exit code 7$/],
     ['process.exit(0)', {}, /^gave up: worker \d of 3 ended in the run of seed 90, with exit code 0$/],
     [GROWS, { memoryMb: 64 }, /^gave up: worker \d of 3 ran out of memory in the run of seed 90$/],
     [HANGS, { timeoutMs: 6000 }, /^gave up: worker \d of 3 does not finish in the run of seed 90$/],
-  ])('%s: which worker, where and why, what it means and what to do', (does, parts, why) => {
-    const dies = crewThat(`if (seed === 90) { ${does} }`, parts)
-    const { verdicts, note } = told(dies)
-    // Both properties share one verdict.
-    expect(verdicts).toMatchObject([{ property: 'AC2 AC3', verdict: 'gaveUp' }])
-    expect(verdicts[0]!.headline).toMatch(why)
-    // Seeds 80 to 89, whoever made them.
-    expect(verdicts[0]!.why).toMatch(/^This is not a pass: .* It saw 10 random runs;/)
-    expect(note).toBe('no later run counts; next: seed 90 alone, one seed and one worker')
-  })
-
-  testInWhole(
-    'what broke before it in the order of the seeds is told, and what would have come after it is not',
-    () => {
-      const kinds = (seed: number) =>
-        told(crewThat(`if (seed === ${seed}) process.exit(7)`)).verdicts.map(({ verdict }) => verdict)
-      expect(kinds(96)).toEqual(['gaveUp', 'broken'])
-      expect(kinds(94)).toEqual(['gaveUp'])
+  ])(
+    '%s: which worker, where and why, what it means and what to do',
+    { tags: 'full' },
+    (does, parts, why) => {
+      const dies = crewThat(`if (seed === 90) { ${does} }`, parts)
+      const { verdicts, note } = told(dies)
+      // Both properties share one verdict.
+      expect(verdicts).toMatchObject([{ property: 'AC2 AC3', verdict: 'gaveUp' }])
+      expect(verdicts[0]!.headline).toMatch(why)
+      // Seeds 80 to 89, whoever made them.
+      expect(verdicts[0]!.why).toMatch(/^This is not a pass: .* It saw 10 random runs;/)
+      expect(note).toBe('no later run counts; next: seed 90 alone, one seed and one worker')
     },
   )
 
-  testInWhole('where all is broken before, nobody hears of it', () => {
+  test('what broke before it in the order of the seeds is told, and what would have come after it is not', {
+    tags: 'full',
+  }, () => {
+    const kinds = (seed: number) =>
+      told(crewThat(`if (seed === ${seed}) process.exit(7)`)).verdicts.map(({ verdict }) => verdict)
+    expect(kinds(96)).toEqual(['gaveUp', 'broken'])
+    expect(kinds(94)).toEqual(['gaveUp'])
+  })
+
+  test('where all is broken before, nobody hears of it', { tags: 'full' }, () => {
     const late = crewThat('if (seed > 95) process.exit(7)')
     const fuzz = 'fuzz AC3 seeds=30 seed=80'
     expect(given({ lines: [RARE, `${fuzz} workers=3`], crew: late })).toBe(given({ lines: [RARE, fuzz] }))
   })
 
-  testInWhole('where all are gone before the first run, fewer workers are what is left', () => {
+  test('where all are gone before the first run, fewer workers are what is left', { tags: 'full' }, () => {
     const gone = fuzzPool({ ...PARTS, fuzzer: new URL('data:text/javascript,process.exit(1)') })
     const { verdicts, note } = told(gone)
     expect(verdicts[0]!.headline).toMatch(
@@ -170,7 +175,7 @@ describe('a worker that does not come back', { timeout: 60_000 }, () => {
     expect(note).toBe('next: the same with one worker')
   })
 
-  testInWhole('one that is gone before its first run leaves its runs to the others', () => {
+  test('one that is gone before its first run leaves its runs to the others', { tags: 'full' }, () => {
     const first = `import { workerData } from 'node:worker_threads'
       if (workerData.worker === 0) process.exit(1)
       await import(${JSON.stringify(PARTS.fuzzer.href)})`
@@ -202,17 +207,17 @@ describe('a mistake in a worker is an error, told with its place', { timeout: 60
     expect(() => runsOf(throws('RangeError'))).toThrow(RangeError)
   })
 
-  testSome(1).each([
+  test.each([
     ['throw new Error("no such chip")', 'no such chip'],
     ['let let', 'Unexpected strict mode reserved word'],
     ['import "file:///no/such/module.js"', 'Cannot find module'],
-  ])('while it is loaded: %s', (text, says) => {
+  ])('while it is loaded: %s', { tags: 'full' }, (text, says) => {
     const broken = fuzzPool({ ...PARTS, fuzzer: new URL(`data:text/javascript,${encodeURIComponent(text)}`) })
     expect(() => runsOf(broken)).toThrow(`failed before its first run: ${says}`)
   })
 })
 
-testInWhole('runs that nobody asks for are not begun', { timeout: 60_000 }, async () => {
+test('runs that nobody asks for are not begun', { tags: 'full', timeout: 60_000 }, async () => {
   const session = new Session({ protocols, alternatives, commands })
   session.execute(COMMIT)
   const beats = new Int32Array(new SharedArrayBuffer(4))

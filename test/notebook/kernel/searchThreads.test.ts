@@ -6,7 +6,6 @@ import { alternatives, protocols } from '../../../src/protocols/index.ts'
 import type { Helpers } from '../../../src/run/explore/searchTogether.ts'
 import { commands } from '../../../src/scenario/commands/index.ts'
 import { type SearchObserver, Session } from '../../../src/scenario/session.ts'
-import { testSome } from '../../sample.ts'
 
 const SEARCHER = kitFile('searchWorker.js')
 const supervisor = kitFile('fuzzSupervisor.js')
@@ -51,7 +50,7 @@ const SEARCHES = [
 ]
 
 describe('a search with helpers', () => {
-  testSome(1).each(SEARCHES)('%s, %s, %s', { timeout: 120_000 }, (...lines) => {
+  test.each(SEARCHES)('%s, %s, %s', { tags: 'full', timeout: 120_000 }, (...lines) => {
     const { helpers, levels } = eager()
     expect(given(lines, helpers)).toBe(given(lines))
     expect(levels()).toBeGreaterThan(1)

@@ -18,7 +18,6 @@ import { choiceText, parcelOf } from '../../../src/world/choice.ts'
 import { fabricatedMessages, liesInstead } from '../../../src/world/lies.ts'
 import type { Protocol } from '../../../src/world/model.ts'
 import { makeModel, variant } from '../../../src/world/protocol.ts'
-import { sampleOf, testSampled, testSome } from '../../sample.ts'
 import { canBreak } from './everyLie.ts'
 
 const generals = (n: number) => ['c', ...Array.from({ length: n - 1 }, (_, i) => `l${i + 1}`)]
@@ -39,12 +38,13 @@ describe('OM(m)', () => {
     expect(outcome(search(oralMessages, 3, 'retreat', { traitors: 1, lies: 1 }))).toEqual(HOLDS)
   })
 
-  testSampled.each(['attack', 'retreat'] as const)(
+  test.each(['attack', 'retreat'] as const)(
     'four generals: holds for every traitor, order %s, whatever the traitor makes of what it sends',
+    { tags: 'full' },
     (order) => {
       // A commander sends three messages, a lieutenant two: that many lies are all there is to change.
       expect(outcome(search(unforged, 4, order, { traitors: ['c'], lies: 3 }))).toEqual(HOLDS)
-      for (const lieutenant of ['l1', 'l2', 'l3'].slice(0, sampleOf(3, 1)))
+      for (const lieutenant of ['l1', 'l2', 'l3'])
         expect(outcome(search(unforged, 4, order, { traitors: [lieutenant], lies: 2 }))).toEqual(HOLDS)
       // And one message of any kind, made up or repeated, whenever it likes.
       expect(outcome(search(oralMessages, 4, order, { traitors: 1, lies: 1 }))).toEqual(HOLDS)
@@ -99,13 +99,15 @@ describe('OM(m)', () => {
     expect(counts).toEqual(expected)
   })
 
-  testSampled('six generals and two traitors who stick together: broken; seven: not in random runs', () => {
+  test('six generals and two traitors who stick together: broken; seven: not in random runs', {
+    tags: 'full',
+  }, () => {
     expect(outcome(fuzzed(oralMessages, 6, 'attack', 9)).some((word) => word.includes('broken'))).toBe(true)
-    expect(outcome(fuzzed(oralMessages, 7, 'attack', sampleOf(20, 5)))).toEqual(HOLDS)
+    expect(outcome(fuzzed(oralMessages, 7, 'attack', 20))).toEqual(HOLDS)
   })
 
   // M(n, m) = (n - 1)(1 + M(n - 1, m - 1)), M(n, 0) = n - 1: section 5.3 of the ledger.
-  testSome(7).each([
+  test.each([
     [3, 1, 4],
     [4, 1, 9],
     [5, 1, 16],
@@ -114,7 +116,7 @@ describe('OM(m)', () => {
     [7, 2, 156],
     [8, 2, 259],
     [10, 3, 3609],
-  ])('%i generals, m = %i: %i messages', (n, m, messages) => {
+  ])('%i generals, m = %i: %i messages', { tags: 'full' }, (n, m, messages) => {
     expect(messagesOf(oralMessages, n, m)).toBe(messages)
   })
 
@@ -168,17 +170,18 @@ describe('OM(m)', () => {
 })
 
 describe('SM(m)', () => {
-  testSampled.each(['attack', 'retreat'] as const)(
+  test.each(['attack', 'retreat'] as const)(
     'one traitor among three generals: holds, order %s',
+    { tags: 'full' },
     (order) => {
-      expect(outcome(search(signedMessages, 3, order, { traitors: 1, lies: sampleOf(3, 2) }))).toEqual(HOLDS)
+      expect(outcome(search(signedMessages, 3, order, { traitors: 1, lies: 3 }))).toEqual(HOLDS)
     },
   )
 
-  testSampled('two traitors among four, who sign for each other: holds', () => {
+  test('two traitors among four, who sign for each other: holds', { tags: 'full' }, () => {
     expect(outcome(search(signedMessages, 4, 'attack', { traitors: ['c', 'l1'], lies: 1 }, 2))).toEqual(HOLDS)
     for (const order of ['attack', 'retreat'])
-      expect(outcome(fuzzed(signedMessages, 4, order, sampleOf(50, 10)))).toEqual(HOLDS)
+      expect(outcome(fuzzed(signedMessages, 4, order, 50))).toEqual(HOLDS)
   })
 
   // (n - 1)^2 with a loyal commander and no traitor: section 5.3 of the ledger.

@@ -5,7 +5,6 @@ import { pbft } from '../../../src/protocols/byzantine/pbft.ts'
 import { fuzz } from '../../../src/run/fuzz/fuzz.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
 import { makeModel } from '../../../src/world/protocol.ts'
-import { sampleOf, testSampled, testSome } from '../../sample.ts'
 import { reading } from '../stories.ts'
 
 describe('the quorum', () => {
@@ -31,15 +30,13 @@ describe('one of four lies', () => {
       limits: { traitors: 1, lies: 0.5 },
     }).verdicts.map(({ property, kind }) => `${property} ${kind}`)
 
-  testSampled('the loyal ones agree, and everybody gets an answer', () => {
-    expect(runsOf([], sampleOf(300, 30), ['Agreement', 'Answered'])).toEqual([
-      'Agreement held',
-      'Answered held',
-    ])
+  test('the loyal ones agree, and everybody gets an answer', { tags: 'full' }, () => {
+    expect(runsOf([], 300, ['Agreement', 'Answered'])).toEqual(['Agreement held', 'Answered held'])
   })
 
-  testSome(1).each([['quorum=f-plus-one'], ['repeated=nothing'], ['believes=always']])(
+  test.each([['quorum=f-plus-one'], ['repeated=nothing'], ['believes=always']])(
     'not with %s',
+    { tags: 'full' },
     (flaw) => {
       expect(runsOf([flaw], 300, ['Agreement'])).toEqual(['Agreement broken'])
     },

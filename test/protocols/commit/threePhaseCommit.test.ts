@@ -5,7 +5,6 @@ import { threePhaseCommit } from '../../../src/protocols/commit/threePhaseCommit
 import { explore } from '../../../src/run/explore/explore.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
 import { linksBetween } from '../../../src/world/choice.ts'
-import { sampleOf, testSampled } from '../../sample.ts'
 import { lead, reading, searched, storyOf } from '../stories.ts'
 
 const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
@@ -81,27 +80,26 @@ describe('timeouts in the place of a perfect detector', () => {
     expect(searched(model, 'AC1', { from, budgets: { timeouts: 4 } })).toBe(`broken in ${more}`)
   })
 
-  testSampled(
-    'where the network is synchronous and whole, random runs with crashes agree, and who stays up decides',
-    () => {
-      const model = reading(threePhaseCommit, [], {
-        names: ['c', 'p1', 'p2', 'p3'],
-        params: { begun: true, detector: 'timeout' },
-        options: { delayMs: [1, 10] },
-      })
-      for (let seed = 1; seed <= sampleOf(100, 20); seed++) {
-        const faults = { untilMs: 60, crashInside: 0.1, downMs: 10 }
-        const { last, moments, verdicts } = simulate(model, { seed, faults })
-        expect(verdicts.filter(({ property }) => property === 'AC1' || property === 'AC3')).toMatchObject([
-          { kind: 'held' },
-          { kind: 'held' },
-        ])
-        const crashed = moments.flatMap((moment) => moment.crashed)
-        for (const name of ['p1', 'p2', 'p3'])
-          if (!crashed.includes(name)) expect(['commit', 'abort']).toContain(phaseOf(last.nodes[name]?.state))
-      }
-    },
-  )
+  test('where the network is synchronous and whole, random runs with crashes agree, and who stays up decides', {
+    tags: 'full',
+  }, () => {
+    const model = reading(threePhaseCommit, [], {
+      names: ['c', 'p1', 'p2', 'p3'],
+      params: { begun: true, detector: 'timeout' },
+      options: { delayMs: [1, 10] },
+    })
+    for (let seed = 1; seed <= 100; seed++) {
+      const faults = { untilMs: 60, crashInside: 0.1, downMs: 10 }
+      const { last, moments, verdicts } = simulate(model, { seed, faults })
+      expect(verdicts.filter(({ property }) => property === 'AC1' || property === 'AC3')).toMatchObject([
+        { kind: 'held' },
+        { kind: 'held' },
+      ])
+      const crashed = moments.flatMap((moment) => moment.crashed)
+      for (const name of ['p1', 'p2', 'p3'])
+        if (!crashed.includes(name)) expect(['commit', 'abort']).toContain(phaseOf(last.nodes[name]?.state))
+    }
+  })
 })
 
 test('5N messages without a failure: votes, pre-commits, acks and decisions', () => {

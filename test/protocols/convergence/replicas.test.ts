@@ -13,7 +13,6 @@ import { apply, begin } from '../../../src/world/apply.ts'
 import type { Budgets } from '../../../src/world/budgets.ts'
 import type { Protocol, Wire } from '../../../src/world/model.ts'
 import type { World } from '../../../src/world/world.ts'
-import { testSome } from '../../sample.ts'
 import { lead, reading, searched } from '../stories.ts'
 
 const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
@@ -61,12 +60,12 @@ const SET = { wire: 'set' as const }
 const CRASH = { ...ANY_TIME, crashes: 1 }
 
 describe('replicas agree', () => {
-  testSome(2).each<[string, Protocol, Cut]>([
+  test.each<[string, Protocol, Cut]>([
     ['last writer wins', lastWriterWins, { asks: PUTS, budgets: CRASH, ...SET }],
     ['a counter', growingCounter, { asks: ADDS, budgets: CRASH, ...SET }],
     ['a counter up and down', upAndDownCounter, { asks: UP_AND_DOWN, budgets: ANY_TIME, ...SET }],
     ['a set', orSet, { asks: MILK, budgets: ANY_TIME, ...SET }],
-  ])('%s: at once where they have heard the same, and in the end', (_, protocol, cut) => {
+  ])('%s: at once where they have heard the same, and in the end', { tags: 'full' }, (_, protocol, cut) => {
     expect(verdict(protocol, 'StrongConvergence', cut)).toBe('held')
     expect(verdict(protocol, 'Convergence', cut)).toBe('held')
   })

@@ -11,7 +11,6 @@ import type { Budgets } from '../../../src/world/budgets.ts'
 import type { ModelInput, Protocol } from '../../../src/world/model.ts'
 import { makeModel } from '../../../src/world/protocol.ts'
 import type { World } from '../../../src/world/world.ts'
-import { testInWhole, testSome } from '../../sample.ts'
 import { reading, searched } from '../stories.ts'
 
 const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
@@ -88,14 +87,18 @@ describe('what reaches everybody', () => {
   })
 
   /** A rumour and the comparison behind it are one kind of message: as two, the same search has 471,409 worlds. */
-  testSome(1).each<[string, Cut]>([
+  test.each<[string, Cut]>([
     ['a counter', {}],
     ['a counter of two', { params: { k: 2 } }],
     ['a coin', { params: { loses: 'coin', k: 2 } }],
     ['a counter, and one crash of b', { budgets: B_MAY_CRASH }],
-  ])('rumours with anti-entropy behind them reach everybody, in every schedule (%s)', (_, cut) => {
-    expect(verdict(rumor, 'Convergence', cut)).toBe('held')
-  })
+  ])(
+    'rumours with anti-entropy behind them reach everybody, in every schedule (%s)',
+    { tags: 'full' },
+    (_, cut) => {
+      expect(verdict(rumor, 'Convergence', cut)).toBe('held')
+    },
+  )
 
   test('rumours alone leave somebody out in some of 30 random runs, and in none of them with anti-entropy', () => {
     const [asked, body] = PUT
@@ -247,25 +250,31 @@ function expectedRounds(n: number, way: EpidemicInput['way']): number {
 }
 
 describe('how many rounds', () => {
-  testSome(2).each([
+  test.each([
     [4, 3.191, 2.763, 2.017],
     [8, 5.378, 4.526, 3.121],
     [16, 7.414, 6.14, 4.153],
     [32, 9.329, 7.608, 5.103],
     [128, 12.931, 10.241, 6.827],
-  ])('n=%i: push %f, pull %f, push-pull %f are expected, and 200 runs come near', (n, push, pull, both) => {
-    for (const [way, known] of [
-      ['push', push],
-      ['pull', pull],
-      ['push-pull', both],
-    ] as const) {
-      expect(expectedRounds(n, way)).toBeCloseTo(known, 3)
-      expect(Math.abs(means({ n, way }, 200).rounds - known)).toBeLessThan(0.35)
-    }
-  })
+  ])(
+    'n=%i: push %f, pull %f, push-pull %f are expected, and 200 runs come near',
+    { tags: 'full' },
+    (n, push, pull, both) => {
+      for (const [way, known] of [
+        ['push', push],
+        ['pull', pull],
+        ['push-pull', both],
+      ] as const) {
+        expect(expectedRounds(n, way)).toBeCloseTo(known, 3)
+        expect(Math.abs(means({ n, way }, 200).rounds - known)).toBeLessThan(0.35)
+      }
+    },
+  )
 
   /** What the mean-field recursion of section 1.3 says once few are left: p^2 by pull, p(1-1/n)^(n(1-p)) by push. */
-  testInWhole('from one half on, the part that has not heard it shrinks as the recursion says', () => {
+  test('from one half on, the part that has not heard it shrinks as the recursion says', {
+    tags: 'full',
+  }, () => {
     const n = 4000
     for (const way of ['push', 'pull'] as const)
       for (let run = 0; run < 10; run++) {
@@ -284,18 +293,17 @@ describe('how many rounds', () => {
     expect(Math.abs(means({ n: 1024 }, 20).rounds - 18.06)).toBeLessThan(1)
   })
 
-  testInWhole(
-    'a fifth of the sites down and a fifth of the contacts lost: slower by less than two thirds, nobody is left out',
-    () => {
-      for (const way of ['push', 'push-pull'] as const) {
-        const calm = means({ n: 1024, way }, 20)
-        const rough = means({ n: 1024, way, loss: 0.2, down: 0.2 }, 20)
-        expect(rough.residue).toBe(0)
-        expect(rough.rounds / calm.rounds).toBeGreaterThan(1.2)
-        expect(rough.rounds / calm.rounds).toBeLessThan(1.66)
-      }
-    },
-  )
+  test('a fifth of the sites down and a fifth of the contacts lost: slower by less than two thirds, nobody is left out', {
+    tags: 'full',
+  }, () => {
+    for (const way of ['push', 'push-pull'] as const) {
+      const calm = means({ n: 1024, way }, 20)
+      const rough = means({ n: 1024, way, loss: 0.2, down: 0.2 }, 20)
+      expect(rough.residue).toBe(0)
+      expect(rough.rounds / calm.rounds).toBeGreaterThan(1.2)
+      expect(rough.rounds / calm.rounds).toBeLessThan(1.66)
+    }
+  })
 })
 
 /** By how much a mean of some runs may differ from what is known: a part of it, and a little for what is rare. */
@@ -308,7 +316,7 @@ const near = (found: number, known: number, part: number, little: number) =>
  * `blind-counter`) is from 200 runs of a program in another language that shares nothing with this one.
  */
 describe('who is left out', () => {
-  testSome(4).each<[Partial<EpidemicInput>, number, number]>([
+  test.each<[Partial<EpidemicInput>, number, number]>([
     [{ stops: 'counter', k: 1 }, 0.18, 1.7],
     [{ stops: 'counter', k: 2 }, 0.037, 3.3],
     [{ stops: 'counter', k: 3 }, 0.011, 4.5],
@@ -326,17 +334,22 @@ describe('who is left out', () => {
     [{ stops: 'blind-counter', k: 3 }, 0.0598, 2.821],
     [{ way: 'pull', stops: 'coin', k: 1 }, 0.0317, 2.702],
     [{ way: 'pull', stops: 'blind-coin', k: 2 }, 0.03, 3.071],
-  ])('%j leaves %f of the sites out, with %f messages a site', (input, residue, traffic) => {
-    const found = means(input, 50)
-    near(found.residue, residue, 0.1, 0.0003)
-    near(found.traffic, traffic, 0.04, 0.008)
-    // Residue is about e to the power of minus m, whatever the variant, as long as it is by push.
-    if (input.way !== 'pull') near(found.residue, Math.exp(-found.traffic), 0.1, 0.0003)
-  })
+  ])(
+    '%j leaves %f of the sites out, with %f messages a site',
+    { tags: 'full' },
+    (input, residue, traffic) => {
+      const found = means(input, 50)
+      near(found.residue, residue, 0.1, 0.0003)
+      near(found.traffic, traffic, 0.04, 0.008)
+      // Residue is about e to the power of minus m, whatever the variant, as long as it is by push.
+      if (input.way !== 'pull') near(found.residue, Math.exp(-found.traffic), 0.1, 0.0003)
+    },
+  )
 
   /** The formula is of contacts one after the other, with a coin as with a counter; rounds leave fewer out. */
-  testSome(1).each([1, 2, 3])(
+  test.each([1, 2, 3])(
     'one contact after the other: s = e^-(k+1)(1-s) for k=%i, more than in rounds',
+    { tags: 'full' },
     (k) => {
       let s = 0.5
       for (let i = 0; i < 1000; i++) s = Math.exp(-(k + 1) * (1 - s))

@@ -5,7 +5,6 @@ import { fuzz } from '../../../src/run/fuzz/fuzz.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
 import type { Model } from '../../../src/world/model.ts'
 import type { World } from '../../../src/world/world.ts'
-import { sampleOf, testSampled } from '../../sample.ts'
 import { lead, reading, searched } from '../stories.ts'
 
 const { quorum, chooseValue } = fastPaxosRules
@@ -82,10 +81,10 @@ describe('agreement', () => {
     ])
   })
 
-  testSampled('random runs with losses, copies, crashes and partitions', () => {
+  test('random runs with losses, copies, crashes and partitions', { tags: 'full' }, () => {
     const properties = ['Agreement', 'Validity', 'Integrity', 'Termination']
     for (const names of [fastPaxos.cluster, ['p1', 'p2', 'p3', 'a1', 'a2', 'a3', 'a4', 'a5']]) {
-      const { verdicts } = fuzz(reading(fastPaxos, [], { names }), { seeds: sampleOf(200, 30), properties })
+      const { verdicts } = fuzz(reading(fastPaxos, [], { names }), { seeds: 200, properties })
       expect(verdicts.map(({ kind }) => kind)).toEqual(properties.map(() => 'held'))
     }
   })

@@ -6,7 +6,6 @@ import { simulate } from '../../../src/run/simulate/simulate.ts'
 import type { Choice } from '../../../src/world/choice.ts'
 import type { Model } from '../../../src/world/model.ts'
 import type { World } from '../../../src/world/world.ts'
-import { sampleOf, testSampled } from '../../sample.ts'
 import { lead, reading, searched } from '../stories.ts'
 
 /** Four ballots, so that a search ends. */
@@ -140,10 +139,12 @@ test.each([3, 5])('a command at a leader of %i costs 2(n - 1) messages until it 
   expect([count('accept'), count('accepted'), count('prepare')]).toEqual([n - 1, n - 1, 0])
 })
 
-testSampled('random runs with losses, copies, crashes and partitions: one log, and work goes on', () => {
+test('random runs with losses, copies, crashes and partitions: one log, and work goes on', {
+  tags: 'full',
+}, () => {
   const names = multiPaxos.cluster
   let answered = 0
-  const seeds = sampleOf(40, 10)
+  const seeds = 40
   for (let seed = 1; seed <= seeds; seed++) {
     const requests = Array.from({ length: 8 }, (_, i) => ({
       atMs: 300 + i * 120,

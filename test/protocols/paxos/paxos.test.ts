@@ -6,7 +6,6 @@ import { explore } from '../../../src/run/explore/explore.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
 import type { Choice } from '../../../src/world/choice.ts'
 import type { World } from '../../../src/world/world.ts'
-import { isWhole, sampleOf, testInWhole, testSampled, testSome } from '../../sample.ts'
 import { lead, reading, searched, storyOf } from '../stories.ts'
 import {
   bothPrepared,
@@ -26,14 +25,14 @@ const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
  */
 describe("Lamport's module: ballots see all messages ever sent", () => {
   // tlaplus/Examples, MCPaxosTiny: three acceptors, ballots 0 and 1, two values, no symmetry.
-  testSampled('MCPaxosTiny has 3,921 worlds and depth 17', () => {
-    for (const exact of isWhole ? [false, true] : [true]) {
+  test('MCPaxosTiny has 3,921 worlds and depth 17', { tags: 'full' }, () => {
+    for (const exact of [false, true]) {
       const seen = explore(reading(paxosLamport, []), { budgets: ANY_TIME, exact })
       expect(seen).toMatchObject({ distinct: 3921, depth: 17, verdicts: [{ kind: 'held' }] })
     }
   })
 
-  testInWhole('the largest value survives every world with two ballots', () => {
+  test('the largest value survives every world with two ballots', { tags: 'full' }, () => {
     const seen = explore(reading(paxosLamport, ['chooseValue=largest']), { budgets: ANY_TIME })
     expect(seen).toMatchObject({ distinct: 3921, depth: 17, verdicts: [{ kind: 'held' }] })
   })
@@ -57,42 +56,46 @@ describe("Lamport's module: ballots see all messages ever sent", () => {
   })
 
   // Steps of the course's own ledger, two ballots.
-  testSome(1).each([
+  test.each([
     ['chooseValue=own', 12],
     ['quorum=alone', 10],
     ['mayPropose=again', 9],
     ['mayAccept=always', 12],
-  ])('%s breaks Agreement in %i steps', (flaw, steps) => {
+  ])('%s breaks Agreement in %i steps', { tags: 'full' }, (flaw, steps) => {
     expect(searched(reading(paxosLamport, [flaw]), 'Agreement', { budgets: ANY_TIME })).toBe(
       `broken in ${steps}`,
     )
   })
 
   // The same steps from the ledger; the first ones are given here, for the whole search is a long one.
-  testSome(1).each([
+  test.each([
     ['survives=vote-only', 13, 6, ['a1', 'a2', 'a3']],
     ['survives=promise-only', 13, 5, ['a1', 'a2', 'a3']],
     ['quorum=half', 12, 5, ['a1', 'a2', 'a3', 'a4']],
-  ])('%s breaks Agreement in %i steps, the first %i given', (flaw, steps, given, acceptors) => {
-    const model = reading(paxosLamport, [flaw], { params: { acceptors } })
-    const from = said(
-      model,
-      ['1a 0', '1b a1 0 -1 -', '1b a2 0 -1 -', '2a 0 A', '2b a1 0 A', '1a 1'].slice(0, given),
-    )
-    expect(searched(model, 'Agreement', { from, budgets: ANY_TIME })).toBe(`broken in ${steps - given}`)
-  })
+  ])(
+    '%s breaks Agreement in %i steps, the first %i given',
+    { tags: 'full' },
+    (flaw, steps, given, acceptors) => {
+      const model = reading(paxosLamport, [flaw], { params: { acceptors } })
+      const from = said(
+        model,
+        ['1a 0', '1b a1 0 -1 -', '1b a2 0 -1 -', '2a 0 A', '2b a1 0 A', '1a 1'].slice(0, given),
+      )
+      expect(searched(model, 'Agreement', { from, budgets: ANY_TIME })).toBe(`broken in ${steps - given}`)
+    },
+  )
 
   const [before, unseen] = [oneVoteUnseen.slice(0, 6), oneVoteUnseen.slice(6)]
   const chosen = ['2a 1 A', '2b a2 1 A', '2b a3 1 A']
 
   // The ledger's steps; the world in which A is chosen is given, and from it the rules as published hold.
-  testSome(1).each([
+  test.each([
     ['chooseValue=largest', 17, unseen],
     ['chooseValue=lowest-ballot', 17, unseen],
     ['chooseValue=any', 17, unseen],
     ['chooseValue=most-frequent', 17, unseen],
     ['report=promised', 18, ['1b a1 1 0 B', '1b a2 1 0 -', '1b a3 1 -1 -']],
-  ])('%s breaks Agreement in %i steps, with three ballots', (flaw, steps, promises) => {
+  ])('%s breaks Agreement in %i steps, with three ballots', { tags: 'full' }, (flaw, steps, promises) => {
     const params = { ballots: 3 }
     const outcome = (flaws: string[], given: string[]) => {
       const model = reading(paxosLamport, flaws, { params })
@@ -103,7 +106,7 @@ describe("Lamport's module: ballots see all messages ever sent", () => {
     expect(outcome([], [...before, ...unseen, ...chosen])).toBe('held')
   })
 
-  testInWhole('the wrong report survives every world with two ballots', () => {
+  test('the wrong report survives every world with two ballots', { tags: 'full' }, () => {
     expect(searched(reading(paxosLamport, ['report=promised']), 'Agreement', { budgets: ANY_TIME })).toBe(
       'held',
     )
@@ -114,7 +117,7 @@ describe("Lamport's module: ballots see all messages ever sent", () => {
 const SET = { wire: 'set', refusals: 'stay' } as const
 
 describe('roles apart', () => {
-  testInWhole('two ballots: Agreement in all 80,425 worlds', () => {
+  test('two ballots: Agreement in all 80,425 worlds', { tags: 'full' }, () => {
     const model = reading(paxos, [], { params: { ballots: 2 }, options: SET })
     const seen = explore(model, { properties: ['Agreement'], budgets: ANY_TIME })
     expect(seen).toMatchObject({ distinct: 80_425, depth: 23, verdicts: [{ kind: 'held' }] })
@@ -127,30 +130,29 @@ describe('roles apart', () => {
   })
 
   // Whole searches, from the first world on.
-  testSome(2).each([
+  test.each([
     ['quorum=alone', 14],
     ['quorum=one-vote', 14],
     ['chooseValue=own', 18],
     ['mayPromise=always', 18],
     ['mayAccept=always', 18],
-  ])('%s lets both decide in %i steps', (flaw, steps) => {
+  ])('%s lets both decide in %i steps', { tags: 'full' }, (flaw, steps) => {
     const model = reading(paxos, [flaw], { params: { ballots: 2 }, options: SET })
     expect(searched(model, 'Agreement', { budgets: ANY_TIME })).toBe(`broken in ${steps}`)
   })
 
-  testInWhole(
-    'a proposer that tries again with the number that it had lets both decide in 23 steps, the first 6 given',
-    () => {
-      const found = (flaws: string[]) => {
-        const model = reading(paxos, flaws, { params: { ballots: 2 }, options: SET })
-        return searched(model, 'Agreement', {
-          from: lead(model, decided.slice(0, 6)),
-          budgets: { timeouts: 2 },
-        })
-      }
-      expect([found(['ballot=same']), found([])]).toEqual(['broken in 17', 'held'])
-    },
-  )
+  test('a proposer that tries again with the number that it had lets both decide in 23 steps, the first 6 given', {
+    tags: 'full',
+  }, () => {
+    const found = (flaws: string[]) => {
+      const model = reading(paxos, flaws, { params: { ballots: 2 }, options: SET })
+      return searched(model, 'Agreement', {
+        from: lead(model, decided.slice(0, 6)),
+        budgets: { timeouts: 2 },
+      })
+    }
+    expect([found(['ballot=same']), found([])]).toEqual(['broken in 17', 'held'])
+  })
 
   test('not to answer the same prepare again is safe', () => {
     const model = reading(paxos, ['mayPromise=higher'], { params: { ballots: 2 }, options: SET })
@@ -226,19 +228,18 @@ describe('roles apart', () => {
     expect([ends([]), ends(['mayAccept=equal'])]).toEqual(['held', 'broken in 4'])
   })
 
-  testSampled(
-    'random runs with losses, copies, crashes and a partition: all hold and everyone decides',
-    () => {
-      for (let seed = 1; seed <= sampleOf(100, 20); seed++) {
-        const { last, verdicts } = simulate(reading(paxos, [], { options: { delayMs: [1, 10] } }), {
-          seed,
-          faults: { untilMs: 1500, loss: 0.1, duplicate: 0.1, crashInside: 0.02, crashes: 2, partitions: 1 },
-        })
-        expect(verdicts.map((v) => v.kind)).toEqual(['held', 'held', 'held', 'held'])
-        for (const name of ['p1', 'p2']) expect(last.nodes[name]?.state).not.toMatchObject({ decided: null })
-      }
-    },
-  )
+  test('random runs with losses, copies, crashes and a partition: all hold and everyone decides', {
+    tags: 'full',
+  }, () => {
+    for (let seed = 1; seed <= 100; seed++) {
+      const { last, verdicts } = simulate(reading(paxos, [], { options: { delayMs: [1, 10] } }), {
+        seed,
+        faults: { untilMs: 1500, loss: 0.1, duplicate: 0.1, crashInside: 0.02, crashes: 2, partitions: 1 },
+      })
+      expect(verdicts.map((v) => v.kind)).toEqual(['held', 'held', 'held', 'held'])
+      for (const name of ['p1', 'p2']) expect(last.nodes[name]?.state).not.toMatchObject({ decided: null })
+    }
+  })
 
   test('four messages an acceptor, from the prepare to the votes', () => {
     for (const n of [3, 5]) {

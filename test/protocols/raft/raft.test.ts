@@ -12,7 +12,6 @@ import type { Choice } from '../../../src/world/choice.ts'
 import type { Model } from '../../../src/world/model.ts'
 import type { World } from '../../../src/world/world.ts'
 import { exploreNaively } from '../../run/explore/naive.ts'
-import { sampleOf, testSampled } from '../../sample.ts'
 import { lead, reading, searched, storyOf } from '../stories.ts'
 
 /** Cut: three servers, a `set` wire, refused messages stay, nobody begins a term after the first. Counts are our own. */
@@ -355,11 +354,12 @@ describe('Figure 7', () => {
 })
 
 describe('under faults', () => {
-  testSampled.each([
-    [3, sampleOf(120, 20)],
-    [5, sampleOf(80, 10)],
+  test.each([
+    [3, 120],
+    [5, 80],
   ])(
     '%i servers with losses, copies, crashes and partitions: all guarantees hold and work goes on',
+    { tags: 'full' },
     (n, seeds) => {
       const names = Array.from({ length: n }, (_, i) => `n${i + 1}`)
       const model = reading(raftLog, ['firstEntry=no-op'], { names, options: { delayMs: [1, 10] } })

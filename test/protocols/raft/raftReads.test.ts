@@ -5,18 +5,17 @@ import { fuzz } from '../../../src/run/fuzz/fuzz.ts'
 import { shrink } from '../../../src/run/fuzz/shrink.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
 import { makeModel } from '../../../src/world/protocol.ts'
-import { testSome } from '../../sample.ts'
 import { lead, reading } from '../stories.ts'
 import { replacedWhileRead } from './raftWorlds.ts'
 
 const quick = { electionMs: 50, heartbeatMs: 20 }
 
-testSome(1).each([
+test.each([
   ['an index', { reads: 'index' }],
   ['an index, applied later', { reads: 'index', applyMs: 5 }],
   ['a lease', { reads: 'lease', checkQuorum: true }],
   ['an entry', { reads: 'log' }],
-])('reads by %s are linearizable under faults', (_, params) => {
+])('reads by %s are linearizable under faults', { tags: 'full' }, (_, params) => {
   const model = makeModel(raftReads, { params: { ...quick, ...params } })
   const { verdicts } = fuzz(model, {
     seeds: 20,

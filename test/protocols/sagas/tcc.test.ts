@@ -7,7 +7,6 @@ import { apply, begin } from '../../../src/world/apply.ts'
 import type { Model, ModelInput } from '../../../src/world/model.ts'
 import { makeModel } from '../../../src/world/protocol.ts'
 import type { World } from '../../../src/world/world.ts'
-import { testSome } from '../../sample.ts'
 import { brokenIn, lead, reading, searched } from '../stories.ts'
 
 const SET = { options: { wire: 'set' } } as const
@@ -24,7 +23,7 @@ function asked(model: Model, ...transactions: string[]) {
 }
 
 describe('a flaw', () => {
-  testSome(3).each<[string, string, number]>([
+  test.each<[string, string, number]>([
     ['onCancel=always', 'ResourceConservation', 3],
     ['onCancel=no-note', 'NoHangingTry', 7],
     ['onTry=always', 'NoHangingTry', 4],
@@ -34,7 +33,7 @@ describe('a flaw', () => {
     ['save=note-first', 'NoHangingTry', 5],
     ['forceBegin=never', 'NoHangingTry', 4],
     ['forceDecision=never', 'AC1', 6],
-  ])('%s breaks %s in %i steps', (flaw, property, steps) => {
+  ])('%s breaks %s in %i steps', { tags: 'full' }, (flaw, property, steps) => {
     const found = (flaws: string[]) => {
       const model = reading(tcc, flaws, { params: { has: [2, 60] }, ...SET })
       return searched(model, property, { budgets, from: asked(model, 't1') })
@@ -44,11 +43,11 @@ describe('a flaw', () => {
   })
 })
 
-testSome(2).each<[string, ModelInput['params'] & object]>([
+test.each<[string, ModelInput['params'] & object]>([
   ['enough for one', { has: 100, takes: 60 }],
   ['enough for both', { has: 100, takes: 30 }],
   ['not enough', { has: 100, takes: 101 }],
-])('two transactions want the same account, and there is %s', (_case, params) => {
+])('two transactions want the same account, and there is %s', { tags: 'full' }, (_case, params) => {
   const model = makeModel(tcc, { names: ['app', 'bank'], params, ...SET })
   const properties = ['ResourceConservation', 'NoHangingTry', 'EffectOnce', 'AC1', 'AC2', 'AC5']
   const { verdicts } = explore(model, { budgets, properties, from: asked(model, 't1', 't2') })

@@ -8,7 +8,6 @@ import { simulate } from '../../../src/run/simulate/simulate.ts'
 import type { Budgets } from '../../../src/world/budgets.ts'
 import type { Model } from '../../../src/world/model.ts'
 import type { World } from '../../../src/world/world.ts'
-import { sampleOf, testSampled } from '../../sample.ts'
 import { lead, reading, searched } from '../stories.ts'
 import { alone, committed, silence, submit, twoAlone } from './zabWorlds.ts'
 
@@ -78,9 +77,11 @@ test('a leader that is cut off has a successor, unless all must agree', () => {
   expect([found([]), found(['quorum=all'])]).toEqual(['held', 'broken in 0'])
 })
 
-testSampled('random runs with losses, crashes and partitions: one history, and work goes on', () => {
+test('random runs with losses, crashes and partitions: one history, and work goes on', {
+  tags: 'full',
+}, () => {
   let answered = 0
-  const seeds = sampleOf(60, 15)
+  const seeds = 60
   for (let seed = 1; seed <= seeds; seed++) {
     const requests = Array.from({ length: 8 }, (_, i) => ({
       atMs: 300 + i * 120,

@@ -13,7 +13,6 @@ import { type Observation, property } from '../../../src/world/property.ts'
 import { defineProtocol, makeModel, requestBody } from '../../../src/world/protocol.ts'
 import type { World } from '../../../src/world/world.ts'
 import { reading } from '../../protocols/stories.ts'
-import { testSome } from '../../sample.ts'
 import { randomProtocol } from '../models.ts'
 import { judgeNaively } from './naive.ts'
 
@@ -192,8 +191,9 @@ const properties = [
   decides('SomebodyUnlessLossy', (fold) => Object.keys(fold).length > 0),
 ]
 
-testSome(1).each([Number.POSITIVE_INFINITY, 1])(
+test.each([Number.POSITIVE_INFINITY, 1])(
   'to lose all or nothing finds what losing any of the messages does (timeouts %s)',
+  { tags: 'full' },
   (timeouts) => {
     const seen = { held: 0, broken: 0, gaveUp: 0, onlyByLoss: 0, worlds: 0 }
     for (let seed = 1; seed <= 60; seed++) {

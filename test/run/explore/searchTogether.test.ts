@@ -13,7 +13,6 @@ import { budgetsOf } from '../../../src/world/budgets.ts'
 import type { Model } from '../../../src/world/model.ts'
 import { property } from '../../../src/world/property.ts'
 import { defineProtocol, makeModel } from '../../../src/world/protocol.ts'
-import { sampleOf, testSampled } from '../../sample.ts'
 import { randomProtocol } from '../models.ts'
 import { started } from './sameSearch.ts'
 
@@ -102,9 +101,9 @@ function both(model: Model, given: ExploreOptions, dice: RandomStream): number {
   return helpers.levels
 }
 
-testSampled('random protocols with random budgets and limits', { timeout: 600_000 }, () => {
+test('random protocols with random budgets and limits', { tags: 'full', timeout: 600_000 }, () => {
   let [levels, broken] = [0, 0]
-  for (let seed = 1; seed <= sampleOf(3000, 60); seed++) {
+  for (let seed = 1; seed <= 3000; seed++) {
     const dice = randomStream(seed, 'together')
     const model = randomProtocol(dice)
     const budgets = {

@@ -19,7 +19,6 @@ import { traitorSets } from '../../../src/world/lies.ts'
 import type { Model } from '../../../src/world/model.ts'
 import { makeModel } from '../../../src/world/protocol.ts'
 import type { World } from '../../../src/world/world.ts'
-import { testSome } from '../../sample.ts'
 import { randomProtocol } from '../models.ts'
 import { exploreNaively } from './naive.ts'
 
@@ -107,18 +106,19 @@ test('sets of traitors: every one within the bound, or the one that is named', (
 })
 
 describe('explore', () => {
-  testSome(3).each([
+  test.each([
     ['oral messages', oralMessages, { lies: 2, traitors: ['c'] }],
     ['oral messages with a loss', oralMessages, { lies: 1, drops: 1 }],
     ['oral messages with a crash', oralMessages, { lies: 1, crashes: 1, traitors: ['l1'] }],
     ['oral messages with a pause', oralMessages, { lies: 1, pauses: 1, traitors: ['l1'] }],
     ['signed messages', signedMessages, { lies: 2 }],
-  ] as const)('counts what the plain explorer counts: %s', (_what, protocol, budgets) => {
+  ] as const)('counts what the plain explorer counts: %s', { tags: 'full' }, (_what, protocol, budgets) => {
     sameCounts(makeModel(protocol, { names: three }), { traitors: 1, ...budgets })
   })
 
-  testSome(1).each(['bag', 'set', 'fifo'] as const)(
+  test.each(['bag', 'set', 'fifo'] as const)(
     'and on random protocols that lie, on a %s wire',
+    { tags: 'full' },
     (wire) => {
       let worlds = 0
       let lies = 0

@@ -1,11 +1,10 @@
 /** Handlers that use their state in unusual ways: a run is that of the plain world all the same. */
-import { describe } from 'vitest'
+import { describe, test } from 'vitest'
 import { type AnyNode, type Context, defineNode } from '../../../src/node/node.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
 import { type SimulateOptions, type Simulation, Simulator } from '../../../src/run/simulate/simulator.ts'
 import type { Model } from '../../../src/world/model.ts'
 import { defineProtocol, makeModel } from '../../../src/world/protocol.ts'
-import { testSome } from '../../sample.ts'
 import { expectSame } from '../lawful.ts'
 import { PlainBackend } from './plainBackend.ts'
 
@@ -139,8 +138,9 @@ const HANDLERS: readonly [string, OnTell][] = [
 ]
 
 describe.each(HANDLERS)('a handler that %s', (_name, tell) => {
-  testSome(1).each(['consume', 'stay'] as const)(
+  test.each(['consume', 'stay'] as const)(
     'runs as in the plain world, where refusals %s',
+    { tags: 'full' },
     (refusals) => {
       const model = modelOf(tell, refusals)
       for (let seed = 1; seed <= 30; seed++) {

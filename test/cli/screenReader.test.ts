@@ -1,15 +1,15 @@
 /** What a screen reader gets: sentences for every picture, words for every sign, nothing drawn. */
 import { expect, test } from 'vitest'
-import { newNotebook, runAllCells } from '../../../cli/course/newSession.ts'
-import { readLessons } from '../../../cli/course/readLessons.ts'
-import { reportLines } from '../../../cli/lines/exercise/report.ts'
-import { lessonAloud } from '../../../cli/lines/lesson/lessonAloud.ts'
-import { lineText, type View } from '../../../src/base/view.ts'
-import { markdownForScreenReader } from '../../../src/draw/screenReader.ts'
-import { spokenText } from '../../../src/draw/spokenText.ts'
-import { renderView } from '../../../src/draw/text.ts'
-import { parseLesson } from '../../../src/lesson/parseLesson.ts'
-import { EXERCISE, reportOf } from '../fakes.ts'
+import { newNotebook, runAllCells } from '../../cli/course/newSession.ts'
+import { readLessons } from '../../cli/course/readLessons.ts'
+import { reportLines } from '../../cli/lines/exercise/report.ts'
+import { lessonAloud } from '../../cli/lines/lesson/lessonAloud.ts'
+import { lineText, type View } from '../../src/base/view.ts'
+import { markdownForScreenReader } from '../../src/draw/screenReader.ts'
+import { spokenText } from '../../src/draw/spokenText.ts'
+import { renderView } from '../../src/draw/text.ts'
+import { parseLesson } from '../../src/lesson/parseLesson.ts'
+import { EXERCISE, reportOf } from './fakes.ts'
 
 /** Arrows, mathematics, boxes, shapes, marks and bullets: what is read by its name, or not at all. */
 const SIGNS = /[\u2190-\u23ff\u2500-\u27bf\u2b00-\u2bff•·…»]/

@@ -1,9 +1,9 @@
 /** What the build notes of lessons is what parsing their files gives. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { loadCourse } from '../../src/lesson/course.ts'
-import { cachedLesson } from '../../src/lesson/lessonCache.ts'
-import { parseLesson } from '../../src/lesson/parseLesson.ts'
+import { loadCourse } from '../../../src/lesson/course.ts'
+import { cachedLesson } from '../../../src/lesson/lessonCache.ts'
+import { parseLesson } from '../../../src/lesson/parseLesson.ts'
 
 const { texts } = loadCourse('lessons')
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { packageRoot } from '../../src/packageRoot.ts'
-import { readText } from './source.ts'
+import { readText } from '../house/source.ts'
 
 const launcher = join(packageRoot(), 'cli', 'splitbrain.cjs')
 

@@ -1,5 +1,5 @@
 /**
- * A class is graded on this machine alone, and then by workers of a queue, of which one is killed. `npm run test:queue` does
+ * A class is graded on this machine alone, and then by workers of a queue, of which one is killed. `npm run test:all` does
  * this with 20 answers; `ANSWERS=200` in the environment makes it more.
  */
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
