@@ -34,7 +34,7 @@ function cacheFolder() {
 
 async function open() {
   const root = join(__dirname, '..')
-  // The published package has no src/ and comes built.
-  if (existsSync(join(root, 'src'))) await (await import('./build/build.mjs')).freshen()
+  // The published package is already built, and its src/ holds only guides.
+  if (existsSync(join(root, 'src', 'index.ts'))) await (await import('./build/build.mjs')).freshen()
   await runScript(join(root, '.build', 'cli.cjs'), compiled)
 }

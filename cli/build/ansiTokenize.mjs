@@ -2,9 +2,9 @@
  * ansi-tokenize with a cache of parsed lines. Ink parses every line of the screen again for each frame, and most lines
  * have not changed.
  */
-import * as library from '../../node_modules/@alcalzone/ansi-tokenize/build/index.js'
+import * as library from '#ansi-tokenize'
 
-export * from '../../node_modules/@alcalzone/ansi-tokenize/build/index.js'
+export * from '#ansi-tokenize'
 
 /** About ten full screens. */
 const MAX_LINES = 600

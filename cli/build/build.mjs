@@ -9,6 +9,7 @@ import {
   rmSync,
   statSync,
   utimesSync,
+  writeFileSync,
 } from 'node:fs'
 import { basename, dirname, join, sep } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
@@ -98,9 +99,10 @@ export const ENTRIES = {
  */
 export async function build(keepMs = 0) {
   const began = new Date()
-  const [{ build: bundle }, { bundleProgram }] = await Promise.all([
+  const [{ build: bundle }, { bundleProgram }, { licenseNotices }] = await Promise.all([
     import('esbuild'),
     import('./bundleProgram.mjs'),
+    import('./licenseNotices.mjs'),
   ])
   const work = join(out, `making-${process.pid}`)
   mkdirSync(work, { recursive: true })
@@ -117,16 +119,19 @@ export async function build(keepMs = 0) {
       logLevel: 'silent',
       define: NODE_ENV,
       alias: ALIAS,
+      // The notices go into THIRD-PARTY-LICENSES.md instead.
       legalComments: 'none',
+      metafile: true,
     })
     const entries = Object.fromEntries(
       Object.entries(ENTRIES).filter(([, file]) => existsSync(join(root, file))),
     )
-    await Promise.all([
+    const [program, modules] = await Promise.all([
       bundleProgram(common),
       bundle({ ...common, ...MODULES, entryPoints: entries }),
       declarations(work),
     ])
+    writeFileSync(join(work, 'THIRD-PARTY-LICENSES.md'), licenseNotices(root, [program, modules.metafile]))
     for (const file of tree(join(root, 'src')))
       if (file.endsWith('.mjs')) copyFileSync(file, join(work, basename(file)))
     if (existsSync(join(root, 'exercises'))) {

@@ -13,8 +13,9 @@ import { LazySegmenter } from './lazySegmenter.mjs'
  * @param {import('esbuild').BuildOptions & { readonly outdir: string }} common
  */
 export async function bundleProgram(common) {
-  await build({
+  const { metafile } = await build({
     ...common,
+    metafile: true,
     entryPoints: { cli: 'cli/main.ts' },
     outExtension: { '.js': '.cjs' },
     banner: { js: `(async (require, importMeta) => {"use strict";${LazySegmenter}` },
@@ -36,6 +37,7 @@ export async function bundleProgram(common) {
     // Only patterns have other characters. Without them the script takes half the memory, and is read in a fifth of the time.
     .replaceAll(/[^\0-\x7f]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`)
   writeFileSync(file, `${script}//${createHash('sha256').update(script).digest('hex').slice(0, 32)}\n`)
+  return metafile
 }
 
 /** Imports of what lies outside of the bundle. A script cannot import by itself, so the file that runs it does. */

@@ -4,6 +4,7 @@ import {
   chmodSync,
   cpSync,
   existsSync,
+  globSync,
   mkdirSync,
   mkdtempSync,
   rmSync,
@@ -17,23 +18,13 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { packageRoot } from '../../src/packageRoot.ts'
 
-const HOUSE = [
-  'splitbrain.cjs',
-  'start.cjs',
-  'runScript.cjs',
-  'build/build.mjs',
-  'build/bundleProgram.mjs',
-  'build/emptyModule.mjs',
-  'build/lazySegmenter.mjs',
-  'build/wrapAnsi.mjs',
-  'build/ansiTokenize.mjs',
-].map((name) => join('cli', name))
+const LAUNCHER = globSync(['cli/*.cjs', 'cli/build/*.mjs'], { cwd: packageRoot() })
 let clone: string
 
 /** A clone with a program of one line. */
 beforeEach(() => {
   clone = mkdtempSync(join(tmpdir(), 'splitbrain-clone-'))
-  for (const file of [...HOUSE, 'package.json', 'tsconfig.json', '.tsconfig.types.json'])
+  for (const file of [...LAUNCHER, 'package.json', 'tsconfig.json', '.tsconfig.types.json'])
     cpSync(join(packageRoot(), file), join(clone, file))
   symlinkSync(join(packageRoot(), 'node_modules'), join(clone, 'node_modules'))
   mkdirSync(join(clone, 'src'))

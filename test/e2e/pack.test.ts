@@ -2,15 +2,17 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { packageRoot } from '../../src/packageRoot.ts'
-import { filesUnder } from '../house/source.ts'
+import { localLinks } from '../house/localLinks.ts'
+import { filesUnder, readText } from '../house/source.ts'
 
 // Each step waits for npm to end. This limit only ends a test that hangs.
 vi.setConfig({ testTimeout: 300_000 })
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-pack-'))
+const { version } = JSON.parse(readText('package.json'))
 let tarball: string
 let packed: readonly string[]
 
@@ -41,8 +43,37 @@ describe('the tarball', () => {
     expect(wanted.filter((file) => !packed.includes(file))).toEqual([])
   })
 
+  test('contains every file that one of its guides links to', () => {
+    const guides = packed.filter((file) => /(?:^|\/)[A-Z]+\.md$/.test(file))
+    const targets = guides.flatMap((guide) =>
+      localLinks(readText(guide)).map(({ file }) => join(dirname(guide), file || basename(guide))),
+    )
+    expect(targets).toContain('src/LIBRARY.md')
+    expect(targets.filter((file) => !packed.includes(file))).toEqual([])
+  })
+
+  test('contains the license of every bundled package', () => {
+    expect(packed).toContain('.build/THIRD-PARTY-LICENSES.md')
+    const sections = readText('.build/THIRD-PARTY-LICENSES.md')
+      .split(/^## (?=\S+ \d\S* \()/m)
+      .slice(1)
+    const noticed = sections.map((section) => section.split(' ')[0])
+    // esbuild names each source file in a comment. The program itself is minified, so its main libraries are listed here.
+    const bundled = packed
+      .filter((file) => /^\.build\/[^/]+\.js$/.test(file))
+      .flatMap((file) =>
+        [...readText(file).matchAll(/^\/\/ .*node_modules\/((?:@[^/]+\/)?[^/]+)/gm)].map(([, name]) => name),
+      )
+    expect(bundled).toContain('ses')
+    expect(noticed).toEqual(
+      expect.arrayContaining([...bundled, 'react', 'ink', 'yoga-layout', 'highlight.js', 'commander']),
+    )
+    const terms = /Permission (?:is hereby granted|to use)|Redistribution and use|Apache License/
+    expect(sections.filter((section) => !terms.test(section))).toEqual([])
+  })
+
   test('holds no known answers beside the solution, no sources and no tests', () => {
-    const surplus = /\/hidden\/(?:wrong|right)\b|^src\/|^test\/|^cli\/(?!.*\.cjs$)|^\./
+    const surplus = /\/hidden\/(?:wrong|right)\b|^(?:src|test|cli)\/(?!.*\.(?:cjs|md|svg)$)|^\./
     expect(packed.filter((file) => surplus.test(file) && !file.startsWith('.build/'))).toEqual([])
     expect(packed.filter((file) => file.startsWith('.build/making-'))).toEqual([])
   })
@@ -50,7 +81,7 @@ describe('the tarball', () => {
 
 describe('installed in an empty folder', () => {
   test('npx splitbrain --version', () => {
-    expect(splitbrain('--version')).toMatchObject({ status: 0, stderr: '', stdout: '0.1.0\n' })
+    expect(splitbrain('--version')).toMatchObject({ status: 0, stderr: '', stdout: `${version}\n` })
   })
 
   test('npx with the tarball itself, and nothing installed', () => {
@@ -58,7 +89,7 @@ describe('installed in an empty folder', () => {
     copyFileSync(tarball, join(empty, basename(tarball)))
     expect(npx(empty, ['--yes', `./${basename(tarball)}`, '--version'])).toMatchObject({
       status: 0,
-      stdout: '0.1.0\n',
+      stdout: `${version}\n`,
     })
   })
 })

@@ -1,4 +1,4 @@
-/** Every example in a doc comment, in the README and in the page on the library compiles in a strict project, and prints what stands beside it. */
+/** Every example in a doc comment or in the library guide compiles in a strict project and prints what its comments say. */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -13,7 +13,7 @@ const inComments = codeFiles('src').flatMap((file) =>
     text: text!.replace(/^ \* ?/gm, ''),
   })),
 )
-const inPages = ['README.md', 'src/LIBRARY.md'].flatMap((page) =>
+const inPages = ['src/LIBRARY.md'].flatMap((page) =>
   [...readText(page).matchAll(/<!-- example: (\w+)\.ts -->\n```ts\n([\s\S]*?)^```$/gm)].map(
     ([, name, text]) => ({
       name: `${page.replace(/\W/g, '-')}-${name}`,

@@ -1,0 +1,58 @@
+/** Checks which uses of the typed protocol API compile against the published declarations. */
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { packageRoot } from '../../src/packageRoot.ts'
+import { typeCheck } from './typeCheck.ts'
+
+const PRELUDE = `import { defineNode, defineProtocol, type Flaw, type Protocol, variant } from 'splitbrain'
+interface Rules { quorum(nodes: number): number }
+const rules: Rules = { quorum: (nodes) => nodes }
+const node = defineNode<null, never>({ start: () => null, on: {} })
+const base = { name: 'p', cluster: ['n1'], roles: () => ({ node }), properties: [] }
+const voting = defineProtocol({ ...base, rules })
+const inferred = defineProtocol({ ...base, rules: { grants: () => true } })
+export type Used = [Flaw<typeof voting>, Protocol, typeof variant, typeof inferred]
+`
+
+const ACCEPTED = {
+  flaw: `const flaw: Flaw<typeof voting> = { rule: 'quorum', name: 'half', is: (nodes) => nodes / 2 }`,
+  oppositeBoolean: `const flaw: Flaw<typeof inferred> = { rule: 'grants', name: 'never', is: () => false }`,
+  typedConfigAndView: `defineNode<{ n: number }, never, { max: number }>({ start: (ctx) => ({ n: ctx.config.max }), on: {}, view: ({ n }) => ({ n }) })`,
+  operationInMessage: `defineNode<null, { type: 'a' }>({ start: () => null, on: { a: (_, { op }, ctx) => ctx.send('n2', { type: 'b', op }) } })`,
+  // These compiled in version 0.1.0, where protocols did not carry the types of their rules.
+  reassignedProtocol: `let one = voting; one = inferred; one = variant(one, 'v', {}); [voting].push(inferred)`,
+  untypedRules: `const name: string = 'quorum'; voting.rules[name]?.('x'); variant(voting, 'v', { [name]: () => null })`,
+  indexSignature: `interface Old { readonly [name: string]: (...args: never[]) => unknown; a(): void }
+    const old: Old = { a() {} }; const all: Protocol[] = [defineProtocol({ ...base, rules: old })]`,
+}
+
+const REJECTED = {
+  unknownRule: `const flaw: Flaw<typeof voting> = { rule: 'quorom', name: 'half', is: () => 1 }`,
+  wrongParameter: `const flaw: Flaw<typeof voting> = { rule: 'quorum', name: 'half', is: (text: string) => text.length }`,
+  wrongResult: `const flaw: Flaw<typeof voting> = { rule: 'quorum', name: 'half', is: () => true }`,
+  ruleThatIsNoFunction: `defineProtocol({ ...base, rules: { quorum: 2 } })`,
+  unknownConfig: `defineNode<number, never, { max: number }>({ start: (ctx) => ctx.config.min, on: {} })`,
+  unknownStateField: `defineNode<{ n: number }, never>({ start: () => ({ n: 0 }), on: {}, view: ({ m }) => ({ m }) })`,
+}
+
+const folder = mkdtempSync(join(packageRoot(), '.build', 'types-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+let errors: readonly string[]
+
+beforeAll(() => {
+  mkdirSync(join(folder, 'node_modules'))
+  symlinkSync(packageRoot(), join(folder, 'node_modules', 'splitbrain'))
+  writeFileSync(join(folder, 'package.json'), JSON.stringify({ type: 'module' }))
+  for (const [name, code] of Object.entries({ ...ACCEPTED, ...REJECTED }))
+    writeFileSync(join(folder, `${name}.ts`), PRELUDE + code)
+  const compilerOptions = { target: 'es2023', module: 'nodenext', types: [], strict: true, noEmit: true }
+  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, include: ['*.ts'] }))
+  errors = typeCheck(folder, join(folder, 'flaw.ts')).errors
+})
+
+const errorsIn = (name: string) => errors.filter((error) => error.includes(`${name}.ts`))
+
+test.each(Object.keys(ACCEPTED))('compiles: %s', (name) => expect(errorsIn(name)).toEqual([]))
+
+test.each(Object.keys(REJECTED))('does not compile: %s', (name) => expect(errorsIn(name)).not.toEqual([]))
