@@ -1,15 +1,18 @@
 /**
- * Canonical values: plain data in one fixed order, so that equal values are equal texts and every driver
- * hands a handler the same iteration order.
+ * Converts plain data to a canonical order, so that equal values serialize identically and handlers see the
+ * same iteration order under every driver.
  */
 
 import { entriesOf, isGrowing } from './growingRecord.ts'
 import { makePrivateTag } from './privateTag.ts'
 
-/** JSON, the only thing that travels on the wire. */
+/** A JSON value. Messages can contain only JSON. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json }
 
-/** What a state may hold: JSON plus `Map` and `Set`. Disks hold JSON, which can be frozen and shared by all worlds. */
+/**
+ * A value that node state can contain: JSON plus `Map` and `Set`. Disks are limited to JSON, which can be
+ * frozen and shared between states.
+ */
 export type Value =
   | null
   | boolean
@@ -20,14 +23,14 @@ export type Value =
   | ReadonlyMap<Value, Value>
   | ReadonlySet<Value>
 
-/** A value that cannot be kept or sent. `path` says where it lies, `advice` what to do instead. */
+/** Thrown for a value that can't be stored or sent. `path` locates the value, and `advice` suggests a fix. */
 export class ValueProblem extends Error {
   override readonly name = 'ValueProblem'
-  readonly #isOurs = true
+  readonly #brand = true
 
-  /** Also safe for an object of somebody else: `instanceof` would run the code of a proxy. */
+  /** Tests for a `ValueProblem`. Safe on untrusted objects, where `instanceof` could trigger a proxy trap. */
   static is(value: unknown): value is ValueProblem {
-    return typeof value === 'object' && value !== null && #isOurs in value
+    return typeof value === 'object' && value !== null && #brand in value
   }
 
   constructor(
@@ -40,22 +43,23 @@ export class ValueProblem extends Error {
 }
 
 /**
- * A deep copy in canonical order: integer-like keys first, then keys by code unit; Map entries and Set
- * members by the text of their keys. Throws `ValueProblem` at the first thing that is not a `Value`.
+ * Returns a deep copy in canonical order. Integer-like keys come first, followed by the other keys in code
+ * unit order. Map entries and Set members are sorted by their serialized keys. Throws `ValueProblem` if any
+ * part isn't a `Value`.
  */
 export function canonical(value: unknown, path = 'value'): Value {
-  const quickly = quickCopy(value, true, QUICK_DEPTH)
-  return quickly === ODD ? copy(value, path, true, []) : quickly
+  const copied = quickCopy(value, true, MAX_QUICK_DEPTH)
+  return copied === BAILOUT ? copy(value, path, true, []) : copied
 }
 
-/** The same for messages: JSON only, frozen. What is already canonical and frozen by us is shared. */
+/** Like `canonical`, but accepts only JSON and freezes the result. Reuses parts that it froze earlier. */
 export function canonicalJson(value: unknown, path = 'message'): Json {
   if (typeof value === 'object' && value !== null && frozen.has(value)) return value as Json
-  const quickly = quickCopy(value, false, QUICK_DEPTH)
-  return quickly === ODD ? deepFreeze(copy(value, path, false, []) as Json) : (quickly as Json)
+  const copied = quickCopy(value, false, MAX_QUICK_DEPTH)
+  return copied === BAILOUT ? deepFreeze(copy(value, path, false, []) as Json) : (copied as Json)
 }
 
-/** One text per value, whatever order its keys, entries or members were put in. */
+/** Serializes a value. The result doesn't depend on the insertion order of keys, entries or members. */
 export function canonicalText(value: unknown): string {
   if (typeof value === 'string') return quoted(value)
   if (value === null) return 'null'
@@ -75,7 +79,7 @@ export function canonicalText(value: unknown): string {
   return recordText(value as Record<string, unknown>)
 }
 
-// Searches write many texts. Adding up takes half the time of `map` and `join`.
+// This is a hot path in searches, and concatenation is twice as fast as `map` and `join`.
 function listText(list: readonly unknown[]): string {
   let text = '['
   for (let i = 0; i < list.length; i++)
@@ -90,14 +94,14 @@ function recordText(record: Record<string, unknown>): string {
   return `${text}}`
 }
 
-/** What JSON may have to escape. */
-const UNUSUAL = /[^ !#-[\]-~]/
+/** Matches characters that JSON may need to escape. */
+const NEEDS_ESCAPE = /[^ !#-[\]-~]/
 
 function quoted(text: string): string {
-  return UNUSUAL.test(text) ? JSON.stringify(text) : `"${text}"`
+  return NEEDS_ESCAPE.test(text) ? JSON.stringify(text) : `"${text}"`
 }
 
-/** True if two canonical values are equal: quicker than comparing their texts. */
+/** Returns whether two canonical values are equal. This is faster than comparing their serializations. */
 export function sameCanonical(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
@@ -124,20 +128,20 @@ function sameLists(a: readonly unknown[], b: readonly unknown[]): boolean {
   return true
 }
 
-/** Orders texts by code unit: the same on every machine, whatever its locale. */
+/** Compares strings by code unit, so that the order doesn't depend on the locale. */
 export function byText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0
 }
 
-/** True if this very object is canonical JSON that was frozen here: it may be shared. */
+/** Returns whether an object is canonical JSON that this module froze, and is therefore safe to share. */
 export function isShared(value: object): boolean {
   return frozen.has(value)
 }
 
-/** A frozen copy of a canonical value to be shared, or undefined if there is a Map or a Set in it. */
+/** Returns a frozen, shareable copy of a canonical value, or undefined if it contains a Map or a Set. */
 export function sharedJson(value: Value): Json | undefined {
-  const quickly = quickCopy(value, false, QUICK_DEPTH)
-  return quickly === ODD ? undefined : (quickly as Json)
+  const copied = quickCopy(value, false, MAX_QUICK_DEPTH)
+  return copied === BAILOUT ? undefined : (copied as Json)
 }
 
 const frozen = makePrivateTag()
@@ -153,50 +157,50 @@ function shared<T extends object>(value: T): T {
   return Object.freeze(value)
 }
 
-/** The one empty list of all messages. */
+/** The empty array shared by all messages. */
 const EMPTY: readonly Json[] = shared([])
 
-/** Returned if something is not a value, or lies too deep to tell. The careful copy then says what and where. */
-const ODD = Symbol('odd')
-/** Deeper than any sensible state, and no cycle gets past it. */
-const QUICK_DEPTH = 64
+/** Returned by the fast path for an invalid or very deep value. The caller then falls back to `copy`. */
+const BAILOUT = Symbol('odd')
+/** The depth limit of the fast path. It exceeds any realistic state and stops the recursion on cycles. */
+const MAX_QUICK_DEPTH = 64
 
 /**
- * The copy without paths for messages that nearly nobody reads: building them took most of the time. Without
- * collections, it is JSON, to be shared.
+ * Copies a value without tracking paths, which are needed only for error messages and are expensive to build.
+ * If `collections` is false, accepts only JSON and freezes the copy for sharing.
  */
-function quickCopy(value: unknown, collections: boolean, depth: number): Value | typeof ODD {
+function quickCopy(value: unknown, collections: boolean, depth: number): Value | typeof BAILOUT {
   switch (typeof value) {
     case 'boolean':
     case 'string':
       return value
     case 'number':
-      if (!Number.isFinite(value)) return ODD
+      if (!Number.isFinite(value)) return BAILOUT
       return value === 0 ? 0 : value
     case 'object':
       break
     default:
-      return ODD
+      return BAILOUT
   }
   if (value === null) return null
-  if (depth === 0) return ODD
+  if (depth === 0) return BAILOUT
   if (!collections && frozen.has(value)) return value as Json
   if (Array.isArray(value)) return quickList(value, collections, depth - 1)
-  if (value instanceof Map) return collections ? quickMap(value, depth - 1) : ODD
-  if (value instanceof Set) return collections ? quickSet(value, depth - 1) : ODD
+  if (value instanceof Map) return collections ? quickMap(value, depth - 1) : BAILOUT
+  if (value instanceof Set) return collections ? quickSet(value, depth - 1) : BAILOUT
   const prototype = Object.getPrototypeOf(value)
   const plain =
     prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null
-  return plain ? quickRecord(value as Record<string, unknown>, collections, depth - 1) : ODD
+  return plain ? quickRecord(value as Record<string, unknown>, collections, depth - 1) : BAILOUT
 }
 
-function quickList(list: readonly unknown[], collections: boolean, depth: number): Value | typeof ODD {
+function quickList(list: readonly unknown[], collections: boolean, depth: number): Value | typeof BAILOUT {
   if (list.length === 0 && !collections) return EMPTY
-  if (Object.getPrototypeOf(list) !== Array.prototype) return ODD
+  if (Object.getPrototypeOf(list) !== Array.prototype) return BAILOUT
   const copied = list.slice() as Json[]
   for (let i = 0; i < copied.length; i++) {
     const item = quickCopy(copied[i], collections, depth)
-    if (item === ODD) return ODD
+    if (item === BAILOUT) return BAILOUT
     copied[i] = item as Json
   }
   if (collections) return copied
@@ -207,69 +211,75 @@ function quickRecord(
   record: Record<string, unknown>,
   collections: boolean,
   depth: number,
-): Value | typeof ODD {
+): Value | typeof BAILOUT {
   const type = record['type']
-  const forms = typeof type === 'string' ? typed : untyped
+  const shapes = typeof type === 'string' ? shapesByType : shapesByFirstKey
   const name = typeof type === 'string' ? type : firstKey(record)
-  const form = forms.get(name)
-  if (form !== undefined) {
-    const filled = fillForm(form, record, collections, depth)
-    if (filled !== undefined) return filled === ODD || collections ? filled : shared(filled)
+  const shape = shapes.get(name)
+  if (shape !== undefined) {
+    const filled = copyWithShape(shape, record, collections, depth)
+    if (filled !== undefined) return filled === BAILOUT || collections ? filled : shared(filled)
   }
   const given = Object.keys(record)
   const copied: Record<string, Value> = {}
   for (const key of sortKeys(given.slice())) {
     const item = quickCopy(record[key], collections, depth)
-    if (item === ODD) return ODD
+    if (item === BAILOUT) return BAILOUT
     copied[key] = item
   }
-  if (form === undefined && forms.size < MANY_FORMS) forms.set(name, { given, blank: blankOf(copied) })
+  if (shape === undefined && shapes.size < MAX_SHAPES)
+    shapes.set(name, { given, template: templateOf(copied) })
   return collections ? copied : shared(copied)
 }
 
-/** Records of one type, or with one first key, mostly have the same keys in the same order: those are sorted once. */
-interface Form {
+/**
+ * A cached key order. Records with the same `type` or the same first key usually have the same keys in the
+ * same order, so the keys need to be sorted only once.
+ */
+interface Shape {
   readonly given: readonly string[]
-  /** A record with these keys, in canonical order. */
-  readonly blank: { readonly [key: string]: Value }
+  /** A template record with these keys in canonical order. */
+  readonly template: { readonly [key: string]: Value }
 }
 
-const typed = new Map<string, Form>()
-const untyped = new Map<string, Form>()
-const MANY_FORMS = 1000
+const shapesByType = new Map<string, Shape>()
+const shapesByFirstKey = new Map<string, Shape>()
+const MAX_SHAPES = 1000
 
 function firstKey(record: Record<string, unknown>): string {
   for (const key in record) return key
   return ''
 }
 
-/** Keeps numbers in their places, because engines then choose a faster layout. */
-function blankOf(record: Record<string, Value>): Record<string, Value> {
-  const blank = { ...record }
-  for (const key in blank) if (typeof blank[key] === 'object') blank[key] = null
-  return blank
+/**
+ * Returns a template of a record. Primitive values are preserved so that the engine picks a faster layout.
+ */
+function templateOf(record: Record<string, Value>): Record<string, Value> {
+  const template = { ...record }
+  for (const key in template) if (typeof template[key] === 'object') template[key] = null
+  return template
 }
 
-/** Returns undefined if the record has another form. */
-function fillForm(
-  { given, blank }: Form,
+/** Copies a record using a cached shape. Returns undefined if the record has a different shape. */
+function copyWithShape(
+  { given, template }: Shape,
   record: Record<string, unknown>,
   collections: boolean,
   depth: number,
-): Record<string, Value> | typeof ODD | undefined {
-  const copied = { ...blank }
+): Record<string, Value> | typeof BAILOUT | undefined {
+  const copied = { ...template }
   let at = 0
   for (const key in record) {
     if (key !== given[at++]) return undefined
     const value = record[key]
     const item = typeof value === 'string' ? value : quickCopy(value, collections, depth)
-    if (item === ODD) return ODD
+    if (item === BAILOUT) return BAILOUT
     copied[key] = item
   }
   return at === given.length ? copied : undefined
 }
 
-/** Sorts in place by code unit. Keys are few, and mostly sorted already. */
+/** Sorts keys in place by code unit. Uses insertion sort, since keys are usually few and nearly sorted. */
 function sortKeys(keys: string[]): string[] {
   if (keys.length > 16) return keys.sort()
   for (let i = 1; i < keys.length; i++) {
@@ -284,12 +294,12 @@ function sortKeys(keys: string[]): string[] {
   return keys
 }
 
-function quickMap(map: Map<unknown, unknown>, depth: number): Value | typeof ODD {
+function quickMap(map: Map<unknown, unknown>, depth: number): Value | typeof BAILOUT {
   const entries: { text: string; key: Value; item: Value }[] = []
   for (const [key, item] of map) {
     const keyCopy = quickCopy(key, true, depth)
     const itemCopy = quickCopy(item, true, depth)
-    if (keyCopy === ODD || itemCopy === ODD) return ODD
+    if (keyCopy === BAILOUT || itemCopy === BAILOUT) return BAILOUT
     entries.push({ text: canonicalText(key), key: keyCopy, item: itemCopy })
   }
   entries.sort((a, b) => byText(a.text, b.text))
@@ -298,18 +308,18 @@ function quickMap(map: Map<unknown, unknown>, depth: number): Value | typeof ODD
   return copied
 }
 
-function quickSet(set: Set<unknown>, depth: number): Value | typeof ODD {
+function quickSet(set: Set<unknown>, depth: number): Value | typeof BAILOUT {
   const members: { text: string; member: Value }[] = []
   for (const member of set) {
     const copied = quickCopy(member, true, depth)
-    if (copied === ODD) return ODD
+    if (copied === BAILOUT) return BAILOUT
     members.push({ text: canonicalText(member), member: copied })
   }
   members.sort((a, b) => byText(a.text, b.text))
   return new Set(members.map(({ member }) => member))
 }
 
-function copy(value: unknown, path: string, collections: boolean, above: object[]): Value {
+function copy(value: unknown, path: string, collections: boolean, ancestors: object[]): Value {
   switch (typeof value) {
     case 'boolean':
     case 'string':
@@ -328,19 +338,20 @@ function copy(value: unknown, path: string, collections: boolean, above: object[
       break
   }
   if (value === null) return null
-  if (above.includes(value)) throw new ValueProblem(path, 'a cycle', 'refer to the other part by its name')
-  above.push(value)
+  if (ancestors.includes(value))
+    throw new ValueProblem(path, 'a cycle', 'refer to the other part by its name')
+  ancestors.push(value)
   try {
-    return copyObject(value, path, collections, above)
+    return copyObject(value, path, collections, ancestors)
   } finally {
-    above.pop()
+    ancestors.pop()
   }
 }
 
-function copyObject(value: object, path: string, collections: boolean, above: object[]): Value {
+function copyObject(value: object, path: string, collections: boolean, ancestors: object[]): Value {
   if (Array.isArray(value)) {
     const list: Value[] = []
-    for (let i = 0; i < value.length; i++) list.push(copy(value[i], `${path}[${i}]`, collections, above))
+    for (let i = 0; i < value.length; i++) list.push(copy(value[i], `${path}[${i}]`, collections, ancestors))
     return list
   }
   if (value instanceof Map || value instanceof Set) {
@@ -351,7 +362,7 @@ function copyObject(value: object, path: string, collections: boolean, above: ob
         `a ${kind}`,
         'messages and disks hold JSON: use an array or an object instead',
       )
-    return value instanceof Map ? copyMap(value, path, above) : copySet(value, path, above)
+    return value instanceof Map ? copyMap(value, path, ancestors) : copySet(value, path, ancestors)
   }
   const prototype = Object.getPrototypeOf(value)
   if (prototype !== null && Object.getPrototypeOf(prototype) !== null) {
@@ -361,27 +372,27 @@ function copyObject(value: object, path: string, collections: boolean, above: ob
   }
   const record: Record<string, Value> = {}
   for (const key of Object.keys(value).sort())
-    record[key] = copy((value as Record<string, unknown>)[key], `${path}.${key}`, collections, above)
+    record[key] = copy((value as Record<string, unknown>)[key], `${path}.${key}`, collections, ancestors)
   return record
 }
 
-function copyMap(map: Map<unknown, unknown>, path: string, above: object[]): Value {
+function copyMap(map: Map<unknown, unknown>, path: string, ancestors: object[]): Value {
   const entries = [...map].map(([key, item]) => {
     const text = canonicalText(key)
     return {
       text,
-      key: copy(key, `${path} key ${text}`, true, above),
-      item: copy(item, `${path}.get(${text})`, true, above),
+      key: copy(key, `${path} key ${text}`, true, ancestors),
+      item: copy(item, `${path}.get(${text})`, true, ancestors),
     }
   })
   entries.sort((a, b) => byText(a.text, b.text))
   return new Map(entries.map(({ key, item }) => [key, item]))
 }
 
-function copySet(set: Set<unknown>, path: string, above: object[]): Value {
+function copySet(set: Set<unknown>, path: string, ancestors: object[]): Value {
   const members = [...set].map((member) => {
     const text = canonicalText(member)
-    return { text, member: copy(member, `${path} member ${text}`, true, above) }
+    return { text, member: copy(member, `${path} member ${text}`, true, ancestors) }
   })
   members.sort((a, b) => byText(a.text, b.text))
   return new Set(members.map(({ member }) => member))

@@ -1,2 +1,2 @@
-/** EMPTY_TEXT: how a value is printed that is null or has nothing in it. */
+/** The text displayed for a null or empty value. */
 export const EMPTY_TEXT = '(empty)'

@@ -1,16 +1,16 @@
-/** Fingerprints of rows of integers: two 32-bit lanes, each a sum over the row's parts. */
+/** Computes fingerprints of integer arrays as two 32-bit lanes, each a sum of per-element hashes. */
 import { signedAvalanche } from './random.ts'
 
 /**
- * Independent odd multipliers and salts; lanes that shared them once lost worlds without a sign. As 32-bit integers, because
- * engines keep larger numbers as floating-point ones.
+ * Each lane needs its own odd multiplier and salts, or collisions would silently drop states from a search.
+ * The constants are signed 32-bit integers because engines store larger numbers as floats.
  */
 const MULTIPLIER_0 = 0x9e3779b1 | 0
 const MULTIPLIER_1 = 0x85ebca77 | 0
 const SEED_0 = 0x243f6a88
 const SEED_1 = 0x13198a2e
 
-/** One salt per lane and position, so that equal ids in different places count differently. */
+/** Returns one salt per position for a lane, so that the same ID hashes differently at each position. */
 export function laneSalts(lane: 0 | 1, positions: number): Int32Array {
   const salts = new Int32Array(positions)
   let state = lane === 0 ? SEED_0 : SEED_1
@@ -21,7 +21,7 @@ export function laneSalts(lane: 0 | 1, positions: number): Int32Array {
   return salts
 }
 
-/** The share of `id` at a position with `salt` in a lane. Sums of shares do not depend on order. */
+/** Returns the hash that `id` contributes to a lane at the position with `salt`. Add them in any order. */
 export function laneShare(lane: 0 | 1, id: number, salt: number): number {
   return signedAvalanche(Math.imul(id + 1, lane === 0 ? MULTIPLIER_0 : MULTIPLIER_1) ^ salt)
 }

@@ -1,17 +1,17 @@
-/** Front matter: the YAML between two lines of three dashes at the top of a Markdown file, and the line of each field. */
+/** Parses the YAML front matter of a Markdown file and tracks the line number of each field. */
 import { isMap, isScalar, LineCounter, parseDocument } from 'yaml'
 import { lookalikeIn, lookalikeText } from './lookalike.ts'
 import { yamlProblem } from './yamlProblem.ts'
 
 export interface FrontMatter {
   readonly fields: { readonly [name: string]: unknown }
-  /** The line of a field, from 1 in the file; of the first dashes where it is not there. */
+  /** Returns the 1-based line number of a field in the file, or 1 if the field is missing. */
   lineOf(field: string): number
-  /** All of it with its dashes; empty if there is none. */
+  /** The raw front matter including its `---` delimiters, or an empty string if there is none. */
   readonly whole: string
 }
 
-/** What is no YAML, or no fields. */
+/** Thrown when the front matter isn't valid YAML or isn't a mapping. */
 export class FrontMatterProblem extends Error {
   override readonly name = 'FrontMatterProblem'
   constructor(
@@ -22,7 +22,7 @@ export class FrontMatterProblem extends Error {
   }
 }
 
-/** Throws `FrontMatterProblem`. */
+/** Parses the front matter of a file. Throws `FrontMatterProblem` if it is invalid. */
 export function readFrontMatter(text: string): FrontMatter {
   try {
     return parse(text)
@@ -36,7 +36,7 @@ function parse(text: string): FrontMatter {
   const [whole = '', yaml = ''] = /^---[ \t]*\r?\n(?:([\s\S]*?)\r?\n)??---[ \t]*(?:\r?\n|$)/.exec(text) ?? []
   const counter = new LineCounter()
   const document = parseDocument(yaml, { lineCounter: counter })
-  // The first line of the file is the dashes.
+  // Add 1 for the opening `---` line.
   const lineAt = (offset: number) => counter.linePos(offset).line + 1
   const [error] = document.errors
   if (error !== undefined)
@@ -60,7 +60,7 @@ function parse(text: string): FrontMatter {
   }
 }
 
-/** Names the colon of an input method, with which a field is none. */
+/** Returns a hint if a key is followed by a full-width colon, which YAML doesn't treat as a separator. */
 function colonProblem(yaml: string): string {
   const line = yaml.split('\n').find((text) => /^\s*\w+\uff1a/.test(text))
   return line === undefined ? '' : `; ${lookalikeText(lookalikeIn(line)!)}`

@@ -1,20 +1,20 @@
-/** GrowingRecord: a record that grows without being copied, however large it is. Every version stays as it was. */
+/** Implements a persistent sorted map that can be updated without copying all of its entries. */
 
 const PARTS = '\u0000parts'
 
 /**
- * Plain data, which other threads can get. Its canonical text is the one of a plain record with the same keys.
- * `entriesOf`, `lookUp` and the other functions of this file read it.
+ * An immutable map from strings to `T`. It is plain data, so it can be sent to other threads, and it has the
+ * same canonical text as a plain record with the same entries. Read it with `lookUp` or `entriesOf`.
  */
 export type GrowingRecord<T> = {
-  /** In the order of their keys. There is at least one. */
+  /** The parts in key order. There is always at least one. */
   readonly [PARTS]: readonly Part<T>[]
 }
 
-/** When a part changes it is copied. The old and the new version share all others. */
+/** A run of sorted entries. An update copies one part and shares the rest with the previous version. */
 type Part<T> = { readonly keys: readonly string[]; readonly values: readonly T[] }
 
-const LARGEST_PART = 64
+const MAX_PART_SIZE = 64
 
 export function growingRecord<T>(record: { readonly [key: string]: T } = {}): GrowingRecord<T> {
   const empty: GrowingRecord<T> = { [PARTS]: [{ keys: [], values: [] }] }
@@ -28,41 +28,41 @@ export function isGrowing(value: object): value is GrowingRecord<unknown> {
 export function lookUp<T>(record: GrowingRecord<T>, key: string): T | undefined {
   const parts = record[PARTS]
   const { keys, values } = parts[partOf(parts, key)]!
-  const at = placeOf(keys, key)
+  const at = lowerBound(keys, key)
   return keys[at] === key ? values[at] : undefined
 }
 
-/** The same record with another value for one key. */
+/** Returns a new record with `key` set to `value`. */
 export function withValue<T>(record: GrowingRecord<T>, key: string, value: T): GrowingRecord<T> {
   const parts = record[PARTS]
   const index = partOf(parts, key)
   const { keys, values } = parts[index]!
-  const at = placeOf(keys, key)
+  const at = lowerBound(keys, key)
   const part =
     keys[at] === key
       ? { keys, values: values.with(at, value) }
       : { keys: keys.toSpliced(at, 0, key), values: values.toSpliced(at, 0, value) }
-  return { [PARTS]: parts.toSpliced(index, 1, ...halves(part)) }
+  return { [PARTS]: parts.toSpliced(index, 1, ...splitIfFull(part)) }
 }
 
-/** In the order of the keys. */
+/** Returns the entries in key order. */
 export function entriesOf<T>(record: GrowingRecord<T>): readonly (readonly [string, T])[] {
   return record[PARTS].flatMap(({ keys, values }) => keys.map((key, i) => [key, values[i]!] as const))
 }
 
-/** The first entry whose value is like that. */
+/** Returns the first entry whose value satisfies the predicate. */
 export function findEntry<T>(
   record: GrowingRecord<T>,
-  is: (value: T) => boolean,
+  predicate: (value: T) => boolean,
 ): readonly [string, T] | undefined {
   for (const { keys, values } of record[PARTS]) {
-    const at = values.findIndex(is)
+    const at = values.findIndex(predicate)
     if (at >= 0) return [keys[at]!, values[at]!]
   }
   return undefined
 }
 
-/** The last part that begins at or before the key. */
+/** Returns the index of the last part that starts at or before `key`. */
 function partOf(parts: readonly Part<unknown>[], key: string): number {
   let [from, to] = [0, parts.length - 1]
   while (from < to) {
@@ -73,8 +73,8 @@ function partOf(parts: readonly Part<unknown>[], key: string): number {
   return from
 }
 
-/** The index of the key, or of the place where it belongs. */
-function placeOf(keys: readonly string[], key: string): number {
+/** Returns the index of `key`, or its insertion point if it is missing. */
+function lowerBound(keys: readonly string[], key: string): number {
   let [from, to] = [0, keys.length]
   while (from < to) {
     const middle = (from + to) >>> 1
@@ -84,9 +84,9 @@ function placeOf(keys: readonly string[], key: string): number {
   return from
 }
 
-function halves<T>(part: Part<T>): readonly Part<T>[] {
+function splitIfFull<T>(part: Part<T>): readonly Part<T>[] {
   const { keys, values } = part
-  if (keys.length <= LARGEST_PART) return [part]
+  if (keys.length <= MAX_PART_SIZE) return [part]
   const half = keys.length >>> 1
   return [
     { keys: keys.slice(0, half), values: values.slice(0, half) },

@@ -1,13 +1,13 @@
-/** lookalikeIn: finds a sign that an input method or a word processor has put in the place of a plain one. */
+/** Detects Unicode lookalikes that input methods and word processors substitute for ASCII characters. */
 
 interface Lookalike {
   readonly at: number
-  /** The sign that is there, and the one to write instead. It is empty for a sign that nobody sees. */
+  /** The character found. `plain` is its ASCII equivalent, or empty if the character is invisible. */
   readonly sign: string
   readonly plain: string
 }
 
-/** The first sign in the text that looks like one of ASCII, or like nothing at all; null if there is none. */
+/** Returns the first ASCII lookalike or invisible character in a string, or null. */
 export function lookalikeIn(text: string): Lookalike | null {
   const found =
     /[\uff01-\uff5e\u2018-\u201f\u2010-\u2015\u2212\u3001\u3002\u00ab\u00bb\u00ad\u200b\u200e\u200f\u2060]/.exec(
@@ -16,7 +16,7 @@ export function lookalikeIn(text: string): Lookalike | null {
   return found === null ? null : { at: found.index, sign: found[0], plain: plainOf(found[0]) }
 }
 
-/** `＝ (U+FF1D) only looks like =`. */
+/** Describes a lookalike, for example `＝ (U+FF1D) only looks like =`. */
 export function lookalikeText({ sign, plain }: Lookalike): string {
   const code = `U+${sign.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`
   return plain === ''
@@ -24,19 +24,19 @@ export function lookalikeText({ sign, plain }: Lookalike): string {
     : `${sign} (${code}) only looks like ${plain}`
 }
 
-/** What to do about it. Web pages and chats put invisible signs into what people copy. */
+/** Suggests a fix. Invisible characters usually come from text copied from a web page or a chat. */
 export function lookalikeRemedy({ plain }: Lookalike): string {
   return plain === '' ? 'delete this word and type it again' : `write ${plain} here`
 }
 
-/** The sign that a compiler did not understand: `Expected ";" but found "；"`. */
+/** Returns the lookalike quoted in a compiler error such as `Expected ";" but found "；"`, or null. */
 export function lookalikeInMistake(message: string): Lookalike | null {
   const [, code, sign = ''] = /(?:found|Unexpected) "(?:\\u([0-9a-f]{4})|(.))/.exec(message) ?? []
   return lookalikeIn(code === undefined ? sign : String.fromCharCode(Number.parseInt(code, 16)))
 }
 
 function plainOf(sign: string): string {
-  // The signs of full width are in the order of ASCII.
+  // Full-width forms are in the same order as ASCII.
   if (sign >= '\uff01') return String.fromCharCode(sign.charCodeAt(0) - 0xfee0)
   return PLAIN.find(([signs]) => signs.includes(sign))?.[1] ?? ''
 }

@@ -1,10 +1,10 @@
-/** findExcess: what a Markdown file has too much of. Parsers of Markdown need minutes for such files, or never end. */
+/** Enforces size and nesting limits on Markdown, because extreme input can hang a parser. */
 
 const MAX_CHARACTERS = 500_000
-const LONGEST_LINE = 10_000
-const DEEPEST = 50
+const MAX_LINE_LENGTH = 10_000
+const MAX_DEPTH = 50
 
-/** Returns the line, from 1, and a sentence about the limit; null if the file is within all limits. */
+/** Returns the 1-based line number and a message for the first limit exceeded, or null if there is none. */
 export function findExcess(text: string): { readonly line: number; readonly message: string } | null {
   if (text.length > MAX_CHARACTERS)
     return {
@@ -12,18 +12,18 @@ export function findExcess(text: string): { readonly line: number; readonly mess
       message: `the file has ${count(text.length)} characters; it may have ${count(MAX_CHARACTERS)}`,
     }
   for (const [i, line] of text.split('\n').entries()) {
-    if (line.length > LONGEST_LINE)
+    if (line.length > MAX_LINE_LENGTH)
       return {
         line: i + 1,
-        message: `this line has ${count(line.length)} characters; it may have ${count(LONGEST_LINE)}`,
+        message: `this line has ${count(line.length)} characters; it may have ${count(MAX_LINE_LENGTH)}`,
       }
-    if (depthOf(line) > DEEPEST)
-      return { line: i + 1, message: `quotes and lists are nested more than ${DEEPEST} deep` }
+    if (depthOf(line) > MAX_DEPTH)
+      return { line: i + 1, message: `quotes and lists are nested more than ${MAX_DEPTH} deep` }
   }
   return null
 }
 
-/** How many quotes and lists a line can be in: each takes at least two columns. */
+/** Returns an upper bound on the nesting depth of a line. Each list level takes at least two columns. */
 function depthOf(line: string): number {
   const [marks = ''] = /^(?:\s|>|[-*+]\s|\d+[.)]\s)*/.exec(line) ?? []
   const isItem = /\S\s*$/.test(marks)

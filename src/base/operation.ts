@@ -1,13 +1,16 @@
-/** Operation: a request of a client, and what the client knows about its outcome. */
+/** Defines a client operation and its outcome as the client sees it. */
 import type { Json } from './canonical.ts'
 
 /**
- * `ok`: it took effect. `fail`: it definitely did not. `info`: nobody knows; it may still take effect later.
- * `open`: no answer yet.
+ * The outcome of an operation:
+ * - `open`: the client is still waiting for a reply.
+ * - `ok`: it took effect.
+ * - `fail`: it definitely did not take effect.
+ * - `info`: the outcome is unknown, and it may still take effect later.
  */
 export type Outcome = 'open' | 'ok' | 'fail' | 'info'
 
-/** One operation of one client. `(client, n)` is its identity and travels in the envelope. */
+/** A client operation. The pair `(client, n)` identifies it and is carried in the message envelope. */
 export type Operation = {
   readonly client: string
   readonly n: number
@@ -15,6 +18,9 @@ export type Operation = {
   readonly request: Json
   readonly outcome: Outcome
   readonly answer: Json
-  /** How many operations of each other client had been answered when this one was asked: the order in real time. */
+  /**
+   * The number of operations that each other client had completed when this one was invoked. This captures
+   * the real-time order.
+   */
   readonly after: { readonly [client: string]: number }
 }

@@ -1,6 +1,6 @@
-/** ownValue: what a record has under a name that anybody may choose, such as "constructor". */
+/** Looks up user-chosen keys, such as `constructor`, without consulting the prototype chain. */
 
-/** Undefined if the record has no such name itself. What it inherits does not count. */
+/** Returns the record's own property `name`, or undefined if it is missing or inherited. */
 export function ownValue<T>(record: { readonly [name: string]: T }, name: string): T | undefined {
   return Object.hasOwn(record, name) ? record[name] : undefined
 }

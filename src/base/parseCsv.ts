@@ -1,6 +1,6 @@
-/** parseCsv: reads comma-separated values (RFC 4180). */
+/** Parses comma-separated values (RFC 4180). */
 
-/** The rows of a text. A byte order mark and empty lines do not count. */
+/** Parses CSV text into rows. Ignores a byte order mark and empty lines. */
 export function parseCsv(text: string, separator = separatorOf(text)): readonly (readonly string[])[] {
   const rows: string[][] = [[]]
   const cell = new RegExp(`"((?:[^"]|"")*)"|([^"${separator}\\r\\n]+)|(${separator})|\\r?\\n|.`, 'gs')
@@ -23,7 +23,10 @@ export function parseCsv(text: string, separator = separatorOf(text)): readonly 
   return rows.filter((row) => row.length > 1 || row[0] !== '')
 }
 
-/** A semicolon where the first line has more of them than commas, as in regions that write 7,5. */
+/**
+ * Detects the separator from the first line: a semicolon or tab if it outnumbers the commas, or else a comma.
+ * Semicolons are common in locales that use a decimal comma.
+ */
 export function separatorOf(text: string): string {
   const [head = ''] = text.split('\n', 1)
   return [';', '\t'].find((other) => head.split(other).length > head.split(',').length) ?? ','

@@ -1,6 +1,7 @@
 /**
- * Classes of the platform, as a program that imports `splitbrain` has declared them. TypeScript knows them from its
- * library `dom` or from `@types/node`, and nobody needs either: what is not declared has the part that we use.
+ * Types for platform classes that resolve to the importing program's own declarations. TypeScript gets these
+ * from the `dom` library or `@types/node`. Users need neither, because each type falls back to the members
+ * that this package uses.
  */
 export type PlatformUrl = typeof globalThis extends { URL: { prototype: infer Url } }
   ? Url

@@ -1,14 +1,14 @@
-/** PrivateTag: a tag on objects that only its maker can set and see. It is fifty times faster than a `WeakSet`. */
+/** Tags objects with a private field, which is about fifty times faster than a `WeakSet`. */
 
 interface PrivateTag {
-  /** The object must not be frozen yet. */
+  /** Tags an object, which must not be frozen yet. */
   set(object: object): void
   has(object: object): boolean
 }
 
-/** Copies of a tagged object do not have the tag. */
+/** Creates a tag that only the caller can set and test. Copies of a tagged object aren't tagged. */
 export function makePrivateTag(): PrivateTag {
-  // The private field is added to the object that the base class returns. No other code can name it.
+  // The private field is installed on the object that the base constructor returns.
   class Tagged extends Returned {
     readonly #tag = true
     static has(object: object): boolean {
@@ -23,7 +23,7 @@ export function makePrivateTag(): PrivateTag {
 
 class Returned {
   constructor(object: object) {
-    // biome-ignore lint/correctness/noConstructorReturn: this is how a private field gets onto a given object
+    // biome-ignore lint/correctness/noConstructorReturn: lets a subclass add a private field to any object
     return object
   }
 }

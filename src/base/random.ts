@@ -1,18 +1,18 @@
-/** randomStream: seeded streams of numbers. Nothing else in the course is random. */
+/** Seeded random number generators, which supply all the randomness in a run. */
 
-/** A stream of numbers that depends on nothing but its seed and its name. */
+/** A random number generator whose output depends only on its seed and name. */
 export interface RandomStream {
-  /** An integer in `min..max`, both ends included. */
+  /** Returns an integer between `min` and `max`, inclusive. */
   integer(min: number, max: number): number
-  /** True with the given probability, 0 to 1. */
+  /** Returns true with the given probability, from 0 to 1. */
   chance(probability: number): boolean
-  /** One element of a list that is not empty. */
+  /** Returns a random element of a nonempty list. */
   choose<T>(list: readonly T[]): T
 }
 
 /**
- * One named stream of a seed. Streams with different names are independent, so one more draw in one
- * place does not reshuffle the others.
+ * Creates a named random stream from a seed. Streams with different names are independent, so an extra draw
+ * from one doesn't affect the others.
  */
 export function randomStream(seed: number, name: string): RandomStream {
   const next = mulberry32(hashText(`${seed}/${name}`))
@@ -26,29 +26,26 @@ export function randomStream(seed: number, name: string): RandomStream {
   }
 }
 
-/** Many streams of one integer each: the first of `randomStream(seed, name + n)`, for any n. */
-export function integersByNumber(
-  seed: number,
-  name: string,
-): (n: number, min: number, max: number) => number {
-  const start = hashOn(FNV_BASIS, `${seed}/${name}`)
+/** Returns a function that computes the first integer of `randomStream(seed, name + n)` for any `n`. */
+export function indexedIntegers(seed: number, name: string): (n: number, min: number, max: number) => number {
+  const start = updateHash(FNV_BASIS, `${seed}/${name}`)
   let tens = 0
   let hashOfTens = start
   return (n, min, max) => {
-    // Most numbers come in a row, so all digits but the last were already hashed for the number before.
+    // Calls usually have consecutive `n`, so cache the hash of all digits but the last.
     const before = Math.floor(n / 10)
     if (before !== tens) {
       tens = before
-      hashOfTens = before === 0 ? start : hashOn(start, `${before}`)
+      hashOfTens = before === 0 ? start : updateHash(start, `${before}`)
     }
     const state = avalanche(hashDigit(hashOfTens, n - before * 10)) + GAMMA
     return min + Math.floor(uniform(state | 0) * (max - min + 1))
   }
 }
 
-/** FNV-1a over UTF-16 code units, with a final avalanche; 32 bits. */
+/** Returns the 32-bit FNV-1a hash of a string's UTF-16 code units, with a final avalanche step. */
 export function hashText(text: string): number {
-  return avalanche(hashOn(FNV_BASIS, text))
+  return avalanche(updateHash(FNV_BASIS, text))
 }
 
 const FNV_BASIS = 0x811c9dc5
@@ -60,18 +57,18 @@ function hashDigit(state: number, digit: number): number {
 const CODE_OF_0 = 48
 const FNV_PRIME = 0x01000193
 
-function hashOn(state: number, text: string): number {
+function updateHash(state: number, text: string): number {
   let hash = state
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), FNV_PRIME)
   return hash
 }
 
-/** Spreads every input bit over all 32 output bits (the finaliser of MurmurHash3). */
+/** Mixes every input bit into all 32 output bits, using the MurmurHash3 finalizer. */
 export function avalanche(value: number): number {
   return signedAvalanche(value) >>> 0
 }
 
-/** The same bits as a signed integer, which engines keep without a floating-point number. */
+/** Like `avalanche`, but returns a signed integer, which engines can store without using a float. */
 export function signedAvalanche(value: number): number {
   let h = value | 0
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b)
@@ -79,7 +76,7 @@ export function signedAvalanche(value: number): number {
   return h ^ (h >>> 16)
 }
 
-/** Mulberry32: 32 bits of state, uniform doubles in [0, 1); good enough for schedules, not for secrets. */
+/** Creates a Mulberry32 generator of uniform doubles in [0, 1). It is not cryptographically secure. */
 function mulberry32(seed: number): () => number {
   let state = seed | 0
   return () => {

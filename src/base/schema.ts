@@ -1,14 +1,17 @@
-/** Schemas for objects with any keys. (Those of valibot leave out keys such as `constructor` and let lists through.) */
+/**
+ * Schemas for objects with arbitrary keys. Valibot's own schemas drop keys such as `constructor` and accept
+ * arrays.
+ */
 import * as v from 'valibot'
 
 type AnyObject = { readonly [key: string]: unknown }
 
-/** Any JSON object: no list, not null. */
+/** A schema for any non-null object that isn't an array. */
 export const anyObject = v.custom<AnyObject>(
   (value) => typeof value === 'object' && value !== null && !Array.isArray(value),
 )
 
-/** An object whose values all have one schema. */
+/** Returns a schema for an object whose values all match `schema`. */
 export function objectOf<T>(
   schema: v.GenericSchema<unknown, T>,
 ): v.GenericSchema<unknown, { readonly [key: string]: T }> {

@@ -1,6 +1,9 @@
 /**
- * Structural sharing: `draftOf` gives a handler a draft of its state, and `commitDraft` turns the edited draft into the next
- * state. Most of a state stays as it was. Frozen records in lists are shared by both, and unchanged parts are not copied.
+ * Implements structural sharing between successive states of a node.
+ *
+ * `draftOf` gives a handler a mutable draft of its state, and `commitDraft` turns the modified draft into the
+ * next state. Most steps change very little, so frozen records in arrays are shared with the draft, and the
+ * next state reuses all unchanged parts.
  */
 import {
   byText,
@@ -14,50 +17,50 @@ import {
 import { makePrivateTag } from './privateTag.ts'
 
 /**
- * Tags lists that hold only plain values and shared records, so that copying them needs no look inside. The lists are not
- * frozen, because engines are forty times slower on frozen arrays.
+ * Tags arrays that contain only primitives and shared records, for which a shallow copy is enough. The arrays
+ * aren't frozen, because engines are about forty times slower on frozen arrays.
  */
 const flat = makePrivateTag()
 
 /**
- * A copy of a canonical value for editing. Shared records in lists are not copied. They are frozen, so an edit of one throws
- * a `TypeError`. `canonical` makes a copy without shared parts.
+ * Returns a mutable copy of a canonical value. Shared records inside arrays aren't copied. They are frozen,
+ * so modifying one throws a `TypeError`. Use `deepCopy` for a copy without shared parts.
  */
-export function draftOf(kept: Value): Value {
-  if (typeof kept !== 'object' || kept === null) return kept
-  if (Array.isArray(kept)) return flat.has(kept) ? kept.slice() : kept.map(elementDraft)
-  return copyOf(kept, draftOf)
+export function draftOf(state: Value): Value {
+  if (typeof state !== 'object' || state === null) return state
+  if (Array.isArray(state)) return flat.has(state) ? state.slice() : state.map(elementDraft)
+  return copyOf(state, draftOf)
 }
 
 function elementDraft(element: Value): Value {
   return typeof element === 'object' && element !== null && isShared(element) ? element : draftOf(element)
 }
 
-/** A copy that shares nothing and may be edited everywhere. */
-export function ownDraftOf(kept: Value): Value {
-  if (typeof kept !== 'object' || kept === null) return kept
-  if (!Array.isArray(kept)) return copyOf(kept, ownDraftOf)
+/** Returns a fully mutable copy that shares nothing with the original. */
+export function deepCopy(state: Value): Value {
+  if (typeof state !== 'object' || state === null) return state
+  if (!Array.isArray(state)) return copyOf(state, deepCopy)
   const copied: Value[] = []
-  for (let i = 0; i < kept.length; i++) copied.push(ownDraftOf(kept[i]!))
+  for (let i = 0; i < state.length; i++) copied.push(deepCopy(state[i]!))
   return copied
 }
 
-/** A Map, a Set or a record with copies of what is in it. */
+/** Copies a Map, Set or record, using `partOf` to copy its contents. */
 function copyOf(
-  kept: Exclude<Value, null | boolean | number | string>,
+  state: Exclude<Value, null | boolean | number | string>,
   partOf: (part: Value) => Value,
 ): Value {
-  if (kept instanceof Map) {
+  if (state instanceof Map) {
     const copied = new Map<Value, Value>()
-    for (const [key, item] of kept) copied.set(partOf(key), partOf(item))
+    for (const [key, item] of state) copied.set(partOf(key), partOf(item))
     return copied
   }
-  if (kept instanceof Set) {
+  if (state instanceof Set) {
     const copied = new Set<Value>()
-    for (const member of kept) copied.add(partOf(member))
+    for (const member of state) copied.add(partOf(member))
     return copied
   }
-  const copied: Record<string, Value> = { ...(kept as { readonly [key: string]: Value }) }
+  const copied: Record<string, Value> = { ...(state as { readonly [key: string]: Value }) }
   for (const key in copied) {
     const item = copied[key]
     if (typeof item === 'object' && item !== null) copied[key] = partOf(item)
@@ -65,27 +68,27 @@ function copyOf(
   return copied
 }
 
-/** True if `commitDraft` would turn the draft into a value equal to `kept`. */
-export function isKeptAs(draft: unknown, kept: Value): boolean {
-  const settled = normalize(draft, kept, DEPTH)
-  if (settled === kept) return true
-  // Keys and members that are objects are never the same ones.
-  return settled !== undefined && sameCanonical(settled, kept)
+/** Returns whether `commitDraft` would turn the draft into a value equal to `state`. */
+export function draftEquals(draft: unknown, state: Value): boolean {
+  const normalized = normalize(draft, state, MAX_DEPTH)
+  if (normalized === state) return true
+  // Map keys and Set members that are objects never match by identity, so compare structurally.
+  return normalized !== undefined && sameCanonical(normalized, state)
 }
 
 /**
- * The canonical value of an edited draft. Reuses the parts of `before` that are equal. Throws `ValueProblem` at the first
- * thing that is not a `Value`.
+ * Converts a modified draft to a canonical value, reusing the unchanged parts of `before`. Throws
+ * `ValueProblem` if any part isn't a `Value`.
  */
 export function commitDraft(draft: unknown, before: Value, path = 'value'): Value {
-  const settled = normalize(draft, before, DEPTH)
-  return settled === undefined ? canonical(draft, path) : settled
+  const normalized = normalize(draft, before, MAX_DEPTH)
+  return normalized === undefined ? canonical(draft, path) : normalized
 }
 
-/** Deeper than any sensible state, and no cycle gets past it. */
-const DEPTH = 64
+/** The depth limit of the fast path. It exceeds any realistic state and stops the recursion on cycles. */
+const MAX_DEPTH = 64
 
-/** Returns `undefined` if something is not a `Value`, or lies too deep to tell. */
+/** Canonicalizes a value against `before`. Returns undefined if it is invalid or nested too deeply. */
 function normalize(value: unknown, before: Value | undefined, depth: number): Value | undefined {
   switch (typeof value) {
     case 'boolean':
@@ -101,16 +104,16 @@ function normalize(value: unknown, before: Value | undefined, depth: number): Va
   }
   if (value === null) return null
   if (depth === 0) return undefined
-  if (Array.isArray(value)) return settleList(value, Array.isArray(before) ? before : NOTHING, depth - 1)
-  if (value instanceof Map) return settleMap(value, before instanceof Map ? before : NO_MAP, depth - 1)
-  if (value instanceof Set) return settleSet(value, before instanceof Set ? before : NO_SET, depth - 1)
+  if (Array.isArray(value)) return normalizeList(value, Array.isArray(before) ? before : NO_LIST, depth - 1)
+  if (value instanceof Map) return normalizeMap(value, before instanceof Map ? before : NO_MAP, depth - 1)
+  if (value instanceof Set) return normalizeSet(value, before instanceof Set ? before : NO_SET, depth - 1)
   const prototype = Object.getPrototypeOf(value)
   if (prototype !== Object.prototype && prototype !== null && Object.getPrototypeOf(prototype) !== null)
     return undefined
-  return settleRecord(value as Record<string, unknown>, isRecord(before) ? before : NO_RECORD, depth - 1)
+  return normalizeRecord(value as Record<string, unknown>, isRecord(before) ? before : NO_RECORD, depth - 1)
 }
 
-const NOTHING: readonly Value[] = Object.freeze([])
+const NO_LIST: readonly Value[] = Object.freeze([])
 const NO_MAP: ReadonlyMap<Value, Value> = new Map()
 const NO_SET: ReadonlySet<Value> = new Set()
 const NO_RECORD: { readonly [key: string]: Value } = Object.freeze({})
@@ -125,8 +128,8 @@ function isRecord(value: Value | undefined): value is { readonly [key: string]: 
   )
 }
 
-/** Makes a record only if something has changed, and in one go if it has the keys it had. */
-function settleRecord(
+/** Returns `before` if nothing changed. Avoids sorting the keys again if they are the same as before. */
+function normalizeRecord(
   record: Record<string, unknown>,
   before: { readonly [key: string]: Value },
   depth: number,
@@ -134,11 +137,11 @@ function settleRecord(
   let changed: Record<string, Value> | null = null
   let keys = 0
   for (const key in record) {
-    const past = before[key]
-    if (past === undefined) return rebuildRecord(record, before, depth)
-    const item = normalize(record[key], past, depth)
+    const previous = before[key]
+    if (previous === undefined) return rebuildRecord(record, before, depth)
+    const item = normalize(record[key], previous, depth)
     if (item === undefined) return undefined
-    if (item !== past) {
+    if (item !== previous) {
       changed ??= { ...before }
       changed[key] = item
     }
@@ -154,46 +157,52 @@ function rebuildRecord(
   before: { readonly [key: string]: Value },
   depth: number,
 ): Value | undefined {
-  const made: Record<string, Value> = {}
+  const result: Record<string, Value> = {}
   for (const key of Object.keys(record).sort()) {
     const item = normalize(record[key], Object.hasOwn(before, key) ? before[key] : undefined, depth)
     if (item === undefined) return undefined
-    made[key] = item
+    result[key] = item
   }
-  return made
+  return result
 }
 
-function settleList(list: readonly unknown[], before: readonly Value[], depth: number): Value | undefined {
+function normalizeList(list: readonly unknown[], before: readonly Value[], depth: number): Value | undefined {
   const length = Math.min(list.length, before.length)
   let unchanged = 0
   while (unchanged < length) {
-    const past = before[unchanged]!
+    const previous = before[unchanged]!
     const element = list[unchanged]
-    if (element !== past && (typeof element !== 'object' || normalize(element, past, depth) !== past)) break
+    if (
+      element !== previous &&
+      (typeof element !== 'object' || normalize(element, previous, depth) !== previous)
+    )
+      break
     unchanged++
   }
-  if (unchanged === list.length && unchanged === before.length && before !== NOTHING) return before
+  if (unchanged === list.length && unchanged === before.length && before !== NO_LIST) return before
   let isFlat = unchanged === 0 || flat.has(before)
-  const made = before.slice(0, unchanged)
+  const result = before.slice(0, unchanged)
   for (let i = unchanged; i < list.length; i++) {
-    const element = settleElement(list[i], before[i], depth)
+    const element = normalizeElement(list[i], before[i], depth)
     if (element === undefined) return undefined
     if (typeof element === 'object' && element !== null && !isShared(element)) isFlat = false
-    made.push(element)
+    result.push(element)
   }
-  if (isFlat) flat.set(made)
-  return made
+  if (isFlat) flat.set(result)
+  return result
 }
 
-/** A new element of a list is shared from now on, unless there is a Map or a Set in it. */
-function settleElement(element: unknown, past: Value | undefined, depth: number): Value | undefined {
-  if (typeof element !== 'object' || element === null) return normalize(element, past, depth)
+/** Normalizes an array element. A new element is frozen and shared unless it contains a Map or a Set. */
+function normalizeElement(element: unknown, previous: Value | undefined, depth: number): Value | undefined {
+  if (typeof element !== 'object' || element === null) return normalize(element, previous, depth)
   if (isShared(element)) return element as Value
-  const settled = normalize(element, past, depth)
-  return settled === undefined || settled === past ? settled : (sharedJson(settled) ?? settled)
+  const normalized = normalize(element, previous, depth)
+  return normalized === undefined || normalized === previous
+    ? normalized
+    : (sharedJson(normalized) ?? normalized)
 }
 
-function settleMap(
+function normalizeMap(
   map: ReadonlyMap<unknown, unknown>,
   before: ReadonlyMap<Value, Value>,
   depth: number,
@@ -202,13 +211,13 @@ function settleMap(
     let changed: Map<Value, Value> | null = null
     let known = 0
     for (const [key, item] of map) {
-      const past = before.get(key as Value)
-      if (past === undefined) break
-      const settled = normalize(item, past, depth)
-      if (settled === undefined) return undefined
-      if (settled !== past) {
+      const previous = before.get(key as Value)
+      if (previous === undefined) break
+      const normalized = normalize(item, previous, depth)
+      if (normalized === undefined) return undefined
+      if (normalized !== previous) {
         changed ??= new Map(before)
-        changed.set(key as Value, settled)
+        changed.set(key as Value, normalized)
       }
       known++
     }
@@ -216,22 +225,26 @@ function settleMap(
   }
   const entries: Entry[] = []
   for (const [key, item] of map) {
-    const settledKey = normalize(key, undefined, depth)
-    const settledItem = normalize(item, before.get(key as Value), depth)
-    if (settledKey === undefined || settledItem === undefined) return undefined
-    entries.push({ key: settledKey, item: settledItem })
+    const normalizedKey = normalize(key, undefined, depth)
+    const normalizedItem = normalize(item, before.get(key as Value), depth)
+    if (normalizedKey === undefined || normalizedItem === undefined) return undefined
+    entries.push({ key: normalizedKey, item: normalizedItem })
   }
-  const made = new Map<Value, Value>()
-  for (const { key, item } of inOrder(entries, before)) made.set(key, item)
-  return made
+  const result = new Map<Value, Value>()
+  for (const { key, item } of inOrder(entries, before)) result.set(key, item)
+  return result
 }
 
-function settleSet(set: ReadonlySet<unknown>, before: ReadonlySet<Value>, depth: number): Value | undefined {
+function normalizeSet(
+  set: ReadonlySet<unknown>,
+  before: ReadonlySet<Value>,
+  depth: number,
+): Value | undefined {
   const members: Entry[] = []
   for (const member of set) {
-    const settled = normalize(member, undefined, depth)
-    if (settled === undefined) return undefined
-    members.push({ key: settled, item: null })
+    const normalized = normalize(member, undefined, depth)
+    if (normalized === undefined) return undefined
+    members.push({ key: normalized, item: null })
   }
   const sorted = inOrder(members, before)
   const isSame = before !== NO_SET && set.size === before.size && sorted === members
@@ -246,8 +259,8 @@ interface Entry {
 }
 
 /**
- * The entries in canonical order. The keys of `before` are in that order, and a draft mostly has them as they were and new
- * ones behind them: only the new ones are sorted.
+ * Returns the entries in canonical order. The keys of `before` are already sorted, and a draft usually
+ * preserves their order and appends new keys, so only the new keys need sorting.
  */
 function inOrder(
   entries: readonly Entry[],
@@ -258,7 +271,7 @@ function inOrder(
   const known: Entry[] = []
   const added: (Entry & { readonly text: string })[] = []
   for (const entry of entries) {
-    // Objects are never the same.
+    // Object keys never match by identity, so they count as new.
     if (before.has(entry.key)) while (next.done !== true && next.value !== entry.key) next = sorted.next()
     if (next.done !== true && next.value === entry.key) known.push(entry)
     else added.push({ ...entry, text: canonicalText(entry.key) })
@@ -268,7 +281,7 @@ function inOrder(
   const all: Entry[] = []
   let from = 0
   for (const entry of added) {
-    const to = placeOf(entry.text, known, from)
+    const to = lowerBound(entry.text, known, from)
     for (; from < to; from++) all.push(known[from]!)
     all.push(entry)
   }
@@ -276,8 +289,8 @@ function inOrder(
   return all
 }
 
-/** How many of the sorted entries come before this text. At least `from` do. */
-function placeOf(text: string, sorted: readonly Entry[], from: number): number {
+/** Returns the insertion point of `text` among the sorted entries, searching from index `from`. */
+function lowerBound(text: string, sorted: readonly Entry[], from: number): number {
   let to = sorted.length
   while (from < to) {
     const middle = (from + to) >>> 1

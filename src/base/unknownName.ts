@@ -1,4 +1,6 @@
-/** UnknownName: thrown for an unknown name. Carries the known names, so that callers can suggest the nearest one. */
+/**
+ * An error for an unknown name, which carries the known names so that callers can suggest the closest one.
+ */
 export class UnknownName extends RangeError {
   override readonly name = 'RangeError'
   constructor(

@@ -1,27 +1,28 @@
-/** Verdict: what a driver says about a property. It never claims more than the driver has seen. */
+/** Defines verdicts, which report the result of checking a property and the bounds of that check. */
 
-/** How much a driver looked at. Every number is the one that was in force. */
+/** The coverage of a check, including the budgets that were in effect. */
 export interface Bound {
-  /** Which driver looked: every schedule, seeded schedules, or one hand-made run. */
+  /** The kind of check: an exhaustive search, seeded random runs, or a single scripted run. */
   readonly driver: 'explore' | 'simulate' | 'by hand'
-  /** Distinct worlds seen by a search; runs made by the simulator. */
+  /** The number of distinct states that a search visited. The simulator reports `runs` instead. */
   readonly worlds?: number
   readonly runs?: number
-  /** How many of the runs had a fault after which the property demands nothing. */
+  /** The number of runs in which a fault waived the property. */
   readonly excused?: number
-  /** Levels of a search as TLC prints them: the first world is level 1. */
+  /** The search depth, counted as in TLC: the initial state has depth 1. */
   readonly depth?: number
-  /** Fault and timer budgets in words, such as `2 crashes`. */
+  /** Descriptions of the fault and timer budgets, such as `2 crashes`. */
   readonly budgets: readonly string[]
-  /** True if some world could only go on by exceeding a budget. */
+  /** Whether some state was cut off because continuing would have exceeded a budget. */
   readonly cut?: boolean
-  /** True if a search has stopped at its limit, so that it has seen only the worlds that need the fewest steps. */
+  /** Whether the search stopped at a limit, having visited only the states closest to the start. */
   readonly partial?: boolean
 }
 
 /**
- * What a search or a run says of one property. `held` covers the bound and no more; `broken` has the steps that lead there;
- * `gaveUp` is no pass. `Step` is what a trace consists of.
+ * The result of checking one property. `held` applies only within `bound`, `broken` includes a
+ * counterexample, and `gaveUp` is inconclusive and must not be treated as a pass. `Step` is the element type
+ * of the trace.
  */
 export type Verdict<Step = unknown> =
   | { readonly kind: 'held'; readonly property: string; readonly bound: Bound }
@@ -34,7 +35,7 @@ export type Verdict<Step = unknown> =
     }
   | { readonly kind: 'gaveUp'; readonly property: string; readonly budget: string; readonly bound: Bound }
 
-/** The bound as one phrase: `all 288 worlds up to depth 11, 1 crash`. */
+/** Describes a bound, for example `all 288 worlds up to depth 11; 1 crash`. */
 export function boundText(bound: Bound): string {
   const budgets = bound.budgets.length > 0 ? `; ${bound.budgets.join(', ')}` : ''
   switch (bound.driver) {
@@ -56,19 +57,19 @@ function excusedText({ runs, excused = 0 }: Bound): string {
   return `; ${which} had a fault, after which nothing is demanded`
 }
 
-/** `1 world`, `41,302 worlds`: grouped by commas in every locale. */
+/** Formats a count with its noun, such as `1 world` or `41,302 worlds`, regardless of the locale. */
 export function count(n: number, noun: string, plural = `${noun}s`): string {
   return `${grouped(n)} ${n === 1 ? noun : plural}`
 }
 
-/** `41302` as `41,302`. */
+/** Formats a number with thousands separators, such as `41,302`. */
 export function grouped(n: number): string {
   return String(n).replace(/\B(?=(\d{3})+$)/g, ',')
 }
 
-const FEW = 4
+const MAX_LISTED = 4
 
-/** `..., c, d, e, f`. */
+/** Joins the last four items of a list, eliding the rest: `..., c, d, e, f`. */
 export function lastFew(list: readonly string[]): string {
-  return list.length <= FEW ? list.join(', ') : `..., ${list.slice(-FEW).join(', ')}`
+  return list.length <= MAX_LISTED ? list.join(', ') : `..., ${list.slice(-MAX_LISTED).join(', ')}`
 }

@@ -1,6 +1,8 @@
-/** View: what a command, a cell or a check returns to be shown. It can be rendered as text, sentences, SVG or JSON. */
+/** Defines views, a format-independent description of output that can be rendered as text, SVG or JSON. */
 
-/** What a piece of text is about. A tone only repeats what words or shapes already say. */
+/**
+ * The semantic style of a piece of text. A tone only reinforces what the text or a symbol already conveys.
+ */
 export type Tone =
   | 'plain'
   | 'dim'
@@ -10,22 +12,22 @@ export type Tone =
   | 'warn'
   | 'strong'
   | 'code'
-  /** What the learner chose or typed. Only on the screens of the course. */
+  /** The learner's own input or selection. Used only in the interactive screens. */
   | 'you'
-  /** Enter acts here. Only on the screens of the course. */
+  /** The item that Enter activates. Used only in the interactive screens. */
   | 'go'
 
 export interface Span {
   readonly text: string
   readonly tone: Tone
-  /** Where a link leads: an address that begins with http. */
+  /** The link target, an HTTP or HTTPS URL. */
   readonly href?: string
 }
 
-/** One line on a screen, without its end. */
+/** One line of styled text, without a line terminator. */
 export type Line = readonly Span[]
 
-/** Something to show. `viewText` makes it text. */
+/** A piece of displayable output. Use `viewText` to render it as text. */
 export type View =
   | { readonly kind: 'lines'; readonly lines: readonly Line[] }
   | {
@@ -39,13 +41,13 @@ export type View =
   | ChartView
   | { readonly kind: 'stack'; readonly views: readonly View[] }
 
-/** One cell of a table. */
+/** A table cell. */
 export interface TableCell {
   readonly text: string
   readonly tone?: Tone
 }
 
-/** What happened, top to bottom; one lane a node or client. */
+/** A sequence diagram with one lane per node or client. Time runs from top to bottom. */
 export interface TimelineView {
   readonly kind: 'timeline'
   readonly lanes: readonly string[]
@@ -53,9 +55,9 @@ export interface TimelineView {
 }
 
 export interface TimelineRow {
-  /** A time such as `3 ms`, or a step number; empty if it would repeat. */
+  /** A time such as `3 ms` or a step number. Empty for all but the first row of a step. */
   readonly label: string
-  /** Index into the trace: the row belongs to this step. */
+  /** The index in the trace of the step that this row belongs to. */
   readonly step: number
   readonly what:
     | {
@@ -69,7 +71,10 @@ export interface TimelineRow {
     | { readonly kind: 'note'; readonly text: string }
 }
 
-/** What a node does besides sending and receiving, or a client from its question (`ask`, with more lines of it `within`) to its answer. `doubt` is a state that lasts. */
+/**
+ * An event on a single lane. `ask` and `answer` mark the invocation and response of a client operation, and
+ * `within` marks a continuation line of the invocation. `doubt` marks an unresolved state.
+ */
 export type Mark =
   | 'crash'
   | 'restart'
@@ -90,48 +95,48 @@ export interface VerdictView {
   readonly kind: 'verdict'
   readonly verdict: 'held' | 'broken' | 'gaveUp'
   readonly property: string
-  /** `held in all 288 worlds up to depth 11`, `broken in 5 steps`, `gave up: ...`. */
+  /** A summary such as `held in all 288 worlds up to depth 11`, `broken in 5 steps` or `gave up: ...`. */
   readonly headline: string
-  /** For `broken`: what is wrong, one sentence. */
+  /** A one-sentence explanation, or null if the property held. */
   readonly why: string | null
   readonly steps: number | null
   readonly picture: TimelineView | null
-  /** Replays the story; null if there is none. */
+  /** A token that replays the counterexample, or null if there is none. */
   readonly token: string | null
 }
 
-/** What comes before what, round and round: each thing before the next, and the last before the first. */
+/** A dependency cycle in which each item precedes the next, and the last precedes the first. */
 export interface CycleView {
   readonly kind: 'cycle'
   readonly title: string
   readonly things: readonly {
     readonly name: string
-    /** What it is, in a few words. */
+    /** A short description of the item. */
     readonly says: string
-    /** Why it comes before the next. */
+    /** The dependency from this item to the next. */
     readonly edge: { readonly label: string; readonly why: string }
   }[]
 }
 
-/** Numbers as a picture. Constructors that check them are in `draw/chart.ts`. */
+/** A chart. The validating constructors are in `draw/chart.ts`. */
 export type ChartView = BarsView | CurveView | RingView
 
-/** One bar a thing, all from zero: loads, message counts, worlds by depth, the bins of a histogram. */
+/** A bar chart or histogram. All bars start at zero. */
 export interface BarsView {
   readonly kind: 'bars'
   readonly title: string
-  /** What the numbers count: `worlds`, `ms`. */
+  /** The unit of the values, in the plural, such as `worlds` or `ms`. */
   readonly unit: string
   readonly bars: readonly {
     readonly label: string
     readonly value: number
     readonly tone?: Tone
-    /** A word behind the number: `2.1x the mean`. */
+    /** An annotation shown after the value, such as `2.1x the mean`. */
     readonly note?: string
   }[]
 }
 
-/** One quantity against another, one line a series. */
+/** A line chart with one line per series. */
 export interface CurveView {
   readonly kind: 'curve'
   readonly title: string
@@ -145,12 +150,14 @@ export interface CurveView {
 
 export interface Axis {
   readonly name: string
-  /** Null if the data decide. */
+  /** The lower bound of the axis, or null to derive it from the data. The same applies to `to`. */
   readonly from: number | null
   readonly to: number | null
 }
 
-/** A hash ring. Places are parts of a turn, 0 up to 1, clockwise from the top; a node owns the arc that ends at its point. */
+/**
+ * A hash ring. Positions are in [0, 1), clockwise from the top. A node owns the arc that ends at its point.
+ */
 export interface RingView {
   readonly kind: 'ring'
   readonly title: string
@@ -166,7 +173,7 @@ export function toned(tone: Tone, text: string): Line {
   return [{ text, tone }]
 }
 
-/** The characters of a line without their tones. */
+/** Returns the text of a line without styling. */
 export function lineText(line: Line): string {
   return line.map((span) => span.text).join('')
 }

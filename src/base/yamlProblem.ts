@@ -1,4 +1,4 @@
-/** yamlProblem: what is wrong with a line of YAML, in words for people who do not know its grammar. */
+/** Rewords YAML parse errors for readers who don't know the YAML grammar. */
 import type { YAMLParseError } from 'yaml'
 
 export function yamlProblem({ message }: YAMLParseError): string {

@@ -1,4 +1,4 @@
-/** Call and CallContext: what a handler can reach while it runs, and the effects that it asks for. */
+/** Implements the `ctx` object that a handler receives, and records the effects that the handler requests. */
 import { canonical, canonicalJson, canonicalText, type Json, sameCanonical } from '../base/canonical.ts'
 import { lookUp } from '../base/growingRecord.ts'
 import { ownValue } from '../base/ownValue.ts'
@@ -15,57 +15,57 @@ import {
   TORN,
 } from './node.ts'
 
-/** A call of a handler: what it reads, and the effects that it asks for. */
+/** A single handler invocation, with its input and the effects requested so far. */
 export class Call {
   readClock = false
-  private readonly asked: Effect[] = []
+  private readonly requested: Effect[] = []
   private readonly lengths: number[] = []
-  private over = false
-  /** What the disk holds after the first `onDisk` effects. */
+  private finished = false
+  /** The disk contents after the first `appliedEffects` effects. */
   private disk: DiskImage
-  private onDisk = 0
+  private appliedEffects = 0
 
   constructor(readonly input: StepInput) {
     this.disk = input.disk
   }
 
-  /** Closes its context. */
+  /** Marks the call as finished, after which its context can no longer be used. */
   end(): void {
-    this.over = true
+    this.finished = true
   }
 
   add(effect: Effect): void {
-    this.mustRun()
-    this.asked.push(effect)
+    this.assertRunning()
+    this.requested.push(effect)
   }
 
-  mustRun(): void {
-    if (this.over)
+  assertRunning(): void {
+    if (this.finished)
       throw new Error('ctx was used after its handler had returned: use the ctx of the running handler')
   }
 
   get effects(): readonly Effect[] {
-    return this.asked.length === 0 ? NONE : this.asked
+    return this.requested.length === 0 ? NONE : this.requested
   }
 
-  /** For every `ctx.pick` made: how long its list was. */
+  /** The number of options in each `ctx.pick` call so far. */
   get arities(): readonly number[] {
     return this.lengths.length === 0 ? NONE : this.lengths
   }
 
-  /** The index of a pick from a list of this length. */
+  /** Returns the index to pick from a list of `arity` options. */
   pick(arity: number): number {
     const index = this.input.picks[this.lengths.length] ?? this.input.draw?.(arity) ?? 0
     this.lengths.push(arity)
     return index
   }
 
-  /** The disk as this handler has left it so far. */
+  /** The disk contents, including this handler's writes so far. */
   get image(): DiskImage {
-    this.mustRun()
-    if (this.onDisk < this.asked.length) {
-      this.disk = imageAfter(this.disk, this.asked.slice(this.onDisk))
-      this.onDisk = this.asked.length
+    this.assertRunning()
+    if (this.appliedEffects < this.requested.length) {
+      this.disk = imageAfter(this.disk, this.requested.slice(this.appliedEffects))
+      this.appliedEffects = this.requested.length
     }
     return this.disk
   }
@@ -74,8 +74,8 @@ export class Call {
 const NONE: readonly never[] = Object.freeze([])
 
 /**
- * The context of one call. Its functions are made on demand, because a handler uses few of them. They work without
- * `ctx` in front: `({ send })`.
+ * The `ctx` of a single call. Its functions are created on demand because most handlers use only a few of
+ * them. They don't depend on `this`, so a handler can destructure them: `({ send })`.
  */
 export class CallContext implements Context {
   readonly #call: Call
@@ -142,7 +142,7 @@ export class CallContext implements Context {
   get now() {
     const call = this.#call
     return () => {
-      call.mustRun()
+      call.assertRunning()
       call.readClock = true
       return call.input.nowMs
     }
@@ -151,7 +151,7 @@ export class CallContext implements Context {
   get pick() {
     const call = this.#call
     return <T>(list: readonly T[]): T => {
-      call.mustRun()
+      call.assertRunning()
       if (!Array.isArray(list) || list.length === 0)
         throw new TypeError('ctx.pick needs a list that is not empty')
       return list[call.pick(list.length)]
@@ -160,9 +160,9 @@ export class CallContext implements Context {
 
   get sign() {
     const call = this.#call
-    // Otherwise code that kept the ctx of another node could sign in its name.
+    // `assertRunning` prevents code that saved another node's `ctx` from signing as that node.
     return (value: unknown) => {
-      call.mustRun()
+      call.assertRunning()
       const { identity, signatures } = call.input
       return signatures.sign(identity.self, signedText(value))
     }
@@ -181,7 +181,7 @@ export class CallContext implements Context {
 
   get log() {
     const call = this.#call
-    return (...parts: unknown[]) => call.add({ kind: 'log', text: parts.map(canonicalish).join(' ') })
+    return (...parts: unknown[]) => call.add({ kind: 'log', text: parts.map(displayText).join(' ') })
   }
 
   get refuse() {
@@ -204,8 +204,8 @@ class CallDisk implements NodeDisk {
   get write() {
     const call = this.#call
     return (key: string, value: unknown) => {
-      const kept = canonicalJson(value, `disk.${key}`)
-      call.add({ kind: 'write', key, value: kept })
+      const json = canonicalJson(value, `disk.${key}`)
+      call.add({ kind: 'write', key, value: json })
     }
   }
 
@@ -216,7 +216,7 @@ class CallDisk implements NodeDisk {
 
   get records() {
     const call = this.#call
-    // A copy: what is done to it must not reach the disk.
+    // Return a copy so that the handler can't modify the disk through it.
     return <T>(log: string) => ((ownValue(call.image.logs, log) ?? []) as readonly T[]).slice()
   }
 
@@ -229,12 +229,12 @@ class CallDisk implements NodeDisk {
   get append() {
     const call = this.#call
     return (log: string, record: unknown) => {
-      const kept = canonicalJson(record, `disk log ${log}`)
-      if (sameCanonical(kept, TORN))
+      const json = canonicalJson(record, `disk log ${log}`)
+      if (sameCanonical(json, TORN))
         throw new TypeError(
           'a record { torn: true } is what a torn record reads as: call yours something else',
         )
-      call.add({ kind: 'append', log, record: kept })
+      call.add({ kind: 'append', log, record: json })
     }
   }
 
@@ -249,13 +249,13 @@ class CallDisk implements NodeDisk {
   }
 }
 
-// All calls share these.
+// The prototypes are shared by all calls, so handlers must not be able to modify them.
 Object.freeze(CallContext.prototype)
 Object.freeze(CallDisk.prototype)
 
 function send(call: Call, to: string, body: Body, op: OperationId | null): void {
   if (typeof to !== 'string' || to === '')
-    throw new TypeError(`ctx.send needs the name of a node, not ${canonicalish(to)}`)
+    throw new TypeError(`ctx.send needs the name of a node, not ${displayText(to)}`)
   call.add({ kind: 'send', to, body: checkBody(body, 'message'), op })
 }
 
@@ -283,15 +283,15 @@ function checkBody(body: unknown, what: string): Body {
 
 function checkDelay(timer: string, delay: number | readonly [number, number]): readonly [number, number] {
   const [min, max] = typeof delay === 'number' ? [delay, delay] : delay
-  const good = Number.isFinite(min) && Number.isFinite(max) && min >= 0 && max >= min
-  if (!good)
+  const isValid = Number.isFinite(min) && Number.isFinite(max) && min >= 0 && max >= min
+  if (!isValid)
     throw new TypeError(
-      `ctx.arm('${timer}', ...) needs milliseconds, or a range [min, max] of them; got ${canonicalish(delay)}`,
+      `ctx.arm('${timer}', ...) needs milliseconds, or a range [min, max] of them; got ${displayText(delay)}`,
     )
   return [min, max]
 }
 
-function canonicalish(value: unknown): string {
+function displayText(value: unknown): string {
   if (typeof value === 'string') return value
   try {
     return canonicalText(canonical(value))

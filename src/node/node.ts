@@ -1,29 +1,29 @@
-/** What a protocol author writes: a node, as handlers of one event each. */
+/** The API for defining a node as a set of event handlers. */
 import type { Json, Value } from '../base/canonical.ts'
 
-/** A message body: JSON with a `type`. */
+/** A message body: a JSON object with a `type` field. */
 export type Body = { readonly type: string } & { readonly [field: string]: Json }
 
-/** The identity of a client's operation; a reply carries it back. */
+/** The ID of a client operation. A reply carries the ID of the request that it answers. */
 export type OperationId = {
   readonly client: string
   readonly n: number
 }
 
-/** A message as its receiver sees it. `op` is there when a client asked; hand the message to `ctx.reply`. */
+/** A received message. `op` is set if it's a client request, which you answer with `ctx.reply`. */
 export interface Message<B = Body> {
   readonly from: string
   readonly body: B
   readonly op: OperationId | null
 }
 
-/** What happens to a node. */
+/** An event that a node handles: a start, an incoming message or a timer firing. */
 export type Event =
   | { readonly kind: 'start'; readonly boot: 'first' | 'restart' }
   | ({ readonly kind: 'receive' } & Message)
   | { readonly kind: 'timer'; readonly timer: string; readonly arg: Json }
 
-/** What a node asks for. Times are in milliseconds. */
+/** A side effect requested by a handler. Times are in milliseconds. */
 export type Effect =
   | { readonly kind: 'send'; readonly to: string; readonly body: Body; readonly op: OperationId | null }
   | {
@@ -40,76 +40,88 @@ export type Effect =
   | { readonly kind: 'output'; readonly body: Body }
   | { readonly kind: 'log'; readonly text: string }
 
-/** How a record that a crash left half written reads. */
+/** The placeholder returned for a log record that a crash left partially written. */
 export const TORN: Json = Object.freeze({ torn: true })
 
-/** What `ctx.refuse()` returns: the handler returns it, and the event did not happen. */
+/** The value of `ctx.refuse()`. If a handler returns it, the handler's changes are discarded. */
 export const REFUSED: unique symbol = Symbol('refused')
 export type Refusal = typeof REFUSED
 
-/** The node's disk. What is not synced may be lost in a crash. Reads see the node's own unsynced writes. */
+/** A node's disk. A crash may lose writes that haven't been synced. Reads always see unsynced writes. */
 export interface NodeDisk {
-  /** The value last written under `key`, or null. */
+  /** Returns the value last written under `key`, or null if there is none. */
   read<T = Json>(key: string): T | null
+  /** Stores a JSON value under `key`. The write isn't durable until `sync` is called. */
   write(key: string, value: unknown): void
-  /** Every key that was ever written, in canonical order. */
+  /** Returns every key that has been written, in sorted order. */
   keys(): readonly string[]
-  /** The records of an append-only log, oldest first. One that a crash tore reads as `{ torn: true }`. */
+  /** Returns the records of an append-only log, oldest first. A torn record reads as `{ torn: true }`. */
   records<T = Json>(log: string): readonly T[]
   /**
-   * Whether a log has a torn record: a crash while it was being written left half of it. Only the last can be torn:
-   * cut it off before anything is appended, `truncate(log, records(log).length - 1)`.
+   * Returns whether a log has a torn record, that is, one that a crash left partially written. Only the last
+   * record can be torn. Remove it with `truncate(log, records(log).length - 1)` before appending.
    */
   torn(log: string): boolean
+  /** Appends a JSON record to a log. The record isn't durable until `sync` is called. */
   append(log: string, record: unknown): void
-  /** Keeps the first `length` records of a log. */
+  /** Truncates a log to its first `length` records. */
   truncate(log: string, length: number): void
-  /** Forces everything written so far to the medium: from here on a crash cannot lose it. */
+  /** Makes all previous writes durable, like `fsync`, so that a crash can't lose them. */
   sync(): void
 }
 
-/** The config of a node that declares no type for it. */
+/** The default type of `ctx.config`. */
 export type AnyConfig = { readonly [name: string]: Json }
 
 /** The fields that diagrams and the debugger show for a node's state. */
 export type StateView = { readonly [field: string]: Value }
 
-/** Everything a handler can reach besides its state. `Config` is the type of `ctx.config`. */
+/** The API through which a handler interacts with its environment. `Config` is the type of `ctx.config`. */
 export interface Context<Config = AnyConfig> {
   /** This node's name. */
   readonly self: string
-  /** The names of the nodes it works with, in a fixed order. */
+  /** The names of this node's peers, in a fixed order. */
   readonly peers: readonly string[]
-  /** Parameters of this node, as the protocol assigned them. */
+  /** This node's configuration, as assigned by the protocol. */
   readonly config: Readonly<Config>
-  /** In `start` only: the first boot, or a restart after a crash. An empty disk alone cannot tell. */
+  /**
+   * Whether this is the first boot or a restart after a crash. An empty disk doesn't distinguish the two.
+   * Available only in `start`.
+   */
   readonly boot: 'first' | 'restart'
   readonly disk: NodeDisk
+  /** Sends a message to another node. Use `reply` to respond to a client. */
   send(to: string, body: Body): void
-  /** Sends to every peer, in the order of `peers`. */
+  /** Sends a message to every peer, in the order of `peers`. */
   broadcast(body: Body): void
-  /** Answers a client's request, now or from a later handler. */
+  /** Replies to a request, either immediately or from a later handler. */
   reply(request: { readonly from: string; readonly op: OperationId | null }, body: Body): void
-  /** Arms a timer, or moves the deadline of one that is armed. A range lets the world roll the dice. */
+  /**
+   * Starts a timer, or resets it if it's already armed. Given a `[min, max]` range, the simulator picks a
+   * random delay within it.
+   */
   arm(timer: string, delayMs: number | readonly [number, number], arg?: Json): void
+  /** Cancels the timer with this name and argument, if it is armed. */
   disarm(timer: string, arg?: Json): void
-  /** This node's own clock, in milliseconds. It may drift. */
+  /** Returns the time on this node's local clock, in milliseconds. The clock may drift. */
   now(): number
-  /** A choice nobody controls: the simulator draws one, the explorer tries all. */
+  /** Makes a nondeterministic choice. `simulate` picks an element at random, and `explore` tries them all. */
   pick<T>(list: readonly T[]): T
-  /** A signature of this node on a value; nobody else can make it. */
+  /** Signs a value with this node's key. Other nodes can't forge the signature. */
   sign(value: unknown): string
-  /** True if `signature` is that of node `by` on this very value. */
+  /** Returns whether `signature` is a valid signature of `value` by the node `by`. */
   verify(by: string, value: unknown, signature: unknown): boolean
-  /** Announces something to the outside. Properties judge outputs, never private state. */
+  /** Emits an observable output. Properties can check outputs, but never a node's private state. */
   output(body: Body): void
-  /** A note for whoever reads the trace. */
+  /** Adds a debug message to the trace. */
   log(...parts: unknown[]): void
-  /** `return ctx.refuse()`: this event is not possible now; nothing that was asked for happens. */
+  /**
+   * Refuses the current event when used as `return ctx.refuse()`. State changes and effects are discarded.
+   */
   refuse(): Refusal
 }
 
-// biome-ignore lint/suspicious/noConfusingVoidType: a handler that falls off its end returns void
+// biome-ignore lint/suspicious/noConfusingVoidType: a handler without a return statement returns void
 type HandlerResult = void | Refusal
 
 type Handler<State, Messages, Type, Config> = (
@@ -119,19 +131,20 @@ type Handler<State, Messages, Type, Config> = (
 ) => HandlerResult
 
 /**
- * A node. `State` is what it holds in memory (JSON, Map, Set); `Messages` is a union of bodies by `type`.
- * Handlers are synchronous, edit their own draft of the state, and ask for effects through `ctx`.
+ * The behavior of a node. `State` is its in-memory state, which may contain JSON values, Maps and Sets.
+ * `Messages` is a union of message bodies, discriminated by `type`. Handlers are synchronous. They mutate a
+ * draft of the state and request side effects through `ctx`.
  */
 export interface NodeDefinition<
   State = never,
   Messages extends { type: string } = never,
   Config = AnyConfig,
 > {
-  /** First boot, and again after every restart: returns the state to begin with. */
+  /** Returns the initial state, which must be an object. Called on the first boot and on every restart. */
   start(ctx: Context<Config>): State
-  /** One handler a message type. A message without a handler is refused. */
+  /** Message handlers, keyed by message type. A message without a handler is refused. */
   readonly on: { readonly [Type in Messages['type']]?: Handler<State, Messages, Type, Config> }
-  /** One handler a timer name; `arg` is what the timer was armed with, or null. */
+  /** Timer handlers, keyed by timer name. `arg` is the argument passed to `ctx.arm`, or null. */
   readonly timers?: {
     readonly [timer: string]: (state: State, ctx: Context<Config>, arg: Json) => HandlerResult
   }
@@ -139,7 +152,7 @@ export interface NodeDefinition<
   view?(state: State): StateView
 }
 
-/** A node of any state and messages, as the engine holds it. */
+/** A node definition with its state and message types erased, as used by the engine. */
 export interface AnyNode {
   start(ctx: Context): unknown
   readonly on: { readonly [type: string]: unknown }
@@ -148,8 +161,8 @@ export interface AnyNode {
 }
 
 /**
- * Defines what a node does: how it starts, and what it does with each message and timer. The two type arguments are what
- * it holds in memory and the messages it knows.
+ * Defines how a node starts and how it handles each message and timer. The type arguments are its in-memory
+ * state, the messages that it accepts and, optionally, its configuration.
  *
  * ```ts
  * import { defineNode } from 'splitbrain'
@@ -160,7 +173,7 @@ export interface AnyNode {
  *     add(state, request, ctx) {
  *       state.total += request.body.by
  *       ctx.disk.write('total', state.total)
- *       ctx.disk.sync() // from here on a crash cannot lose it
+ *       ctx.disk.sync() // make the write durable before replying
  *       ctx.reply(request, { type: 'add_ok', total: state.total })
  *     },
  *   },

@@ -1,19 +1,20 @@
-/** Signatures: who can make one, and who can check it. */
+/** Signature schemes for nodes: fast HMAC tags and real Ed25519 signatures. */
 import { createHmac, createPrivateKey, createPublicKey, type KeyObject, sign, verify } from 'node:crypto'
 import { hashText } from '../base/random.ts'
 
-/** Signs and checks texts in the name of nodes. A handler reaches it only through its own `ctx`. */
+/** Signs and verifies strings on behalf of nodes. Handlers can access it only through their own `ctx`. */
 export interface Signatures {
-  /** True once a node has signed something. A replay then needs the same keys. */
+  /** Whether any node has signed something. If so, a replay needs the same keys. */
   readonly used: boolean
   sign(by: string, text: string): string
   verify(by: string, text: string, signature: string): boolean
 }
 
 /**
- * Short tags for searches: a message authentication code (HMAC-SHA-256, cut to 96 bits) with a key that no handler has. So
- * whoever has tags can make no other one, and a node makes them by its own `ctx.sign` alone, while its handler runs. As all
- * that a run depends on, the keys come from the seed: a tag says nothing to anybody outside of the world.
+ * Creates a signature scheme for searches that uses short tags: HMAC-SHA-256, truncated to 96 bits. Handlers
+ * never see the keys, so they can't derive new tags from existing ones and can sign only by calling their own
+ * `ctx.sign` while they run. The keys are derived from the seed, so the tags provide no security outside the
+ * simulation.
  */
 export function tags(seed: number): Signatures {
   const tag = (by: string, text: string) => {
@@ -33,20 +34,23 @@ export function tags(seed: number): Signatures {
   }
 }
 
-/** Ed25519 (RFC 8032). Keys come from the seed, so that a run can be replayed; signing is deterministic. */
+/**
+ * Creates an Ed25519 signature scheme (RFC 8032). Keys are derived from the seed and signing is
+ * deterministic, so runs can be replayed.
+ */
 export function ed25519(seed: number): Signatures {
-  const keys = new Map<string, { readonly secret: KeyObject; readonly shared: KeyObject }>()
+  const keys = new Map<string, { readonly privateKey: KeyObject; readonly publicKey: KeyObject }>()
   const keysOf = (by: string) => {
-    const known = keys.get(by)
-    if (known !== undefined) return known
-    const secret = createPrivateKey({
+    const cached = keys.get(by)
+    if (cached !== undefined) return cached
+    const privateKey = createPrivateKey({
       key: Buffer.concat([PKCS8_ED25519, keyBytes(seed, by)]),
       format: 'der',
       type: 'pkcs8',
     })
-    const made = { secret, shared: createPublicKey(secret) }
-    keys.set(by, made)
-    return made
+    const pair = { privateKey, publicKey: createPublicKey(privateKey) }
+    keys.set(by, pair)
+    return pair
   }
   let used = false
   return {
@@ -55,18 +59,18 @@ export function ed25519(seed: number): Signatures {
     },
     sign(by, text) {
       used = true
-      return sign(null, Buffer.from(text), keysOf(by).secret).toString('base64url')
+      return sign(null, Buffer.from(text), keysOf(by).privateKey).toString('base64url')
     },
     verify(by, text, signature) {
       const bytes = Buffer.from(signature, 'base64url')
-      // Accept one text per signature only. Decoding ignores spare bits at the end and characters outside of base64.
+      // Accept only the canonical encoding, because the decoder ignores trailing bits and invalid characters.
       if (bytes.toString('base64url') !== signature) return false
-      return verify(null, Buffer.from(text), keysOf(by).shared, bytes)
+      return verify(null, Buffer.from(text), keysOf(by).publicKey, bytes)
     },
   }
 }
 
-/** What stands before the 32 bytes of a private key in PKCS #8 (RFC 8410, section 7). */
+/** The PKCS #8 prefix that precedes the 32 bytes of a private key (RFC 8410, section 7). */
 const PKCS8_ED25519 = Buffer.from('302e020100300506032b657004220420', 'hex')
 
 function keyBytes(seed: number, by: string): Buffer {

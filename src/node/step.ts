@@ -1,6 +1,6 @@
-/** One pure step: (node, state, disk, event) to (new state, effects). Every driver calls it. */
+/** Runs a handler as a pure function from a node's state, disk and an event to a new state and effects. */
 import { canonical, canonicalText, sameCanonical, type Value, ValueProblem } from '../base/canonical.ts'
-import { isKeptAs } from '../base/structuralSharing.ts'
+import { draftEquals } from '../base/structuralSharing.ts'
 import { Call, CallContext } from './context.ts'
 import type { StepInput } from './input.ts'
 import { type AnyNode, type Effect, type Event, type Message, REFUSED } from './node.ts'
@@ -10,7 +10,7 @@ export type StepResult =
       readonly kind: 'done'
       readonly state: Value
       readonly effects: readonly Effect[]
-      /** For every `ctx.pick` made: how long its list was. */
+      /** The number of options in each `ctx.pick` call. */
       readonly arities: readonly number[]
       readonly readClock: boolean
     }
@@ -22,21 +22,21 @@ export type StepResult =
       readonly readClock: boolean
     }
 
-/** An error in a handler, with the name of the handler. `stack` is the raw stack, from which the line is found. */
+/** An error thrown by a handler. `stack` is the raw stack trace, used to locate the source line. */
 export interface HandlerError {
   readonly handler: string
   readonly message: string
   readonly stack: string
 }
 
-/** Runs one handler. Never changes the state that is passed in. Drops the effects of a handler that refuses or throws. */
+/** Runs one handler without modifying the input state. Discards the effects if it refuses or throws. */
 export function step(input: StepInput): StepResult {
   return detached(run(input), input.event)
 }
 
 /**
- * Runs a step twice, and reports a difference as a throw that names the first thing that differs. The state of the
- * second run is copied only if something differs.
+ * Runs a step twice to detect nondeterminism, and reports the first difference as a handler error. The second
+ * run's state is copied only if the results differ.
  */
 export function stepTwice(input: StepInput): StepResult {
   const first = step(input)
@@ -45,29 +45,32 @@ export function stepTwice(input: StepInput): StepResult {
   return { kind: 'threw', error, arities: first.arities, readClock: first.readClock }
 }
 
-/** The first difference between two runs of a step, as an error of its handler. Null if there is none. */
+/** Returns the first difference between two runs of a step as a handler error, or null if they match. */
 export function differenceOf(event: Event, first: StepResult, again: RawResult): HandlerError | null {
   const handler = handlerName(event)
   const difference = sameDone(first, again) ? null : firstDifference(first, detached(again, event))
   if (difference === null) return null
-  const message = `${handler} ${DIFFERS}: run twice on the same state and event, ${difference}. Take time from ctx.now(), chance from ctx.pick(), and keep nothing outside the state`
+  const message = `${handler} ${NOT_DETERMINISTIC}: run twice on the same state and event, ${difference}. Take time from ctx.now(), chance from ctx.pick(), and keep nothing outside the state`
   return { handler, message, stack: '' }
 }
 
-/** True for errors made by `differenceOf`. */
+/** Returns whether an error is a nondeterminism report from `differenceOf`. */
 export function isDifference({ handler, message }: HandlerError): boolean {
-  return message.startsWith(`${handler} ${DIFFERS}`)
+  return message.startsWith(`${handler} ${NOT_DETERMINISTIC}`)
 }
 
-const DIFFERS = 'is not deterministic'
+const NOT_DETERMINISTIC = 'is not deterministic'
 
-/** A result whose state is the object that the handler edited. The handler may have kept it, and it may not be a `Value`. */
+/**
+ * A result whose state is still the draft that the handler mutated. The draft hasn't been validated as a
+ * `Value`, and the handler may still hold a reference to it.
+ */
 export type RawResult =
   | StepResult
   | (Omit<StepResult & { kind: 'done' }, 'state'> & { readonly state: unknown })
 
-/** Runs one handler, by default on a draft of its own. */
-export function run(input: StepInput, makeDraft: (state: Value) => unknown = ownDraft): RawResult {
+/** Runs one handler on a draft of the state, which is a deep copy by default. */
+export function run(input: StepInput, makeDraft: (state: Value) => unknown = copyState): RawResult {
   const { node, event } = input
   const call = new Call(input)
   const context = new CallContext(call)
@@ -98,28 +101,32 @@ function done(state: unknown, { effects, arities, readClock }: Call): RawResult 
   return { kind: 'done', state, effects, arities, readClock }
 }
 
-/** Returns the result with a copy of the state in canonical order, or a throw if the state is not a `Value`. */
+/** Replaces the result's state with a canonical copy. Returns a `threw` result if it isn't a `Value`. */
 function detached(result: RawResult, event: Event): StepResult {
-  return keep(result, event, ownDraft)
+  return commitResult(result, event, copyState)
 }
 
-function ownDraft(state: unknown): Value {
+function copyState(state: unknown): Value {
   return canonical(state, 'state')
 }
 
-/** Returns the result with the state from `keepState`, or a throw if the state is not a `Value`. */
-export function keep(result: RawResult, event: Event, keepState: (state: unknown) => Value): StepResult {
+/** Passes the result's state through `commitState`. Returns a `threw` result if it isn't a `Value`. */
+export function commitResult(
+  result: RawResult,
+  event: Event,
+  commitState: (state: unknown) => Value,
+): StepResult {
   if (result.kind !== 'done') return result
   const { effects, arities, readClock } = result
   try {
-    return { kind: 'done', state: keepState(result.state), effects, arities, readClock }
+    return { kind: 'done', state: commitState(result.state), effects, arities, readClock }
   } catch (error) {
     const { arities, readClock } = result
     return { kind: 'threw', error: describe(error, handlerName(event)), arities, readClock }
   }
 }
 
-/** `on.prepare`, `timers.inquire` or `start`: where an author looks for it. */
+/** Returns the handler's path in the node definition, such as `on.prepare`, `timers.inquire` or `start`. */
 export function handlerName(event: Event): string {
   switch (event.kind) {
     case 'start':
@@ -184,11 +191,11 @@ function describe(error: unknown, handler: string): HandlerError {
 
 function sameDone(a: StepResult, b: RawResult): boolean {
   if (a.kind !== 'done' || b.kind !== 'done') return false
-  return sameCanonical(a.effects, b.effects) && isKeptAs(b.state, a.state)
+  return sameCanonical(a.effects, b.effects) && draftEquals(b.state, a.state)
 }
 
 function firstDifference(a: StepResult, b: StepResult): string | null {
-  if (a.kind !== b.kind) return `${ended(a)} once and ${ended(b)} once`
+  if (a.kind !== b.kind) return `${outcomeText(a)} once and ${outcomeText(b)} once`
   if (a.kind !== 'done' || b.kind !== 'done') return null
   if (sameCanonical(a.effects, b.effects) && sameCanonical(a.state, b.state)) return null
   const effects = Math.max(a.effects.length, b.effects.length)
@@ -200,7 +207,7 @@ function firstDifference(a: StepResult, b: StepResult): string | null {
   return x === y ? null : `the new state was ${x} once and ${y} once`
 }
 
-function ended(result: StepResult): string {
+function outcomeText(result: StepResult): string {
   if (result.kind === 'threw') return `it threw (${result.error.message})`
   return result.kind === 'done' ? 'it went through' : 'it refused'
 }

@@ -1,65 +1,65 @@
-/** Stepping: runs handlers on drafts that share structure with the previous state, and runs them again to detect nondeterminism. */
+/** Strategies for running handlers efficiently with structural sharing and for detecting nondeterminism. */
 import type { Value } from '../base/canonical.ts'
-import { commitDraft, draftOf, ownDraftOf } from '../base/structuralSharing.ts'
+import { commitDraft, deepCopy, draftOf } from '../base/structuralSharing.ts'
 import type { StepInput } from './input.ts'
 import type { AnyNode } from './node.ts'
 import {
+  commitResult,
   differenceOf,
   type HandlerError,
-  keep,
   type RawResult,
   run,
   type StepResult,
   stepTwice,
 } from './step.ts'
 
-/** A way to run the handlers of one run. It may keep states in its own form between steps. */
+/** A strategy for running handlers. It may store states in its own representation between steps. */
 export interface Stepping {
   step(input: StepInput): StepResult
-  /** Turns a canonical state into the form that `step` takes. */
+  /** Converts a canonical state to the representation that `step` expects. */
   hold(state: Value): Value
 }
 
-/** Handlers get drafts that share with the state what nodes rarely edit. */
+/** Returns a strategy whose drafts share rarely modified parts with the previous state. */
 export function sharedStateStepping(): Stepping {
   return { step: stepShared, hold: (state) => commitDraft(state, null) }
 }
 
-/** Runs each step twice at once, each time on a draft of its own. */
+/** Returns a strategy that runs every step twice, each time on a deep copy of the state. */
 export function doubleRunStepping(): Stepping {
   return { step: stepTwice, hold: (state) => state }
 }
 
 /**
- * Runs one handler on a draft that shares with the state what nodes rarely edit. The state must come from `commitDraft`.
- * A handler that throws may have tried to edit a shared part, so it runs again on a full copy. If that works, all handlers
- * of its node get full copies from then on.
+ * Runs one handler on a draft that shares rarely modified parts with the state, which must come from
+ * `commitDraft`. A handler that throws may have tried to modify a frozen shared part, so it is retried on a
+ * deep copy. If the retry succeeds, all of that node's handlers get deep copies from then on.
  */
 function stepShared(input: StepInput): StepResult {
-  const shared = ownDrafts.has(input.node) ? null : run(input, draftOf)
+  const shared = needsDeepCopy.has(input.node) ? null : run(input, draftOf)
   const result: RawResult = shared === null || shared.kind === 'threw' ? run(input) : shared
-  if (shared?.kind === 'threw' && result.kind !== 'threw') ownDrafts.add(input.node)
-  return keep(result, input.event, (state) => commitDraft(state, input.state, 'state'))
+  if (shared?.kind === 'threw' && result.kind !== 'threw') needsDeepCopy.add(input.node)
+  return commitResult(result, input.event, (state) => commitDraft(state, input.state, 'state'))
 }
 
-/** The same, run a second time. A difference is reported as a throw, as `stepTwice` does. */
+/** Runs `stepShared` and repeats the step. Like `stepTwice`, reports any difference as a handler error. */
 export function stepSharedTwice(input: StepInput): StepResult {
   const first = stepShared(input)
-  const again = run(input, ownDrafts.has(input.node) ? ownDraftOf : draftOf)
+  const again = run(input, needsDeepCopy.has(input.node) ? deepCopy : draftOf)
   const error = differenceOf(input.event, first, again)
   if (error === null) return first
   return { kind: 'threw', error, arities: first.arities, readClock: first.readClock }
 }
 
-/** Nodes that edit what a draft would share. They get full copies, which only costs time. */
-const ownDrafts = new WeakSet<AnyNode>()
+/** Nodes that modify the shared parts of a draft. They get deep copies, which is slower but equivalent. */
+const needsDeepCopy = new WeakSet<AnyNode>()
 
-/** Runs a step again. Returns null if the result is the same, or an error that names the first difference. */
+/** Reruns a step. Returns an error describing the first difference, or null if the results match. */
 export function runAgain(input: StepInput, first: StepResult): HandlerError | null {
-  return differenceOf(input.event, first, run(input, ownDraftOf))
+  return differenceOf(input.event, first, run(input, deepCopy))
 }
 
-/** True if the step gives the same result again with the stepping that ran it first. */
+/** Returns whether rerunning a step with the original `step` function gives the same result. */
 export function sameAgain(
   input: StepInput,
   first: StepResult,

@@ -1,4 +1,6 @@
-/** allOutcomes: every way in which one event at one node can go, and where the node may die meanwhile. */
+/**
+ * Enumerates the possible outcomes of one event at one node, including crashes partway through the handler.
+ */
 import { byText, canonicalText } from '../base/canonical.ts'
 import type { Event } from '../node/node.ts'
 import { handlerName, type StepResult, stepTwice } from '../node/step.ts'
@@ -6,19 +8,19 @@ import type { HandlerPath } from './choice.ts'
 import { writeAll } from './disk.ts'
 import { firstVisible, isVisible, type LocalOutcome, outcomeOfStep, runHandler } from './localOutcome.ts'
 import type { Model } from './model.ts'
-import { type Arm, leastWaitUs } from './timers.ts'
+import { type Arm, minDelayUs } from './timers.ts'
 import { type NodeSlot, slotText } from './world.ts'
 
-/** A handler run once, and what its picks were. */
+/** The result of one handler run and the `ctx.pick` indexes that produced it. */
 export interface Picked {
   readonly picks: readonly number[]
   readonly result: StepResult
 }
 
 /**
- * Every outcome of the event at this node: all picks, depth first, and for each of them all crash points
- * where `mayCrash`. Ways that leave equal slots and equal effects are one. `nowUs` is what the node's clock
- * shows, null in a search in which time does not pass.
+ * Returns every outcome of an event at a node. Enumerates all combinations of picks depth first and, if
+ * `mayCrash` is set, all crash points for each. Outcomes with the same slot and effects are merged. `nowUs`
+ * is the node's local time, or null in an untimed search.
  */
 export function allOutcomes(
   model: Model,
@@ -42,15 +44,15 @@ export function allOutcomes(
   return distinctOutcomes(found, nowUs)
 }
 
-/** In a search in which time does not pass any timer may fire at any time, and no handler may read the clock. */
+/** In an untimed search, any timer may fire at any point and handlers may not read the clock. */
 const UNTIMED: Arm = () => ({ dueUs: 0, fromUs: 0, order: 0 })
 
-/** In a search in which it does, a timer may fire from the earliest end of its range on. */
+/** Returns an `Arm` for a timed search, in which a timer may fire once its minimum delay has elapsed. */
 function armAt(nowUs: number): Arm {
-  return ([earliestMs]) => ({ dueUs: 0, fromUs: nowUs + leastWaitUs(earliestMs), order: 0 })
+  return ([earliestMs]) => ({ dueUs: 0, fromUs: nowUs + minDelayUs(earliestMs), order: 0 })
 }
 
-/** Runs the handler once for every combination of picks. Of the slot, only the state and the disk matter. */
+/** Runs the handler once for every combination of picks. */
 export function allPicks(
   model: Model,
   name: string,
@@ -64,12 +66,12 @@ export function allPicks(
     const nowMs = nowUs === null ? Number.NaN : nowUs / 1000
     const result = runHandler(model, name, slot, event, nowMs, picks, stepTwice)
     const { arities } = result
-    const made = arities.map((_, i) => picks[i] ?? 0)
-    all.push({ picks: made, result: nowUs === null && result.readClock ? noClock(event, arities) : result })
-    let last = made.length - 1
-    while (last >= 0 && made[last]! + 1 >= arities[last]!) last--
+    const chosen = arities.map((_, i) => picks[i] ?? 0)
+    all.push({ picks: chosen, result: nowUs === null && result.readClock ? noClock(event, arities) : result })
+    let last = chosen.length - 1
+    while (last >= 0 && chosen[last]! + 1 >= arities[last]!) last--
     if (last < 0) return all
-    picks = [...made.slice(0, last), made[last]! + 1]
+    picks = [...chosen.slice(0, last), chosen[last]! + 1]
   }
 }
 
@@ -81,7 +83,7 @@ function noClock(event: Event, arities: readonly number[]): StepResult {
 
 const CLOCKLESS = 'called ctx.now(), but no time passes in this search'
 
-/** True if a verdict only says that a handler reads its clock in a search without time. */
+/** Returns whether a verdict's reason is that a handler read the clock in an untimed search. */
 export function wantsClock(why: string): boolean {
   return why.includes(CLOCKLESS)
 }
@@ -95,7 +97,8 @@ function* crashes(
   result: StepResult & { kind: 'done' },
 ): Generator<LocalOutcome> {
   const boundaries = result.effects.filter(isVisible).length
-  // A restart that dies at once is the node still down, and on a set wire a message that was never read stays.
+  // Skip a crash before the first effect unless it consumes a message. A start that crashes immediately just
+  // leaves the node down, and on a `set` network the message stays in flight.
   const nothingHappened = event.kind !== 'receive' || model.options.wire === 'set'
   for (let after = nothingHappened ? 1 : 0; after < boundaries; after++) {
     const { survivors } = writeAll(slot.disk, firstVisible(result.effects, after), model.options.disk)

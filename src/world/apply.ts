@@ -1,4 +1,4 @@
-/** begin returns the first world of a model, and apply returns the world that follows one choice. */
+/** Creates the initial state of a model and computes successor states. */
 import type { Choice } from './choice.ts'
 import { EMPTY_DISK } from './disk.ts'
 import { Draft, type StepRecord } from './draft.ts'
@@ -10,7 +10,7 @@ export type Applied =
   | { readonly kind: 'applied'; readonly world: World; readonly moment: StepRecord }
   | { readonly kind: 'refused'; readonly why: string }
 
-/** The first world: every node has started, in the order of the cluster. */
+/** Returns the initial state, in which every node has started in cluster order, and the startup steps. */
 export function begin(model: Model): { readonly world: World; readonly moments: readonly StepRecord[] } {
   const draft = new Draft(model, {
     timeUs: 0,
@@ -34,7 +34,7 @@ export function begin(model: Model): { readonly world: World; readonly moments: 
   return { world: draft.finish(), moments }
 }
 
-/** Returns the world after one choice, or says why the choice is not possible now. */
+/** Applies a choice and returns the next state, or the reason why the choice isn't enabled. */
 export function apply(model: Model, world: World, choice: Choice): Applied {
   const draft = new Draft(model, world)
   const result = take(draft, choice)

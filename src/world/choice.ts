@@ -1,9 +1,11 @@
-/** Choices: the things that may happen next. A trace is a list of them. */
+/** Defines the choices that make up a trace and formats them as text. */
 import { canonicalText, type Json } from '../base/canonical.ts'
 import type { Body, OperationId } from '../node/node.ts'
 import { type Envelope, linkText } from './world.ts'
 
-/** A message, identified by its content. Of equal copies it stands for the one that is due first. */
+/**
+ * A message identified by its content. Among identical messages in flight, it refers to the one due first.
+ */
 export interface Parcel {
   readonly from: string
   readonly to: string
@@ -11,29 +13,31 @@ export interface Parcel {
   readonly op: OperationId | null
 }
 
-/** The node dies after the first `after` effects of the step; `disk` numbers what its disk may be left with. */
+/** A crash after the first `after` visible effects of a step. `disk` is an index into `Disk.survivors`. */
 interface CrashPoint {
   readonly after: number
   readonly disk: number
 }
 
-/** How one handler call goes: what `ctx.pick` gave, and where the node dies, if it does. */
+/** The nondeterministic choices in one handler call: the `ctx.pick` indexes and an optional crash point. */
 export interface HandlerPath {
   readonly picks?: readonly number[]
   readonly crash?: CrashPoint
 }
 
-/** The time at which it happens if time passes by ticks. Without ticks it happens when it is due. */
+/** The time of a step in a timed search. Without `atUs`, the step happens when it is due. */
 export interface Timed {
   readonly atUs?: number
 }
 
-/** How fast clocks run, by node, as fractions of true time. */
+/** Clock rates by node, as fractions of real time. */
 export interface Rates {
   readonly [node: string]: readonly [number, number]
 }
 
-/** One thing that can happen in a world: a message arrives, a timer fires, a node crashes. A trace is a list of them. */
+/**
+ * A single transition, such as a message delivery, a timer firing or a crash. A trace is a list of choices.
+ */
 export type Choice =
   | ({ readonly kind: 'deliver'; readonly parcel: Parcel } & HandlerPath & Timed)
   | ({
@@ -44,22 +48,26 @@ export type Choice =
     } & HandlerPath &
       Timed)
   | ({ readonly kind: 'restart'; readonly node: string } & HandlerPath)
-  /** A number says which part of the disk survives a loss of power. `cache`: only the process dies, and the disk keeps everything. */
+  /**
+   * A crash. A numeric `disk` selects which writes survive a power failure. With `cache`, only the process
+   * crashes and no writes are lost.
+   */
   | { readonly kind: 'crash'; readonly node: string; readonly disk: number | 'cache' }
   | { readonly kind: 'drop'; readonly parcel: Parcel }
   | { readonly kind: 'duplicate'; readonly parcel: Parcel }
   | { readonly kind: 'request'; readonly client: string; readonly to: string; readonly body: Body }
   | { readonly kind: 'cut'; readonly links: readonly string[] }
   | { readonly kind: 'heal' }
-  /** A message takes longer than it would have. */
+  /** A message in flight is delayed by `byUs`. */
   | { readonly kind: 'delay'; readonly parcel: Parcel; readonly byUs: number }
-  /** A message arrives with another body than it was sent with. */
+  /** The body of a message in flight is replaced by `into`. */
   | { readonly kind: 'corrupt'; readonly parcel: Parcel; readonly into: Body }
-  /** From now on the node may lie, and properties demand nothing of it. */
+  /** The node becomes Byzantine. From now on it may lie, and properties no longer constrain it. */
   | { readonly kind: 'traitor'; readonly node: string }
   /**
-   * A traitor does not send what it should: another body (`instead` of a message in flight), nothing (`body` is
-   * null), or something nobody asked for (`instead` is null). Who said it is written by the world all the same.
+   * A Byzantine node deviates from the protocol. It replaces the in-flight message `instead` with `body`,
+   * withholds it (`body` is null), or sends an unsolicited message (`instead` is null). It can't spoof the
+   * sender.
    */
   | {
       readonly kind: 'lie'
@@ -68,21 +76,21 @@ export type Choice =
       readonly instead: Parcel | null
       readonly body: Body | null
     }
-  /** The process takes no step for a while; its clock goes on. */
+  /** The process pauses or resumes. Its clock keeps running while it is paused. */
   | { readonly kind: 'pause' | 'resume'; readonly node: string }
-  /** The node's own clock jumps by `stepUs`, and runs at `rate` of true time from now on. */
+  /** The node's clock jumps by `stepUs` and, unless `rate` is null, runs at that rate from now on. */
   | {
       readonly kind: 'clock'
       readonly node: string
       readonly stepUs: number
       readonly rate: readonly [number, number] | null
     }
-  /** Everything is repaired at once: links heal, then nodes that are down restart in the cluster's order. */
+  /** All faults end: links heal, paused nodes resume, and crashed nodes restart in cluster order. */
   | { readonly kind: 'repair' }
-  /** Time passes and nothing happens; the clocks that are named run at other rates meanwhile. */
+  /** Time advances to `untilUs`. The clocks listed in `rates` run at those rates during the wait. */
   | { readonly kind: 'wait'; readonly untilUs: number; readonly rates?: Rates }
 
-/** A choice in words, the same in every driver: `rm1 receives prepare from tm, then crashes after 2 effects`. */
+/** Describes a choice, for example `rm1 receives prepare from tm, and crashes after 2 effects`. */
 export function choiceText(choice: Choice): string {
   switch (choice.kind) {
     case 'deliver':
@@ -126,14 +134,14 @@ export function choiceText(choice: Choice): string {
   }
 }
 
-/** Describes a lie: `l1 tells l2 order value=retreat instead of order value=attack`. */
+/** Describes a lie, for example `l1 tells l2 order value=retreat instead of order value=attack`. */
 function lieText({ node, to, instead, body }: Choice & { kind: 'lie' }): string {
   if (instead === null) return `${node} tells ${to} unasked: ${body === null ? 'nothing' : bodyText(body)}`
   if (body === null) return `${node} withholds ${bodyText(instead.body)} from ${to}`
   return `${node} tells ${to} ${bodyText(body)} instead of ${bodyText(instead.body)}`
 }
 
-/** `vote yes=true tx="t1"`: the type, then the fields. */
+/** Formats a message body as its type followed by its fields, for example `vote tx=t1 yes=true`. */
 export function bodyText(body: Body): string {
   const fields = Object.entries(body).filter(([field]) => field !== 'type')
   return [
@@ -144,7 +152,7 @@ export function bodyText(body: Body): string {
   ].join(' ')
 }
 
-/** Links between every two nodes of different groups, in both directions, sorted. */
+/** Returns the sorted links, in both directions, between all pairs of nodes in different groups. */
 export function linksBetween(groups: readonly (readonly string[])[]): string[] {
   const links: string[] = []
   for (const a of groups)
@@ -177,7 +185,7 @@ function handlerPathText(handlerPath: HandlerPath): string {
   return `${picks}, and crashes ${when}${disk > 0 ? ` (disk ${disk})` : ''}`
 }
 
-/** The content of an envelope, without its times. */
+/** Returns the content of an envelope, without its ID and timestamps. */
 export function parcelOf(envelope: Envelope): Parcel {
   return { from: envelope.from, to: envelope.to, body: envelope.body, op: envelope.op }
 }

@@ -1,4 +1,4 @@
-/** choices: everything that may happen next in a world, in canonical order. */
+/** Enumerates the choices that are enabled in a state, in canonical order. */
 import { byText } from '../base/canonical.ts'
 import type { Event } from '../node/node.ts'
 import { allOutcomes } from './allOutcomes.ts'
@@ -19,8 +19,8 @@ import {
 } from './world.ts'
 
 /**
- * The fault-free part of `choices`: deliveries and timers, each with every path its handler can take, time that passes
- * by true clocks where something waits for it, and nodes that were paused and go on.
+ * Returns the fault-free subset of `choices`: deliveries and timers with every handler path, a tick without
+ * drift if anything is waiting for time to pass, and the resumption of paused nodes.
  */
 export function calmChoices(model: Model, world: World, budgets: Budgets): Choice[] {
   return [
@@ -31,9 +31,10 @@ export function calmChoices(model: Model, world: World, budgets: Budgets): Choic
 }
 
 /**
- * Every choice within the budgets: deliveries by the text of the message, timers by node, ticks, then crashes,
- * restarts, losses, duplicates, crashes of processes, pauses, partitions, clocks that jump, corruption and lies. Equal
- * copies of a message are one choice, and so are crash points that leave equal worlds.
+ * Returns every choice that is enabled within the budgets. The order is: deliveries (sorted by message text),
+ * timers (by node), ticks, resumptions, crashes, restarts, losses, duplicates, process crashes, pauses,
+ * partitions, clock jumps, corruptions and lies. Identical messages yield a single choice, as do crash points
+ * that lead to the same state.
  */
 export function choices(model: Model, world: World, budgets: Budgets): Choice[] {
   const found = [...events(model, world, budgets), ...waits(model, world, budgets), ...resumes(model, world)]
@@ -45,16 +46,19 @@ export function choices(model: Model, world: World, budgets: Budgets): Choice[] 
     if (!world.nodes[node]!.up)
       for (const handlerPath of handlerPaths(model, world, budgets, node, { kind: 'start', boot: 'restart' }))
         found.push({ kind: 'restart', node, ...handlerPath })
-  found.push(...lossesAndCopies(model, world, budgets))
+  found.push(...lossesAndDuplicates(model, world, budgets))
   return [
     ...found,
     ...otherFaults(model, world, budgets),
-    ...wrongClocksAndBodies(model, world, budgets),
+    ...clockJumpsAndCorruptions(model, world, budgets),
     ...lies(model, world, budgets),
   ]
 }
 
-/** Deliveries and timers. With ticks both happen now, and a timer can only fire if its node's clock has reached it. */
+/**
+ * Returns the enabled deliveries and timers. In a timed search they happen at the current time, and a timer
+ * is enabled only once the node's clock has reached its earliest deadline.
+ */
 function events(model: Model, world: World, budgets: Budgets): Choice[] {
   const found: Choice[] = []
   const timed = budgets.ticks > 0 && { atUs: world.timeUs }
@@ -82,7 +86,7 @@ function events(model: Model, world: World, budgets: Budgets): Choice[] {
   return [...found, ...fires(model, world, budgets, found.length === 0 ? ending : null)]
 }
 
-/** The timers that may fire: timeouts, and the timer that ends the round of the node `ending`. */
+/** Returns the enabled timers: ordinary timeouts, plus the end-of-round timer of the node `ending`. */
 function fires(model: Model, world: World, budgets: Budgets, ending: string | null): Choice[] {
   const { rounds } = model.protocol
   const timed = budgets.ticks > 0 && { atUs: world.timeUs }
@@ -99,12 +103,12 @@ function fires(model: Model, world: World, budgets: Budgets, ending: string | nu
   return found
 }
 
-/** A tick passes: with true clocks first, then with each way in which they may be off. */
+/** Returns the ways in which one tick can pass: first without drift, then with each combination of drift. */
 function waits(model: Model, world: World, budgets: Budgets): Choice[] {
   if (world.spent.ticks >= budgets.ticks) return []
-  const own = model.cluster.names.map((name) => world.nodes[name]!.clock.rate)
+  const baseRates = model.cluster.names.map((name) => world.nodes[name]!.clock.rate)
   const untilUs = world.timeUs + budgets.tickMs * 1000
-  return tickRates(model.cluster.names, own, budgets).map((rates) => ({
+  return tickRates(model.cluster.names, baseRates, budgets).map((rates) => ({
     kind: 'wait',
     untilUs,
     ...(Object.keys(rates).length > 0 && { rates }),
@@ -117,7 +121,7 @@ function resumes(model: Model, world: World): Choice[] {
   )
 }
 
-/** What traitors may do to their own messages in flight, and then the messages that they may make up. */
+/** Returns the ways Byzantine nodes can alter their messages in flight, then the messages they can inject. */
 function lies(model: Model, world: World, budgets: Budgets): Choice[] {
   const found: Choice[] = []
   if (world.spent.lies >= budgets.lies) return found
@@ -132,7 +136,7 @@ function lies(model: Model, world: World, budgets: Budgets): Choice[] {
   return found
 }
 
-function lossesAndCopies(model: Model, world: World, budgets: Budgets): Choice[] {
+function lossesAndDuplicates(model: Model, world: World, budgets: Budgets): Choice[] {
   const found: Choice[] = []
   if (model.options.wire !== 'set') {
     const parcels = parcelsOnTheWire(world)
@@ -143,7 +147,7 @@ function lossesAndCopies(model: Model, world: World, budgets: Budgets): Choice[]
   return found
 }
 
-/** Crashes of processes, pauses, and partitions that come and go. */
+/** Returns the enabled process crashes, pauses, partitions and heals. */
 function otherFaults(model: Model, world: World, budgets: Budgets): Choice[] {
   const { names } = model.cluster
   const found: Choice[] = []
@@ -160,8 +164,8 @@ function otherFaults(model: Model, world: World, budgets: Budgets): Choice[] {
   return found
 }
 
-/** Clocks that jump forwards or back, and messages that arrive as something else. */
-function wrongClocksAndBodies(model: Model, world: World, budgets: Budgets): Choice[] {
+/** Returns the enabled clock jumps and message corruptions. */
+function clockJumpsAndCorruptions(model: Model, world: World, budgets: Budgets): Choice[] {
   const found: Choice[] = []
   if (world.spent.clockSteps < budgets.clockSteps)
     for (const node of budgets.badClocks ?? model.cluster.names)
@@ -173,8 +177,8 @@ function wrongClocksAndBodies(model: Model, world: World, budgets: Budgets): Cho
 }
 
 /**
- * True if something could still happen but for a budget: a timer fire, or, where time passes by ticks and
- * they are used up, a timer come due or a message be read later than it can be now.
+ * Returns whether an exhausted budget cuts this state off. That is the case if a timer is armed but no
+ * timeouts are left, or if no ticks are left while a timer is not yet due or a message is in flight.
  */
 export function isCut(model: Model, world: World, budgets: Budgets): boolean {
   const nodes = Object.values(world.nodes)
@@ -186,13 +190,13 @@ export function isCut(model: Model, world: World, budgets: Budgets): boolean {
   )
 }
 
-/** True if something waits for time to pass, or may go another way later. */
+/** Returns whether a message is in flight or a timer is not yet due, so that advancing time could matter. */
 function isPending({ wire, nodes, timeUs }: World): boolean {
   const isEarly = ({ timers, clock }: NodeSlot) => timers.some((t) => t.fromUs > localUs(clock, timeUs))
   return wire.length > 0 || Object.values(nodes).some(isEarly)
 }
 
-/** Every way to cut links between two sides: both directions, then one direction only. */
+/** Returns the cut links of every partition into two sides: two-way partitions first, then one-way ones. */
 export function splitsOf(names: readonly string[]): readonly (readonly string[])[] {
   const sides = Array.from({ length: 2 ** names.length - 2 }, (_, i) => i + 1).map((mask) => [
     names.filter((_, bit) => (mask >> bit) & 1),
@@ -205,7 +209,7 @@ export function splitsOf(names: readonly string[]): readonly (readonly string[])
   return [...bothWays, ...oneWay]
 }
 
-/** The distinct messages in flight, in canonical order. */
+/** Returns the distinct messages in flight, in canonical order. */
 export function parcelsOnTheWire(world: Pick<World, 'wire'>) {
   const byContent = new Map(world.wire.map((envelope) => [envelopeText(envelope), parcelOf(envelope)]))
   return [...byContent].sort(([a], [b]) => byText(a, b)).map(([, parcel]) => parcel)
@@ -220,7 +224,7 @@ function mayCrash(world: World, budgets: Budgets, node: string): boolean {
   return world.spent.crashes < budgets.crashes && (budgets.mayCrash?.includes(node) ?? true)
 }
 
-/** Every path that the handler of this event can take. None if it refuses and refused events stay. */
+/** Returns every path through the event's handler, or none if the event is refused and not consumed. */
 function handlerPaths(
   model: Model,
   world: World,

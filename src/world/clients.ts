@@ -1,4 +1,4 @@
-/** Clients: what they ask next, what they wait for, and what an answer means to them. Only a client's last operation can be open. */
+/** Models clients, each of which has at most one outstanding request at a time. */
 import type { Json } from '../base/canonical.ts'
 import type { Operation, Outcome } from '../base/operation.ts'
 import type { Body } from '../node/node.ts'
@@ -6,13 +6,17 @@ import type { Parcel } from './choice.ts'
 import type { ClientRequest, Model } from './model.ts'
 import type { World } from './world.ts'
 
-/** The next request of a client. Null at the end of its list, and while its last request has no answer. */
-export function nextRequest(model: Model, client: string, asked: readonly Operation[]): ClientRequest | null {
-  if (asked.at(-1)?.outcome === 'open') return null
-  return model.clients[client]?.[asked.length] ?? null
+/** Returns a client's next request, or null if it has none left or is still waiting for a reply. */
+export function nextRequest(
+  model: Model,
+  client: string,
+  operations: readonly Operation[],
+): ClientRequest | null {
+  if (operations.at(-1)?.outcome === 'open') return null
+  return model.clients[client]?.[operations.length] ?? null
 }
 
-/** How many operations of each client but one have been answered. */
+/** Returns the number of completed operations for each client other than `except`. */
 export function answeredBy(
   clients: { readonly [client: string]: readonly Operation[] },
   except: string,
@@ -27,13 +31,16 @@ export function answeredBy(
   return counts
 }
 
-/** True if a client waits for this reply. With `refusals: 'stay'`, any other reply is refused, like a message without a handler. */
+/**
+ * Returns whether a client is waiting for this reply. With `refusals: 'stay'`, any other reply is refused,
+ * like a message without a handler.
+ */
 export function isAwaited(world: Pick<World, 'clients'>, { to, op }: Parcel): boolean {
   const last = world.clients[to]?.at(-1)
   return last !== undefined && last.n === op?.n && last.outcome === 'open'
 }
 
-/** Maelstrom's rule: an error is definite, but for codes 0 (timeout) and 13 (crash). */
+/** Classifies a reply. As in Maelstrom, an error is definite unless its code is 0 (timeout) or 13 (crash). */
 export function outcomeOf(body: Body): Outcome {
   if (body.type !== 'error') return 'ok'
   const code: Json = body['code'] ?? null

@@ -1,4 +1,4 @@
-/** Disk: what a disk holds now, and every state in which a loss of power may leave it. */
+/** Models a disk as its current contents plus every image that a power failure could leave behind. */
 import { byText, canonicalText } from '../base/canonical.ts'
 import { ownValue } from '../base/ownValue.ts'
 import { imageAfter } from '../node/diskImage.ts'
@@ -6,13 +6,19 @@ import type { DiskImage } from '../node/input.ts'
 import { type Effect, TORN } from '../node/node.ts'
 
 /**
- * Which of the unsynced writes may survive a loss of power: none; the oldest few; or any of them (each key
- * on its own, each log as a prefix). Where some may survive, the last record that does may be torn: it was being
- * written when the power went. Keys are replaced as a whole, and never torn.
+ * The unsynced writes that may survive a power failure:
+ * - `lose-all`: none.
+ * - `prefix`: any prefix, in write order.
+ * - `subset`: any subset of the key writes, and any prefix of each log.
+ *
+ * With `prefix` and `subset`, the last surviving log record may be torn. Key writes are atomic.
  */
 export type DiskMode = 'lose-all' | 'prefix' | 'subset'
 
-/** `survivors` are the images a crash may leave: first the one that lost all unsynced writes, then the others in canonical order. After a sync it is `current` alone. */
+/**
+ * A node's disk. `survivors` lists the images that a crash may leave: first the one without any unsynced
+ * writes, then the others in canonical order. After a sync it contains only `current`.
+ */
 export interface Disk {
   readonly current: DiskImage
   readonly survivors: readonly DiskImage[]
@@ -24,7 +30,7 @@ const EMPTY_IMAGE: DiskImage = { keys: {}, logs: {} }
 
 export const EMPTY_DISK: Disk = { current: EMPTY_IMAGE, survivors: [EMPTY_IMAGE] }
 
-/** The disk after one write, append, truncation or sync. */
+/** Returns the disk after one write, append, truncation or sync. */
 export function writeDisk(disk: Disk, effect: DiskEffect, mode: DiskMode): Disk {
   if (effect.kind === 'sync') return { current: disk.current, survivors: [disk.current] }
   const current = imageAfter(disk.current, [effect])
@@ -41,7 +47,7 @@ export function writeDisk(disk: Disk, effect: DiskEffect, mode: DiskMode): Disk 
   }
 }
 
-/** The disk after all effects of a handler. */
+/** Returns the disk after applying all of a handler's disk effects. */
 export function writeAll(disk: Disk, effects: readonly Effect[], mode: DiskMode): Disk {
   let after = disk
   for (const effect of effects) if (isDiskEffect(effect)) after = writeDisk(after, effect, mode)
@@ -52,28 +58,31 @@ export function isDiskEffect(effect: Effect): effect is DiskEffect {
   return ['write', 'append', 'truncate', 'sync'].includes(effect.kind)
 }
 
-/** The disk after a loss of power that left survivor number `index`. */
+/** Returns the disk after a power failure that leaves `survivors[index]`. */
 export function survivor(disk: Disk, index: number): Disk {
   const image = disk.survivors[index] ?? disk.survivors[0]!
   return { current: image, survivors: [image] }
 }
 
-/** True if a crash now could lose something that was written. */
+/** Returns whether a crash at this point could lose a write. */
 export function hasUnsynced(disk: Disk): boolean {
   return disk.survivors.length > 1 || canonicalText(disk.survivors[0]) !== canonicalText(disk.current)
 }
 
-/** Each survivor that can also have this write. A log keeps a prefix: no record without those before it. */
+/**
+ * Applies a write to every survivor that can take it. Only a prefix of a log can survive, so a log operation
+ * applies only to the images whose log is up to date.
+ */
 function withEffect(disk: Disk, effect: Exclude<DiskEffect, { kind: 'sync' }>): DiskImage[] {
   if (effect.kind === 'write') return disk.survivors.map((image) => imageAfter(image, [effect]))
   const before = canonicalText(ownValue(disk.current.logs, effect.log) ?? [])
-  const whole = disk.survivors.filter(
+  const upToDate = disk.survivors.filter(
     (image) => canonicalText(ownValue(image.logs, effect.log) ?? []) === before,
   )
-  return [...whole.map((image) => imageAfter(image, [effect])), ...torn(whole, effect)]
+  return [...upToDate.map((image) => imageAfter(image, [effect])), ...torn(upToDate, effect)]
 }
 
-/** The states in which an append may leave the disk if the power fails meanwhile. */
+/** Returns the images that result if the power fails in the middle of an append. */
 function torn(images: readonly DiskImage[], effect: DiskEffect): DiskImage[] {
   if (effect.kind !== 'append') return []
   return images.map((image) => imageAfter(image, [{ ...effect, record: TORN }]))

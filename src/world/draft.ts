@@ -1,7 +1,7 @@
-/** Draft: the next world while one choice is carried out. StepRecord: what could be seen meanwhile. */
+/** Builds the next state while a choice is being applied, and records the observable effects of the step. */
 import { byText, sameCanonical } from '../base/canonical.ts'
 import type { Operation } from '../base/operation.ts'
-import { integersByNumber } from '../base/random.ts'
+import { indexedIntegers } from '../base/random.ts'
 import type { Body, Effect, Event, OperationId } from '../node/node.ts'
 import type { HandlerError, stepTwice } from '../node/step.ts'
 import { stepSharedTwice } from '../node/stepStrategies.ts'
@@ -11,7 +11,7 @@ import { type DiskEffect, hasUnsynced, isDiskEffect, survivor } from './disk.ts'
 import { type LocalOutcome, localOutcome } from './localOutcome.ts'
 import type { Model } from './model.ts'
 import type { Disturbance, Observation } from './property.ts'
-import { type Arm, leastWaitUs } from './timers.ts'
+import { type Arm, minDelayUs } from './timers.ts'
 import {
   downNode,
   type Envelope,
@@ -22,28 +22,30 @@ import {
   type World,
 } from './world.ts'
 
-/** What could be seen of one step. Pictures are drawn from these records. */
+/** The observable effects of one step. Diagrams are drawn from these records. */
 export interface StepRecord {
   readonly timeUs: number
   readonly choice: Choice
-  /** The message that was received, lost or copied. */
+  /** The message in flight that the step acted on, such as the one delivered, dropped or duplicated. */
   readonly envelope: Envelope | null
   readonly sent: readonly Envelope[]
   readonly outputs: readonly { readonly node: string; readonly body: Body }[]
   readonly logs: readonly { readonly node: string; readonly text: string }[]
   readonly wrote: readonly { readonly node: string; readonly effect: DiskEffect }[]
   readonly threw: HandlerError | null
-  /** Nodes that went down. */
+  /** The nodes that crashed in this step. */
   readonly crashed: readonly string[]
-  /** True if a crash lost something that had been written but not synced. */
+  /** Whether a crash lost unsynced writes. */
   readonly lostWrites: boolean
-  /** For every `ctx.pick` made: how long its list was. */
+  /** The number of options in each `ctx.pick` call. */
   readonly arities: readonly number[]
 }
 
 export const NONE: readonly never[] = Object.freeze([])
 
-/** Shares one empty list and trims the others, because every step record is kept. */
+/**
+ * Returns an exact-size copy or a shared empty list, to save memory because all step records are retained.
+ */
 function orNone<T>(list: readonly T[]): readonly T[] {
   return list.length > 0 ? list.slice() : NONE
 }
@@ -51,8 +53,8 @@ function orNone<T>(list: readonly T[]): readonly T[] {
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] }
 
 /**
- * Collects what happens during one choice. The wire, the slots of nodes and the random streams change through its methods
- * only, so that a driver may keep them in another form.
+ * A mutable copy of the global state, used while one choice is applied. The network, node slots and random
+ * streams change only through its methods, so a subclass can store them in a different representation.
  */
 export class Draft {
   protected readonly sent: Envelope[] = []
@@ -63,11 +65,11 @@ export class Draft {
   protected threw: HandlerError | null = null
   protected lostWrites = false
   private readonly timerStreams: Record<string, string> = {}
-  private readonly streams = new Map<string, ReturnType<typeof integersByNumber>>()
+  private readonly streams = new Map<string, ReturnType<typeof indexedIntegers>>()
   protected arities: readonly number[] = NONE
 
   readonly world: Mutable<Omit<World, 'wire' | 'draws'>>
-  /** How a handler is run. */
+  /** The function that runs a handler. */
   protected readonly step: typeof stepTwice = stepSharedTwice
   private wire: readonly Envelope[]
   private draws: World['draws']
@@ -85,7 +87,7 @@ export class Draft {
     return { ...this.world, wire: this.wire, draws: this.draws }
   }
 
-  /** Returns what was collected since the last call. */
+  /** Returns the effects collected since the previous call as a step record, and clears them. */
   moment(choice: Choice, envelope: Envelope | null): StepRecord {
     const { sent, outputs, logs, wrote, crashed, threw, lostWrites, arities } = this
     const moment = {
@@ -123,19 +125,19 @@ export class Draft {
     return first
   }
 
-  /** The message on a link that was sent before all others there. */
+  /** Returns the oldest message in flight on a link, or null. */
   firstOn(from: string, to: string): Envelope | null {
     return this.onLink(from, to)[0] ?? null
   }
 
-  /** What is under way on a link, in the order of sending. */
+  /** Returns the messages in flight on a link, in send order. */
   protected onLink(from: string, to: string): readonly Envelope[] {
     return this.wire.filter((e) => e.from === from && e.to === to)
   }
 
-  /** Puts another envelope in the place of one on the wire. */
-  replace(old: Envelope, now: Envelope): void {
-    this.wire = this.wire.map((e) => (e === old ? now : e))
+  /** Replaces a message in flight. */
+  replace(old: Envelope, replacement: Envelope): void {
+    this.wire = this.wire.map((e) => (e === old ? replacement : e))
   }
 
   put(envelope: Envelope): void {
@@ -146,7 +148,7 @@ export class Draft {
     this.wire = this.wire.filter((e) => e !== envelope)
   }
 
-  /** Runs one handler. Returns false if it refused. */
+  /** Runs one handler and applies its effects. Returns false if the handler refused the event. */
   run(name: string, event: Event, handlerPath: HandlerPath): boolean {
     const slot = this.world.nodes[name]!
     const nowMs = localUs(slot.clock, this.world.timeUs) / 1000
@@ -169,7 +171,7 @@ export class Draft {
     for (const { from, to, body, op } of parcels) this.sendOne(from, to, body, op)
   }
 
-  /** Each message waits for the forced writes before it in the same handler. */
+  /** Sends a handler's messages, delaying each by the time that the preceding syncs take. */
   private sendAfterWrites(from: string, effects: readonly Effect[]): void {
     let waitsMs = 0
     for (const effect of effects)
@@ -181,7 +183,7 @@ export class Draft {
     const { wire, delayMs } = this.model.options
     if (wire === 'set' && this.find({ from, to, body, op }) !== null) return
     const delayUs = this.draw('network', delayMs) + Math.round(waitsMs * 1000)
-    // What was sent later does not arrive earlier.
+    // On a FIFO link, a message must not overtake an earlier one.
     const before = wire === 'fifo' ? this.onLink(from, to).at(-1) : undefined
     const sentUs = this.world.timeUs
     const dueUs = Math.max(sentUs + delayUs, before?.dueUs ?? 0)
@@ -195,7 +197,7 @@ export class Draft {
     const { client, to, body } = choice
     const before = this.world.clients[client] ?? []
     const op = { client, n: before.length + 1 }
-    // A client that asks again has given up waiting: the earlier request may still take effect.
+    // A client that sends a new request has given up on the previous one, which may still take effect.
     const last = before.at(-1)
     if (last?.outcome === 'open') this.setLast(client, { ...last, outcome: 'info' })
     const operation: Operation = {
@@ -212,7 +214,7 @@ export class Draft {
     this.send([{ from: client, to, body, op }])
   }
 
-  /** A reply reaches its client. A late answer to a request that the client has given up changes nothing. */
+  /** Delivers a reply to its client. Ignores a late reply to a request that the client has given up on. */
   answer(parcel: Parcel): void {
     const { op, body } = parcel
     const operations = this.world.clients[parcel.to]
@@ -224,7 +226,7 @@ export class Draft {
     this.next(parcel.to)
   }
 
-  /** The client's next request, if it has one: sent in the same step as the answer to the last. */
+  /** Sends the client's next request, if any, in the same step that delivered the previous reply. */
   next(client: string): void {
     const request = nextRequest(this.model, client, this.world.clients[client] ?? [])
     if (request !== null) this.request({ kind: 'request', client, ...request })
@@ -269,40 +271,40 @@ export class Draft {
     this.world.nodes = { ...this.world.nodes, [name]: slot }
   }
 
-  /** Puts an operation in the place of the client's last. */
+  /** Replaces the client's most recent operation. */
   protected setLast(client: string, operation: Operation): void {
-    const asked = this.world.clients[client]!
-    this.world.clients = { ...this.world.clients, [client]: [...asked.slice(0, -1), operation] }
+    const operations = this.world.clients[client]!
+    this.world.clients = { ...this.world.clients, [client]: [...operations.slice(0, -1), operation] }
   }
 
   protected addOperation(client: string, operation: Operation): void {
-    const asked = [...(this.world.clients[client] ?? []), operation]
-    this.world.clients = sortedByName({ ...this.world.clients, [client]: asked })
+    const operations = [...(this.world.clients[client] ?? []), operation]
+    this.world.clients = sortedByName({ ...this.world.clients, [client]: operations })
   }
 
   protected deadline(name: string, delayMs: readonly [number, number]): ReturnType<Arm> {
     this.timerStreams[name] ??= `timer:${name}`
-    const leastUs = leastWaitUs(delayMs[0])
-    const spanUs = Math.max(leastUs, this.draw(this.timerStreams[name], delayMs))
+    const minUs = minDelayUs(delayMs[0])
+    const spanUs = Math.max(minUs, this.draw(this.timerStreams[name], delayMs))
     const { clock } = this.world.nodes[name]!
     const { timeUs } = this.world
-    const fromUs = localUs(clock, timeUs) + leastUs
+    const fromUs = localUs(clock, timeUs) + minUs
     return { dueUs: timeUs + trueSpanUs(clock, spanUs), fromUs, order: this.world.next++ }
   }
 
-  /** The next number of a named stream, in microseconds. A range of one value draws nothing. */
+  /** Draws a delay in microseconds from a named random stream. A fixed delay doesn't advance the stream. */
   protected draw(stream: string, [minMs, maxMs]: readonly [number, number]): number {
     const [min, max] = [Math.round(minMs * 1000), Math.round(maxMs * 1000)]
     if (min === max) return min
     let integer = this.streams.get(stream)
     if (integer === undefined) {
-      integer = integersByNumber(this.model.options.seed, `${stream}#`)
+      integer = indexedIntegers(this.model.options.seed, `${stream}#`)
       this.streams.set(stream, integer)
     }
     return integer(this.count(stream), min, max)
   }
 
-  /** How many numbers a stream has given so far; counts one more. */
+  /** Returns the number of values drawn from a stream so far, and increments that count. */
   protected count(stream: string): number {
     const n = this.draws[stream] ?? 0
     this.draws = { ...this.draws, [stream]: n + 1 }
@@ -314,7 +316,7 @@ export function sortedByName<T>(record: { readonly [name: string]: T }): { reado
   return Object.fromEntries(Object.entries(record).sort(([a], [b]) => byText(a, b)))
 }
 
-/** True if two parcels are copies of one message. */
+/** Returns whether two messages have the same sender, receiver, body and operation. */
 export function sameParcel(a: Parcel, b: Parcel): boolean {
   return a.to === b.to && a.from === b.from && sameCanonical(a.body, b.body) && sameCanonical(a.op, b.op)
 }

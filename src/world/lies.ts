@@ -1,37 +1,53 @@
-/** Lies: what a traitor could send instead of what it should. */
+/** Enumerates the messages that a Byzantine node can send in violation of the protocol. */
 import { byText, canonicalText } from '../base/canonical.ts'
 import type { Body } from '../node/node.ts'
 import type { Parcel } from './choice.ts'
 import type { Liar, Model } from './model.ts'
 import type { World } from './world.ts'
 
-type Known = Pick<World, 'traitors' | 'heard'>
+type Knowledge = Pick<World, 'traitors' | 'heard'>
 
-/** What a traitor may send instead of a message in flight: first nothing (null), then other bodies in canonical order. */
-export function liesInstead(model: Model, known: Known, { from, body }: Parcel): readonly (Body | null)[] {
-  const { lies = otherAnswers } = model.protocol
-  const usual = canonicalText(body)
-  return [null, ...inOrder(lies(body, liarOf(model, known, from))).filter((b) => canonicalText(b) !== usual)]
+/**
+ * Returns the possible replacements for a message: null (withhold it), then other bodies in canonical order.
+ */
+export function liesInstead(
+  model: Model,
+  known: Knowledge,
+  { from, body }: Parcel,
+): readonly (Body | null)[] {
+  const { lies = flipBooleans } = model.protocol
+  const original = canonicalText(body)
+  return [
+    null,
+    ...sortedUnique(lies(body, liarOf(model, known, from))).filter((b) => canonicalText(b) !== original),
+  ]
 }
 
-/** Messages that a traitor may make up, and their receivers: repeated ones, and those of the protocol's `lies`. */
-export function liesUnasked(model: Model, known: Known, node: string): readonly { to: string; body: Body }[] {
-  const bodies = inOrder([...known.heard, ...fabricatedMessages(model, known, node)])
+/** Returns the unsolicited messages that a Byzantine node can send to each peer, replayed or fabricated. */
+export function liesUnasked(
+  model: Model,
+  known: Knowledge,
+  node: string,
+): readonly { to: string; body: Body }[] {
+  const bodies = sortedUnique([...known.heard, ...fabricatedMessages(model, known, node)])
   return model.cluster.names.flatMap((to) => (to === node ? [] : bodies.map((body) => ({ to, body }))))
 }
 
-/** The messages that a traitor can make up, in canonical order. */
-export function fabricatedMessages(model: Model, known: Known, node: string): readonly Body[] {
-  return inOrder(model.protocol.lies?.(null, liarOf(model, known, node)) ?? [])
+/** Returns the messages that a Byzantine node can fabricate, in canonical order. */
+export function fabricatedMessages(model: Model, known: Knowledge, node: string): readonly Body[] {
+  return sortedUnique(model.protocol.lies?.(null, liarOf(model, known, node)) ?? [])
 }
 
-/** The messages that traitors know after they have received one more. */
+/** Adds a body to the sorted set of messages that Byzantine nodes have received. */
 export function addHeard(heard: readonly Body[], body: Body): readonly Body[] {
-  const all = inOrder([...heard, body])
+  const all = sortedUnique([...heard, body])
   return all.length === heard.length ? heard : all
 }
 
-/** Who may be a traitor: every set within the bound, with those that are traitors already, smaller ones first. */
+/**
+ * Returns every set of additional nodes that can become Byzantine within `bound`, smallest first. The nodes
+ * in `already` count toward a numeric bound. If `bound` is a list of names, returns only that set.
+ */
 export function traitorSets(
   names: readonly string[],
   bound: number | readonly string[],
@@ -39,30 +55,30 @@ export function traitorSets(
 ): readonly (readonly string[])[] {
   const loyal = names.filter((name) => !already.includes(name))
   if (typeof bound !== 'number') {
-    const stranger = bound.find((name) => !names.includes(name))
-    if (stranger !== undefined)
-      throw new RangeError(`"${stranger}" cannot be a traitor; the nodes are ${names.join(', ')}`)
+    const unknown = bound.find((name) => !names.includes(name))
+    if (unknown !== undefined)
+      throw new RangeError(`"${unknown}" cannot be a traitor; the nodes are ${names.join(', ')}`)
     return [loyal.filter((name) => bound.includes(name))]
   }
   const sets: (readonly string[])[] = [[]]
   for (let size = 1; size <= Math.min(bound - already.length, loyal.length); size++)
-    sets.push(...setsOf(loyal, size))
+    sets.push(...combinations(loyal, size))
   return sets
 }
 
-function setsOf(names: readonly string[], size: number): readonly (readonly string[])[] {
+function combinations(names: readonly string[], size: number): readonly (readonly string[])[] {
   if (size === 0) return [[]]
-  return names.flatMap((name, i) => setsOf(names.slice(i + 1), size - 1).map((rest) => [name, ...rest]))
+  return names.flatMap((name, i) => combinations(names.slice(i + 1), size - 1).map((rest) => [name, ...rest]))
 }
 
-/** Every yes turned into a no, and every no into a yes, one at a time. */
-function otherAnswers(said: Body | null): readonly Body[] {
+/** Returns one copy of the body per boolean field, with that field negated. */
+function flipBooleans(said: Body | null): readonly Body[] {
   return Object.entries(said ?? {}).flatMap(([field, value]) =>
     typeof value === 'boolean' ? [{ ...said, [field]: !value } as Body] : [],
   )
 }
 
-function liarOf(model: Model, { traitors, heard }: Known, self: string): Liar {
+function liarOf(model: Model, { traitors, heard }: Knowledge, self: string): Liar {
   const { peers, config } = model.assignment[self]!
   return {
     self,
@@ -77,7 +93,7 @@ function liarOf(model: Model, { traitors, heard }: Known, self: string): Liar {
   }
 }
 
-function inOrder(bodies: readonly Body[]): readonly Body[] {
+function sortedUnique(bodies: readonly Body[]): readonly Body[] {
   const byContent = new Map(bodies.map((body) => [canonicalText(body), body]))
   return [...byContent].sort(([a], [b]) => byText(a, b)).map(([, body]) => body)
 }

@@ -1,4 +1,4 @@
-/** localOutcome: what one event does to one node, its timers and its disk. */
+/** Computes the effect of one event on a single node, including its timers and disk. */
 
 import type { Identity } from '../node/input.ts'
 import type { Body, Effect, Event } from '../node/node.ts'
@@ -9,7 +9,7 @@ import type { Assignment, Model } from './model.ts'
 import { type Arm, changeTimers, withoutFired } from './timers.ts'
 import { downNode, type NodeSlot, slotText } from './world.ts'
 
-/** What happened at the node, in order, as far as it got. */
+/** The result of an event at a node. If the node crashed, it includes only the effects before the crash. */
 export interface LocalOutcome {
   readonly kind: 'done'
   readonly handlerPath: HandlerPath
@@ -18,13 +18,13 @@ export interface LocalOutcome {
   readonly sent: readonly Parcel[]
   readonly outputs: readonly Body[]
   readonly threw: HandlerError | null
-  /** For every `ctx.pick` made: how long its list was. */
+  /** The number of options in each `ctx.pick` call. */
   readonly arities: readonly number[]
 }
 
 type LocalResult = LocalOutcome | { readonly kind: 'refused' }
 
-/** Carries out one event at one node along a given path. Does not change the slot that is passed in. */
+/** Executes one event at a node along the given handler path. Does not modify `slot`. */
 export function localOutcome(
   model: Model,
   name: string,
@@ -39,7 +39,7 @@ export function localOutcome(
   return outcomeOfStep(model, name, slot, event, handlerPath, result, arm)
 }
 
-/** Runs the handler of an event. Of the slot, only the state and the disk matter. */
+/** Runs the handler for an event and validates the receivers of its messages. */
 export function runHandler(
   model: Model,
   name: string,
@@ -62,7 +62,7 @@ export function runHandler(
   return checkReceivers(model, result, event)
 }
 
-/** Turns the result into a throw if a message has no such receiver. */
+/** Converts the result to a handler error if it sends a message to an unknown node. */
 function checkReceivers(model: Model, result: StepResult, event: Event): StepResult {
   if (result.kind !== 'done') return result
   const { effects } = result
@@ -79,17 +79,17 @@ function checkReceivers(model: Model, result: StepResult, event: Event): StepRes
 
 const identities = new WeakMap<Assignment, Identity>()
 
-/** Returns the same object each time for the same node. */
+/** Returns a node's identity, cached so that the same node always gets the same object. */
 function identityOf(self: string, assignment: Assignment): Identity {
-  const known = identities.get(assignment)
-  if (known !== undefined) return known
+  const cached = identities.get(assignment)
+  if (cached !== undefined) return cached
   const { peers, config } = assignment
   const identity = { self, peers, config }
   identities.set(assignment, identity)
   return identity
 }
 
-/** The node after a step with this result. */
+/** Applies a step's result to a node and returns the outcome. */
 export function outcomeOfStep(
   model: Model,
   name: string,
@@ -102,7 +102,8 @@ export function outcomeOfStep(
   if (result.kind === 'refused') return result
   const { arities } = result
   if (result.kind === 'threw') {
-    // The draft and its effects are dropped; a timer that fired is gone, and a node that cannot start is down.
+    // Discard the draft and its effects. A fired timer is still consumed, and a node that fails to start
+    // stays down.
     const after =
       event.kind === 'start'
         ? downNode(slot.disk, slot.clock)
@@ -144,7 +145,7 @@ function countsAsRefused(
   return !effects.some(isVisible) && slotText(before) === slotText(after)
 }
 
-/** The effects whose order a crash can split: what leaves the node or reaches its disk. */
+/** Returns whether an effect leaves the node or touches its disk. A crash can occur between such effects. */
 export function isVisible(effect: Effect): boolean {
   return effect.kind !== 'arm' && effect.kind !== 'disarm' && effect.kind !== 'log'
 }

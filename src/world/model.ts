@@ -1,4 +1,6 @@
-/** Protocol: what an author defines. Model: a protocol with a cluster, parameters and rules filled in. */
+/**
+ * Defines the types for protocols and for models, which are protocols instantiated for a specific cluster.
+ */
 import type { Json, Value } from '../base/canonical.ts'
 import type { RandomStream } from '../base/random.ts'
 import type { AnyNode, Body, StateView } from '../node/node.ts'
@@ -9,14 +11,16 @@ import type { AnyProperty, Cluster } from './property.ts'
 import type { World } from './world.ts'
 
 /**
- * `set`: a message may be received any number of times. `bag`: each copy once, in any order. `fifo`: each once,
- * and what one node sends to another in the order of sending.
+ * The network models:
+ * - `bag`: each message is delivered at most once, in any order.
+ * - `set`: a message may be delivered any number of times.
+ * - `fifo`: each message is delivered at most once, in send order on each link.
  */
 export const WIRES = ['bag', 'set', 'fifo'] as const
 export type Wire = (typeof WIRES)[number]
 
-/** A named decision of a protocol, as a plain function. Each protocol types its own. */
-// biome-ignore lint/suspicious/noExplicitAny: the one place where rules of all protocols meet
+/** A named design decision of a protocol, expressed as a function. Each protocol types its own rules. */
+// biome-ignore lint/suspicious/noExplicitAny: must accept the rule signatures of every protocol
 export type Rule = (...args: any[]) => unknown
 
 /** The rules of a protocol whose rule types are not known. */
@@ -31,36 +35,36 @@ export interface Parameter {
 }
 
 interface RequestKind {
-  /** The role that takes it. */
+  /** The role that handles the request. */
   readonly to: string
   readonly fields: { readonly [field: string]: Json }
   readonly says: string
 }
 
-/** What a node of a cluster is and knows. */
+/** The role, peers and configuration of one node. */
 export interface Assignment {
   readonly role: string
   readonly peers: readonly string[]
   readonly config: { readonly [name: string]: Json }
 }
 
-/** What `defineProtocol` takes. Only `name`, `cluster`, `roles` and `properties` are required. */
+/** The argument to `defineProtocol`. Only `name`, `cluster`, `roles` and `properties` are required. */
 export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
-  /** Lower case with dashes. */
+  /** The protocol's name, in lowercase with hyphens. */
   readonly name: string
-  /** Where it is published: author, title, section. */
+  /** A citation for the protocol: author, title and section. */
   readonly source?: string
-  /** One sentence that says what the protocol does. */
+  /** A one-sentence description. */
   readonly says?: string
-  /** The names of the nodes, unless `makeModel` is given others. */
+  /** The default node names, which `makeModel` can override. */
   readonly cluster: readonly string[]
-  /** The debatable decisions, which a variant may replace. */
+  /** The design decisions that a variant may replace. */
   readonly rules?: Rules
-  /** The nodes by role. */
+  /** Returns the node definition for each role. */
   roles(rules: Rules): { readonly [role: string]: AnyNode }
   /**
-   * Gives each name of the cluster its role, peers and config; throws `RangeError` if there are too few names.
-   * Default: every node has the only role, all others are its peers, and its config is empty.
+   * Assigns a role, peers and a config to each node. Should throw `RangeError` if there are too few nodes. By
+   * default, every node gets the protocol's only role, all other nodes as peers, and an empty config.
    */
   assign?(
     names: readonly string[],
@@ -69,38 +73,53 @@ export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
   readonly params?: { readonly [name: string]: Parameter }
   readonly requests?: { readonly [type: string]: RequestKind }
   readonly properties: readonly AnyProperty[]
-  /** What clients ask in a random run that goes on for `forMs`; by default a few requests with default fields. */
-  load?(dice: RandomStream, cluster: Cluster, forMs: number): readonly TimedRequest[]
-  /** Places where it is known to go wrong: random runs begin there as well. */
+  /**
+   * Generates the client workload for a random run that lasts `forMs`. The default is a few requests with
+   * default field values.
+   */
+  load?(rng: RandomStream, cluster: Cluster, forMs: number): readonly TimedRequest[]
+  /** Situations in which the protocol is known to be fragile. `fuzz` also starts runs from them. */
   readonly situations?: readonly Situation[]
   /**
-   * What a traitor may say instead of `said`, or unasked where that is null. It may also withhold and repeat
-   * anything. Without it, traitors turn yes into no in what they are asked, and say nothing unasked.
+   * Returns the messages that a Byzantine node may send instead of `said` or, if `said` is null, that it may
+   * send spontaneously. It can always withhold and replay messages as well. By default, a Byzantine node
+   * negates one boolean field of a message and fabricates nothing.
    */
   lies?(said: Body | null, liar: Liar): readonly Body[]
   /**
-   * Synchronous: the timer of this name ends a round, and its argument is the number of the round. A search then
-   * keeps to what longer rounds than delays would give: all that was sent arrives in its round, rounds end
-   * everywhere at once, and their ends are not counted as timeouts.
+   * For a synchronous protocol, the name of the timer that ends a round. The timer's argument is the round
+   * number. A search then assumes that a round outlasts every message delay: messages arrive in the round in
+   * which they were sent, all nodes end a round together, and doing so doesn't count as a timeout.
    */
   readonly rounds?: string
   readonly wire?: Wire
-  /** How long a tick of time is in a search that has them, in milliseconds. Default: 10. */
+  /** The length of a tick in a timed search, in milliseconds. Default: 10. */
   readonly tickMs?: number
-  /** What a message may have turned into when it arrives: for searches with a budget of corruptions. */
+  /** Returns the possible corrupted versions of a message. Required for the `corruptions` budget. */
   corrupt?(body: Body): readonly Body[]
-  /** `stay`: a refused event is not a choice. `consume`: the message is gone. Default: consume. */
+  /**
+   * The treatment of a refused message. With `stay`, it remains in flight and its delivery isn't enabled.
+   * With `consume`, it is discarded. Default: `consume`.
+   */
   readonly refusals?: 'stay' | 'consume'
-  /** Under `stay`, whether a handler that changed nothing counts as refused. Default: refused. */
+  /**
+   * With `refusals: 'stay'`, whether a delivery that changes nothing counts as refused. Default: `refused`.
+   */
   readonly unchanged?: 'refused' | 'handled'
-  /** The few words an arrow carries for a message; its type if it is left out. `fits` tells a true signature from a forged one. */
+  /**
+   * Returns a short label for a message's arrow in a diagram. The default is the message type. `fits`
+   * verifies a signature, so that the label can flag forgeries.
+   */
   label?(body: Body, fits?: (by: string, value: Json, signature: Json) => boolean): string
-  /** Selects the fields that diagrams show, for all roles. Prefer `view` in `defineNode`, where the state is typed. */
+  /**
+   * Selects the state fields that diagrams show, for all roles. Prefer `view` in `defineNode`, where the
+   * state is typed.
+   */
   view?(state: Value, role: string): StateView
 }
 
 /**
- * A protocol with its defaults filled in. `_Rules` only records the type of its rules, for `Flaw` and `RulesOf`. It
+ * A protocol with its defaults filled in. `_Rules` records the type of its rules for `Flaw` and `RulesOf`. It
  * doesn't affect assignability, so any protocol can be used in place of any other.
  */
 export interface Protocol<_Rules = AnyRules> extends ProtocolDefinition {
@@ -113,14 +132,14 @@ export interface Protocol<_Rules = AnyRules> extends ProtocolDefinition {
 /** The type of a protocol's rules: `RulesOf<typeof lock>`. */
 export type RulesOf<Of extends Protocol> = Of extends Protocol<infer Rules> ? Rules : never
 
-/** The signature of a replacement for the rule `Of`. A rule such as `() => true` may be replaced by any boolean. */
+/** The signature of a replacement for the rule `Of`. A literal result such as `true` widens to `boolean`. */
 export type Replacement<Of> = Of extends (...args: infer Args) => infer Result
   ? (...args: Args) => Result extends boolean ? boolean : Result
   : never
 
 /**
- * A faulty variant of one rule of the protocol `Of`. The compiler rejects an unknown rule, and a function whose
- * signature differs from that rule's.
+ * A faulty variant of one rule of the protocol `Of`. The compiler rejects an unknown rule name or a function
+ * whose signature doesn't match the rule.
  *
  * ```ts
  * import { defineNode, defineProtocol, type Flaw, variant } from 'splitbrain'
@@ -129,7 +148,7 @@ export type Replacement<Of> = Of extends (...args: infer Args) => infer Result
  *   name: 'voting',
  *   cluster: ['n1', 'n2'],
  *   rules: { quorum: (nodes: number) => Math.floor(nodes / 2) + 1 },
- *   roles: () => ({ voter: defineNode<null, never>({ start: () => null, on: {} }) }),
+ *   roles: () => ({ voter: defineNode<object, never>({ start: () => ({}), on: {} }) }),
  *   properties: [],
  * })
  * const half: Flaw<typeof voting> = { rule: 'quorum', name: 'half', is: (nodes) => nodes / 2 }
@@ -141,7 +160,7 @@ export type Flaw<Of extends Protocol> = {
     /** The protocol's name. Needed only in a file that exports several protocols. */
     readonly protocol?: string
     readonly rule: Name
-    /** The name that selects it in a scenario: `rule.RULE=NAME`. */
+    /** The name that selects this variant in a scenario: `rule.RULE=NAME`. */
     readonly name: string
     /** A clause that describes the bug, such as "the server replies before it syncs". */
     readonly says?: string
@@ -149,7 +168,7 @@ export type Flaw<Of extends Protocol> = {
   }
 }[keyof RulesOf<Of>]
 
-/** A named replacement of one rule, kept apart from the reference: the flawed reading a claim is about. */
+/** A named replacement for one rule, usually a known bug, defined separately from the reference protocol. */
 export interface RuleOverride {
   readonly protocol: string
   readonly rule: string
@@ -158,49 +177,51 @@ export interface RuleOverride {
   readonly is: Rule
 }
 
-/** A place to begin: `in-doubt participant`, `split vote`, `stale leader`. */
+/** A named starting point for a run, such as `in-doubt participant`, `split vote` or `stale leader`. */
 export interface Situation {
   readonly name: string
-  /** What is the case there, in one sentence. */
+  /** A one-sentence description. */
   readonly says: string
   /**
-   * The choices that lead there from the first world: a list, or a function that plays the model into it.
-   * Null if this model cannot get there; a list is then simply not possible.
+   * The trace that leads from the initial state to this situation, or a function that computes it. The
+   * function returns null if the model can't reach the situation.
    */
   readonly play: readonly Choice[] | ((model: Model, first: World) => readonly Choice[] | null)
 }
 
-/** A traitor, as a protocol's `lies` sees it. It knows what its friends know. */
+/** A Byzantine node, as passed to a protocol's `lies`. All Byzantine nodes share their knowledge. */
 export interface Liar {
   readonly self: string
   readonly peers: readonly string[]
   readonly config: { readonly [name: string]: Json }
-  /** Itself among them, sorted. */
+  /** All Byzantine nodes, including this one, sorted by name. */
   readonly traitors: readonly string[]
-  /** What any of them has received. */
+  /** The messages that any Byzantine node has received. */
   readonly heard: readonly Body[]
-  /** A signature of a traitor. Throws for a loyal node: nobody else has its key. */
+  /** Signs a value with the key of the Byzantine node `by`. Throws `RangeError` if `by` is a correct node. */
   sign(by: string, value: Json): string
 }
 
-/** The settings of a model that are not the protocol's own parameters. */
+/** The settings of a model that apply to any protocol, such as the network and disk models. */
 export interface ModelOptions {
   readonly wire: Wire
   readonly refusals: 'stay' | 'consume'
   readonly unchanged: 'refused' | 'handled'
   readonly disk: DiskMode
-  /** How long a message travels, in milliseconds; used where time counts. */
+  /** The range of message delays in milliseconds. Untimed searches ignore it. */
   readonly delayMs: readonly [number, number]
-  /** How long a forced write takes, in milliseconds: what a handler sends after one leaves so much later. Default: 0. */
+  /** The duration of a disk sync in milliseconds. It delays messages sent after the sync. Default: 0. */
   readonly forcedWriteMs?: number
   readonly seed: number
-  /** `tags` are short and quick, for searches; `ed25519` are real. */
+  /** The signature scheme: `tags` is short and fast, for searches, and `ed25519` produces real signatures. */
   readonly signatures: 'tags' | 'ed25519'
-  /** What the keys of all nodes are made from; `seed` by default. A run of another seed may keep the keys. */
+  /**
+   * The seed for the nodes' signing keys. Default: `seed`. Set it to reuse keys in a run with another seed.
+   */
   readonly keys: number
 }
 
-/** A protocol with everything filled in. */
+/** A protocol instantiated with a cluster, parameters and options, ready to run. See `makeModel`. */
 export interface Model {
   readonly protocol: Protocol
   readonly cluster: Cluster
@@ -210,30 +231,30 @@ export interface Model {
   readonly options: ModelOptions
   readonly signatures: Signatures
   readonly properties: readonly AnyProperty[]
-  /** What each client asks, one request after the other. A client is data. */
+  /** The requests that each client sends, in order. */
   readonly clients: { readonly [client: string]: readonly ClientRequest[] }
 }
 
-/** One request of a client. The next is sent in the very step in which the answer to this one arrives. */
+/** A client request. A client sends its next request in the step that delivers the previous reply. */
 export interface ClientRequest {
   readonly to: string
   readonly body: Body
 }
 
-/** A request at a time of a run, in milliseconds from its beginning. */
+/** A client request scheduled `atMs` milliseconds after the start of a run. */
 export interface TimedRequest extends ClientRequest {
   readonly atMs: number
   readonly client: string
 }
 
-/** What `makeModel` fills a protocol in with. Every field has a default. */
+/** The options for `makeModel`. Every field has a default. */
 export interface ModelInput {
   readonly names?: readonly string[]
   readonly params?: { readonly [name: string]: Json }
   readonly options?: Partial<ModelOptions>
-  /** Config of single nodes, over what the protocol assigned: `{ rm2: { votes: 'no' } }`. */
+  /** Per-node overrides of the config that the protocol assigns, such as `{ rm2: { votes: 'no' } }`. */
   readonly overrides?: { readonly [name: string]: { readonly [field: string]: Json } }
   readonly clients?: Model['clients']
-  /** Which properties are kept track of; all of the protocol's by default. */
+  /** The properties to track. Default: all of the protocol's properties. */
   readonly properties?: readonly AnyProperty[]
 }

@@ -1,6 +1,9 @@
-/** problemWithName: what is wrong with the name of a node or a client, or null. */
+/** Validates the names of nodes and clients. */
 
-/** Answers and properties keep records by name, and in JavaScript every record has a `constructor` already. */
+/**
+ * Returns an error message if a name is reserved, or null. Answers and properties use names as object keys,
+ * so a name must not collide with an inherited property such as `constructor`.
+ */
 export function problemWithName(name: string): string | null {
   return name in Object.prototype
     ? `nobody can be called ${name}, because every JavaScript object has something of this name: choose another one`

@@ -1,14 +1,17 @@
-/** Properties: named predicates over what nodes and clients let the outside see, which say why they fail. */
+/** Defines properties, which are named predicates over the observable behavior of nodes and clients. */
 import type { Value } from '../base/canonical.ts'
 import type { Body, OperationId } from '../node/node.ts'
 
-/** What the outside can see happen. A disturbance is anything that excuses a protocol from being live. */
+/**
+ * An event that a property can observe. A disturbance is a fault or timeout that may excuse a protocol from
+ * making progress.
+ */
 export type Observation<Output = Body> =
   | { readonly kind: 'output'; readonly node: string; readonly body: Output }
   | { readonly kind: 'invoke'; readonly op: OperationId; readonly to: string; readonly body: Body }
   | { readonly kind: 'return'; readonly op: OperationId; readonly body: Body }
   | { readonly kind: 'disturbance'; readonly what: Disturbance }
-  /** From here on nothing may be demanded of the node, and nothing it says need be true. */
+  /** The node has become Byzantine. From now on it has no obligations, and its outputs can't be trusted. */
   | { readonly kind: 'traitor'; readonly node: string }
 
 export type Disturbance =
@@ -22,34 +25,39 @@ export type Disturbance =
   | 'corruption'
   | 'lie'
 
-/** The nodes of the cluster, for properties about every participant. */
+/** The nodes of a cluster and their roles, for properties that quantify over all participants. */
 export interface Cluster {
   readonly names: readonly string[]
   readonly roleOf: { readonly [name: string]: string }
 }
 
-/** Something a node still owes: `what` names it (`rm1 decides t1`), `why` says what is wrong if it never comes. */
+/**
+ * An action that a node must eventually take. `what` names it, such as `rm1 decides t1`, and `why` is the
+ * error message if it never happens.
+ */
 export interface Obligation {
   readonly node: string
   readonly what: string
   readonly why: string
-  /** The state of a node that owes this and cannot deliver, as a picture says it: `in doubt`. */
+  /** The label that diagrams show on a node that is stuck with this obligation, such as `in doubt`. */
   readonly state: string
 }
 
 /**
- * When a property is judged.
- * - `always`: in every world.
- * - `atRest`: where nothing more can happen without a repair.
- * - `nonBlocking`: broken in a world where a node that is up owes something, and no world in which it has
- *   delivered can be reached without a restart or a heal.
- * - `afterRepair`: everything is repaired in one step and no more faults come; broken if some world can
- *   then be reached from which an obligation can never be met.
- * - `eventually`: broken if from some world a weakly fair run without more faults never meets it.
- * - `sometimes`: broken if no world shows it. It guards a check against passing because nothing happened.
+ * The condition that a property checks. Its `kind` determines when the property is violated:
+ * - `always`: an invariant, checked in every state.
+ * - `atRest`: checked only in quiescent states, where nothing more can happen without a repair.
+ * - `nonBlocking`: violated if a running node has an obligation that it can't meet unless a node restarts or
+ *   a partition heals.
+ * - `afterRepair`: violated if, after all faults are repaired in one step and no more occur, a state is
+ *   reachable from which an obligation can never be met.
+ * - `eventually`: violated if, from some state, a weakly fair run with no further faults never satisfies it.
+ * - `sometimes`: violated if no reachable state satisfies it. This guards against checks that pass vacuously.
  */
 export type Judge<F> = {
-  /** True after a fault that ends all demands. Random runs that hold say how many of them had one. */
+  /**
+   * Returns whether a fault has waived the property. The verdict reports how many random runs were excused.
+   */
   excused?(fold: F): boolean
 } & (
   | { readonly kind: 'always' | 'atRest'; broken(fold: F, cluster: Cluster): string | null }
@@ -59,17 +67,19 @@ export type Judge<F> = {
 )
 
 /**
- * What `property` is given. Instead of the list of outputs, which would multiply worlds, a property keeps a fold of them:
- * the least it must remember. `see` returns a new fold and never changes the old one.
+ * The argument to `property`. Storing every output would blow up the state space, so a property folds its
+ * observations into the smallest summary it needs, starting from `first`. `see` must return a new fold
+ * without modifying the old one.
  */
 export interface PropertyDefinition<F extends Value = Value, Output = Body> {
   readonly name: string
-  /** What it demands, in one sentence. */
+  /** A one-sentence description of the requirement. */
   readonly says?: string
   /**
-   * Searches and `check` judge it only where it is named, because they look ahead and this protocol's future has no end
-   * unless its parameters bound it. Random runs judge it too, unless this is `always`: then the protocol breaks it by
-   * design, and is only compared with another one that keeps it.
+   * Whether the property is checked only when requested by name. If true, `explore` and `check` skip it by
+   * default, which is useful if it needs a lookahead and the state space is unbounded. Random runs still
+   * check it. If `always`, random runs skip it too. Use that for a property that the protocol violates by
+   * design and that is listed only for comparison with another protocol.
    */
   readonly byName?: boolean | 'always'
   readonly first: F
@@ -82,19 +92,20 @@ export interface Property<F extends Value = Value, Output = Body> extends Proper
   readonly says: string
 }
 
-/** Any property, as drivers hold them. The fold is handed back only to the property that made it. */
+/** A property with its fold type erased. A fold is only ever passed back to the property that created it. */
 export type AnyProperty = Property<Value>
 
 /**
- * Defines a property: what must hold of all that nodes announce and clients see. `see` keeps what it has to remember, and
- * `judge` says why it is broken, or null. The second type argument, a union of bodies by `type`, is what nodes announce.
+ * Defines a property over the outputs of nodes and the operations of clients. `see` folds each observation
+ * into a summary, and `judge` checks that summary. The second type argument is the union of the outputs that
+ * nodes emit, discriminated by `type`.
  *
  * ```ts
  * import { property } from 'splitbrain'
  *
  * const increasing = property<{ last: number; back: string | null }, { type: 'count'; n: number }>({
  *   name: 'Increasing',
- *   says: 'announced numbers only grow',
+ *   says: 'the emitted numbers strictly increase',
  *   first: { last: 0, back: null },
  *   see({ last, back }, seen) {
  *     if (seen.kind !== 'output') return { last, back }

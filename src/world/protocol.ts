@@ -1,4 +1,4 @@
-/** Defines protocols, replaces their rules, and fills them in. */
+/** Functions for defining a protocol, deriving variants of it and instantiating it as a model. */
 import { canonicalJson, type Json } from '../base/canonical.ts'
 import { UnknownName } from '../base/unknownName.ts'
 import type { AnyNode, Body, StateView } from '../node/node.ts'
@@ -17,17 +17,22 @@ import type {
 import { problemWithName } from './names.ts'
 
 /**
- * Defines a protocol: its nodes by role, the names of a usual cluster, and what must hold. With one role nothing else is
- * needed; with several, `assign` says who has which.
+ * Defines a protocol from its roles, a default cluster and the properties that must hold. A protocol with
+ * several roles also needs `assign`, which maps each node to a role.
  *
  * ```ts
  * import { defineNode, defineProtocol, makeModel } from 'splitbrain'
  *
- * const node = defineNode<null, { type: 'ping' }>({
- *   start: () => null,
+ * const node = defineNode<object, { type: 'ping' }>({
+ *   start: () => ({}),
  *   on: { ping: (_state, request, ctx) => ctx.reply(request, { type: 'pong' }) },
  * })
- * const ping = defineProtocol({ name: 'ping', cluster: ['n1', 'n2'], roles: () => ({ node }), properties: [] })
+ * const ping = defineProtocol({
+ *   name: 'ping',
+ *   cluster: ['n1', 'n2'],
+ *   roles: () => ({ node }),
+ *   properties: [],
+ * })
  * console.log(makeModel(ping).assignment['n1']?.peers) // [ 'n2' ]
  * ```
  */
@@ -55,8 +60,8 @@ type View = NonNullable<ProtocolDefinition['view']>
 const derivedViews = new WeakSet<View>()
 
 /**
- * Returns the protocol's own `view`, or else one that delegates to the node of each role. A protocol that is spread from
- * another one inherits that protocol's views for the nodes that have none.
+ * Returns the protocol's own `view` if it has one, or else a view that delegates to each role's node. A
+ * protocol created by spreading another inherits that protocol's views for nodes that don't define one.
  */
 function viewOf({ view, roles, rules = {} }: ProtocolDefinition): View {
   if (view !== undefined && !derivedViews.has(view)) return view
@@ -74,7 +79,7 @@ export function rulesOf<Rules>(protocol: Protocol<Rules>): Rules {
   return protocol.rules as Rules
 }
 
-/** Gives every node the same role, and all others as its peers. */
+/** Assigns the same role to every node, with all other nodes as its peers. */
 export function assignAlike(
   role: string,
   names: readonly string[],
@@ -94,14 +99,17 @@ function onlyRole(protocol: string, roles: { readonly [role: string]: AnyNode })
   )
 }
 
-/** The same protocol with some rules replaced. */
+/** Returns a copy of a protocol with some rules replaced. Throws `RangeError` for an unknown rule. */
 export function variant(base: Protocol, name: string, rules: { readonly [rule: string]: Rule }): Protocol {
   for (const rule of Object.keys(rules))
     if (!Object.hasOwn(base.rules, rule)) throw unknown(`${base.name} has no rule`, rule, base.rules)
   return { ...base, name: `${base.name}/${name}`, rules: { ...base.rules, ...rules } }
 }
 
-/** Fills a protocol in, for a run or a search: names, parameters, and what clients ask. Throws `RangeError` for an unknown parameter, a repeated name or too small a cluster. */
+/**
+ * Instantiates a protocol with node names, parameters and client requests, ready to be explored or simulated.
+ * Throws `RangeError` for an unknown parameter, a duplicate node name or a cluster that is too small.
+ */
 export function makeModel(protocol: Protocol, input: ModelInput = {}): Model {
   const names = input.names ?? protocol.cluster
   if (new Set(names).size !== names.length)
@@ -161,12 +169,15 @@ export function makeModel(protocol: Protocol, input: ModelInput = {}): Model {
   }
 }
 
-/** What is judged where no property is named. Whoever gives a model properties of its own has named them. */
+/**
+ * Returns the properties to check when none are named. Omits those marked `byName`, unless the model was
+ * given its own list of properties.
+ */
 export function defaultProperties({ properties, protocol }: Model): Model['properties'] {
   return properties === protocol.properties ? properties.filter(({ byName }) => !byName) : properties
 }
 
-/** The default body of a request, with some fields replaced. Throws `RangeError` for an unknown type or field. */
+/** Builds a request body from its defaults and `fields`. Throws `RangeError` for an unknown type or field. */
 export function requestBody(
   protocol: Protocol,
   type: string,
@@ -179,7 +190,7 @@ export function requestBody(
   return canonicalJson({ ...kind.fields, ...fields, type }) as Body
 }
 
-/** `what "word"; it has a, b`. */
+/** Creates an error for an unknown name, with a message that lists the keys of `among`. */
 function unknown(what: string, word: string, among: object = {}): UnknownName {
   const known = Object.keys(among)
   return new UnknownName(`${what} "${word}"; it has ${known.join(', ') || 'none'}`, word, known)

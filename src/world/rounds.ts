@@ -1,31 +1,36 @@
-/** Rounds: in a synchronous protocol they end everywhere at once, when all that was sent has arrived. */
+/** Schedules synchronous rounds, which end on all nodes together once every message has arrived. */
 import type { Model } from './model.ts'
 import type { NodeSlot, World } from './world.ts'
 
-/** The number of the node whose round ends next. Once the first node has ended its round, nothing else happens until all have. */
+/**
+ * The index of the next node to end its round. `ending` is set once some node has ended the round, after
+ * which nothing else may happen until all of them have.
+ */
 interface Turn {
   readonly node: number
   readonly ending: boolean
 }
 
-/** By the round each node is in. Null if no round is going on; of several nodes the first ends its round first. */
+/**
+ * Returns the first node in the lowest round, given each node's round, or null if no round is in progress.
+ */
 export function turnOf(rounds: readonly (number | null)[]): Turn | null {
-  let [node, least, most] = [-1, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]
+  let [node, min, max] = [-1, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]
   for (let i = 0; i < rounds.length; i++) {
     const round = rounds[i] ?? null
     if (round === null) continue
-    if (round < least) [node, least] = [i, round]
-    most = Math.max(most, round)
+    if (round < min) [node, min] = [i, round]
+    max = Math.max(max, round)
   }
-  return node < 0 ? null : { node, ending: most > least }
+  return node < 0 ? null : { node, ending: max > min }
 }
 
-/** The round each node of the cluster is in. */
+/** Returns the current round of each node, in cluster order. */
 export function roundsIn(model: Model, { nodes }: Pick<World, 'nodes'>): readonly (number | null)[] {
   return model.cluster.names.map((name) => roundOf(model, nodes[name]!))
 }
 
-/** Null for a node that takes no steps or knows no rounds. */
+/** Returns a node's current round, or null if it is down, paused or has no round timer. */
 export function roundOf({ protocol }: Model, slot: NodeSlot): number | null {
   if (protocol.rounds === undefined || !slot.up || slot.paused) return null
   const timer = slot.timers.find((t) => t.timer === protocol.rounds)

@@ -1,10 +1,10 @@
-/** Situations: named places in a run where protocols are known to go wrong, and how to get there. */
+/** Drives a model into a situation, which is a named state where a protocol is known to be fragile. */
 import { apply } from './apply.ts'
 import { type Choice, parcelOf } from './choice.ts'
 import type { Model, Situation } from './model.ts'
 import type { World } from './world.ts'
 
-/** The choices into a situation, and the world they lead to; null if this model cannot get there. */
+/** Returns the trace that leads to a situation and the resulting state, or null if it is unreachable. */
 export function enter(
   model: Model,
   first: World,
@@ -16,7 +16,7 @@ export function enter(
   return trace.every((choice) => walk.take(choice)) ? { trace, world: walk.world } : null
 }
 
-/** Carries out one choice after the other by hand, for functions that lead into a situation. */
+/** Builds a trace by applying choices one at a time, for example in a situation's `play` function. */
 export class Walk {
   readonly trace: Choice[] = []
 
@@ -25,7 +25,7 @@ export class Walk {
     public world: World,
   ) {}
 
-  /** Carries a choice out. Returns false and changes nothing if it is not possible. */
+  /** Applies a choice. Returns false and leaves the state unchanged if the choice isn't enabled. */
   take(choice: Choice): boolean {
     const applied = apply(this.model, this.world, choice)
     if (applied.kind === 'refused') return false
@@ -34,7 +34,7 @@ export class Walk {
     return true
   }
 
-  /** Delivers the oldest message of a type to a node. Returns false if there is none, or if the node refuses it. */
+  /** Delivers the oldest message of a type to a node. Returns false if no such message can be delivered. */
   deliver(type: string, to: string): boolean {
     const envelope = this.world.wire.find((e) => e.body.type === type && e.to === to)
     return envelope !== undefined && this.take({ kind: 'deliver', parcel: parcelOf(envelope) })

@@ -1,4 +1,4 @@
-/** Strategies of traitors: what one that follows a plan sends in the place of a message, or unasked. */
+/** Defines the attack strategies that a Byzantine node can follow. */
 import { canonicalText } from '../base/canonical.ts'
 import type { Body } from '../node/node.ts'
 import type { Parcel } from './choice.ts'
@@ -7,14 +7,18 @@ import type { Model } from './model.ts'
 import type { World } from './world.ts'
 
 /**
- * `equivocate`: some are told the truth and others something else. `withhold`: nothing is sent. `replay`: what was
- * received is said again. `forge`: what nobody asked for is said, as far as the traitors can make it. Traitors
- * always collude: they know together, and sign for each other.
+ * The available strategies:
+ * - `equivocate`: send the correct message to some nodes and a different one to others.
+ * - `withhold`: send nothing.
+ * - `replay`: resend messages received earlier.
+ * - `forge`: send fabricated messages.
+ *
+ * Byzantine nodes always collude: they share their knowledge and can sign for each other.
  */
 export const STRATEGIES = ['equivocate', 'withhold', 'replay', 'forge'] as const
 export type Strategy = (typeof STRATEGIES)[number]
 
-/** What a strategy may put in the place of a message of a traitor; null for nothing. */
+/** Returns the bodies that a strategy may substitute for a message. Null means that it is withheld. */
 export function insteadBy(
   strategy: Strategy,
   model: Model,

@@ -1,4 +1,4 @@
-/** take: carries one choice out on a draft of the next world. */
+/** Applies a single choice to a draft of the next state. */
 import { byText } from '../base/canonical.ts'
 import type { Choice, Parcel } from './choice.ts'
 import { isAwaited } from './clients.ts'
@@ -9,8 +9,8 @@ import { sameTimer } from './timers.ts'
 import { type Envelope, linkText, localUs, type NodeSlot, trueSpanUs } from './world.ts'
 
 /**
- * Carries a choice out, or says why it is not possible. A refused choice may have let time pass and drawn random
- * numbers. It changes nothing else.
+ * Applies a choice, or returns the reason why it isn't enabled. A refused choice may still have advanced time
+ * and consumed random numbers, but changes nothing else.
  */
 export function take(draft: Draft, choice: Choice): string | { envelope: Envelope | null } {
   const { world } = draft
@@ -42,7 +42,7 @@ export function take(draft: Draft, choice: Choice): string | { envelope: Envelop
     }
     case 'drop': {
       const envelope = draft.find(choice.parcel)
-      if (envelope === null) return notOnTheWire(choice.parcel)
+      if (envelope === null) return notInFlight(choice.parcel)
       draft.remove(envelope)
       draft.spend('drops', 'loss')
       return { envelope }
@@ -51,7 +51,7 @@ export function take(draft: Draft, choice: Choice): string | { envelope: Envelop
       if (draft.model.options.wire === 'fifo')
         return 'a fifo wire delivers each message once, and makes no copies'
       const envelope = draft.find(choice.parcel)
-      if (envelope === null) return notOnTheWire(choice.parcel)
+      if (envelope === null) return notInFlight(choice.parcel)
       draft.send([envelope])
       draft.spend('duplicates', 'duplicate')
       return { envelope }
@@ -71,13 +71,13 @@ export function take(draft: Draft, choice: Choice): string | { envelope: Envelop
       return { envelope: null }
     case 'delay': {
       const envelope = draft.find(choice.parcel)
-      if (envelope === null) return notOnTheWire(choice.parcel)
+      if (envelope === null) return notInFlight(choice.parcel)
       draft.replace(envelope, { ...envelope, dueUs: Math.max(envelope.dueUs, world.timeUs) + choice.byUs })
       return { envelope }
     }
     case 'corrupt': {
       const envelope = draft.find(choice.parcel)
-      if (envelope === null) return notOnTheWire(choice.parcel)
+      if (envelope === null) return notInFlight(choice.parcel)
       draft.replace(envelope, { ...envelope, body: choice.into })
       draft.spend('corruptions', 'corruption')
       return { envelope }
@@ -104,9 +104,9 @@ export function take(draft: Draft, choice: Choice): string | { envelope: Envelop
       const slot = world.nodes[choice.node]
       if (slot === undefined) return `${choice.node} is no node`
       draft.setSlot(choice.node, setClock(slot, choice, world.timeUs))
-      // Random runs set every clock at the beginning, also to the rate that it has.
-      const isAsBefore = choice.stepUs === 0 && sameRate(choice.rate ?? slot.clock.rate, slot.clock.rate)
-      draft.spend('clockSteps', isAsBefore ? null : 'clock')
+      // Random runs set every clock at the start, even to its current rate, which isn't a disturbance.
+      const isUnchanged = choice.stepUs === 0 && sameRate(choice.rate ?? slot.clock.rate, slot.clock.rate)
+      draft.spend('clockSteps', isUnchanged ? null : 'clock')
       return { envelope: null }
     }
     case 'repair':
@@ -127,7 +127,7 @@ export function take(draft: Draft, choice: Choice): string | { envelope: Envelop
 function deliver(draft: Draft, choice: Choice & { kind: 'deliver' }): string | { envelope: Envelope } {
   const { parcel } = choice
   const found = draft.find(parcel)
-  if (found === null) return notOnTheWire(parcel)
+  if (found === null) return notInFlight(parcel)
   const { wire } = draft.model.options
   const envelope = wire === 'fifo' ? draft.firstOn(parcel.from, parcel.to)! : found
   if (!sameParcel(envelope, parcel))
@@ -168,16 +168,16 @@ function lie(draft: Draft, choice: Choice & { kind: 'lie' }): string | { envelop
   }
   if (instead.from !== node || instead.to !== to) return `${node} can only change what ${node} sends to ${to}`
   const envelope = draft.find(instead)
-  if (envelope === null) return notOnTheWire(instead)
-  const said = body === null ? null : { ...envelope, body }
-  const there = said !== null && draft.model.options.wire === 'set' && draft.find(said) !== null
-  if (said === null || there) draft.remove(envelope)
-  else draft.replace(envelope, said)
+  if (envelope === null) return notInFlight(instead)
+  const altered = body === null ? null : { ...envelope, body }
+  const isDuplicate = altered !== null && draft.model.options.wire === 'set' && draft.find(altered) !== null
+  if (altered === null || isDuplicate) draft.remove(envelope)
+  else draft.replace(envelope, altered)
   draft.spend('lies', 'lie')
-  return { envelope: said ?? envelope }
+  return { envelope: altered ?? envelope }
 }
 
-/** Clocks that run at another rate for this span return to their own rate afterwards. */
+/** Advances time. Clocks listed in `rates` revert to their previous rate afterward. */
 function wait(draft: Draft, { untilUs, rates }: Choice & { kind: 'wait' }): void {
   const { world } = draft
   if (rates === undefined) {
@@ -185,13 +185,13 @@ function wait(draft: Draft, { untilUs, rates }: Choice & { kind: 'wait' }): void
     draft.spend('ticks', null)
     return
   }
-  const own = new Map(Object.keys(rates).map((name) => [name, world.nodes[name]?.clock.rate] as const))
-  const turn = (name: string, rate: readonly [number, number]) =>
+  const baseRates = new Map(Object.keys(rates).map((name) => [name, world.nodes[name]?.clock.rate] as const))
+  const setRate = (name: string, rate: readonly [number, number]) =>
     draft.setSlot(name, setClock(world.nodes[name]!, { stepUs: 0, rate }, world.timeUs))
-  for (const [name, rate] of Object.entries(rates)) if (own.get(name) !== undefined) turn(name, rate)
+  for (const [name, rate] of Object.entries(rates)) if (baseRates.get(name) !== undefined) setRate(name, rate)
   draft.advance(untilUs)
-  for (const [name, rate] of own) if (rate !== undefined) turn(name, rate)
-  const isOff = (name: string) => !sameRate(rates[name]!, own.get(name) ?? rates[name]!)
+  for (const [name, rate] of baseRates) if (rate !== undefined) setRate(name, rate)
+  const isOff = (name: string) => !sameRate(rates[name]!, baseRates.get(name) ?? rates[name]!)
   draft.spend('ticks', Object.keys(rates).some(isOff) ? 'clock' : null)
 }
 
@@ -199,13 +199,13 @@ function sameRate([a, b]: readonly [number, number], [c, d]: readonly [number, n
   return a * d === b * c
 }
 
-function notOnTheWire(parcel: Parcel): string {
+function notInFlight(parcel: Parcel): string {
   return `no ${parcel.body.type} from ${parcel.from} to ${parcel.to} is in flight`
 }
 
 /**
- * A clock that jumps, or runs at another rate from now on. A timer that is armed keeps its span of the
- * node's own time: with a faster clock it fires earlier. A jump moves no timer: they count spans.
+ * Returns the slot after its clock jumps or changes rate. Timers measure elapsed local time, so a faster
+ * clock makes an armed timer fire earlier, whereas a jump doesn't affect it.
  */
 function setClock(
   slot: NodeSlot,
@@ -217,8 +217,8 @@ function setClock(
     sinceUs: timeUs,
     localUs: localUs(slot.clock, timeUs) + stepUs,
   }
-  const timers = slot.timers.map((late) => {
-    const timer = { ...late, fromUs: late.fromUs + stepUs }
+  const timers = slot.timers.map((armed) => {
+    const timer = { ...armed, fromUs: armed.fromUs + stepUs }
     if (timer.dueUs <= timeUs) return timer
     const [up, down] = slot.clock.rate
     const leftUs = ((timer.dueUs - timeUs) * up) / down

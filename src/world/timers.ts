@@ -1,12 +1,12 @@
-/** Timers: the armed timers of a node, sorted by name, then argument. */
+/** Maintains a node's armed timers, sorted by name and then by argument. */
 import { byText, canonicalText, type Json, sameCanonical } from '../base/canonical.ts'
 import type { Effect, Event } from '../node/node.ts'
 import type { Timer } from './world.ts'
 
-/** Gives a timer its deadlines and its order. */
+/** Computes the deadlines and tie-breaking order of a newly armed timer. */
 export type Arm = (delayMs: readonly [number, number]) => Pick<Timer, 'dueUs' | 'fromUs' | 'order'>
 
-/** The timers after the effects of a handler. */
+/** Returns the timers after applying a handler's `arm` and `disarm` effects. */
 export function changeTimers(
   timers: readonly Timer[],
   effects: readonly Effect[],
@@ -33,12 +33,12 @@ export function changeTimers(
   return after ?? timers
 }
 
-/** The timers without the one whose end is this event. */
+/** Removes the timer that fired, if the event is a timer event. */
 export function withoutFired(timers: readonly Timer[], event: Event): readonly Timer[] {
   return event.kind === 'timer' ? timers.filter((t) => !sameTimer(t, event.timer, event.arg)) : timers
 }
 
-/** The timer that is due first. */
+/** Returns the timer with the earliest deadline. */
 export function firstToFire(timers: readonly Timer[]): Timer | undefined {
   let first = timers[0]
   for (const timer of timers)
@@ -56,9 +56,9 @@ function byTimer(a: Timer, b: Timer): number {
 }
 
 /**
- * The least that a timer waits, in whole microseconds of its node's clock. Never 0 for more than nothing: a node that arms a
- * timer for the time left until a deadline would see it fire again and again at the same moment.
+ * Converts a timer's minimum delay to whole microseconds. A positive delay never rounds to 0, because a node
+ * that arms a timer for the time remaining until a deadline would otherwise loop forever at one instant.
  */
-export function leastWaitUs(delayMs: number): number {
+export function minDelayUs(delayMs: number): number {
   return Math.round(delayMs * 1000) || (delayMs > 0 ? 1 : 0)
 }

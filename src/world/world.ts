@@ -1,10 +1,10 @@
-/** World: everything that exists at one moment, as plain data. A world never changes. Each choice makes a new one. */
+/** Defines the global state of a system as immutable plain data. */
 import { byText, canonicalText, type Json, type Value } from '../base/canonical.ts'
 import type { Operation } from '../base/operation.ts'
 import type { Body, OperationId } from '../node/node.ts'
 import type { Disk } from './disk.ts'
 
-/** A message in flight. `id`, `sentUs` and `dueUs` matter only where time counts. */
+/** A message in flight. Untimed searches ignore `id`, `sentUs` and `dueUs`. */
 export interface Envelope {
   readonly from: string
   readonly to: string
@@ -19,13 +19,13 @@ export interface Timer {
   readonly timer: string
   readonly arg: Json
   readonly dueUs: number
-  /** What the node's own clock shows when it may fire at the earliest: where time passes by ticks, it is what counts. */
+  /** The earliest local time at which the timer may fire. Timed searches use this instead of `dueUs`. */
   readonly fromUs: number
-  /** Breaks ties between equal deadlines. */
+  /** A sequence number that breaks ties between equal deadlines. */
   readonly order: number
 }
 
-/** A node's own clock: it showed `localUs` at `sinceUs` and runs at `rate[0] / rate[1]` of true time. */
+/** A node's local clock. It read `localUs` at real time `sinceUs` and runs at `rate[0] / rate[1]` speed. */
 export interface Clock {
   readonly rate: readonly [number, number]
   readonly sinceUs: number
@@ -34,37 +34,37 @@ export interface Clock {
 
 export const TRUE_CLOCK: Clock = { rate: [1, 1], sinceUs: 0, localUs: 0 }
 
-/** What a clock shows at a true time, in whole microseconds. */
+/** Returns a clock's reading at the real time `timeUs`, in whole microseconds. */
 export function localUs(clock: Clock, timeUs: number): number {
   if (clock === TRUE_CLOCK) return timeUs
   const [up, down] = clock.rate
   return clock.localUs + Math.floor(((timeUs - clock.sinceUs) * up) / down)
 }
 
-/** How long a stretch of a clock's own time takes in true time, in whole microseconds. */
+/** Converts a duration on a local clock to real time, in whole microseconds. */
 export function trueSpanUs(clock: Clock, spanUs: number): number {
   const [up, down] = clock.rate
   return Math.ceil((spanUs * down) / up)
 }
 
-/** One node: what it holds in memory, its armed timers in canonical order, and its disk. */
+/** The complete state of one node: its memory, clock, armed timers (in canonical order) and disk. */
 export interface NodeSlot {
   readonly up: boolean
-  /** A paused process takes no step. Its clock and the other nodes go on. */
+  /** Whether the process is paused. A paused process takes no steps, but its clock keeps running. */
   readonly paused: boolean
   readonly clock: Clock
-  /** Null while the node is down. */
+  /** The in-memory state, or null while the node is down. */
   readonly state: Value
   readonly timers: readonly Timer[]
   readonly disk: Disk
 }
 
-/** A node that is down keeps its disk and its clock. */
+/** Returns the slot of a crashed node, which retains only its disk and clock. */
 export function downNode(disk: Disk, clock = TRUE_CLOCK): NodeSlot {
   return { up: false, paused: false, clock, state: null, timers: [], disk }
 }
 
-/** How often each thing that has a budget has happened. */
+/** The amount of each budget that has been used. */
 export interface Spent {
   readonly crashes: number
   readonly drops: number
@@ -79,27 +79,27 @@ export interface Spent {
   readonly corruptions: number
 }
 
-/** All there is at one moment, as plain data: nodes, their disks and clocks, and the messages on their way. */
+/** The global state: all nodes with their disks and clocks, the clients, and the messages in flight. */
 export interface World {
   /** Virtual time in microseconds. */
   readonly timeUs: number
-  /** The next sequence number, for envelopes and timers. */
+  /** The next sequence number for envelopes and timers. */
   readonly next: number
   readonly nodes: { readonly [name: string]: NodeSlot }
-  /** What each client has asked so far, oldest first. */
+  /** Each client's operations so far, oldest first. */
   readonly clients: { readonly [name: string]: readonly Operation[] }
-  /** In the order of sending. */
+  /** The messages in flight, in send order. */
   readonly wire: readonly Envelope[]
-  /** Cut links as `from>to`, sorted. */
+  /** The links that a network partition has cut, as sorted `from>to` strings. */
   readonly cut: readonly string[]
-  /** Nodes that may lie, sorted. They act as one: each can sign for all of them. */
+  /** The Byzantine nodes, sorted by name. They collude and can sign for each other. */
   readonly traitors: readonly string[]
-  /** What traitors have received, each body once, in canonical order: they may repeat it. */
+  /** The distinct messages that Byzantine nodes have received and can replay, in canonical order. */
   readonly heard: readonly Body[]
-  /** One fold a property of the model, in its order. */
+  /** The current fold of each property, in the order of `Model.properties`. */
   readonly folds: readonly Value[]
   readonly spent: Spent
-  /** How many numbers each named random stream has given. */
+  /** The number of values drawn from each named random stream. */
   readonly draws: { readonly [stream: string]: number }
 }
 
@@ -117,19 +117,22 @@ export const NOTHING_SPENT: Spent = {
   corruptions: 0,
 }
 
-/** The text of an envelope without its number and times: equal copies have equal texts. Sorts by receiver first. */
+/**
+ * Serializes a message without its ID and timestamps, so that duplicates have the same text. The receiver
+ * comes first, so the texts sort by receiver.
+ */
 export function envelopeText(envelope: Pick<Envelope, 'from' | 'to' | 'body' | 'op'>): string {
   const op = envelope.op === null ? '' : ` #${envelope.op.client}.${envelope.op.n}`
   return `${envelope.to}<${envelope.from} ${canonicalText(envelope.body)}${op}`
 }
 
-/** The text of a node's slot without times. */
+/** Serializes a node's slot without its timer deadlines. */
 export function slotText(slot: NodeSlot): string {
   const clock = slot.clock === TRUE_CLOCK ? '' : canonicalText(slot.clock)
   return textOfSlot(slot, clock, () => '')
 }
 
-/** The text of a node's slot at a time: what its clock shows, and how much longer each timer takes by that clock. */
+/** Serializes a node's slot, including its local time at `timeUs` and the time remaining on each timer. */
 export function timedSlotText(slot: NodeSlot, timeUs: number): string {
   const nowUs = localUs(slot.clock, timeUs)
   return textOfSlot(slot, ` at ${nowUs}`, ({ fromUs }) =>
@@ -142,7 +145,7 @@ function textOfSlot(slot: NodeSlot, clock: string, when: (timer: Timer) => strin
   return `${slot.up ? 'up' : 'down'}${slot.paused ? ' paused' : ''}${clock} ${canonicalText(slot.state)} [${timers}] ${canonicalText(slot.disk)}`
 }
 
-/** On a fifo wire: how many messages of the same sender to the same receiver come before each. */
+/** Returns each message's position in the FIFO queue of its link. */
 export function placesOf(wire: readonly Pick<Envelope, 'from' | 'to'>[]): number[] {
   const sent = new Map<string, number>()
   return wire.map(({ from, to }) => {
@@ -153,14 +156,14 @@ export function placesOf(wire: readonly Pick<Envelope, 'from' | 'to'>[]): number
   })
 }
 
-/** The text of a message that has others before it. Sorts just behind that of one that has none. */
+/** Serializes a message with its queue position. The text sorts directly after the one for position 0. */
 export function placedText(parcel: Pick<Envelope, 'from' | 'to' | 'body' | 'op'>, place: number): string {
   return place === 0 ? envelopeText(parcel) : `${envelopeText(parcel)}\0${String.fromCharCode(place)}`
 }
 
 /**
- * One text per world, for searches; `ordered` where the order of sending counts, `timed` where time does: what
- * clocks show, that is, and not when a message was sent.
+ * Serializes a state so that a search can recognize duplicates. `ordered` includes the send order on each
+ * link. `timed` includes clock readings, but not the times at which messages were sent.
  */
 export function worldText(world: World, ordered = false, timed = false): string {
   const places = ordered ? placesOf(world.wire) : []

@@ -1,4 +1,4 @@
-/** Canonical values: one order, one text, and a clear no to what is not data. */
+/** Tests the canonical ordering, serialization and validation of values. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
@@ -23,7 +23,7 @@ const value = fc.letrec((tie) => ({
   ),
 })).value
 
-/** The same value with keys, entries and members put in the other way round. */
+/** Returns an equal value with its keys, entries and members inserted in reverse order. */
 function reversed(v: unknown): unknown {
   if (v instanceof Map) return new Map([...v].reverse().map(([k, x]) => [k, reversed(x)]))
   if (v instanceof Set) return new Set([...v].reverse())
@@ -38,14 +38,14 @@ function reversed(v: unknown): unknown {
 }
 
 describe('canonical', () => {
-  test('the order things were put in does not matter', () => {
+  test('insertion order does not matter', () => {
     fc.assert(fc.property(value, (v) => void expect(canonicalText(reversed(v))).toBe(canonicalText(v))))
     fc.assert(
       fc.property(value, (v) => void expect(iterated(canonical(reversed(v)))).toBe(iterated(canonical(v)))),
     )
   })
 
-  test('copying changes nothing that can be seen', () => {
+  test('a copy has the same text as the original', () => {
     fc.assert(fc.property(value, (v) => void expect(canonicalText(canonical(v))).toBe(canonicalText(v))))
   })
 
@@ -62,12 +62,12 @@ describe('canonical', () => {
     )
   })
 
-  test('keys that look like numbers come first, as JavaScript has it', () => {
+  test('integer-like keys come first, as in any JavaScript object', () => {
     expect(Object.keys(canonical({ b: 1, '10': 2, a: 3, '9': 4 }) as object)).toEqual(['9', '10', 'a', 'b'])
   })
 })
 
-/** The value as a handler would iterate over it. */
+/** Serializes a value in the order that a handler would iterate over it. */
 function iterated(v: unknown): string {
   if (v instanceof Map) return `M(${[...v].map(([k, x]) => `${iterated(k)}:${iterated(x)}`).join()})`
   if (v instanceof Set) return `S(${[...v].map(iterated).join()})`
@@ -79,7 +79,7 @@ function iterated(v: unknown): string {
   return JSON.stringify(v)
 }
 
-test('a message is what sorting its keys gives, whatever records of its type had before, and frozen all through', () => {
+test('a message has sorted keys and is deeply frozen, regardless of cached key orders', () => {
   const sorted = (v: unknown): unknown => {
     if (Array.isArray(v)) return v.map(sorted)
     if (typeof v !== 'object' || v === null) return Object.is(v, -0) ? 0 : v
@@ -104,7 +104,7 @@ test('a message is what sorting its keys gives, whatever records of its type had
   )
 })
 
-test('quick equality is equality of texts', () => {
+test('sameCanonical agrees with comparing canonical texts', () => {
   fc.assert(
     fc.property(value, value, (a, b) => {
       const [x, y] = [canonical(a), canonical(b)]
@@ -114,7 +114,7 @@ test('quick equality is equality of texts', () => {
   )
 })
 
-describe('what is not data is named with its path', () => {
+describe('an invalid value is reported with its path', () => {
   const cycle: Record<string, unknown> = {}
   cycle['self'] = { back: cycle }
   test.each([
@@ -134,7 +134,7 @@ describe('what is not data is named with its path', () => {
     expect(() => canonical(bad, 'state')).toThrow(message)
   })
 
-  test('a Map cannot travel in a message', () => {
+  test('a message cannot contain a Map', () => {
     expect(() => canonicalJson({ type: 'x', votes: new Map() })).toThrow(
       'message.votes is a Map: messages and disks hold JSON',
     )

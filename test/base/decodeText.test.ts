@@ -1,11 +1,11 @@
-/** What people save and type: every encoding of an editor, and signs that only look like those of a program. */
+/** Tests the detection of text encodings and of Unicode lookalike characters. */
 import { expect, test } from 'vitest'
 import { decodeText } from '../../src/base/decodeText.ts'
 import { lookalikeIn, lookalikeText } from '../../src/base/lookalike.ts'
 
 const TEXT = 'crash n1 # 停止\n'
 
-/** The text as an editor saves it in this encoding. */
+/** Encodes text as an editor would, with or without a byte order mark. */
 function saved(text: string, encoding: 'utf8' | 'utf16le' | 'utf16be', mark: boolean): Buffer {
   const whole = mark ? `\ufeff${text}` : text
   const bytes = Buffer.from(whole, encoding === 'utf8' ? 'utf8' : 'utf16le')
@@ -19,38 +19,38 @@ test.each([
   ['utf16le', true],
   ['utf16be', false],
   ['utf16be', true],
-] as const)('%s, with a byte order mark: %s', (encoding, mark) => {
+] as const)('decodes %s (byte order mark: %s)', (encoding, mark) => {
   for (const text of [TEXT, 'x', '', '\n', '{"a":1}'])
     expect(decodeText(saved(text, encoding, mark))).toBe(text)
 })
 
-test('what Excel saves as CSV in Western Europe has its umlauts', () => {
+test('decodes Windows-1252, as saved by Excel', () => {
   const table = 'name;grade\r\nJürgen Müller;7,5\r\nZoé – “late”;\r\n'
   const bytes = Buffer.from(table.replace('–', '\x96').replace('“', '\x93').replace('”', '\x94'), 'latin1')
   expect(decodeText(bytes)).toBe(table)
 })
 
-test('damaged UTF-8, and what is no text, keep their odd bytes visible', () => {
+test('replaces invalid bytes in damaged UTF-8 and binary data with U+FFFD', () => {
   const cut = Buffer.from('ann: 停止, bob: 停止', 'utf8').subarray(0, -1)
   expect(decodeText(cut)).toBe('ann: 停止, bob: 停\ufffd')
   expect(decodeText(Buffer.from('was \ufffd before', 'utf8'))).toBe('was \ufffd before')
   expect(decodeText(Buffer.from('\xfd7zXZ\0', 'latin1'))).toBe('\ufffd7zXZ\0')
 })
 
-test('line ends of old Macs are line ends, those of Windows stay', () => {
+test('converts CR line endings to LF and leaves CRLF unchanged', () => {
   expect(decodeText(saved('crash n1\rrun\r\r', 'utf8', false))).toBe('crash n1\nrun\n\n')
   expect(decodeText(saved('crash n1\rrun', 'utf16le', true))).toBe('crash n1\nrun')
   expect(decodeText(saved('crash n1\r\nrun\r\n', 'utf8', false))).toBe('crash n1\r\nrun\r\n')
 })
 
-test('a sign that looks like another is named with its code', () => {
-  const told = (text: string) => {
+test('reports a lookalike character with its code point', () => {
+  const report = (text: string) => {
     const found = lookalikeIn(text)
     return found === null ? null : [found.at, lookalikeText(found)]
   }
-  expect(told('tx＝t1')).toEqual([2, '＝ (U+FF1D) only looks like ='])
-  expect(told('let a = 1；')).toEqual([9, '； (U+FF1B) only looks like ;'])
-  expect(told('—plain')).toEqual([0, '— (U+2014) only looks like -'])
-  expect(told('let \u200ba = 1')).toEqual([4, 'an invisible sign (U+200B) stands here'])
-  expect(told('名前 = "x"')).toBeNull()
+  expect(report('tx＝t1')).toEqual([2, '＝ (U+FF1D) only looks like ='])
+  expect(report('let a = 1；')).toEqual([9, '； (U+FF1B) only looks like ;'])
+  expect(report('—plain')).toEqual([0, '— (U+2014) only looks like -'])
+  expect(report('let \u200ba = 1')).toEqual([4, 'an invisible sign (U+200B) stands here'])
+  expect(report('名前 = "x"')).toBeNull()
 })

@@ -1,4 +1,4 @@
-/** GrowingRecord: against plain records, which are copied for every change. */
+/** Tests `GrowingRecord` against a plain map that is copied on every update. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { canonicalText, sameCanonical } from '../../src/base/canonical.ts'
@@ -18,19 +18,19 @@ const aKey = fc.oneof(
 )
 const changes = fc.array(fc.tuple(aKey, fc.nat(3)), { size: 'max', maxLength: 400 })
 
-test('every version has what a copied record has, and the same canonical text', () => {
+test('every version has the same entries and canonical text as a plain record', () => {
   fc.assert(
     fc.property(changes, fc.nat(), (all, seed) => {
       const at = all.length === 0 ? 0 : seed % all.length
       let plain = new Map<string, number>()
       let growing = growingRecord<number>()
-      let kept: readonly [ReadonlyMap<string, number>, GrowingRecord<number>] = [plain, growing]
+      let snapshot: readonly [ReadonlyMap<string, number>, GrowingRecord<number>] = [plain, growing]
       for (const [i, [key, value]] of all.entries()) {
         plain = new Map(plain).set(key, value)
         growing = withValue(growing, key, value)
-        if (i === at) kept = [plain, growing]
+        if (i === at) snapshot = [plain, growing]
       }
-      for (const [expected, record] of [kept, [plain, growing] as const]) {
+      for (const [expected, record] of [snapshot, [plain, growing] as const]) {
         expect(Object.fromEntries(entriesOf(record))).toEqual(Object.fromEntries(expected))
         expect(canonicalText({ record })).toBe(canonicalText({ record: Object.fromEntries(expected) }))
         for (const [key] of all) expect(lookUp(record, key)).toBe(expected.get(key))
@@ -44,7 +44,7 @@ test('every version has what a copied record has, and the same canonical text', 
   )
 })
 
-test('the order of the changes makes no difference, also for another thread', () => {
+test('equality ignores insertion order and survives structured cloning', () => {
   const keys = Array.from({ length: 500 }, (_, i) => `t${i}`)
   const [one, other] = [keys, keys.toReversed()].map((order) =>
     order.reduce((record, key) => withValue(record, key, key.length), growingRecord<number>()),

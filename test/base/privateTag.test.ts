@@ -1,4 +1,4 @@
-/** Private tags: on the object that was tagged, on no other, and invisible to everybody but their maker. */
+/** Tests that a private tag applies to one object and is visible only to its creator. */
 import { expect, test } from 'vitest'
 import { makePrivateTag } from '../../src/base/privateTag.ts'
 
@@ -9,7 +9,7 @@ const makers: readonly (() => object)[] = [
   () => new Set(),
 ]
 
-test.each(makers.map((make) => [make]))('a tag is on the object it was set on, and on no other', (make) => {
+test.each(makers.map((make) => [make]))('a tag applies only to the object it was set on', (make) => {
   const [tag, other] = [makePrivateTag(), makePrivateTag()]
   const [object, like] = [make(), make()]
   tag.set(object)
@@ -18,7 +18,7 @@ test.each(makers.map((make) => [make]))('a tag is on the object it was set on, a
   expect([tag.has(object), other.has(object)]).toEqual([true, false])
 })
 
-test('nobody else sees a tag, and copies do not have it', () => {
+test('a tag is invisible to reflection and is not copied', () => {
   const tag = makePrivateTag()
   const object = { a: 1 }
   tag.set(object)

@@ -1,8 +1,8 @@
-/** What handlers get to edit of a state, and what is kept of it: against copies made anew each time. */
+/** Tests drafts and structural sharing against plain deep copies. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { canonical, canonicalJson, canonicalText, type Value } from '../../src/base/canonical.ts'
-import { commitDraft, draftOf, isKeptAs, ownDraftOf } from '../../src/base/structuralSharing.ts'
+import { commitDraft, deepCopy, draftEquals, draftOf } from '../../src/base/structuralSharing.ts'
 import { anyJson, anyValue, edit, partsOf, seen } from './values.ts'
 
 const edits = fc.array(
@@ -28,39 +28,39 @@ function edited(draft: unknown, changes: readonly (readonly [number, number, unk
   return draft
 }
 
-describe('what is kept of an edited draft', () => {
-  test('is its canonical copy, in canonical order, and what was kept before is as it was', () => {
+describe('committing a modified draft', () => {
+  test('yields its canonical copy and leaves the previous state unchanged', () => {
     fc.assert(
       fc.property(anyValue, edits, edits, (value, once, again) => {
-        let kept = commitDraft(value, null)
-        expect(seen(kept)).toBe(seen(canonical(value)))
+        let state = commitDraft(value, null)
+        expect(seen(state)).toBe(seen(canonical(value)))
         for (const changes of [once, again]) {
-          const before = seen(kept)
-          const draft = edited(draftOf(kept), changes)
-          const after = commitDraft(draft, kept)
+          const before = seen(state)
+          const draft = edited(draftOf(state), changes)
+          const after = commitDraft(draft, state)
           expect(seen(after)).toBe(seen(canonical(draft)))
-          expect(seen(kept)).toBe(before)
-          kept = after
+          expect(seen(state)).toBe(before)
+          state = after
         }
       }),
       { numRuns: 2000 },
     )
   })
 
-  test('isKeptAs: it is the same value, whatever order it is in', () => {
+  test('draftEquals compares values regardless of order', () => {
     let same = 0
     fc.assert(
       fc.property(anyValue, anyValue, edits, fc.boolean(), (value, other, changes, own) => {
-        const kept = commitDraft(value, null)
-        const draft = edited(own ? ownDraftOf(kept) : draftOf(kept), changes)
+        const state = commitDraft(value, null)
+        const draft = edited(own ? deepCopy(state) : draftOf(state), changes)
         for (const [one, is] of [
-          [draft, kept],
-          [other, kept],
-          [draft, commitDraft(draft, kept)],
+          [draft, state],
+          [other, state],
+          [draft, commitDraft(draft, state)],
           [draft, canonical(draft)],
         ] as const) {
           const equal = canonicalText(canonical(one)) === canonicalText(is)
-          expect(isKeptAs(one, is)).toBe(equal)
+          expect(draftEquals(one, is)).toBe(equal)
           if (equal) same++
         }
       }),
@@ -69,18 +69,18 @@ describe('what is kept of an edited draft', () => {
     expect(same).toBeGreaterThan(4000)
   })
 
-  test('isKeptAs: what is no value is kept as nothing', () => {
+  test('draftEquals returns false for an invalid value', () => {
     fc.assert(
       fc.property(anyValue, fc.nat(), bad, (value, at, what) => {
-        const kept = commitDraft({ value: canonical(value) }, null)
-        const draft = ownDraftOf(kept)
+        const state = commitDraft({ value: canonical(value) }, null)
+        const draft = deepCopy(state)
         const parts = partsOf(draft)
         const part = parts[at % parts.length]!
         if (part instanceof Map) part.set('bad', what)
         else if (part instanceof Set) part.add(what)
         else if (Array.isArray(part)) part.push(what)
         else (part as Record<string, unknown>)['bad'] = what
-        expect(isKeptAs(draft, kept)).toBe(false)
+        expect(draftEquals(draft, state)).toBe(false)
       }),
       { numRuns: 500 },
     )
@@ -89,28 +89,28 @@ describe('what is kept of an edited draft', () => {
 
 describe.each([
   [
-    'ownDraftOf, of a state',
+    'deepCopy of a state',
     anyValue,
     (value: unknown) => commitDraft(value, null),
-    (v: unknown) => ownDraftOf(v as Value),
+    (v: unknown) => deepCopy(v as Value),
   ],
-] as const)('%s', (_name, any, keep, ownOf) => {
-  test('is the same value, all of it to be edited, and shares nothing with anything', () => {
+] as const)('%s', (_name, any, commit, copyOf) => {
+  test('is equal to the original, fully mutable and shares nothing', () => {
     fc.assert(
       fc.property(any, edits, (value, changes) => {
-        const kept = keep(value)
-        const before = seen(kept)
-        const own = ownOf(kept)
+        const state = commit(value)
+        const before = seen(state)
+        const own = copyOf(state)
         expect(seen(own)).toBe(before)
-        const shared = new Set([...partsOf(kept), ...partsOf(ownOf(kept))])
+        const shared = new Set([...partsOf(state), ...partsOf(copyOf(state))])
         for (const part of partsOf(own)) {
           expect(shared.has(part)).toBe(false)
           expect(Object.isFrozen(part)).toBe(false)
         }
         edited(own, changes)
         for (const part of partsOf(own)) edit(part, 0, 'more')
-        expect(seen(kept)).toBe(before)
-        expect(seen(ownOf(kept))).toBe(before)
+        expect(seen(state)).toBe(before)
+        expect(seen(copyOf(state))).toBe(before)
       }),
       { numRuns: 2000 },
     )

@@ -1,10 +1,10 @@
-/** Arbitrary values for tests, and edits of them such as handlers make. */
+/** Generators of arbitrary values, and mutations like those that handlers make. */
 import fc from 'fast-check'
 
 const words = fc.constantFrom('a', 'b', 'c', 'type', '1', '10')
 const plain = fc.oneof(fc.constantFrom(null, true, false, 0, -0, 1.5), fc.integer(), words)
 
-/** Of few words, so that many are alike. */
+/** Arbitrary JSON. The vocabulary is small so that equal values are common. */
 export const anyJson = fc.letrec((tie) => ({
   json: fc.oneof(
     { depthSize: 'small' },
@@ -14,7 +14,7 @@ export const anyJson = fc.letrec((tie) => ({
   ),
 })).json
 
-/** The same with Maps and Sets. */
+/** Like `anyJson`, but also generates Maps and Sets. */
 export const anyValue = fc.letrec((tie) => ({
   value: fc.oneof(
     { depthSize: 'small' },
@@ -26,7 +26,7 @@ export const anyValue = fc.letrec((tie) => ({
   ),
 })).value
 
-/** Every object in a value, itself included. */
+/** Returns every object in a value, including the value itself. */
 export function partsOf(value: unknown): object[] {
   if (typeof value !== 'object' || value === null) return []
   const inside =
@@ -34,7 +34,7 @@ export function partsOf(value: unknown): object[] {
   return [value, ...inside.flatMap(partsOf)]
 }
 
-/** Changes a part of a value where it lies; false where it may not be changed. */
+/** Mutates an object in place. Returns false if it is frozen. */
 export function edit(part: object, how: number, what: unknown): boolean {
   if (Object.isFrozen(part)) return false
   if (Array.isArray(part)) {
@@ -57,7 +57,7 @@ export function edit(part: object, how: number, what: unknown): boolean {
   return true
 }
 
-/** Everything that can be seen of a value, in the order it is seen. */
+/** Serializes a value in iteration order, distinguishing -0 from 0. */
 export function seen(value: unknown): string {
   if (value instanceof Map) return `Map(${[...value].map(seen)})`
   if (value instanceof Set) return `Set(${[...value].map(seen)})`

@@ -1,11 +1,11 @@
-/** What a handler may do with its context, and when. */
+/** Tests the handler context and its lifetime. */
 import { expect, test } from 'vitest'
 import { Call, CallContext } from '../../src/node/context.ts'
 import { type Context, defineNode, type Event } from '../../src/node/node.ts'
 
 type Use = (ctx: Context) => unknown
 
-/** Everything that asks for an effect. */
+/** One call of each context function that requests an effect. */
 const USES: { readonly [name: string]: Use } = {
   send: (ctx) => ctx.send('b', { type: 'x', n: 1 }),
   broadcast: (ctx) => ctx.broadcast({ type: 'all' }),
@@ -43,7 +43,7 @@ test.each(Object.entries(USES))('%s works while the handler runs, and throws aft
   expect(() => use(context)).toThrow('ctx was used after its handler had returned')
 })
 
-test('a context may be taken apart', () => {
+test('a context can be destructured', () => {
   const call = newCall()
   const { send, now, disk } = new CallContext(call)
   send('b', { type: 'x' })
@@ -52,7 +52,7 @@ test('a context may be taken apart', () => {
   expect(call.effects.map(({ kind }) => kind)).toEqual(['send', 'sync'])
 })
 
-test('a key and a log of the disk can have any name', () => {
+test('disk keys and logs can have any name', () => {
   for (const name of ['constructor', 'toString', '']) {
     const { disk } = new CallContext(newCall())
     expect([disk.read(name), disk.records(name), disk.torn(name)]).toEqual([null, [], false])

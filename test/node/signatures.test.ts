@@ -1,4 +1,4 @@
-/** Signatures: only their signer can make them, and only on what was signed. */
+/** Tests that signatures can't be forged and are valid only for the signed value. */
 import { describe, expect, test } from 'vitest'
 import { type Context, defineNode } from '../../src/node/node.ts'
 import { ed25519, tags } from '../../src/node/signatures.ts'
@@ -10,7 +10,7 @@ describe.each([
 ] as const)('%s', (_name, make) => {
   const signatures = make(1)
 
-  test('verify for their signer and text, and for nothing else', () => {
+  test('a signature is valid only for its signer and text', () => {
     const signature = signatures.sign('n1', 'attack')
     expect(signatures.verify('n1', 'attack', signature)).toBe(true)
     expect(signatures.verify('n1', 'retreat', signature)).toBe(false)
@@ -19,7 +19,7 @@ describe.each([
     expect(make(2).verify('n1', 'attack', signature)).toBe(false)
   })
 
-  test('no other text is the same signature, not by one bit of any of its letters', () => {
+  test('flipping any bit of a signature or appending to it makes it invalid', () => {
     const signature = signatures.sign('n1', 'attack')
     for (let i = 0; i < signature.length; i++)
       for (let bit = 0; bit < 7; bit++) {
@@ -33,7 +33,7 @@ describe.each([
     expect(signatures.verify('n1', 'attack', signature)).toBe(true)
   })
 
-  test('of one node on many texts are all different, and none is that of another node', () => {
+  test('signatures differ across texts and across nodes', () => {
     const texts = Array.from({ length: 200 }, (_, i) => `text ${i}`)
     const made = ['n1', 'n2'].flatMap((by) =>
       texts.map((text) => signatures.sign(by, text).replace(`${by}:`, '')),
@@ -41,12 +41,12 @@ describe.each([
     expect(new Set(made).size).toBe(400)
   })
 
-  test('a node that has kept the ctx of another one cannot sign with its key', () => {
-    const kept: Context[] = []
+  test('a node that saved the ctx of another node cannot sign with it', () => {
+    const savedContexts: Context[] = []
     const forged: unknown[] = []
     const node = defineNode<object, { type: 'go' }>({
       start(ctx) {
-        for (const other of kept) {
+        for (const other of savedContexts) {
           for (const go of [
             () => other.sign('retreat'),
             () => Reflect.apply(ctx.sign, other, ['retreat']),
@@ -58,7 +58,7 @@ describe.each([
               expect(String(error)).toMatch('ctx was used after its handler had returned')
             }
         }
-        kept.push(ctx)
+        savedContexts.push(ctx)
         return {}
       },
       on: {},
@@ -80,12 +80,12 @@ describe.each([
     expect(forged.filter((one) => signatures.verify('n2', text, String(one))).length).toBeGreaterThan(0)
   })
 
-  test('are the same in every run of a seed', () => {
+  test('signatures are deterministic for a seed', () => {
     expect(make(7).sign('n1', 'x')).toBe(make(7).sign('n1', 'x'))
     expect(make(7).sign('n1', 'x')).not.toBe(make(8).sign('n1', 'x'))
   })
 
-  test('a node signs in its own name only, whatever order its fields are in', () => {
+  test('a node signs only as itself, and field order does not matter', () => {
     const node = defineNode<{ mine: string; order: boolean; forged: boolean }, { type: 'go' }>({
       start(ctx) {
         const mine = ctx.sign({ a: 1, b: 2 })

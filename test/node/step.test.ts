@@ -1,4 +1,4 @@
-/** One step: what a handler asks for, and what happens to one that does what it must not. */
+/** Tests the effects of a single step and the errors reported for invalid handlers. */
 import { describe, expect, test } from 'vitest'
 import { defineNode, type NodeDefinition } from '../../src/node/node.ts'
 import { tags } from '../../src/node/signatures.ts'
@@ -17,14 +17,14 @@ function go(handler: Definition['on']['go']) {
 }
 
 describe('a step is pure', () => {
-  test('the state that came in is not changed', () => {
+  test('the input state is not modified', () => {
     const input = go((state) => void state.list.push(1))
     const result = step(input)
     expect(input.state.list).toEqual([])
     expect(result).toMatchObject({ kind: 'done', state: { list: [1] } })
   })
 
-  test('effects come in the order they were asked for', () => {
+  test('effects are returned in the order they were requested', () => {
     const result = step(
       go((_state, { from }, ctx) => {
         ctx.disk.write('k', 1)
@@ -55,12 +55,12 @@ describe('a step is pure', () => {
     expect(result).toMatchObject({ state: { list: [1, 2] } })
   })
 
-  test('a pick follows the choices it is given, and says how many there were', () => {
+  test('ctx.pick follows the given indexes and records the number of options', () => {
     const input = go((state, _m, ctx) => void state.list.push(ctx.pick(['x', 'y']), ctx.pick([1, 2, 3])))
     expect(step({ ...input, picks: [1, 2] })).toMatchObject({ state: { list: ['y', 3] }, arities: [2, 3] })
   })
 
-  test('what a refusing handler asked for is dropped', () => {
+  test('the effects of a handler that refuses are discarded', () => {
     const result = step(
       go((_s, { from }, ctx) => {
         ctx.send(from, { type: 'never' })
@@ -75,31 +75,31 @@ describe('a step is pure', () => {
   })
 })
 
-describe('bad handlers are named with the handler, the place and the fix', () => {
+describe('the error for an invalid handler gives its name, the location and a fix', () => {
   let counter = 0
-  let kept: { send(to: string, body: { type: string }): void } | null = null
+  let savedCtx: { send(to: string, body: { type: string }): void } | null = null
   const bad: [string, Definition['on']['go'], string][] = [
     [
-      'changes a message',
+      'modifies a message',
       (_s, { body }) => {
         ;(body as { n: number }).n = 2
       },
       'is frozen: build a new one instead',
     ],
     [
-      'keeps a reference',
+      'creates a cycle in its state',
       (state, { body }) => void state.list.push(body, state),
       'in on.go: state.list[1] is a cycle',
     ],
     ['returns a promise', (async () => {}) as never, 'on.go returned a promise: handlers are synchronous'],
-    ['returns something', (() => 5) as never, 'on.go returned a number: change the state it was given'],
+    ['returns a value', (() => 5) as never, 'on.go returned a number: change the state it was given'],
     [
-      'sends to nobody',
+      'sends without a receiver',
       (_s, _m, ctx) => ctx.send(undefined as never, { type: 'x' }),
       'ctx.send needs the name of a node',
     ],
     [
-      'sends no type',
+      'sends a message without a type',
       (_s, _m, ctx) => ctx.send('b', { n: 1 } as never),
       'a message is an object with a "type"',
     ],
@@ -110,10 +110,18 @@ describe('bad handlers are named with the handler, the place and the fix', () =>
     ],
     ['stores a function', (state) => void state.list.push(() => 1), 'state.list[0] is a function'],
     ['stores NaN', (state) => void state.list.push(Number.NaN), 'state.list[0] is NaN'],
-    ['arms for no time', (_s, _m, ctx) => ctx.arm('t', [5, 1]), "ctx.arm('t', ...) needs milliseconds"],
-    ['picks from nothing', (_s, _m, ctx) => void ctx.pick([]), 'ctx.pick needs a list that is not empty'],
     [
-      'throws a text',
+      'arms a timer with an invalid range',
+      (_s, _m, ctx) => ctx.arm('t', [5, 1]),
+      "ctx.arm('t', ...) needs milliseconds",
+    ],
+    [
+      'picks from an empty list',
+      (_s, _m, ctx) => void ctx.pick([]),
+      'ctx.pick needs a list that is not empty',
+    ],
+    [
+      'throws a string',
       () => {
         throw 'oops'
       },
@@ -125,10 +133,10 @@ describe('bad handlers are named with the handler, the place and the fix', () =>
       'on.go is not deterministic: run twice on the same state and event, the new state was',
     ],
     [
-      'uses an old ctx',
+      'uses the ctx of an earlier call',
       (_s, _m, ctx) => {
-        kept?.send('b', { type: 'x' })
-        kept = ctx
+        savedCtx?.send('b', { type: 'x' })
+        savedCtx = ctx
       },
       'ctx was used after its handler had returned',
     ],
@@ -139,7 +147,7 @@ describe('bad handlers are named with the handler, the place and the fix', () =>
     expect(result.kind === 'threw' && result.error.message).toContain(message)
   })
 
-  test('a start that returns nothing', () => {
+  test('returns nothing from start', () => {
     const node = { start: () => undefined, on: {} }
     const result = step({ ...go(() => {}), node, event: { kind: 'start', boot: 'first' } })
     expect(result.kind === 'threw' && result.error.message).toContain(

@@ -1,4 +1,4 @@
-/** Worlds: what one choice makes of them, and that nothing is ever changed in place. */
+/** Tests how choices transform the global state, which must never be modified in place. */
 import { describe, expect, test } from 'vitest'
 import { canonicalText } from '../../src/base/canonical.ts'
 import { randomStream } from '../../src/base/random.ts'
@@ -31,10 +31,10 @@ const deliver = (world: World, type: string, to: string, more: object = {}): Cho
   return { kind: 'deliver', parcel: { from, to, body, op }, ...more }
 }
 
-test('a world is not changed by what follows it', () => {
+test('applying a choice does not modify the previous state', () => {
   const model = makeModel(twoPhaseCommit, { params: { votes: 'any' } })
   let world = after(model, request)
-  const dice = randomStream(1, 'walk')
+  const rng = randomStream(1, 'walk')
   for (let i = 0; i < 60; i++) {
     const before = canonicalText(world)
     const all = choices(model, world, {
@@ -48,7 +48,7 @@ test('a world is not changed by what follows it', () => {
     expect(canonicalText(world)).toBe(before)
     expect(worlds.filter((w) => w.kind === 'refused')).toEqual([])
     if (worlds.length === 0) break
-    const next = dice.choose(worlds)
+    const next = rng.choose(worlds)
     if (next.kind === 'applied') world = next.world
   }
 })
@@ -60,8 +60,8 @@ describe('a crash between two effects', () => {
   test.each([
     [0, 'nothing written, no vote', false, false],
     [1, 'written but not synced: lost', false, false],
-    [2, 'synced, and not yet announced or sent', true, false],
-    [3, 'announced, not sent', true, false],
+    [2, 'synced, but neither emitted nor sent', true, false],
+    [3, 'emitted but not sent', true, false],
   ])('after %i effects: %s', (effects, _what, onDisk, voteSent) => {
     const world = prepared()
     const applied = apply(
@@ -77,14 +77,14 @@ describe('a crash between two effects', () => {
     expect(applied.moment.lostWrites).toBe(effects === 1)
   })
 
-  test('a broadcast can reach only some', () => {
+  test('a broadcast may reach only some of the peers', () => {
     const world = after(model, request)
     const applied = apply(model, world, deliver(world, 'begin', 'tm', { crash: { after: 1, disk: 0 } }))
     expect(applied.kind === 'applied' && applied.world.wire.map((e) => e.to)).toEqual(['rm1'])
   })
 })
 
-test('loss of power loses what was not synced; loss of the process alone does not', () => {
+test('a power failure loses unsynced writes, but a process crash does not', () => {
   const unforced = variant(twoPhaseCommit, 'unforced', { forceVote: () => {} })
   const model = makeModel(unforced)
   const start = after(model, request, deliver(after(model, request), 'begin', 'tm'))
@@ -98,7 +98,7 @@ test('loss of power loses what was not synced; loss of the process alone does no
   expect(left('cache')).toEqual(['phase t1'])
 })
 
-test('a handler that throws leaves the node as it was, and is to be seen in the moment', () => {
+test('a handler that throws leaves the node unchanged, and the step records the error', () => {
   const broken = variant(twoPhaseCommit, 'broken', {
     mayCommit: () => {
       throw new Error('no idea')

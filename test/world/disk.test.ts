@@ -1,4 +1,4 @@
-/** Disks: what a crash may leave, compared with a list of every write that was kept or lost. */
+/** Tests the disk model against a brute-force enumeration of surviving writes. */
 import { describe, expect, test } from 'vitest'
 import { canonicalText } from '../../src/base/canonical.ts'
 import { randomStream } from '../../src/base/random.ts'
@@ -14,8 +14,8 @@ import {
   writeDisk,
 } from '../../src/world/disk.ts'
 
-/** The slow and obvious disk: remembers what is synced and every write since. */
-class ObviousDisk {
+/** A naive reference disk that stores the synced image and every write since the last sync. */
+class ReferenceDisk {
   private synced: DiskImage = { keys: {}, logs: {} }
   private since: Exclude<DiskEffect, { kind: 'sync' }>[] = []
 
@@ -27,7 +27,7 @@ class ObviousDisk {
     }
   }
 
-  /** The logs whose last kept record has not been synced: a crash may tear it. */
+  /** Returns the logs whose last surviving record is unsynced and could therefore be torn. */
   tearable(which: readonly boolean[], mode: DiskMode): string[] {
     const kept = this.since.filter((effect, i) => which[i] && effect.kind === 'append') as { log: string }[]
     const last = this.since[which.lastIndexOf(true)]
@@ -49,7 +49,7 @@ class ObviousDisk {
         if (which[i]) keys[effect.key] = effect.value as never
         return
       }
-      // A log is written in order: after a change that was lost, later ones cannot be there.
+      // A log is written in order, so once a write is lost, all later writes to that log are lost too.
       if (!which[i]) broken.add(effect.log)
       if (broken.has(effect.log)) return
       logs[effect.log] =
@@ -98,41 +98,44 @@ function torn({ keys, logs }: DiskImage, which: readonly string[]): DiskImage {
   }
 }
 
-/** Logs of equal content but different past are one to our disk: a record appended to either may survive. */
+/**
+ * Excludes truncation, because the disk model treats logs with equal contents but different histories as the
+ * same.
+ */
 const appendOnly = (effects: readonly DiskEffect[]) => !effects.some((e) => e.kind === 'truncate')
 
 describe.each<DiskMode>(['lose-all', 'prefix', 'subset'])('%s', (mode) => {
-  test('leaves exactly what some choice of kept writes leaves', () => {
+  test('the possible images after a crash match the reference disk', () => {
     let several = 0
     for (let seed = 1; seed <= 400; seed++) {
-      const dice = randomStream(seed, mode)
-      const obvious = new ObviousDisk()
+      const rng = randomStream(seed, mode)
+      const reference = new ReferenceDisk()
       let disk: Disk = EMPTY_DISK
       const effects: DiskEffect[] = []
       for (let i = 0; i < 7; i++) {
-        const effect = randomEffect(dice)
+        const effect = randomEffect(rng)
         effects.push(effect)
         if (!appendOnly(effects)) effects.pop()
         else {
-          obvious.take(effect)
+          reference.take(effect)
           disk = writeDisk(disk, effect, mode)
         }
       }
-      expect(disk.survivors.map(canonicalText).sort()).toEqual(obvious.survivors(mode))
-      expect(canonicalText(disk.survivors[0])).toBe(canonicalText(obvious.kept([])))
-      const lossless = canonicalText(obvious.kept(obvious.all())) === canonicalText(obvious.kept([]))
-      expect(hasUnsynced(disk)).toBe(!lossless || obvious.survivors(mode).length > 1)
+      expect(disk.survivors.map(canonicalText).sort()).toEqual(reference.survivors(mode))
+      expect(canonicalText(disk.survivors[0])).toBe(canonicalText(reference.kept([])))
+      const lossless = canonicalText(reference.kept(reference.all())) === canonicalText(reference.kept([]))
+      expect(hasUnsynced(disk)).toBe(!lossless || reference.survivors(mode).length > 1)
       if (disk.survivors.length > 1) several++
     }
     expect(several > 100).toBe(mode !== 'lose-all')
   })
 
-  test('many writes in one go leave what they leave one after the other, in the same order, and change nothing', () => {
+  test('applying writes in a batch equals applying them one by one, and does not modify the input', () => {
     for (let seed = 1; seed <= 400; seed++) {
-      const dice = randomStream(seed, `all at once, ${mode}`)
-      const effects = Array.from({ length: dice.integer(0, 12) }, () => randomEffect(dice))
-      effects.splice(dice.integer(0, effects.length), 0, { kind: 'truncate', log: 'x', length: 1 })
-      const half = dice.integer(0, effects.length)
+      const rng = randomStream(seed, `all at once, ${mode}`)
+      const effects = Array.from({ length: rng.integer(0, 12) }, () => randomEffect(rng))
+      effects.splice(rng.integer(0, effects.length), 0, { kind: 'truncate', log: 'x', length: 1 })
+      const half = rng.integer(0, effects.length)
       const before = writeAll(EMPTY_DISK, effects.slice(0, half), mode)
       const text = JSON.stringify(before)
       const after = writeAll(before, effects.slice(half), mode)
@@ -151,15 +154,15 @@ test('a truncated log keeps its first records', () => {
   expect(disk.current.logs['l']).toEqual([1])
 })
 
-function randomEffect(dice: { integer(min: number, max: number): number }): DiskEffect {
-  switch (dice.integer(0, 5)) {
+function randomEffect(rng: { integer(min: number, max: number): number }): DiskEffect {
+  switch (rng.integer(0, 5)) {
     case 0:
       return { kind: 'sync' }
     case 1:
     case 2:
-      return { kind: 'append', log: dice.integer(0, 1) ? 'x' : 'y', record: dice.integer(0, 9) }
+      return { kind: 'append', log: rng.integer(0, 1) ? 'x' : 'y', record: rng.integer(0, 9) }
     default:
-      return { kind: 'write', key: dice.integer(0, 1) ? 'a' : 'b', value: dice.integer(0, 3) }
+      return { kind: 'write', key: rng.integer(0, 1) ? 'a' : 'b', value: rng.integer(0, 3) }
   }
 }
 

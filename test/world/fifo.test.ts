@@ -1,4 +1,4 @@
-/** The fifo wire: what one node sends to another arrives in the order of sending, whoever chooses. */
+/** Tests that a FIFO network delivers the messages on each link in send order under every driver. */
 import { expect, test } from 'vitest'
 import { defineNode } from '../../src/node/node.ts'
 import { explore } from '../../src/run/explore/explore.ts'
@@ -22,7 +22,7 @@ const inOrder = property<{ readonly last: number; readonly fell: boolean }>({
   judge: { kind: 'always', broken: ({ fell }) => (fell ? 'a number came after a larger one' : null) },
 })
 
-/** n1 sends 1, 2 and 3 to n2 at once. */
+/** A protocol in which n1 sends 1, 2 and 3 to n2 at startup. */
 const counter = defineProtocol({
   name: 'counter',
   says: 'numbers on their way',
@@ -54,7 +54,7 @@ const counter = defineProtocol({
 
 const on = (options: Partial<ModelOptions>) => makeModel(counter, { options })
 
-test('a bag may reorder, a fifo wire never does, and both explorers agree on what is left', () => {
+test('a bag network may reorder messages, a FIFO network does not, and both explorers agree', () => {
   expect(explore(on({ wire: 'bag' })).verdicts[0]).toMatchObject({ kind: 'broken', trace: { length: 2 } })
   const ordered = explore(on({ wire: 'fifo' }), { exact: true })
   expect(ordered).toMatchObject({ distinct: 4, generated: 4, depth: 4 })
@@ -62,7 +62,7 @@ test('a bag may reorder, a fifo wire never does, and both explorers agree on wha
   expect(exploreNaively(on({ wire: 'fifo' }))).toMatchObject({ distinct: 4, generated: 4, depth: 4 })
 })
 
-test('a loss leaves a gap, and the rest in order', () => {
+test('the remaining messages stay in order after a loss', () => {
   const budgets = { drops: 1 }
   const lossy = explore(on({ wire: 'fifo' }), { budgets, exact: true })
   const naive = exploreNaively(on({ wire: 'fifo' }), budgets)
@@ -74,7 +74,7 @@ test('a loss leaves a gap, and the rest in order', () => {
   })
 })
 
-test('by hand the later one is refused, and a copy as well', () => {
+test('out-of-order delivery and duplication are refused', () => {
   const model = on({ wire: 'fifo' })
   const { world } = begin(model)
   const parcel = parcelOf(world.wire[1]!)
@@ -85,7 +85,7 @@ test('by hand the later one is refused, and a copy as well', () => {
   expect(apply(model, world, { kind: 'duplicate', parcel })).toMatchObject({ kind: 'refused' })
 })
 
-test('in virtual time as well, however long each message takes', () => {
+test('simulation preserves the order regardless of message delays', () => {
   const numbers = (wire: 'bag' | 'fifo', seed: number) =>
     simulate(on({ wire, delayMs: [1, 50] }), { seed }).moments.flatMap((m) =>
       m.outputs.map(({ body }) => body['n']),
@@ -95,6 +95,6 @@ test('in virtual time as well, however long each message takes', () => {
   expect(seeds.every((seed) => numbers('bag', seed).join() === '1,2,3')).toBe(false)
 })
 
-test('a model that leaves refused messages on the wire is told why it cannot be', () => {
+test('a FIFO network cannot be combined with refusals that stay in flight', () => {
   expect(() => on({ wire: 'fifo', refusals: 'stay' })).toThrow(/holds up all behind it for ever/)
 })

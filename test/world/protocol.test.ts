@@ -1,4 +1,4 @@
-/** The smallest protocol: what `defineProtocol` fills in, and what it refuses. */
+/** Tests the defaults and validation of `defineProtocol`. */
 import { expect, test } from 'vitest'
 import { defineNode } from '../../src/node/node.ts'
 import { defineProtocol, makeModel, variant } from '../../src/world/protocol.ts'
@@ -40,7 +40,7 @@ test('two roles need "assign"', () => {
   )
 })
 
-test('what is given stays', () => {
+test('explicit fields override the defaults', () => {
   const given = { source: 'a book', says: 'does it', rules: { one: () => 1 } }
   expect(defineProtocol({ ...smallest, ...given })).toMatchObject(given)
 })
