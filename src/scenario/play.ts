@@ -1,10 +1,10 @@
-/** play: runs several lines of the scenario language and returns what they print. */
+/** Parses and runs scenarios and collects their output. */
 import type { View } from '../base/view.ts'
 import { viewText } from '../draw/text.ts'
 import { ScenarioProblem } from './problem.ts'
 import type { Result, Session } from './session.ts'
 
-/** Thrown for an invalid line, with its number. */
+/** Thrown for an invalid scenario line. Includes the line number. */
 export class LineProblem extends Error {
   override readonly name = 'LineProblem'
   constructor(
@@ -21,16 +21,16 @@ export interface Played {
   readonly verdicts: Result['verdicts']
 }
 
-/** Plays lines in order. Throws `LineProblem` at the first invalid one. `begins` is called before each line. */
+/** Executes lines in order, calling `onLine` before each. Throws `LineProblem` at the first invalid line. */
 export function play(
   session: Session,
   lines: readonly { readonly text: string; readonly line: number }[],
-  begins: (line: number) => void = () => {},
+  onLine: (line: number) => void = () => {},
 ): Played {
   const views: View[] = []
   const verdicts: Result['verdicts'][number][] = []
   for (const { text, line } of lines) {
-    begins(line)
+    onLine(line)
     try {
       const result = session.execute(text)
       if (result.view !== null) views.push(result.view)
@@ -43,33 +43,33 @@ export function play(
   return { views, verdicts }
 }
 
-/** Golden text: width 80, no colour, one blank line between views. */
+/** Renders views for a golden file: 80 columns, no color, and a blank line between views. */
 export function goldenText(views: readonly View[]): string {
   return views.map((view) => viewText(view)).join('\n\n')
 }
 
-/** The line, a caret, what was expected, and the nearest valid word. */
+/** Formats an error as the offending line, a caret under the error, the message and any suggestion. */
 export function explainProblem(text: string, problem: ScenarioProblem): string {
   const advice = problem.suggestion === null ? '' : ` Try: ${problem.suggestion}`
   return `${text}\n${' '.repeat(problem.column)}^ ${problem.message}.${advice}`
 }
 
-/** A scenario file: commands, and behind `----` what they print. */
+/** Splits a scenario file into its commands and the expected output, which follows a `----` line. */
 export function parseScenario(source: string): {
   commands: { text: string; line: number }[]
   expected: string | null
 } {
   const lines = source.replace(/\r\n?/g, '\n').split('\n')
-  const bar = lines.findIndex((line) => line.trimEnd() === '----')
-  const head = bar < 0 ? lines : lines.slice(0, bar)
+  const separator = lines.findIndex((line) => line.trimEnd() === '----')
+  const head = separator < 0 ? lines : lines.slice(0, separator)
   const commands = head
     .map((text, i) => ({ text, line: i + 1 }))
     .filter(({ text }) => text.trim() !== '' && !text.trim().startsWith('#'))
   const expected =
-    bar < 0
+    separator < 0
       ? null
       : lines
-          .slice(bar + 1)
+          .slice(separator + 1)
           .map((line) => line.trimEnd())
           .join('\n')
           .trimEnd()

@@ -1,25 +1,25 @@
-/** ScenarioProblem: what is wrong with a scenario line, and at which word. */
+/** Defines the error type for invalid scenario lines. */
 
-/** A word of a scenario line, and where it stands. Columns count from 0. */
+/** A word of a scenario line and its 0-based column. */
 export interface Word {
   readonly text: string
   readonly column: number
 }
 
-/** Thrown for an invalid line. Says where, what was expected, and the nearest valid word. */
+/** Thrown for an invalid line. Carries the column of the error and an optional suggestion. */
 export class ScenarioProblem extends Error {
   override readonly name = 'ScenarioProblem'
   constructor(
     readonly column: number,
     message: string,
-    /** What to write instead, or null. */
+    /** A suggested replacement, or null. */
     readonly suggestion: string | null = null,
   ) {
     super(message)
   }
 }
 
-/** For readers who do not see the line: the name of the setting whose value is wrong stands in the sentence. */
+/** Prefixes an error with the name of the offending setting, for output that doesn't show the line itself. */
 export function problemWithSetting(
   line: string,
   { column, message, suggestion }: Pick<ScenarioProblem, 'column' | 'message' | 'suggestion'>,

@@ -1,4 +1,4 @@
-/** replayRun: makes a run again from what was saved of it: the cluster, and every choice since. */
+/** Saves a run as its cluster configuration and trace, and restores it by replaying the trace. */
 import type { Json } from '../base/canonical.ts'
 import type { Story } from '../run/story/token.ts'
 import { isAnother } from '../run/story/worldHash.ts'
@@ -8,14 +8,14 @@ import { ScenarioProblem } from './problem.ts'
 import type { Origin, SavedRun, Session } from './session.ts'
 import { nearest } from './words.ts'
 
-/** What to keep of the run a session is in; null if there is no cluster. */
+/** Returns a serializable snapshot of the session's run, or null if there is no cluster. */
 export function keep(session: Session): SavedRun | null {
   const { run } = session
   if (run === null) return null
   return { ...run.origin, budgets: run.budgets, trace: run.moments.map((moment) => moment.choice) }
 }
 
-/** Plays a story in a session, as far as it goes; answers why it could not go on, or null. */
+/** Replays a trace in a session as far as possible. Returns the reason if it stops early, or null. */
 export function replayRun(session: Session, story: Story): string | null {
   createCluster(session, story, story.budgets ?? {})
   for (const [i, choice] of story.trace.entries()) {
@@ -29,13 +29,13 @@ export function replayRun(session: Session, story: Story): string | null {
   return null
 }
 
-/** Call it after a replay. Returns one sentence if the story ends in another state than the recorded one, or null. */
+/** Returns a warning if a completed replay ended in a different state than the recorded run, or null. */
 export function changedSince(session: Session, story: Story): string | null {
   if (!isAnother(story, session.current.worlds)) return null
   return `${story.program} has changed since this story was recorded. The same choices now lead to another state`
 }
 
-/** Makes the cluster of a story, before its first step. Throws `ScenarioProblem` if its program is not known. */
+/** Creates the cluster for a trace in its initial state. Throws `ScenarioProblem` for an unknown protocol. */
 export function createCluster(session: Session, origin: Origin, budgets: Partial<Budgets>): void {
   const protocol = session.protocols.find((one) => one.name === origin.program)
   if (protocol === undefined)
@@ -50,7 +50,7 @@ export function createCluster(session: Session, origin: Origin, budgets: Partial
   session.make({
     protocol,
     names: origin.names,
-    ...filledIn(origin),
+    ...splitParams(origin),
     rules: origin.rules.map((rule) => ruleOf(session, origin.program, rule)),
     options: origin.options,
     budgets,
@@ -69,8 +69,8 @@ function ruleOf(session: Session, program: string, rule: string): RuleOverride {
   )
 }
 
-/** `votes` is a parameter of all, `n1.votes` one of n1. */
-function filledIn({ params }: Origin) {
+/** Splits parameters into cluster-wide ones, such as `votes`, and per-node overrides, such as `n1.votes`. */
+function splitParams({ params }: Origin) {
   const all: Record<string, Json> = {}
   const overrides: Record<string, Record<string, Json>> = {}
   for (const [name, value] of Object.entries(params)) {

@@ -1,4 +1,4 @@
-/** Session: one cluster that is played step by step, with its whole past. */
+/** Implements the scenario session, which executes commands on one cluster and records every state. */
 
 import type { Json } from '../base/canonical.ts'
 import { lookalikeIn, lookalikeRemedy, lookalikeText } from '../base/lookalike.ts'
@@ -21,10 +21,10 @@ import type { Model, ModelInput, Protocol, RuleOverride } from '../world/model.t
 import { makeModel, variant } from '../world/protocol.ts'
 import type { World } from '../world/world.ts'
 import { ScenarioProblem, type Word } from './problem.ts'
-import { nearest, plainQuotes, splitWords } from './words.ts'
+import { nearest, normalizeQuotes, splitWords } from './words.ts'
 
-/** Words that people type for a command, and what is meant. */
-const OTHER_WORDS: { readonly [word: string]: string } = {
+/** Words that users often try, mapped to the command to suggest. */
+const COMMAND_SUGGESTIONS: { readonly [word: string]: string } = {
   undo: 'back',
   wait: 'run',
   send: 'request',
@@ -38,7 +38,7 @@ const OTHER_WORDS: { readonly [word: string]: string } = {
   disk: 'show disk',
 }
 
-/** Everything that is needed to make the same cluster again. */
+/** The configuration needed to recreate a cluster. */
 export interface Origin {
   readonly program: string
   readonly rules: readonly string[]
@@ -48,11 +48,11 @@ export interface Origin {
   readonly clients?: Story['clients'] | undefined
 }
 
-/** The present and the past of a cluster. `worlds[0]` is the first world, `worlds[i]` follows `moments[i - 1]`. */
+/** A cluster and its history. `worlds[0]` is the initial state, and `worlds[i]` follows `moments[i - 1]`. */
 export interface Run {
   readonly model: Model
   readonly origin: Origin
-  /** What `explore` may do unless told otherwise, as the cluster was given it. */
+  /** The default budgets for `explore`, as given to the `cluster` command. */
   readonly budgets: Partial<Budgets>
   readonly worlds: readonly World[]
   readonly moments: readonly StepRecord[]
@@ -63,7 +63,7 @@ interface GrowingRun extends Run {
   readonly moments: StepRecord[]
 }
 
-/** The words of the `cluster` line. */
+/** The parsed arguments of the `cluster` command. */
 interface ClusterRequest {
   readonly protocol: Protocol
   readonly names: readonly string[]
@@ -75,49 +75,49 @@ interface ClusterRequest {
   readonly clients?: Story['clients'] | undefined
 }
 
-/** All that is needed to make a run again, on this thread or another: plain data. */
+/** A run serialized as plain data, so that it can be restored on any thread. */
 export interface SavedRun extends Story {
   readonly budgets: Partial<Budgets>
 }
 
-/** How far a search has come. */
+/** The progress of a search. */
 export type Progress =
   | { readonly kind: 'explore'; readonly worlds: number; readonly depth: number }
   | { readonly kind: 'fuzz'; readonly runs: number; readonly broken: number }
 
-/** Gets reports on a running search, and stops it if `seen` returns false. */
+/** Receives progress reports from a running search. Returning false from `seen` cancels the search. */
 export interface SearchObserver {
-  /** Bytes that the worlds of a search may take. */
+  /** The memory limit for the states of a search, in bytes. */
   readonly maxBytes: number
-  /** Makes random runs in parallel, if there is one. */
+  /** An optional worker pool that executes random runs in parallel. */
   readonly crew?: WorkerPool
   seen(progress: Progress): boolean
-  /** Threads that join a search of this run when it takes long. Null if there are none. */
+  /** Returns helper threads that can join a long search of this run, or null if none are available. */
   helpers?(run: SavedRun, search: Pick<ExploreOptions, 'properties' | 'budgets'>): Helpers | null
 }
 
-/** Seeds to run, and on what: plain data. */
+/** A range of seeds to run and the run to start from, as plain data. */
 export interface FuzzJob {
   readonly kept: SavedRun
-  /** What every run depends on; they begin where the kept run ends. */
+  /** The options shared by all runs. Each run starts from the final state of `kept`. */
   readonly options: Omit<RunOptions, 'from'>
   readonly firstSeed: number
   readonly seeds: number
 }
 
-/** Makes random runs with so many workers. */
+/** Executes random runs on multiple workers. */
 export interface WorkerPool {
-  /** The runs are made elsewhere, so the pool is used for one worker too. */
+  /** Whether the workers are remote, in which case the pool is used even for a single worker. */
   readonly isRemote?: boolean
-  /** In the order of their seeds; null if the next is not there yet. One that is lost is the last. */
+  /** Yields runs in seed order, or null while the next one is pending. Stops after the first lost run. */
   runs(workers: number, job: FuzzJob): Iterable<FuzzRun | LostRun | null>
 }
 
-/** The result of a command: a view for the page, and a short note for the prompt. */
+/** The result of a command: a view to display and a short note for the prompt. */
 export interface Result {
   readonly view: View | null
   readonly note: string | null
-  /** Set if the command judged a property or searched: `false` if a property broke. */
+  /** The verdicts of any properties that the command checked. */
   readonly verdicts: readonly {
     readonly property: string
     readonly kind: 'held' | 'broken' | 'gaveUp'
@@ -125,30 +125,30 @@ export interface Result {
   }[]
 }
 
-/** One command of the scenario language; each has a file of its own. */
+/** A command of the scenario language. */
 export interface Command {
   readonly name: string
-  /** The grammar, one line: `crash NODE [process]`. */
+  /** A one-line syntax summary, such as `crash NODE [process]`. */
   readonly usage: string
-  /** One sentence. */
+  /** A short description for the help text. */
   readonly says: string
   readonly example: string
-  /** How many of these words it reads, if not all: the note then names the rest. */
+  /** Returns the number of arguments that the command uses. Any extra ones are reported in the note. */
   reads?(words: readonly Word[]): number
-  /** Carries the command out. Throws `ScenarioProblem` and changes nothing if the words make no sense. */
+  /** Executes the command. Throws `ScenarioProblem` without changing the run if the arguments are invalid. */
   run(session: Session, words: readonly Word[]): Result
-  /** What may come next, given the words before the one being typed. */
+  /** Returns completions for the word being typed, given the preceding arguments. */
   complete(session: Session, before: readonly string[]): readonly string[]
 }
 
 export const NOTHING: Result = { view: null, note: null, verdicts: [] }
 
-/** Says in the note which words made no difference. To refuse them would break scenarios that have always run. */
-function withUnread({ reads, usage }: Command, words: readonly Word[], result: Result): Result {
-  const unread = words.slice(reads?.(words) ?? words.length).map(({ text }) => `"${text}"`)
-  if (unread.length === 0) return result
-  const unreadNote = `${unread.join(' ')} made no difference; usage: ${usage}`
-  return { ...result, note: result.note === null ? unreadNote : `${result.note}; ${unreadNote}` }
+/** Adds a warning about ignored arguments to the note. Rejecting them would break existing scenarios. */
+function warnAboutIgnored({ reads, usage }: Command, words: readonly Word[], result: Result): Result {
+  const ignored = words.slice(reads?.(words) ?? words.length).map(({ text }) => `"${text}"`)
+  if (ignored.length === 0) return result
+  const warning = `${ignored.join(' ')} made no difference; usage: ${usage}`
+  return { ...result, note: result.note === null ? warning : `${result.note}; ${warning}` }
 }
 
 export interface SessionInput {
@@ -158,15 +158,18 @@ export interface SessionInput {
 }
 
 export class Session {
-  /** Null until a cluster was made. */
+  /** The current run, or null until a cluster has been created. */
   run: Run | null = null
-  /** A history written by hand, in the order of its events; null if there is none. */
+  /** The events of a manually entered history, in order, or null if there is none. */
   written: readonly HistoryEvent[] | null = null
-  /** Runs that were kept under a name. */
+  /** Saved runs by name. */
   readonly saved = new Map<string, SavedRun>()
   onlooker: SearchObserver | null = null
   private isExecuting = false
-  /** The run that the command has begun to extend. Nobody else has its lists yet, so that a long run is copied once a command. */
+  /**
+   * The run that the current command is extending. Its arrays aren't shared yet and can be appended to in
+   * place, so a long run is copied only once per command.
+   */
   private growing: GrowingRun | null = null
   readonly protocols: readonly Protocol[]
   readonly alternatives: readonly RuleOverride[]
@@ -178,7 +181,7 @@ export class Session {
     this.commands = input.commands
   }
 
-  /** Runs one line of the scenario language. Changes nothing if it throws `ScenarioProblem`. */
+  /** Executes one scenario line. Leaves the run unchanged if it throws `ScenarioProblem`. */
   execute(line: string): Result {
     const [first, ...rest] = splitWords(line)
     if (first === undefined) return NOTHING
@@ -186,7 +189,7 @@ export class Session {
     this.isExecuting = true
     try {
       const command = this.commandOf(first.text, first.column)
-      return withUnread(command, rest, command.run(this, rest))
+      return warnAboutIgnored(command, rest, command.run(this, rest))
     } catch (error) {
       this.run = before
       if (error instanceof ScenarioProblem) throw lookalikeProblem(line) ?? error
@@ -201,7 +204,7 @@ export class Session {
     }
   }
 
-  /** What could stand at the end of the line, whole words, best first. */
+  /** Returns completions for the last word of a line, best match first. */
   complete(line: string): readonly string[] {
     const words = splitWords(line)
     const typing = line === '' || /\s$/.test(line) ? '' : (words.pop()?.text ?? '')
@@ -216,7 +219,7 @@ export class Session {
     return [...new Set(options)].filter((option) => option.startsWith(typing))
   }
 
-  /** The run, or a problem that says how to get one. */
+  /** The current run. Throws `ScenarioProblem` if there is no cluster yet. */
   get current(): Run {
     if (this.run === null)
       throw new ScenarioProblem(
@@ -231,7 +234,7 @@ export class Session {
     return this.current.worlds.at(-1)!
   }
 
-  /** Makes a cluster, which replaces the one before. */
+  /** Creates a cluster, replacing the current one. */
   make(request: ClusterRequest): void {
     const { protocol, names, params, overrides, rules, options, budgets, clients } = request
     const program =
@@ -270,7 +273,7 @@ export class Session {
     this.written = null
   }
 
-  /** Carries a choice out. Throws `ScenarioProblem` at `column` where it is not possible. */
+  /** Applies a choice. Throws `ScenarioProblem` at `column` if the choice isn't enabled. */
   take(choice: Choice, column = 0): StepRecord {
     const { model } = this.current
     const applied = apply(model, this.world, choice)
@@ -291,13 +294,15 @@ export class Session {
     run.moments.push(moment)
   }
 
-  /** Forgets everything after step `step`. */
+  /** Rewinds the run, discarding everything after `step`. */
   goto(step: number): void {
     const run = this.current
     this.run = { ...run, worlds: run.worlds.slice(0, step + 1), moments: run.moments.slice(0, step) }
   }
 
-  /** A token of the run so far, and of a story that goes on from here, with other options if it needs them. */
+  /**
+   * Returns a replay token for the run so far followed by `trace`, with `options` overriding the run's own.
+   */
   token(trace: readonly Choice[] = [], options: Story['options'] = {}): string {
     const { origin, budgets, model, moments } = this.current
     const whole = [...moments.map((m) => m.choice), ...trace]
@@ -310,13 +315,13 @@ export class Session {
     })
   }
 
-  /** The state of every node after step `at`, with the changes of that step. 0 is the start. */
+  /** Returns a view of every node after step `at`, highlighting that step's changes. Step 0 is the start. */
   stateView(at: number): View {
     const { model, worlds } = this.current
     return stateView(model, worlds[at]!, at > 0 ? worlds[at - 1]! : null)
   }
 
-  /** The picture of the run from this time on. Nodes that are down then are shown with their crash. */
+  /** Returns the timeline from `fromMs` on. It includes the earlier crash of any node that is still down. */
   timelineView(fromMs = 0): TimelineView {
     const { model, moments, worlds } = this.current
     const whole = timelineOf(model, moments, { labels: 'time', last: this.world })
@@ -334,7 +339,7 @@ export class Session {
     const command = this.find(name)
     if (command !== undefined) return command
     const names = this.commands.map((command) => command.name)
-    const near = ownValue(OTHER_WORDS, name) ?? nearest(name, names)
+    const near = ownValue(COMMAND_SUGGESTIONS, name) ?? nearest(name, names)
     throw new ScenarioProblem(column, `no command is called "${name}"; type help for all of them`, near)
   }
 
@@ -343,12 +348,14 @@ export class Session {
   }
 }
 
-/** A line fails for a sign that looks like another one more often than for anything that its words say. */
+/**
+ * Returns an error for a Unicode lookalike in a failed line, since that is the most likely cause, or null.
+ */
 function lookalikeProblem(line: string): ScenarioProblem | null {
-  const outsideQuotes = plainQuotes(line)
+  const outsideQuotes = normalizeQuotes(line)
     .replace(/(^|\s)#.*$/, '')
     .replace(/"[^"]*"/g, (text) => ' '.repeat(text.length))
-    // An apostrophe is a letter like any other here.
+    // Curly apostrophes are ordinary characters in a scenario, so don't report them.
     .replace(/[\u2018-\u201b]/g, ' ')
   const found = lookalikeIn(outsideQuotes)
   if (found === null) return null
@@ -357,7 +364,7 @@ function lookalikeProblem(line: string): ScenarioProblem | null {
     : new ScenarioProblem(found.at, lookalikeText(found), found.plain)
 }
 
-/** The column of a name that is one of these words, alone or before a `=`. */
+/** Returns the column of `name` among the words, where it appears alone or as the name of a setting. */
 function columnOf(name: string, words: readonly Word[]): number {
   for (const { text, column } of words) {
     const [before = ''] = text.split('=')

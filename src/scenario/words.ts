@@ -1,15 +1,18 @@
-/** Words of a scenario line, and the small grammar that all commands share. */
+/** Tokenizes scenario lines and parses the argument types that commands share. */
 import type { Json } from '../base/canonical.ts'
 import { ScenarioProblem, type Word } from './problem.ts'
 
-/** The line with `"` for the quotes `“...”` of word processors, which are the same in a line without plain ones. */
-export function plainQuotes(line: string): string {
+/** Replaces curly double quotes with straight ones, unless the line already contains a straight quote. */
+export function normalizeQuotes(line: string): string {
   return line.includes('"') ? line : line.replace(/[\u201c-\u201f]/g, '"')
 }
 
-/** Splits a line at blanks; `"..."` and `“...”` keep blanks together, also inside a word; `#` starts a comment. */
+/**
+ * Splits a line at whitespace, except inside `"..."` or `“...”`. Quotes may start mid-word, and `#` starts a
+ * comment.
+ */
 export function splitWords(typed: string): Word[] {
-  const line = plainQuotes(typed)
+  const line = normalizeQuotes(typed)
   const words: Word[] = []
   const pattern = /(?:"[^"]*"|[^\s"]|"(?=[^"]*$))+/g
   const text = line.replace(/(^|\s)#.*$/, '')
@@ -17,7 +20,7 @@ export function splitWords(typed: string): Word[] {
   return words
 }
 
-/** A word of the form `name=value`, or null. */
+/** Parses a word of the form `name=value`. Returns null for any other word. */
 export function setting(word: Word): { readonly name: string; readonly value: Word } | null {
   const at = word.text.indexOf('=')
   if (at <= 0) return null
@@ -27,22 +30,25 @@ export function setting(word: Word): { readonly name: string; readonly value: Wo
   }
 }
 
-/** A value as JSON: numbers, true, false and null as such, everything else as text. */
+/** Parses a number, `true`, `false` or `null`. Returns any other text as a string. */
 export function jsonOf(text: string): Json {
   if (/^-?\d+(\.\d+)?$/.test(text)) return Number(text)
   if (text === 'true' || text === 'false') return text === 'true'
   return text === 'null' ? null : text
 }
 
-/** A parameter whose default is a list takes one: `mayStop=c,p1`. Any parameter takes JSON: `votes={"rm1":"no"}`. */
-export function valueLike(usual: Json, text: string): Json {
+/**
+ * Parses a parameter value. Accepts a comma-separated list if the default is an array (`mayStop=c,p1`), and
+ * JSON for any parameter (`votes={"rm1":"no"}`).
+ */
+export function parseParameter(defaultValue: Json, text: string): Json {
   const json = /^[[{]/.test(text) ? parseJson(text) : null
   if (json !== null) return json
-  if (!Array.isArray(usual)) return jsonOf(text)
+  if (!Array.isArray(defaultValue)) return jsonOf(text)
   return text === '' ? [] : text.split(',').map(jsonOf)
 }
 
-/** Null if the text is not JSON. */
+/** Parses JSON, returning null if it is invalid. */
 function parseJson(text: string): Json | null {
   try {
     return JSON.parse(text) as Json
@@ -51,12 +57,12 @@ function parseJson(text: string): Json | null {
   }
 }
 
-/** The value of a field in a request. A field that is usually a list takes one: `members=n1,n2`. */
-export function fieldValue(usual: Json | undefined, text: string): Json {
-  return Array.isArray(usual) ? valueLike(usual, text) : jsonOf(text)
+/** Parses a request field. Accepts a comma-separated list if the default is an array (`members=n1,n2`). */
+export function fieldValue(defaultValue: Json | undefined, text: string): Json {
+  return Array.isArray(defaultValue) ? parseParameter(defaultValue, text) : jsonOf(text)
 }
 
-/** A whole number that is not negative; `any` counts as infinity where allowed. */
+/** Parses a nonnegative integer. If `allowAny` is set, `any` means infinity. */
 export function countOf(word: Word, allowAny = false): number {
   if (allowAny && word.text === 'any') return Number.POSITIVE_INFINITY
   if (/^\d+$/.test(word.text)) return Number(word.text)
@@ -67,7 +73,7 @@ export function countOf(word: Word, allowAny = false): number {
   )
 }
 
-/** Milliseconds from `500ms`, `2s` or `500`. */
+/** Parses a duration such as `500ms`, `2s` or `500` into milliseconds. */
 export function millisOf(word: Word): number {
   const match = /^(\d+(?:\.\d+)?)(ms|s)?$/.exec(word.text)
   if (match === null)
@@ -79,8 +85,8 @@ export function millisOf(word: Word): number {
   return Number(match[1]) * (match[2] === 's' ? 1000 : 1)
 }
 
-/** A chance from `0.1` or `10%`. */
-export function chanceOf(word: Word): number {
+/** Parses a probability such as `0.1` or `10%`. */
+export function probabilityOf(word: Word): number {
   const match = /^(\d+(?:\.\d+)?)(%)?$/.exec(word.text)
   const chance = match === null ? Number.NaN : Number(match[1]) / (match[2] === '%' ? 100 : 1)
   if (!(chance >= 0 && chance <= 1))
@@ -92,7 +98,7 @@ export function chanceOf(word: Word): number {
   return chance
 }
 
-/** A fraction such as `1/10`. */
+/** Parses a fraction such as `1/10`. */
 export function fractionOf(word: Word): readonly [number, number] {
   const match = /^(\d+)\/(\d+)$/.exec(word.text)
   if (match === null)
@@ -100,7 +106,7 @@ export function fractionOf(word: Word): readonly [number, number] {
   return [Number(match[1]), Number(match[2])]
 }
 
-/** The word, if it is one of the list; otherwise a problem that names the nearest. */
+/** Returns the word's text if it is in `list`. Otherwise throws `ScenarioProblem` with the closest match. */
 export function oneOf(word: Word | undefined, list: readonly string[], what: string, after: number): string {
   if (word === undefined)
     throw new ScenarioProblem(
@@ -111,23 +117,25 @@ export function oneOf(word: Word | undefined, list: readonly string[], what: str
   if (list.includes(word.text)) return word.text
   throw new ScenarioProblem(
     word.column,
-    `no ${what} is called "${word.text}"; there ${list.length === 1 ? 'is' : 'are'} ${likeliest(word.text, list)}`,
+    `no ${what} is called "${word.text}"; there ${list.length === 1 ? 'is' : 'are'} ${candidatesText(word.text, list)}`,
     nearest(word.text, list),
   )
 }
 
-/** The whole list if it is short, otherwise what looks most like the word. */
-function likeliest(text: string, list: readonly string[]): string {
+/**
+ * Formats the candidates for an error message. Shortens a long list, preferring those that contain `text`.
+ */
+function candidatesText(text: string, list: readonly string[]): string {
   if (list.length <= 20) return list.join(', ') || 'none'
-  const alike = list.filter((word) => word.includes(text))
-  const shown = (alike.length > 0 ? alike : list).slice(0, 10)
+  const similar = list.filter((word) => word.includes(text))
+  const shown = (similar.length > 0 ? similar : list).slice(0, 10)
   return `${shown.join(', ')} and ${list.length - shown.length} more`
 }
 
-/** The word of the list with the smallest edit distance, if it is near enough to be meant. */
+/** Returns the closest match in `list` by edit distance, or null if none is close enough to be a typo. */
 export function nearest(text: string, list: readonly string[]): string | null {
   let best: string | null = null
-  let least = Math.max(2, Math.ceil(text.length / 2))
+  let minDistance = Math.max(2, Math.ceil(text.length / 2))
   for (const word of list) {
     const distance =
       word.startsWith(text) && text.length > 0
@@ -135,17 +143,17 @@ export function nearest(text: string, list: readonly string[]): string | null {
         : isFirstPart(word, text)
           ? 1
           : editDistance(text.toLowerCase(), word.toLowerCase())
-    if (distance < least) [best, least] = [word, distance]
+    if (distance < minDistance) [best, minDistance] = [word, distance]
   }
   return best
 }
 
-/** `heal` of `heal-all` or `heal_all`. */
+/** Returns whether `text` starts with `word` and a separator, as `heal-all` and `heal_all` do with `heal`. */
 function isFirstPart(word: string, text: string): boolean {
   return text.startsWith(word) && /[-_]/.test(text[word.length] ?? '')
 }
 
-/** The column behind the last word, where something is missing. */
+/** Returns the column after the last word, where a missing argument is reported. */
 export function endOf(words: readonly Word[]): number {
   const last = words.at(-1)
   return last === undefined ? 0 : last.column + last.text.length + 1
@@ -155,7 +163,7 @@ function unquote(text: string): string {
   return text.startsWith('"') && text.endsWith('"') && text.length > 1 ? text.slice(1, -1) : text
 }
 
-/** How many letters to add, remove or replace. */
+/** Returns the Levenshtein distance between two strings. */
 export function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, i) => i)
   for (let i = 1; i <= a.length; i++) {

@@ -1,4 +1,4 @@
-/** Histories at the prompt: written by hand or played, clients that ask by themselves, and what a mistake is told. */
+/** Tests the `history`, `judge` and `client` commands and their error messages. */
 import { describe, expect, test } from 'vitest'
 import { historyView } from '../../src/draw/history.ts'
 import { timelineSentences } from '../../src/draw/text.ts'
@@ -25,7 +25,7 @@ const verdictsOf = (session: Session, line: string) =>
   session.execute(line).verdicts.map(({ property, kind }) => [property, kind])
 
 describe('judge', () => {
-  test('the history of the run: the one copy, and the copy that is behind', () => {
+  test('checks the history of the run: a read from the primary, and a stale read from a replica', () => {
     const clients = (cluster: string, second: string) =>
       played(
         cluster,
@@ -47,7 +47,7 @@ describe('judge', () => {
     ])
   })
 
-  test('a history written by hand stands until a cluster or another one is begun', () => {
+  test('a manual history lasts until a new history or cluster is started', () => {
     const session = played('history', 'history ann write 1 ok', 'history bob read ok nothing')
     expect(verdictsOf(session, 'judge Linearizable')).toEqual([['Linearizable', 'broken']])
     session.execute('history')
@@ -57,7 +57,7 @@ describe('judge', () => {
     expect(session.written).toBe(null)
   })
 
-  test('what has no answer may still happen; what failed never does', () => {
+  test('an operation without a response may take effect, but a failed one may not', () => {
     for (const [outcome, kind] of [
       ['', 'held'],
       ['info', 'held'],
@@ -71,7 +71,7 @@ describe('judge', () => {
       ).toEqual([['Linearizable', kind]])
   })
 
-  test('transactions are judged by isolation, with what they read and wrote', () => {
+  test('transactions are checked against isolation levels', () => {
     const skew = played(
       'history',
       'history t1 txn read x=(empty) write y=1',
@@ -84,7 +84,7 @@ describe('judge', () => {
     ])
   })
 
-  test('the picture: a bracket from question to answer, open where there is none', () => {
+  test('the diagram brackets each operation, and leaves the bracket open without a response', () => {
     const session = played('history', 'history ann write x=1', 'history bob read x ok 1', 'history ann info')
     expect(goldenText([session.execute('judge Linearizable').view!])).toMatchInlineSnapshot(`
       "          ann             bob
@@ -97,7 +97,7 @@ describe('judge', () => {
     `)
   })
 
-  test('read aloud, questions and answers are told apart', () => {
+  test('screen reader text distinguishes invocations from responses', () => {
     const view = historyView(
       historyOfEvents([
         {
@@ -127,7 +127,7 @@ describe('client', () => {
     'client bob r2 get',
   ]
 
-  test('asks the next thing in the step in which it is answered', () => {
+  test('sends its next request in the step that delivers the previous reply', () => {
     const session = played(...lines, 'deliver put', 'deliver put_ok ann')
     expect(session.world.wire.map(({ body, from }) => `${from} ${body.type}`).sort()).toEqual([
       'ann get',
@@ -137,7 +137,7 @@ describe('client', () => {
     ])
   })
 
-  test('travels in tokens, and is made again from what is kept', () => {
+  test('is restored from tokens and saved runs', () => {
     const session = played(...lines, 'deliver put', 'deliver put_ok ann')
     const story = storyOf(session.token())
     expect(Object.keys(story.clients ?? {})).toEqual(['ann', 'bob'])
@@ -148,12 +148,12 @@ describe('client', () => {
     }
   })
 
-  test('a token without clients is as short as before', () => {
+  test('is omitted from the token if the run has no clients', () => {
     expect(storyOf(played('cluster abd').token())).not.toHaveProperty('clients')
   })
 })
 
-test('a cell that begins with history begins anew, and the notebook takes the history along', () => {
+test('a cell that starts with history resets it, and an adopted notebook preserves it', () => {
   const cell = (id: string, ...text: string[]) => `\`\`\`scenario id=${id}\n${text.join('\n')}\n\`\`\`\n`
   const source = `---\ntitle: T\nunit: U\nminutes: 1\n---\n${cell('a', 'history', 'history ann write 1 ok')}\n${cell('b', 'history bob read ok nothing', 'judge Linearizable')}\n${cell('c', 'history', 'history bob read ok nothing', 'judge Linearizable')}`
   const lesson = parseLesson('01-t.md', source)
@@ -165,17 +165,17 @@ test('a cell that begins with history begins anew, and the notebook takes the hi
   expect(notebook.run('c').verdicts).toMatchObject([{ kind: 'held' }])
 })
 
-describe('a mistake names the place and changes nothing', () => {
+describe('an error shows the column and leaves the session unchanged', () => {
   test.each<[string, readonly string[], string]>([
     [
       'no history at all',
       ['cluster single-copy-register s1', 'judge Linearizable'],
       '^ no client has asked anything yet',
     ],
-    ['an empty one', ['history', 'judge Linearizable'], '^ the history is empty: write one'],
+    ['an empty history', ['history', 'judge Linearizable'], '^ the history is empty: write one'],
     ['no property', ['history', 'history ann write 1 ok', 'judge'], 'expected a property: Linearizable'],
     [
-      'a property of other histories',
+      'a property for another kind of history',
       ['history', 'history ann write 1 ok', 'judge Serializable'],
       '      ^ no property of such a history is called "Serializable"',
     ],
@@ -186,23 +186,27 @@ describe('a mistake names the place and changes nothing', () => {
     ],
     ['no event', ['history ann'], 'expected event: read'],
     [
-      'two questions at once',
+      'two outstanding invocations',
       ['history', 'history ann write 1', 'history ann read'],
       '^ ann asks before it was told of ann.1',
     ],
-    ['an answer to nothing', ['history', 'history ann ok'], '^ ann is told ok, but has asked nothing'],
     [
-      'a write of nothing',
+      'a response without an invocation',
+      ['history', 'history ann ok'],
+      '^ ann is told ok, but has asked nothing',
+    ],
+    [
+      'a write without a value',
       ['history', 'history ann write'],
       'expected what is written, such as 1 or x=1. Try: 1',
     ],
     [
-      'a key here and none there',
+      'keyed and unkeyed operations mixed',
       ['history', 'history ann write x=1 ok', 'history ann write 2 ok'],
       'expected a key, such as x=1, as elsewhere in this history; found 2',
     ],
     [
-      'a value where there is none',
+      'a value in the response to a write',
       ['history', 'history ann write 1 ok 2'],
       '^ only the answer to a read carries a value; found "2"',
     ],
@@ -220,10 +224,10 @@ describe('a mistake names the place and changes nothing', () => {
     ],
     ['a client that is a node', ['cluster abd', 'client s1 s2 get'], '^ s1 is a node'],
     ['a client without a request', ['cluster abd', 'client ann s1'], 'expected request: put'],
-    ['a client that asks nobody', ['cluster abd', 'client ann s1 get then'], 'expected node: s1'],
-    ['a field that is none', ['cluster abd', 'client ann s1 get x=1'], '"get" has no field "x"'],
+    ['nothing after then', ['cluster abd', 'client ann s1 get then'], 'expected node: s1'],
+    ['an unknown field', ['cluster abd', 'client ann s1 get x=1'], '"get" has no field "x"'],
     [
-      'a word too many',
+      'an extra argument',
       ['cluster abd', 'client ann s1 get s2 get'],
       '^ expected a field such as value=A, or "then", found "s2". Try: then',
     ],
@@ -231,14 +235,14 @@ describe('a mistake names the place and changes nothing', () => {
     const session = played(...lines.slice(0, -1))
     const last = lines.at(-1)!
     const before = [session.run, session.written]
-    let told = ''
+    let actual = ''
     try {
       session.execute(last)
     } catch (error) {
       if (!(error instanceof ScenarioProblem)) throw error
-      told = explainProblem(last, error)
+      actual = explainProblem(last, error)
     }
-    expect(told).toContain(message)
+    expect(actual).toContain(message)
     expect([session.run, session.written]).toEqual(before)
   })
 })

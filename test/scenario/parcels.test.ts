@@ -1,4 +1,4 @@
-/** Messages are found by their type and by what the timeline writes on their arrows. */
+/** Tests selecting messages by their type or their timeline label. */
 import { expect, test } from 'vitest'
 import { newSession } from '../../cli/course/newSession.ts'
 
@@ -16,7 +16,7 @@ const PAID = [
   'deliver added',
 ]
 
-test('the word on an arrow does what the type does', () => {
+test('a message can be selected by its label as well as its type', () => {
   const [byType, byLabel] = [played(...PAID), played(...PAID)]
   byType.execute('deliver pay_ok')
   byLabel.execute('deliver paid')
@@ -27,7 +27,7 @@ test('the word on an arrow does what the type does', () => {
   )
 })
 
-test('where the words fit several messages, the note names the others', () => {
+test('the note lists the other matches of an ambiguous selector', () => {
   const session = played(
     'cluster two-phase-commit tm rm1 rm2',
     'request client tm begin tx=t1',

@@ -1,4 +1,4 @@
-/** Scenarios: what commands do, and what a mistake is told. */
+/** Tests scenario commands, their error messages and tab completion. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, test } from 'vitest'
@@ -15,7 +15,7 @@ import { splitWords } from '../../src/scenario/words.ts'
 const usual = { default: 0.1, says: 'a fraction' }
 const newSession = () => new Session({ protocols, alternatives, commands })
 
-/** What the learner reads after the last line; the lines before it must go well. */
+/** Executes the lines and returns the error message for the last one. All earlier lines must succeed. */
 function mistake(...lines: string[]): string {
   const session = newSession()
   const last = lines.pop()!
@@ -40,7 +40,7 @@ test.each([
   'show state bank',
   'show timeline from 0ms bank',
   'heal bank',
-])('%s: the last word makes no difference, and the note says so', (line) => {
+])('%s: ignores the extra argument and warns about it', (line) => {
   const notes = [line.replace(/ bank$/, ''), line].map((last) => {
     const session = newSession()
     session.execute('cluster deposit shop bank')
@@ -64,7 +64,7 @@ describe('golden scenarios', () => {
 })
 
 describe('simulate', () => {
-  test('the session is where the run ended, by any seed and with every kind of fault', () => {
+  test('advances the session to the end of the run, for any seed and every kind of fault', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const session = newSession()
       session.execute('cluster raft-election n1 n2 n3')
@@ -93,12 +93,12 @@ describe('simulate', () => {
         },
         requests: askedAtRandom(session.current.model, seed, 500),
       })
-      expect(session.current.moments.map((moment) => moment.choice)).toEqual(trace)
+      expect(session.current.moments.map((step) => step.choice)).toEqual(trace)
       expect(session.world).toEqual(last)
     }
   })
 
-  test('what makes no sense', () => {
+  test('rejects invalid arguments', () => {
     expect(mistake('cluster raft-election n1 n2 n3', 'simulate 7')).toContain('Try: seed=7')
     expect(mistake('cluster raft-election n1 n2 n3', 'simulate sed=7')).toContain('Try: seed')
     expect(mistake('cluster raft-election n1 n2 n3', 'simulate until=0')).toContain('a run takes some time')
@@ -106,18 +106,18 @@ describe('simulate', () => {
   })
 })
 
-describe('words', () => {
+describe('parsing', () => {
   const textsOf = (line: string) => splitWords(line).map((word) => word.text)
 
-  test('quotes keep blanks together, wherever they stand in a word', () => {
+  test('quotes preserve spaces anywhere in a word', () => {
     expect(textsOf('a "b c" d="e f"g h=["i"] # j')).toEqual(['a', '"b c"', 'd="e f"g', 'h=["i"]'])
   })
 
-  test('a quote without its other half is part of its word and not lost', () => {
+  test('an unmatched quote remains part of its word', () => {
     expect(textsOf('tx="t1')).toEqual(['tx="t1'])
   })
 
-  test('a parameter that is a list takes one, with commas', () => {
+  test('a list parameter accepts comma-separated values', () => {
     const session = newSession()
     session.execute('cluster three-phase-commit c p1 p2 mayStop=c,p1')
     expect(session.run?.model.params['mayStop']).toEqual(['c', 'p1'])
@@ -127,7 +127,7 @@ describe('words', () => {
     expect(session.run?.model.assignment['p1']?.config['mayStop']).toEqual(['p1'])
   })
 
-  test('a field of a request that is a list takes one, with commas', () => {
+  test('a list field of a request accepts comma-separated values', () => {
     const session = newSession()
     const asked = () => session.world?.wire.at(-1)?.body['members']
     session.execute('cluster raft-members n1 n2 n3')
@@ -148,7 +148,7 @@ describe('words', () => {
     expect(names.filter((name) => CLUSTER_WORDS.includes(name))).toEqual([])
   })
 
-  test('a parameter with the name of a budget or an option is said to be one, and how to go on', () => {
+  test('a parameter named like a budget or an option is rejected with advice', () => {
     const [first] = protocols
     const clashing = { ...first!, name: 'clashing', params: { drift: usual, wire: usual } }
     const session = new Session({ protocols: [clashing], alternatives, commands })
@@ -163,7 +163,7 @@ describe('words', () => {
   })
 })
 
-test('explore where the property is broken already says so, without an empty picture', () => {
+test('explore reports an existing violation without an empty timeline', () => {
   const session = newSession()
   session.execute('cluster two-phase-commit tm rm1 rm2 rule.forceDecision=never')
   session.execute('request client tm begin')
@@ -174,7 +174,7 @@ test('explore where the property is broken already says so, without an empty pic
   expect(goldenText([session.execute(search).view!])).toMatch(/^AC1 {2}broken before the first step\n.*$/)
 })
 
-describe('explore on a set wire', () => {
+describe('explore on a set network', () => {
   const found = (budgets: string) => {
     const session = newSession()
     session.execute('cluster outbox wire=set rule.relay=delete-first')
@@ -183,7 +183,7 @@ describe('explore on a set wire', () => {
     return [verdicts[0]!.kind, note]
   }
 
-  test('any number of messages is lost unless it is none, and a number that cannot be counted is told', () => {
+  test('losses are either unlimited or disabled, and a finite budget produces a warning', () => {
     expect(found('')).toEqual(['broken', null])
     expect(found('drops=any')).toEqual(['broken', null])
     expect(found('drops=0')).toEqual(['held', null])
@@ -192,8 +192,8 @@ describe('explore on a set wire', () => {
 })
 
 describe('concurrency', () => {
-  // Skeen 1981: what blocks in two-phase commit is a state with both outcomes in its concurrency set.
-  test('tells the state that blocks from those of three-phase commit, which do not', () => {
+  // Skeen (1981): two-phase commit blocks in a state whose concurrency set contains both commit and abort.
+  test('marks the blocking state of two-phase commit, and none in three-phase commit without timeouts', () => {
     const marked = (...lines: string[]) =>
       goldenText(
         play(
@@ -213,7 +213,7 @@ describe('concurrency', () => {
   })
 })
 
-describe('a mistake names the place, what was expected and the nearest word, and changes nothing', () => {
+describe('an error shows the column, the expected input and a suggestion, and leaves the run unchanged', () => {
   const cluster = 'cluster two-phase-commit tm rm1 rm2'
   const generals = 'cluster oral-messages'
   const begun = [cluster, 'request client tm begin', 'deliver begin']
@@ -224,7 +224,7 @@ describe('a mistake names the place, what was expected and the nearest word, and
       'crush tm\n^ no command is called "crush"; type help for all of them. Try: crash',
     ],
     [
-      'the word of another program for a command',
+      'a synonym for a command',
       ['undo'],
       'undo\n^ no command is called "undo"; type help for all of them. Try: back',
     ],
@@ -234,7 +234,7 @@ describe('a mistake names the place, what was expected and the nearest word, and
       'ann is a node; a client may have any other name. Try: client',
     ],
     [
-      'an unknown name among many',
+      'an unknown name with many candidates',
       ['cluster paxo'],
       'cluster paxo\n        ^ no protocol is called "paxo"; there are paxos-commit, paxos, paxos-duel, multi-paxos, fast-paxos, ',
     ],
@@ -250,12 +250,12 @@ describe('a mistake names the place, what was expected and the nearest word, and
       '      ^ no node is called "rm3"; there are tm, rm1, rm2. Try: rm1',
     ],
     [
-      'a traitor without a plan that there is',
+      'an unknown Byzantine strategy',
       [generals, 'traitor c withold'],
       '          ^ no plan of a traitor is called "withold"; there are tells, could, equivocate, withhold, replay, forge. Try: withhold',
     ],
     [
-      'a traitor that is one already',
+      'a node that is already Byzantine',
       [generals, 'traitor c', 'traitor c'],
       '        ^ c is a traitor already',
     ],
@@ -265,32 +265,32 @@ describe('a mistake names the place, what was expected and the nearest word, and
       '                   ^ no field is called "valeu"; there are path, value. Try: value',
     ],
     [
-      'a lie without words',
+      'a lie without content',
       [generals, 'traitor c tells l2'],
       '                   ^ expected what l2 is told',
     ],
     [
-      'a lie to everybody where nothing is in flight',
+      'a lie to all receivers with no message in flight',
       [generals, 'traitor l1 tells all value=retreat'],
       '                 ^ l1 has nothing in flight that it could change',
     ],
     [
-      'a lie to everybody about a field that no message has',
+      'a lie to all receivers about a field that no message has',
       [generals, 'traitor c tells all valeu=retreat'],
       '                ^ nothing that c has in flight has these fields; there is path, value',
     ],
     [
-      'a whole message that a traitor cannot send',
+      'a message that the Byzantine node cannot send',
       ['cluster signed-messages', 'traitor l1 tells l2 saying="retreat :c:l3"'],
       '                           ^ no message that it could send is called "retreat :c:l3"; there are attack :c!, attack :c!:l1, retreat :c!, retreat :c!:l1. Try: retreat :c!:l1',
     ],
     [
-      'a whole message and a field of it',
+      'a whole message combined with a field',
       [generals, 'traitor c tells l2 saying=retreat value=retreat'],
       'saying= is a whole message already: no fields stand beside it. A message of several words needs quotes: saying="retreat value=retreat"',
     ],
     [
-      'a comparison where nothing is saved',
+      'a comparison with no saved runs',
       [generals, 'compare l2 with other'],
       '                     ^ nothing is saved in this session yet: save a run first. Try: save first',
     ],
@@ -305,17 +305,17 @@ describe('a mistake names the place, what was expected and the nearest word, and
       '        ^ there is no l9 in the run that is saved as one',
     ],
     [
-      'a lie where nothing is in flight',
+      'a lie with no message in flight',
       [generals, 'traitor l1 tells l2 nothing'],
       '                 ^ l1 has nothing in flight to l2',
     ],
     [
-      'a traitor that has heard nothing',
+      'a replay by a node that has received nothing',
       [generals, 'traitor c replay'],
       '          ^ c has heard nothing yet that it could repeat: deliver something to it first',
     ],
     [
-      'a search with a traitor that is no node',
+      'a search with an unknown Byzantine node',
       [generals, 'explore IC1 traitors=l7 lies=1'],
       '"l7" cannot be a traitor; the nodes are c, l1, l2, l3',
     ],
@@ -324,9 +324,9 @@ describe('a mistake names the place, what was expected and the nearest word, and
       ['cluster two-phase-commit vote=no'],
       'two-phase-commit has no parameter "vote"',
     ],
-    ['an unknown reading', ['cluster two-phase-commit rule.inDoubt=abrot'], 'Try: rule.inDoubt=abort'],
+    ['an unknown rule variant', ['cluster two-phase-commit rule.inDoubt=abrot'], 'Try: rule.inDoubt=abort'],
     [
-      'a node setting that is none',
+      'an unknown node setting',
       ['cluster two-phase-commit tm rm1 rm1.vote=no'],
       '                                    ^ rm1 has no setting "vote"; it has votes, open, patienceMs, inquireMs, acks. Try: rm1.votes=',
     ],
@@ -336,97 +336,93 @@ describe('a mistake names the place, what was expected and the nearest word, and
       'two-phase-commit needs a coordinator and at least one participant',
     ],
     [
-      'a node that cannot be called so',
+      'an invalid node name',
       ['cluster two-phase-commit tm rm1 rm]'],
       '                             ^ a node is called by letters, digits',
     ],
     [
-      'a field of a state with a slip',
+      'a misspelled state field',
       [...begun, 'concurrency colecting'],
       '            ^ no field of a state is called "colecting"',
     ],
     [
-      'a parameter with a slip, after other words',
+      'a misspelled parameter after other arguments',
       ['cluster two-phase-commit tm rm1 vote=no'],
       '                                ^ two-phase-commit has no parameter "vote"; it has votes, open, patienceMs, inquireMs, acks. Try: votes=',
     ],
     [
-      'a budget that needs another, at its word',
+      'a budget that requires another budget',
       [cluster, 'explore AC1 crashes=1 drift=1/10'],
       '                      ^ clocks can only be wrong where time passes: give the search ticks as well. Try: ticks=6',
     ],
     [
-      'a node that may crash and is none',
+      'an unknown node in may-crash for explore',
       [cluster, 'explore AC1 crashes=1 may-crash=rm9'],
       '                      ^ there is no node "rm9"; there are tm, rm1, rm2',
     ],
     [
-      'a traitor that may not lie',
+      'Byzantine nodes without a budget for lies',
       [generals, 'explore IC1 traitors=1'],
       '            ^ a traitor that may not lie does what the protocol says: give lies as well. Try: lies=1',
     ],
     [
-      'lies where nobody is a traitor',
+      'lies without Byzantine nodes',
       [generals, 'fuzz IC1 lies=0.5'],
       '         ^ nobody is a traitor here, and loyal nodes do not lie: give traitors as well. Try: traitors=1',
     ],
     [
-      'a lie that is the truth',
+      'a lie that equals the original message',
       [generals, 'traitor c tells l1 value=attack'],
       '                ^ that is no lie: it is what c is about to tell l1',
     ],
     [
-      'the truth in words of a picture',
+      'a lie whose label matches the original message',
       [generals, 'traitor c tells l1 retreat, l2 attack'],
       '                               ^ that is no lie: it is what c is about to tell l2',
     ],
     [
-      'the truth for everybody',
+      'a lie to all receivers that changes nothing',
       [generals, 'traitor c tells all attack'],
       '                ^ that is no lie: it is what c is about to tell everybody',
     ],
     [
-      'a word that is no message',
+      'an unknown message label',
       [generals, 'traitor c tells l1 charge'],
       '                   ^ no message that it could send is called "charge"; there are attack, retreat',
     ],
+    ['a trailing comma', [generals, 'traitor c tells l1 retreat,'], 'expected receiver: l1, l2, l3, all'],
     [
-      'a comma with nothing behind it',
-      [generals, 'traitor c tells l1 retreat,'],
-      'expected receiver: l1, l2, l3, all',
-    ],
-    [
-      'a word too many beside what is told',
+      'an extra word in a lie',
       [generals, 'traitor c tells l1 order now value=retreat'],
       '                         ^ only the type of a message may stand beside what is told; a comma ends what l1 is told',
     ],
     [
-      'a run to repeat that is not saved',
+      'a replay from an unknown saved run',
       [generals, 'save one', 'traitor l1 replay oen'],
       '                 ^ no saved run is called "oen"; there is one.',
     ],
     [
-      'a run to repeat in which nothing was heard',
+      'a replay from a run in which the node received nothing',
       [generals, 'save one', 'traitor l1 replay one'],
       '                 ^ l1 heard nothing in the run that is saved as one',
     ],
     [
-      'rounds on a wire where messages stay',
+      'synchronous rounds on a set network',
       ['cluster oral-messages wire=set'],
       'oral-messages goes in rounds, and a round ends when all that was sent has arrived',
     ],
-    ['one name twice', ['cluster two-phase-commit tm rm1 rm1'], 'two nodes have the same name'],
+    ['a duplicate node name', ['cluster two-phase-commit tm rm1 rm1'], 'two nodes have the same name'],
     [
-      'a name that every object has',
+      'a reserved client name in request',
       ['cluster deposit', 'request constructor shop pay'],
       'nobody can be called constructor',
     ],
     [
-      'a client that asks more than once with such a name',
+      'a reserved client name in client',
       ['cluster deposit', 'client toString shop pay'],
       'nobody can be called toString',
     ],
-    ['a node with such a name', ['cluster deposit shop valueOf'], 'nobody can be called valueOf'],
+    ['a reserved node name', ['cluster deposit shop valueOf'], 'nobody can be called valueOf'],
     [
       'a message that is not in flight',
       [...begun, 'deliver vote tm'],
@@ -434,12 +430,12 @@ describe('a mistake names the place, what was expected and the nearest word, and
     ],
     ['a delivery to a node that is down', [...begun, 'crash rm1', 'deliver prepare rm1'], 'rm1 is down'],
     [
-      'a delivery over a cut link',
+      'a delivery across a network partition',
       [...begun, 'partition tm | rm1 rm2', 'deliver prepare rm1'],
       'the link from tm to rm1 is cut',
     ],
-    ['crashing what is down', [cluster, 'crash tm', 'crash tm'], 'tm is down already'],
-    ['restarting what is up', [cluster, 'restart tm'], 'tm is up'],
+    ['crashing a node that is down', [cluster, 'crash tm', 'crash tm'], 'tm is down already'],
+    ['restarting a node that is up', [cluster, 'restart tm'], 'tm is up'],
     ['a timer that is not armed', [cluster, 'fire tm votes'], 'no armed timer of tm is called "votes"'],
     [
       'a partition without sides',
@@ -448,15 +444,19 @@ describe('a mistake names the place, what was expected and the nearest word, and
     ],
     ['a node on both sides', [cluster, 'partition tm rm1 | rm1 rm2'], 'rm1 stands on both sides'],
     [
-      'a time that is none',
+      'an invalid duration',
       [cluster, 'run fast'],
       '    ^ expected a time such as 500ms or 2s, found "fast". Try: 500ms',
     ],
-    ['a timeline from no time', [cluster, 'show timeline from'], 'from which time? such as 20ms. Try: 20ms'],
+    [
+      'show timeline from without a time',
+      [cluster, 'show timeline from'],
+      'from which time? such as 20ms. Try: 20ms',
+    ],
     ['an unknown property', [cluster, 'check AC7'], 'no property is called "AC7"'],
     ['explore without a property', [cluster, 'explore'], 'expected a property: AC1'],
     [
-      'a budget that is no number',
+      'a nonnumeric budget',
       [cluster, 'explore AC1 crashes=many'],
       '                    ^ expected a number, found "many"',
     ],
@@ -464,15 +464,19 @@ describe('a mistake names the place, what was expected and the nearest word, and
     ['fuzz without a property', [cluster, 'fuzz seeds=3'], 'expected a property: AC1'],
     ['an unknown limit', [cluster, 'fuzz AC1 lost=0.1'], 'fuzz has no setting "lost"'],
     [
-      'a chance that is none',
+      'an invalid probability',
       [cluster, 'fuzz AC1 loss=7'],
       '              ^ expected a chance such as 0.1 or 10%, found "7". Try: 0.1',
     ],
-    ['no runs', [cluster, 'fuzz AC1 seeds=0'], 'expected at least one run'],
-    ['a node that is none', [cluster, 'fuzz AC1 may-crash=tm,rm9'], 'no node is called "rm9"'],
+    ['zero seeds', [cluster, 'fuzz AC1 seeds=0'], 'expected at least one run'],
+    [
+      'an unknown node in may-crash for fuzz',
+      [cluster, 'fuzz AC1 may-crash=tm,rm9'],
+      'no node is called "rm9"',
+    ],
     ['going back too far', [cluster, 'back 2'], 'there are only 0 steps to take back'],
     [
-      'a request with a field that is none',
+      'a request with an unknown field',
       [cluster, 'request client tm begin id=t1'],
       '"begin" has no field "id"',
     ],
@@ -486,18 +490,18 @@ describe('a mistake names the place, what was expected and the nearest word, and
   })
 })
 
-describe('a setting that cannot be read', () => {
+describe('an invalid setting', () => {
   test.each([
     ['electionMs=300,terms=5', 'electionMs is a number such as 150', 'Try: electionMs=300 terms=5'],
     ['electionMs=300ms', 'found "300ms"', 'Try: electionMs=300'],
     ['n1.electionMs=long', 'n1.electionMs is a number', 'Try: n1.electionMs=150'],
     ['preVote=yes', 'preVote is true or false', 'found "yes"'],
   ])('%s', (setting, ...parts) => {
-    const told = mistake(`cluster raft-kv n1 ${setting}`)
-    for (const part of parts) expect(told).toContain(part)
+    const message = mistake(`cluster raft-kv n1 ${setting}`)
+    for (const part of parts) expect(message).toContain(part)
   })
 
-  test('is named to those who do not see the line', () => {
+  test('is named in the message when the line is not shown', () => {
     const line = 'cluster raft-kv n1 delay=1,2'
     const problem = new ScenarioProblem(line.indexOf('1,2'), 'expected milliseconds', '1..5')
     expect(problemWithSetting(line, problem)).toMatchObject({
@@ -529,7 +533,7 @@ describe('completion', () => {
     expect(begun().complete(line)).toEqual(options)
   })
 
-  test('a traitor is offered receivers, fields, and whole messages', () => {
+  test('suggests receivers, fields and whole messages for traitor', () => {
     const session = newSession()
     session.execute('cluster signed-messages')
     session.execute('traitor l1')
@@ -546,7 +550,7 @@ describe('completion', () => {
     expect(session.complete('compare l2 with ')).toEqual(['one'])
   })
 
-  test('every command offers something or nothing, and never throws', () => {
+  test('never throws for any command', () => {
     for (const session of [newSession(), begun()])
       for (const { name } of commands)
         for (const more of ['', ' ', ' x ', ' x y '])
@@ -554,7 +558,7 @@ describe('completion', () => {
   })
 })
 
-test('every command explains itself, and its example is one of its own lines', () => {
+test('every command has a usage line, a description and a matching example', () => {
   for (const command of commands) {
     expect(command.usage.startsWith(command.name), command.name).toBe(true)
     expect(command.example.split(' ')[0]).toBe(command.name)
@@ -562,7 +566,7 @@ test('every command explains itself, and its example is one of its own lines', (
   }
 })
 
-test('going back and on again gives the same run', () => {
+test('rewinding and running forward again gives the same run', () => {
   const session = newSession()
   const { commands: lines } = parseScenario(
     'cluster two-phase-commit seed=3 delay=1..9\nrequest client tm begin\nrun 50ms',
@@ -576,20 +580,20 @@ test('going back and on again gives the same run', () => {
   expect(session.token()).toBe(whole)
 })
 
-test('a sign of an input method is named, unless it is in a text', () => {
+test('reports a full-width character unless it is quoted', () => {
   const cluster = 'cluster two-phase-commit tm rm1 rm2'
   expect(mistake(cluster, 'request ann tm begin tx＝t1')).toContain('^ ＝ (U+FF1D) only looks like =. Try: =')
   expect(mistake(cluster, 'crash tm，rm1')).toContain('， (U+FF0C) only looks like ,')
   expect(mistake(cluster, 'crash "tm，rm1"')).not.toContain('U+')
 })
 
-test('a sign that nobody sees is named, as web pages and chats put them into what people copy', () => {
+test('reports an invisible character', () => {
   expect(mistake('\u200bcluster two-phase-commit tm rm1 rm2')).toContain(
     'an invisible sign (U+200B) stands here: delete this word and type it again',
   )
 })
 
-test('quotes of a word processor are quotes', () => {
+test('accepts curly quotes', () => {
   const cluster = 'cluster raft-key-value n1 n2 n3'
   expect(mistake(cluster, 'request ann n1 put key=“a b” value=c')).toContain('no request is called "put"')
   expect(mistake(cluster, 'request ann n1 put key=Jane’s value=c')).toContain('no request is called "put"')

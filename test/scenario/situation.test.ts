@@ -1,11 +1,11 @@
-/** The command situation: a new cluster in a named place of its protocol, and what is said where that makes no sense. */
+/** Tests the `situation` command and its error messages. */
 import { expect, test } from 'vitest'
 import { alternatives, protocols } from '../../src/protocols/index.ts'
 import { commands } from '../../src/scenario/commands/index.ts'
 import { ScenarioProblem } from '../../src/scenario/problem.ts'
 import { Session } from '../../src/scenario/session.ts'
 
-/** The roles of all nodes after these lines. */
+/** Executes the lines and returns the role of each node. */
 function after(...lines: string[]): unknown[] {
   const session = new Session({ protocols, alternatives, commands })
   for (const line of lines) session.execute(line)
@@ -22,12 +22,12 @@ function problem(...lines: string[]): ScenarioProblem {
   throw new Error('there was no problem')
 }
 
-test('plays a new cluster into a situation of its protocol', () => {
+test('advances a new cluster to the named situation', () => {
   expect(after('cluster raft-log', 'situation split vote')).toEqual(['candidate', 'candidate', 'candidate'])
   expect(after('cluster raft-log', 'situation stale leader')).toEqual(['leader', 'leader', 'follower'])
 })
 
-test('says which there are, and which was meant', () => {
+test('lists the known situations and suggests the closest one', () => {
   const { message, suggestion } = problem('cluster raft-log', 'situation split vite')
   expect(message).toMatch(/split vote, partitioned leader, stale leader/)
   expect(suggestion).toBe('split vote')
@@ -35,7 +35,7 @@ test('says which there are, and which was meant', () => {
   expect(problem('cluster deposit', 'situation split vote').message).toMatch(/deposit has no situations/)
 })
 
-test('begins at the first step, and only where this cluster can get there', () => {
+test('requires a fresh run and a cluster that can reach the situation', () => {
   const late = problem('cluster raft-log', 'fire n1 election', 'situation split vote')
   expect([late.message, late.suggestion]).toEqual([expect.stringMatching(/this run has 1/), 'goto 0'])
   expect(problem('cluster raft-log n1 n2', 'situation split vote').message).toMatch(/n1 n2 cannot get there/)

@@ -1,4 +1,4 @@
-/** save, load and branch: several runs from one step. replay: a story from a token. */
+/** The `save`, `load`, `branch` and `replay` commands, which switch between runs. */
 import { storyOf, TokenProblem } from '../../run/story/token.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { changedSince, keep, replayRun } from '../replayRun.ts'
@@ -13,7 +13,7 @@ export const save: Command = {
   run(session, words) {
     const name = nameOf(words, 'save')
     saveAs(session, name)
-    return { ...NOTHING, note: `${name}: ${session.current.origin.program}, ${where(session)}` }
+    return { ...NOTHING, note: `${name}: ${session.current.origin.program}, ${positionText(session)}` }
   },
   complete: (session, before) => (before.length === 0 ? [...session.saved.keys()] : []),
 }
@@ -28,10 +28,10 @@ export const load: Command = {
     if (names.length === 0)
       throw new ScenarioProblem('load '.length, 'nothing is saved in this session yet', 'save before-crash')
     const name = oneOf(words[0], names, 'saved run', endOf(words) || 'load '.length)
-    const kept = session.saved.get(name)!
-    const stopped = replayRun(session, kept)
+    const savedRun = session.saved.get(name)!
+    const stopped = replayRun(session, savedRun)
     if (stopped !== null) throw new ScenarioProblem(words[0]!.column, stopped)
-    return { ...NOTHING, note: `${name}: ${session.current.origin.program}, ${where(session)}` }
+    return { ...NOTHING, note: `${name}: ${session.current.origin.program}, ${positionText(session)}` }
   },
   complete: (session, before) => (before.length === 0 ? [...session.saved.keys()] : []),
 }
@@ -48,7 +48,7 @@ export const branch: Command = {
     if (at > steps) throw new ScenarioProblem(words[1]!.column, `this run has ${steps} steps`, String(steps))
     saveAs(session, name)
     session.goto(at)
-    return { ...NOTHING, note: `${name} is kept; ${where(session)}` }
+    return { ...NOTHING, note: `${name} is kept; ${positionText(session)}` }
   },
   complete: () => [],
 }
@@ -75,7 +75,7 @@ export const replay: Command = {
     return {
       ...NOTHING,
       view: session.timelineView(),
-      note: stopped ?? changedSince(session, story) ?? where(session),
+      note: stopped ?? changedSince(session, story) ?? positionText(session),
     }
   },
   complete: () => [],
@@ -108,6 +108,6 @@ function saveAs(session: Session, name: string): void {
   session.saved.set(name, keep(session)!)
 }
 
-function where(session: Session): string {
+function positionText(session: Session): string {
   return `at step ${session.current.moments.length}, ${session.world.timeUs / 1000} ms`
 }

@@ -1,4 +1,6 @@
-/** Judging: check looks at this run, explore at every schedule from here. */
+/**
+ * The `check` command, which checks the current run, and `explore`, which checks every continuation of it.
+ */
 import type { Verdict } from '../../base/verdict.ts'
 import type { VerdictView, View } from '../../base/view.ts'
 import { verdictView } from '../../draw/verdict.ts'
@@ -12,7 +14,7 @@ import { ScenarioProblem, type Word } from '../problem.ts'
 import { keep } from '../replayRun.ts'
 import type { Command, Result, Session } from '../session.ts'
 import { countOf, endOf, nearest, oneOf, setting } from '../words.ts'
-import { atBudgets, BUDGET_WORDS, budgetNote, mustLieAndMay, readBudget } from './budgets.ts'
+import { BUDGET_WORDS, budgetNote, checkByzantineSettings, readBudget, withBudgetErrors } from './budgets.ts'
 
 export const check: Command = {
   name: 'check',
@@ -21,7 +23,7 @@ export const check: Command = {
   example: 'check AC1',
   run(session, words) {
     const properties = propertiesOf(session, words)
-    const verdicts = properties.map((property) => judgeNow(session, property))
+    const verdicts = properties.map((property) => checkCurrentState(session, property))
     const rows = verdicts.map(({ property, kind, why }) => [
       {
         text: kind === 'held' ? 'held so far' : 'broken',
@@ -48,7 +50,7 @@ export const explore: Command = {
   example: 'explore AC1 crashes=1',
   run(session, words) {
     const { model, budgets } = session.current
-    const properties = wantedProperties(session, words)
+    const properties = requestedProperties(session, words)
     const options = readOptions(session, words, budgets)
     const { onlooker } = session
     const watched = onlooker !== null && {
@@ -58,7 +60,7 @@ export const explore: Command = {
     const from = session.world
     const run = keep(session)
     const helpers = run && onlooker?.helpers?.(run, { ...options, properties })
-    const { verdicts } = atBudgets(words, () =>
+    const { verdicts } = withBudgetErrors(words, () =>
       exploreModel(model, { ...options, ...watched, ...(helpers && { helpers }), properties, from }),
     )
     return { ...resultOf(session, verdicts), note: budgetNote(model, options.budgets ?? {}) }
@@ -101,23 +103,23 @@ function readOptions(session: Session, words: readonly Word[], inherited: Partia
         nearest(set.name, [...BUDGET_WORDS, 'depth', 'worlds']),
       )
   }
-  mustLieAndMay(session, words, budgets)
+  checkByzantineSettings(session, words, budgets)
   return { budgets, ...limits }
 }
 
-/** Verdicts of a search or run that began in the world the session is in. */
+/** Builds a command result from the verdicts of a search or run that started in the current state. */
 export function resultOf(session: Session, verdicts: readonly Verdict<Choice>[]): Result {
   const views = verdicts.map((verdict): VerdictView => {
     const token = verdict.kind === 'broken' ? session.token(verdict.trace) : undefined
     const stage = { model: session.current.model, from: session.world, ...(token !== undefined && { token }) }
     return verdictView(verdict, stage)
   })
-  return judgedViews(views)
+  return resultOfViews(views)
 }
 
-/** The result of a search: its verdicts, one under the other. */
-export function judgedViews(views: readonly VerdictView[]): Result {
-  const shown = together(views)
+/** Builds a command result that stacks the verdicts vertically. */
+export function resultOfViews(views: readonly VerdictView[]): Result {
+  const shown = mergeVerdicts(views)
   const view: View = shown.length === 1 ? shown[0]! : { kind: 'stack', views: shown }
   return {
     view,
@@ -126,8 +128,8 @@ export function judgedViews(views: readonly VerdictView[]): Result {
   }
 }
 
-/** Verdicts that say the same of several properties become one. */
-function together(views: readonly VerdictView[]): VerdictView[] {
+/** Merges adjacent verdicts that have the same headline, except for violations. */
+function mergeVerdicts(views: readonly VerdictView[]): VerdictView[] {
   const groups: VerdictView[] = []
   for (const view of views) {
     const last = groups.at(-1)
@@ -138,19 +140,19 @@ function together(views: readonly VerdictView[]): VerdictView[] {
   return groups
 }
 
-interface Now {
+interface CurrentVerdict {
   readonly property: string
   readonly kind: 'held' | 'broken'
   readonly why: string | null
 }
 
-/** What this one run says of a property. Those that look ahead are judged from the world as it is, without more faults. */
-export function judgeNow(session: Session, property: AnyProperty): Now {
+/** Checks a property in the current state. Any lookahead that it needs assumes no further faults. */
+export function checkCurrentState(session: Session, property: AnyProperty): CurrentVerdict {
   const why = brokenNow(session.current.model, session.world, property)
   return { property: property.name, kind: why === null ? 'held' : 'broken', why }
 }
 
-/** The properties that are named; without a name all of the protocol's, but for those that must be named. */
+/** Returns the named properties, or the model's default properties if none are named. */
 export function propertiesOf(session: Session, words: readonly Word[]): readonly AnyProperty[] {
   const { model } = session.current
   if (words.length === 0) return defaultProperties(model)
@@ -166,8 +168,8 @@ export function propertiesOf(session: Session, words: readonly Word[]): readonly
   })
 }
 
-/** The names of the properties that stand among the settings of a search. There must be one. */
-export function wantedProperties(session: Session, words: readonly Word[]): readonly string[] {
+/** Returns the property names among a search's arguments. Throws `ScenarioProblem` if there are none. */
+export function requestedProperties(session: Session, words: readonly Word[]): readonly string[] {
   const names = words.filter((word) => setting(word) === null)
   if (names.length > 0) return propertiesOf(session, names).map((property) => property.name)
   const known = propertyNames(session)

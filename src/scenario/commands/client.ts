@@ -1,4 +1,4 @@
-/** client: gives a client a list of requests, which it sends one after the other. */
+/** The `client` command, which gives a client a list of requests to send one at a time. */
 import { requestBody } from '../../world/protocol.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { createCluster } from '../replayRun.ts'
@@ -14,13 +14,13 @@ export const client: Command = {
   run(session, words) {
     const { origin, budgets, moments, model } = session.current
     const [name, ...rest] = words
-    // In some clusters ann is a node.
-    const free = model.cluster.names.includes('ann') ? 'client' : 'ann'
+    // Don't suggest `ann` if the cluster has a node with that name.
+    const example = model.cluster.names.includes('ann') ? 'client' : 'ann'
     if (name === undefined || name.text === 'then')
       throw new ScenarioProblem(
         name?.column ?? 'client '.length,
-        `expected the name of a client, such as "${free}"`,
-        free,
+        `expected the name of a client, such as "${example}"`,
+        example,
       )
     if (moments.length > 0)
       throw new ScenarioProblem(
@@ -29,10 +29,14 @@ export const client: Command = {
         'request',
       )
     if (model.cluster.names.includes(name.text))
-      throw new ScenarioProblem(name.column, `${name.text} is a node; a client may have any other name`, free)
-    const asks = splitAt(rest, 'then').map((part) => askOf(session, part, endOf(words)))
-    createCluster(session, { ...origin, clients: { ...origin.clients, [name.text]: asks } }, budgets)
-    return { ...NOTHING, note: `${name.text} asks ${asks.length} times` }
+      throw new ScenarioProblem(
+        name.column,
+        `${name.text} is a node; a client may have any other name`,
+        example,
+      )
+    const requests = splitAt(rest, 'then').map((part) => parseRequest(session, part, endOf(words)))
+    createCluster(session, { ...origin, clients: { ...origin.clients, [name.text]: requests } }, budgets)
+    return { ...NOTHING, note: `${name.text} asks ${requests.length} times` }
   },
   complete(session, before) {
     if (before.length === 0) return request.complete(session, before)
@@ -42,11 +46,11 @@ export const client: Command = {
   },
 }
 
-function askOf(session: Session, [to, type, ...fields]: readonly Word[], end: number) {
+function parseRequest(session: Session, [to, type, ...fields]: readonly Word[], end: number) {
   const { model } = session.current
   const node = oneOf(to, model.cluster.names, 'node', end)
   const kind = oneOf(type, Object.keys(model.protocol.requests ?? {}), 'request', end)
-  const usual = model.protocol.requests![kind]!.fields
+  const defaults = model.protocol.requests![kind]!.fields
   const given = fields.map((word) => {
     const set = setting(word)
     if (set === null)
@@ -55,15 +59,15 @@ function askOf(session: Session, [to, type, ...fields]: readonly Word[], end: nu
         `expected a field such as value=A, or "then", found "${word.text}"`,
         'then',
       )
-    return [set.name, fieldValue(usual[set.name], set.value.text)] as const
+    return [set.name, fieldValue(defaults[set.name], set.value.text)] as const
   })
   return { to: node, body: requestBody(model.protocol, kind, Object.fromEntries(given)) }
 }
 
-function splitAt(words: readonly Word[], bar: string): readonly (readonly Word[])[] {
+function splitAt(words: readonly Word[], separator: string): readonly (readonly Word[])[] {
   const parts: Word[][] = [[]]
   for (const word of words)
-    if (word.text === bar) parts.push([])
+    if (word.text === separator) parts.push([])
     else parts.at(-1)!.push(word)
   return parts
 }

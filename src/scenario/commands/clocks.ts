@@ -1,4 +1,4 @@
-/** Faults of time: pause, resume, clock, delay. */
+/** The `pause`, `resume`, `clock` and `delay` commands, which inject timing faults. */
 
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, type Session } from '../session.ts'
@@ -14,8 +14,8 @@ export const pause: Command = {
   example: 'pause tm',
   reads: () => 1,
   run(session, words) {
-    const moment = session.take({ kind: 'pause', node: nodeOf(session, words) }, words[0]!.column)
-    return { ...NOTHING, note: noteOf(session.current.model, [moment]) }
+    const step = session.take({ kind: 'pause', node: nodeOf(session, words) }, words[0]!.column)
+    return { ...NOTHING, note: noteOf(session.current.model, [step]) }
   },
   complete: (session, before) => (before.length === 0 ? pausedNodes(session, false) : []),
 }
@@ -27,8 +27,8 @@ export const resume: Command = {
   example: 'resume tm',
   reads: () => 1,
   run(session, words) {
-    const moment = session.take({ kind: 'resume', node: nodeOf(session, words) }, words[0]!.column)
-    return { ...NOTHING, note: noteOf(session.current.model, [moment]) }
+    const step = session.take({ kind: 'resume', node: nodeOf(session, words) }, words[0]!.column)
+    return { ...NOTHING, note: noteOf(session.current.model, [step]) }
   },
   complete: (session, before) => (before.length === 0 ? pausedNodes(session, true) : []),
 }
@@ -54,8 +54,8 @@ export const clock: Command = {
       if (set?.name === 'rate') rate = rateOf(set.value)
       else stepUs += jumpOf(word)
     }
-    const moment = session.take({ kind: 'clock', node, stepUs, rate }, words[0]!.column)
-    return { ...NOTHING, note: noteOf(session.current.model, [moment]) }
+    const step = session.take({ kind: 'clock', node, stepUs, rate }, words[0]!.column)
+    return { ...NOTHING, note: noteOf(session.current.model, [step]) }
   },
   complete: (session, before) =>
     before.length === 0 ? (session.run?.model.cluster.names ?? []) : ['+', '-', 'rate='],
@@ -76,13 +76,13 @@ export const delay: Command = {
         'by',
       )
     const parcel = findParcel(session, words.slice(0, at))
-    const moment = session.take({ kind: 'delay', parcel, byUs: millisOf(time) * 1000 }, words[0]!.column)
-    return { ...NOTHING, note: noteOf(session.current.model, [moment]) }
+    const step = session.take({ kind: 'delay', parcel, byUs: millisOf(time) * 1000 }, words[0]!.column)
+    return { ...NOTHING, note: noteOf(session.current.model, [step]) }
   },
   complete: (session, before) => [...completeParcel(session, before), ...(before.length > 1 ? ['by'] : [])],
 }
 
-/** `+200ms` or `-2s`, in microseconds. */
+/** Parses a signed duration such as `+200ms` or `-2s` into microseconds. */
 function jumpOf(word: Word): number {
   const sign = word.text[0]
   if (sign !== '+' && sign !== '-')

@@ -1,13 +1,13 @@
-/** cluster: makes a new world of a protocol. */
+/** The `cluster` command, which starts a new run of a protocol. */
 import type { Json } from '../../base/canonical.ts'
 import type { Budgets } from '../../world/budgets.ts'
 import { type ModelOptions, type Protocol, type RuleOverride, WIRES } from '../../world/model.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, type Session } from '../session.ts'
-import { countOf, endOf, millisOf, nearest, oneOf, setting, valueLike } from '../words.ts'
+import { countOf, endOf, millisOf, nearest, oneOf, parseParameter, setting } from '../words.ts'
 import { BUDGET_WORDS, readBudget } from './budgets.ts'
 
-/** The settings of `cluster` itself. A parameter of a protocol must not have one of these names. */
+/** The built-in settings of `cluster`. A protocol parameter must not use any of these names. */
 export const CLUSTER_WORDS: readonly string[] = [
   ...BUDGET_WORDS,
   'seed',
@@ -44,7 +44,7 @@ export const cluster: Command = {
         const [node, field] = name.split('.') as [string, string]
         settings.push({ node, field, word, text: value.text })
       } else if (Object.hasOwn(protocol.params ?? {}, name)) {
-        mustBeSettable(protocol, name, word)
+        checkNotReserved(protocol, name, word)
         params[name] = parameter(name, protocol.params![name]!.default, value.text, word)
       } else if (readBudget(name, value, budgets) || readOption(name, value, options)) continue
       else throw unknownSetting(protocol, name, word)
@@ -76,16 +76,16 @@ export const cluster: Command = {
   },
 }
 
-/** `rm2.votes=no`. */
+/** A per-node setting such as `rm2.votes=no`. */
 interface Setting {
   readonly node: string
   readonly field: string
   readonly word: Word
-  /** What is after the `=`. */
+  /** The text after the `=`. */
   readonly text: string
 }
 
-/** The settings of each node. Too few nodes are reported elsewhere. */
+/** Validates the per-node settings and groups them by node. */
 function overridesOf(
   protocol: Protocol,
   names: readonly string[],
@@ -94,9 +94,9 @@ function overridesOf(
 ): Record<string, Record<string, Json>> {
   const overrides: Record<string, Record<string, Json>> = {}
   if (settings.length === 0) return overrides
-  const usual = Object.entries(protocol.params ?? {}).map(([name, { default: value }]) => [name, value])
+  const defaults = Object.entries(protocol.params ?? {}).map(([name, { default: value }]) => [name, value])
   const nodes = names.length > 0 ? names : protocol.cluster
-  const assigned = protocol.assign(nodes, { ...Object.fromEntries(usual), ...params })
+  const assigned = protocol.assign(nodes, { ...Object.fromEntries(defaults), ...params })
   for (const { node, field, word, text } of settings) {
     oneOf({ text: node, column: word.column }, Object.keys(assigned), 'node', word.column)
     const { config } = assigned[node]!
@@ -116,18 +116,18 @@ function overridesOf(
   return overrides
 }
 
-/** The value of a parameter. One that is usually a number, or true or false, is never anything else. */
-function parameter(name: string, usual: Json, text: string, word: Word): Json {
-  const value = valueLike(usual, text)
-  if (value === null || typeof value === typeof usual) return value
-  if (typeof usual === 'boolean')
+/** Parses a parameter value. If the default is a number or a boolean, the value must be one too, or null. */
+function parameter(name: string, defaultValue: Json, text: string, word: Word): Json {
+  const value = parseParameter(defaultValue, text)
+  if (value === null || typeof value === typeof defaultValue) return value
+  if (typeof defaultValue === 'boolean')
     throw new ScenarioProblem(word.column, `${name} is true or false, found "${text}"`)
-  if (typeof usual !== 'number') return value
-  const number = /^\d+(?:\.\d+)?/.exec(text)?.[0] ?? usual
+  if (typeof defaultValue !== 'number') return value
+  const number = /^\d+(?:\.\d+)?/.exec(text)?.[0] ?? defaultValue
   const isList = /^\d[\d.]*,\s*[\w.-]+=/.test(text)
   throw new ScenarioProblem(
     word.column,
-    `${name} is a number such as ${usual}, found "${text}"${isList ? '; put a blank between two settings' : ''}`,
+    `${name} is a number such as ${defaultValue}, found "${text}"${isList ? '; put a blank between two settings' : ''}`,
     isList ? `${name}=${text.replaceAll(/,\s*/g, ' ')}` : `${name}=${number}`,
   )
 }
@@ -151,10 +151,10 @@ function findProtocol(session: Session, words: readonly Word[]): Protocol {
 }
 
 function findRule(session: Session, protocol: Protocol, rule: string, value: Word, word: Word): RuleOverride {
-  const own = session.alternatives.filter((a) => a.protocol === protocol.name)
-  const found = own.find((a) => a.rule === rule && a.name === value.text)
+  const overrides = session.alternatives.filter((a) => a.protocol === protocol.name)
+  const found = overrides.find((a) => a.rule === rule && a.name === value.text)
   if (found !== undefined) return found
-  const known = own.map((a) => `rule.${a.rule}=${a.name}`)
+  const known = overrides.map((a) => `rule.${a.rule}=${a.name}`)
   throw new ScenarioProblem(
     word.column,
     `${protocol.name} has no other reading "${word.text}"; it has ${known.join(', ') || 'none'}`,
@@ -212,8 +212,8 @@ function rangeOf(word: Word): readonly [number, number] {
   return [Number(match[1]), Number(match[2] ?? match[1])]
 }
 
-/** Throws for a protocol whose parameter has the name of a budget or an option. */
-function mustBeSettable({ name: protocol }: Protocol, name: string, word: Word): void {
+/** Throws `ScenarioProblem` if a protocol parameter has the same name as a budget or an option. */
+function checkNotReserved({ name: protocol }: Protocol, name: string, word: Word): void {
   if (!CLUSTER_WORDS.includes(name)) return
   const kind = BUDGET_WORDS.includes(name) ? 'a budget of searches' : 'an option of cluster'
   throw new ScenarioProblem(

@@ -1,4 +1,4 @@
-/** compare: shows this run beside a saved one, as one node sees them. */
+/** The `compare` command, which shows the current run next to a saved one from one node's point of view. */
 import { linesView, lineText, plain, type TableCell, type TimelineRow, type View } from '../../base/view.ts'
 import { wrapLine } from '../../draw/text.ts'
 import { timelineOf } from '../../draw/timeline.ts'
@@ -17,14 +17,14 @@ export const compare: Command = {
     const end = endOf(words) || 'compare '.length
     const node = oneOf(words[0], names, 'node', end)
     oneOf(words[1], ['with'], 'word here', end)
-    const kept = [...session.saved.keys()]
-    if (kept.length === 0)
+    const savedNames = [...session.saved.keys()]
+    if (savedNames.length === 0)
       throw new ScenarioProblem(end, 'nothing is saved in this session yet: save a run first', 'save first')
-    const name = oneOf(words[2], kept, 'saved run', end)
+    const name = oneOf(words[2], savedNames, 'saved run', end)
     const other = savedRun(session, name, words[2]!.column)
     if (!other.model.cluster.names.includes(node))
       throw new ScenarioProblem(words[0]!.column, `there is no ${node} in the run that is saved as ${name}`)
-    const { rows, line } = sideBySide(node, factsOf(other, node), factsOf(session.current, node))
+    const { rows, line } = sideBySide(node, eventsOf(other, node), eventsOf(session.current, node))
     const table: View = { kind: 'table', columns: [name, '', 'this run'], rows }
     return { ...NOTHING, view: { kind: 'stack', views: [table, linesView(line)] }, note: line }
   },
@@ -34,13 +34,13 @@ export const compare: Command = {
   },
 }
 
-/** A row of a run in words, and whether the node sees it. */
-interface Fact {
+/** The text of a timeline row, and whether the node can observe it. */
+interface RunEvent {
   readonly text: string
   readonly seen: boolean
 }
 
-/** Makes the saved run again in a session of its own. */
+/** Replays a saved run in a separate session. */
 function savedRun(session: Session, name: string, column: number): Run {
   const other = new Session(session)
   const stopped = replayRun(other, session.saved.get(name)!)
@@ -48,19 +48,21 @@ function savedRun(session: Session, name: string, column: number): Run {
   return other.current
 }
 
-function factsOf({ model, moments }: Run, node: string): readonly Fact[] {
+function eventsOf({ model, moments }: Run, node: string): readonly RunEvent[] {
   return timelineOf(model, moments, { labels: 'time' }).rows.map(({ what }) => ({
-    text: wordsOf(what),
+    text: rowText(what),
     seen: what.kind === 'message' ? what.to === node && what.fate === 'received' : isOwn(what, node),
   }))
 }
 
-/** Only the liar sees a lie. */
+/**
+ * Returns whether a row is a mark on the node's own lane. A lie is visible only to the node that tells it.
+ */
 function isOwn(what: TimelineRow['what'], node: string): boolean {
   return what.kind === 'mark' && what.lane === node
 }
 
-function wordsOf(what: TimelineRow['what']): string {
+function rowText(what: TimelineRow['what']): string {
   switch (what.kind) {
     case 'message':
       return `${what.from} to ${what.to}: ${what.text}${what.fate === 'lost' ? ' (lost)' : ''}`
@@ -71,35 +73,40 @@ function wordsOf(what: TimelineRow['what']): string {
   }
 }
 
-/** Rows that both runs have in common for the node face each other; what it does not see stands between them. */
-function sideBySide(node: string, left: readonly Fact[], right: readonly Fact[]) {
+/**
+ * Aligns the events that the node observes in both runs, up to the first difference. Events that it can't
+ * observe are listed in between.
+ */
+function sideBySide(node: string, left: readonly RunEvent[], right: readonly RunEvent[]) {
   const rows: (readonly TableCell[])[] = []
   const [one, two] = [[...left], [...right]]
   for (let same = 0; ; same++) {
-    const [before, after] = [unseen(one), unseen(two)]
+    const [before, after] = [takeUnobserved(one), takeUnobserved(two)]
     for (let i = 0; i < Math.max(before.length, after.length); i++)
-      rows.push(...facing(before[i]?.text ?? '', after[i]?.text ?? ''))
+      rows.push(...pairedRows(before[i]?.text ?? '', after[i]?.text ?? ''))
     const [mine, theirs] = [one.shift(), two.shift()]
     if (mine === undefined && theirs === undefined)
       return { rows, line: `to ${node} both runs are the same: all ${same} of its events` }
     const equal = mine?.text === theirs?.text
-    rows.push(...facing(mine?.text ?? '(nothing)', theirs?.text ?? '(nothing)', equal ? 'same' : 'differs'))
+    rows.push(
+      ...pairedRows(mine?.text ?? '(nothing)', theirs?.text ?? '(nothing)', equal ? 'same' : 'differs'),
+    )
     if (!equal) return { rows, line: `${node} can tell the two runs apart by its event ${same + 1}` }
   }
 }
 
-/** Removes the rows at the beginning that the node does not see. */
-function unseen(facts: Fact[]): readonly Fact[] {
-  const next = facts.findIndex((fact) => fact.seen)
-  return facts.splice(0, next < 0 ? facts.length : next)
+/** Removes and returns the leading events that the node can't observe. */
+function takeUnobserved(events: RunEvent[]): readonly RunEvent[] {
+  const next = events.findIndex((event) => event.seen)
+  return events.splice(0, next < 0 ? events.length : next)
 }
 
-/** Two such columns and the word between them fit into 80. */
-const SIDE = 34
+/** The width of each side, chosen so that both sides and the label between them fit in 80 columns. */
+const SIDE_WIDTH = 34
 
-function facing(left: string, right: string, word = ''): (readonly TableCell[])[] {
+function pairedRows(left: string, right: string, word = ''): (readonly TableCell[])[] {
   const tone = word === '' ? 'dim' : 'strong'
-  const [one, two] = [left, right].map((text) => wrapLine(plain(text), SIDE, '  ').map(lineText))
+  const [one, two] = [left, right].map((text) => wrapLine(plain(text), SIDE_WIDTH, '  ').map(lineText))
   return Array.from({ length: Math.max(one!.length, two!.length) }, (_, i) => [
     { text: one![i] ?? '', tone },
     { text: i === 0 ? word : '', tone: word === 'differs' ? 'warn' : 'plain' },

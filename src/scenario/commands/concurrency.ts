@@ -1,4 +1,4 @@
-/** concurrency: lists the states of the other nodes while one node is in a state (Skeen's concurrency sets). */
+/** The `concurrency` command, which lists the local states that can coexist (Skeen's concurrency sets). */
 import { byText } from '../../base/canonical.ts'
 import { count } from '../../base/verdict.ts'
 import type { TableCell } from '../../base/view.ts'
@@ -73,7 +73,7 @@ function fieldOf(session: Session, words: readonly Word[]): string {
       `expected a field of a state: ${known.join(', ') || 'there is none'}`,
       known[0] ?? null,
     )
-  // A field may appear only later, as that of a transaction does. So any name is allowed, but likely typing errors are reported.
+  // Some fields, such as those of a transaction, appear only later, so reject only likely typos.
   const near = known.includes(word.text) ? null : nearest(word.text, known)
   if (near !== null)
     throw new ScenarioProblem(

@@ -1,13 +1,13 @@
-/** deliver: lets a message in flight arrive. */
+/** The `deliver` command, which delivers messages in flight. */
 import { applyNextDue, dueInOrder } from '../../run/due.ts'
 import type { Choice, HandlerPath } from '../../world/choice.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, type Result, type Session } from '../session.ts'
 import { countOf, oneOf, setting } from '../words.ts'
 import { noteOf } from './note.ts'
-import { completeParcel, findParcel, othersThatFit } from './parcels.ts'
+import { ambiguityNote, completeParcel, findParcel } from './parcels.ts'
 
-const ALL_LIMIT = 1000
+const MAX_DELIVERIES = 1000
 
 export const deliver: Command = {
   name: 'deliver',
@@ -19,23 +19,23 @@ export const deliver: Command = {
     if (words[0]?.text === 'all') return deliverAll(session)
     const plain = words.filter((word) => setting(word) === null)
     const parcel = findParcel(session, plain)
-    const others = othersThatFit(session, plain)
+    const others = ambiguityNote(session, plain)
     const handlerPath = readHandlerPath(words.filter((word) => setting(word) !== null))
-    const moment = session.take({ kind: 'deliver', parcel, ...handlerPath } as Choice, words[0]?.column ?? 0)
-    return { ...NOTHING, note: noteOf(session.current.model, [moment]) + others }
+    const step = session.take({ kind: 'deliver', parcel, ...handlerPath } as Choice, words[0]?.column ?? 0)
+    return { ...NOTHING, note: noteOf(session.current.model, [step]) + others }
   },
   complete: (session, before) =>
     before.length === 0 ? ['all', ...completeParcel(session, before)] : completeParcel(session, before),
 }
 
-/** In the order of their due times; timers wait. What comes to a node that is down is lost. */
+/** Delivers all messages in deadline order without firing timers. Messages to a crashed node are lost. */
 function deliverAll(session: Session): Result {
   const from = session.current.moments.length
   for (let i = 0; session.world.wire.length > 0; i++) {
-    if (i === ALL_LIMIT)
+    if (i === MAX_DELIVERIES)
       throw new ScenarioProblem(
         0,
-        `after ${ALL_LIMIT} deliveries messages are still in flight: these nodes answer each other for ever; deliver them one by one, or use run`,
+        `after ${MAX_DELIVERIES} deliveries messages are still in flight: these nodes answer each other for ever; deliver them one by one, or use run`,
       )
     const { world } = session
     const messages = dueInOrder(world).filter(({ choice }) => choice.kind !== 'fire')
@@ -46,7 +46,7 @@ function deliverAll(session: Session): Result {
   return { ...NOTHING, note: noteOf(session.current.model, session.current.moments.slice(from)) }
 }
 
-/** `crash=2 disk=1 pick=0`. */
+/** Parses handler path settings such as `crash=2 disk=1 pick=0`. */
 export function readHandlerPath(words: readonly Word[]): HandlerPath {
   const handlerPath: { picks?: number[]; crash?: { after: number; disk: number } } = {}
   for (const word of words) {

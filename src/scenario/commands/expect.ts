@@ -1,4 +1,4 @@
-/** expect: states what must have happened by now. If it has not, the line fails and says what happened instead. */
+/** The `expect` command, which asserts what has happened so far and reports the actual events on failure. */
 import { canonicalText, type Json } from '../../base/canonical.ts'
 import { lastFew } from '../../base/verdict.ts'
 import { linesView, toned } from '../../base/view.ts'
@@ -8,11 +8,11 @@ import type { StepRecord } from '../../world/draft.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, type Result, type Run, type Session } from '../session.ts'
 import { endOf, jsonOf, nearest, oneOf, setting } from '../words.ts'
-import { judgeNow, propertiesOf, propertyNames } from './checkAndExplore.ts'
+import { checkCurrentState, propertiesOf, propertyNames } from './checkAndExplore.ts'
 
 type Body = StepRecord['outputs'][number]['body']
 
-/** A message or an output: the sender, the receiver and the content. */
+/** A sent message or an emitted output. `to` is null for an output. */
 interface MessageOrOutput {
   readonly step: number
   readonly by: string
@@ -34,7 +34,7 @@ export const expect: Command = {
     const not = words[0]?.text === 'no'
     const [first, ...rest] = not ? words.slice(1) : words
     const verb = VERBS.find((one) => one === first?.text)
-    if (verb !== undefined) return expectDeed(current, { verb, not, words: rest, all: words })
+    if (verb !== undefined) return expectEvent(current, { verb, not, words: rest, all: words })
     if (not || first === undefined)
       throw new ScenarioProblem(
         first?.column ?? (endOf(words) || 'expect '.length),
@@ -51,13 +51,13 @@ export const expect: Command = {
     if (verb === undefined)
       return [...VERBS, ...(before.length === 0 ? ['no', ...propertyNames(session)] : [])]
     if (!VERBS.some((one) => one === verb)) return propertyNames(session).filter((p) => !before.includes(p))
-    const deeds = deedsOf(session.run, verb as Verb)
-    if (rest.length === 0) return deeds.map(({ body }) => body.type)
+    const events = eventsOf(session.run, verb as Verb)
+    if (rest.length === 0) return events.map(({ body }) => body.type)
     const last = rest.at(-1)!
     if (['from', 'to', 'by'].includes(last)) return namesIn(session.run)
     return [
       ...(verb === 'sent' ? ['from', 'to'] : ['by']),
-      ...deeds
+      ...events
         .filter(({ body }) => body.type === rest[0])
         .flatMap(({ body }) => Object.entries(body))
         .filter(([field, value]) => field !== 'type' && typeof value !== 'object')
@@ -66,60 +66,64 @@ export const expect: Command = {
   },
 }
 
-interface Wanted {
+interface Expectation {
   readonly verb: Verb
   readonly not: boolean
-  /** What follows the verb, and the whole line. */
+  /** The arguments after the verb. `all` holds every argument of the command. */
   readonly words: readonly Word[]
   readonly all: readonly Word[]
 }
 
-function expectDeed(run: Run, { verb, not, words, all }: Wanted): Result {
+function expectEvent(run: Run, { verb, not, words, all }: Expectation): Result {
   const [type, ...rest] = words
   if (type === undefined || setting(type) !== null)
     throw new ScenarioProblem(
       type?.column ?? endOf(all),
       `expected the type of what was ${verb}, such as ${verb === 'sent' ? 'vote' : 'decide'}`,
     )
-  const wants = readWants(run, verb, rest)
-  const deeds = deedsOf(run, verb)
-  const ofType = deeds.filter(({ body }) => body.type === type.text)
-  const found = ofType.find((deed) => wants.every((want) => want(deed)))
+  const conditions = parseConditions(run, verb, rest)
+  const events = eventsOf(run, verb)
+  const ofType = events.filter(({ body }) => body.type === type.text)
+  const found = ofType.find((event) => conditions.every((matches) => matches(event)))
   const line = all.map((word) => word.text).join(' ')
   if ((found === undefined) === not) return held(line)
-  if (found !== undefined) return notSo(line, `${deedText(verb, found)}, in step ${found.step}`)
-  const known = [...new Set(deeds.map(({ body }) => body.type))]
-  // Only likely typing errors, and not types that contain another one: begin_ok is not a mistyped begin.
+  if (found !== undefined) return failed(line, `${eventText(verb, found)}, in step ${found.step}`)
+  const known = [...new Set(events.map(({ body }) => body.type))]
+  // Suggest only types of similar length, because `begin_ok` isn't a misspelling of `begin`.
   const near = nearest(
     type.text,
     known.filter((one) => Math.abs(one.length - type.text.length) < 2),
   )
   const advice = near === null ? '' : `; did you mean "${near}"?`
-  if (ofType.length > 0) return notSo(line, lastFew(ofType.map((deed) => deedText(verb, deed))))
-  if (deeds.length === 0) return notSo(line, `nothing was ${verb}`)
-  return notSo(line, `no ${type.text} was ${verb}; there was ${lastFew(known)}${advice}`)
+  if (ofType.length > 0) return failed(line, lastFew(ofType.map((event) => eventText(verb, event))))
+  if (events.length === 0) return failed(line, `nothing was ${verb}`)
+  return failed(line, `no ${type.text} was ${verb}; there was ${lastFew(known)}${advice}`)
 }
 
-/** One test for each word: the sender, the receiver, or the value of a field. */
-function readWants(run: Run, verb: Verb, words: readonly Word[]): ((deed: MessageOrOutput) => boolean)[] {
-  const wants: ((deed: MessageOrOutput) => boolean)[] = []
+/** Parses the conditions into predicates on the sender, the receiver or the value of a field. */
+function parseConditions(
+  run: Run,
+  verb: Verb,
+  words: readonly Word[],
+): ((event: MessageOrOutput) => boolean)[] {
+  const conditions: ((event: MessageOrOutput) => boolean)[] = []
   const sides = verb === 'sent' ? ['from', 'to'] : ['by']
   for (let i = 0; i < words.length; i++) {
     const word = words[i]!
     const set = setting(word)
     if (set !== null) {
       const value = canonicalText(jsonOf(set.value.text))
-      wants.push(({ body }) => canonicalText(fieldOf(body, set.name)) === value)
+      conditions.push(({ body }) => canonicalText(fieldOf(body, set.name)) === value)
       continue
     }
     const side = oneOf(word, sides, 'word', word.column)
     const name = oneOf(words[++i], namesIn(run), 'node or client', endOf(words))
-    wants.push(side === 'to' ? ({ to }) => to === name : ({ by }) => by === name)
+    conditions.push(side === 'to' ? ({ to }) => to === name : ({ by }) => by === name)
   }
-  return wants
+  return conditions
 }
 
-/** `tag.count` is the field `count` of the field `tag`. What is not there is null. */
+/** Looks up a dotted path such as `tag.count` in a body. Returns null if it doesn't exist. */
 function fieldOf(body: Body, path: string): Json {
   let at: Json = body
   for (const part of path.split('.')) {
@@ -130,22 +134,22 @@ function fieldOf(body: Body, path: string): Json {
 }
 
 function expectProperties(session: Session, words: readonly Word[]): Result {
-  const verdicts = propertiesOf(session, words).map((property) => judgeNow(session, property))
+  const verdicts = propertiesOf(session, words).map((property) => checkCurrentState(session, property))
   const broken = verdicts.find(({ kind }) => kind === 'broken')
   const line = words.map((word) => word.text).join(' ')
-  return broken === undefined ? held(line) : notSo(line, `${broken.property} is broken: ${broken.why}`)
+  return broken === undefined ? held(line) : failed(line, `${broken.property} is broken: ${broken.why}`)
 }
 
-/** What nodes did, also when they were started. What clients ask stands in the scenario itself. */
-function deedsOf({ model, moments }: Run, verb: Verb): MessageOrOutput[] {
-  const started = begin(model).moments.map((moment) => ({ moment, step: 0 }))
-  const all = [...started, ...moments.map((moment, i) => ({ moment, step: i + 1 }))]
-  return all.flatMap(({ moment, step }): MessageOrOutput[] =>
+/** Returns the messages or outputs of all nodes, including those at startup. Excludes client requests. */
+function eventsOf({ model, moments }: Run, verb: Verb): MessageOrOutput[] {
+  const started = begin(model).moments.map((record) => ({ record, step: 0 }))
+  const all = [...started, ...moments.map((record, i) => ({ record, step: i + 1 }))]
+  return all.flatMap(({ record, step }): MessageOrOutput[] =>
     verb === 'sent'
-      ? moment.sent
+      ? record.sent
           .filter(({ from }) => model.cluster.names.includes(from))
           .map(({ from, to, body }) => ({ step, by: from, to, body }))
-      : moment.outputs.map(({ node, body }) => ({ step, by: node, to: null, body })),
+      : record.outputs.map(({ node, body }) => ({ step, by: node, to: null, body })),
   )
 }
 
@@ -154,7 +158,7 @@ function namesIn({ model, moments }: Run): string[] {
   return [...new Set([...model.cluster.names, ...Object.keys(model.clients), ...clients])]
 }
 
-function deedText(verb: Verb, { by, to, body }: MessageOrOutput): string {
+function eventText(verb: Verb, { by, to, body }: MessageOrOutput): string {
   return `${by} ${verb} ${bodyText(body)}${to === null ? '' : ` to ${to}`}`
 }
 
@@ -162,7 +166,7 @@ function held(line: string): Result {
   return { ...NOTHING, note: 'as expected', verdicts: [{ property: line, kind: 'held', steps: null }] }
 }
 
-function notSo(line: string, instead: string): Result {
+function failed(line: string, instead: string): Result {
   return {
     view: linesView(toned('bad', `not so: ${line}`), instead),
     note: instead,

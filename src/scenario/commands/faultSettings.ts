@@ -1,8 +1,8 @@
-/** The faults of random runs as they are typed after `fuzz` and `simulate`: `loss=0.1 crashes=2`. */
+/** Parses the fault settings of `fuzz` and `simulate`, such as `loss=0.1 crashes=2`. */
 import type { FaultPlan } from '../../run/simulate/faultPlan.ts'
 import type { Word } from '../problem.ts'
 import type { Session } from '../session.ts'
-import { chanceOf, countOf } from '../words.ts'
+import { countOf, probabilityOf } from '../words.ts'
 import { nodesIn, traitorsOf } from './budgets.ts'
 
 export const FAULT_SETTINGS = [
@@ -20,22 +20,22 @@ export const FAULT_SETTINGS = [
 
 type FaultSetting = (typeof FAULT_SETTINGS)[number]
 
-/** What a plan and the limits of a swarm have in common. */
+/** The fields that `FaultPlan` and `SwarmLimits` have in common. */
 export type Faults = {
   -readonly [K in Exclude<keyof FaultPlan, 'untilMs' | 'downMs' | 'partitionMs' | 'pauseMs'>]?: FaultPlan[K]
 }
 
-/** Puts the value of one setting among the faults. Throws `ScenarioProblem` at the value. */
+/** Parses one setting and stores it in `faults`. Throws `ScenarioProblem` if the value is invalid. */
 export function readFault(session: Session, name: FaultSetting, value: Word, faults: Faults): void {
   switch (name) {
     case 'loss':
-      faults.loss = chanceOf(value)
+      faults.loss = probabilityOf(value)
       return
     case 'copies':
-      faults.duplicate = chanceOf(value)
+      faults.duplicate = probabilityOf(value)
       return
     case 'inside':
-      faults.crashInside = chanceOf(value)
+      faults.crashInside = probabilityOf(value)
       return
     case 'crashes':
     case 'partitions':
@@ -49,17 +49,17 @@ export function readFault(session: Session, name: FaultSetting, value: Word, fau
       return
     }
     case 'lies':
-      faults.lies = chanceOf(value)
+      faults.lies = probabilityOf(value)
       return
     case 'drift':
-      faults.driftPpm = Math.round(chanceOf(value) * 1_000_000)
+      faults.driftPpm = Math.round(probabilityOf(value) * 1_000_000)
       return
     case 'may-crash':
       faults.mayCrash = nodesIn(session, value)
   }
 }
 
-/** The fault that has this name, or null. */
-export function faultCalled(name: string): FaultSetting | null {
+/** Returns the fault setting with this name, or null. */
+export function findFaultSetting(name: string): FaultSetting | null {
   return FAULT_SETTINGS.find((one) => one === name) ?? null
 }

@@ -1,10 +1,10 @@
-/** Faults by hand: drop, dup, corrupt, crash, restart, partition, heal. */
+/** The fault injection commands: `drop`, `dup`, `corrupt`, `crash`, `restart`, `partition` and `heal`. */
 import { linksBetween } from '../../world/choice.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, type Session } from '../session.ts'
 import { countOf, endOf, oneOf, setting } from '../words.ts'
 import { noteOf } from './note.ts'
-import { bodyFields, changedBody, completeParcel, findParcel, othersThatFit } from './parcels.ts'
+import { ambiguityNote, bodyFields, changedBody, completeParcel, findParcel } from './parcels.ts'
 
 export const drop: Command = {
   name: 'drop',
@@ -12,9 +12,9 @@ export const drop: Command = {
   says: 'The network loses a message.',
   example: 'drop decision rm2',
   run(session, words) {
-    const others = othersThatFit(session, words)
-    const moment = session.take({ kind: 'drop', parcel: findParcel(session, words) }, words[0]?.column)
-    return { ...NOTHING, note: noteOf(session.current.model, [moment]) + others }
+    const others = ambiguityNote(session, words)
+    const step = session.take({ kind: 'drop', parcel: findParcel(session, words) }, words[0]?.column)
+    return { ...NOTHING, note: noteOf(session.current.model, [step]) + others }
   },
   complete: completeParcel,
 }
@@ -25,9 +25,9 @@ export const dup: Command = {
   says: 'The network makes a second copy of a message.',
   example: 'dup prepare rm1',
   run(session, words) {
-    const others = othersThatFit(session, words)
-    const moment = session.take({ kind: 'duplicate', parcel: findParcel(session, words) }, words[0]?.column)
-    return { ...NOTHING, note: noteOf(session.current.model, [moment]) + others }
+    const others = ambiguityNote(session, words)
+    const step = session.take({ kind: 'duplicate', parcel: findParcel(session, words) }, words[0]?.column)
+    return { ...NOTHING, note: noteOf(session.current.model, [step]) + others }
   },
   complete: completeParcel,
 }
@@ -49,8 +49,8 @@ export const corrupt: Command = {
         `expected a field to change; ${parcel.body.type} has ${bodyFields(parcel.body).join(', ') || 'none'}`,
       )
     const into = changedBody(parcel.body, changes)
-    const moment = session.take({ kind: 'corrupt', parcel, into }, words[0]?.column)
-    return { ...NOTHING, note: noteOf(session.current.model, [moment]) }
+    const step = session.take({ kind: 'corrupt', parcel, into }, words[0]?.column)
+    return { ...NOTHING, note: noteOf(session.current.model, [step]) }
   },
   complete: (session, before) => [
     ...completeParcel(session, before),
@@ -73,11 +73,11 @@ export const crash: Command = {
     const process = rest.find((word) => setting(word) === null)
     if (process !== undefined) oneOf(process, ['process'], 'kind of crash', process.column)
     const number = rest.map(setting).find((set) => set?.name === 'disk')?.value
-    const moment = session.take(
+    const step = session.take(
       { kind: 'crash', node, disk: process ? 'cache' : number ? countOf(number) : 0 },
       words[0]!.column,
     )
-    return { ...NOTHING, note: noteOf(session.current.model, [moment]) }
+    return { ...NOTHING, note: noteOf(session.current.model, [step]) }
   },
   complete: (session, before) => (before.length === 0 ? upNodes(session, true) : ['process']),
 }
@@ -89,8 +89,8 @@ export const restart: Command = {
   example: 'restart tm',
   reads: () => 1,
   run(session, words) {
-    const moment = session.take({ kind: 'restart', node: nodeOf(session, words) }, words[0]!.column)
-    return { ...NOTHING, note: noteOf(session.current.model, [moment]) }
+    const step = session.take({ kind: 'restart', node: nodeOf(session, words) }, words[0]!.column)
+    return { ...NOTHING, note: noteOf(session.current.model, [step]) }
   },
   complete: (session, before) => (before.length === 0 ? upNodes(session, false) : []),
 }
@@ -138,7 +138,7 @@ export const heal: Command = {
   complete: () => [],
 }
 
-/** The first word as a node of the cluster. */
+/** Parses the first argument as the name of a node in the cluster. */
 export function nodeOf(session: Session, words: readonly Word[]): string {
   return oneOf(words[0], session.current.model.cluster.names, 'node', endOf(words))
 }

@@ -1,4 +1,4 @@
-/** fuzz: makes random runs from here, and shows a short story of each broken property. */
+/** The `fuzz` command, which executes random runs and shows a shrunk counterexample for each violation. */
 import { count, type Verdict } from '../../base/verdict.ts'
 import { verdictView } from '../../draw/verdict.ts'
 import { dueInOrder } from '../../run/due.ts'
@@ -10,8 +10,8 @@ import { ScenarioProblem, type Word } from '../problem.ts'
 import { keep } from '../replayRun.ts'
 import type { Command, Session } from '../session.ts'
 import { countOf, millisOf, nearest, setting } from '../words.ts'
-import { mustLieAndMay } from './budgets.ts'
-import { judgedViews, propertyNames, wantedProperties } from './checkAndExplore.ts'
+import { checkByzantineSettings } from './budgets.ts'
+import { propertyNames, requestedProperties, resultOfViews } from './checkAndExplore.ts'
 import { FAULT_SETTINGS, type Faults, readFault } from './faultSettings.ts'
 
 const SETTINGS = ['seeds', 'seed', ...FAULT_SETTINGS, 'delay', 'workers'] as const
@@ -23,18 +23,18 @@ export const fuzz: Command = {
   says: 'Many random runs from here; each draws its own faults, up to these limits (0 turns a kind off; inside is the chance that a node dies within a handler). What breaks is shown with all that it does not need left out. Workers run seeds side by side; how many there are changes nothing else.',
   example: 'fuzz AC1 seeds=500 loss=0.1',
   run(session, words) {
-    const properties = wantedProperties(session, words)
+    const properties = requestedProperties(session, words)
     const { model } = session.current
     const { onlooker } = session
     const watched = onlooker !== null && {
       onProgress: (seen: { runs: number; broken: number }) => onlooker.seen({ kind: 'fuzz', ...seen }),
     }
     const options = { ...optionsOf(session, words), properties }
-    const crew = crewRuns(session, options, workersOf(words))
+    const crew = pooledRuns(session, options, workersOf(words))
     const { verdicts, findings, lost } = fuzzModel(model, { ...options, ...watched, ...crew })
     const views = verdicts.map((verdict) => viewOf(session, verdict, findings))
     const notes = [...findings.map(noteOf), ...(lost === null ? [] : [nextStep(lost)])]
-    return { ...judgedViews(views), note: notes.join('; ') || null }
+    return { ...resultOfViews(views), note: notes.join('; ') || null }
   },
   complete: (session, before) => [
     ...propertyNames(session).filter((name) => !before.includes(name)),
@@ -54,7 +54,7 @@ export const fuzz: Command = {
   ],
 }
 
-/** The most workers. Each takes memory, and more would not be faster. */
+/** The maximum number of workers. Additional ones would use memory without being faster. */
 const MAX_WORKERS = 64
 
 function workersOf(words: readonly Word[]): number {
@@ -65,8 +65,8 @@ function workersOf(words: readonly Word[]): number {
   throw new ScenarioProblem(given.column, `expected from 1 to ${MAX_WORKERS} workers, found ${workers}`, '2')
 }
 
-/** Runs made by a pool of workers, if there is one. The result is the same, only faster. */
-function crewRuns(session: Session, options: FuzzOptions, workers: number): Pick<FuzzOptions, 'runs'> {
+/** Delegates the runs to the session's worker pool, if it has one. The results are the same either way. */
+function pooledRuns(session: Session, options: FuzzOptions, workers: number): Pick<FuzzOptions, 'runs'> {
   const crew = session.onlooker?.crew
   const kept = keep(session)
   if (crew === undefined || kept === null || (workers === 1 && crew.isRemote !== true)) return {}
@@ -78,7 +78,7 @@ function viewOf(session: Session, verdict: Verdict<Choice>, findings: readonly F
   const finding = findings.find((f) => f.property === verdict.property)
   const { model } = session.current
   if (finding === undefined) return verdictView(verdict, { model, from: session.world })
-  // A token begins in the first world: a hand-made past cannot be given the delays of another run.
+  // A token replays from the initial state, so it can't combine manual steps with another run's delays.
   const portable = session.current.moments.length === 0 || Object.keys(finding.options).length === 0
   return verdictView(verdict, {
     model: finding.model,
@@ -92,7 +92,7 @@ function noteOf({ property, seed, foundSteps, trace, situation }: Finding): stri
   return `${property}: seed ${seed}${began}, ${count(foundSteps, 'step')} shrunk to ${trace.length}`
 }
 
-/** The next step after a run that no worker could make. */
+/** Suggests what to do after the workers failed to complete a run. */
 function nextStep({ seed }: LostRun): string {
   return seed === null
     ? 'next: the same with one worker'
@@ -120,11 +120,11 @@ function optionsOf(session: Session, words: readonly Word[]): FuzzOptions {
       )
     readSetting(session, set.name as (typeof SETTINGS)[number], set.value, limits, runs)
   }
-  mustLieAndMay(session, words, limits)
+  checkByzantineSettings(session, words, limits)
   const here = moments.length === 0 ? {} : { from: session.world }
-  // Where something is under way already, the clients have asked what they wanted.
-  const asked = moments.length > 0 && dueInOrder(session.world).length > 0 ? { requests: [] } : {}
-  return { ...runs, ...here, ...asked, limits }
+  // If messages or timers are pending, assume that the clients have already sent their requests.
+  const workload = moments.length > 0 && dueInOrder(session.world).length > 0 ? { requests: [] } : {}
+  return { ...runs, ...here, ...workload, limits }
 }
 
 function readSetting(

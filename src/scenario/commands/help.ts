@@ -1,4 +1,4 @@
-/** help: the commands, or one of them. */
+/** The `help` command, which lists all commands or explains one. */
 import { linesView, type View } from '../../base/view.ts'
 import { type Command, NOTHING } from '../session.ts'
 import { oneOf } from '../words.ts'

@@ -1,4 +1,4 @@
-/** history: a history of clients, written by hand. */
+/** The `history` command, which builds a client history one event at a time. */
 import type { Json } from '../../base/canonical.ts'
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { HistoryProblem } from '../../history/history.ts'
@@ -8,7 +8,7 @@ import { type Command, NOTHING } from '../session.ts'
 import { endOf, jsonOf, oneOf, setting } from '../words.ts'
 
 const OUTCOMES = ['ok', 'fail', 'info']
-const ASKS = ['read', 'write', 'txn']
+const OPERATIONS = ['read', 'write', 'txn']
 
 export const history: Command = {
   name: 'history',
@@ -44,37 +44,37 @@ export const history: Command = {
   complete(session, before) {
     if (before.length === 0)
       return [...new Set((session.written ?? []).map(({ process }) => String(process)))]
-    if (before.length === 1) return [...ASKS, ...OUTCOMES]
+    if (before.length === 1) return [...OPERATIONS, ...OUTCOMES]
     return before[1] === 'txn' ? ['read', 'write', ...OUTCOMES] : OUTCOMES
   },
 }
 
-/** True if registers have keys, as in `write x=1`; then all of them have. */
+/** Returns whether the history uses keyed registers, as in `write x=1`. If one operation does, all must. */
 export function isKeyed(events: readonly HistoryEvent[]): boolean {
   return events.some(({ type, f, value }) => type === 'invoke' && f !== 'txn' && Array.isArray(value))
 }
 
 function eventsOf(before: readonly HistoryEvent[], words: readonly Word[]): readonly HistoryEvent[] {
   const [client, first] = words as readonly [Word, Word | undefined]
-  const verb = oneOf(first, [...ASKS, ...OUTCOMES], 'event', endOf(words))
+  const verb = oneOf(first, [...OPERATIONS, ...OUTCOMES], 'event', endOf(words))
   const process = client.text
   if (OUTCOMES.includes(verb)) {
-    const asked = before.findLast((event) => String(event.process) === process)
-    return [told(process, asked?.type === 'invoke' ? asked : null, words.slice(1))]
+    const invocation = before.findLast((event) => String(event.process) === process)
+    return [parseResponse(process, invocation?.type === 'invoke' ? invocation : null, words.slice(1))]
   }
   const at = words.findIndex((word, i) => i > 1 && OUTCOMES.includes(word.text))
   const end = at < 0 ? words.length : at
-  const ask: HistoryEvent = {
+  const invocation: HistoryEvent = {
     type: 'invoke',
     process,
     f: verb,
-    value: askedOf(verb, words.slice(2, end), endOf(words)),
+    value: parseArgument(verb, words.slice(2, end), endOf(words)),
   }
-  return at < 0 ? [ask] : [ask, told(process, ask, words.slice(at))]
+  return at < 0 ? [invocation] : [invocation, parseResponse(process, invocation, words.slice(at))]
 }
 
-/** `x=1`, `1`, or the key of a read; of a keyed operation `[key, value]`. */
-function askedOf(verb: string, words: readonly Word[], end: number): Json {
+/** Parses the argument of an invocation, such as `1` or `x=1`. A keyed operation yields `[key, value]`. */
+function parseArgument(verb: string, words: readonly Word[], end: number): Json {
   if (verb === 'txn') return stepsOf(words, end)
   const [word, more] = words
   if (more !== undefined)
@@ -88,7 +88,7 @@ function askedOf(verb: string, words: readonly Word[], end: number): Json {
   return keyed === null ? writtenValue(word) : [keyed.name, writtenValue(keyed.value)]
 }
 
-/** `read x=0 write y=1` */
+/** Parses the operations of a transaction, such as `read x=0 write y=1`. */
 function stepsOf(words: readonly Word[], end: number): Json {
   const steps: Json[] = []
   for (let i = 0; i < words.length; i += 2) {
@@ -104,24 +104,24 @@ function stepsOf(words: readonly Word[], end: number): Json {
   return steps
 }
 
-function told(
+function parseResponse(
   process: string,
-  asked: HistoryEvent | null,
+  invocation: HistoryEvent | null,
   [outcome, value, more]: readonly Word[],
 ): HistoryEvent {
   const type = outcome!.text as 'ok' | 'fail' | 'info'
-  const isRead = asked?.f === 'read'
-  const odd = type === 'ok' && isRead ? more : (value ?? more)
-  if (odd !== undefined)
+  const isRead = invocation?.f === 'read'
+  const extra = type === 'ok' && isRead ? more : (value ?? more)
+  if (extra !== undefined)
     throw new ScenarioProblem(
-      odd.column,
+      extra.column,
       isRead
         ? 'expected one value, or none'
-        : `only the answer to a read carries a value; found "${odd.text}"`,
+        : `only the answer to a read carries a value; found "${extra.text}"`,
     )
   const result = value === undefined ? null : writtenValue(value)
-  const key = Array.isArray(asked?.value) && isRead ? asked.value[0]! : null
-  return { type, process, f: asked?.f ?? 'read', value: key === null ? result : [key, result] }
+  const key = Array.isArray(invocation?.value) && isRead ? invocation.value[0]! : null
+  return { type, process, f: invocation?.f ?? 'read', value: key === null ? result : [key, result] }
 }
 
 function writtenValue(word: Word): Json {

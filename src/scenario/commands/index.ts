@@ -1,4 +1,4 @@
-/** The list of commands. One line each. */
+/** The registry of scenario commands, in the order that `help` lists them. */
 import type { Command } from '../session.ts'
 import { branch, load, replay, save } from './branches.ts'
 import { check, explore } from './checkAndExplore.ts'

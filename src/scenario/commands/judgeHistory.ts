@@ -1,4 +1,4 @@
-/** judge: judges the history of the clients, of this run or written by hand, by a consistency model. */
+/** The `judge` command, which checks a recorded or manually entered history against consistency models. */
 import type { TableCell, View } from '../../base/view.ts'
 import { historyView } from '../../draw/history.ts'
 import { type History, HistoryProblem } from '../../history/history.ts'
@@ -19,17 +19,17 @@ export const judge: Command = {
   example: 'judge Linearizable SequentiallyConsistent',
   run(session, words) {
     const history = historyOf(session)
-    const judges = judgesOf(history)
+    const checkers = checkersFor(history)
     if (words.length === 0)
       throw new ScenarioProblem(
         endOf(words) || 'judge '.length,
-        `expected a property: ${Object.keys(judges).join(', ')}`,
-        Object.keys(judges)[0] ?? null,
+        `expected a property: ${Object.keys(checkers).join(', ')}`,
+        Object.keys(checkers)[0] ?? null,
       )
     const names = words.map((word) =>
-      oneOf(word, Object.keys(judges), 'property of such a history', word.column),
+      oneOf(word, Object.keys(checkers), 'property of such a history', word.column),
     )
-    const verdicts = names.map((name) => verdictOf(judges[name]!, history))
+    const verdicts = names.map((name) => verdictOf(checkers[name]!, history))
     const rows = verdicts.map((verdict): TableCell[] => [
       { text: verdict.kind === 'gaveUp' ? 'gave up' : verdict.kind, tone: TONES[verdict.kind] },
       { text: verdict.property, tone: 'strong' },
@@ -43,7 +43,7 @@ export const judge: Command = {
     }
   },
   complete(session, before) {
-    const all = session.written !== null ? judgesOf(historyOf(session)) : registerJudges
+    const all = session.written !== null ? checkersFor(historyOf(session)) : registerJudges
     return Object.keys(all).filter((name) => !before.includes(name))
   },
 }
@@ -60,14 +60,14 @@ function historyOf(session: Session): History {
   return history
 }
 
-function judgesOf(history: History): typeof registerJudges {
+function checkersFor(history: History): typeof registerJudges {
   return history.every(({ f }) => f === 'txn') ? transactionJudges : registerJudges
 }
 
-/** Reports a history that the judge cannot read at the line of the command. */
-function verdictOf(judgeOf: (history: History) => HistoryVerdict, history: History): HistoryVerdict {
+/** Runs a checker, converting a `HistoryProblem` to a `ScenarioProblem`. */
+function verdictOf(checker: (history: History) => HistoryVerdict, history: History): HistoryVerdict {
   try {
-    return judgeOf(history)
+    return checker(history)
   } catch (error) {
     if (error instanceof HistoryProblem) throw new ScenarioProblem(0, error.message)
     throw error

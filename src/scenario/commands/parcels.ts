@@ -1,4 +1,4 @@
-/** findParcel: finds a message in flight by words such as `prepare rm1` and `vote tm from rm2`. */
+/** Finds messages in flight from selectors such as `prepare rm1` and `vote tm from rm2`. */
 import type { Json } from '../../base/canonical.ts'
 import { labelOf } from '../../draw/timeline.ts'
 import type { Body } from '../../node/node.ts'
@@ -10,7 +10,7 @@ import { endOf, jsonOf, nearest, oneOf } from '../words.ts'
 
 type Envelope = World['wire'][number]
 
-/** The first message in flight that fits every word. Throws a problem that lists what is in flight. */
+/** Returns the first message that matches the selector. Throws `ScenarioProblem` if none does. */
 export function findParcel(session: Session, words: readonly Word[]): Parcel {
   const [type, , from] = words
   const { wire } = session.world
@@ -29,17 +29,17 @@ export function findParcel(session: Session, words: readonly Word[]): Parcel {
   )
   if (first !== undefined) return { from: first.from, to: first.to, body: first.body, op: first.op }
   const wanted = words.map((w) => w.text).join(' ')
-  const there = wire.map((one) => `${textOf(session, one)} (${one.from} to ${one.to})`)
+  const available = wire.map((one) => `${textOf(session, one)} (${one.from} to ${one.to})`)
   throw new ScenarioProblem(
     type.column,
-    `no ${wanted} is in flight; there is ${there.join(', ') || 'nothing'}`,
+    `no ${wanted} is in flight; there is ${available.join(', ') || 'nothing'}`,
     nearest(wanted, inFlight),
   )
 }
 
 /**
- * The messages in flight that words such as `vote tm from rm2` fit, the first that is due first. The first word is a type or,
- * if no message has that type, the first word on an arrow of the timeline.
+ * Returns the messages that match a selector such as `vote tm from rm2`, in deadline order. The first word is
+ * a message type or, if no message has that type, the first word of a message's timeline label.
  */
 export function fittingMessages(session: Session, words: readonly string[]): readonly Envelope[] {
   const [type = '', to, , sender] = words
@@ -51,19 +51,19 @@ export function fittingMessages(session: Session, words: readonly string[]): rea
     .sort((a, b) => a.dueUs - b.dueUs || a.id - b.id)
 }
 
-/** The first word on the arrow of a message. */
+/** Returns the first word of a message's timeline label. */
 export function nameOf(session: Session, { body }: Pick<Envelope, 'body'>): string {
   return labelOf(session.current.model, body).split(' ')[0] || body.type
 }
 
-/** What an arrow shows, or the whole message if that is only its type. */
+/** Returns a message's timeline label, or its full body if the label is just the type. */
 function textOf(session: Session, { body }: Envelope): string {
   const label = labelOf(session.current.model, body)
   return label === body.type ? bodyText(body) : label
 }
 
-/** Names the other messages that the same words fit, for a note: which one was taken is no secret. Empty if there is none. */
-export function othersThatFit(session: Session, words: readonly Word[]): string {
+/** Returns a note that lists the other messages matching the selector, or an empty string if it is unique. */
+export function ambiguityNote(session: Session, words: readonly Word[]): string {
   const texts = fittingMessages(
     session,
     words.map(({ text }) => text),
@@ -72,7 +72,7 @@ export function othersThatFit(session: Session, words: readonly Word[]): string 
   return others.length === 0 ? '' : `; these words also fit ${others.join(', ')}`
 }
 
-/** The names of messages in flight, then receivers of that message, then senders. */
+/** Completes a selector: first the message name, then the receiver, then the sender. */
 export function completeParcel(session: Session, before: readonly string[]): readonly string[] {
   if (session.run === null) return []
   const { wire } = session.world
@@ -83,14 +83,14 @@ export function completeParcel(session: Session, before: readonly string[]): rea
   return fittingMessages(session, [type, to!]).map((one) => one.from)
 }
 
-/** Fields that a line sets: `yes=false`. */
+/** Field assignments such as `yes=false`. */
 export type Changes = readonly { readonly name: string; readonly value: Word }[]
 
 export function bodyFields(body: Body): string[] {
   return Object.keys(body).filter((field) => field !== 'type')
 }
 
-/** A body with fields set anew. Throws `ScenarioProblem` at a field that it does not have. */
+/** Returns a copy of a body with the changes applied. Throws `ScenarioProblem` for an unknown field. */
 export function changedBody(body: Body, changes: Changes): Body {
   const into: Record<string, Json> = { ...body }
   for (const { name, value } of changes) {

@@ -1,4 +1,4 @@
-/** request: sends a request of a client to a node. */
+/** The `request` command, which sends a client request to a node. */
 import type { Json } from '../../base/canonical.ts'
 import { requestBody } from '../../world/protocol.ts'
 import { ScenarioProblem } from '../problem.ts'
@@ -27,19 +27,19 @@ export const request: Command = {
       )
     const node = oneOf(to, model.cluster.names, 'node', endOf(words))
     const kind = oneOf(type, Object.keys(model.protocol.requests ?? {}), 'request', endOf(words))
-    const usual = model.protocol.requests![kind]!.fields
+    const defaults = model.protocol.requests![kind]!.fields
     const given: Record<string, Json> = {}
     for (const word of fields) {
       const set = setting(word)
       if (set === null)
         throw new ScenarioProblem(word.column, `expected a field such as tx=t1, found "${word.text}"`)
-      given[set.name] = fieldValue(usual[set.name], set.value.text)
+      given[set.name] = fieldValue(defaults[set.name], set.value.text)
     }
-    const moment = session.take(
+    const step = session.take(
       { kind: 'request', client: client.text, to: node, body: requestBody(model.protocol, kind, given) },
       client.column,
     )
-    return { ...NOTHING, note: `${moment.sent.length} message in flight to ${node}` }
+    return { ...NOTHING, note: `${step.sent.length} message in flight to ${node}` }
   },
   complete(session, before) {
     const model = session.run?.model

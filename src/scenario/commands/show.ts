@@ -1,4 +1,4 @@
-/** show: prints one part of the world. */
+/** The `show` command, which displays one aspect of the current run. */
 import { linesView, type View } from '../../base/view.ts'
 import { brief, stateView, wireView } from '../../draw/state.ts'
 import { begin } from '../../world/apply.ts'
@@ -9,7 +9,7 @@ import { ScenarioProblem } from '../problem.ts'
 import { type Command, NOTHING, type Session } from '../session.ts'
 import { endOf, millisOf, oneOf } from '../words.ts'
 
-const SHOWS: { readonly [what: string]: (session: Session) => View } = {
+const VIEWS: { readonly [what: string]: (session: Session) => View } = {
   timeline: (session) => session.timelineView(),
   state: (session) => stateView(session.current.model, session.world, session.current.worlds.at(-2) ?? null),
   wire: (session) => wireView(session.world),
@@ -26,7 +26,7 @@ const SHOWS: { readonly [what: string]: (session: Session) => View } = {
 
 export const show: Command = {
   name: 'show',
-  usage: `show ${Object.keys(SHOWS).join('|')}, show timeline from TIME`,
+  usage: `show ${Object.keys(VIEWS).join('|')}, show timeline from TIME`,
   says: 'Shows the timeline, the state of every node, the messages in flight, the disks, what clients saw, the properties, what can happen next, or what the run has cost. With "from 20ms" the timeline leaves out what came before.',
   example: 'show timeline',
   reads: (words) => (words[0]?.text === 'timeline' ? 3 : 1),
@@ -34,7 +34,7 @@ export const show: Command = {
     const what =
       words[0] === undefined
         ? 'timeline'
-        : oneOf(words[0], Object.keys(SHOWS), 'thing to show', words[0].column)
+        : oneOf(words[0], Object.keys(VIEWS), 'thing to show', words[0].column)
     session.current
     if (what === 'timeline' && words[1] !== undefined) {
       oneOf(words[1], ['from'], 'word here', words[1].column)
@@ -42,11 +42,11 @@ export const show: Command = {
         throw new ScenarioProblem(endOf(words), 'from which time? such as 20ms', '20ms')
       return { ...NOTHING, view: session.timelineView(millisOf(words[2])) }
     }
-    return { ...NOTHING, view: SHOWS[what]!(session) }
+    return { ...NOTHING, view: VIEWS[what]!(session) }
   },
   complete: (_session, before) =>
     before.length === 0
-      ? Object.keys(SHOWS)
+      ? Object.keys(VIEWS)
       : before.length === 1 && before[0] === 'timeline'
         ? ['from']
         : [],
@@ -83,7 +83,9 @@ function historyView(session: Session): View {
   return { kind: 'table', columns: ['client', 'asked', 'outcome', 'answer'], rows }
 }
 
-/** Messages between nodes (requests and replies of clients do not count) and forced writes, so far: from their start on. */
+/**
+ * Counts each node's disk syncs and messages to other nodes, including at startup. Ignores client traffic.
+ */
 function costsView(session: Session): View {
   const { model } = session.current
   const moments = [...begin(model).moments, ...session.current.moments]
@@ -91,10 +93,10 @@ function costsView(session: Session): View {
     const sent = moments
       .flatMap((m) => m.sent)
       .filter((e) => e.from === name && model.cluster.names.includes(e.to)).length
-    const forced = moments
+    const syncs = moments
       .flatMap((m) => m.wrote)
       .filter((w) => w.node === name && w.effect.kind === 'sync').length
-    return [{ text: name, tone: 'strong' as const }, { text: String(sent) }, { text: String(forced) }]
+    return [{ text: name, tone: 'strong' as const }, { text: String(sent) }, { text: String(syncs) }]
   })
   const total = (column: number) => String(rows.reduce((sum, row) => sum + Number(row[column]!.text), 0))
   return {

@@ -1,4 +1,4 @@
-/** simulate: makes one random run from here, chosen by a seed. The world goes on to its end. */
+/** The `simulate` command, which executes one seeded random run and advances the session to its end. */
 import { count } from '../../base/verdict.ts'
 import { linesView, type View } from '../../base/view.ts'
 import { dueInOrder } from '../../run/due.ts'
@@ -10,15 +10,15 @@ import { ScenarioProblem, type Word } from '../problem.ts'
 import { keep, replayRun } from '../replayRun.ts'
 import type { Command, Session } from '../session.ts'
 import { countOf, endOf, millisOf, nearest, setting } from '../words.ts'
-import { mustLieAndMay } from './budgets.ts'
+import { checkByzantineSettings } from './budgets.ts'
 import { resultOf } from './checkAndExplore.ts'
-import { FAULT_SETTINGS, type Faults, faultCalled, readFault } from './faultSettings.ts'
+import { FAULT_SETTINGS, type Faults, findFaultSetting, readFault } from './faultSettings.ts'
 
 const SETTINGS = ['seed', 'until', ...FAULT_SETTINGS] as const
 
 const DEFAULT_UNTIL_MS = 2_000
-/** A crash, a partition and a pause last at most this part of the time in which there are faults. */
-const LASTING = 4
+/** A crash, partition or pause lasts at most the length of the fault phase divided by this number. */
+const FAULT_DURATION_DIVISOR = 4
 
 export const simulate: Command = {
   name: 'simulate',
@@ -28,28 +28,29 @@ export const simulate: Command = {
   example: 'simulate seed=7 until=5s loss=0.1 crashes=2',
   run(session, words) {
     const options = readOptions(session, words)
-    const [real, before] = [signsForReal(session), keep(session)!]
-    reseed(session, options.seed, real)
+    const [ed25519, before] = [usesEd25519(session), keep(session)!]
+    reseed(session, options.seed, ed25519)
     const run = simulateModel(session.current.model, { ...options, from: session.world })
-    if (real && !session.current.model.signatures.used) {
-      // No node signs here, so stories of this run need no kind of signature.
+    if (ed25519 && !session.current.model.signatures.used) {
+      // No node signed anything, so the run's tokens don't need to specify a signature scheme.
       replayRun(session, before)
       reseed(session, options.seed, false)
     }
-    // Judged before the world goes along: stories and tokens begin here.
-    const judged = resultOf(session, run.verdicts)
-    const begun = session.current.moments.length === 0
+    // Build the verdicts before the session advances, because their traces and tokens start from this state.
+    const result = resultOf(session, run.verdicts)
+    const isAtStart = session.current.moments.length === 0
     for (const choice of run.trace) session.take(choice)
-    const said = linesView(
+    const summaryView = linesView(
       summary(
-        begun ? run.first.wire.length : 0,
+        isAtStart ? run.first.wire.length : 0,
         run.moments,
         (run.last.timeUs - run.first.timeUs) / 1000,
         run.stopped,
       ),
     )
-    const view: View = judged.view === null ? said : { kind: 'stack', views: [said, judged.view] }
-    return { ...judged, view, note: `seed ${options.seed}` }
+    const view: View =
+      result.view === null ? summaryView : { kind: 'stack', views: [summaryView, result.view] }
+    return { ...result, view, note: `seed ${options.seed}` }
   },
   complete: () => [
     'seed=1',
@@ -67,32 +68,39 @@ export const simulate: Command = {
 }
 
 /**
- * The seed is the cluster's from here on: delays come from it. What was done before is done again, with the keys it was
- * signed with.
+ * Replays the run under a new seed, which determines message delays from now on. If anything has been signed,
+ * the original signing keys are preserved.
  */
-function reseed(session: Session, seed: number, real: boolean): void {
+function reseed(session: Session, seed: number, ed25519: boolean): void {
   const { model } = session.current
   const wire = model.options.wire === 'fifo' ? 'fifo' : 'bag'
-  const kept = keep(session)!
+  const saved = keep(session)!
   const keys = model.signatures.used && seed !== model.options.keys && { keys: model.options.keys }
-  const signatures = real && { signatures: 'ed25519' as const }
+  const signatures = ed25519 && { signatures: 'ed25519' as const }
   const stopped = replayRun(session, {
-    ...kept,
-    options: { ...kept.options, wire, seed, ...keys, ...signatures },
+    ...saved,
+    options: { ...saved.options, wire, seed, ...keys, ...signatures },
   })
   if (stopped !== null) throw new ScenarioProblem(0, stopped)
 }
 
-/** A run signs with Ed25519 where the cluster does not say how, and nothing stands there yet that is signed otherwise. */
-function signsForReal({ current: { origin, moments } }: Session): boolean {
+/**
+ * Returns whether to use Ed25519, which applies if the cluster specifies no scheme and no step has run yet.
+ */
+function usesEd25519({ current: { origin, moments } }: Session): boolean {
   return origin.options.signatures === undefined && moments.length === 0
 }
 
-/** `234 steps in 2,000 ms: 85 messages sent, 12 lost, 2 crashes`. */
-function summary(atOnce: number, moments: readonly StepRecord[], ms: number, stopped: string | null): string {
+/** Summarizes a run, for example `234 steps in 2,000 ms: 85 messages, 12 lost, 2 crashes`. */
+function summary(
+  initialMessages: number,
+  moments: readonly StepRecord[],
+  ms: number,
+  stopped: string | null,
+): string {
   const kinds = (kind: StepRecord['choice']['kind']) =>
     moments.filter(({ choice }) => choice.kind === kind).length
-  const sent = moments.reduce((sum, moment) => sum + moment.sent.length, atOnce)
+  const sent = moments.reduce((sum, step) => sum + step.sent.length, initialMessages)
   const seen = [
     count(sent, 'message'),
     ...(kinds('drop') > 0 ? [`${kinds('drop')} lost`] : []),
@@ -119,7 +127,7 @@ function readOptions(session: Session, words: readonly Word[]): SimulateOptions 
         /^\d+$/.test(word.text) ? `seed=${word.text}` : nearest(word.text, SETTINGS),
       )
     const { value } = set
-    const fault = faultCalled(set.name)
+    const fault = findFaultSetting(set.name)
     if (fault !== null) readFault(session, fault, value, faults)
     else if (set.name === 'seed') seed = countOf(value)
     else if (set.name === 'until') {
@@ -132,16 +140,22 @@ function readOptions(session: Session, words: readonly Word[]): SimulateOptions 
         nearest(set.name, SETTINGS),
       )
   }
-  mustLieAndMay(session, words, faults)
+  checkByzantineSettings(session, words, faults)
   const faultsMs = untilMs / 2
-  const most = Math.max(1, Math.floor(faultsMs / LASTING))
-  const asks =
+  const maxFaultMs = Math.max(1, Math.floor(faultsMs / FAULT_DURATION_DIVISOR))
+  const needsWorkload =
     Object.keys(model.clients).length === 0 &&
     (moments.length === 0 || dueInOrder(session.world).length === 0)
   return {
     seed,
     untilMs,
-    faults: { ...faults, untilMs: faultsMs, downMs: most, partitionMs: most, pauseMs: most },
-    requests: asks ? askedAtRandom(model, seed, faultsMs) : [],
+    faults: {
+      ...faults,
+      untilMs: faultsMs,
+      downMs: maxFaultMs,
+      partitionMs: maxFaultMs,
+      pauseMs: maxFaultMs,
+    },
+    requests: needsWorkload ? askedAtRandom(model, seed, faultsMs) : [],
   }
 }

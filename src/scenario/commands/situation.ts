@@ -1,4 +1,4 @@
-/** situation: plays to a named place where the protocol is known to go wrong. */
+/** The `situation` command, which advances to a named state where the protocol is known to be fragile. */
 import { enter } from '../../world/situation.ts'
 import { ScenarioProblem } from '../problem.ts'
 import { type Command, NOTHING, type Session } from '../session.ts'
@@ -41,7 +41,7 @@ export const situation: Command = {
   },
   complete: (session: Session, before) => {
     const names = (session.run?.model.protocol.situations ?? []).map(({ name }) => name.split(' '))
-    const fitting = names.filter((words) => before.every((word, i) => words[i] === word))
-    return [...new Set(fitting.flatMap((words) => words[before.length] ?? []))]
+    const matching = names.filter((words) => before.every((word, i) => words[i] === word))
+    return [...new Set(matching.flatMap((words) => words[before.length] ?? []))]
   },
 }

@@ -1,4 +1,4 @@
-/** Letting time pass, forwards and backwards: run, step, fire, back, goto. */
+/** The `run`, `step`, `fire`, `back` and `goto` commands, which move forward and backward in time. */
 import { applyNextDue } from '../../run/due.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, type Result, type Session } from '../session.ts'
@@ -7,7 +7,7 @@ import { readHandlerPath } from './deliver.ts'
 import { nodeOf } from './faults.ts'
 import { noteOf } from './note.ts'
 
-const RUN_LIMIT = 10_000
+const MAX_STEPS = 10_000
 
 export const run: Command = {
   name: 'run',
@@ -79,11 +79,11 @@ export const fire: Command = {
         ),
       )
     const handlerPath = readHandlerPath(words.filter((word) => setting(word) !== null))
-    const moment = session.take(
+    const record = session.take(
       { kind: 'fire', node, timer: found.timer, arg: found.arg, ...handlerPath },
       words[0]!.column,
     )
-    return { ...NOTHING, note: noteOf(session.current.model, [moment]) }
+    return { ...NOTHING, note: noteOf(session.current.model, [record]) }
   },
   complete(session, before) {
     if (session.run === null) return []
@@ -136,7 +136,7 @@ export const goto: Command = {
   complete: () => [],
 }
 
-/** Everything that is due at the next time at which something is due. */
+/** Executes all events that are due at the next deadline. */
 function stepOver(session: Session): Result {
   const from = session.current.moments.length
   if (oneStep(session, Number.POSITIVE_INFINITY)) advance(session, session.world.timeUs, () => false)
@@ -158,12 +158,12 @@ function runUntil(session: Session, words: readonly Word[]): Result {
   return { ...NOTHING, note: found ? note : `no output "${type.text}" came; ${note}` }
 }
 
-/** Steps until the time is over, nothing is due any more, or `stop` says so; true if `stop` did. */
+/** Takes every step that is due by `endUs`. Returns true if `stop` ended the loop early. */
 function advance(session: Session, endUs: number, stop: () => boolean): boolean {
   for (let i = 0; oneStep(session, endUs); i++) {
     if (stop()) return true
-    if (i === RUN_LIMIT)
-      throw new ScenarioProblem(0, `${RUN_LIMIT} steps, and still things are due: run for a shorter time`)
+    if (i === MAX_STEPS)
+      throw new ScenarioProblem(0, `${MAX_STEPS} steps, and still things are due: run for a shorter time`)
   }
   return false
 }

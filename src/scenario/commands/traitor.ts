@@ -1,4 +1,4 @@
-/** traitor: makes a node a traitor, which lies by hand or by a strategy. */
+/** The `traitor` command, which makes a node Byzantine and has it lie, either explicitly or by strategy. */
 import { canonicalText } from '../../base/canonical.ts'
 import { linesView } from '../../base/view.ts'
 import type { Body } from '../../node/node.ts'
@@ -11,7 +11,7 @@ import { type Command, NOTHING, type Result, type Session } from '../session.ts'
 import { endOf, oneOf } from '../words.ts'
 import { nodeOf } from './faults.ts'
 import { noteOf } from './note.ts'
-import { couldSay, EVERYBODY, SAYING, tell } from './traitorTells.ts'
+import { ALL_RECEIVERS, applyLies, SAYING, sendableLabels } from './traitorTells.ts'
 
 export const traitor: Command = {
   name: 'traitor',
@@ -25,19 +25,20 @@ export const traitor: Command = {
     if (!session.world.traitors.includes(node)) session.take({ kind: 'traitor', node }, words[0]!.column)
     if (what === undefined && from === session.current.moments.length)
       throw new ScenarioProblem(words[0]!.column, `${node} is a traitor already`)
-    if (what?.text === 'tells') tell(session, node, rest, endOf(words))
+    if (what?.text === 'tells') applyLies(session, node, rest, endOf(words))
     else if (what !== undefined) {
       const plan = oneOf(what, ['tells', 'could', ...STRATEGIES], 'plan of a traitor', what.column)
       if (rest[0] !== undefined && plan !== 'replay')
         throw new ScenarioProblem(rest[0].column, `nothing comes after "${plan}"`)
-      if (plan === 'could') return { ...told(session, from), view: linesView(...sayable(session, node)) }
+      if (plan === 'could')
+        return { ...resultSince(session, from), view: linesView(...sendableLines(session, node)) }
       const lies =
         rest[0] === undefined
-          ? planned(session, node, plan as Strategy, what.column)
-          : repeated(session, node, heardIn(session, node, rest[0]))
+          ? strategyLies(session, node, plan as Strategy, what.column)
+          : broadcastLies(session, node, receivedIn(session, node, rest[0]))
       for (const lie of lies) session.take(lie, what.column)
     }
-    return told(session, from)
+    return resultSince(session, from)
   },
   complete(session, before) {
     if (session.run === null) return []
@@ -49,33 +50,35 @@ export const traitor: Command = {
     if (what !== 'tells') return []
     const inFlight = session.world.wire.filter((e) => e.from === node)
     if (to === undefined)
-      return [...new Set(inFlight.map((e) => e.to)), EVERYBODY, ...names.filter((n) => n !== node)]
-    const parcels = inFlight.filter((e) => to === EVERYBODY || e.to === to)
+      return [...new Set(inFlight.map((e) => e.to)), ALL_RECEIVERS, ...names.filter((n) => n !== node)]
+    const parcels = inFlight.filter((e) => to === ALL_RECEIVERS || e.to === to)
     const types = before.length === 3 ? parcels.map((e) => e.body.type) : []
     const fields = parcels.flatMap(({ body }) => Object.keys(body).filter((field) => field !== 'type'))
-    const whole = names.includes(node) ? couldSay(session, node).map((said) => `${SAYING}="${said}"`) : []
+    const whole = names.includes(node)
+      ? sendableLabels(session, node).map((said) => `${SAYING}="${said}"`)
+      : []
     return ['nothing', ...types, ...fields.map((field) => `${field}=`), ...whole]
   },
 }
 
-function sayable(session: Session, node: string): readonly string[] {
-  const said = couldSay(session, node)
+function sendableLines(session: Session, node: string): readonly string[] {
+  const said = sendableLabels(session, node)
   return said.length > 0 ? said : [`${node} has heard nothing, and can make nothing up`]
 }
 
-function told(session: Session, from: number): Result {
+function resultSince(session: Session, from: number): Result {
   const { model, moments } = session.current
   return {
     ...NOTHING,
     note: moments
       .slice(from)
-      .map((moment) => noteOf(model, [moment]))
+      .map((step) => noteOf(model, [step]))
       .join('; '),
   }
 }
 
-/** What a plan does with what the traitor has in flight, or what it says unasked. */
-function planned(session: Session, node: string, strategy: Strategy, column: number): readonly Choice[] {
+/** Returns the lies that a strategy produces, by altering messages in flight or sending new ones. */
+function strategyLies(session: Session, node: string, strategy: Strategy, column: number): readonly Choice[] {
   const { model } = session.current
   const { world } = session
   const sent = parcelsOnTheWire(session.world).filter((e) => e.from === node)
@@ -99,31 +102,31 @@ function planned(session: Session, node: string, strategy: Strategy, column: num
         }),
       )
     case 'replay':
-      if (world.heard.length > 0) return repeated(session, node, world.heard)
+      if (world.heard.length > 0) return broadcastLies(session, node, world.heard)
       throw new ScenarioProblem(
         column,
         `${node} has heard nothing yet that it could repeat: deliver something to it first`,
       )
     case 'forge': {
       const [body] = fabricatedMessages(model, world, node)
-      if (body !== undefined) return repeated(session, node, [body])
+      if (body !== undefined) return broadcastLies(session, node, [body])
       throw new ScenarioProblem(column, `${model.protocol.name} does not say what a traitor could make up`)
     }
   }
 }
 
-/** Each of these to everybody. */
-function repeated({ current }: Session, node: string, bodies: readonly Body[]): readonly Choice[] {
+/** Returns the choices that send each body to every other node. */
+function broadcastLies({ current }: Session, node: string, bodies: readonly Body[]): readonly Choice[] {
   const others = current.model.cluster.names.filter((to) => to !== node)
   return bodies.flatMap((body) =>
     others.map((to): Choice => ({ kind: 'lie', node, to, instead: null, body })),
   )
 }
 
-/** What a node received in a run that was saved: signatures of that run are as true in this one. */
-function heardIn(session: Session, node: string, name: Word): readonly Body[] {
-  const kept = session.saved.get(oneOf(name, [...session.saved.keys()], 'saved run', name.column))!
-  const bodies = kept.trace.flatMap((choice) =>
+/** Returns the distinct messages that a node received in a saved run, including their signatures. */
+function receivedIn(session: Session, node: string, name: Word): readonly Body[] {
+  const saved = session.saved.get(oneOf(name, [...session.saved.keys()], 'saved run', name.column))!
+  const bodies = saved.trace.flatMap((choice) =>
     choice.kind === 'deliver' && choice.parcel.to === node ? [choice.parcel.body] : [],
   )
   if (bodies.length > 0) return [...new Map(bodies.map((body) => [canonicalText(body), body])).values()]

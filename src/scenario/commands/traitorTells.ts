@@ -1,4 +1,4 @@
-/** traitor NODE tells: lies to one receiver, or to each of them. A part of the command traitor. */
+/** Implements `traitor NODE tells`, which specifies the lie that each receiver gets. */
 import { byText, canonicalText } from '../../base/canonical.ts'
 import { labelOf } from '../../draw/timeline.ts'
 import type { Body } from '../../node/node.ts'
@@ -10,37 +10,37 @@ import type { Session } from '../session.ts'
 import { endOf, jsonOf, nearest, oneOf, setting } from '../words.ts'
 import { bodyFields, type Changes, changedBody } from './parcels.ts'
 
-/** The word for all receivers of messages in flight. */
-export const EVERYBODY = 'all'
-/** The setting that names a whole message by the words that a picture has for it. */
+/** The keyword that selects all receivers of the node's messages in flight. */
+export const ALL_RECEIVERS = 'all'
+/** The setting that selects a whole message by its diagram label. */
 export const SAYING = 'saying'
 
-/** A lie as typed: the receiver, the message, and its changed fields. */
-interface Wanted {
+/** A parsed lie: the receiver, the message type and the change to make. */
+interface LieSpec {
   readonly to: string
   readonly type: Word | undefined
   readonly changes: Changes
-  /** The words of a whole message; null if fields are changed or nothing is said. */
+  /** The label of a whole message, or null if the lie changes fields or withholds the message. */
   readonly saying: Word | null
   readonly silent: boolean
   readonly column: number
 }
 
-/** Carries the lies out, one receiver after the other, or throws a problem that says what could be told instead. */
-export function tell(session: Session, node: string, words: readonly Word[], end: number): void {
+/** Applies the lies for each receiver in turn. Throws `ScenarioProblem` if one of them isn't possible. */
+export function applyLies(session: Session, node: string, words: readonly Word[], end: number): void {
   for (const clause of clausesOf(words))
     for (const receiver of receiversOf(clause)) {
-      const wanted = readWords(session, node, receiver, receiver.length === 0 ? end : endOf(receiver))
-      if (wanted.to === EVERYBODY) tellAll(session, node, wanted)
-      else tellOne(session, node, wanted)
+      const spec = parseClause(session, node, receiver, receiver.length === 0 ? end : endOf(receiver))
+      if (spec.to === ALL_RECEIVERS) lieToAll(session, node, spec)
+      else lieToOne(session, node, spec)
     }
 }
 
-function noLie(node: string, to: string, column: number): ScenarioProblem {
+function notALieError(node: string, to: string, column: number): ScenarioProblem {
   return new ScenarioProblem(column, `that is no lie: it is what ${node} is about to tell ${to}`)
 }
 
-/** `l1 attack, l2 retreat`: what stands between commas. */
+/** Splits the words into comma-separated clauses, as in `l1 attack, l2 retreat`. */
 function clausesOf(words: readonly Word[]): readonly (readonly Word[])[] {
   const clauses: Word[][] = [[]]
   for (const { text, column } of words) {
@@ -53,7 +53,7 @@ function clausesOf(words: readonly Word[]): readonly (readonly Word[])[] {
   return clauses
 }
 
-/** `l1,l2 retreat` is the same for both. */
+/** Expands a clause with several receivers, such as `l1,l2 retreat`, into one clause per receiver. */
 function receiversOf(clause: readonly Word[]): readonly (readonly Word[])[] {
   const [to, ...rest] = clause
   return to === undefined
@@ -61,28 +61,29 @@ function receiversOf(clause: readonly Word[]): readonly (readonly Word[])[] {
     : to.text.split(',').map((name) => [{ text: name, column: to.column }, ...rest])
 }
 
-function tellOne(session: Session, node: string, wanted: Wanted): void {
-  const { to, column } = wanted
-  const parcel = sentTo(session, node, wanted)
-  if (parcel === null) return void session.take(unasked(session, node, wanted), column)
-  const body = bodyFor(session, parcel, wanted)
-  if (body !== null && canonicalText(body) === canonicalText(parcel.body)) throw noLie(node, to, column)
+function lieToOne(session: Session, node: string, spec: LieSpec): void {
+  const { to, column } = spec
+  const parcel = sentTo(session, node, spec)
+  if (parcel === null) return void session.take(unsolicitedLie(session, node, spec), column)
+  const body = bodyFor(session, parcel, spec)
+  if (body !== null && canonicalText(body) === canonicalText(parcel.body))
+    throw notALieError(node, to, column)
   session.take({ kind: 'lie', node, to, instead: parcel, body }, column)
 }
 
-/** What a traitor could say unasked, in the words of a picture, each once, in the order of the letters. */
-export function couldSay(session: Session, node: string): readonly string[] {
-  return labelsOf(session, sayable(session, node))
+/** Returns the distinct, sorted labels of the messages that a Byzantine node could send unsolicited. */
+export function sendableLabels(session: Session, node: string): readonly string[] {
+  return labelsOf(session, sendableBodies(session, node))
 }
 
 function labelsOf({ current }: Session, bodies: readonly Body[]): readonly string[] {
   return [...new Set(bodies.map((body) => labelOf(current.model, body)))].sort(byText)
 }
 
-function readWords(session: Session, node: string, words: readonly Word[], end: number): Wanted {
+function parseClause(session: Session, node: string, words: readonly Word[], end: number): LieSpec {
   const { names } = session.current.model.cluster
   const others = [...new Set([...names, ...session.world.wire.map((e) => e.to)])].filter((n) => n !== node)
-  const to = oneOf(words[0], [...others, EVERYBODY], 'receiver', end)
+  const to = oneOf(words[0], [...others, ALL_RECEIVERS], 'receiver', end)
   const settings = words.flatMap((word) => setting(word) ?? [])
   const changes = settings.filter(({ name }) => name !== SAYING)
   const saying = settings.find(({ name }) => name === SAYING)?.value ?? null
@@ -91,7 +92,8 @@ function readWords(session: Session, node: string, words: readonly Word[], end: 
   const what = [silent, saying ?? undefined, changes[0]].filter((one) => one !== undefined)
   const column = words[0]!.column
   const besides = plain.filter((word) => word !== silent)
-  if (what.length === 0) return { to, ...inWords(session, node, to, besides, end), silent: false, column }
+  if (what.length === 0)
+    return { to, ...parseBareWords(session, node, to, besides, end), silent: false, column }
   if (what.length > 1)
     throw new ScenarioProblem(
       end,
@@ -108,28 +110,28 @@ function readWords(session: Session, node: string, words: readonly Word[], end: 
   return { to, type, changes, saying, silent: silent !== undefined, column }
 }
 
-/** The value of a setting with all words behind it, as it was meant without quotes. */
+/** Joins a setting's value with all following words, to suggest the quoted form that the user meant. */
 function wordsAfter(name: string, words: readonly Word[]): string {
   const at = words.findIndex((word) => setting(word)?.name === name)
   return [setting(words[at]!)!.value, ...words.slice(at + 1)].map(({ text }) => text).join(' ')
 }
 
-/** `retreat`: the words of a whole message, or else the value of the one field of it that a lie may change into that. */
-function inWords(
+/** Parses bare words such as `retreat` as a message label or, failing that, as the value of a field. */
+function parseBareWords(
   session: Session,
   node: string,
   to: string,
   words: readonly Word[],
   end: number,
-): Pick<Wanted, 'type' | 'changes' | 'saying'> {
+): Pick<LieSpec, 'type' | 'changes' | 'saying'> {
   const { model } = session.current
   const sent = parcelsOnTheWire(session.world).filter(
-    (e) => e.from === node && (to === EVERYBODY || e.to === to),
+    (e) => e.from === node && (to === ALL_RECEIVERS || e.to === to),
   )
   const lies = sent.flatMap((parcel) =>
     liesInstead(model, session.world, parcel).filter((body) => body !== null),
   )
-  const bodies = [...sent.map(({ body }) => body), ...lies, ...sayable(session, node)]
+  const bodies = [...sent.map(({ body }) => body), ...lies, ...sendableBodies(session, node)]
   const types = bodies.map((body) => body.type)
   const [first] = words
   if (first === undefined || types.includes(first.text))
@@ -141,8 +143,8 @@ function inWords(
   const said = { text: words.map((word) => word.text).join(' '), column: first.column }
   const labels = labelsOf(session, bodies)
   const says = (body: Body) => labelOf(model, body) === said.text
-  if (to !== EVERYBODY && sent.some(({ body }) => says(body)) && !lies.some(says))
-    throw noLie(node, to, said.column)
+  if (to !== ALL_RECEIVERS && sent.some(({ body }) => says(body)) && !lies.some(says))
+    throw notALieError(node, to, said.column)
   if (labels.includes(said.text)) return { type: undefined, changes: [], saying: said }
   const field = [...sent.map(({ body }) => body), ...lies]
     .flatMap(bodyEntries)
@@ -155,62 +157,75 @@ function bodyEntries(body: Body) {
   return Object.entries(body).filter(([field]) => field !== 'type')
 }
 
-/** Everything in flight changes alike; what does not have the fields is left as it is. */
-function tellAll(session: Session, node: string, wanted: Wanted): void {
+/** Applies the same change to all of the node's messages in flight, skipping those that lack the fields. */
+function lieToAll(session: Session, node: string, spec: LieSpec): void {
   const sent = parcelsOnTheWire(session.world).filter(
-    (e) => e.from === node && (wanted.type === undefined || e.body.type === wanted.type.text),
+    (e) => e.from === node && (spec.type === undefined || e.body.type === spec.type.text),
   )
-  const has = ({ body }: Parcel) => wanted.changes.every(({ name }) => Object.hasOwn(body, name))
-  const fitting = sent.filter(has)
-  if (fitting.length === 0) {
+  const has = ({ body }: Parcel) => spec.changes.every(({ name }) => Object.hasOwn(body, name))
+  const matching = sent.filter(has)
+  if (matching.length === 0) {
     const fields = [...new Set(sent.flatMap(({ body }) => bodyFields(body)))]
     throw new ScenarioProblem(
-      wanted.column,
+      spec.column,
       sent.length === 0
-        ? `${node} has nothing${wanted.type === undefined ? '' : ` called ${wanted.type.text}`} in flight that it could change`
+        ? `${node} has nothing${spec.type === undefined ? '' : ` findByLabel ${spec.type.text}`} in flight that it could change`
         : `nothing that ${node} has in flight has these fields; there is ${fields.join(', ') || 'no field'}`,
     )
   }
-  const lies = fitting
-    .map((parcel) => ({ parcel, body: bodyFor(session, parcel, wanted) }))
+  const lies = matching
+    .map((parcel) => ({ parcel, body: bodyFor(session, parcel, spec) }))
     .filter(({ parcel, body }) => body === null || canonicalText(body) !== canonicalText(parcel.body))
-  if (lies.length === 0) throw noLie(node, 'everybody', wanted.column)
+  if (lies.length === 0) throw notALieError(node, 'everybody', spec.column)
   for (const { parcel, body } of lies)
-    session.take({ kind: 'lie', node, to: parcel.to, instead: parcel, body }, wanted.column)
+    session.take({ kind: 'lie', node, to: parcel.to, instead: parcel, body }, spec.column)
 }
 
 /**
- * The first message of the traitor that is in flight to a receiver, and where a whole message is said, the first one
- * that it could be said instead of; null if there is none.
+ * Returns the node's first message in flight to the receiver, or null. If the lie is a whole message, returns
+ * the first message that it can replace.
  */
-function sentTo(session: Session, node: string, { to, type, saying }: Wanted): Parcel | null {
+function sentTo(session: Session, node: string, { to, type, saying }: LieSpec): Parcel | null {
   const { model } = session.current
   const sent = parcelsOnTheWire(session.world).filter((e) => e.from === node && e.to === to)
   if (saying !== null) {
-    const fits = (body: Body | null) => body !== null && labelOf(model, body) === saying.text
-    return sent.find((parcel) => liesInstead(model, session.world, parcel).some(fits)) ?? null
+    const matches = (body: Body | null) => body !== null && labelOf(model, body) === saying.text
+    return sent.find((parcel) => liesInstead(model, session.world, parcel).some(matches)) ?? null
   }
   const types = [...new Set(sent.map(({ body }) => body.type))]
-  const made = fabricatedMessages(model, session.world, node).map((body) => body.type)
-  if (type !== undefined && !made.includes(type.text)) oneOf(type, types, 'message', type.column)
+  const fabricated = fabricatedMessages(model, session.world, node).map((body) => body.type)
+  if (type !== undefined && !fabricated.includes(type.text)) oneOf(type, types, 'message', type.column)
   return sent.find(({ body }) => type === undefined || body.type === type.text) ?? null
 }
 
-/** What is said in the place of a message: fields signed anew if the traitors can, and otherwise with a signature that no longer fits. */
-function bodyFor(session: Session, parcel: Parcel, { changes, saying, silent }: Wanted): Body | null {
+/**
+ * Returns the replacement body for a message. Changed fields are re-signed if the Byzantine nodes have the
+ * keys. Otherwise the original signature remains and is no longer valid.
+ */
+function bodyFor(session: Session, parcel: Parcel, { changes, saying, silent }: LieSpec): Body | null {
   if (silent) return null
   const lies = liesInstead(session.current.model, session.world, parcel).filter((body) => body !== null)
-  if (saying !== null) return called(session, saying, [...lies, ...sayable(session, parcel.from)])
+  if (saying !== null) return findByLabel(session, saying, [...lies, ...sendableBodies(session, parcel.from)])
   const into = changedBody(parcel.body, changes)
-  return lies.find((body) => fits(body, changes)) ?? into
+  return lies.find((body) => matches(body, changes)) ?? into
 }
 
-/** Nothing is in flight to the receiver: what is said is made up, or was heard. */
-function unasked(session: Session, node: string, { to, type, changes, saying, column }: Wanted): Choice {
+/** Builds an unsolicited lie, fabricated or replayed, for when there is no message in flight to replace. */
+function unsolicitedLie(
+  session: Session,
+  node: string,
+  { to, type, changes, saying, column }: LieSpec,
+): Choice {
   if (saying !== null)
-    return { kind: 'lie', node, to, instead: null, body: called(session, saying, sayable(session, node)) }
+    return {
+      kind: 'lie',
+      node,
+      to,
+      instead: null,
+      body: findByLabel(session, saying, sendableBodies(session, node)),
+    }
   const bodies = [...fabricatedMessages(session.current.model, session.world, node), ...session.world.heard]
-  const body = bodies.find((one) => (type === undefined || one.type === type.text) && fits(one, changes))
+  const body = bodies.find((one) => (type === undefined || one.type === type.text) && matches(one, changes))
   if (body !== undefined && changes.length > 0) return { kind: 'lie', node, to, instead: null, body }
   const said = [...new Set(bodies.map(bodyText))].slice(0, 3)
   const instead =
@@ -224,15 +239,18 @@ function unasked(session: Session, node: string, { to, type, changes, saying, co
   )
 }
 
-/** What any traitor has heard, and then what this one can make up: where a picture has the same words for both, the true one. */
-function sayable({ current, world }: Session, node: string): readonly Body[] {
-  // Completion needs this before the node is a traitor.
+/**
+ * Returns the messages that Byzantine nodes have received, followed by those that this node can fabricate. If
+ * two share a label, the genuine one therefore comes first.
+ */
+function sendableBodies({ current, world }: Session, node: string): readonly Body[] {
+  // Tab completion calls this before the node has become Byzantine.
   const traitors = [...new Set([...world.traitors, node])].sort()
   return [...world.heard, ...fabricatedMessages(current.model, { traitors, heard: world.heard }, node)]
 }
 
-/** The body that a picture has these words for. */
-function called(session: Session, saying: Word, bodies: readonly Body[]): Body {
+/** Returns the first body with the given diagram label. */
+function findByLabel(session: Session, saying: Word, bodies: readonly Body[]): Body {
   const { model } = session.current
   const labels = labelsOf(session, bodies)
   const label = oneOf(saying, labels, 'message that it could send', saying.column)
@@ -245,7 +263,7 @@ function nearestReceiver(session: Session, node: string, to: string): string | n
   return nearest(to, others) ?? others[0] ?? null
 }
 
-function fits(body: Body, changes: Changes): boolean {
+function matches(body: Body, changes: Changes): boolean {
   return changes.every(
     ({ name, value }) => canonicalText(body[name] ?? null) === canonicalText(jsonOf(value.text)),
   )
