@@ -1,14 +1,15 @@
-/** Charts as views. The numbers are checked here, so that every rendering can trust them. */
+/** Constructs chart views and validates their data, so that renderers can rely on it. */
 import { byText } from '../base/canonical.ts'
 import type { Axis, BarsView, CurveView, RingView, Tone } from '../base/view.ts'
 
-/** The most bars of a chart. */
 const MAX_BARS = 60
 const MAX_POINTS = 5_000
 
 type Bar = BarsView['bars'][number]
 
-/** Bars from a list, or from a record of numbers in its own order. Throws `RangeError` for what cannot be drawn. */
+/**
+ * Creates a bar chart from a list or a record, preserving its order. Throws `RangeError` for invalid data.
+ */
 export function bars(
   title: string,
   values: readonly Bar[] | { readonly [label: string]: number },
@@ -29,16 +30,16 @@ function isList(values: readonly Bar[] | { readonly [label: string]: number }): 
   return Array.isArray(values)
 }
 
-/** How many of the values fall into each of `bins` equal stretches between the least and the greatest. */
+/** Creates a histogram with up to `bins` equal-width bins between the minimum and maximum values. */
 export function histogram(title: string, values: readonly number[], bins = 10, unit = ''): BarsView {
   if (values.length === 0) throw new RangeError('a histogram needs at least one value')
   if (!Number.isInteger(bins) || bins < 1 || bins > MAX_BARS)
     throw new RangeError(`a histogram has 1 to ${MAX_BARS} bins, not ${bins}`)
-  const odd = values.find((value) => !Number.isFinite(value))
-  if (odd !== undefined) throw new RangeError(`a histogram needs finite numbers, not ${odd}`)
+  const invalid = values.find((value) => !Number.isFinite(value))
+  if (invalid !== undefined) throw new RangeError(`a histogram needs finite numbers, not ${invalid}`)
   const low = values.reduce((a, b) => Math.min(a, b))
   const high = values.reduce((a, b) => Math.max(a, b))
-  // Whole numbers get bins with whole ends, so that no bin can hold more different numbers than another.
+  // Use integer bin boundaries for integer data, so that every bin spans the same number of values.
   const whole = values.every(Number.isInteger)
   const step = whole ? Math.max(1, Math.ceil((high - low + 1) / bins)) : (high - low) / bins || 1
   const counts = new Array<number>(whole ? Math.ceil((high - low + 1) / step) : bins).fill(0)
@@ -59,7 +60,7 @@ export function histogram(title: string, values: readonly number[], bins = 10, u
   }
 }
 
-/** Lines through points. `x` and `y` name the axes; their ends come from the data unless given. */
+/** Creates a line chart. `x` and `y` are axis names, or `Axis` objects that also set the range. */
 export function curve(
   title: string,
   x: string | Axis,
@@ -90,7 +91,7 @@ function axis(given: string | Axis): Axis {
   return typeof given === 'string' ? { name: given, from: null, to: null } : given
 }
 
-/** A ring of points with their owners, and keys on it; a key belongs to the next point clockwise. */
+/** Creates a hash ring diagram. Each key belongs to the next point clockwise. */
 export function ring(
   title: string,
   points: readonly { readonly at: number; readonly owner: string }[],
@@ -109,7 +110,7 @@ export function ring(
   }
 }
 
-/** The share of the ring that each owner has, in canonical order. The shares sum to 1. */
+/** Returns each owner's share of the ring, sorted by owner. The shares sum to 1. */
 export function ringShares(view: RingView): readonly { readonly owner: string; readonly share: number }[] {
   const shares = new Map<string, number>()
   view.points.forEach(({ at, owner }, i) => {
@@ -119,7 +120,7 @@ export function ringShares(view: RingView): readonly { readonly owner: string; r
   return [...shares].sort(([a], [b]) => byText(a, b)).map(([owner, share]) => ({ owner, share }))
 }
 
-/** The ends of an axis: as given, or those of the data. They always differ. */
+/** Returns the range of an axis, taking missing bounds from the data. The range is never empty. */
 export function axisRange(view: CurveView, axis: 'x' | 'y'): { readonly from: number; readonly to: number } {
   const given = view[axis]
   const values = view.series.flatMap(({ points }) => points.map(([x, y]) => (axis === 'x' ? x : y)))
@@ -128,7 +129,7 @@ export function axisRange(view: CurveView, axis: 'x' | 'y'): { readonly from: nu
   return to > from ? { from, to } : { from, to: from + 1 }
 }
 
-/** A number with at most four significant digits, thousands grouped: the same in every locale. */
+/** Formats a number with thousands separators in any locale. Fractions get four significant digits. */
 export function shortNumber(value: number): string {
   if (Number.isInteger(value)) return String(value).replace(/\B(?=(\d{3})+$)/g, ',')
   const rounded = Number(value.toPrecision(4))
@@ -136,5 +137,5 @@ export function shortNumber(value: number): string {
   return /e/.test(text) ? text : text.replace(/^(-?\d+)/, (whole) => whole.replace(/\B(?=(\d{3})+$)/g, ','))
 }
 
-/** Tones that tell series and owners apart; shapes do it as well. */
+/** The tones that distinguish series and owners. Markers also distinguish them, so color isn't required. */
 export const SERIES_TONES: readonly Tone[] = ['accent', 'warn', 'good', 'strong', 'bad', 'code']

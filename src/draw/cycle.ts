@@ -1,4 +1,4 @@
-/** cycleView: a cycle of transactions, each with its steps and why it comes before the next. */
+/** Builds the view of a dependency cycle between transactions. */
 import type { Json } from '../base/canonical.ts'
 import type { CycleView } from '../base/view.ts'
 import type { CycleStep, NamedCycle } from '../history/transactions/anomaly.ts'

@@ -1,4 +1,4 @@
-/** Colours for TypeScript, by one grammar; text in any other language keeps one tone. */
+/** Highlights the syntax of TypeScript and JavaScript, and renders other languages in a single tone. */
 import typescript from 'highlight.js/lib/languages/typescript'
 import { createLowlight } from 'lowlight'
 import type { Line, Span, Tone } from '../base/view.ts'
@@ -22,7 +22,7 @@ const TONES: { readonly [scope: string]: Tone } = {
 
 const TYPESCRIPT = new Set(['ts', 'typescript', 'js', 'javascript', 'tsx'])
 
-/** The lines of a piece of code, unwrapped. `language` is the first word of a fence. */
+/** Returns the highlighted, unwrapped lines of a code block. `language` is the tag of its code fence. */
 export function highlight(code: string, language: string): Line[] {
   const text = safeText(code).replace(/\n$/, '')
   if (!TYPESCRIPT.has(language)) return text.split('\n').map((row) => [{ text: row, tone: 'code' }])
@@ -42,7 +42,7 @@ function flatten(nodes: Nodes, tone: Tone, out: Span[]): void {
   }
 }
 
-/** Spans with line ends inside as lines. */
+/** Splits spans into lines at embedded newlines. */
 function linesOf(spans: readonly Span[]): Line[] {
   const lines: Span[][] = [[]]
   for (const span of spans)

@@ -1,4 +1,4 @@
-/** sightOf: everything that can be shown at one step of a story, as plain data, with the changes of that step. */
+/** Collects the debugger's data for one step of a trace, including what that step changed. */
 import { byText, canonicalText } from '../base/canonical.ts'
 import type { Operation } from '../base/operation.ts'
 import { evaluateProperties, type Now } from '../run/explore/evaluateProperties.ts'
@@ -7,12 +7,12 @@ import type { Disk } from '../world/disk.ts'
 import type { StepRecord } from '../world/draft.ts'
 import type { Model } from '../world/model.ts'
 import { linkText, localUs, type World } from '../world/world.ts'
-import { brief, type Change, compared, type Fact, memoryFacts } from './state.ts'
+import { brief, type Change, diffFacts, type Fact, memoryFacts } from './state.ts'
 
-/** The most worlds of a search for one step, so that a key press is answered without a visible delay. */
+/** The maximum number of states to search per step, which keeps the debugger responsive. */
 export const LOOK_AHEAD = 1_000
 
-/** A fact about a node, and how the last step changed it. */
+/** A fact about a node and the way the last step changed it. */
 export interface NodeFact extends Fact {
   readonly node: string
   readonly change: Change
@@ -20,11 +20,11 @@ export interface NodeFact extends Fact {
 
 export interface StepDetails {
   readonly timeUs: number
-  /** The step that led here, in words; empty before the first. */
+  /** A description of the last step, or an empty string in the initial state. */
   readonly says: string
-  /** What each node holds in memory, its timers, and whether it is up. */
+  /** Each node's in-memory state, timers and up/down status. */
   readonly memory: readonly NodeFact[]
-  /** Keys, and logs record by record. `safe` if no loss of power can remove it now. */
+  /** One entry per key and log record. `safe` means that the entry would survive a power failure. */
   readonly disk: readonly (NodeFact & { readonly safe: boolean })[]
   readonly wire: readonly {
     readonly from: string
@@ -33,12 +33,12 @@ export interface StepDetails {
     readonly text: string
     readonly dueUs: number
     readonly isNew: boolean
-    /** Its link is cut now. */
+    /** Whether the message's link is currently cut by a partition. */
     readonly isCut: boolean
   }[]
-  /** Cut links as `from>to`. */
+  /** The links cut by a partition, as `from>to` strings. */
   readonly cut: readonly string[]
-  /** The clock of each node, and its rate if it differs from true time. */
+  /** Each node's local time, and its clock rate if it differs from real time. */
   readonly clocks: readonly { readonly node: string; readonly us: number; readonly rate: string | null }[]
   readonly clients: readonly {
     readonly client: string
@@ -49,31 +49,34 @@ export interface StepDetails {
     readonly change: Change
   }[]
   readonly properties: readonly Now[]
-  /** What nodes logged in the step that led here. */
+  /** The messages that nodes logged during the last step. */
   readonly logs: StepRecord['logs']
 }
 
-/** `before` and `moment` are the world one step earlier and the step that led here; null before the first. */
+/**
+ * Returns the details of a state. `before` is the previous state and `step` is the step that led from it.
+ * Both are null for the initial state.
+ */
 export function sightOf(
   model: Model,
   world: World,
   before: World | null,
-  moment: StepRecord | null,
+  step: StepRecord | null,
   lookAhead = LOOK_AHEAD,
 ): StepDetails {
   const { names } = model.cluster
   const changed = (factsIn: (world: World, node: string) => readonly Fact[]): NodeFact[] =>
     names.flatMap((node) =>
-      compared(factsIn(world, node), before === null ? null : factsIn(before, node)).map((fact) => ({
+      diffFacts(factsIn(world, node), before === null ? null : factsIn(before, node)).map((fact) => ({
         ...fact,
         node,
       })),
     )
-  const waited = new Set(before?.wire.map((envelope) => envelope.id))
+  const previousIds = new Set(before?.wire.map((envelope) => envelope.id))
   const unsafe = new Map(names.map((node) => [node, unsafeFacts(world.nodes[node]!.disk)]))
   return {
     timeUs: world.timeUs,
-    says: saysOf(moment),
+    says: saysOf(step),
     memory: changed(({ nodes }, node) => memoryFacts(model, node, nodes[node]!)),
     disk: changed(({ nodes }, node) => diskFacts(nodes[node]!.disk)).map((fact) => ({
       ...fact,
@@ -85,7 +88,7 @@ export function sightOf(
       type: body.type,
       text: bodyText(body),
       dueUs,
-      isNew: before !== null && !waited.has(id),
+      isNew: before !== null && !previousIds.has(id),
       isCut: world.cut.includes(linkText(from, to)),
     })),
     cut: world.cut,
@@ -96,16 +99,16 @@ export function sightOf(
     }),
     clients: clientsOf(world, before),
     properties: evaluateProperties(model, world, lookAhead),
-    logs: moment?.logs ?? [],
+    logs: step?.logs ?? [],
   }
 }
 
-/** A step in words; nothing before the first. */
-export function saysOf(moment: StepRecord | null): string {
-  return moment === null ? '' : choiceText(moment.choice)
+/** Describes a step. Returns an empty string for null. */
+export function saysOf(step: StepRecord | null): string {
+  return step === null ? '' : choiceText(step.choice)
 }
 
-/** One fact a key, and one a record of each log: `log 2`. */
+/** Returns one fact per key and one per log record, with names such as `log 2`. */
 function diskFacts({ current }: Disk): Fact[] {
   const keys = Object.entries(current.keys).map(([name, value]) => ({ name, text: brief(value) }))
   const records = Object.entries(current.logs).flatMap(([log, list]) =>
@@ -118,7 +121,7 @@ function recordName(log: string, index: number): string {
   return `${log} ${index + 1}`
 }
 
-/** The names of the facts that a loss of power could change now. */
+/** Returns the names of the disk facts that a power failure could change. */
 function unsafeFacts({ current, survivors }: Disk): ReadonlySet<string> {
   const unsafe = new Set<string>()
   for (const [log, records] of Object.entries(current.logs))
@@ -133,7 +136,7 @@ function sameText(a: Parameters<typeof canonicalText>[0] | undefined, b: typeof 
   return a !== undefined && b !== undefined && canonicalText(a) === canonicalText(b)
 }
 
-/** Oldest first by how much had been answered when it was asked; then by client. */
+/** Lists operations by the number of operations that preceded their invocation, then by client. */
 function clientsOf(world: World, before: World | null): StepDetails['clients'] {
   const asked = Object.values(world.clients).flat()
   const order = ({ after, n }: Operation) => Object.values(after).reduce((sum, m) => sum + m, n)

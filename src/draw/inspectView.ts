@@ -1,4 +1,4 @@
-/** sightSections: one step of a story, section by section, as tables and as sentences. */
+/** Formats the debugger's data for one step as sections, each with a table and screen reader text. */
 import { type Line, linesView, type TableCell, toned, type View } from '../base/view.ts'
 import type { Now } from '../run/explore/evaluateProperties.ts'
 import type { NodeFact, StepDetails } from './inspect.ts'
@@ -7,28 +7,28 @@ import { changeTone } from './state.ts'
 export interface Section {
   readonly title: string
   readonly view: View
-  /** The same for a screen reader, one sentence in each line. */
+  /** The same content for a screen reader, one sentence per line. */
   readonly sentences: readonly string[]
 }
 
-/** Broken properties first, then the rest in a fixed order. `nodes` selects nodes; null selects all. */
-export function sightSections(sight: StepDetails, nodes: ReadonlySet<string> | null = null): Section[] {
+/** Returns the sections, with violated properties first. `nodes` filters by node, and null includes all. */
+export function sightSections(details: StepDetails, nodes: ReadonlySet<string> | null = null): Section[] {
   const has = (node: string): boolean => nodes === null || nodes.has(node)
-  const broken = sight.properties.filter((now) => now.kind === 'broken')
+  const broken = details.properties.filter((now) => now.kind === 'broken')
   return [
     ...(broken.length > 0 ? [propertySection('broken', broken)] : []),
-    ...(sight.logs.some(({ node }) => has(node))
-      ? [logSection(sight.logs.filter(({ node }) => has(node)))]
+    ...(details.logs.some(({ node }) => has(node))
+      ? [logSection(details.logs.filter(({ node }) => has(node)))]
       : []),
     factSection(
       'nodes',
-      sight.memory.filter(({ node }) => has(node)),
+      details.memory.filter(({ node }) => has(node)),
     ),
-    diskSection(sight.disk.filter(({ node }) => has(node))),
-    wireSection(sight, has),
-    clientSection(sight),
-    clockSection(sight, has),
-    propertySection('properties', sight.properties),
+    diskSection(details.disk.filter(({ node }) => has(node))),
+    wireSection(details, has),
+    clientSection(details),
+    clockSection(details, has),
+    propertySection('properties', details.properties),
   ]
 }
 
@@ -49,7 +49,7 @@ function factSection(title: string, facts: readonly NodeFact[]): Section {
 }
 
 function diskSection(facts: StepDetails['disk']): Section {
-  if (facts.length === 0) return nothing('disks', 'nothing is on a disk')
+  if (facts.length === 0) return emptySection('disks', 'nothing is on a disk')
   return {
     title: 'disks',
     view: table(
@@ -102,7 +102,7 @@ function wireSection({ wire, cut }: StepDetails, has: (node: string) => boolean)
 const OUTCOMES = { open: 'no answer yet', ok: 'ok', fail: 'failed', info: 'unknown' } as const
 
 function clientSection({ clients }: StepDetails): Section {
-  if (clients.length === 0) return nothing('clients', 'no client has asked anything')
+  if (clients.length === 0) return emptySection('clients', 'no client has asked anything')
   return {
     title: 'clients',
     view: table(
@@ -125,7 +125,7 @@ function clientSection({ clients }: StepDetails): Section {
 function clockSection({ clocks, timeUs }: StepDetails, has: (node: string) => boolean): Section {
   const shown = clocks.filter(({ node }) => has(node))
   if (shown.every(({ us, rate }) => us === timeUs && rate === null))
-    return nothing('clocks', `every clock shows ${ms(timeUs)}, which is true`)
+    return emptySection('clocks', `every clock shows ${ms(timeUs)}, which is true`)
   return {
     title: 'clocks',
     view: table(
@@ -144,10 +144,10 @@ function clockSection({ clocks, timeUs }: StepDetails, has: (node: string) => bo
   }
 }
 
-/** Properties that hold share a line. Each of the others says what is wrong or missing. */
+/** Lists the properties that hold on one line, and each open or violated property with its reason. */
 function propertySection(title: string, properties: readonly Now[]): Section {
-  if (properties.length === 0) return nothing(title, 'nothing is demanded here')
-  const kept = properties.filter(({ kind }) => kind === 'holds').map(({ property }) => property)
+  if (properties.length === 0) return emptySection(title, 'nothing is demanded here')
+  const held = properties.filter(({ kind }) => kind === 'holds').map(({ property }) => property)
   const lines = properties.flatMap(({ property, kind, why }): Line[] => {
     if (kind === 'holds') return []
     const reason = why === null ? '' : `: ${why}`
@@ -157,7 +157,7 @@ function propertySection(title: string, properties: readonly Now[]): Section {
         : toned('warn', `○ ${property} open${reason}`),
     ]
   })
-  const holding = kept.length > 0 ? [toned('good', `✓ ${kept.join(', ')}`)] : []
+  const holding = held.length > 0 ? [toned('good', `✓ ${held.join(', ')}`)] : []
   return {
     title,
     view: linesView(...lines, ...holding),
@@ -179,7 +179,7 @@ function logSection(logs: StepDetails['logs']): Section {
   }
 }
 
-function nothing(title: string, says: string): Section {
+function emptySection(title: string, says: string): Section {
   return {
     title,
     view: linesView(toned('dim', says)),
@@ -187,7 +187,7 @@ function nothing(title: string, says: string): Section {
   }
 }
 
-/** The name of a node stands once, above all of its facts. */
+/** Returns the cell for the node's name, which is blank in all but the node's first row. */
 function ownerCell(facts: readonly NodeFact[], i: number): TableCell {
   return { text: facts[i - 1]?.node === facts[i]!.node ? '' : facts[i]!.node, tone: 'strong' }
 }

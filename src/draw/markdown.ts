@@ -1,12 +1,13 @@
-/** Markdown as styled lines of a given width, for the screen and for plain text alike. */
+/** Renders Markdown as styled lines of a given width, for both the terminal UI and plain text. */
 import { marked, type Token, type Tokens } from 'marked'
 import type { Line, Span, Tone } from '../base/view.ts'
 import { highlight } from './highlight.ts'
 import { cutLine, lineWidth, type Margin, padLine, safeText, wrapSpans } from './wrap.ts'
 
 /**
- * Renders Markdown. No line is wider than `width`, down to 20 columns; blocks are an empty line apart. Behind the words of
- * a link stands where it leads; with `follow` it does not, for a screen on which links can be followed.
+ * Renders Markdown with a blank line between blocks. For widths of 20 or more, no line exceeds `width`. A
+ * link's target is printed after its text, unless `links` is `follow`, which is for screens where links can
+ * be opened.
  */
 export function renderMarkdown(markdown: string, width: number, links: 'told' | 'follow' = 'told'): Line[] {
   const tokens = marked.lexer(markdown)
@@ -17,12 +18,12 @@ export function renderMarkdown(markdown: string, width: number, links: 'told' | 
   return blocks(tokens, Math.max(1, width))
 }
 
-/** A link for a screen on which it can be opened. */
+/** The token type for a link whose target isn't printed. */
 const FOLLOWED = 'followed'
 
 const EMPTY: Line = []
 
-/** Blocks one after another, with one empty line between them unless `tight`. */
+/** Renders a sequence of blocks, separated by blank lines unless `tight` is set. */
 function blocks(tokens: readonly Token[], width: number, tight = false): Line[] {
   const lines: Line[] = []
   for (const token of tokens) {
@@ -72,14 +73,14 @@ function heading(token: Tokens.Heading, width: number): Line[] {
   return [...text, [{ text: '═'.repeat(rule), tone: 'strong' }]]
 }
 
-/** Code stands two columns in; a line that is too long goes on below, further in. */
+/** Renders a code block indented by two columns. Long lines wrap with additional indentation. */
 function code(token: Tokens.Code, width: number): Line[] {
   const language = (token.lang ?? '').split(/[\s{]/)[0] ?? ''
   const margin = width >= 12 ? '  ' : ''
   return highlight(token.text, language).flatMap((line) => wrapCode(line, width, margin))
 }
 
-/** Wraps a line of code without touching its own spaces. */
+/** Wraps a line of code, preserving its indentation. */
 export function wrapCode(line: Line, width: number, margin: string): Line[] {
   const room = width - margin.length
   const lead = { text: margin, tone: 'plain' } as const
@@ -110,13 +111,13 @@ function list(token: Tokens.List, width: number): Line[] {
       !token.loose,
     )
     if (i > 0 && token.loose) lines.push(EMPTY)
-    lines.push(...hung(body, [{ text: margin + box, tone: 'plain' }]))
+    lines.push(...hangingIndent(body, [{ text: margin + box, tone: 'plain' }]))
   })
   return lines
 }
 
-/** A mark before the first line, and as many spaces before the others. */
-function hung(body: readonly Line[], mark: Line): Line[] {
+/** Applies a hanging indent, with `mark` before the first line and spaces before the rest. */
+function hangingIndent(body: readonly Line[], mark: Line): Line[] {
   const space: Line = [{ text: ' '.repeat(lineWidth(mark)), tone: 'plain' }]
   return body.map((line, i) =>
     i === 0 ? [...mark, ...line] : line.length === 0 ? EMPTY : [...space, ...line],
@@ -127,7 +128,7 @@ function indented(body: readonly Line[], mark: Line, width: number): Line[] {
   return body.map((line) => cutLine([...mark, ...line], width, ''))
 }
 
-/** A table as columns, or as one labelled entry after another where columns would be too narrow to read. */
+/** Renders a table as columns, or as a list of labeled entries if the columns would be too narrow. */
 function table(token: Tokens.Table, width: number): Line[] {
   const head = token.header.map((cell) => inline(cell.tokens, 'strong', 'strong'))
   const rows = token.rows.map((row) => row.map((cell) => inline(cell.tokens, 'plain')))
@@ -149,26 +150,29 @@ function tableRow(cells: readonly Line[], widths: readonly number[]): Line[] {
   )
 }
 
-/** What each column gets, or null if a column would be narrower than its longest word or eight columns. */
+/**
+ * Returns the column widths, or null if a column would have to shrink below its longest word or below eight
+ * characters.
+ */
 function columnWidths(rows: readonly (readonly Line[])[], width: number): number[] | null {
   const columns = rows[0]!.length
   const natural = Array.from({ length: columns }, (_, i) =>
     Math.max(1, ...rows.map((row) => lineWidth(row[i] ?? EMPTY))),
   )
-  const least = natural.map((w, i) =>
+  const minimum = natural.map((w, i) =>
     Math.min(w, Math.max(8, ...rows.map((row) => longestWord(row[i] ?? EMPTY)))),
   )
   const gaps = 2 * (columns - 1)
   if (sum(natural) + gaps <= width) return natural
-  if (sum(least) + gaps > width) return null
-  const widths = [...least]
-  let left = width - gaps - sum(least)
+  if (sum(minimum) + gaps > width) return null
+  const widths = [...minimum]
+  let left = width - gaps - sum(minimum)
   while (left > 0) {
-    const wanting = widths.map((w, i) => natural[i]! - w)
-    const open = wanting.filter((w) => w > 0)
+    const shortfall = widths.map((w, i) => natural[i]! - w)
+    const open = shortfall.filter((w) => w > 0)
     if (open.length === 0) break
-    // Narrow columns get their full width first, so that only the longest one wraps.
-    widths[wanting.indexOf(Math.min(...open))]!++
+    // Widen the columns that need the least first, so that only the widest ones wrap.
+    widths[shortfall.indexOf(Math.min(...open))]!++
     left--
   }
   return widths
@@ -185,7 +189,7 @@ function entries(head: readonly Line[], rows: readonly (readonly Line[])[], widt
   ])
 }
 
-/** Only the summary of a folded section shows; other tags are left out. */
+/** Renders HTML as text without its tags. For a `<details>` element, shows only the summary. */
 function html(raw: string, width: number): Line[] {
   const summary = /<summary>([\s\S]*?)<\/summary>/i.exec(raw)?.[1]
   const text = (summary ?? raw)
@@ -195,7 +199,7 @@ function html(raw: string, width: number): Line[] {
   return text === '' ? [] : wrapSpans([{ text, tone: summary === undefined ? 'plain' : 'strong' }], width)
 }
 
-/** The spans of inline tokens. `strong` is what bold text gets. */
+/** Converts inline tokens to spans. `strong` is the tone for emphasized text. */
 function inline(tokens: readonly Token[], tone: Tone, strong: Tone = 'strong'): Span[] {
   return tokens.flatMap((token): Span[] => {
     switch (token.type) {
@@ -236,22 +240,25 @@ function linked(token: Tokens.Link, tone: Tone): Span[] {
     : words
 }
 
-/** The target of a link, unless its words already say it or it is on the same page. */
+/**
+ * Returns a link's target in parentheses. Omits it if the link text contains it, or if it is neither a lesson
+ * nor a web URL.
+ */
 function target({ href, tokens }: Tokens.Link): Span[] {
   const lesson = linkedLesson(href)
   const text = inline(tokens, 'plain')
     .map((span) => span.text)
     .join('')
-  const said = lesson === null ? (/^https?:/.test(href) ? oneLine(href) : null) : `lesson ${lesson}`
-  return said === null || text.includes(said) ? [] : [{ text: ` (${said})`, tone: 'dim' }]
+  const label = lesson === null ? (/^https?:/.test(href) ? oneLine(href) : null) : `lesson ${lesson}`
+  return label === null || text.includes(label) ? [] : [{ text: ` (${label})`, tone: 'dim' }]
 }
 
-/** The number of the lesson that a link between the files of lessons leads to, or null. */
+/** Returns the number of the lesson that a relative link points to, or null. */
 export function linkedLesson(href: string): string | null {
   return /^(?:\.\/)?(\d\d)-[a-z0-9-]+\.md(?:#.*)?$/.exec(href)?.[1] ?? null
 }
 
-/** Encodes an address, but not one that is already encoded. */
+/** Decodes a URL so that it isn't encoded twice. Returns a malformed URL unchanged. */
 function decoded(href: string): string {
   try {
     return decodeURI(href)

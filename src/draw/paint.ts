@@ -1,4 +1,4 @@
-/** paint: a timeline as lines of single-width characters. */
+/** Draws a timeline as lines of single-width characters. */
 import type { Line, Mark, Span, TimelineRow, TimelineView, Tone } from '../base/view.ts'
 
 interface Glyphs {
@@ -9,7 +9,7 @@ interface Glyphs {
   readonly right: string
   readonly left: string
   readonly lost: string
-  /** Replaces a part that was cut off. */
+  /** The ellipsis that marks truncated text. */
   readonly more: string
   readonly marks: { readonly [mark in Mark]: string }
 }
@@ -85,20 +85,23 @@ const MARK_TONES: { readonly [mark in Mark]: Tone } = {
   lie: 'bad',
 }
 
-const USUAL_LABEL_WIDTH = 6
+const DEFAULT_LABEL_WIDTH = 6
 const MIN_START = 10
 const MIN_GAP = 6
-const USUAL_GAP = 16
+const DEFAULT_GAP = 16
 const MAX_HEADINGS = 3
-/** Columns kept for the last lane, however many lanes a narrow picture holds: `a…4`. */
+/** The minimum width reserved for the last lane's name in a narrow diagram, enough for `a…4`. */
 const MIN_NAME = 3
 
-/** Lines of a timeline, the first of them, of step -1, with the names of the lanes. With `gap` lanes stand so far apart where there is room. */
+/**
+ * Returns the lines of a timeline. The header lines with the lane names come first and have step -1. `gap` is
+ * the preferred distance between lanes.
+ */
 export function paintTimeline(
   view: TimelineView,
   width: number,
   ascii = false,
-  gap = USUAL_GAP,
+  gap = DEFAULT_GAP,
 ): readonly { readonly step: number; readonly line: Line }[] {
   const canvas = new Canvas(view, width, ascii ? ASCII : UNICODE, gap)
   return [
@@ -107,15 +110,19 @@ export function paintTimeline(
   ]
 }
 
-/** The first column of each lane as `paintTimeline` draws it. */
-export function laneColumns(view: TimelineView, width: number, gap = USUAL_GAP): ReadonlyMap<string, number> {
+/** Returns the column at which `paintTimeline` draws each lane. */
+export function laneColumns(
+  view: TimelineView,
+  width: number,
+  gap = DEFAULT_GAP,
+): ReadonlyMap<string, number> {
   const canvas = new Canvas(view, width, UNICODE, gap)
   return new Map(view.lanes.map((lane) => [lane, canvas.x(lane)]))
 }
 
-/** Paints line by line, and remembers which lanes are empty: nodes that are down, and idle clients. */
+/** Draws a timeline row by row, tracking which lanes are blank because a node is down or a client is idle. */
 class Canvas {
-  /** Columns of the longest label, which no note and no lane may touch: times grow as a run goes on. */
+  /** The width of the longest label, which grows with the timestamps. Notes and lanes must not overlap it. */
   private readonly labelWidth: number
   /** The column of the first lane. */
   private readonly start: number
@@ -126,20 +133,22 @@ class Canvas {
     private readonly view: TimelineView,
     private readonly width: number,
     private readonly glyphs: Glyphs,
-    usualGap: number,
+    preferredGap: number,
   ) {
     this.labelWidth = view.rows.reduce((widest, { label }) => Math.max(widest, label.length), MIN_START - 2)
     this.start = Math.max(MIN_START, this.labelWidth + 1)
     const gaps = Math.max(1, view.lanes.length - 1)
     const room = Math.floor((width - this.start - 11) / gaps)
-    const most = Math.floor((width - this.start - MIN_NAME) / gaps)
-    const asked = view.rows.flatMap(({ what }) => (what.kind === 'mark' && isAsk(what.mark) ? what.text : []))
-    const wanted = Math.max(usualGap, ...asked.map((text) => text.length + 4))
-    this.gap = Math.max(1, Math.min(most, Math.max(MIN_GAP, Math.min(wanted, room))))
-    if (asked.length > 0) for (const lane of view.lanes) this.down.add(lane)
+    const maxGap = Math.floor((width - this.start - MIN_NAME) / gaps)
+    const operationTexts = view.rows.flatMap(({ what }) =>
+      what.kind === 'mark' && isOperationMark(what.mark) ? what.text : [],
+    )
+    const wanted = Math.max(preferredGap, ...operationTexts.map((text) => text.length + 4))
+    this.gap = Math.max(1, Math.min(maxGap, Math.max(MIN_GAP, Math.min(wanted, room))))
+    if (operationTexts.length > 0) for (const lane of view.lanes) this.down.add(lane)
   }
 
-  /** The names of the lanes. Names that would touch take turns on two or three lines. */
+  /** Returns the header lines. Lane names that would overlap are staggered over two or three lines. */
   headings(): Line[] {
     const { lanes } = this.view
     const longest = Math.max(0, ...lanes.slice(0, -1).map((lane) => lane.length))
@@ -150,7 +159,7 @@ class Canvas {
       lanes.forEach((lane, i) => {
         if (i % count !== row) return
         const next = i + count < lanes.length ? this.x(lanes[i + count]!) - 1 : this.width
-        // The last name may begin left of its lane, so that it is not cut.
+        // The last name may start to the left of its lane to avoid being truncated.
         const start = Math.max(end, Math.min(this.x(lane), this.width - lane.length))
         const name = shortened(lane, next - start, this.glyphs.more)
         cells.write(start, name, 'strong')
@@ -162,7 +171,7 @@ class Canvas {
 
   row({ label, what }: TimelineRow): Line {
     const cells = new Cells(this.width)
-    cells.write(0, label.padStart(USUAL_LABEL_WIDTH), 'dim')
+    cells.write(0, label.padStart(DEFAULT_LABEL_WIDTH), 'dim')
     if (what.kind === 'mark' && (what.mark === 'restart' || what.mark === 'ask')) this.down.delete(what.lane)
     for (const lane of this.view.lanes)
       if (!this.down.has(lane)) cells.write(this.x(lane), this.glyphs.up, 'dim')
@@ -172,7 +181,7 @@ class Canvas {
         break
       case 'mark':
         cells.write(this.x(what.lane), this.glyphs.marks[what.mark], MARK_TONES[what.mark])
-        this.besides(cells, this.x(what.lane), what.text, MARK_TONES[what.mark])
+        this.writeBeside(cells, this.x(what.lane), what.text, MARK_TONES[what.mark])
         if (what.mark === 'crash' || what.mark === 'answer') this.down.add(what.lane)
         break
       case 'note':
@@ -187,8 +196,8 @@ class Canvas {
     return cells.line()
   }
 
-  /** Writes words right of a mark, or left of it if there is no room on the right. */
-  private besides(cells: Cells, x: number, text: string, tone: Tone): void {
+  /** Writes text to the right of a mark, or to its left if there is no room. */
+  private writeBeside(cells: Cells, x: number, text: string, tone: Tone): void {
     const fits = x + 2 + text.length <= this.width
     const shown =
       fits || text.length + 2 <= x
@@ -198,7 +207,7 @@ class Canvas {
     else cells.write(x - 2 - text.length, ` ${text} `, tone)
   }
 
-  /** Text stands near the sender, so that arrows over the same gap line up. */
+  /** Draws a message. The label is placed near the sender so that labels on parallel arrows line up. */
   private arrow(cells: Cells, what: TimelineRow['what'] & { kind: 'message' }): void {
     const { bar, cross, dot, left, right, lost } = this.glyphs
     const [from, to] = [this.x(what.from), this.x(what.to)]
@@ -214,7 +223,7 @@ class Canvas {
         this.view.lanes.some((lane) => this.x(lane) === x && !this.down.has(lane)) ? cross : bar,
         tone,
       )
-    // Where one gap is too narrow words may run over the lanes that the arrow crosses.
+    // If one gap is too narrow, the label may extend over the lanes that the arrow crosses.
     const room = Math.max(this.gap - 2, high - low - 3 > this.gap ? high - low - 3 : 0)
     const text = what.text.length > room ? `${what.text.slice(0, room - 1)}${this.glyphs.more}` : what.text
     if (text !== what.text) this.margin(cells, what.text, tone)
@@ -225,7 +234,7 @@ class Canvas {
     cells.write(head, what.fate === 'lost' ? lost : from < to ? right : left, tone)
   }
 
-  /** Repeats text that was cut behind the last lane, if there is room. */
+  /** Repeats a truncated label in full after the last lane, if there is room. */
   private margin(cells: Cells, text: string, tone: Tone): void {
     const at = this.x(this.view.lanes.at(-1)!) + 2
     if (at + text.length <= this.width) cells.write(at, text, tone)
@@ -236,18 +245,18 @@ class Canvas {
   }
 }
 
-/** Shortens a name to a number of columns. Keeps its end, because names differ in their numbers. */
+/** Shortens a name to `room` columns, preserving the trailing digits that distinguish similar names. */
 function shortened(name: string, room: number, more: string): string {
   if (name.length <= room) return name
   const end = /\d*$/.exec(name)![0]
   return `${name.slice(0, Math.max(1, room - 1 - end.length))}${more}${end}`.slice(0, Math.max(0, room))
 }
 
-function isAsk(mark: Mark): boolean {
+function isOperationMark(mark: Mark): boolean {
   return mark === 'ask' || mark === 'within' || mark === 'answer'
 }
 
-/** A line that is built character by character. */
+/** A line buffer that can be written at any column. */
 class Cells {
   private readonly characters: Span[] = []
 
@@ -262,7 +271,7 @@ class Cells {
     }
   }
 
-  /** Joins neighbours with the same tone into one span, and removes blanks at the end. */
+  /** Returns the line, merging adjacent cells with the same tone and trimming trailing spaces. */
   line(): Line {
     while (this.characters.at(-1)?.text === ' ') this.characters.pop()
     const spans: { text: string; tone: Tone }[] = []

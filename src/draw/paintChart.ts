@@ -1,9 +1,9 @@
-/** Charts as lines of single-width characters, and as sentences. */
+/** Renders charts as character graphics, or as sentences for a screen reader. */
 import type { BarsView, ChartView, CurveView, Line, RingView, Span, Tone } from '../base/view.ts'
 import { axisRange, ringShares, SERIES_TONES, shortNumber } from './chart.ts'
 import { cutLine, textWidth } from './wrap.ts'
 
-/** Lines no wider than `width`. */
+/** Renders a chart as lines no wider than `width`. */
 export function paintChart(view: ChartView, width: number, ascii: boolean): Line[] {
   const title: Line[] = view.title === '' ? [] : [[{ text: view.title, tone: 'strong' }]]
   return [...title, ...paintBody(view, width, ascii)].map((line) => cutLine(line, width, ascii ? '.' : '…'))
@@ -20,7 +20,7 @@ function paintBody(view: ChartView, width: number, ascii: boolean): Line[] {
   }
 }
 
-/** A chart for a screen reader: its subject, and then its most important numbers. */
+/** Describes a chart for a screen reader, giving its title and its key values. */
 export function chartSentences(view: ChartView): string[] {
   const head = view.title === '' ? [] : [`${view.title}.`]
   switch (view.kind) {
@@ -52,20 +52,20 @@ function paintBars({ bars, unit }: BarsView, width: number, ascii: boolean): Lin
   )
   const numbers = bars.map((bar) => `${amount(bar.value, unit)}${noteText(bar.note)}`)
   const room = Math.max(4, width - labels - Math.max(...numbers.map(textWidth)) - 4)
-  const most = Math.max(...bars.map((bar) => bar.value))
+  const max = Math.max(...bars.map((bar) => bar.value))
   return bars.map(({ label, value, tone = 'accent' }, i): Line => {
     const shown = cutLine([{ text: label, tone: 'plain' }], labels, ascii ? '.' : '…')
     const pad = ' '.repeat(labels - shown.reduce((sum, span) => sum + textWidth(span.text), 0))
     return [
       ...shown,
       { text: `${pad}  `, tone: 'plain' },
-      { text: barText(most === 0 ? 0 : (value / most) * room, ascii), tone },
+      { text: barText(max === 0 ? 0 : (value / max) * room, ascii), tone },
       { text: `${value > 0 ? ' ' : ''}${numbers[i]}`, tone: 'plain' },
     ]
   })
 }
 
-/** A bar of this width. A value above zero always gets a visible bar. */
+/** Returns a bar of the given width. A positive value always gets a visible bar. */
 function barText(columns: number, ascii: boolean): string {
   if (columns === 0) return ''
   if (ascii) return '#'.repeat(Math.max(1, Math.round(columns)))
@@ -118,7 +118,7 @@ function paintCurve(view: CurveView, width: number, ascii: boolean): Line[] {
   ]
 }
 
-/** A single series without a name needs no legend. */
+/** Renders the legend, which is omitted for a single unnamed series. */
 function legend(names: readonly string[], markers: readonly string[], width: number): Line[] {
   if (names.length === 1 && names[0] === '') return []
   const lines: Span[][] = [[]]
@@ -138,7 +138,9 @@ function legend(names: readonly string[], markers: readonly string[], width: num
   return lines
 }
 
-/** Height of the drawn ring; a character is about twice as high as it is wide. */
+/**
+ * The height of the ring. It spans twice as many columns because a character is about half as wide as tall.
+ */
 const RING_ROWS = 13
 
 function paintRing(view: RingView, width: number, ascii: boolean): Line[] {
@@ -179,18 +181,18 @@ function paintRing(view: RingView, width: number, ascii: boolean): Line[] {
   )
   const words = keys.length === 0 ? owners : [...owners, [], ...keys]
   const drawn = grid.map(joined)
-  // Beside the ring where there is room for it, below it otherwise.
-  const beside = width >= columns + BESIDE && words.length <= RING_ROWS
+  // Place the legend beside the ring if it fits, and below it otherwise.
+  const beside = width >= columns + MIN_LEGEND_WIDTH && words.length <= RING_ROWS
   if (!beside) return [...drawn, [], ...words]
   return drawn.map((line, i) => [...line, { text: '   ', tone: 'plain' }, ...(words[i] ?? [])])
 }
 
-/** What words beside a ring take at least. */
-const BESIDE = 32
+/** The minimum width of a legend beside the ring. */
+const MIN_LEGEND_WIDTH = 32
 
 const LETTERS = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ']
 
-/** Joins neighbours with the same tone into one span. */
+/** Merges adjacent cells with the same tone into one span. */
 function joined(cells: readonly Span[]): Span[] {
   const spans: { text: string; tone: Tone }[] = []
   for (const { text, tone } of cells) {
@@ -201,7 +203,7 @@ function joined(cells: readonly Span[]): Span[] {
   return spans
 }
 
-/** Units are given in the plural: `4 messages`, `1 message`. */
+/** Formats a value with its plural unit, which becomes singular for 1: `4 messages`, `1 message`. */
 function amount(value: number, unit: string): string {
   if (unit === '') return shortNumber(value)
   return `${shortNumber(value)} ${value === 1 ? unit.replace(/s$/, '') : unit}`
@@ -220,7 +222,7 @@ function pointsOf(view: RingView, owner: string): string {
   return n === 1 ? '' : `, ${n} points`
 }
 
-/** The first, the greatest and the last value of a curve. */
+/** Describes the first, peak and last values of a series. */
 function curveSentence(view: CurveView, one: CurveView['series'][number]): string[] {
   const { points } = one
   if (points.length === 0) return []

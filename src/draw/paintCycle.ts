@@ -1,4 +1,4 @@
-/** A cycle as lines, with an arrow from the last item back to the first, and as sentences. */
+/** Renders a dependency cycle as character graphics, or as sentences for a screen reader. */
 import wrapAnsi from 'wrap-ansi'
 import type { CycleView, Line, Span, Tone } from '../base/view.ts'
 import { textWidth } from './wrap.ts'
@@ -12,23 +12,23 @@ const INDENT = '  '
 
 export function paintCycle({ title, things }: CycleView, width: number, ascii: boolean): Line[] {
   const glyphs = ascii ? GLYPHS.ascii : GLYPHS.unicode
-  const named = Math.max(0, ...things.map(({ name }) => textWidth(name))) + 2
-  const lines: Line[] = folded([], [title, 'strong'], width)
+  const nameWidth = Math.max(0, ...things.map(({ name }) => textWidth(name))) + 2
+  const lines: Line[] = wrapWithPrefix([], [title, 'strong'], width)
   for (const [i, { name, says, edge }] of things.entries()) {
     const left = INDENT + (i === 0 ? glyphs.top : glyphs.side)
     const side = `${INDENT}${glyphs.side}`
     const last = i === things.length - 1
     const lead: Span[] = [
       { text: left, tone: 'accent' },
-      { text: ` ${name}`.padEnd(named + 1), tone: 'strong' },
+      { text: ` ${name}`.padEnd(nameWidth + 1), tone: 'strong' },
     ]
-    lines.push(...folded(lead, [says, 'plain'], width, `${side}${' '.repeat(named + 1)}`))
+    lines.push(...wrapWithPrefix(lead, [says, 'plain'], width, `${side}${' '.repeat(nameWidth + 1)}`))
     const arrow: Span[] = [
       { text: `${side} ${glyphs.down} `, tone: 'accent' },
       { text: `${edge.label}: `, tone: 'warn' },
     ]
     lines.push(
-      ...folded(
+      ...wrapWithPrefix(
         arrow,
         [edge.why, 'dim'],
         width,
@@ -45,8 +45,8 @@ export function paintCycle({ title, things }: CycleView, width: number, ascii: b
   return lines
 }
 
-/** The first line begins with `lead`, the others with `rest`; in between the text, wrapped. */
-function folded(
+/** Wraps text, prefixing the first line with `lead` and the remaining lines with `rest`. */
+function wrapWithPrefix(
   lead: readonly Span[],
   [text, tone]: readonly [string, Tone],
   width: number,
@@ -70,7 +70,7 @@ function folded(
     )
 }
 
-/** A cycle for a screen reader: a sentence for each item and one for each reason. */
+/** Describes a cycle for a screen reader, with one sentence per item and one per edge. */
 export function cycleSentences({ title, things }: CycleView): string[] {
   const first = things[0]?.name ?? ''
   return [

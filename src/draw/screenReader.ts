@@ -1,19 +1,19 @@
-/** markdownForScreenReader: Markdown as sentences. */
+/** Renders Markdown for screen readers. */
 import { marked, type Token, type Tokens } from 'marked'
 import { type Line, lineText, plain } from '../base/view.ts'
 import { renderMarkdown } from './markdown.ts'
 import { spokenLine } from './spokenText.ts'
 import { wrapSpans } from './wrap.ts'
 
-/** Markdown for a screen reader: headings and code are announced, and each table row is a sentence. */
+/** Renders Markdown with spoken labels for headings and code blocks, and one sentence per table row. */
 export function markdownForScreenReader(markdown: string, width: number): Line[] {
   return marked.lexer(markdown).flatMap((token) => {
-    const lines = blockAloud(token, width).map(spokenLine)
+    const lines = spokenBlock(token, width).map(spokenLine)
     return lines.length === 0 ? [] : [...lines, plain('')]
   })
 }
 
-function blockAloud(token: Token, width: number): Line[] {
+function spokenBlock(token: Token, width: number): Line[] {
   switch (token.type) {
     case 'heading':
       return wrapSpans(plain(`Section: ${words(token as Tokens.Heading)}`), width)
@@ -30,17 +30,17 @@ function blockAloud(token: Token, width: number): Line[] {
         return item.tokens.flatMap((part, n) =>
           part.type === 'text' || part.type === 'paragraph'
             ? wrapSpans(plain(`${n === 0 ? number : ''}${words(part)}`), width)
-            : blockAloud(part, width),
+            : spokenBlock(part, width),
         )
       })
     case 'blockquote':
-      return (token.tokens ?? []).flatMap((part) => blockAloud(part, width))
+      return (token.tokens ?? []).flatMap((part) => spokenBlock(part, width))
     default:
       return renderMarkdown(token.raw, width)
   }
 }
 
-/** The words of a paragraph, a heading or a cell, and where its links lead. */
+/** Returns the plain text of a paragraph, heading or table cell, including link targets. */
 function words(token: Token | Tokens.TableCell): string {
   const raw = 'text' in token ? token.text : token.raw
   return renderMarkdown(raw, 100_000).map(lineText).join(' ')

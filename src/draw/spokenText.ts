@@ -1,7 +1,7 @@
-/** spokenText: words instead of symbols, for screen readers. */
+/** Replaces symbols with words for screen readers. */
 import { type Line, lineText, plain } from '../base/view.ts'
 
-const WORDS: readonly (readonly [signs: RegExp, words: string])[] = [
+const WORDS: readonly (readonly [symbols: RegExp, words: string])[] = [
   [/ *[→▶▸»›] */g, ' to '],
   [/ *[←◀] */g, ' from '],
   [/ *↔ */g, ' with '],
@@ -18,20 +18,20 @@ const WORDS: readonly (readonly [signs: RegExp, words: string])[] = [
   [/✓/g, 'check mark'],
   [/✗/g, 'cross'],
   [/…/g, '...'],
-  // Lines, arrows and shapes without a meaning of their own.
+  // Remove purely decorative lines, arrows and shapes.
   [/[\u2190-\u21ff\u2300-\u23ff\u2500-\u27bf\u2b00-\u2bff•·]+/g, ' '],
 ]
 
-/** Replaces symbols by words and removes drawings. Keeps spaces at the beginning. */
+/** Replaces symbols with words and removes drawing characters. Preserves leading spaces. */
 export function spokenText(text: string): string {
   if (!/[^\u0020-\u007e]/.test(text)) return text
-  const said = WORDS.reduce((now, [signs, words]) => now.replace(signs, words), text)
-  return said === text ? text : `${/^ */.exec(text)![0]}${said.trim().replace(/ {2,}/g, ' ')}`
+  const spoken = WORDS.reduce((now, [symbols, words]) => now.replace(symbols, words), text)
+  return spoken === text ? text : `${/^ */.exec(text)![0]}${spoken.trim().replace(/ {2,}/g, ' ')}`
 }
 
-/** A line as `spokenText`; tones are lost where something was changed. */
+/** Applies `spokenText` to a line. A line that changes loses its styling. */
 export function spokenLine(line: Line): Line {
   const text = lineText(line)
-  const said = spokenText(text)
-  return said === text ? line : plain(said)
+  const spoken = spokenText(text)
+  return spoken === text ? line : plain(spoken)
 }

@@ -1,4 +1,4 @@
-/** stateView: what every node holds after a step, with what that step changed marked. */
+/** Builds tables of node state and messages in flight, highlighting what the last step changed. */
 
 import { canonicalText, type Value } from '../base/canonical.ts'
 import { EMPTY_TEXT } from '../base/emptyText.ts'
@@ -8,19 +8,19 @@ import { hasUnsynced } from '../world/disk.ts'
 import type { Model } from '../world/model.ts'
 import { localUs, type NodeSlot, TRUE_CLOCK, type World } from '../world/world.ts'
 
-/** One fact about a node, such as `phase t1` and `prepared`. */
+/** A named piece of a node's state, such as `phase t1` with the text `prepared`. */
 export interface Fact {
   readonly name: string
   readonly text: string
 }
 
-/** A table with one row a fact; `before` is the world one step earlier, or null at the start. */
+/** Returns a table with one row per fact. `before` is the previous state, or null at the start. */
 export function stateView(model: Model, world: World, before: World | null): View {
   const rows = model.cluster.names.flatMap((name) => nodeRows(model, name, world, before))
   return { kind: 'table', columns: ['', 'node', 'what', 'now'], rows }
 }
 
-/** The messages in flight, oldest first. */
+/** Returns a table of the messages in flight, oldest first. */
 export function wireView(world: World): View {
   if (world.wire.length === 0)
     return { kind: 'lines', lines: [[{ text: 'nothing is in flight', tone: 'dim' }]] }
@@ -32,11 +32,14 @@ export function wireView(world: World): View {
   return { kind: 'table', columns: ['from', 'to', 'message'], rows }
 }
 
-/** How the last step changed a fact: new, changed, gone, or the same. */
+/** The change that the last step made to a fact: added, modified, removed or none. */
 export type Change = '+' | '~' | '-' | ' '
 
-/** The facts of now, each with how it differs from `then`, and those that are gone; all as they were where `then` is null. */
-export function compared(
+/**
+ * Marks each current fact with its change since `then`, and appends the facts that were removed. If `then` is
+ * null, all facts are marked as unchanged.
+ */
+export function diffFacts(
   now: readonly Fact[],
   then: readonly Fact[] | null,
 ): readonly (Fact & { readonly change: Change })[] {
@@ -52,7 +55,7 @@ export function compared(
 function nodeRows(model: Model, name: string, world: World, before: World | null): TableCell[][] {
   const now = facts(model, name, world.nodes[name]!, world.timeUs)
   const then = before === null ? null : facts(model, name, before.nodes[name]!, before.timeUs)
-  return compared(now, then).map((fact, i) => {
+  return diffFacts(now, then).map((fact, i) => {
     const tone = changeTone(fact.change)
     return [
       { text: fact.change, tone },
@@ -67,7 +70,7 @@ export function changeTone(change: Change): Tone {
   return change === ' ' ? 'plain' : change === '-' ? 'dim' : 'accent'
 }
 
-/** `+` new, `~` changed, blank as before. */
+/** Returns `+` for a new fact, `~` for a modified one, and a space for an unchanged one. */
 function mark(fact: Fact, then: ReadonlyMap<string, string> | null): Change {
   if (then === null) return ' '
   const old = then.get(fact.name)
@@ -80,7 +83,7 @@ function facts(model: Model, name: string, slot: NodeSlot, timeUs: number): Fact
   return slot.up ? [...held, ...clockFacts(slot, timeUs), ...diskFacts(slot)] : [...held, ...diskFacts(slot)]
 }
 
-/** The memory of a node, its armed timers, and whether it is up. */
+/** Returns the facts about a node's memory, armed timers and up/down status. */
 export function memoryFacts(model: Model, name: string, slot: NodeSlot): Fact[] {
   const role = model.cluster.roleOf[name]!
   if (!slot.up) return [{ name: 'power', text: 'down' }]
@@ -91,7 +94,7 @@ export function memoryFacts(model: Model, name: string, slot: NodeSlot): Fact[] 
   return [...pause, ...memory, ...(timers === '' ? [] : [{ name: 'timers', text: timers }])]
 }
 
-/** A line for a clock that does not show true time. */
+/** Returns a fact for the node's clock if it deviates from real time. */
 function clockFacts(slot: NodeSlot, timeUs: number): Fact[] {
   const shown = localUs(slot.clock, timeUs)
   if (slot.clock === TRUE_CLOCK || (shown === timeUs && slot.clock.rate[0] === slot.clock.rate[1])) return []
@@ -108,7 +111,7 @@ function diskFacts(slot: NodeSlot): Fact[] {
   return [{ name: 'disk', text: `${parts.join('; ')}${hasUnsynced(slot.disk) ? '  (not all synced)' : ''}` }]
 }
 
-/** A value in few words: maps as `t1 prepared`, lists with spaces. */
+/** Formats a value compactly: map entries as `t1 prepared`, and list items separated by spaces. */
 export function brief(value: Value): string {
   if (value === null) return EMPTY_TEXT
   if (typeof value !== 'object') return String(value)

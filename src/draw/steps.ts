@@ -1,4 +1,4 @@
-/** stepsOf: describes each step of a story: whose it is, what it carries, and whether something went wrong. */
+/** Summarizes each step of a trace by the nodes, messages and faults involved. */
 import type { Mark } from '../base/view.ts'
 import type { Body } from '../node/node.ts'
 import { bodyText, type Choice } from '../world/choice.ts'
@@ -9,42 +9,42 @@ import { brief } from './state.ts'
 import { labelOf, shownOutputs } from './timeline.ts'
 
 export interface Step {
-  /** The node or client of the event. Null for the network and for time. */
+  /** The node or client at which the step happens, or null for network events and the passage of time. */
   readonly node: string | null
-  /** The nodes that take part. */
+  /** The nodes involved in the step. */
   readonly who: readonly string[]
-  /** The types of the messages it is about. */
+  /** The message types involved in the step. */
   readonly types: readonly string[]
-  /** True for a fault or a repair. */
+  /** Whether the step is a fault or a repair. */
   readonly isFault: boolean
-  /** The outside sees something: an output, a mistake, a crash, a client's answer. */
+  /** Whether the step is externally visible: an output, a handler error, a crash or a reply to a client. */
   readonly isSeen: boolean
-  /** What a node did in it that no arrow shows: sends, writes, syncs. */
+  /** The sends, writes and syncs of the step, which the timeline's arrows don't show. */
   readonly did: readonly { readonly node: string; readonly mark: Mark; readonly text: string }[]
 }
 
-export function stepsOf(model: Model, moments: readonly StepRecord[]): Step[] {
-  return moments.map((moment) => {
-    const { choice, threw, crashed } = moment
+export function stepsOf(model: Model, steps: readonly StepRecord[]): Step[] {
+  return steps.map((step) => {
+    const { choice, threw, crashed } = step
     const parcel = 'parcel' in choice ? choice.parcel : null
     const node = actorOf(choice)
-    const people = parcel === null ? [] : [parcel.from, parcel.to]
-    const asked = choice.kind === 'request' ? [choice.to] : []
+    const endpoints = parcel === null ? [] : [parcel.from, parcel.to]
+    const requested = choice.kind === 'request' ? [choice.to] : []
     const links = choice.kind === 'cut' ? choice.links.flatMap((link) => link.split('>')) : []
-    const who = new Set([...(node === null ? [] : [node]), ...people, ...asked, ...links])
+    const who = new Set([...(node === null ? [] : [node]), ...endpoints, ...requested, ...links])
     const toClient = parcel !== null && model.nodes[parcel.to] === undefined
     return {
       node,
       who: [...who].filter((name) => model.nodes[name] !== undefined),
       types: parcel === null ? (choice.kind === 'request' ? [choice.body.type] : []) : [parcel.body.type],
       isFault: isFault(choice),
-      isSeen: shownOutputs(model, moment).length > 0 || threw !== null || crashed.length > 0 || toClient,
-      did: didIn(model, moment, node),
+      isSeen: shownOutputs(model, step).length > 0 || threw !== null || crashed.length > 0 || toClient,
+      did: actionsOf(model, step, node),
     }
   })
 }
 
-/** The node whose handler runs, or that a fault hits. */
+/** Returns the node that handles the event or suffers the fault. */
 function actorOf(choice: Choice): string | null {
   if (choice.kind === 'deliver') return choice.parcel.to
   return 'node' in choice ? choice.node : null
@@ -77,7 +77,7 @@ function isFault(choice: Choice): boolean {
   }
 }
 
-function didIn(model: Model, { sent, wrote }: StepRecord, actor: string | null): Step['did'] {
+function actionsOf(model: Model, { sent, wrote }: StepRecord, actor: string | null): Step['did'] {
   const writes = wrote.map(({ node, effect }) => ({ node, mark: 'write' as const, text: effectText(effect) }))
   const groups = new Map<string, { node: string; body: Body; to: string[] }>()
   for (const { from, to, body } of sent) {
@@ -109,9 +109,9 @@ function effectText(effect: DiskEffect): string {
   }
 }
 
-/** Shortens values, because a step has one line. The disk view has the whole value. */
-const LONGEST = 500
+/** The maximum length of an effect's description, which is a single line. The disk view shows full values. */
+const MAX_LENGTH = 500
 
 function shortened(text: string): string {
-  return text.length <= LONGEST ? text : `${text.slice(0, LONGEST - 1)}…`
+  return text.length <= MAX_LENGTH ? text : `${text.slice(0, MAX_LENGTH - 1)}…`
 }

@@ -1,17 +1,17 @@
-/** Views as SVG: the same pictures as in the terminal, drawn with lines instead of characters. */
+/** Renders views as SVG, with the same diagrams as in the terminal. */
 import type { Line, View } from '../base/view.ts'
 import { svgChart } from './svgChart.ts'
 import { type Drawing, escapeXml, ROW, round, svgText, textPixels } from './svgParts.ts'
 import { svgTimeline } from './svgTimeline.ts'
 import { renderView } from './text.ts'
 
-/** Columns of text in a picture, where a view is text. */
+/** The wrap width, in columns, for views that are rendered as text. */
 const TEXT_WIDTH = 80
 const PAD = 14
 
 /**
- * The look of pictures, as rules of CSS: dark on light, light on dark where the reader prefers that. It belongs
- * into every file once.
+ * The stylesheet for diagrams, with a dark theme that follows the reader's preference. Each file must include
+ * it once.
  */
 export const SVG_STYLE = [
   '.sb{--ink:#1f2430;--dim:#68707f;--back:#fbfbfd;--line:#c9ced8;--good:#1a7f37;--bad:#b3261e;--warn:#8a5a00;--accent:#1558b0}',
@@ -24,12 +24,12 @@ export const SVG_STYLE = [
   '.sb .ink{fill:var(--ink)}.sb .s-plain,.sb .s-strong,.sb .s-code{stroke:var(--ink);fill:none}.sb .strong{font-weight:600}',
 ].join('\n')
 
-/** A file of its own: one `<svg>` element with its style. `title` is what a screen reader says first. */
+/** Returns a standalone SVG file with its stylesheet. `title` is the accessible name for screen readers. */
 export function svgFile(view: View, title: string): string {
   return `${svgElement(view, title, `<style>${SVG_STYLE}</style>`)}\n`
 }
 
-/** The `<svg>` element, to stand in a page that has the style. */
+/** Returns an `<svg>` element for embedding in a page that already includes `SVG_STYLE`. */
 export function svgElement(view: View, title: string, before = ''): string {
   const drawing = draw(view)
   const width = Math.ceil(drawing.width + 2 * PAD)
@@ -43,7 +43,7 @@ export function svgElement(view: View, title: string, before = ''): string {
   ].join('\n')
 }
 
-/** Any view as a drawing. */
+/** Converts any view to a drawing. */
 export function draw(view: View): Drawing {
   switch (view.kind) {
     case 'timeline':
@@ -54,10 +54,10 @@ export function draw(view: View): Drawing {
       return svgChart(view)
     case 'verdict': {
       const words = textDrawing(renderView({ ...view, picture: null }, { width: TEXT_WIDTH }))
-      return view.picture === null ? words : below([words, svgTimeline(view.picture)])
+      return view.picture === null ? words : stackVertically([words, svgTimeline(view.picture)])
     }
     case 'stack':
-      return below(view.views.map(draw))
+      return stackVertically(view.views.map(draw))
     case 'cycle':
     case 'lines':
     case 'table':
@@ -65,7 +65,7 @@ export function draw(view: View): Drawing {
   }
 }
 
-/** True if a view has something that is more than text. */
+/** Returns whether a view contains a diagram or a chart. */
 export function isPicture(view: View): boolean {
   switch (view.kind) {
     case 'timeline':
@@ -84,7 +84,7 @@ export function isPicture(view: View): boolean {
   }
 }
 
-function below(parts: readonly Drawing[]): Drawing {
+function stackVertically(parts: readonly Drawing[]): Drawing {
   let height = 0
   const body = parts.map((part, i) => {
     if (i > 0) height += ROW

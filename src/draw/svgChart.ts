@@ -1,4 +1,4 @@
-/** Charts as SVG: bars, curves and rings. */
+/** Renders bar charts, line charts and hash rings as SVG. */
 import type { BarsView, ChartView, CurveView, RingView, Tone } from '../base/view.ts'
 import { axisRange, ringShares, SERIES_TONES, shortNumber } from './chart.ts'
 import { type Drawing, ROW, round, svgText, textPixels } from './svgParts.ts'
@@ -25,10 +25,10 @@ function chartBody(view: ChartView): Drawing {
   }
 }
 
-const BAR_ROOM = 420
+const MAX_BAR_WIDTH = 420
 
 function barsBody({ bars, unit }: BarsView): Drawing {
-  const most = Math.max(1e-300, ...bars.map((bar) => bar.value))
+  const max = Math.max(1e-300, ...bars.map((bar) => bar.value))
   const labels = Math.max(0, ...bars.map((bar) => textPixels(bar.label))) + 14
   const words = bars.map(({ value, note }) =>
     [`${shortNumber(value)}${unit === '' ? '' : ` ${value === 1 ? unit.replace(/s$/, '') : unit}`}`, note]
@@ -36,7 +36,7 @@ function barsBody({ bars, unit }: BarsView): Drawing {
       .join('  '),
   )
   const body = bars.map(({ label, value, tone = 'accent' }, i) => {
-    const length = value === 0 ? 0 : Math.max(1, (value / most) * BAR_ROOM)
+    const length = value === 0 ? 0 : Math.max(1, (value / max) * MAX_BAR_WIDTH)
     const y = i * (ROW + 3)
     return [
       svgText(labels - 14, y + 14, label, 'plain', 'end'),
@@ -45,7 +45,7 @@ function barsBody({ bars, unit }: BarsView): Drawing {
     ].join('')
   })
   return {
-    width: labels + BAR_ROOM + 8 + Math.max(0, ...words.map(textPixels)),
+    width: labels + MAX_BAR_WIDTH + 8 + Math.max(0, ...words.map(textPixels)),
     height: bars.length * (ROW + 3),
     body: body.join(''),
   }
@@ -99,16 +99,16 @@ function ringBody(view: RingView): Drawing {
         shares.findIndex((one) => one.owner === owner),
       ) % SERIES_TONES.length
     ]!
-  const centre = RADIUS + 30
+  const center = RADIUS + 30
   const place = (at: number, radius: number) =>
     [
-      round(centre + radius * Math.sin(at * 2 * Math.PI)),
-      round(centre - radius * Math.cos(at * 2 * Math.PI)),
+      round(center + radius * Math.sin(at * 2 * Math.PI)),
+      round(center - radius * Math.cos(at * 2 * Math.PI)),
     ] as const
   const arcs = view.points.map(({ at, owner }, i) => {
     const before = view.points[i - 1]?.at ?? view.points.at(-1)!.at - 1
     if (at - before >= 1)
-      return `<circle class="s-${tone(owner)}" stroke-width="6" cx="${centre}" cy="${centre}" r="${RADIUS}"/>`
+      return `<circle class="s-${tone(owner)}" stroke-width="6" cx="${center}" cy="${center}" r="${RADIUS}"/>`
     const [x0, y0] = place(before, RADIUS)
     const [x1, y1] = place(at, RADIUS)
     const large = at - before > 0.5 ? 1 : 0
@@ -124,7 +124,7 @@ function ringBody(view: RingView): Drawing {
     const anchor = key.at < 0.5 ? 'end' : 'start'
     return `<circle class="s-${tone(key.owner)}" stroke-width="1.6" cx="${x}" cy="${y}" r="4"/>${svgText(tx, ty + 4, key.name, 'plain', anchor)}`
   })
-  const aside = 2 * centre + 10
+  const aside = 2 * center + 10
   const legend = shares.map(({ owner, share }, i) => {
     const count = view.points.filter((point) => point.owner === owner).length
     const words = `${owner}  ${(share * 100).toFixed(1)}%${count === 1 ? '' : `, ${count} points`}`
@@ -132,12 +132,12 @@ function ringBody(view: RingView): Drawing {
   })
   return {
     width: aside + 220,
-    height: Math.max(2 * centre, 40 + shares.length * ROW),
+    height: Math.max(2 * center, 40 + shares.length * ROW),
     body: [...arcs, ...points, ...keys, ...legend].join(''),
   }
 }
 
-/** The rule of the style that fills with a tone; text colour where a tone has none of its own. */
+/** Returns the CSS fill class for a tone. Tones without their own color use the text color. */
 function fillOf(tone: Tone): string {
   return tone === 'plain' || tone === 'strong' || tone === 'code' ? 'ink' : tone
 }

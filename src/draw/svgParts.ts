@@ -1,7 +1,7 @@
-/** The parts that all SVG pictures are made of: texts, numbers, and drawings that begin at (0, 0). */
+/** Shared primitives for SVG rendering. */
 import type { Tone } from '../base/view.ts'
 
-/** A piece of a picture, in pixels; `body` are elements that begin at (0, 0). */
+/** An SVG fragment and its size in pixels. The elements in `body` are positioned relative to (0, 0). */
 export interface Drawing {
   readonly width: number
   readonly height: number
@@ -9,28 +9,28 @@ export interface Drawing {
 }
 
 /** The width of a character and the height of a line, in pixels. */
-const CHARACTER = 7.8
+const CHARACTER_WIDTH = 7.8
 export const ROW = 19
 
 type Anchor = 'start' | 'middle' | 'end'
 
 export function svgText(x: number, y: number, text: string, tone: Tone, anchor: Anchor = 'start'): string {
-  const where = anchor === 'start' ? '' : ` text-anchor="${anchor}"`
-  const look = tone === 'plain' || tone === 'code' ? '' : ` class="${tone}"`
-  return `<text x="${round(x)}" y="${round(y)}"${where}${look}>${escapeXml(text)}</text>`
+  const anchorAttribute = anchor === 'start' ? '' : ` text-anchor="${anchor}"`
+  const classAttribute = tone === 'plain' || tone === 'code' ? '' : ` class="${tone}"`
+  return `<text x="${round(x)}" y="${round(y)}"${anchorAttribute}${classAttribute}>${escapeXml(text)}</text>`
 }
 
-/** How wide a text is drawn, about: the font is one of fixed width. */
+/** Estimates the width of a string in pixels, assuming a monospace font. */
 export function textPixels(text: string): number {
-  return text.length * CHARACTER
+  return text.length * CHARACTER_WIDTH
 }
 
-/** Two decimals: the same file on every machine. */
+/** Rounds to two decimal places so that the output is identical on every machine. */
 export function round(value: number): number {
   return Math.round(value * 100) / 100
 }
 
-/** Text for XML and HTML. Control characters, which XML forbids, become spaces. */
+/** Escapes text for XML and HTML. Replaces the control characters that XML forbids with spaces. */
 export function escapeXml(text: string): string {
   return text
     .replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/g, ' ')

@@ -1,4 +1,4 @@
-/** A timeline as SVG: a vertical line for each lane, an arrow for each message, and a sign for each mark. */
+/** Renders a timeline as SVG, with a vertical line per lane, an arrow per message and a symbol per mark. */
 import type { Mark, TimelineRow, TimelineView, Tone } from '../base/view.ts'
 import { type Drawing, ROW, round, svgText, textPixels } from './svgParts.ts'
 
@@ -31,25 +31,25 @@ export function svgTimeline(view: TimelineView): Drawing {
   const names = view.lanes.map((lane) => svgText(x(lane), 14, lane, 'strong', 'middle'))
   const rows = view.rows.map((row, i) => rowBody(row, y(i), x))
   return {
-    width: Math.max(x(view.lanes.at(-1) ?? '') + 60, ...view.rows.map(({ what }) => reach(what, x))),
+    width: Math.max(x(view.lanes.at(-1) ?? '') + 60, ...view.rows.map(({ what }) => rightEdge(what, x))),
     height,
     body: [...names, ...view.lanes.map((lane) => laneBody(view, lane, x(lane), y, height)), ...rows].join(''),
   }
 }
 
-/** How far apart lanes must stand for the words of a message to fit between them. */
+/** Returns the distance between lanes that a message's label needs. */
 function roomFor(what: TimelineRow['what']): number {
   return what.kind === 'message' ? Math.min(200, textPixels(what.text) + 44) : 0
 }
 
-/** How far to the right the words of a row reach. */
-function reach(what: TimelineRow['what'], x: (lane: string) => number): number {
+/** Returns the x coordinate of the right edge of a row's text. */
+function rightEdge(what: TimelineRow['what'], x: (lane: string) => number): number {
   if (what.kind === 'note') return LABELS + textPixels(what.text) + 20
   if (what.kind === 'mark') return x(what.lane) + 16 + textPixels(what.text)
   return what.from === what.to ? x(what.from) + 16 + textPixels(`${what.text} (to itself)`) : 0
 }
 
-/** The line of a lane, with gaps where its node is down. */
+/** Draws a lane's vertical line, with gaps while the node is down. */
 function laneBody(
   view: TimelineView,
   lane: string,
@@ -89,7 +89,7 @@ function rowBody({ label, what }: TimelineRow, y: number, x: (lane: string) => n
   }
 }
 
-/** The words stand above the line and near the sender, so that arrows which cross stay readable. */
+/** Draws a message. The label goes above the arrow near the sender, so that crossing arrows stay legible. */
 function messageBody(
   what: TimelineRow['what'] & { kind: 'message' },
   y: number,
@@ -99,16 +99,16 @@ function messageBody(
   const tone: Tone = what.fate === 'lost' ? 'bad' : 'accent'
   if (from === to)
     return `<circle class="${tone}" cx="${from}" cy="${y}" r="3.5"/>${svgText(from + 12, y + 4, `${what.text} (to itself)`, tone)}`
-  const way = to > from ? 1 : -1
-  const tip = to - way * 5
+  const direction = to > from ? 1 : -1
+  const tip = to - direction * 5
   const head =
     what.fate === 'lost'
       ? `<path class="s-bad" stroke-width="1.6" d="M${tip - 4} ${y - 4}l8 8m0 -8l-8 8"/>`
-      : `<path class="${tone}" d="M${round(tip)} ${y}l${-way * 8} -4v8z"/>`
+      : `<path class="${tone}" d="M${round(tip)} ${y}l${-direction * 8} -4v8z"/>`
   return [
     `<circle class="${tone}" cx="${from}" cy="${y}" r="3.5"/>`,
     `<path class="s-${tone}"${what.fate === 'lost' ? ' stroke-dasharray="4 3"' : ''} d="M${from} ${y}H${round(tip)}"/>`,
     head,
-    svgText(from + way * 12, y - 4, what.text, tone, way > 0 ? 'start' : 'end'),
+    svgText(from + direction * 12, y - 4, what.text, tone, direction > 0 ? 'start' : 'end'),
   ].join('')
 }

@@ -1,4 +1,4 @@
-/** renderView: a view as lines of text of a given width, or as sentences for a screen reader. */
+/** Renders views as lines of text, or as sentences for a screen reader. */
 import wrapAnsi from 'wrap-ansi'
 import {
   type Line,
@@ -15,16 +15,16 @@ import { chartSentences, paintChart } from './paintChart.ts'
 import { cycleSentences, paintCycle } from './paintCycle.ts'
 import { textWidth } from './wrap.ts'
 
-/** How a view is written as text. */
+/** Options for rendering a view as text. */
 export interface TextOptions {
   readonly width: number
-  /** ASCII only. */
+  /** Whether to draw with ASCII characters only. */
   readonly ascii?: boolean
-  /** Pictures as sentences. */
+  /** Whether to render diagrams and tables as sentences, for screen readers. */
   readonly sentences?: boolean
 }
 
-/** Lines no wider than `width`. */
+/** Renders a view as styled lines no wider than `options.width`. */
 export function renderView(view: View, options: TextOptions): Line[] {
   switch (view.kind) {
     case 'lines':
@@ -52,14 +52,14 @@ export function renderView(view: View, options: TextOptions): Line[] {
   }
 }
 
-/** A view as plain text, as files and pipes have it. No blanks at the ends of lines. */
+/** Renders a view as plain text without color or trailing whitespace. The default width is 80 columns. */
 export function viewText(view: View, options: TextOptions = { width: 80 }): string {
   return renderView(view, options)
     .map((line) => lineText(line).trimEnd())
     .join('\n')
 }
 
-/** Wraps at words. A line in one tone keeps it; in a line of several, a wrapped rest is plain. */
+/** Wraps a line at word boundaries. A line with several tones loses its styling if it has to be wrapped. */
 export function wrapLine(line: Line, width: number, indent = ''): Line[] {
   const text = lineText(line)
   if (textWidth(text) <= width) return [line]
@@ -76,7 +76,7 @@ function renderTimeline(view: TimelineView, options: TextOptions): Line[] {
   return view.rows.length > 0 ? lines : [...lines, ...wrapLine(toned('dim', NOTHING_YET), options.width)]
 }
 
-/** The text for a timeline without rows. */
+/** The placeholder for a timeline without rows. */
 const NOTHING_YET = '          (nothing has happened yet)'
 
 function renderVerdict(view: VerdictView, options: TextOptions): Line[] {
@@ -93,7 +93,7 @@ function renderVerdict(view: VerdictView, options: TextOptions): Line[] {
   ]
 }
 
-/** A timeline for a screen reader, one sentence for each row. */
+/** Describes a timeline for a screen reader, with one sentence per row. */
 export function timelineSentences(view: TimelineView): string[] {
   let at = ''
   if (view.rows.length === 0) return ['Nothing has happened yet.']
@@ -113,24 +113,25 @@ export function timelineSentences(view: TimelineView): string[] {
   })
 }
 
-/** A table for a screen reader: a sentence for each row, with the name of the column before each value. */
+/** Describes a table for a screen reader, with one sentence per row and a column name before each value. */
 function tableSentences(columns: readonly string[], rows: readonly (readonly TableCell[])[]): string[] {
   return rows.map((row) => {
     const cells = row.flatMap(({ text }, i) => {
       const name = columns[i] ?? ''
-      const said = text.trim()
-      return said === '' ? [] : [name === '' ? said : `${name}: ${said}`]
+      const value = text.trim()
+      return value === '' ? [] : [name === '' ? value : `${name}: ${value}`]
     })
     return /[.?!]$/.test(cells.at(-1) ?? '') ? cells.join('; ') : `${cells.join('; ')}.`
   })
 }
 
-/** With fewer columns a sentence is a list of words. */
-const READABLE = 16
+/** The minimum column width at which wrapped text is still readable. */
+const MIN_READABLE_WIDTH = 16
 
 /**
- * Columns as wide as their widest cell. The last one wraps into what is left, or the widest one if that leaves too little.
- * Where this is too narrow as well, a long cell stands below its row.
+ * Renders a table with each column as wide as its widest cell. The last column wraps to fit the remaining
+ * space. If too little remains, the widest column wraps instead, and as a last resort a long final cell moves
+ * below its row.
  */
 function renderTable(
   columns: readonly string[],
@@ -144,7 +145,12 @@ function renderTable(
   const room = width - fixed
   const widest = widths.indexOf(Math.max(...widths))
   const narrow = widths[widest]! - (fixed + widths.at(-1)! - width)
-  if (room < READABLE && narrow >= READABLE && narrow < widths[widest]! && widest < widths.length - 1)
+  if (
+    room < MIN_READABLE_WIDTH &&
+    narrow >= MIN_READABLE_WIDTH &&
+    narrow < widths[widest]! &&
+    widest < widths.length - 1
+  )
     return renderTable(
       columns,
       rows.flatMap((row) => wrapCell(row, widest, narrow)),
@@ -152,7 +158,7 @@ function renderTable(
     )
   return all.flatMap((row) => {
     const { text = '', tone = 'plain' } = row.at(-1) ?? {}
-    const isBelow = room < READABLE && textWidth(text) > room
+    const isBelow = room < MIN_READABLE_WIDTH && textWidth(text) > room
     const before = row.slice(0, -1).map(({ text, tone = 'plain' }, c, { length }) => ({
       text: isBelow && c === length - 1 ? text : pad(text, widths[c]! + 2),
       tone,
@@ -167,7 +173,7 @@ function renderTable(
   })
 }
 
-/** A row in which one cell is long, as several rows. */
+/** Wraps one cell of a row, producing several rows. */
 function wrapCell(row: readonly TableCell[], column: number, width: number): readonly TableCell[][] {
   const { text = '', tone = 'plain' } = row[column] ?? {}
   return wrapLine([{ text, tone }], width).map((line, i) =>

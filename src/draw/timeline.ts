@@ -1,4 +1,4 @@
-/** timelineOf: the steps of a run as rows of arrows and marks. */
+/** Converts the steps of a run to a timeline of arrows and marks. */
 import { canonicalText } from '../base/canonical.ts'
 import type { TimelineRow, TimelineView } from '../base/view.ts'
 import { bodyText, type Choice, choiceText } from '../world/choice.ts'
@@ -7,39 +7,39 @@ import type { Model } from '../world/model.ts'
 import type { World } from '../world/world.ts'
 
 interface TimelineOptions {
-  /** Labels rows by virtual time, or by the number of the step. */
+  /** Whether to label rows with the virtual time or the step number. */
   readonly labels: 'time' | 'step'
-  /** The last world. Messages that are still in flight are shown at the end. */
+  /** The final state. It currently has no effect on the timeline. */
   readonly last?: World
-  /** Nodes marked at the end, with a word for their state: `in doubt`. */
+  /** The nodes to mark at the end of the timeline, each with a label such as `in doubt`. */
   readonly doubts?: readonly { readonly node: string; readonly state: string }[]
 }
 
 type What = TimelineRow['what']
 
-/** One lane a client, in order of appearance, then one a node. */
+/** Builds a timeline with one lane per client, in order of appearance, followed by one lane per node. */
 export function timelineOf(
   model: Model,
-  moments: readonly StepRecord[],
+  steps: readonly StepRecord[],
   options: TimelineOptions,
 ): TimelineView {
   const rows: TimelineRow[] = []
-  moments.forEach((moment, step) => {
-    const label = options.labels === 'time' ? `${moment.timeUs / 1000} ms` : String(step + 1)
-    whatHappened(model, moment, options.labels).forEach((what, i) =>
+  steps.forEach((record, step) => {
+    const label = options.labels === 'time' ? `${record.timeUs / 1000} ms` : String(step + 1)
+    rowsOfStep(model, record, options.labels).forEach((what, i) =>
       rows.push({ label: i === 0 ? label : '', step, what }),
     )
   })
-  const last = moments.length - 1
+  const last = steps.length - 1
   for (const { node, state } of options.doubts ?? [])
     rows.push({ label: '', step: last, what: { kind: 'mark', lane: node, mark: 'doubt', text: state } })
-  const clients = moments
-    .flatMap((moment) => namesIn(moment.choice))
+  const clients = steps
+    .flatMap((record) => namesIn(record.choice))
     .filter((name) => !model.cluster.names.includes(name))
   return { kind: 'timeline', lanes: [...new Set([...clients, ...model.cluster.names])], rows }
 }
 
-/** The words on an arrow. */
+/** Returns the label for a message's arrow. */
 export function labelOf(model: Model, body: StepRecord['outputs'][number]['body']): string {
   const { label } = model.protocol
   if (label === undefined) return body.type
@@ -49,33 +49,35 @@ export function labelOf(model: Model, body: StepRecord['outputs'][number]['body'
   })
 }
 
-function whatHappened(model: Model, moment: StepRecord, labels: TimelineOptions['labels']): What[] {
-  const rows: What[] = [...theChoice(model, moment, labels)]
-  for (const { node, text } of moment.logs) rows.push({ kind: 'mark', lane: node, mark: 'log', text })
-  if (moment.threw !== null)
-    rows.push({ kind: 'mark', lane: whereIs(moment.choice), mark: 'throw', text: moment.threw.message })
-  for (const { node, text } of shownOutputs(model, moment))
+function rowsOfStep(model: Model, record: StepRecord, labels: TimelineOptions['labels']): What[] {
+  const rows: What[] = [...rowsOfChoice(model, record, labels)]
+  for (const { node, text } of record.logs) rows.push({ kind: 'mark', lane: node, mark: 'log', text })
+  if (record.threw !== null)
+    rows.push({ kind: 'mark', lane: laneOf(record.choice), mark: 'throw', text: record.threw.message })
+  for (const { node, text } of shownOutputs(model, record))
     rows.push({ kind: 'mark', lane: node, mark: 'output', text })
-  for (const node of moment.crashed)
+  for (const node of record.crashed)
     rows.push({
       kind: 'mark',
       lane: node,
       mark: 'crash',
-      text: moment.lostWrites ? 'crash, unsynced writes lost' : 'crash',
+      text: record.lostWrites ? 'crash, unsynced writes lost' : 'crash',
     })
   return rows
 }
 
-/** The outputs of a step that no arrow shows already, in words. */
+/** Returns the text of a step's outputs, omitting hidden ones and those that a message already shows. */
 export function shownOutputs(model: Model, { outputs, sent }: StepRecord): { node: string; text: string }[] {
   return outputs.flatMap(({ node, body }) => {
     const text = outputText(model, body)
-    const saidByMessage = sent.some((envelope) => envelope.from === node && envelope.body.type === body.type)
-    return saidByMessage || text === '' ? [] : [{ node, text }]
+    const isShownByMessage = sent.some(
+      (envelope) => envelope.from === node && envelope.body.type === body.type,
+    )
+    return isShownByMessage || text === '' ? [] : [{ node, text }]
   })
 }
 
-function theChoice(model: Model, { choice }: StepRecord, labels: TimelineOptions['labels']): What[] {
+function rowsOfChoice(model: Model, { choice }: StepRecord, labels: TimelineOptions['labels']): What[] {
   switch (choice.kind) {
     case 'deliver':
     case 'drop':
@@ -102,12 +104,12 @@ function theChoice(model: Model, { choice }: StepRecord, labels: TimelineOptions
     case 'crash':
       return []
     case 'wait':
-      // Times show that time has passed; among numbered steps no number may be missing.
+      // Timestamps already show that time has passed, but numbered steps need a row to avoid a gap.
       return labels === 'time' && choice.rates === undefined
         ? []
         : [{ kind: 'note', text: choiceText(choice) }]
     case 'request':
-      // Among times the arrow of its delivery is enough; among numbered steps no number may be missing.
+      // With timestamps, the delivery arrow is enough, but numbered steps need a row to avoid a gap.
       return labels === 'time'
         ? []
         : [
@@ -135,7 +137,7 @@ function theChoice(model: Model, { choice }: StepRecord, labels: TimelineOptions
     case 'traitor':
       return [{ kind: 'mark', lane: choice.node, mark: 'lie', text: 'is a traitor' }]
     case 'lie':
-      return [{ kind: 'mark', lane: choice.node, mark: 'lie', text: lieWords(model, choice) }]
+      return [{ kind: 'mark', lane: choice.node, mark: 'lie', text: lieText(model, choice) }]
     case 'pause':
     case 'resume':
       return [
@@ -157,17 +159,17 @@ function theChoice(model: Model, { choice }: StepRecord, labels: TimelineOptions
   }
 }
 
-/** A lie beside the true message, because the arrow of its arrival shows only the lie. */
-function lieWords(model: Model, { to, instead, body }: Choice & { kind: 'lie' }): string {
+/** Describes a lie together with the original message, because the arrow shows only the lie. */
+function lieText(model: Model, { to, instead, body }: Choice & { kind: 'lie' }): string {
   const said = body === null ? '' : labelOf(model, body)
   if (instead === null) return `tells ${to} unasked: ${said}`
-  const meant = labelOf(model, instead.body)
-  if (body === null) return `withholds ${meant} from ${to}`
-  if (said !== meant) return `tells ${to} ${said} instead of ${meant}`
+  const original = labelOf(model, instead.body)
+  if (body === null) return `withholds ${original} from ${to}`
+  if (said !== original) return `tells ${to} ${said} instead of ${original}`
   return `tells ${to} ${bodyText(body)} instead of ${bodyText(instead.body)}`
 }
 
-/** `tm rm1 | rm2`: nodes between which nothing is cut stand together. Nodes that still reach all others are left out. */
+/** Formats a partition as groups of connected nodes, such as `tm rm1 | rm2`. Omits unaffected nodes. */
 function sides(model: Model, links: readonly string[]): string {
   const groups: string[][] = []
   const isCut = (name: string) => links.some((link) => link.split('>').includes(name))
@@ -179,7 +181,7 @@ function sides(model: Model, links: readonly string[]): string {
   return groups.map((group) => group.join(' ')).join(' | ')
 }
 
-/** A protocol may hide an output from pictures by labelling it with nothing. */
+/** Returns the text of an output. A protocol can hide an output from diagrams by giving it an empty label. */
 function outputText(model: Model, body: StepRecord['outputs'][number]['body']): string {
   const label = labelOf(model, body)
   return label === body.type ? bodyText(body) : label
@@ -191,7 +193,7 @@ function namesIn(choice: Choice): string[] {
   return []
 }
 
-function whereIs(choice: Choice): string {
+function laneOf(choice: Choice): string {
   if (choice.kind === 'deliver') return choice.parcel.to
   return 'node' in choice ? choice.node : ''
 }

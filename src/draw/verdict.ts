@@ -1,4 +1,4 @@
-/** verdictView: a verdict with its picture. */
+/** Builds the view of a verdict, including the timeline of its counterexample. */
 import { boundText, count, type Verdict } from '../base/verdict.ts'
 import type { TimelineView, VerdictView } from '../base/view.ts'
 import { replay } from '../run/replay.ts'
@@ -9,17 +9,20 @@ import type { Model } from '../world/model.ts'
 import type { World } from '../world/world.ts'
 import { timelineOf } from './timeline.ts'
 
-/** What the trace of a verdict is played on. */
+/** The context in which a verdict's trace is replayed. */
 export interface Stage {
   readonly model: Model
-  /** The world the trace begins in. Default: the first world of the model. */
+  /** The state in which the trace starts. Default: the model's initial state. */
   readonly from?: World
-  /** Steps shown before the trace. They are not counted. */
+  /** The steps that precede the trace. They currently have no effect on the view. */
   readonly before?: readonly StepRecord[]
   readonly token?: string
 }
 
-/** A verdict with the picture of its story: `viewText(verdictView(verdict, { model }))`. */
+/**
+ * Returns a view of a verdict and its counterexample. Print it with `viewText(verdictView(verdict, { model
+ * }))`.
+ */
 export function verdictView(verdict: Verdict<Choice>, stage: Stage): VerdictView {
   const base = { kind: 'verdict', verdict: verdict.kind, property: verdict.property } as const
   switch (verdict.kind) {
@@ -42,7 +45,7 @@ export function verdictView(verdict: Verdict<Choice>, stage: Stage): VerdictView
         token: null,
       }
     case 'broken':
-      // If no world shows something, there is no story.
+      // A `sometimes` property fails because no state satisfies it, so it has no counterexample.
       if (judgeOf(stage.model, verdict.property)?.kind === 'sometimes')
         return {
           ...base,
@@ -60,13 +63,13 @@ export function verdictView(verdict: Verdict<Choice>, stage: Stage): VerdictView
             : 'broken before the first step',
         why: verdict.why,
         steps: verdict.trace.length,
-        picture: verdict.trace.length > 0 ? pictureOf(verdict, stage) : null,
+        picture: verdict.trace.length > 0 ? counterexampleTimeline(verdict, stage) : null,
         token: stage.token ?? null,
       }
   }
 }
 
-function pictureOf(
+function counterexampleTimeline(
   verdict: Verdict<Choice> & { kind: 'broken' },
   { model, from = begin(model).world }: Stage,
 ): TimelineView {
@@ -75,7 +78,7 @@ function pictureOf(
   return timelineOf(model, moments, { labels: 'step', last, doubts: doubts(model, last, verdict.property) })
 }
 
-/** The running nodes with an open obligation of the broken property. */
+/** Returns the open obligations that running nodes have under the violated property. */
 function doubts(model: Model, world: World, name: string): { node: string; state: string }[] {
   const index = model.properties.findIndex((property) => property.name === name)
   const judge = judgeOf(model, name)

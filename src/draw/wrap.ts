@@ -1,22 +1,25 @@
-/** Wrapping and cutting of styled lines by what a terminal will show: the same width and wrapping that Ink uses. */
+/** Wraps and truncates styled lines by display width, measuring and wrapping text the same way as Ink. */
 import stringWidth from 'string-width'
 import wrapAnsi from 'wrap-ansi'
 import type { Line, Span, Tone } from '../base/view.ts'
 
-/** Letters of English, and what pictures are drawn with: one column each, alone or side by side. */
-const SINGLE = /^[ -~·»–—‖“”‘’…›←↑→↓↵↻≠≡─-╿■▶▷▸▾◀◇○●✓✗•]*$/
+/** Matches strings of ASCII and diagram characters, which always take one column each. */
+const SINGLE_WIDTH = /^[ -~·»–—‖“”‘’…›←↑→↓↵↻≠≡─-╿■▶▷▸▾◀◇○●✓✗•]*$/
 
-/** The width of a text in columns. Simple texts take a fast path. */
+/** Returns the display width of a string in terminal columns. */
 export function textWidth(text: string): number {
-  return SINGLE.test(text) ? text.length : stringWidth(text, { countAnsiEscapeCodes: true })
+  return SINGLE_WIDTH.test(text) ? text.length : stringWidth(text, { countAnsiEscapeCodes: true })
 }
 
-/** How many columns a line takes. */
+/** Returns the display width of a line in terminal columns. */
 export function lineWidth(line: Line): number {
   return line.reduce((sum, span) => sum + textWidth(span.text), 0)
 }
 
-/** A text as a terminal may safely show it: tabs are spaces; other control characters, and those that turn the direction of writing, are gone. */
+/**
+ * Sanitizes text for a terminal. Converts tabs to spaces, normalizes newlines, and removes other control
+ * characters and bidirectional formatting characters.
+ */
 export function safeText(text: string): string {
   return text
     .normalize()
@@ -26,12 +29,12 @@ export function safeText(text: string): string {
     .replace(/[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g, '')
 }
 
-/** The same in one line. */
+/** Like `safeText`, but also replaces newlines with spaces. */
 export function safeLine(text: string): string {
   return safeText(text).replaceAll('\n', ' ')
 }
 
-/** What stands before the first line of a wrapped text, and before the others. Both are counted in the width. */
+/** The prefixes for the first and the remaining lines of wrapped text. Both count toward the width. */
 export interface Margin {
   readonly first: Line
   readonly rest: Line
@@ -40,8 +43,8 @@ export interface Margin {
 const NO_MARGIN: Margin = { first: [], rest: [] }
 
 /**
- * Wraps spans at `width` columns, between words where that is possible. Line ends inside spans are kept.
- * A margin that would leave less than eight columns is left out.
+ * Wraps spans at `width` columns, breaking between words where possible and preserving newlines. Drops the
+ * margin if it would leave fewer than eight columns.
  */
 export function wrapSpans(spans: Line, width: number, margin: Margin = NO_MARGIN): Line[] {
   const own = Math.max(lineWidth(margin.first), lineWidth(margin.rest))
@@ -57,7 +60,7 @@ export function wrapSpans(spans: Line, width: number, margin: Margin = NO_MARGIN
   return rows.map((row, i) => [...(i === 0 ? used.first : used.rest), ...cursor.take(row)])
 }
 
-/** Rows of which the first has another width than the rest. */
+/** Wraps text with one width for the first row and another for the rest. */
 function rowsOf(text: string, first: number, rest: number): string[] {
   const rows = wrapAnsi(text, first, { hard: true, trim: true }).split('\n')
   const [head = ''] = rows
@@ -66,7 +69,7 @@ function rowsOf(text: string, first: number, rest: number): string[] {
   return [head, ...wrapAnsi(left, rest, { hard: true, trim: true }).split('\n')]
 }
 
-/** The line cut to `width` columns; what is cut off shows as an ellipsis. */
+/** Truncates a line to `width` columns, ending it with an ellipsis if anything was removed. */
 export function cutLine(line: Line, width: number, ellipsis = '…'): Line {
   if (lineWidth(line) <= width) return line
   const mark = textWidth(ellipsis) <= width ? ellipsis : ''
@@ -83,14 +86,14 @@ export function cutLine(line: Line, width: number, ellipsis = '…'): Line {
   return mark === '' ? kept : [...kept, { text: mark, tone: kept.length === 0 ? 'dim' : tone }]
 }
 
-/** The line filled with spaces to `width` columns, cut if it is longer. */
+/** Pads or truncates a line to exactly `width` columns. */
 export function padLine(line: Line, width: number): Line {
   const cut = cutLine(line, width)
   const missing = width - lineWidth(cut)
   return missing > 0 ? [...cut, { text: ' '.repeat(missing), tone: 'plain' }] : cut
 }
 
-/** `left` at the left edge, `right` at the right one; `right` goes first where both do not fit. */
+/** Aligns `left` and `right` to opposite edges of a line. Omits `right` if they don't both fit. */
 export function justify(left: Line, right: Line, width: number): Line {
   const gap = width - lineWidth(left) - lineWidth(right)
   if (gap >= 1 || lineWidth(right) === 0)
@@ -100,10 +103,10 @@ export function justify(left: Line, right: Line, width: number): Line {
   return cutLine(left, width)
 }
 
-/** Made on demand, because it takes longer than most commands. */
+/** Created lazily, because constructing it takes longer than most commands take to run. */
 let segmenter: Intl.Segmenter | null = null
 
-/** The longest start of a text that takes at most `room` columns. */
+/** Returns the longest prefix of a string that fits in `room` columns. */
 function headOf(text: string, room: number): string {
   if (textWidth(text) <= room) return text
   let head = ''
@@ -117,9 +120,9 @@ function headOf(text: string, room: number): string {
   return head
 }
 
-/** Walks toned text in step with its wrapped rows, from which spaces may be missing. */
+/** Restores the styling of wrapped rows by matching them to the original text, skipping dropped spaces. */
 class Cursor {
-  /** The span of each character. */
+  /** The span that each character belongs to. */
   readonly #spans: Span[] = []
   readonly #text: string
   #at = 0

@@ -1,4 +1,4 @@
-/** Charts: numbers are neither lost nor bent, no line is too wide, and every rendering says the same. */
+/** Tests the data, width and output formats of charts. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type ChartView, lineText } from '../../src/base/view.ts'
@@ -11,7 +11,7 @@ const name = fc
   .string({ minLength: 1, maxLength: 30, unit: 'grapheme' })
   .map((text) => text.replace(/\s/g, '_'))
 const amount = fc.oneof(fc.nat(1_000_000), fc.double({ min: 0, max: 1e6, noNaN: true }))
-// Steps of 1/1024 are exact in binary, so that the obvious arithmetic of the tests is exact too.
+// Multiples of 1/1024 are exact in binary, which avoids rounding errors in the expected values.
 const place = fc.nat(1023).map((n) => n / 1024)
 const owner = fc.constantFrom('n1', 'n2', 'n3', 'n4')
 const points = fc.array(fc.record({ at: place, owner }), { minLength: 1, maxLength: 12 })
@@ -30,7 +30,7 @@ const chart: fc.Arbitrary<ChartView> = fc.oneof(
 )
 
 describe('every chart', () => {
-  test('has no line wider than it may be, in characters, ASCII and sentences', () => {
+  test('fits the width in Unicode, ASCII and screen reader modes', () => {
     fc.assert(
       fc.property(
         chart,
@@ -45,7 +45,7 @@ describe('every chart', () => {
     )
   })
 
-  test('is ASCII where ASCII is asked for', () => {
+  test('uses only ASCII in ASCII mode', () => {
     const view = curve('growth', 'round', 'infected', {
       push: [
         [0, 1],
@@ -64,7 +64,7 @@ describe('every chart', () => {
     for (const one of all) expect(viewText(one, { width: 80, ascii: true })).toMatch(/^[ -~\n]*$/)
   })
 
-  test('is a well-formed picture', () => {
+  test('renders as well-formed SVG', () => {
     fc.assert(
       fc.property(chart, (view) => {
         expect(openTags(svgFile(view, 'a <title> & more'))).toEqual([])
@@ -74,7 +74,7 @@ describe('every chart', () => {
 })
 
 describe('bars', () => {
-  test('are as long as their numbers, in eighths of a column', () => {
+  test('have lengths proportional to their values', () => {
     const lengths = renderView(bars('', { a: 8, b: 4, c: 1, d: 0 }), { width: 40 }).map(
       (line) => [...lineText(line)].filter((c) => c === '█').length,
     )
@@ -82,7 +82,7 @@ describe('bars', () => {
     expect(lengths[3]).toBe(0)
   })
 
-  test('refuse what is no length', () => {
+  test('reject negative values and NaN', () => {
     expect(() => bars('', { a: -1 })).toThrow('the bar "a" is -1')
     expect(() => bars('', { a: Number.NaN })).toThrow('the bar "a" is NaN')
   })
@@ -102,7 +102,7 @@ describe('histogram', () => {
     )
   })
 
-  test('gives whole numbers bins with whole ends', () => {
+  test('uses integer bin boundaries for integer data', () => {
     expect(histogram('', [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 9], 5).bars).toEqual([
       { label: '0-1', value: 2 },
       { label: '2-3', value: 2 },
@@ -114,7 +114,7 @@ describe('histogram', () => {
 })
 
 describe('ring', () => {
-  test('gives away the whole turn', () => {
+  test('has shares that sum to 1', () => {
     fc.assert(
       fc.property(points, (list) => {
         const total = ringShares(ring('', list)).reduce((sum, { share }) => sum + share, 0)
@@ -123,7 +123,7 @@ describe('ring', () => {
     )
   })
 
-  test('gives a key to the first point met when walking on from it', () => {
+  test('assigns each key to the next point clockwise', () => {
     fc.assert(
       fc.property(points, keys, (list, all) => {
         const view = ring('', list, all)
@@ -138,7 +138,7 @@ describe('ring', () => {
   })
 })
 
-test('numbers are short and read the same everywhere', () => {
+test('numbers are rounded and grouped independently of the locale', () => {
   expect([0, 12, 1234567, 0.123456, 1234.5, 99.99].map(shortNumber)).toEqual([
     '0',
     '12',
@@ -149,7 +149,7 @@ test('numbers are short and read the same everywhere', () => {
   ])
 })
 
-test('a curve read aloud says where it starts, peaks and ends', () => {
+test('screen reader text gives the first, peak and last values of a curve', () => {
   const view = curve('Messages', 'round', 'messages', {
     push: [
       [0, 1],
@@ -162,7 +162,7 @@ test('a curve read aloud says where it starts, peaks and ends', () => {
   )
 })
 
-/** The tags of an XML text that were opened and not closed, or closed and not open. */
+/** Returns the unbalanced tags and unescaped characters in an XML string. */
 function openTags(xml: string): string[] {
   const open: string[] = []
   for (const [, close, tag, rest] of xml.matchAll(/<(\/?)([a-z]+)((?:[^<>"]|"[^"<]*")*)>/g)) {

@@ -1,4 +1,4 @@
-/** Histories as pictures: what was asked and told, whoever made it and whatever is in it. */
+/** Tests how the invocations and responses of a history are displayed. */
 import { expect, test } from 'vitest'
 import type { Json } from '../../src/base/canonical.ts'
 import { historyView } from '../../src/draw/history.ts'
@@ -18,10 +18,10 @@ test.each<[string, Json, Json, readonly string[]]>([
   ['broadcast', 3, null, ['broadcast 3', 'ok']],
   ['dequeue', null, 3, ['dequeue', '3']],
   ['acquire', null, null, ['acquire', 'ok']],
-])('%s of %j that tells %j', (f, value, result, shown) => {
+])('%s with argument %j and result %j', (f, value, result, shown) => {
   expect(texts(one(f, value, result))).toEqual(shown)
 })
 
-test('what a program has answered reaches no terminal as it is', () => {
+test('control characters in a response are removed', () => {
   expect(texts(one('echo', 'a', '\u001b[2Jred\nand\tmore\u0007'))).toEqual(['echo a', '[2Jred and  more'])
 })

@@ -1,4 +1,4 @@
-/** Markdown on a terminal: never wider than it, nothing lost. */
+/** Tests that Markdown fits the terminal width without losing text. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Line, lineText } from '../../src/base/view.ts'
@@ -37,7 +37,7 @@ const block = fc.oneof(
 const page = fc.array(block, { minLength: 1, maxLength: 6 }).map((blocks) => blocks.join('\n\n'))
 
 describe('Markdown on a terminal', () => {
-  test('no line is wider than the terminal, from 20 columns on', () => {
+  test('no line is wider than a terminal of 20 or more columns', () => {
     fc.assert(
       fc.property(page, fc.integer({ min: 20, max: 140 }), (markdown, width) => {
         for (const line of renderMarkdown(markdown, width)) expect(lineWidth(line)).toBeLessThanOrEqual(width)
@@ -46,7 +46,7 @@ describe('Markdown on a terminal', () => {
     )
   })
 
-  test('wrapping at another width keeps every character of the words', () => {
+  test('wrapping preserves all non-whitespace characters', () => {
     const letters = (lines: readonly Line[]) => lines.map(lineText).join('').replace(/\s/g, '')
     fc.assert(
       fc.property(sentence, fc.integer({ min: 20, max: 140 }), (markdown, width) => {
@@ -56,12 +56,12 @@ describe('Markdown on a terminal', () => {
     )
   })
 
-  test('control characters of a page never reach the terminal', () => {
+  test('control characters are removed', () => {
     const text = renderMarkdown('a \u001b[2J b \u0007 `c\u001b]0;x\u0007`', 80).map(lineText).join('\n')
     expect(text).not.toMatch(/[\u0000-\u0008\u000b-\u001f]/)
   })
 
-  test('a table too wide for columns becomes labelled entries', () => {
+  test('a table too wide for columns becomes labeled entries', () => {
     const text = renderMarkdown(
       '| name of it | what it does to you |\n|---|---|\n| incomprehensibilities | electroencephalographically |',
       24,
@@ -69,7 +69,7 @@ describe('Markdown on a terminal', () => {
     expect(text.map(lineText).join('\n')).toContain('what it does to you:')
   })
 
-  test('a folded section shows its summary', () => {
+  test('a details element shows its summary', () => {
     const text = renderMarkdown('<details>\n<summary>Also said</summary>\n\nBody.\n\n</details>', 40).map(
       lineText,
     )
@@ -77,7 +77,7 @@ describe('Markdown on a terminal', () => {
   })
 })
 
-describe('one line', () => {
+describe('line layout', () => {
   const line = fc.array(
     fc.record({
       text: fc.string({ maxLength: 12 }),
@@ -86,7 +86,7 @@ describe('one line', () => {
     { maxLength: 5 },
   )
 
-  test('cut and padded lines have the width that was asked for', () => {
+  test('truncated and padded lines have the requested width', () => {
     const clean = (l: Line): Line =>
       l.map((span) => ({ ...span, text: span.text.replace(/[\u0000-\u001f]/g, '') }))
     fc.assert(
@@ -97,7 +97,7 @@ describe('one line', () => {
     )
   })
 
-  test('a row after the first has the width that its own margin leaves', () => {
+  test('continuation rows use the width left by their own margin', () => {
     const margin = {
       first: [{ text: 'expected: ', tone: 'dim' }],
       rest: [{ text: '  ', tone: 'dim' }],
@@ -129,7 +129,7 @@ describe('one line', () => {
     expect(lines).toEqual([[{ text: 'one two', tone: 'plain' }], [{ text: 'three four', tone: 'bad' }]])
   })
 
-  test('what stands right goes first where both do not fit', () => {
+  test('justify omits the right part if both parts do not fit', () => {
     expect(lineText(justify([{ text: 'left', tone: 'plain' }], [{ text: 'right', tone: 'dim' }], 12))).toBe(
       'left   right',
     )

@@ -1,4 +1,4 @@
-/** Links in the prose of a lesson: on a screen words that lead somewhere, in plain text words and where they lead. */
+/** Tests how Markdown links are rendered in plain text and in the terminal UI. */
 import { expect, test } from 'vitest'
 import { COLOUR, PLAIN, paint, themeFor } from '../../cli/terminal/theme.ts'
 import { type Line, lineText } from '../../src/base/view.ts'
@@ -9,7 +9,7 @@ const PROSE =
 
 const textOf = (lines: readonly Line[]): string => lines.map(lineText).join('\n')
 
-test('plain text tells where a link leads', () => {
+test('plain text includes the link target', () => {
   expect(textOf(renderMarkdown(PROSE, 100))).toBe(
     'Read the first page (https://example.org/p?q=1) or lesson two (lesson 02), not this.',
   )
@@ -18,7 +18,7 @@ test('plain text tells where a link leads', () => {
   )
 })
 
-test('a screen shows the words, and each piece of a wrapped link leads there', () => {
+test('the terminal UI shows only the link text, and every wrapped part links to the target', () => {
   const lines = renderMarkdown(PROSE, 15, 'follow')
   expect(textOf(lines).replace(/\n/g, ' ')).toBe('Read the first page or lesson two, not this.')
   const linked = lines.flat().filter((span) => span.href !== undefined)
@@ -26,7 +26,7 @@ test('a screen shows the words, and each piece of a wrapped link leads there', (
   expect(new Set(linked.map((span) => span.href))).toEqual(new Set(['https://example.org/p?q=1']))
 })
 
-test('an address can end no sequence of the terminal, and is not encoded twice', () => {
+test('a URL cannot inject escape sequences and is not encoded twice', () => {
   const hrefs = (markdown: string) =>
     renderMarkdown(markdown, 80, 'follow')
       .flat()
@@ -40,7 +40,7 @@ test('an address can end no sequence of the terminal, and is not encoded twice',
   expect(painted).toBe('\u001b]8;;https://x/]8;;b\u0007a\u001b]8;;\u0007')
 })
 
-test('links are underlined in colour, and opened by terminals that say they can', () => {
+test('links are underlined in color mode and clickable in terminals that support hyperlinks', () => {
   const link = [{ text: 'words', tone: 'accent', href: 'https://example.org/' }] as const
   expect(paint(link, PLAIN)).toBe('words')
   expect(paint(link, COLOUR)).toBe('\u001b[36;4mwords\u001b[0m')
@@ -57,7 +57,7 @@ test.each([
   [{ TERM: 'xterm-256color', VTE_VERSION: '7200' }, true],
   [{ TERM: 'xterm-256color', VTE_VERSION: '4800' }, false],
   [{ TERM: 'xterm-256color', TERM_PROGRAM: 'vscode', FORCE_HYPERLINK: '0' }, false],
-])('a terminal with %j: %s', (env, links) => {
+])('hyperlink support with %j: %s', (env, links) => {
   expect(themeFor({ isTTY: true }, env).links).toBe(links)
   expect(themeFor({}, env).links).toBe(false)
 })

@@ -1,4 +1,4 @@
-/** The names above a timeline: however narrow it is, they do not run together. */
+/** Tests the layout of timelines, especially at narrow widths. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { lineText } from '../../src/base/view.ts'
@@ -8,7 +8,7 @@ import { timelineSentences, viewText } from '../../src/draw/text.ts'
 const headings = (lanes: readonly string[], width: number): string[] =>
   paintTimeline({ kind: 'timeline', lanes, rows: [] }, width).map(({ line }) => lineText(line))
 
-test('names that fit stand on one line; others take turns, and keep their numbers where even that is too narrow', () => {
+test('lane names are staggered if they do not fit on one line, and keep their digits if shortened', () => {
   expect(headings(['client', 'tm', 'rm1'], 76)).toEqual(['          client          tm              rm1'])
   expect(headings(['client', 'tm', 'rm1'], 34)).toEqual(['          client      rm1', '                tm'])
   expect(headings(['client', 'orders', 'inventory'], 34)).toEqual([
@@ -22,7 +22,7 @@ test('names that fit stand on one line; others take turns, and keep their number
   ])
 })
 
-test('no name touches another one, none leaves the picture, and each is there or shortened', () => {
+test('every lane name is shown, at least in part, without overlapping or overflowing', () => {
   const name = fc.stringMatching(/^[a-z]{1,12}[0-9]{0,2}$/)
   fc.assert(
     fc.property(
@@ -42,7 +42,7 @@ test('no name touches another one, none leaves the picture, and each is there or
   )
 })
 
-test('a note that is too long says that it was cut', () => {
+test('a long note is truncated with an ellipsis', () => {
   const what = { kind: 'note', text: 'nothing happens until 1423.166 ms' } as const
   const view = { kind: 'timeline', lanes: ['a', 'b'], rows: [{ step: 1, label: '1', what }] } as const
   const [wide, narrow] = [76, 34].map((width) => lineText(paintTimeline(view, width).at(-1)!.line).trimEnd())
@@ -50,7 +50,7 @@ test('a note that is too long says that it was cut', () => {
   expect(narrow).toMatch(/nothing happens until .*…$/)
 })
 
-test('however narrow the picture, the line of the last lane is drawn in it', () => {
+test('the last lane is drawn at every width', () => {
   const lanes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7']
   for (let width = 34; width <= 80; width += 1) {
     const rows = [{ step: 0, label: '#0', what: { kind: 'note', text: '' } }] as const
@@ -59,7 +59,7 @@ test('however narrow the picture, the line of the last lane is drawn in it', () 
   }
 })
 
-test('a long time keeps its unit: neither a lane nor a note touches a label', () => {
+test('lanes and notes do not overwrite a long time label', () => {
   for (const label of ['1 ms', '12.345 ms', '187.671 ms', '1039.671 ms', '123456.789 ms']) {
     const rows = [
       { step: 0, label, what: { kind: 'mark', lane: 'a', mark: 'timer', text: 'election' } },
@@ -78,7 +78,7 @@ test('a long time keeps its unit: neither a lane nor a note touches a label', ()
   }
 })
 
-test('words that one gap is too narrow for run over the lanes between, or stand whole behind the last one', () => {
+test('a long message label extends over crossed lanes or is repeated after the last lane', () => {
   const arrow = (from: string, to: string, text = 'accepted 0 A') => {
     const what = { kind: 'message', from, to, text, fate: 'received' } as const
     const view = {
@@ -91,11 +91,11 @@ test('words that one gap is too narrow for run over the lanes between, or stand 
   expect(arrow('a', 'c')).toBe('     1    ●accepted 0 A──────────▶│           │           │')
   expect(arrow('c', 'a')).toBe('     1    │◀──────────accepted 0 A●           │           │')
   expect(arrow('a', 'b')).toBe('     1    ●accepted …▶│           │           │           │ accepted 0 A')
-  // Nor is there room for this one.
+  // This label is too long even for the right margin.
   expect(arrow('a', 'b', 'accepted 10 A')).toBe('     1    ●accepted …▶│           │           │           │')
 })
 
-test('a story without a step says so, aloud as well', () => {
+test('an empty timeline shows a placeholder, also for screen readers', () => {
   const view = { kind: 'timeline', lanes: ['a', 'b'], rows: [] } as const
   expect(viewText(view)).toBe('          a               b\n          (nothing has happened yet)')
   expect(timelineSentences(view)).toEqual(['Nothing has happened yet.'])

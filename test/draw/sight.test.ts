@@ -1,4 +1,4 @@
-/** What there is to see at a place of a story: what changed, what a loss of power could take, what holds. */
+/** Tests the debugger's details for a step: changes, unsynced writes, clocks and properties. */
 import { describe, expect, test } from 'vitest'
 import { type StepDetails, sightOf } from '../../src/draw/inspect.ts'
 import { sightSections } from '../../src/draw/inspectView.ts'
@@ -19,18 +19,18 @@ function played(...lines: readonly string[]): Session {
   return session
 }
 
-function sightAt(session: Session, at = session.current.moments.length): StepDetails {
+function detailsAt(session: Session, at = session.current.moments.length): StepDetails {
   const { model, worlds, moments } = session.current
   return sightOf(model, worlds[at]!, worlds[at - 1] ?? null, moments[at - 1] ?? null)
 }
 
 const BEGUN = ['cluster two-phase-commit tm rm1 rm2', 'request client tm begin tx=t1']
 
-describe('what changed', () => {
-  test('is marked against one step before: new, changed, gone', () => {
+describe('changes since the previous step', () => {
+  test('facts are marked as added, modified or removed', () => {
     const session = played(...BEGUN, 'deliver begin', 'deliver prepare rm1', 'crash tm')
     const at = (place: number) =>
-      sightAt(session, place)
+      detailsAt(session, place)
         .memory.filter((fact) => fact.change !== ' ')
         .map((fact) => `${fact.change}${fact.node} ${fact.name}`)
     expect(at(0)).toEqual([])
@@ -39,30 +39,30 @@ describe('what changed', () => {
     expect(at(4)).toEqual(['+tm power', '-tm collecting', '-tm timers'])
   })
 
-  test('messages: what was just sent is new, and what lies behind a cut cannot come', () => {
+  test('messages are marked if they are new or blocked by a partition', () => {
     const session = played(...BEGUN, 'deliver begin', 'partition tm | rm1 rm2', 'heal', 'deliver prepare rm1')
-    expect(sightAt(session, 2).wire.map(({ to, isNew }) => [to, isNew])).toEqual([
+    expect(detailsAt(session, 2).wire.map(({ to, isNew }) => [to, isNew])).toEqual([
       ['rm1', true],
       ['rm2', true],
     ])
-    expect(sightAt(session, 3).wire.every(({ isCut, isNew }) => isCut && !isNew)).toBe(true)
-    expect(sightAt(session, 4).wire.some(({ isCut }) => isCut)).toBe(false)
-    expect(sightAt(session, 5).wire.map(({ to, isNew }) => [to, isNew])).toEqual([
+    expect(detailsAt(session, 3).wire.every(({ isCut, isNew }) => isCut && !isNew)).toBe(true)
+    expect(detailsAt(session, 4).wire.some(({ isCut }) => isCut)).toBe(false)
+    expect(detailsAt(session, 5).wire.map(({ to, isNew }) => [to, isNew])).toEqual([
       ['rm2', false],
       ['tm', true],
     ])
   })
 
-  test('clients: asked, then answered', () => {
+  test('a client operation is marked when it is invoked and when it completes', () => {
     const session = played(...BEGUN, 'deliver all')
-    expect(sightAt(session, 1).clients).toMatchObject([{ client: 'client', outcome: 'open', change: '+' }])
-    expect(sightAt(session, 2).clients).toMatchObject([{ change: ' ' }])
-    expect(sightAt(session).clients).toMatchObject([{ outcome: 'ok', change: '~' }])
+    expect(detailsAt(session, 1).clients).toMatchObject([{ client: 'client', outcome: 'open', change: '+' }])
+    expect(detailsAt(session, 2).clients).toMatchObject([{ change: ' ' }])
+    expect(detailsAt(session).clients).toMatchObject([{ outcome: 'ok', change: '~' }])
   })
 })
 
 describe('disks', () => {
-  /** The sight of a cluster in which rm1 has this disk. */
+  /** Returns the details of a state in which rm1 has the given disk. */
   function withDisk(disk: Disk): StepDetails {
     const { model, worlds } = played(...BEGUN).current
     const { nodes } = worlds[0]!
@@ -85,13 +85,13 @@ describe('disks', () => {
     )
   const unsafe = (disk: Disk) => withDisk(disk).disk.flatMap((fact) => (fact.safe ? [] : [fact.name]))
 
-  test('what was written since the last sync is marked, key by key and record by record', () => {
+  test('each key and record written since the last sync is marked', () => {
     expect(unsafe(written('a', 'sync', 'b'))).toEqual(['b'])
     expect(unsafe(written('a', 'log', 'sync', 'log', 'log'))).toEqual(['log 2', 'log 3'])
     expect(unsafe(written('a', 'log', 'sync'))).toEqual([])
   })
 
-  test('in words for eyes, and in sentences for ears', () => {
+  test('are shown as a table and as screen reader sentences', () => {
     const section = sightSections(withDisk(written('a', 'sync', 'b'))).find(({ title }) => title === 'disks')!
     expect(viewText(section.view)).toMatch(/rm1 +a +synced +1\n +b +NOT synced +1/)
     expect(section.sentences.at(-1)).toBe(
@@ -100,23 +100,23 @@ describe('disks', () => {
   })
 })
 
-test('clocks: true ones in a sentence, the others with how far they are off', () => {
+test('accurate clocks are summarized in one sentence, and a skewed clock shows its offset', () => {
   const session = played(BEGUN[0]!, 'clock rm1 +50ms', 'run 10ms')
-  const before = sightSections(sightAt(session, 0)).find(({ title }) => title === 'clocks')!
+  const before = sightSections(detailsAt(session, 0)).find(({ title }) => title === 'clocks')!
   expect(before.sentences).toEqual(['Every clock shows 0 ms, which is true.'])
-  const clock = sightAt(session).clocks.find(({ node }) => node === 'rm1')!
+  const clock = detailsAt(session).clocks.find(({ node }) => node === 'rm1')!
   expect(clock.us - session.world.timeUs).toBe(50_000)
 })
 
-describe('what holds', () => {
-  test('every property says the same as check, at every place of many runs', () => {
+describe('properties', () => {
+  test('agree with the check command throughout random runs', () => {
     for (const protocol of ['two-phase-commit', 'dual-write']) {
       for (let seed = 1; seed <= 5; seed++) {
         const session = played(`cluster ${protocol}`)
         session.execute(`simulate seed=${seed} until=200ms crashes=1`)
         const { model, worlds } = session.current
         for (let at = 0; at < worlds.length; at += 7) {
-          const { properties } = sightAt(session, at)
+          const { properties } = detailsAt(session, at)
           for (const [i, property] of defaultProperties(model).entries()) {
             const { judge } = property
             if (judge.kind !== 'always' && judge.kind !== 'atRest' && judge.kind !== 'nonBlocking') continue
@@ -128,9 +128,9 @@ describe('what holds', () => {
     }
   })
 
-  test('what is never seen in one story is open, not broken', () => {
+  test('a sometimes property that has not been satisfied yet is open, not violated', () => {
     const session = played(...BEGUN, 'crash tm')
-    expect(sightAt(session).properties.find((now) => now.property === 'SomeCommit')).toEqual({
+    expect(detailsAt(session).properties.find((now) => now.property === 'SomeCommit')).toEqual({
       property: 'SomeCommit',
       kind: 'open',
       why: 'not seen yet',
@@ -138,7 +138,7 @@ describe('what holds', () => {
   })
 })
 
-test('whatever may happen next can be carried out, wherever a story is', () => {
+test('the choices offered at any point of a trace can be applied', () => {
   for (const { name } of protocols) {
     const session = played(`cluster ${name}`)
     session.execute('simulate until=40ms')

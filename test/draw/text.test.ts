@@ -1,4 +1,4 @@
-/** Views as text: no line is wider than it may be, ASCII is ASCII, and sentences say what the picture shows. */
+/** Tests rendering views as Unicode text, ASCII text and screen reader sentences. */
 import fc from 'fast-check'
 import stringWidth from 'string-width'
 import { describe, expect, test } from 'vitest'
@@ -78,7 +78,7 @@ describe('renderView', () => {
     )
   })
 
-  test('a sentence stands below the other columns where it would be a list of words', () => {
+  test('a long final cell moves below its row if the column would be too narrow', () => {
     const why = 'bob reads an old value'
     const verdicts: View = {
       kind: 'table',
@@ -89,7 +89,7 @@ describe('renderView', () => {
     expect(viewText(verdicts, { width: 80 })).toBe(`broken  SequentiallyConsistent  ${why}`)
   })
 
-  test('a long cell in the middle wraps, and the short ones behind it stay in their row', () => {
+  test('a long middle cell wraps while the cells after it stay on the first line', () => {
     const disk: View = {
       kind: 'table',
       columns: ['node', 'value', ''],
@@ -151,7 +151,7 @@ test('a node that is down has no line until it restarts', () => {
   ).toEqual(['✗', ' ', '↻', '│'])
 })
 
-test('sentences say who, what and when', () => {
+test('screen reader sentences give the time, the node and the event', () => {
   const sentences = timelineSentences({
     kind: 'timeline',
     lanes: ['tm', 'rm1'],

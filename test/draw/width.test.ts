@@ -1,10 +1,10 @@
-/** How wide a text is: the short way for simple texts says what the library says. */
+/** Tests that the fast path of `textWidth` agrees with the `string-width` package. */
 import fc from 'fast-check'
 import stringWidth from 'string-width'
 import { expect, test } from 'vitest'
 import { textWidth } from '../../src/draw/wrap.ts'
 
-test('of every single character, and of pairs', () => {
+test('matches string-width for single characters and pairs', () => {
   const wrong: string[] = []
   for (let code = 0x20; code < 0x3000; code++) {
     const character = String.fromCharCode(code)
@@ -14,7 +14,7 @@ test('of every single character, and of pairs', () => {
   expect(wrong).toEqual([])
 })
 
-test('of any text', () => {
+test('matches string-width for arbitrary text', () => {
   const simple = fc.constantFrom(...'ab 1~─│┼●○▶◀✓✗→…·é你👍\u0301\ufe0f\u200d')
   fc.assert(
     fc.property(fc.array(simple, { maxLength: 12 }), (characters) => {
