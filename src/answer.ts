@@ -1,4 +1,4 @@
-/** What a learner's editor offers of `splitbrain`: all that an answer may import from it. */
+/** The `splitbrain` module as a learner's editor sees it: the names that an exercise answer may import. */
 
 export type { Json } from './base/canonical.ts'
 export {
@@ -11,6 +11,6 @@ export {
   type OperationId,
 } from './node/node.ts'
 
-// Answers to the first version could import every name of the library. Editors strike these out.
+// In the first release, answers could import any name from the library. Editors mark these as deprecated.
 
 export * from './released.ts'

@@ -1,6 +1,9 @@
 /**
- * Checks of protocols with Vitest: the library, runs that are scripted by hand, and matchers that tell the story of what
- * broke. Hidden checks of exercises import from here; `answer` returns the learner's nodes. For a protocol of your own:
+ * Tools for testing protocols with Vitest: the core library, scripted runs, and matchers that print a
+ * counterexample when a property is violated.
+ *
+ * The hidden checks of exercises import this module and call `answer` to get the learner's nodes. You can
+ * also use it to test your own protocol:
  *
  * ```ts
  * import {
@@ -22,30 +25,32 @@
  * })
  * const noneInvented = property<number>({
  *   name: 'NoneInvented',
- *   says: 'no more pings are announced than were sent',
+ *   says: 'the node reports no more pings than were sent',
  *   first: 0,
  *   see: (sent, seen) => (seen.kind === 'invoke' ? sent + 1 : seen.kind === 'output' ? sent - 1 : sent),
- *   judge: { kind: 'always', broken: (sent) => (sent < 0 ? 'a ping was announced that nobody sent' : null) },
+ *   judge: { kind: 'always', broken: (sent) => (sent < 0 ? 'a ping was reported but never sent' : null) },
  * })
  * const properties = [noneInvented]
  * const protocol = defineProtocol({ name: 'ping', cluster: ['n1'], roles: () => ({ node }), properties })
  *
- * test('a ping is answered', () => {
+ * test('replies to a ping', () => {
  *   const run = byHand(makeModel(protocol)).request('n1', { type: 'ping' }, 'ann').deliverAll()
  *   expect(run).toAnnounce({ node: 'n1', type: 'pinged', times: 1 })
  *   expect(run).toSend({ from: 'n1', to: 'ann', type: 'pong' })
  *   expect(explored(run, { budgets: { crashes: 1 } })).toHold()
  * })
  *
- * test('random runs hold, and some of them see a second ping', () => {
- *   const requests = [1, 2, 3].map((n) => ({ atMs: n * 100, client: `c${n}`, to: 'n1', body: { type: 'ping' } }))
+ * test('holds in random runs, some of which reach a second ping', () => {
+ *   const body = { type: 'ping' }
+ *   const requests = [1, 2, 3].map((n) => ({ atMs: n * 100, client: `c${n}`, to: 'n1', body }))
  *   const run = () => ({ untilMs: 1000, requests, faults: { untilMs: 500, crashes: 1 } })
  *   const sometimes = { type: 'pinged', times: 2 }
  *   expect(simulated(() => makeModel(protocol), { runs: 20, run, faults: ['crashes'], sometimes })).toHold()
  * })
  * ```
  *
- * This module loads much faster than `index.ts`. That matters because each answer gets a new process that loads it.
+ * This module loads much faster than `splitbrain`, which matters because every answer is checked in a new
+ * process.
  */
 export type { Json, Value } from './base/canonical.ts'
 export { canonical, canonicalText, ValueProblem } from './base/canonical.ts'

@@ -1,7 +1,7 @@
-/** courseFiles: reads files and folders of a course, and says which one cannot be read and why. */
+/** Reads the files and folders of a course, and reports file system errors with a path and a reason. */
 import { readdirSync, readFileSync } from 'node:fs'
 
-/** A file or folder of a course that cannot be read. The message begins with its path. */
+/** Thrown when a course file or folder can't be read. The message starts with its path. */
 export class CourseFileProblem extends Error {
   override readonly name = 'CourseFileProblem'
   constructor(
@@ -14,17 +14,18 @@ export class CourseFileProblem extends Error {
   }
 }
 
-/** Throws `CourseFileProblem`. */
+/** Reads a file. Throws `CourseFileProblem` if it can't be read. */
 export function readCourseFile(file: string): Buffer {
-  return explainUnread(file, () => readFileSync(file))
+  return withReadErrors(file, () => readFileSync(file))
 }
 
 /**
- * The sorted names in a folder; none if there is no such folder. Hidden files are left out: editors, file managers and archives
- * add them, such as `.#lesson.md` and `._lesson.md`. Throws `CourseFileProblem`.
+ * Returns the sorted entry names of a folder, or an empty list if the folder doesn't exist. Skips hidden
+ * files such as `.#lesson.md` and `._lesson.md`, which editors, file managers and archivers create. Throws
+ * `CourseFileProblem` if the folder can't be read.
  */
 export function courseFileNames(folder: string): readonly string[] {
-  return explainUnread(folder, () => {
+  return withReadErrors(folder, () => {
     try {
       return readdirSync(folder)
         .filter((name) => !name.startsWith('.'))
@@ -36,7 +37,7 @@ export function courseFileNames(folder: string): readonly string[] {
   })
 }
 
-function explainUnread<T>(place: string, read: () => T): T {
+function withReadErrors<T>(place: string, read: () => T): T {
   try {
     return read()
   } catch (error) {

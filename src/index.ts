@@ -1,12 +1,15 @@
 /**
- * Splitbrain finds the schedule that breaks your protocol.
+ * Splitbrain is a model checker and simulator that finds the schedule that breaks your protocol.
  *
- * You write what a node does with each message, and what must never happen. `explore` then tries every order of
- * messages and timers, with as many crashes, losses and pauses as you allow, and prints the shortest story of what went
- * wrong. This lock server keeps the holder in memory, and one crash is enough:
+ * You define how a node handles each message and which properties must hold. `explore` then tries every
+ * interleaving of messages and timers, with as many crashes, lost messages and pauses as you allow, and
+ * returns a shortest counterexample. This lock server stores the lock holder only in memory, so a single
+ * crash is enough to violate mutual exclusion:
  *
  * ```ts
- * import { defineNode, defineProtocol, explore, makeModel, property, verdictView, viewText } from 'splitbrain'
+ * import {
+ *   defineNode, defineProtocol, explore, makeModel, property, verdictView, viewText,
+ * } from 'splitbrain'
  *
  * const server = defineNode<{ holder: string | null }, { type: 'lock' }>({
  *   start: () => ({ holder: null }),
@@ -29,10 +32,13 @@
  * })
  *
  * const lock = [{ to: 'server', body: { type: 'lock' } }]
- * const model = makeModel(
- *   defineProtocol({ name: 'lock', cluster: ['server'], roles: () => ({ server }), properties: [oneHolder] }),
- *   { clients: { ann: lock, bob: lock } },
- * )
+ * const protocol = defineProtocol({
+ *   name: 'lock',
+ *   cluster: ['server'],
+ *   roles: () => ({ server }),
+ *   properties: [oneHolder],
+ * })
+ * const model = makeModel(protocol, { clients: { ann: lock, bob: lock } })
  * const [verdict] = explore(model, { budgets: { crashes: 1 } }).verdicts
  * console.log(viewText(verdictView(verdict!, { model })))
  * // OneHolder  broken in 3 steps
@@ -47,12 +53,12 @@
  * //           │               │               ✓ locked by=bob
  * ```
  *
- * Read on at `defineNode`, `defineProtocol` and `property`, which say what to write; at `explore`, `simulate` and `fuzz`,
- * which run it; and at `linearizable`, which judges what the clients of any system saw. To test with Vitest, see
- * `splitbrain/checks`.
+ * To write a protocol, start with `defineNode`, `defineProtocol` and `property`. To run it, see `explore`,
+ * `simulate` and `fuzz`. `linearizable` checks a client history from any system, and `splitbrain/checks`
+ * integrates with Vitest.
  */
 
-// What a node is.
+// Nodes.
 
 export { type Json, type Value, ValueProblem } from './base/canonical.ts'
 export {
@@ -66,7 +72,7 @@ export {
   type OperationId,
 } from './node/node.ts'
 
-// What a protocol is, and what it promises.
+// Protocols and properties.
 
 export type {
   Flaw,
@@ -86,7 +92,7 @@ export {
 } from './world/property.ts'
 export { defineProtocol, makeModel, requestBody, variant } from './world/protocol.ts'
 
-// Protocols from the literature, and properties that fit your own protocol if it announces the same outputs.
+// Protocols from the literature, and properties that apply to any protocol that emits the same outputs.
 
 export { atomicCommit } from './protocols/commit/atomicCommit.ts'
 export { protocols } from './protocols/index.ts'
@@ -101,7 +107,7 @@ export { linearizableRegister } from './protocols/shared/clients.ts'
 export { consensus } from './protocols/shared/consensus.ts'
 export { effectOnce } from './protocols/shared/effectOnce.ts'
 
-// Every schedule, random schedules, and one schedule again.
+// Exhaustive search, random simulation and replay.
 
 export { type Bound, boundText, type Verdict } from './base/verdict.ts'
 export { type Exploration, type ExploreOptions, explore } from './run/explore/explore.ts'
@@ -114,7 +120,7 @@ export { simulate } from './run/simulate/simulate.ts'
 export type { SimulateOptions, Simulation } from './run/simulate/simulator.ts'
 export type { Budgets } from './world/budgets.ts'
 
-// One step after the other, by hand.
+// Stepping through a run manually.
 
 export { apply, begin } from './world/apply.ts'
 export { type Choice, choiceText } from './world/choice.ts'
@@ -123,7 +129,7 @@ export type { StepRecord } from './world/draft.ts'
 export { enter, Walk } from './world/situation.ts'
 export type { World } from './world/world.ts'
 
-// What clients saw, in these runs or in a real system.
+// Consistency checkers for client histories, whether simulated or recorded from a real system.
 
 export { type History, type HistoryOperation, HistoryProblem } from './history/history.ts'
 export { linearizable } from './history/linearizable.ts'
@@ -141,13 +147,13 @@ export { sequential } from './history/sequential.ts'
 export { monotonicReads, monotonicWrites, readYourWrites, writesFollowReads } from './history/sessions.ts'
 export type { HistoryVerdict } from './history/verdict.ts'
 
-// As text.
+// Text rendering.
 
 export type { View } from './base/view.ts'
 export { type TextOptions, viewText } from './draw/text.ts'
 export { timelineOf } from './draw/timeline.ts'
 export { verdictView } from './draw/verdict.ts'
 
-// Names of the first version, which keep working.
+// Deprecated names from the first release, which continue to work.
 
 export * from './released.ts'

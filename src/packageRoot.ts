@@ -1,11 +1,11 @@
-/** Where the course is installed, from source and from the built program alike. */
+/** Locates the installed package, whether it runs from source or from the build. */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 let root: string | undefined
 
-/** The folder of the package, which holds `lessons/`, `exercises/` and `.build/`. */
+/** Returns the package's root folder, which contains `lessons/`, `exercises/` and `.build/`. */
 export function packageRoot(): string {
   root ??= findRoot(dirname(fileURLToPath(import.meta.url)))
   return root
@@ -18,7 +18,7 @@ function findRoot(folder: string): string {
     (JSON.parse(readFileSync(file, 'utf8')) as { name?: unknown }).name === 'splitbrain'
   )
     return folder
-  const above = dirname(folder)
-  if (above === folder) throw new Error('no package.json of splitbrain lies above this file')
-  return findRoot(above)
+  const parent = dirname(folder)
+  if (parent === folder) throw new Error('no package.json of splitbrain lies above this file')
+  return findRoot(parent)
 }

@@ -1,7 +1,10 @@
 /**
- * Every name that `splitbrain` exported in its first version, for programs, checks and answers that still import it. What
- * `index.ts` and `answer.ts` offer themselves is not deprecated there. Whoever renames something exports it here under its
- * old name.
+ * Re-exports every name from the first release of `splitbrain`, so that existing programs, checks and answers
+ * continue to work.
+ *
+ * A name that `index.ts` exports directly is not deprecated in the library. Its tag here applies only to
+ * exercise answers, which see this file through `answer.ts` and can use only `defineNode` and types. When you
+ * rename a released export, add it here under its old name.
  */
 import type { PlatformUrl } from './base/platformTypes.ts'
 import { kitFile as builtFile } from './exercise/check/warmVitest.ts'
@@ -14,117 +17,117 @@ export {
   canonical,
   /** @deprecated Import it from `splitbrain/checks`. */
   canonicalText,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type Value,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   ValueProblem,
 } from './base/canonical.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type Bound,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   boundText,
   /** @deprecated Import it from `splitbrain/checks`. */
   count,
   /** @deprecated Import it from `splitbrain/checks`. */
   grouped,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type Verdict,
 } from './base/verdict.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type Axis,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type BarsView,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type ChartView,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type CurveView,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type CycleView,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type Line,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   linesView,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   lineText,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type Mark,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   plain,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type RingView,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type Span,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type TableCell,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type TimelineRow,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type TimelineView,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type Tone,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   toned,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type VerdictView,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type View,
 } from './base/view.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   bars,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   curve,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   histogram,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   ring,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   ringShares,
 } from './draw/chart.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   cycleView,
 } from './draw/cycle.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   highlight,
 } from './draw/highlight.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   historyView,
 } from './draw/history.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type StepDetails as Sight,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   saysOf,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   sightOf,
 } from './draw/inspect.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type Section,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   sightSections,
 } from './draw/inspectView.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   renderMarkdown,
 } from './draw/markdown.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   paintTimeline,
 } from './draw/paint.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   markdownForScreenReader as markdownAloud,
 } from './draw/screenReader.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   spokenLine,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   spokenText,
 } from './draw/spokenText.ts'
 export {
@@ -134,81 +137,81 @@ export {
   wireView,
 } from './draw/state.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type Step,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   stepsOf,
 } from './draw/steps.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   isPicture,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   svgFile,
 } from './draw/svg.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   renderView,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type TextOptions,
   /** @deprecated Use `viewText` with `sentences: true`. */
   timelineSentences,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   viewText,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   wrapLine,
 } from './draw/text.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   timelineOf,
 } from './draw/timeline.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type Stage,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   verdictView,
 } from './draw/verdict.ts'
 export {
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   cutLine,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   justify,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   lineWidth,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type Margin,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   padLine,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   safeLine,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   safeText,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   textWidth,
-  /** @deprecated Use `viewText`. */
+  /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   wrapSpans,
 } from './draw/wrap.ts'
 export {
-  /** @deprecated Run `splitbrain audit EXERCISE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain audit EXERCISE --json`. */
   type Audit,
-  /** @deprecated Run `splitbrain audit EXERCISE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain audit EXERCISE --json`. */
   audit,
 } from './exercise/audit/audit.ts'
 export {
-  /** @deprecated Run `splitbrain audit EXERCISE --mutate`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain audit EXERCISE --mutate`. */
   type Mutation,
-  /** @deprecated Run `splitbrain audit EXERCISE --mutate`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain audit EXERCISE --mutate`. */
   mutate,
 } from './exercise/audit/mutate.ts'
 export {
-  /** @deprecated Run `splitbrain check EXERCISE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain check EXERCISE --json`. */
   Checker,
-  /** @deprecated Run `splitbrain check EXERCISE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain check EXERCISE --json`. */
   type CheckOptions,
-  /** @deprecated Run `splitbrain check EXERCISE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain check EXERCISE --json`. */
   checkExercise,
-  /** @deprecated Run `splitbrain check EXERCISE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain check EXERCISE --json`. */
   type ScenarioWalk as WalkedScenario,
-  /** @deprecated Run `splitbrain check EXERCISE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain check EXERCISE --json`. */
   type StoryReplay as RetoldAnswer,
 } from './exercise/check/checker.ts'
 export {
@@ -216,41 +219,41 @@ export {
   mapConcurrently as inLanes,
 } from './exercise/check/mapConcurrently.ts'
 export {
-  /** @deprecated Run `splitbrain serve EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve EXERCISE`. */
   AnswerProblem,
-  /** @deprecated Run `splitbrain serve EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve EXERCISE`. */
   ServedAnswer,
 } from './exercise/check/servedAnswer.ts'
 export type {
-  /** @deprecated Run `splitbrain serve EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve EXERCISE`. */
   ServedLife as RetoldLife,
 } from './exercise/check/servedLife.ts'
 export {
-  /** @deprecated Run `splitbrain exercises --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain exercises --json`. */
   checksVersion as editionOf,
 } from './exercise/checksVersion.ts'
 export type {
-  /** @deprecated Run `splitbrain exercises --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain exercises --json`. */
   CheckInfo,
-  /** @deprecated Run `splitbrain exercises --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain exercises --json`. */
   CheckReport,
-  /** @deprecated Run `splitbrain exercises --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain exercises --json`. */
   CheckResult,
-  /** @deprecated Run `splitbrain exercises --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain exercises --json`. */
   Exercise,
-  /** @deprecated Run `splitbrain exercises --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain exercises --json`. */
   ScenarioFile,
-  /** @deprecated Run `splitbrain exercises --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain exercises --json`. */
   ScenarioResult,
 } from './exercise/exercise.ts'
 export {
-  /** @deprecated Run `splitbrain exercises --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain exercises --json`. */
   cachedExercise as notedExercise,
 } from './exercise/exerciseCache.ts'
 export {
-  /** @deprecated Run `splitbrain exercises --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain exercises --json`. */
   ExerciseProblem,
-  /** @deprecated Run `splitbrain exercises --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain exercises --json`. */
   exerciseFolders,
 } from './exercise/exerciseFolders.ts'
 export {
@@ -298,357 +301,357 @@ export {
   ScriptedRun as HandRun,
 } from './exercise/kit/scriptedRun.ts'
 export {
-  /** @deprecated Run `splitbrain check EXERCISE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain check EXERCISE --json`. */
   checkOf,
-  /** @deprecated Run `splitbrain check EXERCISE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain check EXERCISE --json`. */
   type StoryWalk as Walked,
 } from './exercise/kit/story.ts'
 export {
-  /** @deprecated Run `splitbrain exercises --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain exercises --json`. */
   loadExercise,
-  /** @deprecated Run `splitbrain exercises --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain exercises --json`. */
   loadExercises,
-  /** @deprecated Run `splitbrain exercises --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain exercises --json`. */
   readExercise,
 } from './exercise/loadExercise.ts'
 export {
-  /** @deprecated Run `splitbrain exercises --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain exercises --json`. */
   scenariosIn,
 } from './exercise/scenarioFiles.ts'
 export {
-  /** @deprecated Run `splitbrain solution EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain solution EXERCISE`. */
   solutionText,
 } from './exercise/solution.ts'
 export {
-  /** @deprecated Run `splitbrain judge FILE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain judge FILE --json`. */
   FORMATS,
-  /** @deprecated Run `splitbrain judge FILE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain judge FILE --json`. */
   type Format,
 } from './history/foreign/foreign.ts'
 export {
-  /** @deprecated Run `splitbrain judge FILE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain judge FILE --json`. */
   FOREIGN_MODELS,
-  /** @deprecated Run `splitbrain judge FILE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain judge FILE --json`. */
   type ForeignJudgement,
-  /** @deprecated Run `splitbrain judge FILE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain judge FILE --json`. */
   judgeForeign,
-  /** @deprecated Run `splitbrain judge FILE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain judge FILE --json`. */
   judgeTransactions,
-  /** @deprecated Run `splitbrain judge FILE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain judge FILE --json`. */
   type TransactionJudgement,
 } from './history/foreign/judgeForeign.ts'
 export {
-  /** @deprecated Run `splitbrain judge FILE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain judge FILE --json`. */
   ForeignProblem,
 } from './history/foreign/problem.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type History,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type HistoryOperation,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   HistoryProblem,
 } from './history/history.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   linearizable,
 } from './history/linearizable.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   casRegister,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   counter,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   growSet,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   keyValue,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   queue,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   register,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type SequentialModel,
 } from './history/models.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   historyOfClients,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   historyOfEvents,
 } from './history/read.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   sequential,
 } from './history/sequential.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   monotonicReads,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   monotonicWrites,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   readYourWrites,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   writesFollowReads,
 } from './history/sessions.ts'
 export type {
-  /** @deprecated Run `splitbrain judge FILE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain judge FILE --json`. */
   Anomaly,
 } from './history/transactions/isolated.ts'
 export {
-  /** @deprecated Run `splitbrain judge FILE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain judge FILE --json`. */
   LEVELS,
-  /** @deprecated Run `splitbrain judge FILE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain judge FILE --json`. */
   type LevelName,
 } from './history/transactions/levels.ts'
 export {
-  /** @deprecated Run `splitbrain judge FILE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain judge FILE --json`. */
   TRANSACTION_MODELS,
-  /** @deprecated Run `splitbrain judge FILE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain judge FILE --json`. */
   type TransactionModel,
 } from './history/transactions/transaction.ts'
 export type {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   HistoryVerdict,
 } from './history/verdict.ts'
 export {
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type Course,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   findLesson,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   lessonText,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   loadCourse,
 } from './lesson/course.ts'
 export {
-  /** @deprecated Run `splitbrain glossary`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain glossary`. */
   glossaryOf,
-  /** @deprecated Run `splitbrain glossary`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain glossary`. */
   type Term,
 } from './lesson/glossary.ts'
 export {
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   headingsOf,
 } from './lesson/headings.ts'
 export {
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type Cell,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type CellOrigin as Own,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type ChallengeCell,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type ClaimCell,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type ClaimVerdict,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   cellsOf,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   isNamed,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   isRun,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type Lesson,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type Part,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type PredictCell,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type Proof,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type ProofPart,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type RunCell,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type ScenarioCell,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type TypeScriptCell as TypedCell,
 } from './lesson/lesson.ts'
 export {
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   cacheLessons as noteLessons,
 } from './lesson/lessonCache.ts'
 export {
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   lessonNames,
 } from './lesson/lessonNames.ts'
 export {
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   type Link,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   linksOf,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   namesClaim,
 } from './lesson/links.ts'
 export {
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   LessonProblem,
-  /** @deprecated Run `splitbrain lessons --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   parseLesson,
 } from './lesson/parseLesson.ts'
 export {
-  /** @deprecated Run `splitbrain serve PROTOCOL`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve PROTOCOL`. */
   DiskProblem,
 } from './maelstrom/diskFolder.ts'
 export {
-  /** @deprecated Run `splitbrain simulate --exec COMMAND`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
   FAULTS,
-  /** @deprecated Run `splitbrain simulate --exec COMMAND`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
   type FaultKind,
-  /** @deprecated Run `splitbrain simulate --exec COMMAND`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
   faultText,
-  /** @deprecated Run `splitbrain simulate --exec COMMAND`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
   planFaults,
 } from './maelstrom/faults.ts'
 export {
-  /** @deprecated Run `splitbrain simulate --exec COMMAND`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
   type ForeignOptions,
-  /** @deprecated Run `splitbrain simulate --exec COMMAND`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
   type ForeignReport,
-  /** @deprecated Run `splitbrain simulate --exec COMMAND`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
   foreignRun,
-  /** @deprecated Run `splitbrain simulate --exec COMMAND`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
   operationsText,
 } from './maelstrom/foreignRun.ts'
 export type {
-  /** @deprecated Run `splitbrain simulate --exec COMMAND`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
   NodeLife,
 } from './maelstrom/member.ts'
 export {
-  /** @deprecated Run `splitbrain serve PROTOCOL`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve PROTOCOL`. */
   lineShown,
 } from './maelstrom/message.ts'
 export {
-  /** @deprecated Run `splitbrain serve PROTOCOL`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve PROTOCOL`. */
   modelEngine,
-  /** @deprecated Run `splitbrain serve PROTOCOL`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve PROTOCOL`. */
   mustBeServable,
 } from './maelstrom/modelEngine.ts'
 export {
-  /** @deprecated Run `splitbrain serve PROTOCOL`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve PROTOCOL`. */
   serve,
 } from './maelstrom/serve.ts'
 export {
-  /** @deprecated Run `splitbrain serve PROTOCOL`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve PROTOCOL`. */
   isTrace,
-  /** @deprecated Run `splitbrain serve PROTOCOL`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve PROTOCOL`. */
   readTrace,
-  /** @deprecated Run `splitbrain serve PROTOCOL`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve PROTOCOL`. */
   type ServedTrace,
-  /** @deprecated Run `splitbrain serve PROTOCOL`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve PROTOCOL`. */
   TraceProblem,
 } from './maelstrom/servedTrace.ts'
 export {
-  /** @deprecated Run `splitbrain serve PROTOCOL`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve PROTOCOL`. */
   type ServedWalk,
-  /** @deprecated Run `splitbrain serve PROTOCOL`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve PROTOCOL`. */
   servedWalk,
 } from './maelstrom/servedWalk.ts'
 export {
-  /** @deprecated Run `splitbrain serve PROTOCOL`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve PROTOCOL`. */
   CannotStart,
-  /** @deprecated Run `splitbrain serve PROTOCOL`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain serve PROTOCOL`. */
   type Engine,
 } from './maelstrom/server.ts'
 export {
-  /** @deprecated Run `splitbrain simulate --exec COMMAND`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
   WORKLOADS,
 } from './maelstrom/workloads.ts'
 export type {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   Event,
 } from './node/node.ts'
 export {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   applyEdits as ownLesson,
 } from './notebook/applyEdits.ts'
 export type {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   CellState,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   ChallengeState,
 } from './notebook/cellState.ts'
 export {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   completeLine,
 } from './notebook/completion.ts'
 export {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   exportHtml,
 } from './notebook/export/exportHtml.ts'
 export type {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   ExportInput as TakenLesson,
 } from './notebook/export/exportInput.ts'
 export {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   exportMarkdown,
 } from './notebook/export/exportMarkdown.ts'
 export {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   exportPictures,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   type PictureFile,
 } from './notebook/export/exportPictures.ts'
 export {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   Kernel,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   type KernelClient as Computing,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   type Outcome,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   type RequestCallbacks as Asker,
 } from './notebook/kernel/kernel.ts'
 export type {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   KernelRequest as Ask,
 } from './notebook/kernel/kernelMessages.ts'
 export {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   runLesson as takeLesson,
 } from './notebook/kernel/runLesson.ts'
 export {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   migrateNotebook as settled,
 } from './notebook/migrateNotebook.ts'
 export {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   Notebook,
 } from './notebook/notebook.ts'
 export {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   rewrite,
 } from './notebook/rewrite.ts'
 export {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   EMPTY_NOTEBOOK as NOTHING_KEPT,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   type Exchange,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   type Language,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   notebookText,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   readNotebook,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   type SavedCell as KeptCell,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   type SavedNotebook as KeptNotebook,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   withCell,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   withoutCell,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   withoutText,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   withScratch,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   withText,
 } from './notebook/savedNotebook.ts'
 export {
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   MAX_CHARACTERS as MOST_CHARACTERS,
-  /** @deprecated Run `splitbrain export LESSON`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain export LESSON`. */
   truncateCell as shortened,
 } from './notebook/truncateCell.ts'
 export {
@@ -666,7 +669,7 @@ export {
 export {
   /** @deprecated Import it from `splitbrain/checks`. */
   agreement,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   atomicCommit,
   /** @deprecated Import it from `splitbrain/checks`. */
   commitLabel,
@@ -686,21 +689,21 @@ export {
   gossipProperties,
 } from './protocols/gossip/gossipProperties.ts'
 export {
-  /** @deprecated Use `variant` with a rule of your own. */
+  /** @deprecated Use `variant` with your own rule. */
   alternatives,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   protocols,
 } from './protocols/index.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   electionSafety,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   leaderAppendOnly,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   leaderCompleteness,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   logMatching,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   stateMachineSafety,
 } from './protocols/raft/raftProperties.ts'
 export {
@@ -712,25 +715,25 @@ export {
   sagaProperties,
 } from './protocols/sagas/sagaProperties.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   linearizableRegister,
 } from './protocols/shared/clients.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   consensus,
 } from './protocols/shared/consensus.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   effectOnce,
 } from './protocols/shared/effectOnce.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type Exploration,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type ExploreOptions,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   explore,
-  /** @deprecated Give `explore` a list of `properties`. */
+  /** @deprecated Use the `properties` option of `explore`. */
   onlyProperties,
 } from './run/explore/explore.ts'
 export {
@@ -738,243 +741,247 @@ export {
   nextChoices,
 } from './run/explore/nextChoices.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type Finding,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type Fuzzed,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type FuzzOptions,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   fuzz,
 } from './run/fuzz/fuzz.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type ShrinkOptions,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type Shrunk,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   shrink,
 } from './run/fuzz/shrink.ts'
 export type {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   SwarmLimits,
 } from './run/fuzz/swarm.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type Replayed,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   replay,
 } from './run/replay.ts'
 export type {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   FaultPlan,
 } from './run/simulate/faultPlan.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   simulate,
 } from './run/simulate/simulate.ts'
 export type {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   SimulateOptions,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   Simulation,
 } from './run/simulate/simulator.ts'
 export {
-  /** @deprecated Run `splitbrain story export TOKEN`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain story export TOKEN`. */
   type Retold,
-  /** @deprecated Run `splitbrain story export TOKEN`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain story export TOKEN`. */
   readStory,
-  /** @deprecated Run `splitbrain story export TOKEN`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain story export TOKEN`. */
   retell as retellStory,
-  /** @deprecated Run `splitbrain story export TOKEN`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain story export TOKEN`. */
   type StoryFile,
-  /** @deprecated Run `splitbrain story export TOKEN`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain story export TOKEN`. */
   type StoryInput,
-  /** @deprecated Run `splitbrain story export TOKEN`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain story export TOKEN`. */
   StoryProblem,
-  /** @deprecated Run `splitbrain story export TOKEN`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain story export TOKEN`. */
   writeStory,
 } from './run/story/story.ts'
 export {
-  /** @deprecated Run `splitbrain replay TOKEN`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain replay TOKEN`. */
   type Story,
-  /** @deprecated Run `splitbrain replay TOKEN`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain replay TOKEN`. */
   storyOf,
-  /** @deprecated Run `splitbrain replay TOKEN`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain replay TOKEN`. */
   TokenProblem,
-  /** @deprecated Keep the trace, which is plain data, and use `replay`. */
+  /** @deprecated Store the trace, which is plain data, and pass it to `replay`. */
   tokenOf,
 } from './run/story/token.ts'
 export {
-  /** @deprecated Run `splitbrain check EXERCISE --json`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain check EXERCISE --json`. */
   MAX_SOURCE_BYTES,
 } from './sandbox/limits.ts'
 export {
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   commands,
 } from './scenario/commands/index.ts'
 export {
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   explainProblem,
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   goldenText,
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   LineProblem,
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   parseScenario,
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   play,
 } from './scenario/play.ts'
 export {
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   ScenarioProblem,
 } from './scenario/problem.ts'
 export {
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   changedSince,
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   createCluster as remake,
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   keep,
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   replayRun as retellRun,
 } from './scenario/replayRun.ts'
 export {
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   type Command,
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   type Origin,
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   type Progress,
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   type Result,
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   type Run as SessionRun,
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   Session,
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   type SessionInput,
 } from './scenario/session.ts'
 export {
-  /** @deprecated Run `splitbrain run FILE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain run FILE`. */
   nearest,
 } from './scenario/words.ts'
 export {
-  /** @deprecated Run `splitbrain start EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain start EXERCISE`. */
   WorkspaceProblem,
 } from './workspace/fileErrors.ts'
 export {
-  /** @deprecated Run `splitbrain start EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain start EXERCISE`. */
   readWorkspaceFile as readKept,
-  /** @deprecated Run `splitbrain start EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain start EXERCISE`. */
   updateFile as changeKept,
 } from './workspace/updateFile.ts'
 export {
-  /** @deprecated Run `splitbrain start EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain start EXERCISE`. */
   answerFile,
-  /** @deprecated Run `splitbrain start EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain start EXERCISE`. */
   hasAnswer,
-  /** @deprecated Run `splitbrain start EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain start EXERCISE`. */
   openAnswer,
-  /** @deprecated Run `splitbrain start EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain start EXERCISE`. */
   openScenarios,
-  /** @deprecated Run `splitbrain start EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain start EXERCISE`. */
   openWorkspace,
-  /** @deprecated Run `splitbrain start EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain start EXERCISE`. */
   resetAnswer,
-  /** @deprecated Run `splitbrain start EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain start EXERCISE`. */
   type Workspace,
-  /** @deprecated Run `splitbrain start EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain start EXERCISE`. */
   workspaceFolder,
-  /** @deprecated Run `splitbrain start EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain start EXERCISE`. */
   writeStory as keepStoryFile,
 } from './workspace/workspace.ts'
 export {
-  /** @deprecated Run `splitbrain start EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain start EXERCISE`. */
   makeFolder,
-  /** @deprecated Run `splitbrain start EXERCISE`. */
+  /** @deprecated Internal to the course, but still available. See `splitbrain start EXERCISE`. */
   writeAtomically,
 } from './workspace/writeAtomically.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   apply,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   begin,
 } from './world/apply.ts'
 export type {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   Budgets,
 } from './world/budgets.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type Choice,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   choiceText,
 } from './world/choice.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   choices,
 } from './world/choices.ts'
 export type {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Renamed to `StepRecord`. Import that from `splitbrain`. */
   StepRecord as Moment,
 } from './world/draft.ts'
 export type {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   Model,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   Protocol,
-  /** @deprecated Use `variant` with a rule of your own. */
+  /** @deprecated Use `variant` with your own rule. */
   RuleOverride as Alternative,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   Situation,
 } from './world/model.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type AnyProperty,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type Obligation,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type Observation,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type Property,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   property,
 } from './world/property.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   defineProtocol,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   makeModel,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   requestBody,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   variant,
 } from './world/protocol.ts'
 export {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   enter,
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   Walk,
 } from './world/situation.ts'
 export type {
-  /** @deprecated An answer has no use for it. */
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   World,
 } from './world/world.ts'
 
-/** @deprecated Run `splitbrain check EXERCISE --json`. */
+/** @deprecated Internal to the course, but still available. See `splitbrain check EXERCISE --json`. */
 export const kitFile: (name: string) => PlatformUrl = builtFile
 
-/** @deprecated Run `splitbrain exercises --json`. `_names` is not needed any more. */
+/**
+ * `_names` is ignored.
+ *
+ * @deprecated Internal to the course, but still available. See `splitbrain exercises --json`.
+ */
 export function noteExercises(exercises: readonly Exercise[], _names: readonly string[], file: string): void {
   cacheExercises(exercises, file)
 }
 
-/** @deprecated Run `splitbrain glossary`. */
-export const GLOSSARY: readonly Term[] = readWhenUsed(readGlossary)
+/** @deprecated Internal to the course, but still available. See `splitbrain glossary`. */
+export const GLOSSARY: readonly Term[] = lazyArray(readGlossary)
 
-/** A list that looks like any other, and is read when somebody looks into it. */
-function readWhenUsed<Item extends object>(read: () => readonly Item[]): readonly Item[] {
+/** Returns a proxy that behaves like an ordinary array and calls `read` on first access. */
+function lazyArray<Item extends object>(read: () => readonly Item[]): readonly Item[] {
   const filled = (list: Item[]): Item[] => {
     if (list.length === 0) list.push(...read())
     return list
