@@ -1,6 +1,6 @@
-/** Errors that end the program with one sentence and the next step instead of a stack trace. */
+/** Errors that are reported as a short message and a suggested next step instead of a stack trace. */
 
-/** An invalid command line: one sentence, and the next step. */
+/** Thrown for an invalid command line. `next` suggests how to fix it. */
 export class UsageProblem extends Error {
   override readonly name = 'UsageProblem'
   constructor(
@@ -11,7 +11,7 @@ export class UsageProblem extends Error {
   }
 }
 
-/** A search that ended without a verdict: one sentence, and the next step. The exit code is `EXIT.gaveUp`. */
+/** Thrown when a search ends without a verdict. Maps to `EXIT.gaveUp`. */
 export class NoVerdict extends Error {
   override readonly name = 'NoVerdict'
   constructor(
@@ -22,7 +22,7 @@ export class NoVerdict extends Error {
   }
 }
 
-/** Invalid lessons or stories: one sentence each, with file and line. */
+/** Thrown for invalid lesson or trace files. Each entry in `problems` names a file and line. */
 export class InvalidFiles extends Error {
   override readonly name = 'InvalidFiles'
   constructor(readonly problems: readonly string[]) {

@@ -1,4 +1,4 @@
-/** readFile and writeFile: the files that somebody names on the command line, and why one cannot be read or written. */
+/** Reads and writes the files named on the command line, with readable error messages. */
 import { accessSync, constants, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { gunzipSync } from 'node:zlib'
@@ -6,10 +6,10 @@ import { decodeText } from '../src/base/decodeText.ts'
 import { makeFolder, writeAtomically } from '../src/workspace/writeAtomically.ts'
 import { UsageProblem } from './errors.ts'
 
-const LARGEST_BYTES = 512 * 1024 ** 2
+const MAX_BYTES = 512 * 1024 ** 2
 const TOO_LARGE = 'it is larger than 512 MB, which is more than can be read at once'
-/** Why a file cannot be read, by the error code of the system. */
-const UNREAD: { readonly [code: string]: string } = {
+/** Messages for read failures, keyed by system error code. */
+const READ_ERRORS: { readonly [code: string]: string } = {
   ENOENT: 'there is no such file',
   EISDIR: 'it is a folder',
   EACCES: 'this user may not read it',
@@ -19,8 +19,8 @@ const UNREAD: { readonly [code: string]: string } = {
   Z_BUF_ERROR: 'it is compressed and cut short',
   Z_DATA_ERROR: 'it is compressed and damaged',
 }
-/** Why something cannot be written, by the error code of the system. */
-const UNWRITTEN: { readonly [code: string]: string } = {
+/** Messages for write failures, keyed by system error code. */
+const WRITE_ERRORS: { readonly [code: string]: string } = {
   EISDIR: 'it is a folder',
   EACCES: 'you may not write there',
   EROFS: 'you may not write there',
@@ -34,11 +34,11 @@ const UNWRITTEN: { readonly [code: string]: string } = {
 
 export function readFile(file: string): { readonly text: string } | { readonly problem: string } {
   try {
-    if (statSync(file).size > LARGEST_BYTES) return { problem: `${file}: ${TOO_LARGE}` }
+    if (statSync(file).size > MAX_BYTES) return { problem: `${file}: ${TOO_LARGE}` }
     return { text: textOf(readFileSync(file)) }
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
-    return { problem: `${file}: ${UNREAD[code ?? ''] ?? 'it cannot be read'}` }
+    return { problem: `${file}: ${READ_ERRORS[code ?? ''] ?? 'it cannot be read'}` }
   }
 }
 
@@ -48,18 +48,18 @@ export function readInput(): string {
     return textOf(bytes)
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
-    throw new UsageProblem(`standard input: ${UNREAD[code ?? ''] ?? 'it cannot be read'}`)
+    throw new UsageProblem(`standard input: ${READ_ERRORS[code ?? ''] ?? 'it cannot be read'}`)
   }
 }
 
-/** The text of a file, also of one that gzip has compressed. */
+/** Decodes a file's bytes, decompressing them first if they are gzipped. */
 function textOf(bytes: Buffer): string {
-  const isPacked = bytes[0] === 0x1f && bytes[1] === 0x8b
-  return decodeText(isPacked ? gunzipSync(bytes, { maxOutputLength: LARGEST_BYTES }) : bytes)
+  const isGzipped = bytes[0] === 0x1f && bytes[1] === 0x8b
+  return decodeText(isGzipped ? gunzipSync(bytes, { maxOutputLength: MAX_BYTES }) : bytes)
 }
 
 export function writeFile(file: string, text: string): void {
-  explainUnwritten(file, () => {
+  withWriteErrors(file, () => {
     makeFolder(dirname(file))
     if (isDevice(file)) writeFileSync(file, text)
     else writeAtomically(file, text)
@@ -67,9 +67,9 @@ export function writeFile(file: string, text: string): void {
 }
 
 export function requireWritable(file: string): void {
-  explainUnwritten(file, () => {
-    const there = statSync(file, { throwIfNoEntry: false })
-    if (there?.isDirectory()) throw Object.assign(new Error(), { code: 'EISDIR' })
+  withWriteErrors(file, () => {
+    const stats = statSync(file, { throwIfNoEntry: false })
+    if (stats?.isDirectory()) throw Object.assign(new Error(), { code: 'EISDIR' })
     let folder = dirname(resolve(file))
     while (!existsSync(folder)) folder = dirname(folder)
     if (!statSync(folder).isDirectory()) throw Object.assign(new Error(), { code: 'ENOTDIR' })
@@ -77,20 +77,20 @@ export function requireWritable(file: string): void {
   })
 }
 
-function explainUnwritten(file: string, work: () => void): void {
+function withWriteErrors(file: string, work: () => void): void {
   try {
     work()
   } catch (error) {
-    throw new UsageProblem(`${file} cannot be written: ${unwritten(error)}`, 'give another place')
+    throw new UsageProblem(`${file} cannot be written: ${describeWriteError(error)}`, 'give another place')
   }
 }
 
-/** True for `/dev/stdout` and other places that are not files. */
+/** Returns true for `/dev/stdout` and other paths that are not regular files. */
 function isDevice(file: string): boolean {
   return file.startsWith('/dev/') || statSync(file, { throwIfNoEntry: false })?.isFile() === false
 }
 
-export function unwritten(error: unknown): string {
+export function describeWriteError(error: unknown): string {
   const { code } = error as NodeJS.ErrnoException
-  return UNWRITTEN[code ?? ''] ?? `the system says ${code}`
+  return WRITE_ERRORS[code ?? ''] ?? `the system says ${code}`
 }

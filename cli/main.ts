@@ -1,4 +1,4 @@
-/** The entry point: passes the command line and the streams of the process to `runProgram`, and sets the exit code. An edge. */
+/** The entry point, which connects `runProgram` to the process's arguments, streams and exit code. */
 
 import { fstatSync, readFileSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
@@ -15,7 +15,7 @@ import { shellWord } from '../src/workspace/shellWord.ts'
 import { EXIT, type Io, type PromptHistory } from './commands/command.ts'
 import { COMMANDS } from './commands/index.ts'
 import { chooseCourse } from './course/chooseCourse.ts'
-import { readFile, readInput, requireWritable, unwritten, writeFile } from './givenFiles.ts'
+import { describeWriteError, readFile, readInput, requireWritable, writeFile } from './givenFiles.ts'
 import { type GlobalFlags, runProgram } from './program.ts'
 import { themeFor } from './terminal/theme.ts'
 
@@ -29,15 +29,15 @@ for (const stream of [stdout, stderr])
     if (error.code === 'EIO') windowClosed()
     throw error
   })
-// A shell that does not end with its window sends no signal. Only a window that is gone ends the input of a screen.
+// A shell that outlives its window sends no SIGHUP. In raw mode, input only ends when the window is gone.
 stdin.once('end', () => {
   if (stdin.isRaw) windowClosed()
 })
-/** Why the output is not complete, by the error code of the system; null while it is. */
-let lost: string | null = null
+/** The reason why writing the output failed, or null if it has not. */
+let outputError: string | null = null
 const out = writerOf(stdout)
 const err = writerOf(stderr)
-/** Stops the running search, which then reports how far it came; null while nothing can be stopped. */
+/** Interrupts the running search so that it reports a partial result. Null if there is nothing to stop. */
 let stop: (() => boolean) | null = null
 /** The exit code for the signal that stopped the search. */
 let stoppedBy: number | null = null
@@ -66,15 +66,15 @@ const code = await runProgram(
   },
   process.argv.slice(2),
 )
-process.exitCode = lost === null ? (stoppedBy ?? code) : EXIT.usage
-// Exit as soon as everything is printed, even if a check or a watch has left something running.
+process.exitCode = outputError === null ? (stoppedBy ?? code) : EXIT.usage
+// Exit once the output is flushed, even if a check or watcher has left something running.
 stdout.write('', () => stderr.write('', () => process.exit()))
 
 async function ioOf(flags: GlobalFlags): Promise<Io> {
   const root = (): string | undefined => flags.workspace ?? (env['SPLITBRAIN_WORKSPACE'] || lastWorkspace())
   const isSet = flags.course === undefined && flags.choosesCourse !== true
   const problems = await chooseCourse(flags.course, isSet ? settingIn(root) : null)
-  if (flags.choosesCourse !== true) setProgramName(withPlaces(flags))
+  if (flags.choosesCourse !== true) setProgramName(programWithFlags(flags))
   for (const problem of problems) err(`splitbrain: ${safeText(problem)}\n`)
   return {
     out,
@@ -102,7 +102,7 @@ async function ioOf(flags: GlobalFlags): Promise<Io> {
     writeFile,
     requireWritable,
     compute(work) {
-      // A busy thread never calls a handler, and a signal that has one does nothing else.
+      // A busy thread never runs signal handlers, so remove them to restore the default of terminating.
       for (const [signal, handler] of Object.entries(signals)) process.off(signal, handler)
       try {
         return work()
@@ -117,15 +117,15 @@ async function ioOf(flags: GlobalFlags): Promise<Io> {
   }
 }
 
-/** The name of the program for the next commands, which work on the same workspace and course. */
-function withPlaces({ workspace, course }: GlobalFlags): string {
-  const places = Object.entries({ workspace, course }).flatMap(([flag, place]) =>
-    place === undefined ? [] : [`--${flag}`, shellWord(place)],
+/** Returns the program name plus any `--workspace` and `--course` flags, for use in suggested commands. */
+function programWithFlags({ workspace, course }: GlobalFlags): string {
+  const args = Object.entries({ workspace, course }).flatMap(([flag, value]) =>
+    value === undefined ? [] : [`--${flag}`, shellWord(value)],
   )
-  return [programName(), ...places].join(' ')
+  return [programName(), ...args].join(' ')
 }
 
-/** The course of the workspace. A command that needs a workspace which is gone says so itself. */
+/** Returns the workspace's course setting. A missing workspace is left for the command to report. */
 function settingIn(root: () => string | undefined): string | null {
   let folder: string | undefined
   try {
@@ -137,7 +137,7 @@ function settingIn(root: () => string | undefined): string | null {
   return readCourseSetting(folder)
 }
 
-/** The screens hear of it as of the signal, and keep their place. */
+/** Emits SIGHUP before exiting, so that the screens save the learner's position. */
 function windowClosed(): never {
   process.emit('SIGHUP')
   process.exit(EXIT.hungUp)
@@ -148,8 +148,9 @@ function listen(): void {
 }
 
 /**
- * Files and devices get all of the text at once. Node.js itself leaves out the rest, without an error, when the disk becomes
- * full. Pipes and terminals are written by Node.js.
+ * Returns a function that writes to the stream. Files and devices are written in a synchronous loop, because
+ * Node.js silently drops the rest of the text when the disk fills up. Pipes and terminals use the stream's
+ * own `write`.
  */
 function writerOf(
   stream: Writable & { readonly fd: number; readonly isTTY?: boolean },
@@ -164,13 +165,13 @@ function writerOf(
       for (let at = 0; at < bytes.length; ) at += writeSync(stream.fd, bytes, at)
     } catch (error) {
       isFull = true
-      lost = unwritten(error)
-      if (stream !== stderr) err(`splitbrain: the output is not complete: ${lost}\n`)
+      outputError = describeWriteError(error)
+      if (stream !== stderr) err(`splitbrain: the output is not complete: ${outputError}\n`)
     }
   }
 }
 
-/** Yields each line that is typed. On a terminal, Tab completes and the arrow keys bring back older lines. */
+/** Yields each input line. In a terminal, Tab completes and the arrow keys recall earlier lines. */
 async function* lines(
   prompt: string,
   complete: (line: string) => readonly string[],
@@ -183,7 +184,7 @@ async function* lines(
     output: terminal ? stdout : undefined,
     terminal,
     prompt: terminal ? prompt : '',
-    // readline wants the newest line first.
+    // readline expects the newest line first.
     history: terminal ? [...(typed?.history ?? [])].reverse() : [],
     historySize: 500,
     completer: (line: string): [string[], string] => [[...complete(line)], /\S*$/.exec(line)![0]],

@@ -1,4 +1,4 @@
-/** runProgram: parses a command line, runs the command, and returns the exit code. */
+/** Parses the command line, runs the command and maps its errors to exit codes. */
 
 import { Command, CommanderError } from 'commander'
 import { CourseFileProblem } from '../src/courseFiles.ts'
@@ -12,12 +12,12 @@ import { programName } from '../src/workspace/programName.ts'
 import { type CliCommand, EXIT, type Io } from './commands/command.ts'
 import { InvalidFiles, NoVerdict, UsageProblem } from './errors.ts'
 
-/** The flags that every command has. */
+/** The flags accepted by every command. */
 export interface GlobalFlags {
   readonly workspace: string | undefined
-  /** A folder or a package; undefined for the course of the workspace. */
+  /** A course folder or package name, or undefined to use the workspace's course. */
   readonly course?: string | undefined
-  /** The command does not need the course of the workspace, which may be gone. */
+  /** Whether to skip loading the workspace's course, which may no longer exist. */
   readonly choosesCourse?: boolean
   readonly plain: boolean
   readonly ascii: boolean
@@ -25,11 +25,11 @@ export interface GlobalFlags {
 
 export interface Program {
   readonly version: string
-  /** By the first word of the usage, in the order of the help. Each is loaded when it is needed. */
+  /** Lazy command loaders, keyed by command name and listed in help order. */
   readonly commands: { readonly [name: string]: () => Promise<CliCommand> }
-  /** Makes the `Io` of a command from the global flags. */
+  /** Creates a command's `Io` from the global flags. */
   io(flags: GlobalFlags): Io | Promise<Io>
-  /** Print a stack trace for our own bugs. */
+  /** Whether to print a stack trace for internal errors. */
   readonly debug: boolean
   out(text: string): void
   err(text: string): void
@@ -39,8 +39,10 @@ export interface Program {
 export async function runProgram(program: Program, words: readonly string[]): Promise<number> {
   let code: number = EXIT.good
   try {
-    const commands = await Promise.all(wanted(program, words).map((name) => program.commands[name]!()))
-    await wordsOf(program, commands, (exit) => {
+    const commands = await Promise.all(
+      commandsToLoad(program, words).map((name) => program.commands[name]!()),
+    )
+    await buildParser(program, commands, (exit) => {
       code = exit
     }).parseAsync([...words], { from: 'user' })
     return code
@@ -49,16 +51,17 @@ export async function runProgram(program: Program, words: readonly string[]): Pr
   }
 }
 
-/** The commands to load: the one that is named, or all of them for `--help` and for an unknown name. */
-function wanted(program: Program, words: readonly string[]): readonly string[] {
+/** Returns the commands to load: only the named one, or all of them for `--help` or an unknown name. */
+function commandsToLoad(program: Program, words: readonly string[]): readonly string[] {
   const first = firstWord(words)
-  if (first === undefined && !words.some((word) => word === '-h' || word === '--help')) return [OPENS]
+  if (first === undefined && !words.some((word) => word === '-h' || word === '--help'))
+    return [DEFAULT_COMMAND]
   const names = Object.keys(program.commands)
   return first !== undefined && names.includes(first) ? [first] : names
 }
 
 /** The command that runs when none is given. */
-const OPENS = 'start'
+const DEFAULT_COMMAND = 'start'
 
 function firstWord(words: readonly string[]): string | undefined {
   return words.find(
@@ -66,7 +69,11 @@ function firstWord(words: readonly string[]): string | undefined {
   )
 }
 
-function wordsOf(program: Program, commands: readonly CliCommand[], exit: (code: number) => void): Command {
+function buildParser(
+  program: Program,
+  commands: readonly CliCommand[],
+  exit: (code: number) => void,
+): Command {
   const usages = new Map(commands.map(({ usage }) => [usage.split(' ')[0]!, usage]))
   const root = new Command(programName())
     .description('A terminal course in distributed consistency. Without a command it opens the course.')
@@ -82,7 +89,7 @@ function wordsOf(program: Program, commands: readonly CliCommand[], exit: (code:
     .option('--ascii', 'draw with ASCII only')
     .exitOverride()
     .showHelpAfterError(false)
-    // Without "[options]" the list of commands fits on 80 columns.
+    // Omit "[options]" so that the command list fits in 80 columns.
     .configureHelp({ subcommandTerm: (words) => usages.get(words.name()) ?? 'help [command]' })
     .configureOutput({ writeOut: program.out, writeErr: () => {}, outputError: () => {} })
   for (const command of commands) {
@@ -114,14 +121,14 @@ function wordsOf(program: Program, commands: readonly CliCommand[], exit: (code:
       })
       exit(await command.run(io, given, options))
     })
-    root.addCommand(words, { isDefault: command.usage === OPENS })
+    root.addCommand(words, { isDefault: command.usage === DEFAULT_COMMAND })
   }
   return root
 }
 
 /**
- * Throws `UsageProblem` if the name of a file or folder is empty. It would mean the folder in which somebody works, and they meant
- * what a variable of their shell has.
+ * Throws `UsageProblem` if a file or folder argument is empty. An empty path would resolve to the working
+ * directory, but it usually comes from an unset shell variable.
  */
 function requireNames(given: readonly (readonly [usage: string, value: unknown])[]): void {
   const empty = given.find(
@@ -134,7 +141,7 @@ function requireNames(given: readonly (readonly [usage: string, value: unknown])
     )
 }
 
-/** Prints the error as one sentence with the next step, and returns the exit code. */
+/** Prints the error with a suggested next step and returns the matching exit code. */
 async function exitFor(error: unknown, program: Program, words: readonly string[]): Promise<number> {
   const say = (message: string, next: string | null): void => {
     program.err(`splitbrain: ${safeText(message)}\n`)
@@ -162,10 +169,10 @@ async function exitFor(error: unknown, program: Program, words: readonly string[
     return EXIT.invalid
   }
   const says = error instanceof Error ? error.message : String(error)
-  const leftOut = /Cannot find (?:module|package) '(esbuild|vitest)/.exec(says)?.[1]
-  if (leftOut !== undefined) {
+  const missingPackage = /Cannot find (?:module|package) '(esbuild|vitest)/.exec(says)?.[1]
+  if (missingPackage !== undefined) {
     const next = 'install all of it: npm install --include=optional'
-    say(`this command needs ${leftOut}, which was left out when splitbrain was installed`, next)
+    say(`this command needs ${missingPackage}, which was left out when splitbrain was installed`, next)
     return EXIT.usage
   }
   say(

@@ -1,4 +1,4 @@
-/** The interface of a command: what it can use, and what its exit code means. */
+/** The command interface, exit codes and output helpers shared by all commands. */
 import { type Line, lineText } from '../../src/base/view.ts'
 import { spokenLine } from '../../src/draw/spokenText.ts'
 import { textWidth } from '../../src/draw/wrap.ts'
@@ -9,7 +9,7 @@ export const EXIT = {
   /** A check or a property failed. */
   failed: 1,
   usage: 2,
-  /** A lesson or exercise file is not valid. */
+  /** A lesson or exercise file is invalid. */
   invalid: 3,
   gaveUp: 4,
   /** A bug in splitbrain. */
@@ -20,40 +20,46 @@ export const EXIT = {
   terminated: 143,
 } as const
 
-/** What a command can use of the process. */
+/** The input, output and environment available to a command. */
 export interface Io {
-  /** `out` is for data, `err` for messages. */
+  /** Writes data to standard output. Use `err` for messages. */
   out(text: string): void
   err(text: string): void
-  /** Columns of the terminal, or 80. */
+  /** The terminal width, or 80 if it is unknown. */
   readonly columns: number
   readonly theme: Theme
-  /** True if a person types the input and reads the output. */
+  /** Whether both input and output are attached to a terminal. */
   readonly interactive: boolean
   readonly ascii: boolean
-  /** A screen reader reads the output: pictures become sentences. */
+  /** Whether output goes to a screen reader, in which case diagrams are rendered as sentences. */
   readonly aloud: boolean
-  /** `splitbrain 0.1.0, Node 24.1.0, linux`, for reports that somebody else has to reproduce. */
+  /** Version information for bug reports, such as `splitbrain 0.1.0, Node 24.1.0, linux`. */
   readonly versions: string
-  /** The workspace folder; undefined for the default. Throws `WorkspaceProblem` if the folder no longer exists. A course of one's own has a folder in it. */
+  /**
+   * The workspace folder, or undefined for the default. An instructor's course uses a subfolder. Reading this
+   * property throws `WorkspaceProblem` if the folder no longer exists.
+   */
   readonly workspace: string | undefined
-  /** The whole workspace, with the folders of all courses. */
+  /** The top-level workspace folder, which contains the folders of all courses. */
   readonly workspaceRoot: string | undefined
-  /** The default folder for the disk of a served node; null for no disk. */
+  /** The default data folder for a node run by `serve`, or null if it has no disk. */
   readonly nodeDisk: string | null
-  /** Reads standard input to its end. */
+  /** Reads all of standard input. */
   read(): string
-  /** The text of a file, or one sentence that says why it cannot be read. */
+  /** Returns the file's text, or a one-sentence reason why it cannot be read. */
   readFile(file: string): { readonly text: string } | { readonly problem: string }
-  /** Writes a file and creates its folder. Throws `UsageProblem` if that fails. */
+  /** Writes a file, creating its folder if needed. Throws `UsageProblem` on failure. */
   writeFile(file: string, text: string): void
-  /** Throws the same `UsageProblem` before the work that makes the text. Writes nothing. */
+  /** Throws `UsageProblem` if `writeFile` would fail, so that commands can fail early. Writes nothing. */
   requireWritable(file: string): void
-  /** Sets what the first Ctrl-C calls. If it returns true, the program goes on and reports the result so far. */
+  /**
+   * Sets the handler for the first Ctrl-C. If the handler returns true, the program keeps running so that it
+   * can report a partial result.
+   */
   onInterrupt(stop: (() => boolean) | null): void
-  /** Runs work that keeps this thread busy for long. Ctrl-C then ends the process at once, and nothing is cleaned up. */
+  /** Runs long synchronous work, during which Ctrl-C exits immediately without any cleanup. */
   compute<T>(work: () => T): T
-  /** Yields each line that is typed. Esc and Ctrl-C call `stop`. If `stop` returns false, Ctrl-C ends the program. */
+  /** Yields each input line. Esc and Ctrl-C call `stop`; Ctrl-C exits if `stop` returns false. */
   lines(
     prompt: string,
     complete: (line: string) => readonly string[],
@@ -62,27 +68,27 @@ export interface Io {
   ): AsyncIterable<string>
 }
 
-/** The lines typed before, oldest first. On a terminal the arrow keys bring them back, and new lines are added. */
+/** Previously entered lines, oldest first. In a terminal, the arrow keys recall them. */
 export interface PromptHistory {
   readonly history: readonly string[]
   remember(line: string): void
 }
 
-/** A command of the program. */
+/** A subcommand of `splitbrain`. */
 export interface CliCommand {
-  /** `check <exercise> [file]`, as the help shows it. */
+  /** The synopsis shown in the help, such as `check <exercise> [file]`. */
   readonly usage: string
-  /** What the command does, for its own help. */
+  /** The description shown in the command's own help. */
   readonly says: string
-  /** The same in a few words, for the list of all commands. Without it, the list shows `says`. */
+  /** A short description for the command list. Defaults to `says`. */
   readonly summary?: string
-  /** The flags of this command, such as `--seed <n>`, each with its help text. */
+  /** The command's flags, such as `--seed <n>`, each with its help text. */
   readonly options?: readonly (readonly [flags: string, says: string])[]
-  /** True if the command chooses or creates a course, and so does not open the one of the workspace. */
+  /** Returns true if the command selects or creates a course, so the workspace's course is not opened. */
   choosesCourse?(words: readonly (string | undefined)[]): boolean
-  /** What to do about a flag that another program has, by the flag. */
+  /** Advice for users who pass a flag from another tool, keyed by that flag. */
   readonly foreignOptions?: { readonly [flag: string]: string }
-  /** Runs the command and returns the exit code. `words` are the arguments in the order of `usage`. */
+  /** Runs the command and returns its exit code. `words` holds the positional arguments in `usage` order. */
   run(io: Io, words: readonly (string | undefined)[], options: Options): number | Promise<number>
 }
 
@@ -90,7 +96,7 @@ export interface Options {
   readonly [flag: string]: string | boolean | undefined
 }
 
-/** Prints lines in the colours of the terminal, without trailing blanks. */
+/** Prints lines in the terminal's color theme, without trailing whitespace. */
 export function print(io: Io, lines: readonly Line[]): void {
   const spoken = io.aloud ? lines.map(spokenLine) : lines
   io.out(spoken.map((line) => `${paint(trimEnd(line), io.theme, io.ascii)}\n`).join(''))
@@ -98,7 +104,7 @@ export function print(io: Io, lines: readonly Line[]): void {
 
 export function printJson(io: Io, value: { readonly [name: string]: unknown }): void {
   const text = JSON.stringify({ schemaVersion: 1, ...value }, null, 2)
-  // Escape the control characters that JSON.stringify leaves as they are: a terminal could act on them.
+  // Escape the control characters that `JSON.stringify` leaves alone, since a terminal could interpret them.
   const controls = /[\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g
   io.out(
     `${text.replace(controls, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`)}\n`,
@@ -115,7 +121,7 @@ function trimEnd(line: Line): Line {
   })
 }
 
-/** Pads cells so that columns align. All rows have the same number of cells. */
+/** Pads cells so that the columns line up. All rows must have the same number of cells. */
 export function alignColumns(rows: readonly (readonly string[])[]): string[] {
   const widths = (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => textWidth(row[i] ?? ''))))
   return rows.map((row) =>

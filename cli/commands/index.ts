@@ -1,4 +1,4 @@
-/** All commands in the order of the help. Each is loaded when it is needed. */
+/** Lazy loaders for all commands, in the order in which the help lists them. */
 import type { CliCommand } from './command.ts'
 
 export const COMMANDS: { readonly [name: string]: () => Promise<CliCommand> } = {

@@ -1,8 +1,8 @@
-/** useCourse: opens the course for a screen, and afterwards prints what could not be saved. */
+/** Opens the course for an interactive screen and, on exit, prints any work that could not be saved. */
 import type { Course } from '../course/course.ts'
 import { EXIT, type Io } from './command.ts'
 
-/** Resolves with the exit code: `EXIT.usage` if something is not saved. */
+/** Runs `show` and returns its exit code. Success becomes `EXIT.usage` if some work was not saved. */
 export async function useCourse(io: Io, show: (course: Course) => Promise<number>): Promise<number> {
   const { openCourse } = await import('../course/openCourse.ts')
   const course = openCourse(io.workspace)

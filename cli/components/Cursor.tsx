@@ -1,16 +1,16 @@
-/** The cursor of the terminal, where something is typed. Mount one at a time. */
+/** Positions the terminal cursor at a text input, of which only one may be mounted at a time. */
 import { useCursor } from 'ink'
 import { use } from 'react'
 import { FrontContext } from '../hooks/navigation.ts'
 
 interface CursorProps {
   readonly x: number
-  /** Counted from the top of the terminal. */
+  /** The row, counted from the top of the terminal. */
   readonly y: number
 }
 
 export function Cursor(at: CursorProps) {
-  // A screen behind another one keeps its components. It must not move the cursor of the one in front.
+  // A background screen stays mounted, but must not move the foreground screen's cursor.
   return use(FrontContext) > 0 && <ShownCursor {...at} />
 }
 

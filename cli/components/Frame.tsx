@@ -1,4 +1,4 @@
-/** The frame every screen stands in: where you are above, what Enter does now below. */
+/** The layout shared by all screens, with a title bar above the body and key hints below it. */
 import { Box } from 'ink'
 import { memo, type ReactNode, use } from 'react'
 import { type Line, plain, toned } from '../../src/base/view.ts'
@@ -16,18 +16,18 @@ import type { Binding } from '../terminal/keys.ts'
 import { Styled } from './Styled.tsx'
 
 interface FrameProps {
-  /** Where you are, such as the lesson and its section. */
+  /** The breadcrumbs for the title bar, such as the lesson and its section. */
   readonly where: readonly string[]
-  /** At the right end of the title. */
+  /** Text shown at the right end of the title bar. */
   readonly status?: string
-  /** The line under the title; see `progressLine`. A rule if left out. */
+  /** The progress bar under the title (see `progressLine`). Defaults to a horizontal rule. */
   readonly progress?: Line
-  /** Words in the lower rule that say what lies below. */
+  /** A label in the bottom rule that describes the content below the viewport. */
   readonly below?: string
-  /** What the keys do now; the first one is what Enter does. */
+  /** The active key bindings. The first is the current action of Enter. */
   readonly keys: readonly Binding[]
   readonly notice?: Line | null
-  /** Between the body and the keys: a prompt or a question. Give `useRoom` its number of rows. */
+  /** A prompt or question shown between the body and the footer. Pass its height to `useRoom`. */
   readonly bar?: ReactNode
   readonly children: ReactNode
 }
@@ -42,7 +42,7 @@ export function Frame(props: FrameProps) {
       </Box>
     )
   const { where, status = '', progress = ruleLine('', width), below = '', notice = null } = props
-  const said = notice === null ? [] : noticeLines(notice, width)
+  const noticeRows = notice === null ? [] : noticeLines(notice, width)
   return (
     <Box flexDirection="column" width={width} height={rows}>
       <Box flexDirection="column" flexShrink={0}>
@@ -55,7 +55,11 @@ export function Frame(props: FrameProps) {
         </Box>
       </Box>
       <Box flexDirection="column" flexShrink={0}>
-        {said.length > 0 ? <Lines lines={said} /> : isRoomy(size) && <Styled line={ruleLine(below, width)} />}
+        {noticeRows.length > 0 ? (
+          <Lines lines={noticeRows} />
+        ) : (
+          isRoomy(size) && <Styled line={ruleLine(below, width)} />
+        )}
         {props.bar}
         <Styled line={footerLine(props.keys, width)} />
       </Box>
@@ -63,7 +67,7 @@ export function Frame(props: FrameProps) {
   )
 }
 
-/** Lines one below the other, at the left edge. */
+/** Renders lines stacked vertically and aligned left. */
 export const Lines = memo(function Lines({ lines }: { readonly lines: readonly Line[] }) {
   return lines.map((line, i) => <Styled key={i} line={line.length === 0 ? plain(' ') : line} />)
 })

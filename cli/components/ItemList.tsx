@@ -1,4 +1,4 @@
-/** The lessons and exercises of the map under their units, as many as there is room for. */
+/** The course map's scrolling list of lessons and exercises, grouped by unit. */
 import { Box } from 'ink'
 import { type Line, plain, toned } from '../../src/base/view.ts'
 import { justify } from '../../src/draw/wrap.ts'
@@ -11,7 +11,7 @@ interface ItemListProps {
   readonly marked: MapItem | undefined
   readonly width: number
   readonly height: number
-  /** Show how far each unit is beside its name. */
+  /** Whether to show each unit's progress next to its name. */
   readonly hasSigns: boolean
 }
 

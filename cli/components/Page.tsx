@@ -1,4 +1,4 @@
-/** A long page of lines, of which only those that can be seen are drawn. */
+/** A viewport that renders only the visible lines of a long page. */
 import { Box } from 'ink'
 import type { Line } from '../../src/base/view.ts'
 import { useRoom } from '../hooks/room.ts'
@@ -6,12 +6,12 @@ import { Styled } from './Styled.tsx'
 
 interface PageProps {
   readonly lines: readonly Line[]
-  /** The first line to show. */
+  /** The index of the first visible line. */
   readonly top: number
   readonly height: number
-  /** The whole width of the terminal if left out. */
+  /** The width in columns. Defaults to the full terminal width. */
   readonly width?: number
-  /** Empty columns at the left. */
+  /** The left margin in columns. */
   readonly margin?: number
 }
 

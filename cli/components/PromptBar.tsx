@@ -1,4 +1,4 @@
-/** PromptBar: the line that is typed, and below it what could come next. */
+/** The input line of a prompt, with suggestions below it. */
 import { use } from 'react'
 import type { Line } from '../../src/base/view.ts'
 import { SizeContext } from '../hooks/room.ts'
@@ -7,12 +7,12 @@ import { type Prompt, promptLine } from '../lines/prompt.ts'
 import { Cursor } from './Cursor.tsx'
 import { Lines } from './Frame.tsx'
 
-/** The rows of the bar; give them to `useRoom`. */
+/** Returns the height of the bar, to be passed to `useRoom`. */
 export function promptBarHeight(size: Size): number {
   return isRoomy(size) ? 4 : 2
 }
 
-/** How many lines there are for hints. */
+/** Returns the number of rows available for hints. */
 export function hintHeight(size: Size): number {
   return isRoomy(size) ? 2 : 1
 }

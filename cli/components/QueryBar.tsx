@@ -1,4 +1,4 @@
-/** What is typed to find something in a list, in the bar above the keys. */
+/** The search input shown above the footer. */
 import { use } from 'react'
 import { plain, toned } from '../../src/base/view.ts'
 import { textWidth } from '../../src/draw/wrap.ts'

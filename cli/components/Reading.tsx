@@ -1,4 +1,4 @@
-/** A page that is only read: lines that scroll, and a key that closes it. */
+/** A read-only scrolling page with optional search. */
 import { useMemo, useState } from 'react'
 import type { Line } from '../../src/base/view.ts'
 import { useKeys } from '../hooks/keys.tsx'
@@ -12,13 +12,16 @@ import { QueryBar } from './QueryBar.tsx'
 
 interface ReadingProps {
   readonly title: string
-  /** The page at a width, and what of it has the words that are looked for. Give the same function as long as the text is the same. */
+  /**
+   * Renders the page at `width`, filtered by the search `words`. The result is memoized, so pass the same
+   * function until the content changes.
+   */
   readonly linesAt: (width: number, words: string) => readonly Line[]
   readonly canFind?: boolean
 }
 
 export function Reading({ title, linesAt, canFind = false }: ReadingProps) {
-  /** What is looked for; null if nothing is. */
+  /** The search query, or null when not searching. */
   const [query, setQuery] = useState<string | null>(null)
   const { height, textWidth } = useRoom(query === null ? 0 : 1)
   const { back } = useNavigation()

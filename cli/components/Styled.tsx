@@ -1,4 +1,4 @@
-/** One line of text in its tones. It is drawn again only when it looks different. */
+/** A line of styled text that re-renders only when its output changes. */
 import process from 'node:process'
 import { Text } from 'ink'
 import { memo } from 'react'
@@ -10,7 +10,7 @@ const THEME = screenTheme(process.stdout, process.env)
 
 interface StyledProps {
   readonly line: Line
-  /** Enter acts here: the line is reversed over this many columns. */
+  /** The number of columns to show in reverse video, which marks the row that Enter acts on. */
   readonly reversed?: number | undefined
 }
 

@@ -1,4 +1,4 @@
-/** chooseCourse: finds the course that a command works on, and loads its protocols. */
+/** Selects the course that a command operates on and loads its protocols. */
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import process from 'node:process'
@@ -14,30 +14,31 @@ import { displayPath } from '../../src/workspace/displayPath.ts'
 import { programName } from '../../src/workspace/programName.ts'
 import { UsageProblem } from '../errors.ts'
 
-/** The name of the course that comes with splitbrain, for `--course`. */
-export const KIT_COURSE = 'splitbrain'
+/** The name of the built-in course, as given to `--course`. */
+export const BUILT_IN_COURSE = 'splitbrain'
 
 /**
- * Makes a course the current one. `word` is what follows `--course`, `setting` the course of the workspace. Returns one sentence
- * for each file of protocols that cannot be used. Throws `UsageProblem` if there is no such course.
+ * Sets the current course from `word`, the value of `--course`, or else from the workspace's `setting`.
+ * Returns one message per protocol file that failed to load. Throws `UsageProblem` if the course does not
+ * exist.
  */
 export async function chooseCourse(
   word: string | undefined,
   setting: string | null,
 ): Promise<readonly string[]> {
-  const wanted = word ?? setting ?? KIT_COURSE
+  const wanted = word ?? setting ?? BUILT_IN_COURSE
   const course = word === undefined ? courseOfWorkspace(wanted) : findCourse(wanted)
   setCurrentCourse(course)
   const protocols = join(course.folder, 'protocols')
   if (course.id === null || !existsSync(protocols)) return []
-  // The sandbox is loaded only for a course that needs it.
+  // Import lazily, so that the sandbox is loaded only for courses that define protocols.
   const { loadProtocols } = await import('../../src/course/courseProtocols.ts')
   return loadProtocols(protocols)
 }
 
-/** A course by its folder, or by the name of a package that is installed in or above the current folder. */
+/** Finds a course by path, or by the name of a package installed in or above the working directory. */
 function findCourse(word: string): CourseFolder {
-  if (word === KIT_COURSE) return kitCourse()
+  if (word === BUILT_IN_COURSE) return kitCourse()
   const folder = resolve(word)
   const found = existsSync(folder) ? folder : packageFolder(word, process.cwd())
   if (found === null)
@@ -59,7 +60,7 @@ function courseOfWorkspace(setting: string): CourseFolder {
       throw error
     throw new UsageProblem(
       `the course of your workspace is no longer there: ${displayPath(setting)}`,
-      `give its new place: ${programName()} init --course FOLDER. For the course that comes with splitbrain: ${programName()} init --course ${KIT_COURSE}`,
+      `give its new place: ${programName()} init --course FOLDER. For the course that comes with splitbrain: ${programName()} init --course ${BUILT_IN_COURSE}`,
     )
   }
 }

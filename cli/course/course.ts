@@ -1,4 +1,4 @@
-/** Course: the lessons, the exercises and the learner's work, as the screens use them. */
+/** The interfaces through which screens access lessons, exercises and the learner's work. */
 
 import type { Line } from '../../src/base/view.ts'
 import type { ScenarioWalk, StoryReplay } from '../../src/exercise/check/checker.ts'
@@ -11,30 +11,30 @@ import type { Progress } from '../../src/workspace/progress.ts'
 export interface Course {
   readonly lessons: readonly Lesson[]
   readonly exercises: readonly Exercise[]
-  /** Files that could not be read as a lesson or exercise, one sentence each. */
+  /** One error message per lesson or exercise file that failed to load. */
   readonly problems: readonly string[]
   readonly progress: Progress
-  /** Changes the progress and saves it. */
+  /** Updates the progress and saves it. */
   record(change: (progress: Progress) => Progress): void
-  /** Why progress is not saved, or what was wrong with its file; null if all is well. It can change with every `record`. */
-  readonly unkept: string | null
-  /** Lines typed at prompts, oldest first. */
+  /** A warning that progress cannot be saved or its file was damaged, or null. May change after `record`. */
+  readonly saveWarning: string | null
+  /** The prompt history, oldest first. */
   readonly history: readonly string[]
   remember(line: string): void
-  /** The kernel that runs a lesson's notebook. Every call returns the same one. */
+  /** Returns the kernel that runs a lesson's notebook. Each lesson has a single, cached kernel. */
   kernel(lesson: Lesson): KernelClient
-  /** The saved notebook of a lesson. */
+  /** Opens a lesson's saved notebook. */
   notebook(lesson: Lesson): NotebookStore
-  /** Calls `read` whenever the lesson's file has changed. Returns a function that stops watching. */
+  /** Calls `read` whenever the lesson's file changes. Returns a function that stops watching. */
   watch(lesson: Lesson, read: (text: LessonText) => void): () => void
-  /** Opens a text in the editor and waits until it closes. `ending` is the file's extension, such as `.ts`. */
-  editText(text: string, ending: string): EditedText
+  /** Opens text in the editor and waits for it to exit. `extension` is a file extension such as `.ts`. */
+  editText(text: string, extension: string): EditedText
   openExercise(exercise: Exercise): ExerciseSession
-  /** Saves a story in the workspace. Returns the message for the learner. */
-  keepStory(name: string, text: string): Line
+  /** Saves a trace in the workspace and returns a message for the learner. */
+  saveStory(name: string, text: string): Line
 }
 
-/** A lesson's file as it is now: the lesson, or one sentence that names the mistake and its line. */
+/** The result of reloading a lesson file: the parsed lesson, or an error message with a line number. */
 export type LessonText =
   | { readonly kind: 'lesson'; readonly lesson: Lesson }
   | { readonly kind: 'problem'; readonly says: string }
@@ -43,38 +43,38 @@ export type EditedText =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'problem'; readonly says: string }
 
-/** The work on one exercise: the learner's file, its checks, and its stories. */
+/** An open exercise, with access to the learner's file, the checks and their traces. */
 export interface ExerciseSession {
   readonly exercise: Exercise
-  /** The path of the learner's file, as the screen shows it. */
+  /** The path of the learner's file, formatted for display. */
   readonly shown: string
-  /** When the learner's file was saved last; null if there is none. */
+  /** The modification time of the learner's file, or null if it does not exist. */
   readonly savedAt: Date | null
-  /** A hash of the checks. It changes when the checks change. */
+  /** A hash of the checks, used to detect that they have changed. */
   readonly edition: string
-  /** Creates the learner's file if it does not exist. Returns why that failed, or null. */
+  /** Creates the learner's file if it does not exist. Returns an error message, or null on success. */
   prepare(): string | null
-  /** Runs the checks and calls `onResult` with each result. Rejects with `CheckStopped` after `stop`. */
+  /** Runs the checks, calling `onResult` for each result. Rejects with `CheckStopped` if `stop` is called. */
   check(onResult: (result: CheckResult) => void): Promise<CheckReport>
-  /** Replays the story of a check, with the state after each step. */
+  /** Replays the trace of a check, recording the state after each step. */
   retell(token: string): Promise<StoryReplay>
-  /** Plays a scenario file from the folder of the answer, with the state after each step. */
+  /** Runs a scenario file from the answer's folder, recording the state after each step. */
   walk(scenario: string): Promise<ScenarioWalk>
   /** Stops the running check. */
   stop(): void
   /** Calls `saved` after every save. Returns a function that stops watching. */
   watch(saved: () => void): () => void
-  /** The command that opens the file, or null if no editor is set. */
+  /** The editor command, or null if none is configured. */
   readonly editor: string | null
-  /** Opens the file in the editor and waits until it closes. Returns why the editor did not start, or null. */
+  /** Opens the file in the editor and waits for it to exit. Returns an error message, or null on success. */
   edit(): string | null
-  /** Replaces the answer by the start file. Returns the path of the copy of the old answer, or null if there was none. */
+  /** Replaces the answer with the starter. Returns the path of the backup, or null if there was no answer. */
   reset(): string | null
-  /** Ends every process of this session. */
+  /** Terminates all processes started by this session. */
   close(): void
 }
 
-/** The learner stopped the check. */
+/** Thrown when the learner stops a running check. */
 export class CheckStopped extends Error {
   override readonly name = 'CheckStopped'
 }

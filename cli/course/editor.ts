@@ -1,4 +1,4 @@
-/** Opens files and texts in the learner's editor. */
+/** Opens files and text in the learner's editor. */
 import { spawnSync } from 'node:child_process'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -6,33 +6,33 @@ import { decodeText } from '../../src/base/decodeText.ts'
 import { temporaryFolder } from '../../src/workspace/temporaryFolder.ts'
 import type { EditedText } from './course.ts'
 
-/** The command in `$VISUAL` or `$EDITOR`, or null if neither is set. */
+/** Returns the command in `$VISUAL` or `$EDITOR`, or null if neither is set. */
 export function editorCommand(): string | null {
   return (process.env['VISUAL'] || process.env['EDITOR'] || '').trim() || null
 }
 
-/** What a shell answers when there is no such program, or none that can run. */
+/** The shell's exit codes for a command that is not executable or not found. */
 const NOT_STARTED = [126, 127]
 
-/** Opens a file in the editor and waits until it closes. Returns why the editor did not start, or null. */
+/** Opens a file in the editor and waits for it to exit. Returns an error message, or null on success. */
 export function edit(file: string): string | null {
   const command = editorCommand()
   if (command === null) return '$EDITOR is not set'
   const { status, error } =
     process.platform === 'win32'
       ? spawnSync(`${command} "${file}"`, { stdio: 'inherit', shell: true })
-      : // The shell reads the command, as it does for git: it may have quotes.
+      : // Like git, let the shell parse the command, which may contain quotes.
         spawnSync('/bin/sh', ['-c', `${command} "$@"`, command, file], { stdio: 'inherit' })
   const isStarted = error === undefined && !NOT_STARTED.includes(status ?? 0)
   return isStarted ? null : `$EDITOR is "${command}", which cannot be started`
 }
 
-/** Opens a text in the editor, in a temporary file, and returns the edited text. */
-export function editText(text: string, ending: string): EditedText {
+/** Opens text in the editor via a temporary file and returns the edited text. */
+export function editText(text: string, extension: string): EditedText {
   let folder = ''
   try {
     folder = temporaryFolder()
-    const file = join(folder, `cell${ending}`)
+    const file = join(folder, `cell${extension}`)
     writeFileSync(file, `${text}\n`)
     const says = edit(file)
     if (says !== null) return { kind: 'problem', says: `${says}. The key c changes a cell without it.` }

@@ -1,11 +1,14 @@
-/** findByName: the lesson, exercise or protocol that a word on the command line means. */
+/** Resolves a name given on the command line to a lesson or exercise. */
 
 import { currentCourse } from '../../src/lesson/currentCourse.ts'
 import { nearest } from '../../src/scenario/words.ts'
 import { programName } from '../../src/workspace/programName.ts'
 import { UsageProblem } from '../errors.ts'
 
-/** Finds an entry by `09`, `two-phase-commit` or `09-two-phase-commit`. Throws `UsageProblem` if none or several match. */
+/**
+ * Finds an entry by number (`09`), id (`two-phase-commit`) or both (`09-two-phase-commit`). Throws
+ * `UsageProblem` if there is no match or the number is ambiguous.
+ */
 export function findByName<T extends { readonly id: string; readonly number: string }>(
   list: readonly T[],
   word: string,

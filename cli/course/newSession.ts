@@ -1,4 +1,4 @@
-/** Creates sessions, notebooks and kernels that know all protocols of the course. */
+/** Creates sessions, notebooks and kernels with access to all protocols of the course. */
 
 import { kitFile } from '../../src/exercise/check/warmVitest.ts'
 import type { Lesson } from '../../src/lesson/lesson.ts'
@@ -10,7 +10,7 @@ import type { QueueAddress } from '../../src/queue/queueAddress.ts'
 import { commands } from '../../src/scenario/commands/index.ts'
 import { Session } from '../../src/scenario/session.ts'
 
-/** The protocols, their flawed rules and the commands that a session knows. */
+/** The protocols, faulty variants and commands available in a session. */
 export const SESSION_INPUT = { protocols, alternatives, commands }
 
 export function newSession(): Session {
@@ -26,7 +26,7 @@ export function runAllCells(lesson: Lesson): Promise<Notebook> {
   return runLesson(lesson, SESSION_INPUT, kitFile('kernel.js'))
 }
 
-/** A notebook that runs on its own thread. */
+/** Creates a kernel, which runs a lesson's notebook on a worker thread. */
 export function newKernel(lesson: Lesson, queue: QueueAddress | null = null): Kernel {
   return new Kernel(lesson, SESSION_INPUT, kitFile('kernel.js'), queue)
 }

@@ -1,4 +1,4 @@
-/** openCourse: the course with the lessons and exercises of this installation and the learner's workspace. */
+/** Implements `Course` on top of the installed lessons and exercises and the learner's workspace. */
 
 import type { Lesson } from '../../src/lesson/lesson.ts'
 import type { Kernel } from '../../src/notebook/kernel/kernel.ts'
@@ -14,13 +14,13 @@ import { readLessons, watchLesson } from './readLessons.ts'
 import { WorkspaceSession } from './workspaceSession.ts'
 
 interface OpenedCourse extends Course {
-  /** What only the memory of the program has, and why: the lines to print before it ends. Empty if everything is saved. */
+  /** Lines to print on exit: the reasons why saving failed and the unsaved text. Empty if all was saved. */
   readonly unsaved: readonly string[]
 }
 
 /**
- * Opens the course with the workspace in `folder`, or in the default folder. If the workspace cannot be
- * written, the course still opens, and `unkept` says why.
+ * Opens the course with the workspace in `folder`, or in the default folder. If the workspace is not
+ * writable, the course still opens and `saveWarning` gives the reason.
  */
 export function openCourse(folder: string | undefined): OpenedCourse {
   const { lessons: read, problems, texts } = readLessons()
@@ -38,7 +38,7 @@ export function openCourse(folder: string | undefined): OpenedCourse {
       return progressFile.progress
     },
     record: (change) => progressFile.record(change),
-    get unkept() {
+    get saveWarning() {
       return progressFile.warning
     },
     get history() {
@@ -70,6 +70,6 @@ export function openCourse(folder: string | undefined): OpenedCourse {
       }),
     editText,
     openExercise: (exercise) => new WorkspaceSession(exercise, folder),
-    keepStory: (name, text) => saveStory(() => folder, name, text),
+    saveStory: (name, text) => saveStory(() => folder, name, text),
   }
 }

@@ -1,9 +1,9 @@
-/** readExercises: all exercises of the course. */
+/** Loads the exercises of the course. */
 import type { Exercise } from '../../src/exercise/exercise.ts'
 import { loadExercise } from '../../src/exercise/loadExercise.ts'
 import { listExercises } from './listExercises.ts'
 
-/** Throws `ExerciseProblem` for the first invalid folder. */
+/** Returns all exercises. Throws `ExerciseProblem` for the first invalid folder. */
 export function readExercises(): readonly Exercise[] {
   return listExercises().map(({ folder }) => loadExercise(folder))
 }

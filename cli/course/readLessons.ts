@@ -1,4 +1,4 @@
-/** Reads the lessons of the course, finds one by name, and watches their files. */
+/** Loads, looks up and watches the lessons of the course. */
 
 import { join } from 'node:path'
 import { lessonText, loadLessonsOf } from '../../src/lesson/course.ts'
@@ -15,13 +15,13 @@ import { watchSaves } from './watchSaves.ts'
 
 export interface Lessons {
   readonly lessons: readonly Lesson[]
-  /** One sentence for each file that is not a valid lesson, and for each lesson that `course.yaml` lists and that does not exist. */
+  /** One message per invalid lesson file and per missing lesson listed in `course.yaml`. */
   readonly problems: readonly string[]
-  /** The text of every file. */
+  /** The source text of each file, keyed by file name. */
   readonly texts: { readonly [file: string]: string }
 }
 
-/** Reads all lessons. Invalid files are in `problems`. */
+/** Loads all lessons. Invalid files are reported in `problems`. */
 export function readLessons(): Lessons {
   const course = currentCourse()
   const { lessons, problems, texts } = loadLessonsOf(course)
@@ -32,7 +32,10 @@ export function readLessons(): Lessons {
   return { lessons, problems: [...missing, ...problems.map((problem) => problem.message)], texts }
 }
 
-/** Calls `changed` whenever the text of a lesson's file has changed since `known`. Returns a function that stops watching. */
+/**
+ * Calls `changed` whenever the lesson's file changes, using `known` as its initial text. Returns a function
+ * that stops watching.
+ */
 export function watchLesson(
   file: string,
   known: string | undefined,
@@ -42,7 +45,7 @@ export function watchLesson(
   let before = known
   const saved = (): void => {
     const text = lessonText(folder, file)
-    // While an editor replaces the file, it can be missing for a moment.
+    // The file can be missing briefly while an editor replaces it.
     if (text === null || text === before) return
     before = text
     try {
@@ -58,13 +61,13 @@ export function watchLesson(
   return () => saves.stop()
 }
 
-/** The folder of a lesson's file: a course may have lessons that come with splitbrain. */
+/** Returns the folder that contains a lesson file, which for a built-in lesson is outside the course. */
 export function lessonFolder(file: string): string {
   const course = currentCourse()
   return lessonFiles(course).files.find((one) => one.file === file)?.folder ?? join(course.folder, 'lessons')
 }
 
-/** Finds a lesson by its name. Throws `InvalidFiles` if its file exists but is invalid. */
+/** Finds a lesson by name. Throws `InvalidFiles` if its file exists but is invalid. */
 export function findLesson(word: string): Lesson {
   const { lessons, problems } = readLessons()
   try {
@@ -79,7 +82,7 @@ export function findLesson(word: string): Lesson {
   }
 }
 
-/** For a lesson that comes with splitbrain and is not in this course; else null. */
+/** Returns a more helpful error if `word` names a built-in lesson that this course omits, or else null. */
 function otherCourseProblem(word: string, message: string): UsageProblem | null {
   if (currentCourse().id === null) return null
   const found = lessonNames(join(packageRoot(), 'lessons')).find(({ id, number }) =>

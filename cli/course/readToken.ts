@@ -1,4 +1,4 @@
-/** Reads tokens and story files from the command line, and replays them in a session. */
+/** Parses and replays the tokens and trace files given on the command line. */
 
 import { protocols } from '../../src/protocols/index.ts'
 import { readStory, type StoryFile, StoryProblem } from '../../src/run/story/story.ts'
@@ -9,7 +9,7 @@ import type { Session } from '../../src/scenario/session.ts'
 import { nearest } from '../../src/scenario/words.ts'
 import { InvalidFiles, UsageProblem } from '../errors.ts'
 
-/** Replays a story in a session. Returns why it stopped before its end, or null. */
+/** Replays a trace in a session. Returns the reason if it stopped early, or null if it completed. */
 export function replayStory(session: Session, story: Story): string | null {
   if (!protocols.some((one) => one.name === story.program)) throw unknownProgram(story.program)
   try {
@@ -30,7 +30,7 @@ export function readToken(token: string): Story {
   }
 }
 
-/** Parses a story file. Throws `InvalidFiles` with the name of the file. */
+/** Parses a trace file. Throws `InvalidFiles`, naming the file, if it is malformed. */
 export function readStoryFile(file: string, text: string): StoryFile {
   try {
     return readStory(text)

@@ -1,4 +1,4 @@
-/** Walk: a story for the debugger, with the state and all choices at each step. */
+/** Defines `Walk`, the debugger's view of a trace, with the state and available choices at each step. */
 
 import type { TimelineView, View } from '../../src/base/view.ts'
 import { type StepDetails, saysOf, sightOf } from '../../src/draw/inspect.ts'
@@ -18,32 +18,34 @@ export interface Walk {
   readonly picture: TimelineView
   readonly nodes: readonly string[]
   readonly steps: readonly Step[]
-  /** The state at a place: 0 is before the first step, `steps.length` after the last. */
+  /**
+   * Returns the state at a position, where 0 is before the first step and `steps.length` is after the last.
+   */
   sightAt(at: number): StepDetails
-  /** The sentence about the step that led there. Much faster than `sightAt`. */
+  /** Returns a one-sentence description of the step that led to a position. Much faster than `sightAt`. */
   saysAt(at: number): string
-  /** The token of the story up to a place; null for the story of a scenario file. */
+  /** Returns the replay token for the trace up to a position, or null for a scenario file's trace. */
   token(at: number): string | null
-  /** All choices at a place. */
+  /** Returns all choices available at a position. */
   nextAt(at: number): Promise<readonly Choice[]>
-  /** The story up to a place, followed by this choice. Rejects with one sentence if that is not possible. */
+  /** Returns a new trace that branches at a position by taking `choice`. Rejects if that is not possible. */
   take(at: number, choice: Choice): Promise<Walk>
-  /** The text of a file that replays the story. Throws if no file can. */
+  /** Returns the contents of a file that replays the trace. Throws if the trace cannot be saved. */
   text(): string
 }
 
-/** A story among others. */
+/** A trace with a display name, for choosing among several. */
 export interface NamedWalk {
   readonly name: string
   readonly walk: Walk
 }
 
-/** The run of a session, or null if it has no cluster. */
+/** Returns the session's current run as a `Walk`, or null if the session has no cluster. */
 export function sessionWalk(session: Session): Walk | null {
   return session.run === null ? null : new RunWalk(session.run)
 }
 
-/** The scenario line that brings a prompt to the end of this run. */
+/** Returns the scenario command that replays the whole trace. */
 export function replayLine(walk: Walk): string {
   return `replay ${walk.token(walk.steps.length)}`
 }
@@ -62,8 +64,8 @@ class RunWalk implements Walk {
 
   sightAt(at: number): StepDetails {
     const { model, worlds, moments } = this.run
-    const known = this.#sights.get(at)
-    if (known !== undefined) return known
+    const cached = this.#sights.get(at)
+    if (cached !== undefined) return cached
     const sight = sightOf(model, worlds[at]!, worlds[at - 1] ?? null, moments[at - 1] ?? null)
     this.#sights.set(at, sight)
     return sight
@@ -99,10 +101,13 @@ class RunWalk implements Walk {
   }
 }
 
-/** The text of a story file for a run, with the first property that it breaks. Throws `StoryProblem` if the run cannot be replayed. */
+/**
+ * Serializes the session's run as a trace file, recording the first violated property. Throws `StoryProblem`
+ * if the run cannot be replayed.
+ */
 export function storyText(session: Session): string {
   const { model, worlds, moments, origin } = session.current
-  const trace = moments.map((moment) => moment.choice)
+  const trace = moments.map((step) => step.choice)
   const property =
     session.execute('check').verdicts.find((verdict) => verdict.kind === 'broken')?.property ?? null
   const view = property === null ? null : session.execute(`check ${property}`).view
@@ -111,17 +116,17 @@ export function storyText(session: Session): string {
   return writeStory({ ...origin, trace, property, why, timeline }, model, worlds[0]!)
 }
 
-/** The story cannot continue with this choice. The message is one sentence. */
+/** Thrown when a trace cannot be continued with the requested choice. */
 export class StoryCannotContinue extends Error {
   override readonly name = 'StoryCannotContinue'
 }
 
-/** Replays the story of a token with an answer. */
+/** Replays a token against an answer. */
 type ReplayToken = (token: string) => Promise<StoryReplay>
 
 /**
- * The story of an answer. Only the answer's own process can continue it, through `replay`. The story of a scenario has
- * no token: to continue it, add lines to its file.
+ * Wraps the trace of an answer as a `Walk`. Only the process that runs the answer can continue the trace, so
+ * branching goes through `replay`. A scenario's trace has no token and cannot branch.
  */
 export function answerWalk(walked: StoryWalk, token: string | null, replay: ReplayToken | null): Walk {
   const { picture, nodes, steps, sights } = walked
@@ -160,11 +165,11 @@ async function replayWalk({ token, replay }: { token: string; replay: ReplayToke
   return result.walked
 }
 
-/** The stories of broken properties in a view, in their order. */
-export function brokenStories(view: View | null): NamedWalk[] {
+/** Returns the counterexamples in a view, in order. */
+export function counterexamplesIn(view: View | null): NamedWalk[] {
   switch (view?.kind) {
     case 'stack':
-      return view.views.flatMap(brokenStories)
+      return view.views.flatMap(counterexamplesIn)
     case 'verdict': {
       const session = newSession()
       if (view.token === null || replayRun(session, storyOf(view.token)) !== null) return []
@@ -175,8 +180,11 @@ export function brokenStories(view: View | null): NamedWalk[] {
   }
 }
 
-/** The first place after which some property stays broken to the end; null if no property is broken at the end. */
-export function breakingPlace(walk: Walk): number | null {
+/**
+ * Returns the first position from which a violation persists to the end, or null if the final state violates
+ * no property.
+ */
+export function violationPosition(walk: Walk): number | null {
   const last = walk.steps.length
   const atEnd = walk.sightAt(last).properties.filter((now) => now.kind === 'broken')
   if (atEnd.length === 0) return null
@@ -191,14 +199,14 @@ export function breakingPlace(walk: Walk): number | null {
   return at
 }
 
-/** A story that is open in the debugger. */
+/** A trace that is open in the debugger. */
 export interface OpenStory {
   readonly where: readonly string[]
   readonly walk: Walk
-  /** Why the replay stopped before the end of the story, or null. */
+  /** The reason why the replay stopped early, or null. */
   readonly stopped: string | null
-  /** Says that the replay ends in another state than the original run; null if it does not, or if that is unknown. */
+  /** A warning that the replay ended in a different state than the original run, or null if none is known. */
   readonly changed: string | null
-  /** Ends the processes that replay the story. */
+  /** Terminates the processes that replay the trace. */
   close(): Promise<void>
 }

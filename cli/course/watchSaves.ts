@@ -1,50 +1,50 @@
-/** watchSaves: calls back when an answer or a lesson is saved. */
+/** Watches a folder and reports when an answer or lesson is saved. */
 import { readdirSync, statSync, watch } from 'node:fs'
 import { join } from 'node:path'
 
-/** An editor may write a file in several steps. Changes within this time count as one save. */
+/** The debounce interval, needed because an editor may save a file in several writes. */
 export const SETTLE_MS = 40
-/** Network file systems send no events, so the folder is also polled. */
+/** The polling interval. Polling is needed because network file systems emit no change events. */
 const POLL_MS = 500
 
 export interface SaveWatcher {
-  /** Ignores all changes up to now. */
+  /** Marks all changes so far as handled. */
   seen(): void
   stop(): void
 }
 
-/** The files that make up an answer. Dated copies and an editor's own files do not count. */
+/** Matches the files that make up an answer, excluding dated backups and editors' temporary files. */
 const ANSWERS = /^[^.]+\.(?:ts|scenario)$/
 
-/** Calls `saved` after every save of such a file in a folder. It goes on if the folder disappears and comes back. */
+/** Calls `saved` whenever a file matching `files` is saved. Keeps working if the folder is recreated. */
 export function watchSaves(folder: string, saved: () => void, files: RegExp = ANSWERS): SaveWatcher {
-  let known = stampOf(folder, files)
+  let known = fingerprint(folder, files)
   let timer: NodeJS.Timeout | undefined
-  const look = (): void => {
-    const now = stampOf(folder, files)
+  const check = (): void => {
+    const now = fingerprint(folder, files)
     if (now === known || now === '') return
     known = now
     clearTimeout(timer)
     timer = setTimeout(saved, SETTLE_MS)
   }
-  const stopEvents = events(folder, look)
-  const poll = setInterval(look, POLL_MS)
+  const unsubscribe = subscribe(folder, check)
+  const poll = setInterval(check, POLL_MS)
   return {
     seen() {
-      known = stampOf(folder, files)
+      known = fingerprint(folder, files)
     },
     stop() {
       clearTimeout(timer)
       clearInterval(poll)
-      stopEvents()
+      unsubscribe()
     },
   }
 }
 
-/** Folders are watched rather than files, since many editors replace a file by another one. */
-function events(folder: string, look: () => void): () => void {
+/** Subscribes to changes in the whole folder, because many editors save by replacing the file. */
+function subscribe(folder: string, check: () => void): () => void {
   try {
-    const watcher = watch(folder, look)
+    const watcher = watch(folder, check)
     watcher.on('error', () => {})
     return () => watcher.close()
   } catch {
@@ -52,8 +52,8 @@ function events(folder: string, look: () => void): () => void {
   }
 }
 
-/** The files with their dates and sizes. */
-function stampOf(folder: string, files: RegExp): string {
+/** Returns a fingerprint made of the names, modification times and sizes of the matching files. */
+function fingerprint(folder: string, files: RegExp): string {
   try {
     return readdirSync(folder)
       .filter((name) => files.test(name))

@@ -1,4 +1,4 @@
-/** WorkspaceSession: the work on an exercise whose answer is a file in the learner's workspace. */
+/** Implements `ExerciseSession` for an answer stored in the learner's workspace. */
 import { statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import type { Checker, ScenarioWalk, StoryReplay } from '../../src/exercise/check/checker.ts'
@@ -21,7 +21,7 @@ import { type SaveWatcher, watchSaves } from './watchSaves.ts'
 export class WorkspaceSession implements ExerciseSession {
   readonly #file: string
   readonly #folder: string
-  /** Loaded with the first exercise that is opened: the map does without it. */
+  /** The checker, loaded lazily because the course map does not need it. */
   #checker: Promise<Checker> | null = null
   #stopNow: (() => void) | null = null
   #saves: SaveWatcher | null = null
@@ -87,7 +87,7 @@ export class WorkspaceSession implements ExerciseSession {
     return { kind: 'problem', problem: { message, place: null, next: 'check again' } }
   }
 
-  /** Stops the running check. The checker stays loaded for the next one. */
+  /** Stops the running check but leaves the checker loaded for the next one. */
   stop(): void {
     this.#stopNow?.()
   }
@@ -120,7 +120,7 @@ export class WorkspaceSession implements ExerciseSession {
 
   reset(): string | null {
     const copy = resetAnswer({ folder: this.#folder }, this.exercise, new Date())
-    // The learner did not save this change, so it must not start a check.
+    // A reset is not a save by the learner, so it must not trigger a check.
     this.#saves?.seen()
     return copy === null ? null : displayPath(copy)
   }

@@ -1,11 +1,11 @@
-/** The clipboard of the terminal, which works over ssh too. */
+/** A hook for copying text through the terminal's clipboard, which also works over SSH. */
 import process from 'node:process'
 import { useStdout } from 'ink'
 import { useCallback } from 'react'
 import { type Line, toned } from '../../src/base/view.ts'
 import { clipboardSequence, copiedNotice } from '../terminal/clipboard.ts'
 
-/** Copies a text. Returns what to tell the learner about it; `what` names the text. */
+/** Returns a function that copies `text` and returns a notice, in which the text is called `what`. */
 export function useCopy(): (text: string, what: string) => Line {
   const { stdout } = useStdout()
   return useCallback(

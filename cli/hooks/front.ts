@@ -1,4 +1,4 @@
-/** Whether a screen is still in front when something that it began has ended. */
+/** A hook that lets asynchronous callbacks check whether their screen is still in the foreground. */
 import { useCallback, useEffect, useRef } from 'react'
 
 export function useIsFront(): () => boolean {

@@ -1,4 +1,4 @@
-/** Keys: what is pressed goes to the screen in front, one key at a time, each after what the one before did is drawn. */
+/** Dispatches key presses to the foreground screen one at a time, rendering after each. */
 import { useApp, useInput, usePaste, useStdout } from 'ink'
 import {
   createContext,
@@ -14,20 +14,20 @@ import { type KeyPress, parseKeys } from '../terminal/keyPresses.ts'
 import { type ActionOf, actionFor, KEYS, type ScreenName } from '../terminal/keys.ts'
 import { lentTerminal } from '../terminal/lentTerminal.ts'
 
-/** Hears what is pressed and pasted while it is in front. */
+/** Receives key presses and pasted text while its screen is in the foreground. */
 interface Listener {
-  /** Hears of every key, before it does anything. */
+  /** Called before every key press is handled. */
   before?(): void
-  /** False if the key means nothing here. */
+  /** Handles a key press. Returns false if the key is not bound. */
   press?(key: KeyPress): boolean
-  /** False if nothing can be typed here. */
+  /** Handles pasted text. Returns false if there is no text input. */
   paste?(text: string): boolean
 }
 
 interface Keyboard {
-  /** The listener that was added last is asked first. Returns how to take it away. */
+  /** Adds a listener, which takes priority over earlier ones. Returns a function that removes it. */
   listen(listener: Listener): () => void
-  /** Lends the terminal to another program. Keys that were typed before it began are dropped. */
+  /** Hands the terminal to another program while `run` executes. Queued key presses are discarded. */
   lend(run: () => void | Promise<void>): Promise<void>
 }
 
@@ -37,7 +37,7 @@ const KeyboardContext = createContext<Keyboard>({
 })
 
 interface KeysProps {
-  /** Keys wait while this is false, such as while a screen is being loaded. */
+  /** Whether to dispatch keys. While false, for example when a screen is loading, they are queued. */
   readonly isReady?: boolean
   readonly children: ReactNode
 }
@@ -46,34 +46,35 @@ export function Keys({ isReady = true, children }: KeysProps) {
   const { suspendTerminal } = useApp()
   const { stdout } = useStdout()
   const listeners = useRef(new Set<Listener>())
-  const waiting = useRef<((listener: Listener) => boolean | undefined)[]>([])
+  const queue = useRef<((listener: Listener) => boolean | undefined)[]>([])
   const isBusy = useRef(false)
   const isLent = useRef(false)
   const [drawn, setDrawn] = useState(0)
 
   const next = useEffectEvent((): void => {
     while (!isBusy.current && isReady) {
-      const event = waiting.current.shift()
+      const event = queue.current.shift()
       if (event === undefined) return
       const newestFirst = [...listeners.current].reverse()
       for (const listener of newestFirst) listener.before?.()
       if (!newestFirst.some(event)) continue
       isBusy.current = true
-      // Drawn together with what the key changed: then the listeners know of it, and the next key may come.
+      // This update is batched with the key's own, so once it renders, the listeners are ready for the next
+      // key.
       setDrawn((count) => count + 1)
     }
   })
-  // After the layout effects of all screens, in which they take their new state to the keyboard.
+  // Runs after the screens' layout effects, which register their updated listeners.
   useLayoutEffect(() => {
     isBusy.current = false
-    if (!isReady || waiting.current.length === 0) return
+    if (!isReady || queue.current.length === 0) return
     const turn = setImmediate(next)
     return () => clearImmediate(turn)
   }, [drawn, isReady])
 
   const add = (events: readonly ((listener: Listener) => boolean | undefined)[]): void => {
     if (isLent.current) return
-    waiting.current.push(...events)
+    queue.current.push(...events)
     next()
   }
   useInput((input, flags) => add(parseKeys(input, flags).map((key) => (listener) => listener.press?.(key))))
@@ -88,8 +89,8 @@ export function Keys({ isReady = true, children }: KeysProps) {
       async lend(run) {
         if (isLent.current) return
         isLent.current = true
-        waiting.current = []
-        // Keys count from the moment in which the screen is drawn again, which is before `suspendTerminal` returns.
+        queue.current = []
+        // Accept keys as soon as the screen is redrawn, which happens before `suspendTerminal` returns.
         const takeBack = () => {
           isLent.current = false
         }
@@ -101,24 +102,24 @@ export function Keys({ isReady = true, children }: KeysProps) {
   return <KeyboardContext value={keyboard}>{children}</KeyboardContext>
 }
 
-/** One function for each action of a table of keys. One that answers `false` leaves its key to others. */
+/** A handler for each action in a key table. Returning `false` passes the key on to other listeners. */
 type Actions<S extends ScreenName> = {
   readonly [action in ActionOf<S>]: (key: KeyPress) => unknown
 }
 
-/** One function for all actions of a table, such as for the keys that change a text. */
+/** Binds one handler to every action in a key table, such as all the text editing keys. */
 export function everyAction<S extends ScreenName>(table: S, act: (key: KeyPress) => unknown): Actions<S> {
   return Object.fromEntries(KEYS[table].map(({ action }) => [action, act])) as Actions<S>
 }
 
 interface KeysOptions {
   readonly isActive?: boolean
-  /** Takes what is typed with keys that have no action, and what is pasted unless `pasted` takes it. */
+  /** Receives text from unbound keys, and also pasted text unless `pasted` is set. */
   readonly typed?: (text: string) => unknown
   readonly pasted?: (text: string) => unknown
 }
 
-/** Binds the keys of a screen, or of a mode of it, while it is in front. */
+/** Binds the keys of a screen or mode while the screen is in the foreground. */
 export function useKeys<S extends ScreenName>(
   table: S,
   actions: Actions<S>,
@@ -134,21 +135,21 @@ export function useKeys<S extends ScreenName>(
   useLayoutEffect(() => (isActive ? listen({ press, paste }) : undefined), [listen, isActive])
 }
 
-/** Calls `heard` before each key does what it does. */
-export function useBeforeKeys(heard: () => void): void {
+/** Calls `callback` before each key press is handled. */
+export function useBeforeKeys(callback: () => void): void {
   const { listen } = use(KeyboardContext)
-  const before = useEffectEvent(heard)
+  const before = useEffectEvent(callback)
   useLayoutEffect(() => listen({ before }), [listen])
 }
 
-/** Ctrl-C first goes to `stop`, which answers whether it stopped something. */
+/** Intercepts Ctrl-C. `stop` returns true if it stopped something, which consumes the key. */
 export function useInterrupt(stop: () => boolean): void {
   const { listen } = use(KeyboardContext)
   const press = useEffectEvent((key: KeyPress): boolean => key.name === 'ctrl-c' && stop())
   useLayoutEffect(() => listen({ press }), [listen])
 }
 
-/** Lends the terminal to another program, such as an editor. */
+/** Returns a function that hands the terminal to another program, such as an editor. */
 export function useLend(): Keyboard['lend'] {
   return use(KeyboardContext).lend
 }

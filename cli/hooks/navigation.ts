@@ -1,29 +1,30 @@
-/** Navigation: how a screen opens another one, goes back and leaves. */
+/** The context through which screens open other screens, go back and exit. */
 import { createContext, type ReactElement, use } from 'react'
 
-/** A lesson or exercise by its name. */
+/** A reference to a lesson or exercise. */
 export interface Place {
   readonly kind: 'lesson' | 'exercise'
   readonly id: string
 }
 
 export interface Navigation {
-  /** Opens a lesson or exercise. Returns false if there is none of that name. */
+  /** Opens a lesson or exercise. Returns false if it does not exist. */
   visit(place: Place): boolean
-  /** The same in place of the lessons and exercises that are open: the way back leads to the map. */
+  /** Like `visit`, but first closes the open lessons and exercises, so that going back leads to the map. */
   goOn(place: Place): boolean
   /**
-   * Puts a screen in front. The one behind keeps its state and gets no keys. `closed` is called when the new screen is gone
-   * for good: there, end what must outlive a moment behind another screen, such as a kernel or a watcher.
+   * Pushes a screen. The previous screen keeps its state but receives no keys. `closed` is called when the
+   * new screen is removed; use it to release resources that must stay alive while the screen is merely
+   * hidden, such as a kernel or a file watcher.
    */
   show(screen: ReactElement, closed?: () => void): void
-  /** Back to the screen behind this one; from the last one out of the program. */
+  /** Returns to the previous screen, or exits if there is none. */
   back(): void
-  /** Closes every screen and ends the program. */
+  /** Closes all screens and exits. */
   leave(): void
 }
 
-const NOWHERE: Navigation = {
+const NO_NAVIGATION: Navigation = {
   visit: () => false,
   goOn: () => false,
   show: () => {},
@@ -31,9 +32,9 @@ const NOWHERE: Navigation = {
   leave: () => {},
 }
 
-export const NavigationContext = createContext<Navigation>(NOWHERE)
+export const NavigationContext = createContext<Navigation>(NO_NAVIGATION)
 
-/** For a component on the screen in front, another number each time that this screen comes there; 0 for those behind. */
+/** Zero for background screens. Otherwise a number that changes each time the screen becomes active. */
 export const FrontContext = createContext(1)
 
 export function useNavigation(): Navigation {

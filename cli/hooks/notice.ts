@@ -1,4 +1,4 @@
-/** A message above the footer, until the next key. */
+/** A hook for a message that is shown above the footer until the next key press. */
 import { useState } from 'react'
 import { type Line, plain } from '../../src/base/view.ts'
 import { useBeforeKeys } from './keys.tsx'

@@ -1,15 +1,15 @@
-/** usePrompt: a line that is typed, with its history and completion. */
+/** A hook for an input line with history and completion. */
 import { useState } from 'react'
 import { EMPTY_PROMPT, insertedLines, type Prompt, type Prompted, press } from '../lines/prompt.ts'
 import { everyAction, useInterrupt, useKeys } from './keys.tsx'
 
 interface PromptOptions {
   readonly isActive: boolean
-  /** Older lines first. */
+  /** The prompt history, oldest first. */
   readonly history: readonly string[]
-  /** The words that could replace the last one of a text. */
+  /** Returns the completions for the last word of `head`. */
   readonly complete: (head: string) => readonly string[]
-  /** Gets one line, or several that were pasted. */
+  /** Receives the entered line, or several lines after a paste. */
   readonly submit: (lines: readonly string[]) => void
   readonly leave: () => void
   readonly pageUp: () => void

@@ -1,28 +1,28 @@
-/** How much room a screen has in its frame, from the size of the terminal. */
+/** Computes the space available to a screen's body from the terminal size. */
 import { createContext, use } from 'react'
 import { bodyHeight, type Size } from '../lines/frame.ts'
 
-/** The size of the terminal. A screen that comes back to the front has the current one in its first frame. */
+/** The terminal size, shared so that a screen returning to the foreground has it for its first render. */
 export const SizeContext = createContext<Size>({ columns: 80, rows: 24 })
 
-/** Text is no wider than this: longer lines are hard to read. */
-const READABLE = 78
+/** The maximum width of text, since longer lines are hard to read. */
+const MAX_TEXT_WIDTH = 78
 
 export interface Room {
-  /** The whole width of the terminal. */
+  /** The full terminal width. */
   readonly width: number
-  /** The rows between the line under the title and the lower rule. */
+  /** The number of rows between the top and bottom rules. */
   readonly height: number
-  /** The width of text, with a margin of one column at each side. */
+  /** The width available for text, leaving a one-column margin on each side. */
   readonly textWidth: number
 }
 
-/** `bar` is the number of rows that the frame shows between the body and its footer, such as a prompt. */
+/** Returns the size of the body. `bar` is the height of any prompt between the body and the footer. */
 export function useRoom(bar = 0): Room {
   const size = use(SizeContext)
   return {
     width: size.columns,
     height: bodyHeight(size, bar),
-    textWidth: Math.max(10, Math.min(size.columns - 2, READABLE)),
+    textWidth: Math.max(10, Math.min(size.columns - 2, MAX_TEXT_WIDTH)),
   }
 }

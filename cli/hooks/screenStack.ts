@@ -1,30 +1,30 @@
-/** ScreenStack: the open screens, the last one in front. */
+/** The stack of open screens, with the foreground screen on top. */
 import type { ReactElement } from 'react'
 import type { Navigation, Place } from './navigation.ts'
 import { Store } from './store.ts'
 
-/** A screen to show, and what to end when it is gone for good. */
+/** A screen and the cleanup to run when it is closed. */
 export interface OpenScreen {
   readonly screen: ReactElement
-  /** The lesson or exercise that it shows. */
+  /** The lesson or exercise that the screen shows. */
   readonly place?: Place
   readonly closed?: (() => void) | undefined
 }
 
-/** Loads the screen of a place; null if there is none. The screen may use `navigation` to open others. */
+/** Loads the screen for a lesson or exercise, or returns null if it does not exist. */
 export type OpenPlace = (place: Place, navigation: Navigation) => Promise<OpenScreen> | null
 
 export class ScreenStack extends Store implements Navigation {
   screens: readonly (OpenScreen & { readonly id: number })[] = []
-  /** How often another screen came to the front. */
+  /** A counter that increases whenever the foreground screen changes. */
   turn = 0
-  /** A screen is being loaded: keys wait for it. */
+  /** Whether a screen is loading. Key presses are queued until it is ready. */
   isLoading = false
-  /** The exit code, once everything is closed. */
+  /** The exit code, set once all screens are closed. */
   exitCode: number | null = null
   #count = 0
 
-  /** Called when everything is closed. */
+  /** Called once all screens are closed. */
   ended: () => void = () => {}
 
   constructor(readonly openPlace: OpenPlace) {
@@ -45,7 +45,7 @@ export class ScreenStack extends Store implements Navigation {
     return true
   }
 
-  /** Opens a place and resolves when its screen is in front. */
+  /** Opens a lesson or exercise and resolves once its screen is in the foreground. */
   async open(place: Place): Promise<void> {
     const loading = this.openPlace(place, this)
     if (loading !== null) await this.#load(loading)
@@ -72,7 +72,7 @@ export class ScreenStack extends Store implements Navigation {
 
   readonly leave = (): void => this.end(0)
 
-  /** Closes every screen; `code` is the exit code of the program. */
+  /** Closes all screens and sets the program's exit code. */
   end(code: number): void {
     if (this.exitCode !== null) return
     this.exitCode = code

@@ -1,7 +1,10 @@
-/** Scrolling: which line of a page is the first to be seen. */
+/** Hooks that track the scroll position of a page or list. */
 import { useState } from 'react'
 
-/** The first line of a page of `count` lines in `height` rows, and how to move it. Another `page` begins at its top. */
+/**
+ * Returns the first visible line of a `count`-line page and a function that scrolls it. The position resets
+ * to the top when `page` changes.
+ */
 export function useScroll(
   count: number,
   height: number,
@@ -12,7 +15,7 @@ export function useScroll(
   return [shown, (by) => setAt({ page, top: Math.max(0, shown + by) })]
 }
 
-/** The first of `count` rows to show in a list: it moves no further than it takes to see `row`, with one above it. */
+/** Returns the first visible row of a list, scrolling just enough to show `row` and the row above it. */
 export function useTop(row: number, count: number, height: number): number {
   const [top, setTop] = useState(0)
   const wanted = Math.max(0, Math.min(Math.max(row - height + 1, Math.min(top, row - 1)), count - height))

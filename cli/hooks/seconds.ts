@@ -1,7 +1,7 @@
-/** Seconds that something takes, such as a run of the checks. Nothing counts while nothing runs. */
+/** A hook that counts elapsed seconds while a task, such as a check, is running. */
 import { useEffect, useState } from 'react'
 
-/** The whole seconds since `run` became what it is; 0 while it is null. */
+/** Returns the whole seconds since `run` last changed, or 0 while it is null. */
 export function useSeconds(run: number | null): number {
   const [seconds, setSeconds] = useState(0)
   useEffect(() => {

@@ -1,7 +1,7 @@
-/** State outside of React, and the hook that draws a component again when it changes. */
+/** Observable state outside React, and a hook that re-renders a component when it changes. */
 import { useSyncExternalStore } from 'react'
 
-/** A class whose fields are drawn. It calls `changed` after every change that can be seen. */
+/** The base class for observable state. Subclasses must call `changed` after every visible change. */
 export class Store {
   readonly #listeners = new Set<() => void>()
   #version = 0
@@ -19,7 +19,7 @@ export class Store {
   }
 }
 
-/** Reads a store. A component that reads one without this hook shows an old screen, and no error says so. */
+/** Subscribes to a store. A component that reads a store without this hook silently renders stale data. */
 export function useStore<S extends Store>(store: S): S {
   useSyncExternalStore(store.subscribe, store.version)
   return store

@@ -1,10 +1,10 @@
-/** exchangeOf: what came of a typed line, as it is shown below it and kept. */
+/** Converts the outcome of a prompt line into the `Exchange` that is displayed and saved. */
 
 import type { Outcome } from '../../src/notebook/kernel/kernel.ts'
 import type { Exchange } from '../../src/notebook/savedNotebook.ts'
 import { problemLines } from './problem.ts'
 
-/** `skipped` is the number of lines after it that did not run because of it. */
+/** Builds the exchange for a line. `skipped` is the number of later lines that its failure prevented. */
 export function exchangeOf(line: string, outcome: Outcome, skipped: number, width: number): Exchange {
   switch (outcome.kind) {
     case 'done':
@@ -19,7 +19,7 @@ export function exchangeOf(line: string, outcome: Outcome, skipped: number, widt
   }
 }
 
-/** The names that lines of TypeScript have declared. */
+/** Returns the identifiers declared by the TypeScript lines that ran successfully. */
 export function declaredIn(exchanges: readonly Exchange[]): string[] {
   return exchanges.flatMap(({ line, problem }) =>
     problem === null

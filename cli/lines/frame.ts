@@ -1,4 +1,4 @@
-/** The frame every screen stands in: where you are above, what keys work below, exactly as many lines as the terminal has. */
+/** Renders the frame around every screen: the title bar, rules, notices and key hints. */
 
 import { type Line, plain, toned } from '../../src/base/view.ts'
 import { cutLine, justify, lineWidth, textWidth, wrapSpans } from '../../src/draw/wrap.ts'
@@ -10,38 +10,38 @@ export interface Size {
   readonly rows: number
 }
 
-/** A whole screen; the cursor is shown only where text is typed. */
-interface Picture {
+/** A rendered screen. `cursor` is null unless a text input is active. */
+interface RenderedScreen {
   readonly lines: readonly Line[]
   readonly cursor: { readonly x: number; readonly y: number } | null
 }
 
 interface Framed {
-  /** Where you are, outermost first. */
+  /** The breadcrumbs for the title bar, outermost first. */
   readonly where: readonly string[]
-  /** At the right end of the header. */
+  /** Text shown at the right end of the title bar. */
   readonly status: Line
-  /** Draws the body at its size, which is what the rest leaves. */
+  /** Renders the body in the space left by the rest of the frame. */
   readonly body: (width: number, height: number) => readonly Line[]
-  /** Between body and footer: the prompt, a question. */
+  /** A prompt or question shown between the body and the footer. */
   readonly bar?: readonly Line[]
-  /** The column of the cursor in the last line of the bar, where something is typed. */
+  /** The cursor's column in the last line of the bar, if the bar has a text input. */
   readonly cursor?: number | null
-  /** Where the cursor is in the body, where something is typed there. */
+  /** The cursor's position in the body, if the body has a text input. */
   readonly bodyCursor?: { readonly x: number; readonly y: number } | null
   readonly keys: readonly Binding[]
-  /** A message above the keys, until the next key. */
+  /** A message shown above the footer until the next key press. */
   readonly notice?: Line | null
 }
 
-const SMALLEST: Size = { columns: 40, rows: 10 }
+const MIN_SIZE: Size = { columns: 40, rows: 10 }
 
-/** How many lines of a terminal the body of a screen gets. */
+/** Returns the number of rows available to the body, given the height of the bar. */
 export function bodyHeight(size: Size, bar: number): number {
   return Math.max(1, size.rows - (isRoomy(size) ? 4 : 2) - bar)
 }
 
-export function frame(size: Size, framed: Framed): Picture {
+export function frame(size: Size, framed: Framed): RenderedScreen {
   const { columns: width } = size
   if (isTooSmall(size)) {
     const lines = tooSmallLines(size)
@@ -52,37 +52,37 @@ export function frame(size: Size, framed: Framed): Picture {
   const height = bodyHeight(size, bar.length)
   const body = framed.body(width, height).slice(0, height)
   const filler = Array.from({ length: height - body.length }, () => plain(''))
-  const said = framed.notice ? noticeLines(framed.notice, width) : []
+  const noticeRows = framed.notice ? noticeLines(framed.notice, width) : []
   const rule = isRoomy(size) ? [ruleLine('', width)] : []
   const page = [...body, ...filler, ...rule]
   const lines = [
     titleLine(framed.where, framed.status, width),
     ...rule,
-    ...page.slice(0, page.length - said.length),
-    ...said,
+    ...page.slice(0, page.length - noticeRows.length),
+    ...noticeRows,
     ...bar,
     footerLine(framed.keys, width),
   ].map((line) => cutLine(line, width))
   return { lines, cursor: cursorIn(framed, lines.length - 2, 1 + rule.length, width) }
 }
 
-/** `barRow` is the last row of the bar, `bodyRow` the first of the body. */
-function cursorIn(framed: Framed, barRow: number, bodyRow: number, width: number): Picture['cursor'] {
+/** Returns the cursor's screen position. `barRow` is the bar's last row and `bodyRow` the body's first. */
+function cursorIn(framed: Framed, barRow: number, bodyRow: number, width: number): RenderedScreen['cursor'] {
   const { cursor = null, bodyCursor = null } = framed
   if (cursor !== null) return { x: Math.min(cursor, width - 1), y: barRow }
   return bodyCursor === null ? null : { x: Math.min(bodyCursor.x, width - 1), y: bodyRow + bodyCursor.y }
 }
 
-/** `09 Two-phase commit · links`, and the status at the right. */
+/** Renders breadcrumbs such as `09 Two-phase commit · links`, with the status aligned right. */
 export function titleLine(where: readonly string[], status: Line, width: number): Line {
   const [first = '', ...others] = where.length > 1 && where[0] === NAME ? where.slice(1) : where
-  const title: Line = first === NAME ? SIGNED : toned('strong', first)
+  const title: Line = first === NAME ? LOGO : toned('strong', first)
   const upTo = (count: number): Line => [
     ...plain(' '),
     ...title,
     ...others.slice(0, count).flatMap((part): Line => [...toned('dim', ' · '), ...plain(part)]),
   ]
-  // The status goes before the last parts of the place, which the page shows too.
+  // Drop trailing breadcrumbs to make room for the status, since the page shows them too.
   let count = others.length
   while (count > 0 && status.length > 0 && lineWidth(upTo(count)) + lineWidth(status) + 2 > width) count--
   return justify(upTo(count), [...status, ...plain(' ')], width)
@@ -90,18 +90,18 @@ export function titleLine(where: readonly string[], status: Line, width: number)
 
 const NAME = 'Splitbrain'
 
-/** The sign between the halves is the one that a timeline has between nodes that cannot hear each other. */
-const SIGNED: Line = [...toned('strong', 'Split'), ...toned('bad', '╎'), ...toned('strong', 'brain')]
+/** The logo, split by the symbol that timelines use for a network partition. */
+const LOGO: Line = [...toned('strong', 'Split'), ...toned('bad', '╎'), ...toned('strong', 'brain')]
 
-/** A rule; words in it say what lies below. */
+/** Renders a horizontal rule with an optional label. */
 export function ruleLine(words: string, width: number): Line {
   const text = words === '' || words.length + 8 > width ? '' : `─── ${words} `
   return toned('dim', text + '─'.repeat(width - textWidth(text)))
 }
 
 /**
- * As many keys as fit. The first one is what Enter does now: it is reversed, and never left out. Neither is the last one,
- * which shows all the others. Keys that stand at the right end, such as the way back, go before the rest.
+ * Renders as many key hints as fit. The first is the current action of Enter and is always shown, in reverse
+ * video. Right-aligned hints get space next, starting with the last one, which opens the help.
  */
 export function footerLine(bindings: readonly Binding[], width: number): Line {
   const [first, ...others] = bindings.filter(({ label = '' }) => label !== '')
@@ -128,7 +128,7 @@ function joined(items: readonly Line[]): Line {
   return items.flatMap((item, i) => (i === 0 ? item : [...plain(GAP), ...item]))
 }
 
-/** A message takes the place of the lower rule, and of lines above it where it needs them. */
+/** Wraps a notice to at most three lines, which replace the bottom rule and the lines above it. */
 export function noticeLines(notice: Line, width: number): Line[] {
   const margin = plain(' ')
   return wrapSpans(notice, width - 1, { first: margin, rest: margin }).slice(0, 3)
@@ -143,18 +143,18 @@ function keyAndLabel(binding: Binding): Line {
 }
 
 export function isTooSmall(size: Size): boolean {
-  return size.columns < SMALLEST.columns || size.rows < SMALLEST.rows
+  return size.columns < MIN_SIZE.columns || size.rows < MIN_SIZE.rows
 }
 
-/** What stands there instead of a screen that has no room. */
+/** Renders the message shown when the terminal is too small for any screen. */
 export function tooSmallLines({ columns, rows }: Size): Line[] {
-  const says = `This terminal has ${columns} columns and ${rows} rows; the course needs ${SMALLEST.columns} by ${SMALLEST.rows}. Enlarge it, or leave with Ctrl-C and run: ${programName()} start --plain`
+  const says = `This terminal has ${columns} columns and ${rows} rows; the course needs ${MIN_SIZE.columns} by ${MIN_SIZE.rows}. Enlarge it, or leave with Ctrl-C and run: ${programName()} start --plain`
   return wrapSpans(plain(says), Math.max(2, columns))
     .slice(0, rows)
     .map((line) => cutLine(line, columns))
 }
 
-/** Rules above and below the body only where there is room. */
+/** Returns true if the terminal is tall enough for rules above and below the body. */
 export function isRoomy(size: Size): boolean {
   return size.rows >= 16
 }

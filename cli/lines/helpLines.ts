@@ -1,4 +1,4 @@
-/** The keys of one or several screens as lines, made from the one table. */
+/** Renders the key help for one or more screens from the `KEYS` table. */
 import { type Line, plain, toned } from '../../src/base/view.ts'
 import { lineWidth, padLine, wrapSpans } from '../../src/draw/wrap.ts'
 import { keyName } from '../terminal/keyName.ts'
@@ -28,21 +28,21 @@ const TITLES: { readonly [screen in ScreenName]: string } = {
 export function helpLines(about: readonly ScreenName[], width: number): Line[] {
   return [...about, 'everywhere' as const].flatMap((screen) => [
     toned('strong', TITLES[screen]),
-    ...inForce(screen, about).flatMap((binding) => row(binding, width)),
+    ...activeBindings(screen, about).flatMap((binding) => row(binding, width)),
     plain(''),
   ])
 }
 
-/** Where the prompt is all there is, its own key for leaving is another one. */
-function inForce(screen: ScreenName, about: readonly ScreenName[]): readonly Binding[] {
+/** Returns a screen's bindings. The REPL has its own exit key, so it hides the prompt's `leave` binding. */
+function activeBindings(screen: ScreenName, about: readonly ScreenName[]): readonly Binding[] {
   const all: readonly Binding[] = KEYS[screen]
   return screen === 'prompt' && about.includes('repl') ? all.filter(({ action }) => action !== 'leave') : all
 }
 
-/** Below this width the column of keys is a small one, and keys that do not fit stand above what they do. */
+/** The width below which the key column shrinks. Keys that don't fit then go above their description. */
 const NARROW = 60
 
-/** Every key of the binding, then what it does. */
+/** Renders a binding's keys, followed by its description. */
 function row(binding: Binding, width: number): Line[] {
   const keys =
     binding.keys.length > 3

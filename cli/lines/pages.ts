@@ -1,40 +1,40 @@
-/** Pages: a long document of blocks. Only the lines that somebody looks at are drawn. */
+/** A long document made of blocks, which are rendered lazily as they scroll into view. */
 import type { Line } from '../../src/base/view.ts'
 
-/** A part of a document that is drawn as a whole. */
+/** A part of a document that is rendered and cached as a unit. */
 export interface Block {
   readonly id: string
-  /** The lines are drawn again when one of these is another value, as with the hooks of React. */
-  readonly uses: readonly unknown[]
+  /** The values that trigger a re-render when they change, like the dependencies of a React hook. */
+  readonly deps: readonly unknown[]
   draw(width: number): DrawnBlock
 }
 
 export interface DrawnBlock {
-  /** At least one. */
+  /** The rendered lines. Never empty. */
   readonly lines: readonly Line[]
-  /** The line where the result begins that the learner looks for. */
+  /** The index of the line where the block's result begins. */
   readonly resultAt?: number
 }
 
-/** A line of a block, from 0. */
+/** A position in the document, as a block id and a zero-based line offset. */
 export interface Place {
   readonly block: string
   readonly offset: number
 }
 
-/** A line of a document, and where it comes from. */
+/** A rendered line and its position. */
 export interface Row extends Place {
   readonly line: Line
 }
 
-/** The drawn lines of blocks, for as long as a document is on the screen. */
-export type LineCache = Map<string, { readonly uses: readonly unknown[]; readonly drawn: DrawnBlock }>
+/** The rendered blocks, keyed by id and cached while the document is on screen. */
+export type LineCache = Map<string, { readonly deps: readonly unknown[]; readonly drawn: DrawnBlock }>
 
 export class Pages {
   readonly #indexes: ReadonlyMap<string, number>
 
   constructor(
-    /** At least one. */
+    /** The blocks of the document. Must not be empty. */
     readonly blocks: readonly Block[],
     readonly width: number,
     readonly cache: LineCache = new Map(),
@@ -54,12 +54,12 @@ export class Pages {
     return this.#indexes.has(id)
   }
 
-  /** The last line of a block. */
+  /** Returns the position of a block's last line. */
   endOf(id: string): Place {
     return { block: id, offset: this.linesOf(this.blocks[this.#indexOf(id)]!).length - 1 }
   }
 
-  /** The place so many lines further down, or up if `by` is negative; the ends of the document end it. */
+  /** Moves a position down by `by` lines, or up if negative, stopping at the ends of the document. */
   move({ block, offset }: Place, by: number): Place {
     let index = this.#indexOf(block)
     let at = Math.min(offset, this.#heightOf(index) - 1) + by
@@ -74,19 +74,19 @@ export class Pages {
     return { block: this.blocks[index]!.id, offset: at }
   }
 
-  /** Whether a place stands above another one. */
+  /** Returns true if `place` comes before `other`. */
   isAbove(place: Place, other: Place): boolean {
     const by = this.#indexOf(place.block) - this.#indexOf(other.block)
     return by === 0 ? place.offset < other.offset : by < 0
   }
 
-  /** The nearest top that leaves no empty lines at the end. */
+  /** Returns the scroll position closest to `top` that leaves no empty rows at the bottom. */
   clamp(top: Place, height: number): Place {
     const here = this.move(top, 0)
     return this.rows(here, height).length >= height ? here : this.move(this.last, 1 - height)
   }
 
-  /** `height` lines from `top` on; fewer at the end. */
+  /** Returns up to `height` rows starting at `top`. */
   rows(top: Place, height: number): Row[] {
     const rows: Row[] = []
     let offset = top.offset
@@ -99,26 +99,26 @@ export class Pages {
     return rows
   }
 
-  /** The lines of a block, whether it is in the document or not. */
+  /** Returns the lines of a block, which need not be part of the document. */
   linesOf(block: Block): readonly Line[] {
     return this.#draw(block).lines
   }
 
-  /** The line of a block where its result begins. */
+  /** Returns the position where a block's result begins. */
   resultOf(id: string): Place {
     return { block: id, offset: this.#draw(this.blocks[this.#indexOf(id)]!).resultAt ?? 0 }
   }
 
   #draw(block: Block): DrawnBlock {
-    const uses = [this.width, ...block.uses]
+    const deps = [this.width, ...block.deps]
     const cached = this.cache.get(block.id)
-    if (cached !== undefined && isSameList(cached.uses, uses)) return cached.drawn
+    if (cached !== undefined && isSameList(cached.deps, deps)) return cached.drawn
     const drawn = block.draw(this.width)
-    this.cache.set(block.id, { uses, drawn })
+    this.cache.set(block.id, { deps, drawn })
     return drawn
   }
 
-  /** 0 for a block that is gone. */
+  /** Returns a block's index, or 0 if the block no longer exists. */
   #indexOf(id: string): number {
     return this.#indexes.get(id) ?? 0
   }

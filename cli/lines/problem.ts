@@ -1,15 +1,15 @@
-/** A mistake in a scenario line: the line, a caret under the place, what was expected, the nearest valid word. */
+/** Renders an error in a scenario line, with a caret, a message and a spelling suggestion. */
 import { type Line, lineText, plain, toned } from '../../src/base/view.ts'
 import { cutLine, textWidth, wrapSpans } from '../../src/draw/wrap.ts'
 import type { ScenarioProblem } from '../../src/scenario/problem.ts'
 import { charactersIn } from '../terminal/caret.ts'
 
-/** What is wrong with a line, and where: columns count from 0. */
+/** An error in a line. `column` is zero-based. */
 export type LineMistake = Pick<ScenarioProblem, 'column' | 'message' | 'suggestion'>
 
 /**
- * The lines that go under the line in which the mistake is; `indent` is where that line's text begins. If that line takes
- * several rows, the row with the mistake is repeated above the caret.
+ * Renders the lines to print under the offending line, whose text starts at column `indent`. If that line
+ * spans several rows, the row with the error is repeated above the caret.
  */
 export function problemLines(line: string, problem: LineMistake, width: number, indent = 0): Line[] {
   const isOneRow = !line.includes('\n') && indent + textWidth(line) <= width
@@ -27,15 +27,15 @@ export function problemLines(line: string, problem: LineMistake, width: number, 
   ]
 }
 
-/** As much of a text as fits in one row around a place, and the column of the place in it. */
+/** Returns a one-row excerpt of the text around `offset`, and the column of that offset in the excerpt. */
 export function rowAround(
   text: string,
-  place: number,
+  offset: number,
   width: number,
 ): { readonly row: string; readonly column: number } {
-  const start = text.slice(0, place).lastIndexOf('\n') + 1
-  const before = text.slice(start, place)
-  const [after = ''] = text.slice(place).split('\n')
+  const start = text.slice(0, offset).lastIndexOf('\n') + 1
+  const before = text.slice(start, offset)
+  const [after = ''] = text.slice(offset).split('\n')
   if (textWidth(before + after) <= width) return { row: before + after, column: textWidth(before) }
   const near = charactersIn(before)
     .slice(-Math.floor(width / 3))

@@ -1,10 +1,10 @@
-/** The line under the title: what is done is heavy, what is to come is thin, and a sign says where you are. */
+/** Renders the progress bar under the title, with heavy segments for completed parts. */
 import type { Line, Span } from '../../src/base/view.ts'
 
-/** One lesson, cell, check or step. */
+/** The status of one lesson, cell, check or step. */
 export type Part = 'done' | 'open' | 'broken'
 
-/** A line of `width` columns. `at` is the part where you are, or null. A part that was skipped is a thin gap. */
+/** Renders a bar `width` columns wide, with a marker on part `at`. Skipped parts appear as thin gaps. */
 export function progressLine(parts: readonly Part[], at: number | null, width: number): Line {
   const here = at === null || parts.length === 0 ? -1 : Math.floor(((at + 0.5) * width) / parts.length)
   const spans: { text: string; tone: Span['tone'] }[] = []
@@ -25,7 +25,7 @@ const SIGNS = {
   broken: ['✗', 'bad'],
 } as const satisfies { readonly [part in Part]: readonly [string, Span['tone']] }
 
-/** What a column shows. Something broken is one sign in the middle of its part, and is never left out. */
+/** Returns the status shown in column `x`. A failed part always gets exactly one symbol, at its center. */
 function partAt(parts: readonly Part[], x: number, width: number): Part {
   const first = Math.floor((x * parts.length) / width)
   const last = Math.max(first + 1, Math.ceil(((x + 1) * parts.length) / width))

@@ -1,4 +1,4 @@
-/** The prompt: a line being typed, with history and completion, as a value and what keys make of it. */
+/** The state, key handling and rendering of a prompt with history and completion. */
 import type { Line } from '../../src/base/view.ts'
 import { textWidth } from '../../src/draw/wrap.ts'
 import { caretAfter, caretBefore, caretWordAfter, caretWordBefore, edgeAfter } from '../terminal/caret.ts'
@@ -7,19 +7,19 @@ import { actionFor } from '../terminal/keys.ts'
 
 export interface Prompt {
   readonly text: string
-  /** Where the next character goes, in code units of `text`; always at the edge of a character. */
+  /** The insertion point, as a code unit offset into `text`. Always on a character boundary. */
   readonly cursor: number
-  /** Older lines first. */
+  /** The previously submitted lines, oldest first. */
   readonly history: readonly string[]
-  /** How far back in the history we are; 0 is the line being typed. */
+  /** The number of entries back in the history, where 0 is the line being typed. */
   readonly back: number
-  /** The line that was being typed when walking the history began. */
+  /** The unfinished line, saved while the user browses the history. */
   readonly draft: string
 }
 
 export const EMPTY_PROMPT: Prompt = { text: '', cursor: 0, history: [], back: 0, draft: '' }
 
-/** What a key made of the prompt; `submitted` is the line that was sent with Enter. */
+/** The result of a key press. `submitted` is the line submitted with Enter, if any. */
 export interface Prompted {
   readonly prompt: Prompt
   readonly submitted: string | null
@@ -39,9 +39,9 @@ export function press(prompt: Prompt, key: KeyPress, complete: Complete): Prompt
     case 'complete':
       return typing(completed(prompt, complete))
     case 'older':
-      return typing(walk(prompt, 1))
+      return typing(browseHistory(prompt, 1))
     case 'newer':
-      return typing(walk(prompt, -1))
+      return typing(browseHistory(prompt, -1))
     case 'left':
       return typing(moved(prompt, caretBefore(prompt)))
     case 'right':
@@ -71,8 +71,8 @@ export function press(prompt: Prompt, key: KeyPress, complete: Complete): Prompt
 }
 
 /**
- * Pasted text: its whole lines as if each was sent with Enter, and the rest as if typed; lines between brackets that are
- * not closed yet stay together. Control characters vanish.
+ * Inserts pasted text without its control characters. Complete lines are submitted, except while a bracket is
+ * unclosed, and the remainder stays in the prompt.
  */
 export function insertedLines(
   prompt: Prompt,
@@ -89,14 +89,14 @@ export function insertedLines(
   return { prompt: now, submitted }
 }
 
-/** More brackets open than close, outside of texts: only TypeScript has such lines. */
+/** Returns true if a bracket outside strings and comments is unclosed, which only happens in TypeScript. */
 function isUnclosed(text: string): boolean {
   const bare = text.replace(/"[^"\n]*"|'[^'\n]*'|`[^`]*`|\/\/[^\n]*/g, '')
   const count = (pattern: RegExp) => bare.match(pattern)?.length ?? 0
   return count(/[([{]/g) > count(/[)\]}]/g)
 }
 
-/** The prompt drawn in one line, scrolled sideways so that the cursor can be seen, and the cursor's column. */
+/** Renders the prompt on one line, scrolled horizontally to keep the cursor visible. */
 export function promptLine(
   prompt: Prompt,
   mark: string,
@@ -118,7 +118,7 @@ function typing(prompt: Prompt): Prompted {
   return { prompt, submitted: null, left: false }
 }
 
-/** Sends the line; between brackets that are not closed it only ends one line of several. */
+/** Submits the line, or inserts a line break if a bracket is still open. */
 function submit(prompt: Prompt): Prompted {
   const line = prompt.text.trim()
   if (line === '') return typing(prompt)
@@ -144,7 +144,7 @@ function erased(prompt: Prompt, from: number, to: number): Prompt {
   return { ...prompt, text: prompt.text.slice(0, from) + prompt.text.slice(to), cursor: from }
 }
 
-function walk(prompt: Prompt, by: 1 | -1): Prompt {
+function browseHistory(prompt: Prompt, by: 1 | -1): Prompt {
   const back = Math.max(0, Math.min(prompt.history.length, prompt.back + by))
   if (back === prompt.back) return prompt
   const draft = prompt.back === 0 ? prompt.text : prompt.draft
@@ -152,20 +152,20 @@ function walk(prompt: Prompt, by: 1 | -1): Prompt {
   return { ...prompt, back, draft, text, cursor: text.length }
 }
 
-/** Fills in what all words that could stand here have in common. */
+/** Inserts the longest common prefix of the possible completions. */
 function completed(prompt: Prompt, complete: Complete): Prompt {
   const head = prompt.text.slice(0, prompt.cursor)
   const typed = /\S*$/.exec(head)![0]
   const words = complete(head).filter((word) => word.startsWith(typed))
   if (words.length === 0) return prompt
-  const shared = commonStart(words)
+  const shared = commonPrefix(words)
   const single = words.length === 1
   const gained =
     shared.slice(typed.length) + (single && !prompt.text.slice(prompt.cursor).startsWith(' ') ? ' ' : '')
   return insert(prompt, gained)
 }
 
-function commonStart(words: readonly string[]): string {
+function commonPrefix(words: readonly string[]): string {
   let shared = words[0]!
   for (const word of words) while (!word.startsWith(shared)) shared = shared.slice(0, -1)
   return shared

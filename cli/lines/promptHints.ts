@@ -1,11 +1,11 @@
-/** promptHints: what could be typed next at a prompt, in one or two lines below it. */
+/** Renders the completion and usage hints shown below a prompt. */
 import { type Line, plain, toned } from '../../src/base/view.ts'
 import { cutLine, lineWidth, padLine, textWidth } from '../../src/draw/wrap.ts'
 import { fittingMessages } from '../../src/scenario/commands/parcels.ts'
 import type { Session } from '../../src/scenario/session.ts'
 import type { Prompt } from './prompt.ts'
 
-/** At most `height` lines. `complete` returns the words that could replace the last one of a text. */
+/** Renders at most `height` lines of hints. `complete` returns the completions for the last word typed. */
 export function promptHints(
   { text, cursor }: Prompt,
   session: Session,
@@ -31,19 +31,19 @@ export function promptHints(
   )
 }
 
-/** What a word would do here, in a few words; empty if there is nothing to say. */
+/** Returns a short description of a completion, or an empty string if there is none. */
 function explain(word: string, before: string, session: Session): string {
   const [command, ...others] = before.trim().split(/\s+/)
   if (command === '') return session.commands.find(({ name }) => name === word)?.says ?? ''
   if (others.length > 0 || session.run === null) return ''
   if (word === 'all') return 'everything that is on its way'
   const messages = fittingMessages(session, [word])
-  const ways = [...new Set(messages.map(({ from, to }) => `${from} to ${to}`))]
+  const routes = [...new Set(messages.map(({ from, to }) => `${from} to ${to}`))]
   const many = messages.length > 1 ? `, ${messages.length} on their way` : ''
-  return ways.length === 0 ? '' : `${ways.slice(0, 3).join(', ')}${many}`
+  return routes.length === 0 ? '' : `${routes.slice(0, 3).join(', ')}${many}`
 }
 
-/** As many words as fit in one line. */
+/** Lists as many completions as fit on one line. */
 function wordsLine(words: readonly string[], width: number): Line {
   const shown: string[] = []
   for (const word of words) {

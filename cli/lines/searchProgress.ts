@@ -1,16 +1,19 @@
-/** How far a search is, in one line: `exploring  1,204,331 worlds · depth 14 · 480k/s · Esc stops`. */
+/** Formats the progress line of a running search. */
 import { grouped } from '../../src/base/verdict.ts'
 import type { Progress } from '../../src/scenario/session.ts'
 
-/** `ms` is how long the search has been running. */
-export function progressText(progress: Progress, ms: number, stops = 'Esc stops'): string {
+/**
+ * Returns a line such as `exploring  1,204,331 worlds · depth 14 · 480k/s · Esc stops`. `ms` is the elapsed
+ * time.
+ */
+export function progressText(progress: Progress, ms: number, stopHint = 'Esc stops'): string {
   switch (progress.kind) {
     case 'explore': {
       const { worlds, depth } = progress
-      return `exploring  ${grouped(worlds)} worlds · depth ${depth} · ${rateText((1000 * worlds) / Math.max(1, ms))} · ${stops}`
+      return `exploring  ${grouped(worlds)} worlds · depth ${depth} · ${rateText((1000 * worlds) / Math.max(1, ms))} · ${stopHint}`
     }
     case 'fuzz':
-      return `fuzzing  ${grouped(progress.runs)} runs · ${rateText((1000 * progress.runs) / Math.max(1, ms))} · ${stops}`
+      return `fuzzing  ${grouped(progress.runs)} runs · ${rateText((1000 * progress.runs) / Math.max(1, ms))} · ${stopHint}`
   }
 }
 

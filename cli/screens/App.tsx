@@ -1,4 +1,4 @@
-/** The program on the terminal: the open screens, the one in front visible, and the keys that work everywhere. */
+/** The root component, which renders the screen stack and binds the global keys. */
 import { useWindowSize } from 'ink'
 import { Activity, type ReactNode } from 'react'
 import { Keys, useKeys, useLend } from '../hooks/keys.tsx'
@@ -15,7 +15,7 @@ export function App({ stack }: { readonly stack: ScreenStack }) {
     <SizeContext value={useWindowSize()}>
       <NavigationContext value={stack}>
         <Keys isReady={!isLoading}>
-          <Everywhere stack={stack} />
+          <GlobalKeys stack={stack} />
           {screens.map((open) => (
             <Activity key={open.id} mode={open === front ? 'visible' : 'hidden'}>
               <FrontContext value={open === front ? turn : 0}>{open.screen}</FrontContext>
@@ -27,8 +27,8 @@ export function App({ stack }: { readonly stack: ScreenStack }) {
   )
 }
 
-/** Keys that no screen took. Mounted before the screens, so that it is asked after them. */
-function Everywhere({ stack }: { readonly stack: ScreenStack }): ReactNode {
+/** Binds the global keys. It is mounted before the screens, so it only sees keys that they don't handle. */
+function GlobalKeys({ stack }: { readonly stack: ScreenStack }): ReactNode {
   const lend = useLend()
   useKeys('everywhere', {
     interrupt: () => stack.end(130),

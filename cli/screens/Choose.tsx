@@ -1,4 +1,4 @@
-/** A list to choose one thing from. What is typed narrows it down. */
+/** A screen for picking one item from a list that is filtered as the user types. */
 import { Box } from 'ink'
 import { useState } from 'react'
 import { plain, toned } from '../../src/base/view.ts'
@@ -14,7 +14,7 @@ import { KEYS } from '../terminal/keys.ts'
 
 interface ChooseProps {
   readonly where: readonly string[]
-  /** What is being chosen, one sentence. */
+  /** The one-sentence prompt shown above the list. */
   readonly says: string
   readonly items: readonly string[]
   readonly choose: (index: number) => void

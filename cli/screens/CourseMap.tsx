@@ -1,4 +1,4 @@
-/** The course map: what there is, what is done, what comes next. */
+/** The course map screen, which lists all lessons and exercises with the learner's progress. */
 import { Box } from 'ink'
 import { useMemo, useState } from 'react'
 import { type Line, plain, toned } from '../../src/base/view.ts'
@@ -33,18 +33,18 @@ import { Help } from './Help.tsx'
 
 interface CourseMapProps {
   readonly course: Course
-  /** What to mark first; what comes next if left out. */
+  /** The initially selected item, or null to select the first unfinished one. */
   readonly start: Place | null
 }
 
-/** Room for the name and the signs of every unit, and for a sentence below them. */
+/** The width of the unit column, which fits each unit's name and symbols and a short preview below them. */
 const UNITS_WIDTH = 35
 const LIST_WIDTH = 45
 
 export function CourseMap({ course, start }: CourseMapProps) {
   const progress = useProgress(course)
   const { show, visit, leave } = useNavigation()
-  const [notice, say] = useNotice(course.problems[0] ?? course.unkept)
+  const [notice, say] = useNotice(course.problems[0] ?? course.saveWarning)
   const [query, setQuery] = useState<string | null>(null)
   const { width, height } = useRoom(query === null ? 0 : 1)
   const all = useMemo(() => mapItems({ ...course, progress }), [course, progress])
@@ -131,15 +131,15 @@ export function CourseMap({ course, start }: CourseMapProps) {
   )
 }
 
-/** What was chosen; the item after it, if it has been done meanwhile. */
+/** Returns the index of the selected item, or of the next item if it has been completed since. */
 function markedAt(items: readonly MapItem[], chosen: MapItem | undefined): number {
   const at = items.findIndex((item) => chosen !== undefined && isSameItem(item, chosen))
   const wasOpen = chosen !== undefined && !isDone(chosen)
-  const isNews = wasOpen && at >= 0 && isDone(items[at]!)
-  return Math.max(0, isNews ? Math.min(at + 1, items.length - 1) : at)
+  const isNewlyDone = wasOpen && at >= 0 && isDone(items[at]!)
+  return Math.max(0, isNewlyDone ? Math.min(at + 1, items.length - 1) : at)
 }
 
-/** The first item of the next unit, or of the one before. */
+/** Returns the index of the first item in the next or previous unit. */
 function unitStart(items: readonly MapItem[], at: number, by: 1 | -1): number {
   const units = unitsOf(items)
   const now = units.findIndex(({ name }) => name === items[at]?.unit)
@@ -167,7 +167,7 @@ function lessonLine(all: readonly MapItem[], width: number): Line {
   )
 }
 
-/** `9 of 34 lessons · 6 of 33 exercises · 14 h left`. */
+/** Formats a status such as `9 of 34 lessons · 6 of 33 exercises · 14 h left`. */
 function courseStatus(all: readonly MapItem[], width: number): string {
   const lessons = all.filter((item) => item.kind === 'lesson')
   const exercises = all.filter((item) => item.kind === 'exercise')

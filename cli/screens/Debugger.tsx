@@ -1,4 +1,4 @@
-/** The debugger: a story walked both ways, the state of every node under its column, and branches from any step. */
+/** The debugger screen, which steps through a trace in both directions and can branch at any step. */
 
 import { use, useState } from 'react'
 import { type Line, plain, toned } from '../../src/base/view.ts'
@@ -11,7 +11,7 @@ import { Cursor } from '../components/Cursor.tsx'
 import { Frame, Lines } from '../components/Frame.tsx'
 import { moreLines, Reading } from '../components/Reading.tsx'
 import { Styled } from '../components/Styled.tsx'
-import { breakingPlace, type NamedWalk, StoryCannotContinue, type Walk } from '../course/walk.ts'
+import { type NamedWalk, StoryCannotContinue, violationPosition, type Walk } from '../course/walk.ts'
 import { useCopy } from '../hooks/clipboard.ts'
 import { useIsFront } from '../hooks/front.ts'
 import { everyAction, useKeys } from '../hooks/keys.tsx'
@@ -20,7 +20,7 @@ import { useNotice } from '../hooks/notice.ts'
 import { SizeContext, useRoom } from '../hooks/room.ts'
 import { progressLine } from '../lines/progressLine.ts'
 import { EMPTY_PROMPT, type Prompt, press, promptLine } from '../lines/prompt.ts'
-import { isShown, stopsOf, type TimelineFilter, WHOLE, ZOOMS } from '../lines/story/timeline.ts'
+import { isShown, NO_FILTER, stopsOf, type TimelineFilter, ZOOMS } from '../lines/story/timeline.ts'
 import { KEYS, labelled } from '../terminal/keys.ts'
 import { Choose } from './Choose.tsx'
 import { Help } from './Help.tsx'
@@ -29,17 +29,17 @@ import { PARTS, type Part, useStoryPage } from './storyPage.ts'
 
 interface DebuggerProps {
   readonly where: readonly string[]
-  /** The first is where it opens. */
+  /** The available traces. The first is shown initially. */
   readonly stories: readonly [NamedWalk, ...NamedWalk[]]
-  /** Saves a story under a name. Returns the message for the learner. */
-  readonly keepStory: (name: string, text: string) => Line
-  /** What to know about the story, such as why it stopped. */
+  /** Saves a trace under a name and returns a message for the learner. */
+  readonly saveStory: (name: string, text: string) => Line
+  /** An initial notice about the trace, such as the reason why its replay stopped. */
   readonly notice?: string | null
-  /** Called with the branch that is shown when the learner leaves on one. */
+  /** Called with the current branch if the learner exits while viewing one. */
   readonly leftOnBranch?: (branch: Walk) => void
 }
 
-/** A story, where the learner is in it, and whether it was made here. */
+/** A trace, the learner's position in it, and whether it is a branch created in the debugger. */
 interface OpenStory extends NamedWalk {
   readonly at: number
   readonly isBranch: boolean
@@ -48,49 +48,49 @@ interface OpenStory extends NamedWalk {
 export function Debugger({
   where,
   stories: first,
-  keepStory,
-  notice: known = null,
+  saveStory,
+  notice: initialNotice = null,
   leftOnBranch,
 }: DebuggerProps) {
   const { show, back } = useNavigation()
   const copy = useCopy()
   const isFront = useIsFront()
-  const [notice, say] = useNotice(known === null ? null : toned('warn', known))
+  const [notice, say] = useNotice(initialNotice === null ? null : toned('warn', initialNotice))
   const [{ stories, current }, setStories] = useState(() => ({
     stories: first.map((one): OpenStory => ({ ...one, at: one.walk.steps.length, isBranch: false })),
     current: 0,
   }))
-  const [look, setLook] = useState<TimelineFilter>(WHOLE)
+  const [filter, setFilter] = useState<TimelineFilter>(NO_FILTER)
   const [part, setPart] = useState<Part>('both')
-  /** The name that is being typed, or null. */
+  /** The state of the "save as" prompt, or null if it is closed. */
   const [name, setName] = useState<Prompt | null>(null)
   const { width, height } = useRoom(name === null ? 0 : 1)
   const story = stories[current]!
   const { walk, at, isBranch } = story
   const last = walk.steps.length
-  const page = useStoryPage({ walk, at, look, part, width, height })
+  const page = useStoryPage({ walk, at, filter, part, width, height })
 
-  // Walking
+  // Navigation
 
   const change = (to: Partial<OpenStory>): void =>
     setStories({ stories: stories.with(current, { ...story, ...to }), current })
   const go = (to: number): void => change({ at: Math.max(0, Math.min(last, to)) })
-  /** Among the steps that are shown. */
-  const walkBy = (by: number) => (): void => {
-    const stops = stopsOf(walk.steps, look)
+  /** Returns a handler that moves by `by` visible steps. */
+  const stepBy = (by: number) => (): void => {
+    const stops = stopsOf(walk.steps, filter)
     const here = by > 0 ? stops.findLastIndex((stop) => stop <= at) : stops.findIndex((stop) => stop >= at)
     go(stops[Math.max(0, Math.min(stops.length - 1, here + by))]!)
   }
-  /** To the nearest step in a direction for which `is` holds. Steps count from 0. */
+  /** Moves to the nearest step in direction `by` that satisfies `is`, or shows the message `none`. */
   const find = (by: 1 | -1, is: (step: Walk['steps'][number]) => boolean, none: string): void => {
     for (let step = at - 1 + by; step >= 0 && step < last; step += by)
       if (is(walk.steps[step]!)) {
-        if (!isShown(walk.steps[step]!, look)) say('The filter hides this step. f changes the filter.')
+        if (!isShown(walk.steps[step]!, filter)) say('The filter hides this step. f changes the filter.')
         return go(step + 1)
       }
     say(none)
   }
-  const findOwn = (by: 1 | -1) => (): void => {
+  const findSameNode = (by: 1 | -1) => (): void => {
     const node = walk.steps[at - 1]?.node ?? walk.steps[at]?.node ?? null
     if (node === null) return say('This step belongs to no node. Walk to one that does.')
     find(
@@ -100,7 +100,7 @@ export function Debugger({
     )
   }
   const toBreaking = (): void => {
-    const place = breakingPlace(walk)
+    const place = violationPosition(walk)
     if (place === null) return say('No property is broken at the end of this story.')
     go(place)
     const broken = walk.sightAt(place).properties.find(({ kind }) => kind === 'broken')
@@ -109,7 +109,7 @@ export function Debugger({
 
   // Branches
 
-  /** Says what cannot be done. Anything else that goes wrong is a mistake of ours. */
+  /** Runs `work`, showing expected failures as a notice and rethrowing any other error. */
   const attempt = async (work: () => Promise<void>): Promise<void> => {
     try {
       await work()
@@ -141,7 +141,7 @@ export function Debugger({
     const taken = await walk.take(at, choice)
     const next = { walk: taken, at: taken.steps.length, isBranch: true }
     setStories(({ stories: now }) => {
-      // A branch that is played on stays the same branch.
+      // Continuing from the end of a branch extends it instead of creating a new one.
       if (isBranch && at === last) return { stories: now.with(current, { ...story, ...next }), current }
       const number = now.filter((one) => one.isBranch).length + 1
       return {
@@ -151,15 +151,15 @@ export function Debugger({
     })
     say('Enter goes on. O is the original, s saves this story under a name.')
   }
-  const turnTo = (index: number): void => setStories((now) => ({ ...now, current: index }))
+  const switchTo = (index: number): void => setStories((now) => ({ ...now, current: index }))
 
   // Saving and copying
 
   const save = (as: string): void => {
     try {
-      const said = keepStory(as, walk.text())
-      if (isBranch && said[0]?.tone === 'good') change({ name: as })
-      say(said)
+      const message = saveStory(as, walk.text())
+      if (isBranch && message[0]?.tone === 'good') change({ name: as })
+      say(message)
     } catch (error) {
       if (!(error instanceof StoryProblem || error instanceof StoryCannotContinue)) throw error
       say(toned('warn', error.message))
@@ -168,9 +168,9 @@ export function Debugger({
   const copyToken = (to: number, what: string) => (): void => {
     const token = walk.token(to)
     if (token === null) return say('The story of a scenario has no token. Its file replays it.')
-    const said = copy(token, what)
+    const message = copy(token, what)
     const linesAt = (room: number): Line[] => [
-      ...wrapSpans(said, room),
+      ...wrapSpans(message, room),
       plain(''),
       ...(token.match(new RegExp(`.{1,${room}}`, 'g')) ?? []).map(plain),
       plain(''),
@@ -185,33 +185,33 @@ export function Debugger({
   useKeys(
     'world',
     {
-      left: walkBy(-1),
-      right: walkBy(1),
-      pageUp: walkBy(-10),
-      pageDown: walkBy(10),
+      left: stepBy(-1),
+      right: stepBy(1),
+      pageUp: stepBy(-10),
+      pageDown: stepBy(10),
       first: () => go(0),
       last: () => go(last),
       fault: () => find(1, (step) => step.isFault, 'No fault comes after this step.'),
       faultBack: () => find(-1, (step) => step.isFault, 'No fault comes before this step.'),
-      own: findOwn(1),
-      ownBack: findOwn(-1),
+      own: findSameNode(1),
+      ownBack: findSameNode(-1),
       breaking: toBreaking,
       branch,
       branches() {
         const items = stories.map(
           (one, i) => `${one.name}, ${one.walk.steps.length} steps${i === current ? ' (here)' : ''}`,
         )
-        show(<Choose where={[...where, 'branches']} says="Which story?" items={items} choose={turnTo} />)
+        show(<Choose where={[...where, 'branches']} says="Which story?" items={items} choose={switchTo} />)
       },
-      original: () => turnTo(0),
+      original: () => switchTo(0),
       save: () => setName(EMPTY_PROMPT),
       copy: copyToken(last, 'the token of this story'),
       copyHere: copyToken(at, `the token of this story up to step ${at}`),
       filter: () =>
-        show(<StoryFilter where={[...where, 'filter']} walk={walk} look={look} changed={setLook} />),
-      faultsOnly: () => setLook({ ...look, faultsOnly: !look.faultsOnly }),
-      zoomIn: () => setLook({ ...look, zoom: ZOOMS[ZOOMS.indexOf(look.zoom) + 1] ?? look.zoom }),
-      zoomOut: () => setLook({ ...look, zoom: ZOOMS[ZOOMS.indexOf(look.zoom) - 1] ?? look.zoom }),
+        show(<StoryFilter where={[...where, 'filter']} walk={walk} filter={filter} changed={setFilter} />),
+      faultsOnly: () => setFilter({ ...filter, faultsOnly: !filter.faultsOnly }),
+      zoomIn: () => setFilter({ ...filter, zoom: ZOOMS[ZOOMS.indexOf(filter.zoom) + 1] ?? filter.zoom }),
+      zoomOut: () => setFilter({ ...filter, zoom: ZOOMS[ZOOMS.indexOf(filter.zoom) - 1] ?? filter.zoom }),
       split: () => setPart(PARTS[(PARTS.indexOf(part) + 1) % PARTS.length]!),
       section: () => page.nextSection(1),
       sectionBack: () => page.nextSection(-1),
@@ -237,11 +237,11 @@ export function Debugger({
 
   const seen = [
     ...(stories.length > 1 ? [story.name] : []),
-    ...(look.zoom === 'steps' ? [] : [look.zoom]),
-    ...(look.faultsOnly ? ['faults only'] : []),
-    ...hiddenText(look),
+    ...(filter.zoom === 'steps' ? [] : [filter.zoom]),
+    ...(filter.faultsOnly ? ['faults only'] : []),
+    ...hiddenText(filter),
   ]
-  // Lost messages are many, and the picture shows them. The line has crashes, cuts and repairs.
+  // The progress bar marks crashes, partitions and recoveries, but not lost messages, which are too many.
   const parts = walk.steps.map(({ isFault, types }, i) =>
     isFault && types.length === 0 ? 'broken' : i < at ? 'done' : 'open',
   )
@@ -262,7 +262,7 @@ export function Debugger({
 
 const HELP = ['world', 'filter', 'choose'] as const
 
-/** Nothing is run, completed or recalled where a name is typed. */
+/** Footer labels for the "save as" prompt, which has no completion, history or scrolling. */
 const NAMING = { submit: 'save', complete: '', older: '', pageUp: '' }
 
 function hiddenText({ hiddenNodes, hiddenTypes }: TimelineFilter): string[] {

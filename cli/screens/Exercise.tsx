@@ -1,4 +1,4 @@
-/** An exercise: the task, the verdict after every save, and the way on once all checks hold. */
+/** The exercise screen, which shows the task and the result of checking each save. */
 import { useEffect, useMemo, useState } from 'react'
 import { plain, toned } from '../../src/base/view.ts'
 import { textWidth as widthOf } from '../../src/draw/wrap.ts'
@@ -31,9 +31,9 @@ import { Help } from './Help.tsx'
 interface ExerciseProps {
   readonly checks: AnswerChecks
   readonly course: Course
-  /** Why the workspace cannot be used, or null. */
+  /** The reason why the workspace is unusable, or null. */
   readonly problem: string | null
-  /** Opens the debugger on a story. `notice` is what to know about it. */
+  /** Opens a trace in the debugger, with an optional initial `notice`. */
   readonly walk: (where: readonly string[], name: string, walk: Walk, notice: string | null) => void
 }
 
@@ -45,7 +45,7 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
   const lend = useLend()
   const [notice, say] = useNotice(problem === null ? null : toned('bad', problem))
   const [isResetting, setResetting] = useState(false)
-  /** The run whose verdict the learner left for the task. The next verdict shows itself. */
+  /** The run during which the learner switched to the task. A later run's verdict is shown automatically. */
   const [taskInRun, setTaskInRun] = useState(-1)
   const [hinted, setHinted] = useState({ check: '', count: 0 })
   const { width, height, textWidth } = useRoom(isResetting ? 1 : 0)
@@ -138,8 +138,8 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
     {
       yes() {
         setResetting(false)
-        const kept = checks.reset()
-        const where = kept === null ? '' : ` Your answer is in ${kept}`
+        const backup = checks.reset()
+        const where = backup === null ? '' : ` Your answer is in ${backup}`
         say(toned('good', `You have the start again.${where}`))
       },
       no: () => setResetting(false),
@@ -154,7 +154,7 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
 
   const parts = checkParts(exercise, results ?? report?.checks ?? [])
   const below = lines.length - top - height
-  const going = `checking: ${results?.length} of ${exercise.checks.length}, ${seconds} s · Ctrl-C stops`
+  const runningText = `checking: ${results?.length} of ${exercise.checks.length}, ${seconds} s · Ctrl-C stops`
   const go = hasPassed
     ? next === undefined
       ? 'course map'
@@ -175,7 +175,7 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
         results === null ? null : Math.min(results.length, parts.length - 1),
         width,
       )}
-      below={results !== null ? going : below > 0 ? moreLines(below) : ''}
+      below={results !== null ? runningText : below > 0 ? moreLines(below) : ''}
       keys={
         isResetting
           ? KEYS.confirm
@@ -188,7 +188,9 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
             })
       }
       notice={
-        notice ?? ourMistake(checks.problem) ?? (course.unkept === null ? null : toned('warn', course.unkept))
+        notice ??
+        internalError(checks.problem) ??
+        (course.saveWarning === null ? null : toned('warn', course.saveWarning))
       }
       bar={
         isResetting && (
@@ -208,19 +210,21 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
 
 const HELP = ['exercise', 'world'] as const
 
-/** Plays stories on the answer, and opens them in the debugger unless the learner has gone elsewhere meanwhile. */
+/**
+ * Replays traces against the answer and opens them in the debugger, unless the learner has left the screen.
+ */
 function useStory(checks: AnswerChecks, walk: ExerciseProps['walk'], say: (text: string | null) => void) {
   const { session } = checks
   const { exercise } = session
   const isFront = useIsFront()
-  /** Scenarios that were walked, the latest last. */
+  /** The scenarios opened so far, most recent last. */
   const [walked, setWalked] = useState<readonly string[]>([])
   const open = (name: string, story: StoryWalk, walkOf: Walk): void => {
     say(null)
     walk([`${exercise.number} ${exercise.title}`, name], name, walkOf, story.stopped ?? story.changed)
   }
 
-  // The session does one thing after the other.
+  // The session runs one request at a time, so a replay waits for any running checks.
   const playing = (what: string): string =>
     checks.results === null
       ? `Playing ${what} on your answer ...`
@@ -230,17 +234,17 @@ function useStory(checks: AnswerChecks, walk: ExerciseProps['walk'], say: (text:
     async walkFailure(token: string | undefined) {
       if (token === undefined) return say('There is no story to walk. It comes with a check that fails.')
       say(playing('the story'))
-      const told = await session.retell(token)
+      const replayed = await session.retell(token)
       if (!isFront()) return
-      if (told.kind === 'problem') return say(`${told.problem.message}; ${told.problem.next}.`)
+      if (replayed.kind === 'problem') return say(`${replayed.problem.message}; ${replayed.problem.next}.`)
       open(
         'story',
-        told.walked,
-        answerWalk(told.walked, token, (next) => session.retell(next)),
+        replayed.walked,
+        answerWalk(replayed.walked, token, (next) => session.retell(next)),
       )
     },
 
-    /** Those that did not pass come first, then those that were not walked for the longest time. */
+    /** Opens the least recently viewed scenario. Among those not yet viewed, failures come first. */
     async walkScenario() {
       const [one] = [...(checks.report?.scenarios ?? [])].sort(
         (a, b) =>
@@ -251,12 +255,12 @@ function useStory(checks: AnswerChecks, walk: ExerciseProps['walk'], say: (text:
         return say('No scenario of yours was played: write one beside your answer, and check.')
       setWalked([...walked.filter((file) => file !== one.file), one.file])
       say(playing(one.file))
-      const told = await session.walk(one.file)
+      const replayed = await session.walk(one.file)
       if (!isFront()) return
-      if (told.kind === 'problem') return say(`${told.problem.message}; ${told.problem.next}.`)
-      if (told.walked === null || told.walked.steps.length === 0)
-        return say(`${one.file}: ${told.result.happened ?? 'it has no steps to walk'}`)
-      open(one.file, told.walked, answerWalk(told.walked, null, null))
+      if (replayed.kind === 'problem') return say(`${replayed.problem.message}; ${replayed.problem.next}.`)
+      if (replayed.walked === null || replayed.walked.steps.length === 0)
+        return say(`${one.file}: ${replayed.result.happened ?? 'it has no steps to walk'}`)
+      open(one.file, replayed.walked, answerWalk(replayed.walked, null, null))
     },
   }
 }
@@ -281,7 +285,7 @@ function standing({ exercise, edition }: ExerciseSession, { progress }: Course):
   }
 }
 
-function ourMistake(problem: string | null) {
+function internalError(problem: string | null) {
   return problem === null
     ? null
     : toned('bad', `The check could not run, which is a mistake of ours: ${problem}`)

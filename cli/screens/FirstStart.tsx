@@ -1,4 +1,4 @@
-/** The first start: what the course is about, before the map. It is shown until a lesson or an exercise was opened. */
+/** The welcome screen, which precedes the course map until a lesson or exercise has been opened. */
 import { Box } from 'ink'
 import { Frame, Lines } from '../components/Frame.tsx'
 import type { Course } from '../course/course.ts'
@@ -9,7 +9,7 @@ import { firstStartLines } from '../lines/map/firstStart.ts'
 import { labelled } from '../terminal/keys.ts'
 import { Help } from './Help.tsx'
 
-/** Text is narrower here than elsewhere: it is one paragraph after the other. */
+/** The text width, narrower than usual because this page is mostly prose. */
 const WIDTH = 64
 
 export function FirstStart({ course }: { readonly course: Course }) {

@@ -1,4 +1,4 @@
-/** The glossary, from any lesson and from the map. */
+/** The glossary screen, available from the course map and from any lesson. */
 import { useCallback } from 'react'
 import { glossaryOf } from '../../src/lesson/glossary.ts'
 import { Reading } from '../components/Reading.tsx'

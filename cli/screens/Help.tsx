@@ -1,10 +1,10 @@
-/** The page of keys. */
+/** The help screen, which lists key bindings. */
 import { useCallback } from 'react'
 import { Reading } from '../components/Reading.tsx'
 import { helpLines } from '../lines/helpLines.ts'
 import type { ScreenName } from '../terminal/keys.ts'
 
-/** `about` names the screens whose keys to explain, the most important first. */
+/** Shows the keys of the screens in `about`, which should be ordered by relevance. */
 export function Help({ about }: { readonly about: readonly ScreenName[] }) {
   const linesAt = useCallback((width: number) => helpLines(about, width), [about])
   return <Reading title="Keys" linesAt={linesAt} />

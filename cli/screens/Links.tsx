@@ -1,4 +1,4 @@
-/** Where a lesson leads: other lessons to open, sources to read and copy. */
+/** The links screen, which lists a lesson's related lessons and sources. */
 import { Box } from 'ink'
 import { useMemo, useState } from 'react'
 import type { Lesson } from '../../src/lesson/lesson.ts'

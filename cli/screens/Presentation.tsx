@@ -1,4 +1,4 @@
-/** A lesson for an audience: one heading or cell at a time, and one key that goes on. */
+/** The presentation screen, which shows a lesson as slides that advance with a single key. */
 import { Frame } from '../components/Frame.tsx'
 import { Page } from '../components/Page.tsx'
 import { moreLines } from '../components/Reading.tsx'

@@ -1,4 +1,4 @@
-/** The prompt alone on the terminal: what was typed with what came of it, and a line to type at the foot. */
+/** The REPL screen, with a scrolling transcript above an input line. */
 import { use, useLayoutEffect, useState } from 'react'
 import { plain, toned } from '../../src/base/view.ts'
 import { wrapSpans } from '../../src/draw/wrap.ts'
@@ -8,7 +8,7 @@ import { Frame } from '../components/Frame.tsx'
 import { Page } from '../components/Page.tsx'
 import { hintHeight, PromptBar, promptBarHeight } from '../components/PromptBar.tsx'
 import type { Course } from '../course/course.ts'
-import { brokenStories, replayLine, sessionWalk, type Walk } from '../course/walk.ts'
+import { counterexamplesIn, replayLine, sessionWalk, type Walk } from '../course/walk.ts'
 import { useBeforeKeys, useInterrupt, useKeys } from '../hooks/keys.tsx'
 import { useNavigation } from '../hooks/navigation.ts'
 import { useNotice } from '../hooks/notice.ts'
@@ -26,18 +26,18 @@ import type { ReplModel } from './replModel.ts'
 
 interface ReplProps {
   readonly repl: ReplModel
-  readonly keepStory: Course['keepStory']
+  readonly saveStory: Course['saveStory']
 }
 
-export function Repl({ repl, keepStory }: ReplProps) {
+export function Repl({ repl, saveStory }: ReplProps) {
   const { exchanges, activity, kernel } = useStore(repl)
   const size = use(SizeContext)
   const { back, show } = useNavigation()
   const [notice, say] = useNotice()
-  /** The key before was one that leaves. */
+  /** Whether the previous key was the first of the two presses needed to exit. */
   const [isLeaving, setLeaving] = useState(false)
   useBeforeKeys(() => setLeaving(false))
-  /** The line at the top; null if the page is at its end. */
+  /** The first visible line, or null to follow the end of the transcript. */
   const [scrolled, setScrolled] = useState<Place | null>(null)
   const [cache] = useState<LineCache>(() => new Map())
   const { width, height } = useRoom(promptBarHeight(size))
@@ -70,8 +70,8 @@ export function Repl({ repl, keepStory }: ReplProps) {
     pageDown: turn(height - 1),
   })
 
-  /** The first key stops what runs, or asks for another one; returns whether the second one may leave. */
-  const isLeft = (): boolean => {
+  /** Handles an exit key by stopping any running line or asking to confirm. Returns true once confirmed. */
+  const confirmExit = (): boolean => {
     if (repl.stop()) return false
     if (isLeaving) return true
     setLeaving(true)
@@ -82,7 +82,7 @@ export function Repl({ repl, keepStory }: ReplProps) {
     const last = exchanges.findLast(({ problem }) => problem === null)
     const own = sessionWalk(session)
     const [first, ...others] = [
-      ...brokenStories(last?.output ?? null),
+      ...counterexamplesIn(last?.output ?? null),
       ...(own === null ? [] : [{ name: 'this run', walk: own }]),
     ]
     if (first === undefined) return say('There is no cluster yet. Type: cluster two-phase-commit')
@@ -94,20 +94,20 @@ export function Repl({ repl, keepStory }: ReplProps) {
       <Debugger
         where={['Prompt', ...(run === null ? [] : [run.origin.program])]}
         stories={[first, ...others]}
-        keepStory={keepStory}
+        saveStory={saveStory}
         leftOnBranch={leftOnBranch}
       />,
     )
   }
   const isEmpty = prompt.text === ''
   useKeys('repl', {
-    leave: () => isLeft() && back(),
+    leave: () => confirmExit() && back(),
     world: walk,
     end: () => isEmpty && back(),
     help: () => isEmpty && show(<Help about={['repl', 'prompt']} />),
   })
-  // A typed line is cleared first, by the prompt.
-  useInterrupt(() => (activity !== null || isEmpty) && !isLeft())
+  // If the prompt contains text, Ctrl-C goes to the prompt, which clears it.
+  useInterrupt(() => (activity !== null || isEmpty) && !confirmExit())
 
   return (
     <Frame
@@ -132,7 +132,7 @@ export function Repl({ repl, keepStory }: ReplProps) {
 
 const GREETING: Block = {
   id: 'greeting',
-  uses: [],
+  deps: [],
   draw: (width) => ({
     lines: [
       'Commands act on a cluster: help lists them, and help deliver explains one.',
@@ -141,13 +141,13 @@ const GREETING: Block = {
   }),
 }
 
-/** So many lines of one answer are shown. */
+/** The maximum number of output lines shown for one input. */
 const MAX_LINES = 1_000
 
 function exchangeBlock(exchange: Exchange, i: number): Block {
   return {
     id: String(i),
-    uses: [exchange],
+    deps: [exchange],
     draw(width) {
       const lines = exchangeLines(exchange, width)
       const more = lines.length - MAX_LINES

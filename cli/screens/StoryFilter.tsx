@@ -1,4 +1,4 @@
-/** What to see of a story: which nodes, which messages, faults only. */
+/** The screen for filtering a trace by node, by message type or to faults only. */
 import { Box } from 'ink'
 import { useState } from 'react'
 import { type Line, plain, toned } from '../../src/base/view.ts'
@@ -9,7 +9,7 @@ import { useKeys } from '../hooks/keys.tsx'
 import { useNavigation } from '../hooks/navigation.ts'
 import { useRoom } from '../hooks/room.ts'
 import { useTop } from '../hooks/scroll.ts'
-import { type TimelineFilter, WHOLE } from '../lines/story/timeline.ts'
+import { NO_FILTER, type TimelineFilter } from '../lines/story/timeline.ts'
 import { labelled } from '../terminal/keys.ts'
 import { Help } from './Help.tsx'
 
@@ -21,15 +21,15 @@ interface Item {
 interface StoryFilterProps {
   readonly where: readonly string[]
   readonly walk: Walk
-  readonly look: TimelineFilter
-  /** Hears of every change at once. */
-  readonly changed: (look: TimelineFilter) => void
+  readonly filter: TimelineFilter
+  /** Called immediately after each change. */
+  readonly changed: (filter: TimelineFilter) => void
 }
 
-export function StoryFilter({ where, walk, look: first, changed }: StoryFilterProps) {
+export function StoryFilter({ where, walk, filter: first, changed }: StoryFilterProps) {
   const { width, height } = useRoom()
   const { back, show } = useNavigation()
-  const [look, setLook] = useState(first)
+  const [filter, setFilter] = useState(first)
   const [at, setAt] = useState(0)
   const types = [...new Set(walk.steps.flatMap((step) => step.types))].sort()
   const items: readonly Item[] = [
@@ -39,14 +39,14 @@ export function StoryFilter({ where, walk, look: first, changed }: StoryFilterPr
   ]
   const item = items[at]!
   const change = (next: TimelineFilter): void => {
-    setLook(next)
+    setFilter(next)
     changed(next)
   }
 
   useKeys('filter', {
-    toggle: () => change(toggled(look, item)),
-    only: () => change(only(look, item, items)),
-    all: () => change({ ...WHOLE, zoom: look.zoom }),
+    toggle: () => change(toggled(filter, item)),
+    only: () => change(only(filter, item, items)),
+    all: () => change({ ...NO_FILTER, zoom: filter.zoom }),
     up: () => setAt(Math.max(0, at - 1)),
     down: () => setAt(Math.min(items.length - 1, at + 1)),
     close: back,
@@ -56,7 +56,7 @@ export function StoryFilter({ where, walk, look: first, changed }: StoryFilterPr
   const rows = items.flatMap((one, i): { readonly line: Line; readonly item?: Item }[] => {
     const isFirst = one.kind !== 'faults' && items[i - 1]?.kind !== one.kind
     const heading = { line: toned('dim', one.kind === 'node' ? ' nodes' : ' messages') }
-    const line = plain(`${one === item ? ' ▸ ' : '   '}${isOn(look, one) ? '[x]' : '[ ]'} ${one.name}`)
+    const line = plain(`${one === item ? ' ▸ ' : '   '}${isOn(filter, one) ? '[x]' : '[ ]'} ${one.name}`)
     return [...(isFirst ? [heading] : []), { line, item: one }]
   })
   const top = useTop(
@@ -65,7 +65,7 @@ export function StoryFilter({ where, walk, look: first, changed }: StoryFilterPr
     height,
   )
   return (
-    <Frame where={where} keys={labelled('filter', { toggle: isOn(look, item) ? 'hide' : 'show' })}>
+    <Frame where={where} keys={labelled('filter', { toggle: isOn(filter, item) ? 'hide' : 'show' })}>
       <Box flexDirection="column" width={width} height={height}>
         {rows.slice(top, top + height).map((row, i) => (
           <Styled key={i} line={row.line} reversed={row.item === item ? width : undefined} />
@@ -77,19 +77,19 @@ export function StoryFilter({ where, walk, look: first, changed }: StoryFilterPr
 
 const HELP = ['filter'] as const
 
-function isOn(look: TimelineFilter, { kind, name }: Item): boolean {
-  if (kind === 'faults') return look.faultsOnly
-  return !(kind === 'node' ? look.hiddenNodes : look.hiddenTypes).has(name)
+function isOn(filter: TimelineFilter, { kind, name }: Item): boolean {
+  if (kind === 'faults') return filter.faultsOnly
+  return !(kind === 'node' ? filter.hiddenNodes : filter.hiddenTypes).has(name)
 }
 
-function toggled(look: TimelineFilter, { kind, name }: Item): TimelineFilter {
+function toggled(filter: TimelineFilter, { kind, name }: Item): TimelineFilter {
   switch (kind) {
     case 'faults':
-      return { ...look, faultsOnly: !look.faultsOnly }
+      return { ...filter, faultsOnly: !filter.faultsOnly }
     case 'node':
-      return { ...look, hiddenNodes: flipped(look.hiddenNodes, name) }
+      return { ...filter, hiddenNodes: flipped(filter.hiddenNodes, name) }
     case 'type':
-      return { ...look, hiddenTypes: flipped(look.hiddenTypes, name) }
+      return { ...filter, hiddenTypes: flipped(filter.hiddenTypes, name) }
   }
 }
 
@@ -97,9 +97,9 @@ function flipped(names: ReadonlySet<string>, name: string): ReadonlySet<string> 
   return new Set(names.has(name) ? [...names].filter((one) => one !== name) : [...names, name])
 }
 
-/** Hides all others of its kind. */
-function only(look: TimelineFilter, item: Item, items: readonly Item[]): TimelineFilter {
+/** Returns a filter that hides all other items of the same kind. */
+function only(filter: TimelineFilter, item: Item, items: readonly Item[]): TimelineFilter {
   const others = new Set(items.filter((one) => one.kind === item.kind && one !== item).map((one) => one.name))
-  if (item.kind === 'faults') return { ...look, faultsOnly: true }
-  return item.kind === 'node' ? { ...look, hiddenNodes: others } : { ...look, hiddenTypes: others }
+  if (item.kind === 'faults') return { ...filter, faultsOnly: true }
+  return item.kind === 'node' ? { ...filter, hiddenNodes: others } : { ...filter, hiddenTypes: others }
 }

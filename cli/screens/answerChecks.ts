@@ -1,4 +1,4 @@
-/** AnswerChecks: the checks of the learner's answer. They run after every save, also while another screen is in front. */
+/** Checks the learner's answer after every save, even while another screen is in the foreground. */
 import type { CheckReport, CheckResult } from '../../src/exercise/exercise.ts'
 import { resultOf, withExercise } from '../../src/workspace/progress.ts'
 import { CheckStopped, type Course, type ExerciseSession } from '../course/course.ts'
@@ -7,17 +7,17 @@ import { reportSoFar } from '../lines/exercise/exercisePage.ts'
 import { firstFailure } from '../lines/exercise/report.ts'
 
 export class AnswerChecks extends Store {
-  /** What is known of the answer: the last report, or what fails already while checks still run. Null before that. */
+  /** The latest report, which is partial if a check has failed in the current run. Initially null. */
   report: CheckReport | null = null
   /** The run that `report` belongs to. */
   reportedRun = 0
-  /** What the run that is going on has found; null when none is. */
+  /** The results of the current run so far, or null if no run is in progress. */
   results: readonly CheckResult[] | null = null
-  /** Why the last run ended without a report: a mistake of ours. */
+  /** The internal error that ended the last run without a report, if any. */
   problem: string | null = null
-  /** The number of the run that is going on, or was the last. */
+  /** The number of the current or most recent run. */
   run = 0
-  /** When the answer that was checked last was saved. */
+  /** The modification time of the most recently checked answer. */
   savedAt: Date | null = null
   #isStale = false
   #isClosed = false
@@ -31,7 +31,7 @@ export class AnswerChecks extends Store {
     this.#unwatch = session.watch(() => this.start())
   }
 
-  /** Checks the answer as it is now, one run at a time. A run that is going on ends: what it would say is out of date. */
+  /** Starts checking the answer. A run in progress is now out of date, so it is stopped first. */
   readonly start = (): void => {
     if (this.#isClosed) return
     if (this.results !== null) {
@@ -53,7 +53,7 @@ export class AnswerChecks extends Store {
       )
   }
 
-  /** Ends the run. Returns false if none is going on. */
+  /** Stops the current run. Returns false if there is none. */
   readonly stop = (): boolean => {
     if (this.results === null) return false
     this.#isStale = false
@@ -61,13 +61,13 @@ export class AnswerChecks extends Store {
     return true
   }
 
-  /** Puts the start in place of the answer. Returns the path of the copy of the answer, or null if there was none. */
+  /** Replaces the answer with the starter. Returns the path of the backup, or null if there was no answer. */
   reset(): string | null {
     this.stop()
-    const kept = this.session.reset()
+    const backup = this.session.reset()
     this.report = null
     this.changed()
-    return kept
+    return backup
   }
 
   readonly close = (): void => {
@@ -79,7 +79,7 @@ export class AnswerChecks extends Store {
   #found(result: CheckResult): void {
     if (this.results === null) return
     this.results = [...this.results, result]
-    // The first failure is shown at once. Until then the last report stays, so that nothing jumps.
+    // Show the first failure immediately. Until then, leave the previous report up to avoid flicker.
     const soFar = reportSoFar(this.session.exercise, this.results)
     if (firstFailure(soFar) !== null) this.#show(soFar)
     this.changed()

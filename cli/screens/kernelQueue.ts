@@ -1,18 +1,18 @@
-/** KernelQueue: cells and typed lines that run one after the other, and how far the one is that runs now. */
+/** A queue that runs cells and prompt lines on a kernel one at a time and tracks their progress. */
 import type { KernelClient, Outcome } from '../../src/notebook/kernel/kernel.ts'
 import type { KernelRequest } from '../../src/notebook/kernel/kernelMessages.ts'
 import { Store } from '../hooks/store.ts'
 import { progressText } from '../lines/searchProgress.ts'
 
 export class KernelQueue<Job extends { readonly request: KernelRequest }> extends Store {
-  /** The first one is running. */
+  /** The queued jobs. The first is the one that is running. */
   jobs: readonly Job[] = []
-  /** How far a search is, in words; null if nothing searches. */
+  /** The progress text of the running search, or null if there is none. */
   progress: string | null = null
 
   constructor(
     readonly kernel: KernelClient,
-    readonly answered: (job: Job, outcome: Outcome) => void,
+    readonly onDone: (job: Job, outcome: Outcome) => void,
   ) {
     super()
   }
@@ -28,7 +28,7 @@ export class KernelQueue<Job extends { readonly request: KernelRequest }> extend
     this.changed()
   }
 
-  /** Forgets what has not begun yet, and returns it. */
+  /** Removes and returns the jobs that have not started. */
   clear(): readonly Job[] {
     const waiting = this.jobs.slice(1)
     this.jobs = this.jobs.slice(0, 1)
@@ -41,7 +41,7 @@ export class KernelQueue<Job extends { readonly request: KernelRequest }> extend
     this.kernel.ask(job.request, {
       done: (outcome) => {
         this.progress = null
-        this.answered(job, outcome)
+        this.onDone(job, outcome)
         this.jobs = this.jobs.slice(1)
         this.#start()
         this.changed()

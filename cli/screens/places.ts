@@ -1,4 +1,4 @@
-/** Which screen shows a lesson or an exercise. It is loaded when the first of its kind is opened. */
+/** Opens the screen for a lesson or exercise, importing its code on first use. */
 import { createElement } from 'react'
 import type { Course } from '../course/course.ts'
 import type { Navigation, Place } from '../hooks/navigation.ts'
@@ -22,12 +22,12 @@ function openLesson(course: Course, { id }: Place): Promise<OpenScreen> | null {
   )
 }
 
-/** With `isChecked` the answer is checked at once. */
+/** Opens an exercise screen, or returns null for an unknown id. `checkNow` starts a check immediately. */
 export function openExercise(
   course: Course,
   { id }: Place,
   { show }: Pick<Navigation, 'show'>,
-  isChecked = false,
+  checkNow = false,
 ): Promise<OpenScreen> | null {
   const exercise = course.exercises.find((one) => one.id === id)
   if (exercise === undefined) return null
@@ -36,10 +36,10 @@ export function openExercise(
       const session = course.openExercise(exercise)
       const problem = session.prepare()
       const checks = new AnswerChecks(session, course)
-      if (isChecked && problem === null) checks.start()
-      const { keepStory } = course
+      if (checkNow && problem === null) checks.start()
+      const { saveStory } = course
       const walk: Parameters<typeof Exercise>[0]['walk'] = (where, name, story, notice) =>
-        show(createElement(Debugger, { where, stories: [{ name, walk: story }], keepStory, notice }))
+        show(createElement(Debugger, { where, stories: [{ name, walk: story }], saveStory, notice }))
       return { screen: createElement(Exercise, { checks, course, problem, walk }), closed: checks.close }
     },
   )

@@ -1,4 +1,4 @@
-/** PresentationModel: which slide of a lesson the audience sees, and what its cells gave. Nothing of it is saved. */
+/** The state of a presentation, including the current slide and cell results, none of which is saved. */
 import { isRun } from '../../src/lesson/lesson.ts'
 import type { CellState } from '../../src/notebook/cellState.ts'
 import type { KernelClient } from '../../src/notebook/kernel/kernel.ts'
@@ -10,9 +10,9 @@ import { KernelQueue } from './kernelQueue.ts'
 export class PresentationModel extends Store {
   readonly slides: readonly Slide[]
   at = 0
-  /** The first line that is seen of a slide that is higher than the screen. */
+  /** The first visible line of a slide that is taller than the screen. */
   top = 0
-  /** The slides that show their output, answer or verdict. */
+  /** The indexes of the slides whose output, answer or verdict has been revealed. */
   readonly #open = new Set<number>()
   readonly #queue: KernelQueue<{ readonly request: KernelRequest }>
 
@@ -35,24 +35,24 @@ export class PresentationModel extends Store {
     return this.#queue.isRunning
   }
 
-  /** What runs, in a few words; null if nothing does. */
+  /** A short description of the running job, or null when idle. */
   get activity(): string | null {
     return this.isRunning ? (this.#queue.progress ?? 'running ...') : null
   }
 
-  /** The result of the cell on this slide; null for a heading. */
+  /** The result of the current slide's cell, or null for a heading. */
   get state(): CellState | null {
     const { slide } = this
     if (slide.kind === 'heading') return null
     return this.kernel.notebook.cells.find(({ cell }) => cell.id === slide.cell.id) ?? null
   }
 
-  /** True if the slide has a cell that can run. */
+  /** Whether the current slide has a runnable cell. */
   get hasRun(): boolean {
     return this.slide.kind === 'cell' && isRun(this.slide.cell)
   }
 
-  /** Shows what the cell gives. Runs it before, if it has not run. */
+  /** Reveals the cell's result, running the cell first if needed. */
   open(): void {
     const { state } = this
     if (state === null || this.isRunning) return
@@ -63,7 +63,7 @@ export class PresentationModel extends Store {
     this.changed()
   }
 
-  /** Runs the cell again. Returns false if nothing runs here. */
+  /** Reruns the cell. Returns false if the slide has nothing to run. */
   rerun(): boolean {
     const { slide } = this
     if (slide.kind === 'heading' || !this.hasRun) return false
@@ -74,7 +74,7 @@ export class PresentationModel extends Store {
     return true
   }
 
-  /** To another slide. Returns false if there is none. */
+  /** Goes to a slide. Returns false if it does not exist. */
   go(to: number): boolean {
     if (this.slides[to] === undefined) return false
     this.at = to
@@ -83,7 +83,7 @@ export class PresentationModel extends Store {
     return true
   }
 
-  /** One step back: first to the question or the commands, then to the slide before. */
+  /** Hides the revealed result or, if none is shown, goes to the previous slide. */
   back(): boolean {
     if (!this.isOpen) return this.go(this.at - 1)
     this.#open.delete(this.at)
@@ -97,7 +97,7 @@ export class PresentationModel extends Store {
     this.changed()
   }
 
-  /** Stops what runs. Returns false if nothing does. */
+  /** Stops the running cell. Returns false if nothing is running. */
   stop(): boolean {
     return this.isRunning && this.kernel.stop()
   }

@@ -1,4 +1,4 @@
-/** ReplModel: the lines that were typed at a prompt of its own, and what came of them. */
+/** The state of the standalone REPL, which holds the entered lines and their results. */
 
 import type { KernelClient } from '../../src/notebook/kernel/kernel.ts'
 import type { KernelRequest } from '../../src/notebook/kernel/kernelMessages.ts'
@@ -14,7 +14,7 @@ interface Job {
 
 export class ReplModel extends Store {
   exchanges: readonly Exchange[] = []
-  /** How wide a mistake may be explained. */
+  /** The width at which error messages are wrapped. */
   lineWidth = 74
   readonly #queue: KernelQueue<Job>
 
@@ -30,19 +30,19 @@ export class ReplModel extends Store {
     this.#queue.subscribe(() => this.changed())
   }
 
-  /** What is running, in a few words; null if nothing is. */
+  /** A short description of the running line, or null when idle. */
   get activity(): string | null {
     const [job] = this.#queue.jobs
     return job === undefined ? null : (this.#queue.progress ?? `running: ${job.request.line} · Esc stops`)
   }
 
-  /** Runs lines one after the other. After a mistake the rest does not run. */
+  /** Runs lines in order, stopping at the first error. */
   type(lines: readonly string[]): void {
     for (const line of lines) this.history.remember(line)
     this.#queue.add(lines.map((line) => ({ request: { kind: 'line', line } })))
   }
 
-  /** Stops what runs; false if nothing does. */
+  /** Stops the running line and cancels the queued ones. Returns false if nothing is running. */
   stop(): boolean {
     this.#queue.clear()
     return this.#queue.isRunning && this.kernel.stop()

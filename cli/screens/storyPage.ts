@@ -1,22 +1,22 @@
-/** useStoryPage: the page of the debugger. The timeline is above, and under it what there is after the step at the cursor. */
+/** A hook that lays out the debugger, with the timeline above the state at the current step. */
 import { useMemo, useState } from 'react'
 import { type Line, plain, toned } from '../../src/base/view.ts'
 import { laneColumns } from '../../src/draw/paint.ts'
 import { cutLine, lineWidth, wrapSpans } from '../../src/draw/wrap.ts'
 import type { Walk } from '../course/walk.ts'
 import { sightPage } from '../lines/story/sight.ts'
-import { BESIDE, type Column, type StateLines, stateColumns } from '../lines/story/stateColumns.ts'
+import { type Column, type StateLines, stateColumns, VALUE_COLUMN } from '../lines/story/stateColumns.ts'
 import { shownPicture, type TimelineFilter, timeRows, walkTimeline } from '../lines/story/timeline.ts'
 
-/** What is shown: the timeline with the state under it, or one of them alone. */
+/** The layouts: the timeline with the state below it, or either one alone. */
 export const PARTS = ['both', 'timeline', 'state'] as const
 export type Part = (typeof PARTS)[number]
 
 interface StoryPageProps {
   readonly walk: Walk
-  /** After how many steps. */
+  /** The current position, as the number of steps taken. */
   readonly at: number
-  readonly look: TimelineFilter
+  readonly filter: TimelineFilter
   readonly part: Part
   readonly width: number
   readonly height: number
@@ -24,35 +24,38 @@ interface StoryPageProps {
 
 interface StoryPage {
   readonly lines: readonly Line[]
-  /** How many lines of the state are below the screen. */
+  /** The number of state lines below the viewport. */
   readonly below: number
   scroll(by: number): void
-  /** To the next part of the state, or where there is room for one node only, to the next node. */
+  /** Moves to the next or previous section of the state or, if only one node fits, to the adjacent node. */
   nextSection(by: 1 | -1): void
 }
 
-/** How far apart nodes stand where there is room, so that their state fits under them. */
+/** The range of distances between lanes, chosen so that each node's state fits below its lane. */
 const MIN_GAP = 14
 const MAX_GAP = 24
-/** A column that is smaller has no room for a state. */
+/** The minimum column width in which a node's state can be shown. */
 const MIN_COLUMN = 12
 const MARGIN = { first: plain(' '), rest: plain(' ') }
-/** The pointer before a step. */
+/** The width of the pointer that marks the current step. */
 const POINTER = 2
 
-export function useStoryPage({ walk, at, look, part, width, height }: StoryPageProps): StoryPage {
+export function useStoryPage({ walk, at, filter, part, width, height }: StoryPageProps): StoryPage {
   const [top, setTop] = useState(0)
-  /** The node whose state is shown, where there is room for one; null follows the steps. */
+  /** The node to show when only one fits, or null to follow the current step. */
   const [chosen, choose] = useState<string | null>(null)
 
   const { columns, rows } = useMemo(() => {
-    const { lanes } = shownPicture(walk.picture, walk.steps, look)
-    const gap = Math.max(MIN_GAP, Math.min(MAX_GAP, Math.floor((width - BESIDE - POINTER) / lanes.length)))
+    const { lanes } = shownPicture(walk.picture, walk.steps, filter)
+    const gap = Math.max(
+      MIN_GAP,
+      Math.min(MAX_GAP, Math.floor((width - VALUE_COLUMN - POINTER) / lanes.length)),
+    )
     return {
-      columns: columnsOf(walk, look, width, gap),
-      rows: timeRows(walk.picture, walk.steps, look, width - POINTER, false, gap),
+      columns: columnsOf(walk, filter, width, gap),
+      rows: timeRows(walk.picture, walk.steps, filter, width - POINTER, false, gap),
     }
-  }, [walk, look, width])
+  }, [walk, filter, width])
   const isSingle = columns === null && width < 60
   const latest = walk.steps
     .slice(0, at)
@@ -61,11 +64,11 @@ export function useStoryPage({ walk, at, look, part, width, height }: StoryPageP
   const state = useMemo((): StateLines => {
     const sight = walk.sightAt(at)
     if (part !== 'state' && isSingle)
-      return stateColumns(sight, [{ name: node, x: BESIDE, width: width - BESIDE - 1 }], width)
+      return stateColumns(sight, [{ name: node, x: VALUE_COLUMN, width: width - VALUE_COLUMN - 1 }], width)
     if (part !== 'state' && columns !== null) return stateColumns(sight, columns, width)
-    const page = sightPage(sight, walk.nodes, look.hiddenNodes, width - 2, false)
+    const page = sightPage(sight, walk.nodes, filter.hiddenNodes, width - 2, false)
     return { ...page, lines: page.lines.map((line) => [...plain(' '), ...line]), broken: [] }
-  }, [walk, at, look, part, columns, isSingle, node, width])
+  }, [walk, at, filter, part, columns, isSingle, node, width])
 
   const upper = part === 'state' ? 0 : part === 'timeline' ? height : timelineHeight(rows.length, height)
   const nodeBeside = (by: 1 | -1): string => {
@@ -76,7 +79,7 @@ export function useStoryPage({ walk, at, look, part, width, height }: StoryPageP
   const rule = stepRule(isSingle ? `${node} after step ${at} · Tab: ${nodeBeside(1)}` : says, width)
   const head = { both: [rule], timeline: [], state: wrapSpans(plain(`${says}.`), width - 1, MARGIN) }[part]
   const room = part === 'timeline' ? 0 : height - upper - head.length
-  // What is broken stays in view, below the rest.
+  // Violations stay pinned below the scrolling state.
   const broken = state.broken.slice(0, Math.max(0, room - 1))
   const shownRows = Math.max(0, room - broken.length)
   const start = Math.max(0, Math.min(top, state.lines.length - shownRows))
@@ -100,12 +103,12 @@ export function useStoryPage({ walk, at, look, part, width, height }: StoryPageP
   }
 }
 
-/** A little more than half of the page, if the story is that long. */
+/** Returns the timeline's height, which is at most slightly more than half of the page. */
 function timelineHeight(rows: number, height: number): number {
   return Math.max(3, Math.min(rows, Math.ceil((height - 1) * 0.55)))
 }
 
-/** The rule below the timeline stays where it is while time is walked. */
+/** Pads the timeline to a fixed height, so that the rule below it doesn't move between steps. */
 function filled(lines: readonly Line[], height: number): Line[] {
   return Array.from({ length: height }, (_, i) => lines[i] ?? [])
 }
@@ -114,15 +117,15 @@ function stepText(walk: Walk, at: number): string {
   return at === 0 ? 'before the first step' : `after step ${at}: ${walk.saysAt(at)}`
 }
 
-/** A rule with words that are read. A long step is cut. */
+/** Renders a rule with a prominent label, truncated to fit. */
 function stepRule(words: string, width: number): Line {
   const text = cutLine(plain(words), width - 8)
   return [...toned('dim', '─── '), ...text, ...toned('dim', ` ${'─'.repeat(width - 5 - lineWidth(text))}`)]
 }
 
-/** The columns of the timeline, or null if they are too narrow to have a state under them. */
-function columnsOf(walk: Walk, look: TimelineFilter, width: number, gap: number): readonly Column[] | null {
-  const places = [...laneColumns(shownPicture(walk.picture, walk.steps, look), width - POINTER, gap)]
+/** Returns one column per timeline lane, or null if the lanes are too narrow to show state. */
+function columnsOf(walk: Walk, filter: TimelineFilter, width: number, gap: number): readonly Column[] | null {
+  const places = [...laneColumns(shownPicture(walk.picture, walk.steps, filter), width - POINTER, gap)]
   const columns = places.map(([name, x], i): Column => {
     const next = places[i + 1]?.[1] ?? Math.min(width - POINTER, x + MAX_GAP + 8)
     return { name, x: x + POINTER, width: next - x - 2 }

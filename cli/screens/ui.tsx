@@ -1,4 +1,4 @@
-/** Edge: opens the course on the whole terminal, and gives the terminal back however it ends. */
+/** Runs the full-screen interface and restores the terminal however it exits. */
 import process from 'node:process'
 import { render } from 'ink'
 import type { Exercise } from '../../src/exercise/exercise.ts'
@@ -14,9 +14,9 @@ import { CourseMap } from './CourseMap.tsx'
 import { FirstStart } from './FirstStart.tsx'
 import { openExercise, placesOf } from './places.ts'
 
-interface Opening {
+interface CourseOptions {
   readonly ascii: boolean
-  /** A lesson or exercise to begin with; where the learner was last if left out. */
+  /** The lesson or exercise to open. Defaults to the one that the learner last visited. */
   readonly at?: Place
 }
 
@@ -26,22 +26,24 @@ const SIGNALS = [
   ['SIGINT', 130],
 ] as const
 
-/** Resolves with the exit code. Rejects with a mistake of ours, when the terminal is as it was before. */
-export async function showCourse(course: Course, opening: Opening): Promise<number> {
+/**
+ * Shows the course and resolves with the exit code. On an internal error, restores the terminal and rejects.
+ */
+export async function showCourse(course: Course, options: CourseOptions): Promise<number> {
   const stack = new ScreenStack(placesOf(course))
-  const place = opening.at ?? course.progress.last
+  const place = options.at ?? course.progress.last
   stack.show(<CourseMap course={course} start={place} />)
-  // Before the first frame, so that the first thing seen is the place one comes back to.
+  // Open it before the first render, so that the course map doesn't flash by first.
   if (place !== null) await stack.open(place)
   else if (isUntouched(course.progress)) stack.show(<FirstStart course={course} />)
-  return show(stack, opening.ascii)
+  return show(stack, options.ascii)
 }
 
 function isUntouched({ lessons, exercises }: Progress): boolean {
   return Object.keys(lessons).length + Object.keys(exercises).length === 0
 }
 
-/** An exercise alone on the terminal, checked at once and after every save. */
+/** Shows a single exercise, checking it immediately and after every save. */
 export async function showExercise(course: Course, { id }: Exercise, ascii: boolean): Promise<number> {
   const stack = new ScreenStack(placesOf(course))
   const place = { kind: 'exercise', id } as const
@@ -50,36 +52,36 @@ export async function showExercise(course: Course, { id }: Exercise, ascii: bool
   return show(stack, ascii)
 }
 
-/** A story alone on the terminal. */
+/** Shows a single trace in the debugger. */
 export async function showStory(
   { where, walk, stopped, changed }: OpenStory,
   ascii: boolean,
-  keepStory: Course['keepStory'],
+  saveStory: Course['saveStory'],
 ): Promise<number> {
   const { Debugger } = await import('./Debugger.tsx')
   const stack = new ScreenStack(() => null)
   const stories = [{ name: 'the original', walk }] as const
-  stack.show(<Debugger where={where} stories={stories} keepStory={keepStory} notice={stopped ?? changed} />)
+  stack.show(<Debugger where={where} stories={stories} saveStory={saveStory} notice={stopped ?? changed} />)
   return show(stack, ascii)
 }
 
-/** The prompt alone on the terminal. */
+/** Shows the standalone REPL. */
 export async function showRepl(
   kernel: KernelClient,
   typed: Pick<Course, 'history' | 'remember'>,
   first: string | null,
   ascii: boolean,
-  keepStory: Course['keepStory'],
+  saveStory: Course['saveStory'],
 ): Promise<number> {
   const [{ Repl }, { ReplModel }] = await Promise.all([import('./Repl.tsx'), import('./replModel.ts')])
   const stack = new ScreenStack(() => null)
   const repl = new ReplModel(kernel, typed)
   if (first !== null) repl.type([first])
-  stack.show(<Repl repl={repl} keepStory={keepStory} />, () => kernel.close())
+  stack.show(<Repl repl={repl} saveStory={saveStory} />, () => kernel.close())
   return show(stack, ascii)
 }
 
-/** A lesson for an audience. It saves nothing: the notebook and the progress of the lecturer stay as they are. */
+/** Shows a lesson as slides, without touching the presenter's notebook or progress. */
 export async function showPresentation(kernel: KernelClient, ascii: boolean): Promise<number> {
   const [{ Presentation }, { PresentationModel }] = await Promise.all([
     import('./Presentation.tsx'),
@@ -91,12 +93,13 @@ export async function showPresentation(kernel: KernelClient, ascii: boolean): Pr
 }
 
 async function show(stack: ScreenStack, ascii: boolean): Promise<number> {
-  // From here on a signal first closes the screens, which keep their place, then gives the terminal back.
+  // From now on, a signal first closes the screens, which save their position, and then restores the
+  // terminal.
   for (const [signal] of SIGNALS) process.removeAllListeners(signal)
-  // What was typed meanwhile stands where the first frame begins: it begins at the margin, and no more is echoed.
+  // Keys typed during startup were echoed and moved the cursor. Disable echo and return to the first column.
   process.stdin.setRawMode(true)
   process.stdout.write('\r')
-  const writeAnything = process.stdout.write
+  const originalWrite = process.stdout.write
   if (ascii) process.stdout.write = asciiWrite(process.stdout)
   const instance = render(<App stack={stack} />, {
     alternateScreen: true,
@@ -118,11 +121,11 @@ async function show(stack: ScreenStack, ascii: boolean): Promise<number> {
     return stack.exitCode ?? 0
   } finally {
     process.removeListener('uncaughtException', crash)
-    process.stdout.write = writeAnything
+    process.stdout.write = originalWrite
   }
 }
 
-/** Writes every sign as its ASCII character. Sequences for the terminal have no others. */
+/** Returns a `write` that converts symbols to ASCII. Escape sequences are already ASCII and pass through. */
 function asciiWrite(stdout: NodeJS.WriteStream): NodeJS.WriteStream['write'] {
   const write = stdout.write.bind(stdout) as (data: unknown, ...rest: unknown[]) => boolean
   return (data: unknown, ...rest: unknown[]) =>

@@ -1,12 +1,12 @@
-/** Moves a caret in a text by whole characters (grapheme clusters) and by words. */
+/** Moves a text cursor by grapheme clusters and by words. */
 
-/** A text with a caret. `cursor` counts code units and never stands inside a character. */
+/** Text with a cursor. `cursor` is a code unit offset that never falls inside a grapheme cluster. */
 export interface Caret {
   readonly text: string
   readonly cursor: number
 }
 
-/** Created with the first key press: that takes longer than a frame. */
+/** Created on first use, because constructing a segmenter takes longer than rendering a frame. */
 let segmenter: Intl.Segmenter | null = null
 
 function segmentsOf(text: string): Intl.Segments {
@@ -14,12 +14,12 @@ function segmentsOf(text: string): Intl.Segments {
   return segmenter.segment(text)
 }
 
-/** Splits a text into grapheme clusters. */
+/** Splits text into grapheme clusters. */
 export function charactersIn(text: string): string[] {
   return Array.from(segmentsOf(text), ({ segment }) => segment)
 }
 
-/** The end of the character that begins at `at`. */
+/** Returns the end offset of the grapheme cluster that starts at `at`. */
 export function edgeAfter(text: string, at: number): number {
   const next = segmentsOf(text.slice(at))[Symbol.iterator]().next()
   return next.done ? text.length : at + next.value.segment.length

@@ -1,4 +1,4 @@
-/** keyName: how a key is written on the screen, such as `Ctrl-R` for `ctrl-r`. */
+/** Formats a key for display, such as `Ctrl-R` for `ctrl-r`. */
 export function keyName(key: string): string {
   return (
     NAMES[key] ??

@@ -1,7 +1,7 @@
-/** parseKeys: turns terminal input into named keys. */
+/** Converts terminal input into named key presses. */
 import { charactersIn } from './caret.ts'
 
-/** A pressed key: its name, and the text it types, which is empty for keys such as Enter. */
+/** A key press. `text` is the text that it inserts, which is empty for keys such as Enter. */
 export interface KeyPress {
   readonly name: string
   readonly text: string
@@ -43,7 +43,7 @@ const FLAG_NAMES = {
   delete: 'delete',
 } as const
 
-/** The keys in one call of Ink's input hook. There are several if the terminal sent them in one write. */
+/** Parses one call of Ink's input hook, which holds several keys if the terminal sent them in one write. */
 export function parseKeys(input: string, flags: InkKeyFlags): KeyPress[] {
   for (const [flag, name] of Object.entries(FLAG_NAMES))
     if (flags[flag as keyof typeof FLAG_NAMES]) return [{ name: modified(name, flags), text: '' }]

@@ -1,18 +1,18 @@
-/** What each key does on each screen. The footers and the help page are made from this table. */
+/** The key bindings of every screen, from which the footers and the help page are generated. */
 import { keyName } from './keyName.ts'
 
-/** An action of a screen, and its keys. */
+/** An action and the keys bound to it. */
 export interface Binding {
   readonly action: string
-  /** Names as `parseKeys` returns them. */
+  /** The key names, as returned by `parseKeys`. */
   readonly keys: readonly string[]
-  /** How the keys are shown. Default: the name of the first key. */
+  /** The text displayed for the keys. Defaults to the name of the first key. */
   readonly shown?: string
-  /** The word in the footer. Empty, or left out: not in the footer. */
+  /** The footer label. If it is empty or absent, the binding is not shown in the footer. */
   readonly label?: string
-  /** The sentence on the help page. */
+  /** The description on the help page. */
   readonly says: string
-  /** At the right end of the footer: the way back, and this page. */
+  /** Whether to align the hint to the right of the footer, as for "back" and "help". */
   readonly isRight?: boolean
 }
 
@@ -24,8 +24,8 @@ const HELP = {
   isRight: true,
 } as const satisfies Binding
 
-/** The editing keys of every text input. */
-const MOVES_AND_ERASES = [
+/** The editing keys shared by all text inputs. */
+const EDITING_KEYS = [
   { action: 'left', keys: ['left', 'ctrl-b'], shown: '← →', says: 'one character left' },
   { action: 'right', keys: ['right', 'ctrl-f'], says: 'one character right' },
   { action: 'wordLeft', keys: ['alt-b', 'ctrl-left', 'alt-left'], says: 'one word left' },
@@ -39,7 +39,7 @@ const MOVES_AND_ERASES = [
   { action: 'eraseToEnd', keys: ['ctrl-k'], says: 'erase to the end' },
 ] as const satisfies readonly Binding[]
 
-/** The most important first: a narrow footer shows only those. */
+/** The bindings of each screen, most important first, because a narrow footer omits later ones. */
 export const KEYS = {
   firstStart: [
     { action: 'begin', keys: ['enter'], label: 'begin', says: 'begin with the first lesson' },
@@ -222,7 +222,7 @@ export const KEYS = {
     { action: 'indent', keys: ['tab'], says: 'two spaces' },
     { action: 'up', keys: ['up', 'ctrl-p'], shown: '↑ ↓', says: 'one line up' },
     { action: 'down', keys: ['down', 'ctrl-n'], says: 'one line down' },
-    ...MOVES_AND_ERASES,
+    ...EDITING_KEYS,
     { action: 'pageUp', keys: ['pgup'], says: 'scroll the page up' },
     { action: 'pageDown', keys: ['pgdn'], says: 'scroll the page down' },
   ],
@@ -245,7 +245,7 @@ export const KEYS = {
     },
     { action: 'pageUp', keys: ['pgup'], label: 'scroll', says: 'one page up' },
     { action: 'pageDown', keys: ['pgdn'], says: 'one page down' },
-    ...MOVES_AND_ERASES,
+    ...EDITING_KEYS,
   ],
   repl: [
     {
@@ -382,7 +382,7 @@ export const KEYS = {
     { action: 'last', keys: ['end', 'G'], says: 'the end' },
     { action: 'find', keys: ['/'], says: 'in the glossary: find a word' },
   ],
-  /** No other table may bind these keys to anything else. */
+  /** The global keys, which no other table may rebind. */
   everywhere: [
     { action: 'interrupt', keys: ['ctrl-c'], says: 'stop what is running, or leave' },
     { action: 'suspend', keys: ['ctrl-z'], says: 'to the shell; fg comes back' },
@@ -393,13 +393,13 @@ export const KEYS = {
 export type ScreenName = keyof typeof KEYS
 export type ActionOf<S extends ScreenName> = (typeof KEYS)[S][number]['action']
 
-/** The action of a key on a screen, or null. */
+/** Returns the action bound to a key on a screen, or null. */
 export function actionFor<S extends ScreenName>(screen: S, name: string): ActionOf<S> | null {
   const table: readonly Binding[] = KEYS[screen]
   return (table.find((binding) => binding.keys.includes(name))?.action ?? null) as ActionOf<S> | null
 }
 
-/** The keys of a screen as it shows them now: other words for some actions; an empty one leaves its key out. */
+/** Returns a screen's bindings with some labels overridden. An empty label hides the key from the footer. */
 export function labelled<S extends ScreenName>(
   screen: S,
   labels: { readonly [action in ActionOf<S>]?: string },

@@ -1,22 +1,23 @@
-/** The terminal while another program has it: an editor, or the shell after Ctrl-Z. An edge. */
+/** Hands the terminal to another program, such as an editor or the shell after Ctrl-Z. */
 import process from 'node:process'
 
 const SHOW_CURSOR = '\u001b[?25h'
 const HIDE_CURSOR = '\u001b[?25l'
 
-/** Runs something that uses the terminal. Whoever has it needs to see where it types. */
+/** Runs a program that takes over the terminal, showing the cursor and ignoring SIGINT until it exits. */
 export async function lentTerminal(
   stdout: NodeJS.WritableStream,
   run: () => void | Promise<void>,
 ): Promise<void> {
   stdout.write(SHOW_CURSOR)
-  // The terminal sends Ctrl-C to the course as well. It was meant for the other program.
+  // Ctrl-C is meant for the other program, but the terminal sends SIGINT to this process too.
   const listeners = process.rawListeners('SIGINT') as (() => void)[]
   process.removeAllListeners('SIGINT')
   process.on('SIGINT', ignore)
   try {
     await run()
-    // A signal that came meanwhile is told after the program has ended.
+    // Signals received in the meantime are delivered only now, so wait for them before restoring the
+    // handlers.
     await new Promise((resolve) => setTimeout(resolve, 20))
   } finally {
     process.off('SIGINT', ignore)
@@ -28,20 +29,21 @@ export async function lentTerminal(
 function ignore(): void {}
 
 /**
- * Stops this process until the shell's `fg`, as Ctrl-Z does everywhere: with its whole group, as npm and npx wait in it
- * and would keep the terminal. Where no shell can continue it nothing stops, and it goes on at once.
+ * Suspends the process until the shell's `fg`. The signal goes to the whole process group, because a parent
+ * npm or npx would otherwise hold on to the terminal. Without job control, nothing is suspended and the
+ * promise resolves almost immediately.
  */
 export function stopUntilContinued(): Promise<void> {
   return new Promise((resolve) => {
-    const goOn = (): void => {
+    const resume = (): void => {
       clearTimeout(timer)
-      process.off('SIGCONT', goOn)
-      // The terminal may have another size now. Nobody told a process that was stopped.
+      process.off('SIGCONT', resume)
+      // The terminal may have been resized, and a suspended process is not notified.
       process.kill(process.pid, 'SIGWINCH')
       resolve()
     }
-    process.on('SIGCONT', goOn)
+    process.on('SIGCONT', resume)
     process.kill(0, 'SIGTSTP')
-    const timer = setTimeout(goOn, 100)
+    const timer = setTimeout(resume, 100)
   })
 }

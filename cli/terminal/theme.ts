@@ -1,12 +1,12 @@
-/** Theme: the terminal colour of each tone. Only the sixteen standard colours, which are readable on dark and on light. */
+/** Maps tones to the 16 standard terminal colors, which are readable on dark and light backgrounds. */
 import type { Line, Tone } from '../../src/base/view.ts'
 
-/** How to print each tone, and whether to print links. */
+/** The styling of each tone, and whether to emit hyperlinks. */
 export interface Theme {
   readonly name: 'colour' | 'plain'
-  /** The numbers of an SGR sequence for each tone; empty where nothing is set. */
+  /** The SGR parameters for each tone, or an empty string for no styling. */
   readonly tones: { readonly [tone in Tone]: string }
-  /** Whether the terminal opens links (OSC 8). */
+  /** Whether the terminal supports OSC 8 hyperlinks. */
   readonly links: boolean
 }
 
@@ -27,8 +27,8 @@ export const COLOUR: Theme = {
   },
 }
 
-/** No colour, but weight: for screens where `NO_COLOR` is set. What is typed is underlined instead. */
-const WEIGHT: Theme = {
+/** The theme for screens under `NO_COLOR`. It uses only text attributes, and underlines code. */
+const MONOCHROME: Theme = {
   name: 'colour',
   links: false,
   tones: {
@@ -45,7 +45,7 @@ const WEIGHT: Theme = {
   },
 }
 
-/** No escape sequences. */
+/** The theme that emits no escape sequences. */
 export const PLAIN: Theme = {
   name: 'plain',
   links: false,
@@ -63,7 +63,7 @@ export const PLAIN: Theme = {
   },
 }
 
-/** A line with escape sequences. Each span resets its style at its end. */
+/** Converts a line to text with escape sequences. Each span resets its style at the end. */
 export function paint(line: Line, theme: Theme, ascii = false): string {
   return line
     .map(({ text: full, tone, href }) => {
@@ -77,12 +77,12 @@ export function paint(line: Line, theme: Theme, ascii = false): string {
     .join('')
 }
 
-/** A link as OSC 8: https://gist.github.com/egmontkob/eb114294efbcd5adb1944c9f3cb5feda */
+/** Wraps text in an OSC 8 hyperlink: https://gist.github.com/egmontkob/eb114294efbcd5adb1944c9f3cb5feda */
 function linkTo(href: string, text: string): string {
   return `\u001b]8;;${href.replace(/[^!-~]/g, '')}\u0007${text}\u001b]8;;\u0007`
 }
 
-/** The ASCII character for each of our signs. One for one, so that columns stay aligned. */
+/** The ASCII fallback for each symbol. Each is a single character, so that columns stay aligned. */
 const ASCII: { readonly [character: string]: string } = Object.fromEntries(
   [
     ['─—–', '-'],
@@ -115,25 +115,25 @@ export function asciiText(text: string): string {
   return text.replace(/[^\u0000-\u007f]/g, (character) => ASCII[character] ?? character)
 }
 
-/** https://no-color.org, `FORCE_COLOR`, and whether the stream is a terminal that shows colour. */
+/** Selects a theme from `NO_COLOR` (https://no-color.org), `FORCE_COLOR` and the stream's capabilities. */
 export function themeFor(
   stream: { readonly isTTY?: boolean },
   env: { readonly [name: string]: string | undefined },
 ): Theme {
-  const colours = coloursFor(stream, env)
-  return { ...colours, links: stream.isTTY === true && hasLinks(env) }
+  const colors = colorsFor(stream, env)
+  return { ...colors, links: stream.isTTY === true && hasLinks(env) }
 }
 
-/** The theme of the screens. `NO_COLOR` takes away colours only: what is reversed says where Enter acts. */
+/** Selects the theme for screens. `NO_COLOR` removes only colors, since reverse video marks the selection. */
 export function screenTheme(
   stream: { readonly isTTY?: boolean },
   env: { readonly [name: string]: string | undefined },
 ): Theme {
   const theme = themeFor(stream, env)
-  return theme.name === 'plain' && stream.isTTY === true ? { ...WEIGHT, links: theme.links } : theme
+  return theme.name === 'plain' && stream.isTTY === true ? { ...MONOCHROME, links: theme.links } : theme
 }
 
-function coloursFor(
+function colorsFor(
   stream: { readonly isTTY?: boolean },
   env: { readonly [name: string]: string | undefined },
 ): Theme {
@@ -144,8 +144,8 @@ function coloursFor(
 }
 
 /**
- * Whether the environment names a terminal that opens links. Inside tmux or screen that is
- * unknown. `FORCE_HYPERLINK=1` turns links on, 0 turns them off.
+ * Returns true if the environment identifies a terminal with hyperlink support, which cannot be detected
+ * inside tmux or screen. `FORCE_HYPERLINK` overrides the result with 1 or 0.
  */
 function hasLinks(env: { readonly [name: string]: string | undefined }): boolean {
   const forced = env['FORCE_HYPERLINK']

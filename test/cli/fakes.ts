@@ -1,4 +1,4 @@
-/** A small course made of values, for tests of screens: no files, no processes. */
+/** A small in-memory course for screen tests, which needs no files or processes. */
 
 import type { Course, EditedText, ExerciseSession, LessonText } from '../../cli/course/course.ts'
 import { newNotebook, newSession } from '../../cli/course/newSession.ts'
@@ -36,13 +36,13 @@ const PICTURE: View = {
   ],
 }
 
-/** A story of an answer that behaves like the reference: asked, and down before anybody voted. */
+/** The token of an answer's trace, in which the coordinator crashes before it receives any vote. */
 const TOKEN = tokenOf({
   ...storyOf(sessionAfter(LOST_COORDINATOR.slice(0, -1)).token()),
   program: 'exercise:two-phase-commit/a yes vote survives a crash',
 })
 
-/** A lesson of its own, so that these tests do not change when the course does. */
+/** A fixture lesson, so that these tests don't depend on the real course. */
 export const LESSON = parseLesson(
   '09-two-phase-commit.md',
   `---
@@ -189,18 +189,18 @@ export function reportOf(passed: boolean): CheckReport {
 }
 
 export interface FakeCourse extends Course {
-  /** What the next check of the exercise finds. */
+  /** Whether the next check of the exercise passes. */
   passes: boolean
   saved(): void
-  /** What the file of the lesson says now. */
+  /** Simulates the author saving a new version of the lesson file. */
   author(text: LessonText): void
-  /** What the editor makes of a text. */
+  /** Simulates editing the text in an external editor. */
   edited(text: string): EditedText
-  /** What was kept under which name. */
+  /** The saved traces, keyed by name. */
   readonly stories: Map<string, string>
 }
 
-/** Computes at once, on this thread. */
+/** Creates a kernel that runs synchronously on the current thread. */
 function directKernel(lesson: Lesson): KernelClient {
   const notebook = newNotebook(lesson)
   return {
@@ -223,7 +223,7 @@ function directKernel(lesson: Lesson): KernelClient {
   }
 }
 
-/** Keeps a notebook as a file does: as text. */
+/** Creates an in-memory notebook store that serializes to text, as the real one does. */
 export function fakePlace(text = notebookText(EMPTY_NOTEBOOK)): NotebookStore {
   let now = text
   const read = (): SavedNotebook => readNotebook(now)!
@@ -237,7 +237,7 @@ export function fakePlace(text = notebookText(EMPTY_NOTEBOOK)): NotebookStore {
   }
 }
 
-/** As if the answer was the reference. */
+/** Replays a token against the reference protocol, which stands in for the answer. */
 async function walkedBy(token: string): Promise<StoryWalk> {
   const session = newSession()
   const stopped = replayRun(session, { ...storyOf(token), program: 'two-phase-commit' })
@@ -290,10 +290,10 @@ export function fakeCourse(
     record: (change) => {
       progress = change(progress)
     },
-    unkept: null,
+    saveWarning: null,
     history,
     remember: (line) => history.push(line),
-    keepStory: (name, text) => {
+    saveStory: (name, text) => {
       course.stories.set(name, text)
       return toned('good', `Saved: ${name}`)
     },

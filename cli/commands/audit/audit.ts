@@ -1,4 +1,8 @@
-/** `audit`: tests lessons and exercises. Cells must print what the text says, and wrong answers must fail the check that they name. */
+/**
+ * The `audit` command, which tests the lessons and exercises of a course.
+ *
+ * Cells must print their recorded output, and each wrong answer must fail the check that it names.
+ */
 
 import { dirname, join } from 'node:path'
 import { type Line, plain, toned } from '../../../src/base/view.ts'
@@ -30,7 +34,7 @@ import {
   runLessons,
 } from './auditLessons.ts'
 
-/** Most of the time goes into starting processes, so more than two workers only slow each other down. */
+/** Most of the time is spent starting processes, so more than two workers only slow each other down. */
 const WORKERS = [1, 2]
 
 export const audit: CliCommand = {
@@ -45,10 +49,10 @@ export const audit: CliCommand = {
     ['--json', 'one JSON object'],
   ],
   async run(io, [id], options) {
-    if (typeof options['write'] === 'string') return writeAnswer(exercisesCalled(id), options['write'], io)
-    if (options['mutate'] === true) return mutateAll(exercisesCalled(id), io, options['json'] === true)
+    if (typeof options['write'] === 'string') return writeAnswer(exercisesNamed(id), options['write'], io)
+    if (options['mutate'] === true) return mutateAll(exercisesNamed(id), io, options['json'] === true)
     const updates = options['update'] === true
-    const { lessons, exercises } = chosenBy(id, options['lessons'] === true || updates)
+    const { lessons, exercises } = selectTargets(id, options['lessons'] === true || updates)
     const audited = await auditLessons(io, lessons, { isWhole: id === undefined, updates })
     if (options['json'] !== true) print(io, lessonLines(audited, io.columns))
     const audits = exercises.length === 0 ? [] : await auditAll(exercises, io)
@@ -68,13 +72,13 @@ export const audit: CliCommand = {
   },
 }
 
-/** The lesson and the exercise of this name, or all that the course has of its own. */
-function chosenBy(
+/** Returns the lesson and exercise with this name or, without a name, all that the course itself defines. */
+function selectTargets(
   name: string | undefined,
   onlyLessons: boolean,
 ): { readonly lessons: readonly Lesson[]; readonly exercises: readonly Exercise[] } {
   if (name === undefined)
-    return { lessons: lessonsToAudit(), exercises: onlyLessons ? [] : exercisesCalled(undefined) }
+    return { lessons: lessonsToAudit(), exercises: onlyLessons ? [] : exercisesNamed(undefined) }
   if (onlyLessons) return { lessons: [findLesson(name)], exercises: [] }
   const exercise = tryToFind(() => findByName(listExercises(), name, 'exercise'))
   const lesson = tryToFind(() => findLesson(name))
@@ -94,7 +98,7 @@ function tryToFind<T>(find: () => T): T | UsageProblem {
   }
 }
 
-function exercisesCalled(name: string | undefined): readonly Exercise[] {
+function exercisesNamed(name: string | undefined): readonly Exercise[] {
   const own = join(currentCourse().folder, 'exercises')
   const all = listExercises()
   const chosen =
@@ -104,7 +108,7 @@ function exercisesCalled(name: string | undefined): readonly Exercise[] {
   return chosen.map(({ folder }) => loadExercise(folder))
 }
 
-/** Reads the lessons, and runs those that can be read. */
+/** Validates the lesson files and runs the lessons that parse. */
 async function auditLessons(
   io: Io,
   lessons: readonly Lesson[],
@@ -139,7 +143,7 @@ async function writeAnswer(chosen: readonly Exercise[], name: string, io: Io): P
   return EXIT.good
 }
 
-/** Audits several exercises at once. For a single exercise it tries several answers at once. */
+/** Audits several exercises in parallel. For a single exercise, runs its answers in parallel instead. */
 async function auditAll(exercises: readonly Exercise[], io: Io): Promise<readonly Audit[]> {
   const { lessons } = readLessons()
   const linked = lessons.map((lesson) => ({ ...lesson, headings: headingsOf(lesson) }))
@@ -153,7 +157,7 @@ async function auditAll(exercises: readonly Exercise[], io: Io): Promise<readonl
   })
 }
 
-/** Mutates one exercise after the other, and tries several changes at once. */
+/** Runs mutation testing on one exercise at a time, with several mutants in parallel. */
 async function mutateAll(exercises: readonly Exercise[], io: Io, json: boolean): Promise<number> {
   const found: Mutation[] = []
   for (const exercise of exercises)
@@ -188,13 +192,13 @@ function isGood({ problems }: Audit): boolean {
   return problems.length === 0
 }
 
-/** Programs depend on these names: do not change them. */
+/** Returns the `--json` form of an audit. The field names are a public interface and must not change. */
 function jsonOf(audit: Audit): { readonly [name: string]: unknown } {
   const { id, start, solution, wrong, right, ms } = audit
   return { id, start, solution, wrong, right, ok: isGood(audit), ms }
 }
 
-/** Each wrong answer, and the check that caught it. */
+/** Lists each wrong answer with the check that caught it. */
 function wrongLines({ wrong }: Audit, io: Io): Line[] {
   const rows = wrong.map(({ name, expected, actual }) => [
     actual === expected ? '✓' : '✗',

@@ -1,4 +1,4 @@
-/** auditLessons: reads and runs the lessons of the course for `audit`, and lists the mistakes. */
+/** Validates and runs lessons for the `audit` command, and formats the issues found. */
 
 import { join } from 'node:path'
 import { count } from '../../../src/base/verdict.ts'
@@ -20,28 +20,28 @@ import { newKernel, SESSION_INPUT } from '../../course/newSession.ts'
 import { lessonFolder, readLessons } from '../../course/readLessons.ts'
 import type { Io } from '../command.ts'
 
-/** A search may need two gigabytes. */
+/** The thread count is low because a single search can use 2 GB of memory. */
 const THREADS = 2
 
 export interface AuditedLesson {
-  /** The id of a lesson; null for what belongs to the course as a whole. */
+  /** The lesson id, or null for issues that concern the course as a whole. */
   readonly id: string | null
   readonly file: string
   readonly cells: number
   readonly issues: readonly LessonIssue[]
 }
 
-/** The lessons to audit if none is named: those of the course's own folder. */
+/** Returns the lessons to audit by default: those in the course's own folder. */
 export function lessonsToAudit(): readonly Lesson[] {
   return ownLessons(currentCourse(), readLessons().lessons)
 }
 
-/** The mistakes in the texts of these lessons, and in `course.yaml` if all are audited. Runs nothing. */
+/** Returns the issues found without running any cells. With `isWhole`, also covers `course.yaml`. */
 export function readIssues(lessons: readonly Lesson[], isWhole: boolean): readonly AuditedLesson[] {
-  const ours = exerciseFolders(join(packageRoot(), 'exercises'))
+  const builtIn = exerciseFolders(join(packageRoot(), 'exercises'))
   const issues = courseIssues(
     currentCourse(),
-    [...listExercises(), ...ours].map(({ id }) => id),
+    [...listExercises(), ...builtIn].map(({ id }) => id),
   )
   const audited = lessons.map((lesson) => ({
     id: lesson.id,
@@ -64,7 +64,10 @@ export function readIssues(lessons: readonly Lesson[], isWhole: boolean): readon
   ]
 }
 
-/** Runs the cells, claims and challenges of these lessons. `updates` writes what the cells print into the files. */
+/**
+ * Runs the cells, claims and challenges of these lessons. With `updates`, writes the output of the cells back
+ * to the lesson files.
+ */
 export async function runLessons(
   io: Io,
   lessons: readonly Lesson[],
@@ -87,7 +90,7 @@ export async function runLessons(
       found.set(lesson.file, issues)
       cache.save()
       if (updates && text !== source.replace(/\r\n/g, '\n')) {
-        // The file keeps its line ends.
+        // Preserve the file's line endings.
         const ends = source.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text
         io.writeFile(join(lessonFolder(lesson.file), lesson.file), ends)
         io.err(`wrote the output of its cells into ${lesson.file}\n`)
@@ -104,7 +107,7 @@ export function isMistake({ isAdvice = false }: LessonIssue): boolean {
   return !isAdvice
 }
 
-/** Each lesson, and below it what is wrong: the place, the rule, the mistake, and what to do. */
+/** Lists each lesson, followed by the location, rule, message and suggested fix of each issue. */
 export function lessonLines(audited: readonly AuditedLesson[], width: number): Line[] {
   return audited.flatMap(({ id, file, cells, issues }) => {
     const isGood = !issues.some(isMistake)
@@ -112,7 +115,7 @@ export function lessonLines(audited: readonly AuditedLesson[], width: number): L
     return [
       toned(isGood ? 'plain' : 'bad', `${isGood ? '✓' : '✗'}  ${name}`),
       ...issues.flatMap(({ line, rule, message, remedy, isAdvice = false }) => [
-        ...wrapSpans(plain(`${placeOf(file)}:${line}  ${rule}${isAdvice ? ' (advice)' : ''}`), width, {
+        ...wrapSpans(plain(`${relativePath(file)}:${line}  ${rule}${isAdvice ? ' (advice)' : ''}`), width, {
           first: plain('   - '),
           rest: plain('     '),
         }),
@@ -122,16 +125,16 @@ export function lessonLines(audited: readonly AuditedLesson[], width: number): L
   })
 }
 
-/** The path from the folder of the course. */
-export function placeOf(file: string): string {
+/** Returns the file's path relative to the course folder. */
+export function relativePath(file: string): string {
   return file === COURSE_FILE ? file : `lessons/${file}`
 }
 
-/** Programs depend on these names: do not change them. */
+/** Returns the `--json` form of a lesson. The field names are a public interface and must not change. */
 export function lessonToJson({ id, file, issues }: AuditedLesson): { readonly [name: string]: unknown } {
   return {
     id,
-    file: placeOf(file),
+    file: relativePath(file),
     ok: !issues.some(isMistake),
     issues: issues.map(({ line, rule, message, remedy, isAdvice = false }) => ({
       line,

@@ -1,4 +1,4 @@
-/** `check`: runs the hidden checks of an exercise on an answer. */
+/** The `check` command, which runs an exercise's hidden checks against an answer. */
 
 import { type Line, toned } from '../../../src/base/view.ts'
 import { type CheckOptions, checkExercise } from '../../../src/exercise/check/checker.ts'
@@ -32,7 +32,7 @@ export const check: CliCommand = {
     const checkOptions: CheckOptions = {
       seed: seedOf(options['seed']),
       deep: options['deep'] === true,
-      // Others do not have the scenarios of the learner, so a shared report leaves them out.
+      // A shared report omits the learner's scenarios, because its readers don't have those files.
       scenarios: options['share'] !== true || options['json'] === true,
     }
     validateFlags(options, id)
@@ -41,7 +41,8 @@ export const check: CliCommand = {
       return checkAll(io, checkOptions, options['json'] === true)
     }
     const exercise = await findExercise(id!)
-    // The report says what comes next, so it needs the workspace for another file too. One that is gone is told before the checks.
+    // The report suggests a next step, so it needs the workspace even when another file is checked. Read the
+    // property now so that a missing workspace is reported before the checks run.
     const { workspace } = io
     if (given !== undefined) requireFile(io, given)
     const file = given ?? openAnswer(openWorkspace(workspaceFolder(workspace)), exercise)

@@ -1,4 +1,4 @@
-/** `check --all`: checks every answer. It prints a line for each exercise, and the report of the first one that failed. */
+/** Implements `check --all`, which prints one line per exercise and the report of the first failure. */
 
 import { count } from '../../../src/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/base/view.ts'
@@ -56,14 +56,17 @@ export async function checkAll(io: Io, options: CheckOptions, json: boolean): Pr
   return exitOf(found.map((one) => one.report))
 }
 
-/** A failure matters more than a search that gave up. */
+/** Returns the exit code when not all exercises passed. A failure takes precedence over giving up. */
 function exitOf(reports: readonly CheckReport[]): number {
   return reports.some(({ verdict }) => verdict === 'failed' || verdict === 'error')
     ? EXIT.failed
     : EXIT.gaveUp
 }
 
-/** One line: how many checks held, and how many of the learner's own scenarios passed. If the screen is narrow, the scenarios get a second line. */
+/**
+ * Summarizes how many checks and learner scenarios passed. On a narrow screen, the scenario count moves to a
+ * second line.
+ */
 function summary(exercise: Exercise, report: CheckReport, width: number): Line[] {
   const passed = report.verdict === 'passed'
   const held = report.checks.filter((check) => check.verdict === 'passed').length

@@ -1,4 +1,4 @@
-/** `check --watch` as plain text: prints the report after every save, until the learner types q or Ctrl-C. */
+/** Implements `check --watch` in plain text, printing a report after every save. */
 import { dirname } from 'node:path'
 import { plain, toned } from '../../../src/base/view.ts'
 import { Checker, type CheckOptions } from '../../../src/exercise/check/checker.ts'
@@ -6,7 +6,10 @@ import type { CheckReport, Exercise } from '../../../src/exercise/exercise.ts'
 import { watchSaves } from '../../course/watchSaves.ts'
 import { EXIT, type Io, print } from '../command.ts'
 
-/** `show` prints a report. A save during a check stops it, and the new file is checked. */
+/**
+ * Checks the answer on every save until the user quits, and passes each report to `show`. Saving during a
+ * check aborts it and starts a new one.
+ */
 export async function checkWatch(
   io: Io,
   exercise: Exercise,
@@ -43,7 +46,7 @@ export async function checkWatch(
   saved()
   try {
     for await (const line of io.lines('', () => [])) if (line.trim() === 'q') return EXIT.good
-    // Standard input has ended and nobody types, so only a signal ends the command.
+    // Standard input is closed and is not a terminal, so keep watching until a signal arrives.
     if (!io.interactive) await new Promise<never>(() => {})
     return EXIT.good
   } finally {

@@ -1,4 +1,4 @@
-/** `exercises`: lists the exercises. */
+/** The `exercises` command, which lists the exercises of the course. */
 
 import { plain } from '../../../src/base/view.ts'
 import { cutLine } from '../../../src/draw/wrap.ts'

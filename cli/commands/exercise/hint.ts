@@ -1,4 +1,4 @@
-/** `hint`: prints the next hint for the check that failed first in the last run. */
+/** The `hint` command, which prints the next hint for the first check that failed in the last run. */
 
 import { plain, toned } from '../../../src/base/view.ts'
 import { wrapSpans } from '../../../src/draw/wrap.ts'
@@ -56,7 +56,7 @@ export const hint: CliCommand = {
   },
 }
 
-/** The requested number, or the next hint. After the last hint it stays at the last one. */
+/** Returns the requested hint number or, by default, the next one, capped at the last hint. */
 function numberOf(word: string | undefined, hints: number, next: number): number {
   if (hints === 0)
     throw new UsageProblem('this check has no hint', 'read what the check expected, and its story')

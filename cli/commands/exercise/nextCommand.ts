@@ -1,4 +1,4 @@
-/** nextCommand: what to type next. It leads to the place that the screen offers too. */
+/** Suggests the next command to run, following the same order as the interactive screens. */
 import type { Exercise } from '../../../src/exercise/exercise.ts'
 import { programName } from '../../../src/workspace/programName.ts'
 import type { Progress } from '../../../src/workspace/progress.ts'
@@ -6,13 +6,16 @@ import { readExercises } from '../../course/readExercises.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { isDone, itemAfter, type MapItem, mapItems } from '../../lines/map/mapItems.ts'
 
-/** After an exercise was passed. */
+/** Returns the command to run after passing an exercise. */
 export function nextCommand({ id }: Exercise, progress: Progress): string {
   const next = itemAfter(allItems(progress), { kind: 'exercise', id })
   return next === undefined ? 'nothing: you have done all lessons and exercises' : commandFor(next)
 }
 
-/** After the last exercise that was passed; from the beginning if none was. Null if all is done. */
+/**
+ * Returns the command for the item after the last passed exercise, or for the first unfinished item if no
+ * exercise has been passed. Returns null if everything is done.
+ */
 export function commandToGoOn(progress: Progress): string | null {
   const items = allItems(progress)
   const last = items.findLast((item) => item.kind === 'exercise' && isDone(item))

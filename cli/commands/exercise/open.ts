@@ -1,4 +1,4 @@
-/** `open`: opens the learner's answer in their editor. */
+/** The `open` command, which opens the learner's answer in their editor. */
 
 import { displayPath } from '../../../src/workspace/displayPath.ts'
 import { openAnswer, openWorkspace, workspaceFolder } from '../../../src/workspace/workspace.ts'

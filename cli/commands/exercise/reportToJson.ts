@@ -1,4 +1,4 @@
-/** The JSON of `check --json`. Programs depend on these names: do not change them. */
+/** Builds the output of `check --json`, whose field names are a public interface and must not change. */
 import type { CheckReport, CheckResult, ScenarioResult } from '../../../src/exercise/exercise.ts'
 
 export function reportToJson(report: CheckReport): { readonly [name: string]: unknown } {
@@ -35,7 +35,7 @@ function checkJson(check: CheckResult): { readonly [name: string]: unknown } {
   }
 }
 
-/** Leaves out the printed output and the pictures, which are for people. */
+/** Converts a scenario result to JSON, omitting the printed output and diagrams. */
 function scenarioJson({ printed: _, trace, ...scenario }: ScenarioResult): {
   readonly [name: string]: unknown
 } {

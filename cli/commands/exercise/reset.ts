@@ -1,4 +1,4 @@
-/** `reset`: puts the start file of an exercise back, and keeps the answer as a dated copy. */
+/** The `reset` command, which restores an exercise's starter and saves a dated backup of the answer. */
 
 import { answerFile, openWorkspace, resetAnswer, workspaceFolder } from '../../../src/workspace/workspace.ts'
 import { type CliCommand, EXIT } from '../command.ts'
@@ -10,9 +10,9 @@ export const reset: CliCommand = {
   async run(io, [id]) {
     const exercise = await findExercise(id!)
     const workspace = openWorkspace(workspaceFolder(io.workspace))
-    const kept = resetAnswer(workspace, exercise, new Date())
+    const backup = resetAnswer(workspace, exercise, new Date())
     io.out(`The start file is again in ${answerFile(workspace, exercise)}\n`)
-    if (kept !== null) io.out(`Your answer is kept in ${kept}\n`)
+    if (backup !== null) io.out(`Your answer is kept in ${backup}\n`)
     return EXIT.good
   },
 }

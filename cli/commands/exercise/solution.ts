@@ -1,4 +1,4 @@
-/** `solution`: prints the reference solution after a pass, or if the learner gives up. */
+/** The `solution` command, which prints the reference solution once the learner passes or gives up. */
 
 import { solutionText } from '../../../src/exercise/solution.ts'
 import { programName } from '../../../src/workspace/programName.ts'

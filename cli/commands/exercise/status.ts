@@ -1,4 +1,4 @@
-/** `status`: lists the exercises with the learner's result in each. */
+/** The `status` command, which lists the exercises with the learner's results. */
 
 import { plain, toned } from '../../../src/base/view.ts'
 import { cutLine } from '../../../src/draw/wrap.ts'
@@ -27,7 +27,7 @@ export const status: CliCommand = {
       return EXIT.good
     }
     print(io, [toned('dim', `workspace  ${displayPath(folder)}`), plain('')])
-    const rows = all.map((one) => [one.number, one.id, wordsOf(one.standing, one)])
+    const rows = all.map((one) => [one.number, one.id, statusText(one.standing, one)])
     print(
       io,
       alignColumns(rows).map((row) => cutLine(plain(row), io.columns)),
@@ -43,13 +43,13 @@ export const status: CliCommand = {
 
 function entryOf(exercise: Exercise, progressFile: ProgressFile, folder: string) {
   const progress = progressFile.progress.exercises[exercise.id]
-  const edition = checksVersion(exercise)
+  const version = checksVersion(exercise)
   const { held, earned, gaveUp } = progress ?? NOT_TRIED
   return {
     id: exercise.id,
     number: exercise.number,
     title: exercise.title,
-    standing: standingOf(progress, edition, hasAnswer({ folder }, exercise)),
+    standing: standingOf(progress, version, hasAnswer({ folder }, exercise)),
     held,
     checks: progress?.checks || exercise.checks.length,
     earned,
@@ -59,7 +59,7 @@ function entryOf(exercise: Exercise, progressFile: ProgressFile, folder: string)
   }
 }
 
-function wordsOf(
+function statusText(
   standing: Standing,
   { earned, points, gaveUp }: { readonly earned: number; readonly points: number; readonly gaveUp: boolean },
 ): string {

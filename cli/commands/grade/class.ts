@@ -1,4 +1,4 @@
-/** `class`: shows where a class struggles, from the progress that students have handed in. */
+/** The `class` command, which uses submitted progress files to show where students are struggling. */
 
 import { basename, resolve } from 'node:path'
 import { safeLine } from '../../../src/draw/wrap.ts'
@@ -59,7 +59,7 @@ export const classProgress: CliCommand = {
   },
 }
 
-/** Programs depend on these names: do not change them. */
+/** Returns the `--json` output. The field names are a public interface and must not change. */
 function jsonOf({ students, exercises, questions }: ClassCounts): { readonly [name: string]: unknown } {
   return {
     students,

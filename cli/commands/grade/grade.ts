@@ -1,4 +1,4 @@
-/** `grade`: grades the answers of a class, and writes the results for the instructor, the students and their learning platform. */
+/** The `grade` command, which grades a class's submissions and writes the results to files. */
 
 import { basename, resolve } from 'node:path'
 import { count } from '../../../src/base/verdict.ts'
@@ -73,7 +73,7 @@ export const grade: CliCommand = {
   },
 }
 
-/** Prints a line for each answer that it grades. Null if somebody stops it. */
+/** Grades the answers, printing a progress line for each. Returns null if interrupted. */
 async function gradeAll(
   io: Io,
   answers: readonly Answer[],
@@ -98,7 +98,7 @@ async function gradeAll(
       if (isRunning) io.err(`${done} of ${all}  ${safeLine(student.name)}  ${exercise}  ${score}\n`)
     },
   })
-  // The kept results are there at once, and the others come later.
+  // `gradeClass` reports cached results synchronously, so at this point `done` counts only those.
   if (done > 0) io.err(`${count(done, 'answer')} of ${all} graded before\n`)
   isRunning = true
   const graded = await work
@@ -108,7 +108,7 @@ async function gradeAll(
   return graded
 }
 
-/** The queue of `--queue`; undefined without it. */
+/** Opens the queue given by `--queue`, or returns undefined if the flag is absent. */
 async function openQueue(io: Io, options: Options): Promise<WorkQueue | undefined> {
   const url = textOf(options['queue'])
   if (url === undefined) return undefined
@@ -185,7 +185,7 @@ function textOf(word: string | boolean | undefined): string | undefined {
   return typeof word === 'string' ? word : undefined
 }
 
-/** Programs depend on these names: do not change them. */
+/** Returns the `--json` form of an answer. The field names are a public interface and must not change. */
 function jsonOf(answer: GradedAnswer): { readonly [name: string]: unknown } {
   const { student, exercise, grade: found, similar } = answer
   const points = pointsOf(answer)

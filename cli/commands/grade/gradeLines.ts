@@ -1,4 +1,4 @@
-/** gradeLines: the results of a class as a table for the instructor, and what the instructor has to look at. */
+/** Formats a class's grades as a table, followed by the cases that need the instructor's attention. */
 
 import { count } from '../../../src/base/verdict.ts'
 import { type Line, lineText, plain, toned } from '../../../src/base/view.ts'
@@ -37,7 +37,7 @@ function summaryOf(answers: readonly GradedAnswer[]): string {
   return open === 0 ? all : `${all} ${open} not graded, which is not the same as 0 points.`
 }
 
-/** Each pair once, the most similar first. */
+/** Lists each pair of similar answers once, most similar first. */
 function similarLines(answers: readonly GradedAnswer[], width: number): readonly Line[] {
   const pairs = new Map<string, number>()
   for (const { student, exercise, similar } of answers)

@@ -1,10 +1,13 @@
-/** readSubmissions: what a class has handed in, from the folder or archive that the instructor names. */
+/** Reads a class's submissions from a folder or zip archive. */
 
 import { ZipProblem } from '../../../src/grade/readZip.ts'
 import { readSubmittedFiles, type SubmittedFiles } from '../../../src/grade/submittedFiles.ts'
 import { UsageProblem } from '../../errors.ts'
 
-/** Throws `UsageProblem` if it cannot be read. `wanted` says of which files the text is needed: code, if it is left out. */
+/**
+ * Reads the contents of the files that match `wanted`, which defaults to source files. Throws `UsageProblem`
+ * if the folder or archive cannot be read.
+ */
 export function readSubmissions(folder: string, wanted?: RegExp): SubmittedFiles {
   try {
     return readSubmittedFiles(folder, wanted)

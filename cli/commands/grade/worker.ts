@@ -1,4 +1,4 @@
-/** `worker`: does the work that `grade --queue` and `fuzz --queue` give to other machines. */
+/** The `worker` command, which runs tasks queued by `grade --queue` and `fuzz --queue`. */
 
 import { safeLine } from '../../../src/draw/wrap.ts'
 import { kitFile } from '../../../src/exercise/check/warmVitest.ts'
@@ -48,14 +48,14 @@ export const worker: CliCommand = {
         notify,
         async work(task, isLast) {
           const began = performance.now()
-          const tell = (result: string): void =>
+          const report = (result: string): void =>
             notify(`${nameOf(task)}  ${result}  ${((performance.now() - began) / 1000).toFixed(1)} s`)
           try {
-            const { result, says } = await workOn(grader, task, isLast)
-            tell(says)
+            const { result, says } = await runTask(grader, task, isLast)
+            report(says)
             return result
           } catch (error) {
-            tell((error as Error).message)
+            report((error as Error).message)
             throw error
           }
         },
@@ -72,7 +72,7 @@ export const worker: CliCommand = {
   },
 }
 
-async function workOn(
+async function runTask(
   grader: AnswerGrader,
   { id, kind, input }: Task,
   isLast: boolean,

@@ -1,4 +1,4 @@
-/** writeGrades: writes the results of a class as files, for the instructor, the students and their learning platform. */
+/** Writes a class's grades to files for the instructor, the students and the learning platform. */
 
 import { join } from 'node:path'
 import { count } from '../../../src/base/verdict.ts'
@@ -13,19 +13,19 @@ import { UsageProblem } from '../../errors.ts'
 import { studentPage } from '../../lines/class/studentPage.ts'
 import type { Io } from '../command.ts'
 
-/** The tables and files that learning platforms take back, as the command line names them. */
+/** The platform-specific files named on the command line. */
 export interface PlatformFiles {
-  /** Tables that the instructor has downloaded. */
+  /** Paths of the gradebooks that the instructor downloaded from Moodle and Canvas. */
   readonly moodle: string | null
   readonly canvas: string | null
-  /** The heading of the column for the points in them. */
+  /** The heading of the gradebook column that receives the points. */
   readonly column: string | undefined
-  /** Where the autograder of the platform looks for the results of one student. */
+  /** Paths where the Gradescope and Classroom 50 autograders expect a single student's results. */
   readonly gradescope: string | null
   readonly classroom50: string | null
 }
 
-/** Returns one sentence for each thing that was written, and for what is missing in it. */
+/** Writes all result files. Returns messages that list the files written and anything missing from them. */
 export function writeGrades(
   io: Io,
   folder: string,
@@ -55,8 +55,8 @@ export function writeGrades(
 }
 
 /**
- * Throws `UsageProblem` if a file for a platform cannot be made. It is better to know this before the answers are graded.
- * `students` is how many have handed in something.
+ * Throws `UsageProblem` if a platform file could not be produced, so that the command fails before grading
+ * starts. `students` is the number of students who submitted work.
  */
 export function checkPlatformFiles(io: Io, platform: PlatformFiles, students: number): void {
   const { moodle, canvas, column, gradescope, classroom50 } = platform
@@ -109,7 +109,10 @@ function writeResult(io: Io, file: string, text: string | null): readonly string
   return [file]
 }
 
-/** `Jane Doe.html`. Students whose files would have the same name get their number in it, or another one. */
+/**
+ * Returns a unique file name for each student, such as `Jane Doe.html`. Collisions are resolved by appending
+ * the student number and then a counter.
+ */
 function pageNames(students: readonly StudentResult[]): readonly string[] {
   const used = new Set<string>()
   return students.map(({ student }) => {

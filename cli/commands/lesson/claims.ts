@@ -1,4 +1,4 @@
-/** `claims`: runs the proof of every claim, with and without flaws, and lists the claims with their verdicts. */
+/** The `claims` command, which verifies each claim against the correct protocol and its faulty variants. */
 
 import { type Line, plain } from '../../../src/base/view.ts'
 import { wrapSpans } from '../../../src/draw/wrap.ts'
@@ -20,26 +20,26 @@ import { findByName } from '../../course/findByName.ts'
 import { newKernel } from '../../course/newSession.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { InvalidFiles } from '../../errors.ts'
-import { VERDICT_LOOKS } from '../../lines/lesson/claimCell.ts'
+import { VERDICT_STYLES } from '../../lines/lesson/claimCell.ts'
 import { type CliCommand, EXIT, print, printJson } from '../command.ts'
 
 interface Row extends ClaimProof {
   readonly id: string
   readonly verdict: ClaimCell['verdict']
   readonly statement: string
-  /** The lesson with the claim. */
+  /** The id of the lesson that defines the claim. */
   readonly home: string
-  /** All lessons that mention it. */
+  /** The ids of all lessons that mention the claim. */
   readonly lessons: readonly string[]
   readonly cells: readonly string[]
   readonly proven: boolean
-  /** Why the author names no flaw, or no other flaw; else null. */
+  /** The author's reason for not naming a (further) faulty variant, or null. */
   readonly noFlaw: string | null
-  /** The place of the claim, such as `05-cap.md:120`. */
+  /** The source location of the claim, such as `05-cap.md:120`. */
   readonly at: string
 }
 
-/** A search may need two gigabytes. */
+/** The thread count is low because a single search can use 2 GB of memory. */
 const THREADS = 2
 
 export const claims: CliCommand = {
@@ -71,7 +71,7 @@ export const claims: CliCommand = {
   },
 }
 
-/** `  1 of 18  first-faults      2 of 2 proven`, with columns for all lessons. */
+/** Formats a progress line such as `1 of 18  first-faults  2 of 2 proven`, aligned across all lessons. */
 function progressText(done: number, all: readonly Lesson[], rows: readonly Row[]): string {
   const width = Math.max(...all.map(({ id }) => id.length))
   const proven = rows.filter((row) => row.proven).length
@@ -82,7 +82,7 @@ function progressText(done: number, all: readonly Lesson[], rows: readonly Row[]
   ].join('  ')
 }
 
-/** The claims of one lesson, with the results of their proofs. */
+/** Runs the proofs of a lesson's claims and returns one row per claim. */
 export async function claimRows(
   lesson: Lesson,
   lessons: readonly Lesson[],
@@ -111,9 +111,9 @@ export async function claimRows(
   )
 }
 
-/** The claim, and below it its flaws or what is missing. */
+/** Formats a claim, followed by the bugs that its proof detects or the reasons why it is unproven. */
 function rowLines(row: Row, lesson: Lesson, width: number): Line[] {
-  const [, tone] = VERDICT_LOOKS[row.verdict]
+  const [, tone] = VERDICT_STYLES[row.verdict]
   const claim: Line = [
     { text: row.id, tone: 'strong' },
     { text: '  ', tone: 'plain' },
@@ -133,7 +133,7 @@ function rowLines(row: Row, lesson: Lesson, width: number): Line[] {
   ]
 }
 
-/** The verdict of a proof, and why there is no flaw if there is none. */
+/** Describes a successful proof and, if no faulty variant was tried, explains why. */
 function provenText({ home, verdict, flaws, noFlaw }: Row): Line {
   if (verdict === 'opinion' && flaws.length === 0)
     return plain(`An opinion has no proof. Its cells in ${home} are examples, so there is no flaw to try.`)

@@ -1,4 +1,4 @@
-/** `export`: writes a lesson with its outputs as a file, or the whole course as a website. */
+/** The `export` command, which writes a lesson and its output to a file, or the course to a website. */
 
 import type { Lesson } from '../../../src/lesson/lesson.ts'
 import { exportHtml } from '../../../src/notebook/export/exportHtml.ts'

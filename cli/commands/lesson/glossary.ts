@@ -1,4 +1,4 @@
-/** `glossary`: prints the terms of the course, or one of them. */
+/** The `glossary` command, which prints the definitions of the terms used in the course. */
 
 import { glossaryOf, type Term } from '../../../src/lesson/glossary.ts'
 import { nearest } from '../../../src/scenario/words.ts'
@@ -15,20 +15,20 @@ export const glossary: CliCommand = {
   options: [['--json', 'one JSON object']],
   run(io, [word], options) {
     const { lessons } = readLessons()
-    const terms = word === undefined ? glossaryOf(lessons) : termsCalled(glossaryOf(lessons), word)
+    const terms = word === undefined ? glossaryOf(lessons) : findTerms(glossaryOf(lessons), word)
     if (options['json'] === true) printJson(io, { terms })
     else print(io, glossaryLines(terms, lessons, io.columns).slice(0, -1))
     return EXIT.good
   },
 }
 
-/** The term with exactly this name; otherwise all terms that contain it, in English or Chinese. */
-function termsCalled(terms: readonly Term[], word: string): readonly Term[] {
+/** Returns the exact matches for `word` in English or Chinese, falling back to partial matches. */
+function findTerms(terms: readonly Term[], word: string): readonly Term[] {
   const wanted = word.toLowerCase()
   const exact = terms.filter(({ term, chinese }) => term.toLowerCase() === wanted || chinese === word)
   if (exact.length > 0) return exact
-  const partly = termsWith(terms, word)
-  if (partly.length > 0) return partly
+  const partial = termsWith(terms, word)
+  if (partial.length > 0) return partial
   const near = nearest(
     wanted,
     terms.map(({ term }) => term),

@@ -1,4 +1,4 @@
-/** `learn`: opens a lesson on the screen, or prints it as plain text. */
+/** The `learn` command, which opens a lesson interactively or prints it as plain text. */
 
 import type { Lesson } from '../../../src/lesson/lesson.ts'
 import { programName } from '../../../src/workspace/programName.ts'

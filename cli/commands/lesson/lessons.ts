@@ -1,4 +1,4 @@
-/** `lessons`: lists the lessons. */
+/** The `lessons` command, which lists the lessons of the course. */
 
 import { plain } from '../../../src/base/view.ts'
 import { cutLine } from '../../../src/draw/wrap.ts'
@@ -34,7 +34,7 @@ export const lessons: CliCommand = {
         }),
       })
     } else list(io, all, isDated)
-    // The valid lessons are printed. Now report the invalid files and set the exit code.
+    // Report invalid files only after the valid lessons have been listed.
     if (problems.length > 0) throw new InvalidFiles(problems)
     return EXIT.good
   },

@@ -1,4 +1,4 @@
-/** `start`: opens the course at the learner's last place. Without a terminal it prints the first lesson. */
+/** The `start` command, which resumes the course or, without a terminal, prints the first lesson. */
 
 import { readLessons } from '../../course/readLessons.ts'
 import { InvalidFiles } from '../../errors.ts'

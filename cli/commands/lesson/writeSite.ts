@@ -1,4 +1,4 @@
-/** writeSite: runs every lesson of the course, and writes the course as a website. */
+/** Runs every lesson and exports the course as a static website. */
 
 import { join } from 'node:path'
 import { currentCourse, dateOf } from '../../../src/lesson/currentCourse.ts'
@@ -14,7 +14,7 @@ import {
 import { openCourse } from '../../course/openCourse.ts'
 import { EXIT, type Io } from '../command.ts'
 
-/** `run` gives a lesson with the results that its page shows. Returns the exit code. */
+/** Writes the site and returns the exit code. `run` executes a lesson and returns the results to show. */
 export async function writeSite(
   io: Io,
   folder: string,

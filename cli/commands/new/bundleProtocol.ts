@@ -1,4 +1,4 @@
-/** bundleProtocol: the nodes of a protocol as one file that works as an answer. */
+/** Bundles the nodes of a protocol into a single file that can serve as an exercise answer. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { Plugin } from 'esbuild'
@@ -7,7 +7,7 @@ import { courseProtocols } from '../../../src/course/courseProtocols.ts'
 import { packageRoot } from '../../../src/packageRoot.ts'
 import type { Protocol } from '../../../src/world/model.ts'
 
-/** Replaces the modules that a protocol imports but an answer does not need. */
+/** Stubs for the modules that a protocol imports but an answer does not need. */
 const STUBS = `export { defineNode } from 'splitbrain'
 export const defineProtocol = (definition) => definition
 export const assignAlike = null
@@ -22,11 +22,13 @@ export const effectOnce = null, linearizableRegister = null, electionSafety = nu
 export const leaderCompleteness = null, logMatching = null, stateMachineSafety = null
 `
 
-/** Calls without an effect, which are left out if nobody uses their result. */
-const PROPERTY_MAKERS = ['property', 'atomicCommit', 'consensus']
+/** Side-effect-free functions whose calls can be tree-shaken when the result is unused. */
+const PROPERTY_FACTORIES = ['property', 'atomicCommit', 'consensus']
 
-/** What a protocol has for its judges and pictures. An answer would give away how it is judged. */
-const NOT_NODES = [
+/**
+ * Protocol fields used only by checkers and diagrams. Including them would reveal how answers are checked.
+ */
+const NON_NODE_FIELDS = [
   'source',
   'says',
   'cluster',
@@ -47,13 +49,13 @@ const NOT_NODES = [
   'tickMs',
 ]
 
-/** The fields to remove from the argument of each function. */
+/** The fields to remove from each function's argument, keyed by function name. */
 const OMITTED_FIELDS = new Map([
-  ['defineProtocol', NOT_NODES],
+  ['defineProtocol', NON_NODE_FIELDS],
   ['defineNode', ['view']],
 ])
 
-/** Returns null if the sources are not installed, or if the file would be too large for an answer. */
+/** Returns the bundle, or null if the sources are not installed or the result would exceed `maxBytes`. */
 export async function bundleProtocol(protocol: Protocol, maxBytes: number): Promise<string | null> {
   const file = sourceOf(protocol)
   if (file === null) return null
@@ -61,7 +63,7 @@ export async function bundleProtocol(protocol: Protocol, maxBytes: number): Prom
     import('esbuild'),
     import('../../../src/exercise/audit/syntax.ts'),
   ])
-  /** Removes the fields of `NOT_NODES` from the definition. What only they use is then left out of the bundle. */
+  /** Strips the `OMITTED_FIELDS` from the source, so that code used only by them is tree-shaken. */
   const onlyNodes = (text: string): string => {
     const edits: { readonly start: number; readonly end: number; readonly by: string }[] = []
     walk(parseSource(text), [], '', (node) => {
@@ -71,7 +73,7 @@ export async function bundleProtocol(protocol: Protocol, maxBytes: number): Prom
         edits.some(({ start, end }) => start <= node.start && node.end <= end)
       )
         return
-      if (PROPERTY_MAKERS.includes(callee.name ?? ''))
+      if (PROPERTY_FACTORIES.includes(callee.name ?? ''))
         edits.push({ start: node.start, end: node.start, by: '/* @__PURE__ */ ' })
       const omitted = OMITTED_FIELDS.get(callee.name ?? '')
       if (omitted === undefined) return
@@ -115,13 +117,13 @@ export async function bundleProtocol(protocol: Protocol, maxBytes: number): Prom
   const text = [
     `/** The nodes of ${protocol.name}, bundled into one file without types. Rewrite them so that others can read them. */`,
     '// @ts-nocheck',
-    // Without the names of the files that were bundled, which lie on the author's machine.
+    // Remove esbuild's file name comments, which contain paths from the author's machine.
     outputFiles[0]!.text.replace(/^\/\/ (?:stubs:stubs|\S.*\.ts)\n/gm, ''),
   ].join('\n')
   return Buffer.byteLength(text) > maxBytes ? null : text
 }
 
-/** A call, as far as a definition needs it. */
+/** The parts of a call expression node that the bundler inspects. */
 interface Call {
   readonly callee: { readonly name?: string }
   readonly arguments: readonly {
@@ -144,7 +146,10 @@ function sourceOf({ name }: Protocol): string | null {
   return file === undefined ? null : join(folder, file)
 }
 
-/** Exports the nodes by role. A protocol that its file exports by a plain declaration is imported by that name. */
+/**
+ * Generates an entry module that exports one node per role. It imports the protocol by name if it finds a
+ * plain `export const` declaration, and otherwise searches all exports.
+ */
 function entry(file: string, { name, roles, rules }: Protocol): string {
   const declaration = new RegExp(`export const (\\w+) = defineProtocol\\(\\{\\s*name: '${name}',`)
   const found = declaration.exec(decodeText(readFileSync(file)))?.[1]

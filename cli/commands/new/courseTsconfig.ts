@@ -1,11 +1,11 @@
-/** courseTsconfig: the options with which an editor checks the protocols and exercises of a course of one's own. */
+/** Generates the `tsconfig.json` that lets an editor type-check an instructor's course. */
 import { createRequire } from 'node:module'
 import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { kitFile } from '../../../src/exercise/check/warmVitest.ts'
 import { answerCompilerOptions } from '../../../src/workspace/workspace.ts'
 
-/** The paths lead to this installation, so the file is for this machine. */
+/** Returns the file's text. Its paths point into this installation, so it only works on this machine. */
 export function courseTsconfig(): string {
   const compilerOptions = {
     ...answerCompilerOptions(),
@@ -18,7 +18,7 @@ export function courseTsconfig(): string {
   return `${JSON.stringify({ compilerOptions, include: ['protocols', 'exercises'] }, null, 2)}\n`
 }
 
-/** Empty if Vitest was left out when splitbrain was installed. */
+/** Returns the path mapping for Vitest, or an empty object if Vitest is not installed. */
 function vitestPath(): { readonly vitest?: readonly string[] } {
   try {
     return { vitest: [dirname(createRequire(kitFile('index.js')).resolve('vitest/package.json'))] }

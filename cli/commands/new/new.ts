@@ -1,4 +1,4 @@
-/** `new`: creates a course, and the files of a lesson, an exercise or a protocol, and lists what is left to do. Never overwrites a file. */
+/** The `new` command, which scaffolds a course, lesson, exercise or protocol without overwriting files. */
 
 import { join } from 'node:path'
 import { exerciseFolders } from '../../../src/exercise/exerciseFolders.ts'
@@ -48,8 +48,9 @@ export const newFiles: CliCommand = {
 }
 
 /**
- * In a course of one's own a name may come without a number. An exercise gets the number of the lesson that has its name, and a
- * lesson the first one after all others, so that no lesson of splitbrain has it.
+ * Adds a number prefix to a name that lacks one, which is allowed in an instructor's course. A lesson and an
+ * exercise with the same name share a number. Any other name gets the next number after all existing ones,
+ * including the built-in lessons.
  */
 function withNumber(word: string): string {
   const course = currentCourse()
@@ -111,7 +112,7 @@ function newExercise(io: Io, subject: Subject): number {
   ])
 }
 
-/** Adds the exercise to its lesson, if there is one. */
+/** Links the exercise to its lesson, if there is one, and returns the final to-do items. */
 function lastSteps(io: Io, exercise: Pick<Subject, 'name' | 'slug'>): string[] {
   const { slug } = exercise
   return [

@@ -1,4 +1,4 @@
-/** newCourse: creates the folder of a course of one's own, and protocols in it. */
+/** Scaffolds an instructor's course and new protocols within it. */
 
 import { basename, join, resolve } from 'node:path'
 import { plain } from '../../../src/base/view.ts'
@@ -20,10 +20,10 @@ export function newCourse(io: Io, word: string): number {
   const name = basename(folder)
   const words = name.replace(/[-_]+/g, ' ').trim()
   const title = `${words[0]?.toUpperCase() ?? ''}${words.slice(1)}`
-  const mark = Math.floor(Math.random() * 36 ** 4)
+  const suffix = Math.floor(Math.random() * 36 ** 4)
     .toString(36)
     .padStart(4, '0')
-  const files = Object.entries(courseFiles({ id: `${idOf(name)}-${mark}`, title, program: programName() }))
+  const files = Object.entries(courseFiles({ id: `${idOf(name)}-${suffix}`, title, program: programName() }))
   writeInto(
     io,
     folder,

@@ -1,4 +1,4 @@
-/** newFromProtocol: makes an exercise from a protocol, with checks that the protocol passes and a wrong answer for each. */
+/** Generates an exercise from a protocol, including its checks and a wrong answer for each check. */
 
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
@@ -18,22 +18,22 @@ import { type ProtocolBehavior, probeProtocol } from './probeProtocol.ts'
 import type { Subject } from './templates/exercise.ts'
 import { type FromProtocol, filesFromProtocol, type WrongChange } from './templates/fromProtocol.ts'
 
-/** How long to look for wrong answers. */
+/** The time limit on the search for wrong answers. */
 const SEARCH_MS = 90_000
 const WORKERS = 2
 
-interface MadeExercise {
+interface GeneratedExercise {
   readonly files: { readonly [path: string]: string }
-  /** What is left to do. */
+  /** The remaining to-do items for the author. */
   readonly steps: readonly string[]
 }
 
-/** Throws `UsageProblem` if a run by hand does not show what the protocol does. */
+/** Generates the exercise. Throws `UsageProblem` if a scripted run shows no observable behavior. */
 export async function exerciseFromProtocol(
   io: Io,
   subject: Subject,
   protocol: Protocol,
-): Promise<MadeExercise> {
+): Promise<GeneratedExercise> {
   const behavior = probeProtocol(protocol)
   if (behavior === null)
     throw new UsageProblem(
@@ -45,14 +45,17 @@ export async function exerciseFromProtocol(
   const whole: FromProtocol = { ...subject, behavior, solution, own }
   const wrong = solution === null ? null : await wrongAnswersOf(io, subject, whole)
   const folder = join(currentCourse().folder, 'exercises', subject.name, 'hidden')
-  const seenFromChecks = own && { ...own, file: relative(folder, own.file).replaceAll('\\', '/') }
+  const relativeToChecks = own && { ...own, file: relative(folder, own.file).replaceAll('\\', '/') }
   return {
-    files: filesFromProtocol({ ...whole, own: seenFromChecks, wrong }),
+    files: filesFromProtocol({ ...whole, own: relativeToChecks, wrong }),
     steps: stepsFor(subject, behavior, solution !== null, wrong),
   }
 }
 
-/** Writes the exercise with every check into a folder of its own, and changes its solution until each check has failed. */
+/**
+ * Writes a draft of the exercise to a temporary folder, then mutates its solution until every check has
+ * caught a mutant or time runs out.
+ */
 async function wrongAnswersOf(
   io: Io,
   { name }: Subject,

@@ -1,4 +1,4 @@
-/** newLesson: writes a lesson whose cells have run, and adds it to the course. */
+/** Scaffolds a lesson, records the output of its cells and adds it to the course. */
 
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'

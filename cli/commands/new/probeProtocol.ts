@@ -1,4 +1,4 @@
-/** probeProtocol: sends each request to a protocol and records what it does. `new exercise --protocol` makes checks from that. */
+/** Records how a protocol responds to each request, so that `new exercise` can generate checks from it. */
 
 import type { Json } from '../../../src/base/canonical.ts'
 import { byHand, type ScriptedRun } from '../../../src/exercise/kit/scriptedRun.ts'
@@ -8,7 +8,7 @@ import type { Budgets } from '../../../src/world/budgets.ts'
 import type { Model, Protocol } from '../../../src/world/model.ts'
 import { makeModel, requestBody } from '../../../src/world/protocol.ts'
 
-/** The type of a message that was sent or of an output that was announced. */
+/** The type of a message that a node sent or of an output that it emitted. */
 export interface ObservedMessage {
   readonly verb: 'sent' | 'announced'
   readonly type: string
@@ -18,7 +18,7 @@ export interface ClientRequest {
   readonly type: string
   readonly role: string
   readonly says: string
-  /** The node that gets the request. */
+  /** The node that receives the request. */
   readonly to: string
   readonly body: { readonly type: string; readonly [field: string]: Json }
 }
@@ -29,25 +29,27 @@ export interface ProtocolBehavior {
   readonly roles: readonly string[]
   readonly names: readonly string[]
   readonly properties: readonly { readonly name: string; readonly says: string }[]
-  /** Empty for a protocol that begins by itself. The first one begins the searches and the random runs. */
+  /**
+   * The supported requests; empty if the protocol starts on its own. Searches and random runs use the first.
+   */
   readonly requests: readonly (ClientRequest & {
-    /** What the node does in the step that receives the request, and what has happened five seconds later. */
-    readonly atOnce: readonly ObservedMessage[]
-    readonly inTheEnd: readonly ObservedMessage[]
+    /** The node's immediate reaction to the request. `eventually` covers the next five seconds. */
+    readonly immediately: readonly ObservedMessage[]
+    readonly eventually: readonly ObservedMessage[]
   })[]
-  /** What has happened five seconds after the start, if nobody sends a request. */
-  readonly unasked: readonly ObservedMessage[]
+  /** The outputs observed in the first five seconds when no request is sent. */
+  readonly spontaneous: readonly ObservedMessage[]
   readonly chaos: {
     readonly name: string
-    /** The properties that held in random runs with crashes and copies. */
+    /** The properties that held in random runs with crashes and duplicate messages. */
     readonly steady: readonly string[]
-    /** An output that these runs announce. */
+    /** An output type that these runs are expected to emit. */
     readonly sometimes: string
   } | null
   readonly schedules: {
-    /** The clients that send the first request. Some mistakes need two. */
+    /** The clients that send the first request. Some bugs only appear with two. */
     readonly clients: readonly string[]
-    /** The properties that held in every schedule, and the faults of these schedules. */
+    /** The properties that held in every schedule within the fault budgets below. */
     readonly properties: readonly string[]
     readonly budgets: string
     readonly says: string
@@ -64,25 +66,25 @@ const BUDGETS: readonly { readonly is: Partial<Budgets>; readonly text: string; 
   { is: {}, text: '{}', says: 'no fault' },
 ]
 
-/** Returns null if nobody can see anything of what the protocol does. */
+/** Runs the protocol and summarizes its behavior. Returns null if it does nothing observable. */
 export function probeProtocol(protocol: Protocol): ProtocolBehavior | null {
   const model = makeModel(protocol)
-  const unjudged = makeModel(protocol, { properties: [] })
+  const unchecked = makeModel(protocol, { properties: [] })
   const requests = Object.entries(protocol.requests ?? {}).flatMap(([type, { to: role, says }]) => {
     const to = model.cluster.names.find((name) => model.cluster.roleOf[name] === role)
     if (to === undefined) return []
     const body = requestBody(protocol, type, {})
-    const run = byHand(unjudged).request(to, body, 'ann')
-    const atOnce = observedMessages(() => run.branch().deliver({ to, type }), to)
-    const inTheEnd = observedMessages(() => run.branch().wait(5000), null)
-    return [{ type, role, says, to, body, atOnce, inTheEnd }]
+    const run = byHand(unchecked).request(to, body, 'ann')
+    const immediately = observedMessages(() => run.branch().deliver({ to, type }), to)
+    const eventually = observedMessages(() => run.branch().wait(5000), null)
+    return [{ type, role, says, to, body, immediately, eventually }]
   })
   const isAnnounced = ({ verb }: ObservedMessage): boolean => verb === 'announced'
   const first =
-    requests.find(({ inTheEnd }) => inTheEnd.some(isAnnounced)) ??
-    requests.find(({ inTheEnd }) => inTheEnd.length > 0)
-  const unasked = first === undefined ? observedMessages(() => byHand(unjudged).wait(5000), null) : []
-  const seen = first?.inTheEnd ?? unasked
+    requests.find(({ eventually }) => eventually.some(isAnnounced)) ??
+    requests.find(({ eventually }) => eventually.length > 0)
+  const spontaneous = first === undefined ? observedMessages(() => byHand(unchecked).wait(5000), null) : []
+  const seen = first?.eventually ?? spontaneous
   if (seen.length === 0) return null
   const sometimes = seen.find(isAnnounced)?.type
   const steady = sometimes === undefined ? [] : propertiesThatHeld(protocol, first)
@@ -93,7 +95,7 @@ export function probeProtocol(protocol: Protocol): ProtocolBehavior | null {
     names: model.cluster.names,
     properties: protocol.properties.map(({ name, says }) => ({ name, says })),
     requests: first === undefined ? [] : [first, ...requests.filter((one) => one !== first)],
-    unasked,
+    spontaneous,
     chaos:
       sometimes === undefined || steady.length === 0
         ? null
@@ -106,7 +108,10 @@ export function probeProtocol(protocol: Protocol): ProtocolBehavior | null {
   }
 }
 
-/** The types of what a node sent and announced, each once. `by` null means all nodes but the client. Empty if the run fails. */
+/**
+ * Returns the distinct types of the messages and outputs produced by node `by`, or by all nodes except the
+ * client if `by` is null. Returns an empty list if the run throws.
+ */
 function observedMessages(play: () => ScriptedRun, by: string | null): readonly ObservedMessage[] {
   let run: ScriptedRun
   try {
@@ -114,11 +119,12 @@ function observedMessages(play: () => ScriptedRun, by: string | null): readonly 
   } catch {
     return []
   }
-  const isOurs = (name: string) => (by === null ? name !== 'ann' : name === by)
-  // Over the whole run, only the answer to the client is part of the protocol's promise.
-  const isSent = ({ from, to }: ScriptedRun['sent'][number]) => isOurs(from) && (by !== null || to === 'ann')
+  const isObserved = (name: string) => (by === null ? name !== 'ann' : name === by)
+  // When observing the whole cluster, only replies to the client are part of the protocol's contract.
+  const isSent = ({ from, to }: ScriptedRun['sent'][number]) =>
+    isObserved(from) && (by !== null || to === 'ann')
   const sent = run.sent.filter(isSent).map(({ body }) => body.type)
-  const announced = run.outputs.filter(({ node }) => isOurs(node)).map(({ body }) => body.type)
+  const announced = run.outputs.filter(({ node }) => isObserved(node)).map(({ body }) => body.type)
   return [
     ...[...new Set(sent)].map((type) => ({ verb: 'sent' as const, type })),
     ...[...new Set(announced)].map((type) => ({ verb: 'announced' as const, type })),
@@ -133,7 +139,7 @@ function propertiesThatHeld(protocol: Protocol, first: ClientRequest | undefined
       ? []
       : CLIENTS.map((client, i) => ({ atMs: 1 + 300 * i, client, to: first.to, body: first.body }))
   for (let n = 0; n < 30; n++) {
-    // The same seeds as in a check.
+    // Use the same seeds as the exercise checks.
     const options = { untilMs: 5000, maxSteps: 5000, requests, faults, seed: 100_003 + n }
     for (const { kind, property } of simulate(makeModel(protocol), options).verdicts)
       if (kind !== 'held') broken.add(property)
@@ -141,11 +147,11 @@ function propertiesThatHeld(protocol: Protocol, first: ClientRequest | undefined
   return protocol.properties.map(({ name }) => name).filter((name) => !broken.has(name))
 }
 
-/** Searches every schedule with the first of `BUDGETS` under which some property holds. */
+/** Explores every schedule under the first entry of `BUDGETS` for which at least one property holds. */
 function searchedSchedules(model: Model, first: ClientRequest | undefined): ProtocolBehavior['schedules'] {
-  const ways = first === undefined ? [[]] : [CLIENTS, CLIENTS.slice(0, 1)]
+  const clientSets = first === undefined ? [[]] : [CLIENTS, CLIENTS.slice(0, 1)]
   for (const { is, text, says } of BUDGETS)
-    for (const clients of ways) {
+    for (const clients of clientSets) {
       const run = byHand(model)
       for (const client of clients) run.request(first!.to, first!.body, client)
       const { verdicts } = explore(model, { from: run.world, budgets: is, maxWorlds: MAX_WORLDS })

@@ -1,4 +1,4 @@
-/** isolationLevel: the value of `--level`, or what to ask instead of a level that other tools have. */
+/** Parses `--level` and suggests alternatives for isolation levels that only other tools support. */
 import { LEVELS, type LevelName } from '../../../src/history/transactions/levels.ts'
 import { nearest } from '../../../src/scenario/words.ts'
 import { UsageProblem } from '../../errors.ts'
@@ -8,7 +8,7 @@ export const LEVEL_NAMES = Object.keys(LEVELS)
 const BETWEEN =
   'it lies between read-committed and snapshot-isolation: what breaks the first breaks it, and what keeps the second keeps it'
 
-/** Levels of Elle and of databases that are not judged by their own names. */
+/** Advice for the levels in Elle and in databases that are not supported under the same name. */
 const OTHERS: { readonly [name: string]: string } = {
   'strong-serializable': 'it is strict-serializable',
   'conflict-serializable': 'it is serializable',
@@ -26,7 +26,7 @@ const OTHERS: { readonly [name: string]: string } = {
   linearizable: 'transactions that are linearizable are strict-serializable',
 }
 
-/** Throws `UsageProblem` for any other value. */
+/** Returns the named isolation level. Throws `UsageProblem` if it is not supported. */
 export function isolationLevel(given: string | boolean): LevelName {
   const name = String(given)
   if (LEVEL_NAMES.includes(name)) return name as LevelName

@@ -1,4 +1,4 @@
-/** queueOf: the queue that `--queue` names, for this build of splitbrain and this course. */
+/** Resolves `--queue` to a queue address specific to this build and course. */
 
 import { createHash } from 'node:crypto'
 import { checksVersion } from '../../../src/exercise/checksVersion.ts'
@@ -8,7 +8,7 @@ import type { QueueAddress } from '../../../src/queue/queueAddress.ts'
 import { listExercises } from '../../course/listExercises.ts'
 import type { Io } from '../command.ts'
 
-/** Throws a `QueueProblem` if it is not the address of a Redis server. */
+/** Returns the queue address. Throws `QueueProblem` if `url` is not a Redis URL. */
 export function queueOf({ versions }: Pick<Io, 'versions'>, url: string): QueueAddress {
   placeOf(url)
   const hash = createHash('sha256').update(kitVersion())

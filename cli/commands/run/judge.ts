@@ -1,4 +1,4 @@
-/** `judge`: checks a history that another system recorded: is it linearizable, or do its transactions keep an isolation level? */
+/** The `judge` command, which checks an external history for linearizability or transaction isolation. */
 import { getHeapStatistics } from 'node:v8'
 import { count } from '../../../src/base/verdict.ts'
 import { type Line, toned } from '../../../src/base/view.ts'
@@ -44,7 +44,7 @@ export const judge: CliCommand = {
     const level = levelOf(model, options['level'])
     const maxMegabytes = options['memory'] === undefined ? 256 : megabytes(options['memory'])
     const limits = { ...(format !== undefined && { format }), maxMegabytes }
-    // Last, because it may take long, or wait for somebody to type.
+    // Read the input after validating the flags, because reading can be slow or block on standard input.
     const read = file === '-' ? { text: io.read() } : readHistory(io, file!)
     if ('problem' in read) throw new UsageProblem(read.problem)
     const { text } = read
@@ -71,7 +71,7 @@ export const judge: CliCommand = {
 
 const NOTE = 'judging; Ctrl-C ends it'
 
-/** At a terminal one sees that it has not stopped. */
+/** Runs `work`, showing a status message in a terminal so that the program doesn't appear to hang. */
 function withNote(io: Io, work: () => Judgement): Judgement {
   if (!io.interactive) return io.compute(work)
   io.err(NOTE)
@@ -82,42 +82,42 @@ function withNote(io: Io, work: () => Judgement): Judgement {
   }
 }
 
-/** Operations take about five times the memory of their text. */
-const BYTES_A_CHARACTER = 5
-/** A part of the limit of Node.js that only new objects can use. */
-const FOR_NEW_BYTES = 200e6
+/** Parsed operations take about five times as much memory as their text. */
+const BYTES_PER_CHARACTER = 5
+/** The part of the heap limit that is reserved for the young generation. */
+const YOUNG_GENERATION_BYTES = 200e6
 
-/** Node.js would abort in the middle. */
+/** Throws `NoVerdict` if the history is too large for the heap, since Node.js would otherwise abort. */
 function requireMemory(text: string): void {
-  const [needed, there] = [
-    text.length * BYTES_A_CHARACTER,
-    getHeapStatistics().heap_size_limit - FOR_NEW_BYTES,
+  const [needed, available] = [
+    text.length * BYTES_PER_CHARACTER,
+    getHeapStatistics().heap_size_limit - YOUNG_GENERATION_BYTES,
   ].map((bytes) => Math.ceil(bytes / 1e6))
-  if (needed! > there!)
+  if (needed! > available!)
     throw new NoVerdict(
-      `a history of this length needs about ${needed} MB of memory, and Node.js has ${there}`,
+      `a history of this length needs about ${needed} MB of memory, and Node.js has ${available}`,
       `NODE_OPTIONS=--max-old-space-size=${needed} gives it more`,
     )
 }
 
-/** What a folder holds of a run: in Jepsen's store, and where `simulate --keep` writes. The first that is there is judged. */
-const IN_FOLDER = ['history.edn', 'history.txt', 'history.jsonl', 'history.json', 'jepsen.log']
+/** History file names used by Jepsen's store and by `simulate --keep`, in order of preference. */
+const HISTORY_FILES = ['history.edn', 'history.txt', 'history.jsonl', 'history.json', 'jepsen.log']
 
-/** The text of a file, or of the history in a folder. */
+/** Reads a history from a file, or from a folder that contains one. */
 function readHistory(io: Io, file: string): ReturnType<Io['readFile']> {
   const read = io.readFile(file)
   if ('text' in read) return read
   for (const folder of [file, `${file}/latest`])
-    for (const name of IN_FOLDER) {
+    for (const name of HISTORY_FILES) {
       const inside = io.readFile(`${folder}/${name}`)
       if ('text' in inside) return inside
     }
   return read.problem.endsWith('it is a folder')
-    ? { problem: `${read.problem} without a history: one of ${IN_FOLDER.join(', ')}` }
+    ? { problem: `${read.problem} without a history: one of ${HISTORY_FILES.join(', ')}` }
     : read
 }
 
-/** The model that the operations of a text belong to. Null if none does, or the text is no history. */
+/** Guesses the model from the operations. Returns null if none fits or the text is not a history. */
 function modelOf(text: string, format: Format | undefined): string | null {
   try {
     return likelyModel(readForeign(text, format))
@@ -139,15 +139,15 @@ function missingModel(io: Io, file: string, format: Format | undefined): UsagePr
   )
 }
 
-/** Returns null for models of single operations. */
+/** Returns the isolation level to check, or null if the model is not transactional. */
 function levelOf(model: string, given: string | boolean | undefined): LevelName | null {
-  const ofTransactions = TRANSACTION_MODELS.some((one) => one === model)
-  if (!ofTransactions && given !== undefined)
+  const isTransactional = TRANSACTION_MODELS.some((one) => one === model)
+  if (!isTransactional && given !== undefined)
     throw new UsageProblem(
       `--level is for transactions, and ${model} is a model of single operations`,
       `models of transactions are ${TRANSACTION_MODELS.join(' and ')}`,
     )
-  if (!ofTransactions) return null
+  if (!isTransactional) return null
   return given === undefined ? 'serializable' : isolationLevel(given)
 }
 
@@ -195,7 +195,7 @@ function printJudgement(io: Io, level: LevelName | null, judgement: Judgement, m
 const JOINED =
   'The operations of each client stand together, without a time. If these were files of several clients, nobody knows who was first: write a time into each record.'
 
-/** Removes line breaks that come from the file. */
+/** Removes any line breaks that came from the input file. */
 function oneLine(line: Line): Line {
   return line.map((span) => ({ ...span, text: safeLine(span.text) }))
 }

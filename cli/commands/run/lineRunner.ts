@@ -1,4 +1,4 @@
-/** LineRunner: runs scenario lines one after the other on a kernel without a lesson, and shows the progress. */
+/** Runs scenario lines one at a time outside any lesson and displays their progress. */
 
 import type { Lesson } from '../../../src/lesson/lesson.ts'
 import type { Kernel, Outcome } from '../../../src/notebook/kernel/kernel.ts'
@@ -7,7 +7,7 @@ import { newKernel } from '../../course/newSession.ts'
 import { progressText } from '../../lines/searchProgress.ts'
 import type { Io } from '../command.ts'
 
-/** An empty lesson, for a prompt outside of any lesson. */
+/** An empty placeholder lesson for prompts that don't belong to a lesson. */
 export const NO_LESSON: Lesson = {
   id: 'prompt',
   number: '00',
@@ -21,24 +21,27 @@ export const NO_LESSON: Lesson = {
   parts: [],
 }
 
-/** Runs lines on another thread, so that this one can still handle Ctrl-C. */
+/** Runs lines on a worker thread, so that the main thread can still handle Ctrl-C. */
 export class LineRunner {
   readonly kernel: Kernel
   private stopped = false
 
   constructor(
     private readonly io: Io,
-    /** How to stop it, for the progress line: "Ctrl-C stops". */
-    private readonly stops: string,
-    /** The queue whose workers make the runs of `fuzz`. */
+    /** The hint shown in the progress line, such as "Ctrl-C stops". */
+    private readonly stopHint: string,
+    /** The queue that distributes `fuzz` runs to workers, if any. */
     queue: QueueAddress | null = null,
   ) {
     this.kernel = newKernel(NO_LESSON, queue)
   }
 
-  /** Stops the running line, after `patienceMs` by force, and all later ones. Returns false if no line is running. */
-  stop(patienceMs: number): boolean {
-    if (!this.kernel.stop(patienceMs)) return false
+  /**
+   * Stops the current line, forcibly after `timeoutMs`, and skips all later lines. Returns false if no line
+   * is running.
+   */
+  stop(timeoutMs: number): boolean {
+    if (!this.kernel.stop(timeoutMs)) return false
     this.stopped = true
     return true
   }
@@ -57,7 +60,7 @@ export class LineRunner {
           },
           seen: (progress, ms) => {
             if (!io.interactive) return
-            const text = progressText(progress, ms, this.stops).slice(0, io.columns - 1)
+            const text = progressText(progress, ms, this.stopHint).slice(0, io.columns - 1)
             io.err(`\r${text.padEnd(shown.length)}`)
             shown = text
           },

@@ -1,4 +1,4 @@
-/** printScenarioError: prints an invalid scenario line on standard error, with a caret and a suggestion. */
+/** Prints an invalid scenario line to standard error, with a caret and a suggested fix. */
 
 import { type LineMistake, problemLines } from '../../lines/problem.ts'
 import { paint } from '../../terminal/theme.ts'

@@ -1,4 +1,4 @@
-/** Prints why a history is broken: its smallest part that no order explains, and the cycles of transactions. */
+/** Prints the evidence for a violation in a history: a minimal witness and any dependency cycles. */
 
 import { count } from '../../../src/base/verdict.ts'
 import { plain } from '../../../src/base/view.ts'
@@ -13,21 +13,22 @@ export function printWitness(
   io: Io,
   verdict: { readonly witness: History; readonly anomaly?: Anomaly },
 ): void {
-  const look = { width: io.columns, ascii: io.ascii, sentences: io.aloud }
+  const renderOptions = { width: io.columns, ascii: io.ascii, sentences: io.aloud }
   const { witness, anomaly } = verdict
-  for (const cycle of anomaly?.cycles ?? []) print(io, [plain(''), ...renderView(cycleView(cycle), look)])
+  for (const cycle of anomaly?.cycles ?? [])
+    print(io, [plain(''), ...renderView(cycleView(cycle), renderOptions)])
   const head =
     anomaly === undefined ? 'No order explains these operations:' : 'The operations of these transactions:'
   const many = `No order explains these ${count(witness.length, 'operation')}. The last ${MAX_SHOWN} of them:`
   const isMany = witness.length > MAX_SHOWN
   const shown = isMany ? witness.slice(-MAX_SHOWN) : witness
-  print(io, [plain(''), plain(isMany ? many : head), ...renderView(historyView(shown), look)])
+  print(io, [plain(''), plain(isMany ? many : head), ...renderView(historyView(shown), renderOptions)])
 }
 
-/** `--json` prints all of them. */
+/** The maximum number of operations to print. `--json` has no limit. */
 const MAX_SHOWN = 40
 
-/** Names the transactions. Their operations are in `witness`. */
+/** Converts an anomaly to JSON. Transactions appear by name, since `witness` lists their operations. */
 export function anomalyJson({ code, called, cycles }: Anomaly) {
   return {
     code,

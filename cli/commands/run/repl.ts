@@ -1,4 +1,4 @@
-/** `repl`: a prompt for scenario commands. */
+/** The `repl` command, an interactive prompt for scenario commands. */
 
 import { toned, type View } from '../../../src/base/view.ts'
 import { renderView } from '../../../src/draw/text.ts'
@@ -21,7 +21,7 @@ export const repl: CliCommand = {
   says: 'open a prompt for scenario commands, with a cluster of your own',
   summary: 'open a prompt for scenario commands',
   async run(io, [protocol]) {
-    // Behind the name may stand nodes and settings: repl "raft-log n1 n2".
+    // Nodes and settings may follow the name, as in `repl "raft-log n1 n2"`.
     if (protocol !== undefined) requireProtocol(protocol.split(' ', 1)[0]!)
     if (io.interactive) return openPrompt(io, protocol)
     const runner = new LineRunner(io, 'Esc stops')
@@ -36,7 +36,7 @@ export const repl: CliCommand = {
       for await (const line of io.lines('> ', complete, () => kernel.stop(), promptHistory())) {
         if (/^\s*(exit|quit)\s*$/.test(line)) break
         const outcome = await runner.line(line)
-        // A person sees the message. A script needs the exit code.
+        // An interactive user sees the error message, but a script needs the exit code.
         if (!printOutcome(io, line, outcome) && !io.interactive) code = EXIT.usage
         if (outcome.kind === 'ended' && !io.interactive) code = EXIT.gaveUp
       }
@@ -59,7 +59,7 @@ function requireProtocol(protocol: string): void {
   )
 }
 
-/** Opens the prompt on the whole terminal. */
+/** Opens the full-screen prompt. */
 async function openPrompt(io: Io, protocol: string | undefined): Promise<number> {
   const { showRepl } = await import('../../screens/ui.tsx')
   const first = protocol === undefined ? null : `cluster ${protocol}`
@@ -68,7 +68,7 @@ async function openPrompt(io: Io, protocol: string | undefined): Promise<number>
   )
 }
 
-/** The prompt history, which all prompts share. */
+/** Returns the history shared by all prompts. */
 function promptHistory(): PromptHistory {
   const history = new HistoryFile()
   return {
@@ -87,7 +87,7 @@ function printOutcome(io: Io, line: string, outcome: Outcome): boolean {
       if (view !== null)
         print(io, renderView(view, { width: io.columns, ascii: io.ascii, sentences: io.aloud }))
       if (note !== null) print(io, [toned('dim', note)])
-      // Do not wrap: people copy the whole token.
+      // Print tokens unwrapped so that they can be copied.
       for (const token of tokensOf(view)) io.out(`${programName()} debug ${token}\n`)
       return true
     }
@@ -101,7 +101,7 @@ function printOutcome(io: Io, line: string, outcome: Outcome): boolean {
   }
 }
 
-/** The tokens of all stories in a view. */
+/** Returns the replay tokens of all counterexamples in a view. */
 function tokensOf(view: View | null): readonly string[] {
   if (view?.kind === 'stack') return view.views.flatMap(tokensOf)
   return view?.kind === 'verdict' && view.token !== null ? [view.token] : []

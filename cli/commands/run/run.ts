@@ -1,4 +1,4 @@
-/** `run`: runs a scenario file. */
+/** The `run` command, which runs a scenario file. */
 
 import { toned, type View } from '../../../src/base/view.ts'
 import { renderView } from '../../../src/draw/text.ts'
@@ -32,7 +32,7 @@ export const run: CliCommand = {
   },
 }
 
-/** Shows how far a long scenario is, and ends it before it has used all memory. */
+/** Returns a per-line callback that shows progress and stops the scenario before memory runs out. */
 function watchLines(io: Io, lines: number): (line: number) => void {
   const began = performance.now()
   let shownAt = began
@@ -65,13 +65,13 @@ function viewLines(views: readonly View[], io: Io) {
   ])
 }
 
-/** The exit code of a file without expected output: a broken property fails the run. */
+/** Returns the exit code for a scenario without expected output, where any violation fails the run. */
 function exitOf(verdicts: Result['verdicts']): number {
   if (verdicts.some((verdict) => verdict.kind === 'broken')) return EXIT.failed
   return verdicts.some((verdict) => verdict.kind === 'gaveUp') ? EXIT.gaveUp : EXIT.good
 }
 
-/** Compares the output with the expected one, and prints the first line that differs. */
+/** Compares the actual and expected output, and prints the first line that differs. */
 function compareOutput(io: Io, printed: string, expected: string): number {
   if (printed === expected) return EXIT.good
   const [actual, wanted] = [printed.split('\n'), expected.split('\n')]

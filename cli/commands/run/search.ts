@@ -1,4 +1,4 @@
-/** `explore`, `fuzz` and `simulate`: searches and random runs of a protocol. */
+/** The `explore` and `fuzz` commands, and the command builder that they share with `simulate`. */
 
 import { plain, toned, type View } from '../../../src/base/view.ts'
 import { renderView } from '../../../src/draw/text.ts'
@@ -23,7 +23,7 @@ export const explore: CliCommand = searchCommand({
   command: 'explore',
   says: 'try every schedule of a protocol within budgets, and show a shortest story that breaks a property',
   summary: 'search every schedule of a protocol',
-  asksNothing: true,
+  explicitRequestsOnly: true,
   options: [
     ['--crashes <n>', 'how many crashes there may be'],
     ['--drops <n>', 'how many messages may be lost; any means no limit'],
@@ -41,7 +41,7 @@ export const fuzz: CliCommand = searchCommand({
   command: 'fuzz',
   says: 'run a protocol many times at random, and show a short story of what broke',
   summary: 'many random runs of a protocol',
-  cannotJudge: ['nonBlocking', 'sometimes'],
+  unsupportedKinds: ['nonBlocking', 'sometimes'],
   takesQueue: true,
   options: [
     ['--seeds <n>', 'how many runs'],
@@ -58,14 +58,14 @@ export const fuzz: CliCommand = searchCommand({
 
 interface SearchDefinition {
   readonly command: string
-  /** The command takes no properties: every run checks all of them. */
+  /** Whether the command always checks every property and so takes no property arguments. */
   readonly checksAll?: boolean
-  /** Kinds of properties that the command cannot check. They are used only if the user names them. */
-  readonly cannotJudge?: readonly string[]
-  /** Other machines can do the work. */
+  /** The kinds of property that the command cannot check. They are skipped unless the user names them. */
+  readonly unsupportedKinds?: readonly string[]
+  /** Whether the work can be distributed to other machines with `--queue`. */
   readonly takesQueue?: boolean
-  /** Clients ask only what the user says. */
-  readonly asksNothing?: boolean
+  /** Whether clients send only the requests that the user specifies. */
+  readonly explicitRequestsOnly?: boolean
   readonly says: string
   readonly summary?: string
   readonly options: readonly (readonly [string, string])[]
@@ -91,19 +91,21 @@ export function searchCommand(search: SearchDefinition): CliCommand {
     async run(io, [protocol, ...properties], options) {
       const names = properties.filter((name) => name !== undefined)
       const queue = queueFor(io, options)
-      // Tells what is wrong with the queue. The runs are asked for on another thread, which cannot print.
+      // This connection only reports queue errors. The runs are submitted by another thread, which cannot
+      // print.
       const watched =
         queue && (await WorkQueue.open(queue, 'fuzz', (sentence) => io.err(`${safeLine(sentence)}\n`)))
       const runner = new LineRunner(io, 'Ctrl-C stops', queue)
-      io.onInterrupt(() => runner.stop(PATIENCE_MS))
+      io.onInterrupt(() => runner.stop(STOP_TIMEOUT_MS))
       try {
         await runLine(runner, `cluster ${protocol} ${options['cluster'] ?? ''}`.trimEnd())
         for (const before of String(options['after'] ?? '').split(';')) await runLine(runner, before.trim())
-        const { wanted, left } = wantedOf(search, protocol!, names)
+        const { wanted, skipped } = selectProperties(search, protocol!, names)
         const line = [search.command, ...wanted, ...settings(search.options, options)].join(' ')
-        const notes = left.length > 0 ? [`random runs cannot judge ${left.join(', ')}; explore can`] : []
-        if (search.asksNothing === true && options['after'] === undefined)
-          notes.push(...adviceToAsk(protocol!))
+        const notes =
+          skipped.length > 0 ? [`random runs cannot judge ${skipped.join(', ')}; explore can`] : []
+        if (search.explicitRequestsOnly === true && options['after'] === undefined)
+          notes.push(...suggestRequest(protocol!))
         return printResult(io, await runLine(runner, line), notes, options)
       } finally {
         io.onInterrupt(null)
@@ -125,20 +127,25 @@ function queueFor(io: Io, options: Options): QueueAddress | null {
   return queueOf(io, url)
 }
 
-/** The properties to check (the named ones, or all that the search judges by default), and those that it cannot judge. */
-function wantedOf({ checksAll, cannotJudge }: SearchDefinition, name: string, named: readonly string[]) {
-  if (named.length > 0 || checksAll) return { wanted: named, left: [] }
-  const isDefault = ({ byName }: AnyProperty) => (cannotJudge === undefined ? !byName : byName !== 'always')
+/** Returns the properties to check (those named, or else the defaults) and those that must be skipped. */
+function selectProperties(
+  { checksAll, unsupportedKinds }: SearchDefinition,
+  name: string,
+  named: readonly string[],
+) {
+  if (named.length > 0 || checksAll) return { wanted: named, skipped: [] }
+  const isDefault = ({ byName }: AnyProperty) =>
+    unsupportedKinds === undefined ? !byName : byName !== 'always'
   const all = protocols.find((one) => one.name === name)?.properties.filter(isDefault) ?? []
-  const judged = all.filter(({ judge }) => !cannotJudge?.includes(judge.kind))
-  // If the search can check none of them, pass all: it prints the reason itself.
-  const wanted = judged.length > 0 ? judged : all
+  const supported = all.filter(({ judge }) => !unsupportedKinds?.includes(judge.kind))
+  // If none can be checked, pass them all so that the search itself reports why.
+  const wanted = supported.length > 0 ? supported : all
   const names = (list: typeof all) => list.map((one) => one.name)
-  return { wanted: names(wanted), left: names(all.filter((one) => !wanted.includes(one))) }
+  return { wanted: names(wanted), skipped: names(all.filter((one) => !wanted.includes(one))) }
 }
 
-/** Without a request many protocols do nothing, and then every property holds. */
-function adviceToAsk(name: string): string[] {
+/** Suggests a request if the protocol is idle without one, since every property would hold vacuously. */
+function suggestRequest(name: string): string[] {
   const protocol = protocols.find((one) => one.name === name)
   const [request] = Object.entries(protocol?.requests ?? {})
   if (protocol === undefined || request === undefined) return []
@@ -150,7 +157,7 @@ function adviceToAsk(name: string): string[] {
   return [`no client asks for anything here; to add a request: --after "request client ${node} ${type}"`]
 }
 
-/** Options as settings of the scenario language: `--may-crash n1` becomes `may-crash=n1`. */
+/** Converts options to scenario settings, so that `--may-crash n1` becomes `may-crash=n1`. */
 function settings(flags: readonly (readonly [string, string])[], options: Options): string[] {
   return flags.flatMap(([flag]) => {
     const name = /^--([a-z-]+)/.exec(flag)![1]!
@@ -159,8 +166,8 @@ function settings(flags: readonly (readonly [string, string])[], options: Option
   })
 }
 
-/** How long a stopped search may take to report its progress before it is ended by force. */
-const PATIENCE_MS = 2000
+/** The time that an interrupted search gets to report its progress before it is terminated. */
+const STOP_TIMEOUT_MS = 2000
 
 type Done = Extract<Outcome, { kind: 'done' }>
 
@@ -172,7 +179,7 @@ async function runLine(runner: LineRunner, line: string): Promise<Done> {
   const { message, suggestion, column } = isCluster
     ? problemWithSetting(line, outcome.problem)
     : outcome.problem
-  // Name the flag of an invalid value: the user never typed the scenario line.
+  // Report an invalid value under its flag, because the user never typed the scenario line.
   const setting = isCluster ? undefined : /(?:^|\s)([a-z-]+)=$/.exec(line.slice(0, column))?.[1]
   if (setting !== undefined)
     throw new UsageProblem(
@@ -182,7 +189,7 @@ async function runLine(runner: LineRunner, line: string): Promise<Done> {
   throw new UsageProblem(message, suggestion === null ? null : `did you mean "${suggestion}"?`)
 }
 
-/** The error for a search that ended without a verdict. */
+/** Returns the error for a search that ended without a verdict. */
 function endedBy({ cause, says }: Extract<Outcome, { kind: 'ended' }>): Error {
   switch (cause) {
     case 'stopped':
@@ -197,7 +204,7 @@ function endedBy({ cause, says }: Extract<Outcome, { kind: 'ended' }>): Error {
   }
 }
 
-/** The tokens of all stories in a view. */
+/** Returns the replay tokens of all counterexamples in a view. */
 function tokensIn(view: View | null): readonly string[] {
   if (view?.kind === 'stack') return view.views.flatMap(tokensIn)
   return view?.kind === 'verdict' && view.token !== null ? [view.token] : []
@@ -211,7 +218,7 @@ function printResult(io: Io, { result }: Done, more: readonly string[], options:
     if (view !== null)
       print(io, renderView(view, { width: io.columns, ascii: io.ascii, sentences: io.aloud }))
     if (note !== null) print(io, wrapSpans(toned('dim', note), io.columns))
-    // Do not wrap: people copy the whole token.
+    // Print tokens unwrapped so that they can be copied.
     for (const token of tokensIn(view))
       print(io, [plain(''), toned('dim', `${programName()} debug ${token}`)])
   }

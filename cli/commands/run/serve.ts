@@ -1,4 +1,4 @@
-/** `serve`: runs one node as a process that speaks Maelstrom's protocol on standard input and output. */
+/** The `serve` command, which runs one node as a process that speaks the Maelstrom protocol over stdio. */
 
 import { safeText } from '../../../src/draw/wrap.ts'
 import { AnswerProblem } from '../../../src/exercise/check/servedAnswer.ts'
@@ -99,7 +99,7 @@ async function openServed(
   const exercise = exerciseForProtocol(what)
   if (exercise !== null)
     io.err(`This runs the ${what} of the course. To run your answer: ${programName()} serve ${exercise}\n`)
-  // Report a mistake in the settings now. The names of the nodes come later, with the first message.
+  // Validate the settings now, even though the node names only arrive with the first message.
   const { refusals } = requireServable(() => servedModel(what, [], settings)).options
   return {
     program: what,
@@ -123,7 +123,7 @@ function nameIn(options: Options, name: string): string | null {
   return typeof given === 'string' ? given : null
 }
 
-/** Turns an error of the node into one that has an exit code. */
+/** Converts a node error to an error type that maps to an exit code. */
 function toExitError(error: unknown): unknown {
   if (error instanceof DiskProblem || error instanceof TraceProblem) return new InvalidFiles([error.message])
   if (error instanceof RangeError || error instanceof CannotStart) return new UsageProblem(error.message)

@@ -1,4 +1,4 @@
-/** Finds what `serve` runs and what a trace was made from: a protocol with settings, or an answer. */
+/** Resolves the protocol or answer that `serve` runs or that a recorded trace refers to. */
 
 import { AnswerProblem, ServedAnswer } from '../../../src/exercise/check/servedAnswer.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
@@ -13,7 +13,10 @@ import { UsageProblem } from '../../errors.ts'
 import type { Io } from '../command.ts'
 import { findExercise } from '../findExercise.ts'
 
-/** The model of a protocol with these nodes and settings. It uses real signatures. Throws `UsageProblem`, or `RangeError` for too few nodes. */
+/**
+ * Builds a protocol's model for these nodes and settings, with real signatures by default. Throws
+ * `UsageProblem` for invalid settings and `RangeError` if there are too few nodes.
+ */
 export function servedModel(program: string, names: readonly string[], settings: string): Model {
   const session = newSession()
   const signed = /\bsignatures=/.test(settings) ? '' : ' signatures=ed25519'
@@ -32,7 +35,7 @@ export function findProtocol(name: string): Protocol | undefined {
   return protocols.find((one) => one.name === name)
 }
 
-/** The protocol with the most similar name, or null. */
+/** Returns the protocol name closest to `name`, or null if none is close. */
 export function nearestProtocol(name: string): string | null {
   return nearest(
     name,
@@ -40,22 +43,22 @@ export function nearestProtocol(name: string): string | null {
   )
 }
 
-/** The number and name of the exercise that has the same name as a protocol, or null. */
+/** Returns the numbered name of the exercise that shares a protocol's name, or null. */
 export function exerciseForProtocol(protocol: string): string | null {
   const found = listExercises().find(({ id }) => id === protocol)
   return found === undefined ? null : `${found.number}-${found.id}`
 }
 
-/** An answer to an exercise, or any other file with nodes. */
+/** An exercise answer, or any other file that defines nodes. */
 interface WantedAnswer {
-  /** `exercise:ID` or `file`. */
+  /** Either `exercise:ID` or `file`. */
   readonly program: string
   readonly exercise: Exercise | null
   readonly file: string
   readonly role: string | null
 }
 
-/** `what` is the name of an exercise or a file. Returns null if it is neither. */
+/** Resolves `what` as an exercise name or a file path. Returns null if it is neither. */
 export async function findServedAnswer(
   io: Io,
   what: string,
@@ -77,7 +80,7 @@ export async function findServedAnswer(
   return { program: `exercise:${exercise.id}`, exercise, file: file ?? ownAnswer(io, exercise), role: null }
 }
 
-/** Throws `UsageProblem` if the answer cannot run. */
+/** Loads the answer. Throws `UsageProblem` if it cannot run. */
 export async function openServedAnswer(
   { file, exercise, role }: WantedAnswer,
   settings: string,

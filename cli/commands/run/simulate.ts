@@ -1,4 +1,4 @@
-/** `simulate`: a random run of a protocol in virtual time, or of external programs in real time. */
+/** The `simulate` command, which runs a protocol in virtual time or external programs in real time. */
 import { programName } from '../../../src/workspace/programName.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { CliCommand } from '../command.ts'
@@ -25,7 +25,7 @@ const simulateProtocol: CliCommand = searchCommand({
   ],
 })
 
-/** The flags that work only without `--exec`. `--seed` and `--json` work with both. */
+/** The flags that cannot be combined with `--exec`. `--seed` and `--json` work in both modes. */
 const PROTOCOL_OPTIONS = (simulateProtocol.options ?? []).filter(([flags]) => !/^--(?:seed|json)/.test(flags))
 
 export const simulate: CliCommand = {

@@ -1,4 +1,4 @@
-/** `simulate --exec`: runs external programs as the nodes of a cluster, and checks the history. */
+/** Implements `simulate --exec`, which runs external programs as cluster nodes and checks the history. */
 
 import { FAULTS, type FaultKind } from '../../../src/maelstrom/faults.ts'
 import { type ForeignOptions, foreignRun, USUAL_LATENCY_MS } from '../../../src/maelstrom/foreignRun.ts'
@@ -29,7 +29,7 @@ export const EXEC_OPTIONS: readonly (readonly [flags: string, says: string])[] =
   ['--keep <folder>', 'with --exec, save the history, for splitbrain judge, and the log of each node'],
 ]
 
-/** The flags of `maelstrom test` that have another name here, or none. */
+/** Advice for the `maelstrom test` flags that are named differently or unsupported here. */
 export const MAELSTROM_OPTIONS: { readonly [flag: string]: string } = {
   '--bin': "Maelstrom's --bin is --exec here",
   '-w': "Maelstrom's -w is --workload here",
@@ -75,15 +75,15 @@ function optionsOf(options: Options): ForeignOptions {
         `workloads with transactions: ${NAMES.filter((name) => WORKLOADS[name]!.hasLevel === true).join(', ')}`,
       )
   }
-  const number = (name: string, usual: number, least: number, most: number) => {
+  const number = (name: string, fallback: number, min: number, max: number) => {
     const given = options[name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase())]
-    if (given === undefined) return usual
+    if (given === undefined) return fallback
     const value = /^\d+(?:\.\d+)?$/.test(String(given)) ? Number(given) : Number.NaN
-    if (value >= least && value <= most) return value
-    throw new UsageProblem(`--${name} is a number from ${least} to ${most}, not ${String(given)}`)
+    if (value >= min && value <= max) return value
+    throw new UsageProblem(`--${name} is a number from ${min} to ${max}, not ${String(given)}`)
   }
-  const whole = (name: string, usual: number, least: number, most: number) => {
-    const value = number(name, usual, least, most)
+  const integer = (name: string, fallback: number, min: number, max: number) => {
+    const value = number(name, fallback, min, max)
     if (!Number.isInteger(value)) throw new UsageProblem(`--${name} is a whole number, not ${value}`)
     return value
   }
@@ -95,12 +95,12 @@ function optionsOf(options: Options): ForeignOptions {
     workload: String(workload),
     ...(level !== undefined && { level: isolationLevel(level) }),
     faults: faults as FaultKind[],
-    nodes: whole(fromZero ? 'node-count' : 'nodes', 5, 1, 25),
+    nodes: integer(fromZero ? 'node-count' : 'nodes', 5, 1, 25),
     fromZero,
-    seed: whole('seed', 1, 0, 2 ** 31),
+    seed: integer('seed', 1, 0, 2 ** 31),
     forMs: 1000 * number('seconds', 10, 0.5, 3600),
     rate: number('rate', 50, 0.1, 1000),
-    latencyMs: whole('latency', USUAL_LATENCY_MS, 0, 1000),
+    latencyMs: integer('latency', USUAL_LATENCY_MS, 0, 1000),
     patienceMs: 1000 * number('patience', 20, 0.1, 600),
     settleMs: 1000 * number('settle', 10, 0.1, 600),
   }

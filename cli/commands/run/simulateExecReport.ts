@@ -1,4 +1,4 @@
-/** The report of `simulate --exec`: as text, as JSON, and as files. */
+/** Writes the report of `simulate --exec` as text, JSON and files. */
 
 import { count } from '../../../src/base/verdict.ts'
 import { plain, toned } from '../../../src/base/view.ts'
@@ -18,22 +18,22 @@ import { WORKLOADS } from '../../../src/maelstrom/workloads.ts'
 import { type Io, print } from '../command.ts'
 import { anomalyJson, printWitness } from './printWitness.ts'
 
-/** Operations whose answer is what they found. */
-const FOUND = ['read', 'poll', 'list_committed_offsets']
+/** Operations whose completion event carries the value that they read. */
+const READ_OPERATIONS = ['read', 'poll', 'list_committed_offsets']
 
-/** Writes the history in the format that `judge` reads, and the standard error of each node. */
+/** Writes the history, in the format that `judge` reads, and each node's standard error to `folder`. */
 export function writeExecFiles(io: Io, folder: string, { history, nodes }: ForeignReport): void {
   const events = history.flatMap((operation, i) => {
     const { process: by, f, key, value, result, outcome, invoke } = operation
     const keyed = (of: unknown) => (key === null ? of : [key, of])
-    // A request without an answer ends just before the next request of the same client.
+    // A request that got no response is treated as ending just before the same client's next request.
     const next = history.find((later, j) => j > i && later.process === by)?.invoke
     const at = operation.return ?? (next === undefined ? Number.POSITIVE_INFINITY : next - 0.5)
-    const told = f === 'send' ? [result, value] : FOUND.includes(f) ? result : value
-    const answer = keyed(outcome === 'ok' ? told : value)
+    const reported = f === 'send' ? [result, value] : READ_OPERATIONS.includes(f) ? result : value
+    const response = keyed(outcome === 'ok' ? reported : value)
     return [
       { at: invoke, event: { type: 'invoke', process: by, f, value: keyed(value) } },
-      { at, event: { type: outcome, process: by, f, value: answer } },
+      { at, event: { type: outcome, process: by, f, value: response } },
     ]
   })
   events.sort((a, b) => a.at - b.at || 0)
@@ -100,15 +100,15 @@ export function printExecReport(io: Io, options: ForeignOptions, report: Foreign
   print(io, [plain(''), ...wrapSpans(toned('dim', note), io.columns)])
 }
 
-/** What the nodes needed for it. The challenges of Gossip Glomers set limits for these numbers. */
+/** Reports messages per operation and propagation latency, which the Gossip Glomers challenges limit. */
 function effortText({ messages, history, nodes, spread }: ForeignReport): readonly string[] {
   const sent = messages.arrived + messages.lost + messages.services
-  // The last reads are not what clients wanted: they come in the name of their node.
-  const asked = history.filter(({ process }) => !nodes.some(({ node }) => node === process)).length
-  if (sent === 0 || asked === 0) return []
+  // Exclude the final reads, which are issued under a node's name and are not client requests.
+  const requests = history.filter(({ process }) => !nodes.some(({ node }) => node === process)).length
+  if (sent === 0 || requests === 0) return []
   const withServices = messages.services === 0 ? '' : ', those to and from services included'
   return [
-    `${(sent / asked).toFixed(1)} messages for each operation${withServices}`,
+    `${(sent / requests).toFixed(1)} messages for each operation${withServices}`,
     ...(spread === null
       ? []
       : [
@@ -117,18 +117,18 @@ function effortText({ messages, history, nodes, spread }: ForeignReport): readon
   ]
 }
 
-/** A program that counts its nodes from n0 meets other names with `--nodes`. */
+/** Suggests `--node-count` if the program seems to expect node names that start at n0. */
 function namesHint({ nodes, fromZero }: ForeignOptions, { astrayTo, misdeed }: ForeignReport): string | null {
-  const isLostInList = misdeed?.property === 'StaysUp' && /\bindex|out of (?:range|bounds)/i.test(misdeed.why)
-  if (fromZero === true || (astrayTo !== 'n0' && !isLostInList)) return null
+  const isIndexError = misdeed?.property === 'StaysUp' && /\bindex|out of (?:range|bounds)/i.test(misdeed.why)
+  if (fromZero === true || (astrayTo !== 'n0' && !isIndexError)) return null
   const begins = astrayTo === 'n0' ? 'Messages went to n0, but the' : 'The'
   return `${begins} nodes are called ${nodeNames(nodes).join(', ')} here. For a program that expects the names n0, n1, ... use --node-count ${nodes} instead of --nodes.`
 }
 
-/** From here on, nodes that wait for an answer may have given up. */
+/** The delivery delay at which nodes waiting for a reply may have timed out. */
 const LATE_MS = 500
 
-/** Nodes that lose a race against their own timeouts may be right, and the machine too slow. */
+/** Warns that a violation may be caused by an overloaded machine that made correct nodes time out. */
 function busyHint({ verdict, lateMs }: ForeignReport): string | null {
   if (verdict.kind !== 'broken' || lateMs < LATE_MS) return null
   return `This machine was busy: a message arrived ${seconds(lateMs)} late. Try a lower --rate before you look for a mistake in the program.`
@@ -139,10 +139,10 @@ function downText(refused: number): string {
 }
 
 const MAX_LINES = 8
-/** How many silent nodes the report describes. */
+/** The maximum number of unresponsive nodes that the report describes. */
 const MAX_NODES = 3
 
-/** Prints what the nodes that did not answer at the end have printed. */
+/** Describes the output of the nodes that were unresponsive at the end of the run. */
 function printSilentNodes(io: Io, { silent, nodes }: ForeignReport): void {
   const shown = nodes.filter(({ node }) => silent.includes(node)).slice(0, MAX_NODES)
   print(io, [
@@ -185,14 +185,14 @@ function seconds(ms: number): string {
   return `${(ms / 1000).toFixed(2)} s`
 }
 
-/** External programs choose these names, so they can be long. */
+/** Truncates a name chosen by an external program, which can be arbitrarily long. */
 function shortName(name: string): string {
   return name.length > 20 ? `${name.slice(0, 19)}…` : name
 }
 
 export function execReportToJson(options: ForeignOptions, report: ForeignReport) {
   const { verdict, misdeed, history, nodes, ...rest } = report
-  const isOfTransactions = WORKLOADS[options.workload]!.hasLevel === true
+  const isTransactional = WORKLOADS[options.workload]!.hasLevel === true
   const outcomes = countsByName(history.map(({ outcome }) => outcome))
   return {
     verdict: verdict.kind,
@@ -200,7 +200,7 @@ export function execReportToJson(options: ForeignOptions, report: ForeignReport)
     why: verdict.kind === 'held' ? null : verdict.why,
     witness: verdict.kind === 'broken' ? verdict.witness : null,
     workload: options.workload,
-    ...(isOfTransactions && {
+    ...(isTransactional && {
       level: options.level ?? 'serializable',
       anomaly: 'anomaly' in verdict ? anomalyJson(verdict.anomaly) : null,
     }),

@@ -1,4 +1,4 @@
-/** `debug`: opens the debugger on the story of a token, of a file, or of the first check that fails in an exercise. */
+/** The `debug` command, which steps through the trace of a token, a file or a failed check. */
 
 import { plain } from '../../../src/base/view.ts'
 import { Checker, checkExercise } from '../../../src/exercise/check/checker.ts'
@@ -13,7 +13,7 @@ import { newSession } from '../../course/newSession.ts'
 import { readStoryFile, readToken, replayStory } from '../../course/readToken.ts'
 import { answerWalk, type OpenStory, sessionWalk } from '../../course/walk.ts'
 import { UsageProblem } from '../../errors.ts'
-import { WHOLE, ZOOMS, type Zoom } from '../../lines/story/timeline.ts'
+import { NO_FILTER, ZOOMS, type Zoom } from '../../lines/story/timeline.ts'
 import { type CliCommand, EXIT, type Io, type Options, print } from '../command.ts'
 import { findExercise } from '../findExercise.ts'
 import { openScenario } from './openScenario.ts'
@@ -61,14 +61,17 @@ export const debug: CliCommand = {
   },
 }
 
-/** With any of these options the story is printed as text. */
+/** The options that select text output instead of the interactive debugger. */
 const TEXT_OPTIONS = ['at', 'every', 'next', 'take', 'node', 'type', 'faults', 'zoom', 'save', 'json']
 
 function isOnScreen(io: Io, options: Options): boolean {
   return io.interactive && !TEXT_OPTIONS.some((option) => options[option] !== undefined)
 }
 
-/** The places that the options ask for; null for all. A place such as `broken` is known only after the replay. */
+/**
+ * Returns the positions that the options select, or null if all may be needed. A position such as `broken` is
+ * only known after the replay.
+ */
 function placesToShow(io: Io, options: Options): PlacesToShow {
   const at = options['at'] ?? 'end'
   if (isOnScreen(io, options) || options['every'] === true) return null
@@ -89,8 +92,8 @@ async function printWalk(io: Io, opened: OpenStory, options: Options): Promise<v
   const [nodes, types] = [text('node'), text('type')]
   const allTypes = [...new Set(walk.steps.flatMap((step) => step.types))].sort()
   const wanted: StoryView = {
-    look: {
-      ...WHOLE,
+    filter: {
+      ...NO_FILTER,
       zoom: zoom as Zoom,
       faultsOnly: options['faults'] === true,
       ...(nodes !== null && { hiddenNodes: allExcept(nodes, walk.nodes, 'node') }),
@@ -120,7 +123,7 @@ function numberOf(word: string): number {
   throw new UsageProblem(`--take needs numbers such as 3 or 3,1, not "${word}"`, '--next lists them')
 }
 
-/** Opens the story of a token, an exercise or a file. Returns null or an exit code if there is no story. */
+/** Opens the trace of a token, exercise or file. Returns null or an exit code if there is no trace. */
 async function openStory(
   io: Io,
   word: string,
@@ -141,7 +144,10 @@ async function openStory(
   return openToken(io, null, undefined, readStoryFile(word, text))
 }
 
-/** Opens the story of a token, or one that was read already. The story of an exercise is replayed with the learner's answer. */
+/**
+ * Opens a trace from a token, or from `read` if it is already parsed. An exercise's trace is replayed against
+ * the learner's answer.
+ */
 export async function openToken(
   io: Io,
   token: string | null,

@@ -1,4 +1,9 @@
-/** openScenario: plays a scenario file and opens its story. A file of an exercise runs the learner's answer, any other file the protocols of the course. */
+/**
+ * Runs a scenario file and opens the resulting trace.
+ *
+ * A scenario in an exercise folder runs against the learner's answer. Any other scenario runs against the
+ * course's protocols.
+ */
 
 import { basename, dirname, join, resolve } from 'node:path'
 import { Checker } from '../../../src/exercise/check/checker.ts'
@@ -13,7 +18,10 @@ import { UsageProblem } from '../../errors.ts'
 import { EXIT, type Io } from '../command.ts'
 import { printScenarioError } from '../run/printScenarioError.ts'
 
-/** `answer` is the file to run; without it, `start.ts` beside the scenario. Returns an exit code if the scenario is invalid. */
+/**
+ * Opens the scenario's trace, or returns an exit code if the scenario is invalid. `answer` is the file to run
+ * and defaults to the `start.ts` next to the scenario.
+ */
 export async function openScenario(
   io: Io,
   word: string,
@@ -44,7 +52,10 @@ export async function openScenario(
   }
 }
 
-/** Looks for the file here, and then below the answers of the workspace, as in `outbox/first.scenario`. */
+/**
+ * Reads a scenario such as `outbox/first.scenario`, relative to the working directory or else to the
+ * workspace's `answers` folder.
+ */
 function readScenario(io: Io, word: string): { readonly path: string; readonly text: string } {
   const own = join(workspaceFolder(io.workspace), 'answers', word)
   for (const path of [resolve(word), own]) {

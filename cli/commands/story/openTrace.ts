@@ -1,4 +1,4 @@
-/** openTrace: replays a trace that `serve --trace` wrote, on the program as it is now, and opens it as a story. */
+/** Replays a trace recorded by `serve --trace` against the current version of the program. */
 
 import { AnswerProblem } from '../../../src/exercise/check/servedAnswer.ts'
 import { readTrace, type ServedTrace, TraceProblem } from '../../../src/maelstrom/servedTrace.ts'
@@ -9,10 +9,13 @@ import { InvalidFiles, UsageProblem } from '../../errors.ts'
 import type { Io } from '../command.ts'
 import { findServedAnswer, openServedAnswer, servedModel } from '../run/serveTarget.ts'
 
-/** The places of a story to show besides its end; null for all. */
+/** The positions in a trace to show in addition to the last one, or null for all of them. */
 export type PlacesToShow = readonly number[] | null
 
-/** The trace of an answer runs the answer as it is now, or the file `answer`. Rejects with `InvalidFiles`, with the name of the file, if the trace is damaged. */
+/**
+ * Opens a recorded trace. A trace of an answer is replayed against the current answer, or against the file
+ * `answer` if given. Rejects with `InvalidFiles` if the trace file is corrupt.
+ */
 export async function openTrace(
   io: Io,
   file: string,
@@ -80,7 +83,7 @@ function traceIn(file: string, text: string): ServedTrace {
   }
 }
 
-/** A trace has only one node, so its story has no branches. */
+/** Wraps a recorded trace as a `Walk`. It covers only one node, so it cannot branch. */
 function walkOf(node: string, { picture, steps, sightAt, saysAt }: ServedWalk): Walk {
   const noBranches = 'This is the trace of a single node. It cannot continue in another way'
   return {

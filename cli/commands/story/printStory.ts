@@ -1,4 +1,4 @@
-/** The debugger as plain text: prints a story, the state at a place, and what can happen there; and makes branches. */
+/** The plain-text debugger, which prints a trace, its states and the possible next steps. */
 
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { renderView } from '../../../src/draw/text.ts'
@@ -6,7 +6,7 @@ import { wrapSpans } from '../../../src/draw/wrap.ts'
 import { ScenarioProblem } from '../../../src/scenario/problem.ts'
 import { nearest } from '../../../src/scenario/words.ts'
 import { choiceText } from '../../../src/world/choice.ts'
-import { breakingPlace, StoryCannotContinue, type Walk } from '../../course/walk.ts'
+import { StoryCannotContinue, violationPosition, type Walk } from '../../course/walk.ts'
 import { UsageProblem } from '../../errors.ts'
 import { sightPage, sightSentences } from '../../lines/story/sight.ts'
 import { isShown, type TimelineFilter, timeRows } from '../../lines/story/timeline.ts'
@@ -14,40 +14,42 @@ import { type Io, print, printJson } from '../command.ts'
 
 interface PlainStory {
   readonly walk: Walk
-  /** Why the replay stopped before the end of the story, or null. */
+  /** The reason why the replay stopped early, or null. */
   readonly stopped: string | null
-  /** Says that the replay ends in another state than the original run; null if it does not. */
+  /** A warning that the replay ended in a different state than the original run, or null. */
   readonly changed: string | null
 }
 
-/** What to print of a story. */
+/** The parts of a trace to print. */
 export interface StoryView {
-  readonly look: TimelineFilter
-  /** The places to show; null for the last one. */
+  readonly filter: TimelineFilter
+  /** The positions at which to print the state. */
   readonly places: readonly number[]
-  /** True to list what can happen at the last of these places. */
+  /** Whether to list the possible next steps at the last of these positions. */
   readonly next: boolean
 }
 
-/** Prints the story, and the state at the wanted places. */
+/** Prints the timeline and the state at each requested position. */
 export function printStory(io: Io, story: PlainStory, wanted: Partial<StoryView> = {}): void {
   const { walk } = story
-  const { look = null, places = [walk.steps.length] } = wanted
-  print(io, pictureLines(io, walk, look))
-  for (const at of places) print(io, [plain(''), ...placeLines(io, walk, at, look?.hiddenNodes ?? new Set())])
+  const { filter = null, places = [walk.steps.length] } = wanted
+  print(io, diagramLines(io, walk, filter))
+  for (const at of places)
+    print(io, [plain(''), ...placeLines(io, walk, at, filter?.hiddenNodes ?? new Set())])
   const notice = story.stopped ?? story.changed
   if (notice !== null) print(io, [plain(''), ...wrapSpans(toned('warn', notice), io.columns)])
 }
 
-function pictureLines(io: Io, { picture, steps }: Walk, look: TimelineFilter | null): Line[] {
-  if (look === null || io.aloud) {
-    const shown = look === null ? picture.rows : picture.rows.filter((row) => isShown(steps[row.step]!, look))
+function diagramLines(io: Io, { picture, steps }: Walk, filter: TimelineFilter | null): Line[] {
+  if (filter === null || io.aloud) {
+    const shown =
+      filter === null ? picture.rows : picture.rows.filter((row) => isShown(steps[row.step]!, filter))
     return renderView(
       { ...picture, rows: shown },
       { width: io.columns, ascii: io.ascii, sentences: io.aloud },
     )
   }
-  return timeRows(picture, steps, look, io.columns, io.ascii).map((row) => row.line)
+  return timeRows(picture, steps, filter, io.columns, io.ascii).map((row) => row.line)
 }
 
 function placeLines(io: Io, walk: Walk, at: number, hidden: ReadonlySet<string>): Line[] {
@@ -66,7 +68,7 @@ function placeLines(io: Io, walk: Walk, at: number, hidden: ReadonlySet<string>)
   ]
 }
 
-/** Prints what can happen at a place, numbered from 1. */
+/** Prints the possible next steps at a position, numbered from 1. */
 export async function printNext(io: Io, walk: Walk, at: number): Promise<void> {
   const next = await walk.nextAt(at)
   print(io, [
@@ -81,7 +83,7 @@ export async function printNext(io: Io, walk: Walk, at: number): Promise<void> {
   ])
 }
 
-/** Makes a branch: the story up to a place, and then the choices with these numbers, one after the other. */
+/** Branches the trace at position `at` by taking the numbered choices in order. */
 export async function makeBranch(walk: Walk, at: number, numbers: readonly number[]): Promise<Walk> {
   let [now, place] = [walk, at]
   try {
@@ -104,7 +106,7 @@ export async function makeBranch(walk: Walk, at: number, numbers: readonly numbe
   return now
 }
 
-/** Parses `3`, `start`, `end`, `fault` or `broken` as a place in a story. */
+/** Parses a step number, `start`, `end`, `fault` or `broken` as a position in the trace. */
 export function parsePlace(walk: Walk, word: string): number {
   const last = walk.steps.length
   const count = /^\d+$/.test(word) ? Number(word) : null
@@ -122,7 +124,7 @@ export function parsePlace(walk: Walk, word: string): number {
       return step + 1
     }
     case 'broken': {
-      const at = breakingPlace(walk)
+      const at = violationPosition(walk)
       if (at === null) throw new UsageProblem('no property is broken at the end of this story', '--at end')
       return at
     }
@@ -134,7 +136,7 @@ export function parsePlace(walk: Walk, word: string): number {
   }
 }
 
-/** All names except those in `words`. Throws `UsageProblem` for a word that is not in `all`. */
+/** Returns all names not listed in `words`. Throws `UsageProblem` if a listed name is not in `all`. */
 export function allExcept(words: string, all: readonly string[], what: string): ReadonlySet<string> {
   const names = words.split(',').filter(Boolean)
   for (const name of names)
@@ -148,13 +150,13 @@ export function allExcept(words: string, all: readonly string[], what: string): 
   return new Set(all.filter((name) => !names.includes(name)))
 }
 
-/** Prints the story as JSON. */
+/** Prints the trace as JSON. */
 export async function printStoryJson(
   io: Io,
   { walk, stopped, changed }: PlainStory,
   wanted: StoryView,
 ): Promise<void> {
-  const { look, places, next } = wanted
+  const { filter, places, next } = wanted
   const at = places.at(-1)!
   printJson(io, {
     token: walk.token(walk.steps.length),
@@ -162,14 +164,14 @@ export async function printStoryJson(
     steps: walk.steps.map((step, i) => ({
       step: i + 1,
       says: walk.saysAt(i + 1),
-      shown: isShown(step, look),
+      shown: isShown(step, filter),
       ...step,
     })),
     places: places.map((place) => ({ at: place, ...walk.sightAt(place) })),
     next: next
       ? (await walk.nextAt(at)).map((choice, i) => ({ number: i + 1, says: choiceText(choice) }))
       : null,
-    brokenAt: breakingPlace(walk),
+    brokenAt: violationPosition(walk),
     stopped,
     changed,
   })

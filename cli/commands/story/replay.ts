@@ -1,4 +1,4 @@
-/** `replay`: replays the story of a token or a file, and prints it. */
+/** The `replay` command, which replays and prints the trace of a token or file. */
 
 import { plain, toned } from '../../../src/base/view.ts'
 import { wrapSpans } from '../../../src/draw/wrap.ts'
@@ -66,7 +66,7 @@ function replayFile(io: Io, story: StoryFile, exact: boolean): number {
   return stopped === null ? EXIT.good : EXIT.failed
 }
 
-/** Says whether the broken property is still broken at the end of the story. */
+/** Reports whether the recorded violation still occurs at the end of the trace. */
 function propertyNow({ property, why }: StoryFile, now: string | undefined) {
   return now === 'broken'
     ? toned('bad', `${property} is broken: ${why ?? ''}`)

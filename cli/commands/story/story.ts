@@ -1,4 +1,4 @@
-/** `story`: writes a story to a file that can be shared. */
+/** The `story` command, which exports a trace to a file that can be shared. */
 
 import { programName } from '../../../src/workspace/programName.ts'
 import { shellWord } from '../../../src/workspace/shellWord.ts'

@@ -1,4 +1,4 @@
-/** `init`: creates a workspace and makes it the default. */
+/** The `init` command, which creates a workspace and makes it the default. */
 
 import { resolve } from 'node:path'
 import { currentCourse } from '../../../src/lesson/currentCourse.ts'
@@ -16,7 +16,7 @@ import {
   openWorkspace,
   workspaceFolder,
 } from '../../../src/workspace/workspace.ts'
-import { chooseCourse, KIT_COURSE } from '../../course/chooseCourse.ts'
+import { BUILT_IN_COURSE, chooseCourse } from '../../course/chooseCourse.ts'
 import { readExercises } from '../../course/readExercises.ts'
 import { type CliCommand, EXIT } from '../command.ts'
 
@@ -35,7 +35,7 @@ export const init: CliCommand = {
       openAnswer(workspace, exercise)
       openScenarios(workspace, exercise)
     }
-    if (options['course'] !== undefined) writeCourseSetting(root, id === null ? KIT_COURSE : course)
+    if (options['course'] !== undefined) writeCourseSetting(root, id === null ? BUILT_IN_COURSE : course)
     const remembered = rememberWorkspace(root)
     if (id !== null) io.out(`Your course is ${title}\n`)
     io.out(`Your workspace is ${displayPath(workspace.folder)}\n`)

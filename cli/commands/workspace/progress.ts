@@ -1,4 +1,4 @@
-/** `progress`: exports the learner's progress, and imports it on another machine. */
+/** The `progress` command, which exports the learner's progress or imports it on another machine. */
 
 import { count } from '../../../src/base/verdict.ts'
 import { nearest } from '../../../src/scenario/words.ts'
@@ -36,7 +36,10 @@ export const progress: CliCommand = {
   },
 }
 
-/** Without a file, or with `-`, it prints the progress. Never exports less than all of it. */
+/**
+ * Writes the progress to `file`, or to standard output if it is omitted or `-`. Fails instead of writing a
+ * partial export.
+ */
 function exportProgress(io: Io, file: string | undefined): number {
   const progressFile = new ProgressFile(io.workspace)
   if (progressFile.damage !== null) io.err(`${progressFile.damage}\n`)
@@ -65,7 +68,7 @@ function exportProgress(io: Io, file: string | undefined): number {
   return EXIT.good
 }
 
-/** Merges the file into the progress here and keeps the better result of each exercise. */
+/** Merges the file into the local progress, keeping the better result for each exercise. */
 function importProgress(io: Io, file: string | undefined): number {
   if (file === undefined)
     throw new UsageProblem('which file?', `${programName()} progress import FILE, or - for standard input`)

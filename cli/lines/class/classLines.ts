@@ -1,4 +1,4 @@
-/** classLines: where a class struggles, as a table for the terminal. */
+/** Renders a terminal table that shows where a class is struggling. */
 import { count } from '../../../src/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { padLine, wrapSpans } from '../../../src/draw/wrap.ts'
@@ -47,7 +47,7 @@ export function classLines({ students, exercises, questions }: ClassCounts, widt
   ]
 }
 
-/** `3 are stuck, 1 gave up, 4 needed hints.` */
+/** Formats counts as a sentence such as `3 are stuck, 1 gave up, 4 needed hints.` */
 export function struggleWords({ open, gaveUp, hinted }: Counts): string {
   const parts = [
     ...(open === 0 ? [] : [`${open} ${open === 1 ? 'is' : 'are'} stuck`]),
@@ -57,7 +57,7 @@ export function struggleWords({ open, gaveUp, hinted }: Counts): string {
   return `${parts.join(', ')}.`
 }
 
-/** The question itself, without the story before it. */
+/** Returns the last sentence of a question, dropping the setup that precedes it. */
 function lastSentence(text: string): string {
   return text
     .replace(/\s+/g, ' ')

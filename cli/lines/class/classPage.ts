@@ -1,4 +1,8 @@
-/** classPage: where a class struggles, as a page for a browser. It names no student, so it can be shown to the class. */
+/**
+ * Renders an HTML page that shows where a class is struggling.
+ *
+ * The page names no students, so it can be shown to the class.
+ */
 import { count } from '../../../src/base/verdict.ts'
 import { escapeXml } from '../../../src/draw/svgParts.ts'
 import {

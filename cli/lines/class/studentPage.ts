@@ -1,4 +1,4 @@
-/** studentPage: the results of one student as a page for a browser, with the story of the first failure of each answer. */
+/** Renders one student's results as an HTML page, with the trace of each answer's first failure. */
 
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { escapeXml } from '../../../src/draw/svgParts.ts'
@@ -8,7 +8,7 @@ import { PAGE_STYLE } from '../../../src/notebook/export/pageStyle.ts'
 import { reportLines } from '../exercise/report.ts'
 import { SHARE_WIDTH, SHARED } from '../exercise/share.ts'
 
-/** Needs no other file. It says nothing of other students, of secret seeds, or of errors that are not the student's. */
+/** Returns a self-contained page. It reveals nothing about other students, secret seeds or grader errors. */
 export function studentPage({ student, answers, points }: StudentResult): string {
   const name = escapeXml(student.name)
   const sum = points === null ? 'Not everything is graded yet.' : `${points.earned} of ${points.most} points`

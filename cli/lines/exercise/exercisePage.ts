@@ -1,4 +1,4 @@
-/** What stands on the page of an exercise: the task, or the verdict, also while checks still run. */
+/** Renders the body of the exercise screen: the task, or the complete or partial check results. */
 
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { renderMarkdown } from '../../../src/draw/markdown.ts'
@@ -7,7 +7,7 @@ import type { CheckReport, CheckResult, Exercise } from '../../../src/exercise/e
 import type { Part } from '../progressLine.ts'
 import { verdictLines } from './report.ts'
 
-/** The task, below the place of the learner's file. */
+/** Renders the path of the learner's file, followed by the task. */
 export function taskLines(exercise: Exercise, file: string, hasEditor: boolean, width: number): Line[] {
   const how = hasEditor ? 'Every save checks it.' : 'Open it in your editor. Every save checks it.'
   return [
@@ -18,29 +18,29 @@ export function taskLines(exercise: Exercise, file: string, hasEditor: boolean, 
   ]
 }
 
-interface VerdictLook {
+interface VerdictOptions {
   readonly width: number
   readonly height: number
   readonly exercise: Exercise
-  /** How many hints of the failed check are open. */
+  /** The number of revealed hints for the failed check. */
   readonly hints: number
-  /** After a pass: how far the learner is in this part of the course. */
+  /** The learner's progress in the current unit, shown after a pass. */
   readonly unit: Line
 }
 
-/** The verdict on a screen: what broke, or what was shown, is in view without scrolling. */
-export function verdictPage(report: CheckReport, look: VerdictLook): Line[] {
+/** Renders the verdict for a screen, so that the main result is visible without scrolling. */
+export function verdictPage(report: CheckReport, options: VerdictOptions): Line[] {
   return verdictLines(report, {
-    ...look,
+    ...options,
     ascii: false,
     aloud: false,
     brief: true,
     keys: true,
-    next: report.verdict === 'passed' ? [look.unit] : [],
+    next: report.verdict === 'passed' ? [options.unit] : [],
   })
 }
 
-/** Results as a report, while other checks still run. */
+/** Wraps partial results in a report while the remaining checks are still running. */
 export function reportSoFar(exercise: Exercise, results: readonly CheckResult[]): CheckReport {
   return {
     exercise: exercise.id,
@@ -54,7 +54,7 @@ export function reportSoFar(exercise: Exercise, results: readonly CheckResult[])
   }
 }
 
-/** The parts of the line under the title: one for each check. */
+/** Returns the segments of the progress bar, one per check. */
 export function checkParts(exercise: Exercise, results: readonly CheckResult[]): Part[] {
   return exercise.checks.map(({ name }) => {
     const result = results.find((one) => one.name === name)
@@ -63,7 +63,7 @@ export function checkParts(exercise: Exercise, results: readonly CheckResult[]):
   })
 }
 
-/** `, saved 14:02` by the clock of this machine. */
+/** Formats a suffix such as `, saved 14:02` in local time. */
 export function savedText(at: Date | null): string {
   const two = (part: number): string => String(part).padStart(2, '0')
   return at === null ? '' : `, saved ${two(at.getHours())}:${two(at.getMinutes())}`

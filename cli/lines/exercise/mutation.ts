@@ -1,4 +1,4 @@
-/** What `audit --mutate` prints: the changes of a solution that no check noticed, each as a block to paste. */
+/** Renders the output of `audit --mutate`, listing each surviving mutant as a diff that can be pasted. */
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { wrapSpans } from '../../../src/draw/wrap.ts'
 import type { Mutation } from '../../../src/exercise/audit/mutate.ts'

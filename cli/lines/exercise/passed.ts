@@ -1,51 +1,54 @@
-/** passedLines: an answer whose checks all held. What was shown and how far, what was not, what it costs, and the way on. */
+/** Renders the report for a passing answer: what the checks did and did not show, and the answer's cost. */
 
 import { count } from '../../../src/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import type { CheckReport, Cost } from '../../../src/exercise/exercise.ts'
-import { checkLines, labelled, mark, type ReportLook } from './reportLook.ts'
+import { checkLines, labelled, mark, type ReportOptions } from './reportOptions.ts'
 
-/** Never the word correct. The single checks come last. */
-export function passedLines(report: CheckReport, look: ReportLook): Line[] {
+/** Renders the summary, then the individual checks. It deliberately never calls the answer "correct". */
+export function passedLines(report: CheckReport, options: ReportOptions): Line[] {
   const points = report.checks.reduce((sum, check) => sum + check.points, 0)
   const earned = report.checks.reduce((sum, check) => sum + check.earned, 0)
   const score = points === 0 ? '' : ` ${earned} of ${count(points, 'point')}.`
   return [
     [
-      ...toned('good', `${mark('✓', look)} `),
+      ...toned('good', `${mark('✓', options)} `),
       ...toned('strong', `All ${report.checks.length} checks held.${score}`),
     ],
     plain(''),
-    ...listed('Shown', shownIn(report), look),
-    ...listed('Not shown', look.exercise?.notShown ?? [], look),
-    ...listed('Reference', costsOf(report), look),
-    // On a screen the way on is in view. A command ends with it.
-    ...(look.keys && look.next.length > 0 ? [plain(''), ...look.next] : []),
+    ...listed('Shown', shownIn(report), options),
+    ...listed('Not shown', options.exercise?.notShown ?? [], options),
+    ...listed('Reference', costsOf(report), options),
+    // On a screen, show the next step early so that it is visible. Command output prints it last.
+    ...(options.keys && options.next.length > 0 ? [plain(''), ...options.next] : []),
     plain(''),
     toned('strong', 'Every check'),
-    ...report.checks.flatMap((check) => checkLines(check, look)),
+    ...report.checks.flatMap((check) => checkLines(check, options)),
   ]
 }
 
-/** The label once, then each item. Its further lines are indented, so that one sees where the next begins. */
-function listed(label: string, items: readonly string[], look: ReportLook): Line[] {
+/** Renders a list under one label, indenting continuation lines to keep the items distinct. */
+function listed(label: string, items: readonly string[], options: ReportOptions): Line[] {
   return items.flatMap((item, i) => {
     const [first = [], ...rest] = labelled(i === 0 ? label : '', plain(item), {
-      ...look,
-      width: look.width - 2,
+      ...options,
+      width: options.width - 2,
     })
     return [first, ...rest.map((line) => [...plain('  '), ...line])]
   })
 }
 
-/** How far the checks looked that look at more than one story. */
+/** Lists the bounds of the checks that cover many runs, and counts those that cover a single trace. */
 function shownIn({ checks }: CheckReport): readonly string[] {
   const bounds = checks.flatMap(({ bound }) => (bound === null ? [] : boundPhrases(bound)))
   const stories = checks.filter(({ bound }) => bound === null).length
   return [...new Set(bounds), ...(stories === 0 ? [] : [`${count(stories, 'check')} with one story each`])]
 }
 
-/** `120 random runs; loss, partitions` as `120 random runs with loss, partitions`. One text may have several bounds. */
+/**
+ * Splits a bound into phrases, so that `120 random runs; loss, partitions` becomes `120 random runs with
+ * loss, partitions`. The text may contain several bounds.
+ */
 function boundPhrases(bound: string): string[] {
   const phrases: string[] = []
   for (const part of bound.split('; ')) {
@@ -68,7 +71,7 @@ function costsOf({ checks }: CheckReport): readonly string[] {
   })
 }
 
-/** Writes are left out where none is forced. */
+/** Formats a cost, omitting the number of durable writes if it is zero. */
 function costText({ messages, syncs }: Cost): string {
   return [count(messages, 'message'), ...(syncs === 0 ? [] : [count(syncs, 'forced write')])].join(' and ')
 }

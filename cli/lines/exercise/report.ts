@@ -1,81 +1,81 @@
-/** What checking an answer found: the first failure first and largest, or what was shown and with which limits. */
+/** Renders a check report, which focuses on the first failure or, after a pass, on what was verified. */
 
 import { type Line, plain, type Tone, toned } from '../../../src/base/view.ts'
 import { justify, wrapSpans } from '../../../src/draw/wrap.ts'
 import type { CheckReport, CheckResult } from '../../../src/exercise/exercise.ts'
 import { failureLines } from './failure.ts'
 import { passedLines } from './passed.ts'
-import { checkLines, labelled, mark, type ReportLook } from './reportLook.ts'
+import { checkLines, labelled, mark, type ReportOptions } from './reportOptions.ts'
 import { scenarioLines } from './scenarios.ts'
 
-/** The check that failed first, or gave up first if none failed. */
+/** Returns the first check that neither passed nor was skipped, or null. */
 export function firstFailure(report: CheckReport): CheckResult | null {
   const bad = report.checks.filter((check) => check.verdict !== 'passed' && check.verdict !== 'skipped')
   return bad[0] ?? null
 }
 
-export function reportLines(report: CheckReport, look: ReportLook): Line[] {
+export function reportLines(report: CheckReport, options: ReportOptions): Line[] {
   return [
-    headline(report, look),
+    headline(report, options),
     plain(''),
-    ...before(report, look),
-    ...verdictLines(report, look),
-    ...(look.next.length === 0 ? [] : [plain(''), ...look.next]),
+    ...before(report, options),
+    ...verdictLines(report, options),
+    ...(options.next.length === 0 ? [] : [plain(''), ...options.next]),
   ]
 }
 
-/** The verdict alone: its first line says what it is. */
-export function verdictLines(report: CheckReport, look: ReportLook): Line[] {
-  if (report.problem !== null) return problem(report.problem, look)
+/** Renders the report without its header. The first line states the verdict. */
+export function verdictLines(report: CheckReport, options: ReportOptions): Line[] {
+  if (report.problem !== null) return problem(report.problem, options)
   const failed = firstFailure(report)
   return [
-    ...(failed === null ? passedLines(report, look) : failureLines(report, failed, look)),
-    ...scenarioLines(report.scenarios, look),
-    ...types(report, look),
+    ...(failed === null ? passedLines(report, options) : failureLines(report, failed, options)),
+    ...scenarioLines(report.scenarios, options),
+    ...types(report, options),
   ]
 }
 
-function headline(report: CheckReport, look: ReportLook): Line {
+function headline(report: CheckReport, options: ReportOptions): Line {
   const { checks } = report
   const passed = checks.filter((check) => check.verdict === 'passed').length
   const earned = sum(checks.map((check) => check.earned))
   const points = sum(checks.map((check) => check.points))
   const tone: Tone = report.verdict === 'passed' ? 'good' : 'plain'
   const score = `${passed} of ${checks.length} held · ${earned}/${points} points`
-  // Where there is no room for both, the score is what one came for.
-  if (report.exercise.length + score.length + 2 > look.width) return toned(tone, score)
-  return justify(toned('strong', report.exercise), toned(tone, score), look.width)
+  // If the exercise name and the score don't both fit, show only the score.
+  if (report.exercise.length + score.length + 2 > options.width) return toned(tone, score)
+  return justify(toned('strong', report.exercise), toned(tone, score), options.width)
 }
 
-function problem(found: NonNullable<CheckReport['problem']>, look: ReportLook): Line[] {
+function problem(found: NonNullable<CheckReport['problem']>, options: ReportOptions): Line[] {
   return [
-    ...wrapSpans(toned('bad', found.message), look.width, {
-      first: [{ text: `${mark('✗', look)} `, tone: 'bad' }],
+    ...wrapSpans(toned('bad', found.message), options.width, {
+      first: [{ text: `${mark('✗', options)} `, tone: 'bad' }],
       rest: plain('  '),
     }),
-    ...(found.place === null ? [] : [labelled('At', toned('code', found.place), look)].flat()),
-    ...labelled('Next', plain(found.next), look),
+    ...(found.place === null ? [] : [labelled('At', toned('code', found.place), options)].flat()),
+    ...labelled('Next', plain(found.next), options),
   ]
 }
 
-/** The checks before the first failure, which all held or were not reached. */
-function before(report: CheckReport, look: ReportLook): Line[] {
+/** Renders the checks that passed before the first failure. */
+function before(report: CheckReport, options: ReportOptions): Line[] {
   const failed = firstFailure(report)
   if (failed === null) return []
   const passed = report.checks
     .slice(0, report.checks.indexOf(failed))
     .filter((check) => check.verdict === 'passed')
   if (passed.length === 0) return []
-  if (!look.brief || passed.length <= 3) return passed.flatMap((check) => checkLines(check, look))
+  if (!options.brief || passed.length <= 3) return passed.flatMap((check) => checkLines(check, options))
   return [
     [
-      { text: `${mark('✓', look)} `, tone: 'good' },
+      { text: `${mark('✓', options)} `, tone: 'good' },
       plain(`${passed.length} checks held before this one`)[0]!,
     ],
   ]
 }
 
-function types(report: CheckReport, look: ReportLook): Line[] {
+function types(report: CheckReport, options: ReportOptions): Line[] {
   if (report.types.length === 0) return []
   const shown = report.types.slice(0, 5)
   const more = report.types.length - shown.length
@@ -88,7 +88,7 @@ function types(report: CheckReport, look: ReportLook): Line[] {
           ? '1 type error, which fails nothing by itself'
           : `${report.types.length} type errors, which fail nothing by themselves`,
       ),
-      look.width,
+      options.width,
     ),
     ...shown.flatMap((error) =>
       wrapSpans(
@@ -96,7 +96,7 @@ function types(report: CheckReport, look: ReportLook): Line[] {
           { text: error.place, tone: 'code' },
           { text: `  ${error.message}`, tone: 'dim' },
         ],
-        look.width,
+        options.width,
         { first: plain('  '), rest: plain('    ') },
       ),
     ),

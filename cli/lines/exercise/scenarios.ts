@@ -1,50 +1,50 @@
-/** The learner's own scenarios under a verdict: what became of each, and where one stopped, the line and its story. */
+/** Renders the results of the learner's scenarios, with the failing line and trace of each failure. */
 import { count } from '../../../src/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { renderView } from '../../../src/draw/text.ts'
 import { justify, lineWidth } from '../../../src/draw/wrap.ts'
 import type { ScenarioResult } from '../../../src/exercise/exercise.ts'
 import { problemLines } from '../problem.ts'
-import { labelled, mark, type ReportLook } from './reportLook.ts'
+import { labelled, mark, type ReportOptions } from './reportOptions.ts'
 
-/** Lines that an answer logs are many; so many of them stand under a scenario. */
+/** The maximum number of log lines shown under a scenario. */
 const MAX_LOGGED = 8
 
-/** Nothing where there are none. */
-export function scenarioLines(scenarios: readonly ScenarioResult[], look: ReportLook): Line[] {
+/** Renders the scenario section of a report, which is empty if there are no scenarios. */
+export function scenarioLines(scenarios: readonly ScenarioResult[], options: ReportOptions): Line[] {
   if (scenarios.length === 0) return []
   return [
     plain(''),
-    ...headline(look),
+    ...headline(options),
     ...scenarios.flatMap((one, i) => {
-      const lines = [headOf(one, look), ...bodyOf(one, look)]
+      const lines = [headOf(one, options), ...bodyOf(one, options)]
       const isLast = i === scenarios.length - 1
       return lines.length === 1 || isLast ? lines : [...lines, plain('')]
     }),
   ]
 }
 
-/** On one line, or where there is no room for both on two. */
-function headline({ keys, width }: ReportLook): Line[] {
+/** Renders the section heading, on two lines if it doesn't fit on one. */
+function headline({ keys, width }: ReportOptions): Line[] {
   const title = toned('strong', 'Your scenarios')
   const words = toned('dim', keys ? 'worth no points · s walks them' : 'worth no points')
   return lineWidth(title) + lineWidth(words) < width ? [justify(title, words, width)] : [title, words]
 }
 
-function headOf(one: ScenarioResult, look: ReportLook): Line {
+function headOf(one: ScenarioResult, options: ReportOptions): Line {
   const passed = one.verdict === 'passed'
   const sign = passed ? '✓' : one.verdict === 'gaveUp' ? '…' : '✗'
   const tone = passed ? 'good' : one.verdict === 'gaveUp' ? 'warn' : 'bad'
   return justify(
     [
-      { text: `${mark(sign, look)} `, tone },
+      { text: `${mark(sign, options)} `, tone },
       { text: one.file, tone: 'plain' },
       ...(one.line === null
         ? []
         : [{ text: `:${one.line}${one.column === null ? '' : `:${one.column}`}`, tone: 'plain' as const }]),
     ],
     toned('dim', passed ? heldWords(one) : ''),
-    look.width,
+    options.width,
   )
 }
 
@@ -52,60 +52,60 @@ function heldWords({ held }: ScenarioResult): string {
   return held === 0 ? 'played to its end; it expects nothing' : `${count(held, 'expectation')} held`
 }
 
-function bodyOf(one: ScenarioResult, look: ReportLook): Line[] {
+function bodyOf(one: ScenarioResult, options: ReportOptions): Line[] {
   return [
-    ...indented(one.printed.flatMap((view) => [...pictured(view, look), plain('')]).slice(0, -1)),
-    ...(one.verdict === 'passed' ? [] : stopped(one, look)),
-    ...logged(one, look),
+    ...indented(one.printed.flatMap((view) => [...renderIndented(view, options), plain('')]).slice(0, -1)),
+    ...(one.verdict === 'passed' ? [] : stopped(one, options)),
+    ...logged(one, options),
   ]
 }
 
-/** The line that makes no sense with a caret, or what was expected in it and what happened instead. */
-function stopped(one: ScenarioResult, look: ReportLook): Line[] {
+/** Explains a failure, with a caret under an invalid line or with the expected and actual behavior. */
+function stopped(one: ScenarioResult, options: ReportOptions): Line[] {
   if (one.verdict === 'invalid' && one.text !== null && one.column !== null) {
     const { text, happened, suggestion, column } = one
     const problem = { column: column - 1, message: happened ?? '', suggestion }
-    return [[...plain('  '), { text, tone: 'code' }], ...problemLines(text, problem, look.width, 2)]
+    return [[...plain('  '), { text, tone: 'code' }], ...problemLines(text, problem, options.width, 2)]
   }
   return [
-    ...labelled(isExpectation(one) ? 'Expected' : 'Line', expectation(one), look),
-    ...labelled('Happened', one.happened === null ? null : plain(one.happened), look),
-    ...labelled('At', one.place === null ? null : toned('code', one.place), look),
+    ...labelled(isExpectation(one) ? 'Expected' : 'Line', expectation(one), options),
+    ...labelled('Happened', one.happened === null ? null : plain(one.happened), options),
+    ...labelled('At', one.place === null ? null : toned('code', one.place), options),
     ...(one.trace === null || isSearch(one)
       ? []
-      : [plain(''), ...indented(pictured(one.trace.picture, look))]),
+      : [plain(''), ...indented(renderIndented(one.trace.picture, options))]),
   ]
 }
 
-/** The words behind `expect`; of any other line the line itself. */
+/** Returns the failing line without its leading `expect`, if any. */
 function expectation({ text }: ScenarioResult): Line | null {
   return text === null ? null : plain(text.trim().replace(/^expect\s+/, ''))
 }
 
-/** A line that says what must be so, or one of the output that is written down. */
+/** Returns true if the failure is an `expect` line or a mismatch with the recorded output. */
 function isExpectation({ text, happened }: ScenarioResult): boolean {
   return /^\s*expect\b/.test(text ?? '') || /^(?:printed|the output)\b/.test(happened ?? '')
 }
 
-/** A search shows a story of its own. */
+/** Returns true if the line is a search, which prints its own trace. */
 function isSearch({ text }: ScenarioResult): boolean {
   return /^\s*(?:explore|fuzz|simulate)\b/.test(text ?? '')
 }
 
-/** What the answer logged is in the story; where there is none to see, it stands here. */
-function logged(one: ScenarioResult, look: ReportLook): Line[] {
+/** Renders the answer's log, unless a trace that already includes it is shown. */
+function logged(one: ScenarioResult, options: ReportOptions): Line[] {
   if (one.verdict !== 'passed' && one.trace !== null) return []
   const rest = one.log.length - MAX_LOGGED
   return [
     ...one.log
       .slice(0, MAX_LOGGED)
-      .flatMap((line, i) => labelled(i === 0 ? 'It logged' : '', toned('dim', line), look)),
-    ...(rest > 0 ? labelled('', toned('dim', `... ${count(rest, 'line')} more`), look) : []),
+      .flatMap((line, i) => labelled(i === 0 ? 'It logged' : '', toned('dim', line), options)),
+    ...(rest > 0 ? labelled('', toned('dim', `... ${count(rest, 'line')} more`), options) : []),
   ]
 }
 
-function pictured(view: ScenarioResult['printed'][number], look: ReportLook): Line[] {
-  return renderView(view, { width: look.width - 2, ascii: look.ascii, sentences: look.aloud })
+function renderIndented(view: ScenarioResult['printed'][number], options: ReportOptions): Line[] {
+  return renderView(view, { width: options.width - 2, ascii: options.ascii, sentences: options.aloud })
 }
 
 function indented(lines: readonly Line[]): Line[] {

@@ -1,14 +1,14 @@
-/** A verdict as text to post: what failed, its story, and what it takes to see the same. No colour, 72 columns. */
+/** Formats a check report for sharing, as 72-column plain text with instructions to reproduce it. */
 
 import { type Line, lineText, plain } from '../../../src/base/view.ts'
 import type { CheckReport, Exercise } from '../../../src/exercise/exercise.ts'
 import { firstFailure, reportLines } from './report.ts'
-import type { ReportLook } from './reportLook.ts'
+import type { ReportOptions } from './reportOptions.ts'
 
 export const SHARE_WIDTH = 72
 
-/** How a report looks where somebody else reads it. */
-export const SHARED: Omit<ReportLook, 'next'> = {
+/** The rendering options for reports that other people will read. */
+export const SHARED: Omit<ReportOptions, 'next'> = {
   width: SHARE_WIDTH,
   ascii: false,
   aloud: false,
@@ -18,7 +18,10 @@ export const SHARED: Omit<ReportLook, 'next'> = {
   exercise: null,
 }
 
-/** Without the learner's own scenarios, which nobody else has. `versions` is `splitbrain 0.1.0, Node 24.1.0, linux`. The token stands alone on its line, however long it is. */
+/**
+ * Returns the text to share. It omits the learner's scenarios, which readers don't have, and never wraps the
+ * replay token. `versions` is a string such as `splitbrain 0.1.0, Node 24.1.0, linux`.
+ */
 export function shareText(report: CheckReport, exercise: Exercise, versions: string): string {
   const token = firstFailure(report)?.trace?.token
   const how: Line[] = [

@@ -1,8 +1,8 @@
-/** blockLetters: a few words in letters of several rows, for an audience that sits far away. */
+/** Renders short text in large block letters for presentations. */
 
 /**
- * Five rows for each letter, `#` where it is drawn. Packages with such letters bring megabytes of fonts, and headings need one
- * font in one size.
+ * A bitmap font with five rows per glyph, where `#` is a filled pixel. Font packages weigh megabytes, and
+ * headings need only one font in one size.
  */
 const LETTERS: { readonly [letter: string]: string } = {
   A: '.##. #..# #### #..# #..#',
@@ -52,12 +52,12 @@ const LETTERS: { readonly [letter: string]: string } = {
 }
 
 const HEIGHT = 5
-/** Columns between two words. */
+/** The gap between words, in pixels. */
 const SPACE = 3
 
 /**
- * The rows of the words, each line in the middle, in the larger of two sizes if there is room. Null if there is no room for the small one either, or if
- * a character has no block letter.
+ * Renders the text centered, in the larger of two sizes that fits. Returns null if neither fits or the font
+ * lacks one of the characters.
  */
 export function blockLetters(text: string, width: number, height: number): readonly string[] | null {
   const words = text
@@ -80,13 +80,13 @@ export function blockLetters(text: string, width: number, height: number): reado
   return null
 }
 
-/** The rows of a word, with one empty column between its letters. */
+/** Returns a word's pixel rows, with one blank column between letters. */
 function wordPixels(word: string): readonly string[] {
   const letters = [...word].map((letter) => LETTERS[letter]!.split(' '))
   return Array.from({ length: HEIGHT }, (_, row) => letters.map((letter) => letter[row]!).join('.'))
 }
 
-/** Words side by side, as many as fit into the width. */
+/** Wraps words into lines that fit the width. */
 function linesOf(words: readonly (readonly string[])[], width: number): readonly (readonly string[])[] {
   const lines: (readonly string[])[] = []
   for (const word of words) {
@@ -98,12 +98,12 @@ function linesOf(words: readonly (readonly string[])[], width: number): readonly
   return lines
 }
 
-/** Two columns for each point: characters are twice as high as wide. */
+/** Draws each pixel two columns wide, because terminal cells are twice as tall as they are wide. */
 function drawLarge(rows: readonly string[]): readonly string[] {
   return rows.map((row) => row.replaceAll('#', '██').replaceAll('.', '  ').trimEnd())
 }
 
-/** Two points in each character, one above the other. */
+/** Draws two vertically stacked pixels per character, using half blocks. */
 function drawSmall(rows: readonly string[]): readonly string[] {
   return [0, 2, 4].map((top) =>
     [...rows[top]!]

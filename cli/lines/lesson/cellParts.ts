@@ -1,4 +1,4 @@
-/** What cells of every kind share: how one looks, its first line, and its indented lines. */
+/** Types and rendering helpers shared by all kinds of lesson cell. */
 
 import { type Line, plain, type Tone } from '../../../src/base/view.ts'
 import { justify } from '../../../src/draw/wrap.ts'
@@ -7,36 +7,36 @@ import type { CellState, ChallengeState } from '../../../src/notebook/cellState.
 import type { Exchange } from '../../../src/notebook/savedNotebook.ts'
 import type { TextBox } from './textBox.ts'
 
-/** Everything that decides how a cell looks, except its width. */
-export interface CellLook {
+/** All inputs to a cell's rendering except the width. */
+export interface CellProps {
   readonly state: CellState
   readonly isRunning: boolean
-  /** It was run or proven on an earlier visit. */
+  /** Whether the cell was run or proven during an earlier visit. */
   readonly ranBefore: boolean
-  /** What was typed under it. */
+  /** The lines entered at the prompt under the cell, with their results. */
   readonly exchanges: readonly Exchange[]
-  /** For a claim: the cells that have not run. */
+  /** For a claim, the cells of its proof that have not run yet. */
   readonly missing: readonly string[]
-  /** How far a challenge is; null before it was begun. */
+  /** The progress of a challenge, or null if it has not been started. */
   readonly goal: ChallengeState | null
-  /** Its text while it is being written, or null. */
+  /** The editor state while the cell is being edited, or null. */
   readonly box: TextBox | null
-  /** Plain text has no keys. */
+  /** Whether the output is plain text, which has no key hints. */
   readonly isPlain: boolean
 }
 
-/** The lines of a cell. The learner looks for what it gave last, from line `resultAt` on. */
+/** A rendered cell. `resultAt` is the index of the line where its latest result begins. */
 export interface CellLines {
   readonly lines: readonly Line[]
   readonly resultAt: number
 }
 
-/** The name that stands above a run; a cell that shows none is called by its kind. */
+/** Returns the title of a cell: its id if it is a named run, and otherwise `kind`. */
 export function nameOf(cell: Cell, kind: string): string {
   return isRun(cell) && isNamed(cell.id) ? cell.id : kind
 }
 
-/** The first line: a mark, a name, and how things stand at the right end. */
+/** Renders a cell's first line, with a symbol, a title and a right-aligned status. */
 export function titleLine(mark: string, tone: Tone, text: string, status: Line, width: number): Line {
   const sign: Line = mark === '' ? [] : [{ text: `${mark} `, tone }]
   return justify([...sign, { text, tone: 'strong' }], status, width)
@@ -46,5 +46,5 @@ export function indent(lines: readonly Line[]): Line[] {
   return lines.map((line) => (line.length === 0 ? line : [...plain('  '), ...line]))
 }
 
-/** A margin of two columns for wrapped text. */
+/** A two-column indent for wrapped text. */
 export const INDENTED = { first: plain('  '), rest: plain('  ') }

@@ -1,11 +1,14 @@
-/** A cell as text to hand to somebody: a run as the scenario that makes it, anything else as its words. */
+/** Converts a cell to text that can be copied and shared. */
 
 import type { View } from '../../../src/base/view.ts'
 import type { CellState } from '../../../src/notebook/cellState.ts'
 import type { Exchange } from '../../../src/notebook/savedNotebook.ts'
 import { goldenText } from '../../../src/scenario/play.ts'
 
-/** What was typed under a run belongs to it: the text is a scenario that reaches the same world. */
+/**
+ * Returns the cell's text. A run becomes a scenario that includes the lines entered under it, so that it
+ * reproduces the same state.
+ */
 export function cellText({ cell, output }: CellState, typed: readonly Exchange[]): string {
   switch (cell.kind) {
     case 'scenario':

@@ -1,4 +1,4 @@
-/** The cells of a lesson as styled lines: the same for the screen and for plain text. */
+/** Renders lesson cells as styled lines, for both the screen and plain text output. */
 
 import { type Line, plain, type Span, type Tone, toned } from '../../../src/base/view.ts'
 import { highlight } from '../../../src/draw/highlight.ts'
@@ -9,55 +9,55 @@ import type { ChallengeCell, RunCell } from '../../../src/lesson/lesson.ts'
 import type { CellState } from '../../../src/notebook/cellState.ts'
 import type { Exchange } from '../../../src/notebook/savedNotebook.ts'
 import { rowAround } from '../problem.ts'
-import { type CellLines, type CellLook, indent, nameOf, titleLine } from './cellParts.ts'
+import { type CellLines, type CellProps, indent, nameOf, titleLine } from './cellParts.ts'
 import { claimLines } from './claimCell.ts'
 import { predictLines } from './predictCell.ts'
 import { boxLines, type TextBox } from './textBox.ts'
 
-/** A cell at most `width` columns wide, with a bar at the left that shows how far it reaches. */
-export function cellLines(look: CellLook, width: number): CellLines {
-  const { lines, resultAt } = contentOf(look, Math.max(10, width - 2))
+/** Renders a cell within `width` columns, with a vertical bar along its left edge. */
+export function cellLines(props: CellProps, width: number): CellLines {
+  const { lines, resultAt } = contentOf(props, Math.max(10, width - 2))
   return { lines: lines.map((line) => cutLine([BAR, ...line], width)), resultAt }
 }
 
 const BAR: Span = { text: '│ ', tone: 'dim' }
 const HEAVY_BAR: Span = { text: '┃ ', tone: 'strong' }
 
-/** A line of a cell that the keys are about. */
+/** Replaces a line's left bar with the heavy bar that marks the focused cell. */
 export function withHeavyBar(line: Line): Line {
   return line[0]?.text === BAR.text ? [HEAVY_BAR, ...line.slice(1)] : line
 }
 
-function contentOf(look: CellLook, width: number): CellLines {
-  const { cell } = look.state
+function contentOf(props: CellProps, width: number): CellLines {
+  const { cell } = props.state
   switch (cell.kind) {
     case 'scenario':
     case 'ts':
-      return runLines(cell, look, width)
+      return runLines(cell, props, width)
     case 'predict':
-      return { lines: predictLines(cell, look, width), resultAt: 0 }
+      return { lines: predictLines(cell, props, width), resultAt: 0 }
     case 'claim':
-      return { lines: claimLines(cell, look, width), resultAt: 0 }
+      return { lines: claimLines(cell, props, width), resultAt: 0 }
     case 'challenge':
-      return challengeLines(cell, look, width)
+      return challengeLines(cell, props, width)
   }
 }
 
-function runLines(cell: RunCell, look: CellLook, width: number): CellLines {
-  const [mark, tone] = runMark(look)
+function runLines(cell: RunCell, props: CellProps, width: number): CellLines {
+  const [mark, tone] = runMark(props)
   const name = nameOf(cell, cell.kind === 'ts' ? 'TypeScript' : 'run')
-  const whole = status(look)
+  const whole = status(props)
   const hasRoom = textWidth(`${mark} ${name} `) + lineWidth(whole) <= width
   const text = [
-    titleLine(mark, tone, name, hasRoom ? whole : status(look, true), width),
-    ...(look.box === null
+    titleLine(mark, tone, name, hasRoom ? whole : status(props, true), width),
+    ...(props.box === null
       ? sourceLines(cell, width)
-      : boxLines(look.box, boxWidth(width)).lines.map((line) => [BOX_MARGIN, ...line])),
+      : boxLines(props.box, boxWidth(width)).lines.map((line) => [BOX_MARGIN, ...line])),
   ]
-  return withExchanges([...text, ...outcomeLines(look.state, width)], text.length, look.exchanges, width)
+  return withExchanges([...text, ...outcomeLines(props.state, width)], text.length, props.exchanges, width)
 }
 
-/** What was typed last is what the learner looks for. */
+/** Appends the prompt exchanges to a cell and points `resultAt` at the latest one. */
 function withExchanges(
   lines: readonly Line[],
   resultAt: number,
@@ -69,7 +69,7 @@ function withExchanges(
   return { lines: [...lines, ...typed.flat()], resultAt: typed.length > 0 ? before : resultAt }
 }
 
-function runMark({ state, ranBefore }: CellLook): readonly [string, Tone] {
+function runMark({ state, ranBefore }: CellProps): readonly [string, Tone] {
   if (state.status === 'failed' || state.verdicts.some(({ kind }) => kind === 'broken')) return ['✗', 'bad']
   return state.status === 'done' || (ranBefore && state.older === null) ? ['✓', 'good'] : ['▷', 'code']
 }
@@ -79,25 +79,28 @@ function sourceLines(cell: RunCell, width: number): Line[] {
   return highlight(cell.source, 'ts').flatMap((line) => wrapCode(line, width, BOX_MARGIN.text))
 }
 
-/** What is being written stands this far in. */
+/** The left margin of text that is being edited. */
 const BOX_MARGIN: Span = { text: '    ', tone: 'plain' }
 
-/** The width of a text that is written in a cell of the inner width given. */
+/** Returns the width of the editor in a cell with the given inner width. */
 function boxWidth(inner: number): number {
   return inner - BOX_MARGIN.text.length
 }
 
-/** Where the cursor stands in the lines of a cell that is being written. */
+/** Returns the cursor position relative to the cell that is being edited. */
 export function boxCursor(box: TextBox, width: number): { readonly x: number; readonly y: number } {
   const { cursor } = boxLines(box, boxWidth(Math.max(10, width - 2)))
   return { x: 2 + BOX_MARGIN.text.length + cursor.x, y: 1 + cursor.y }
 }
 
-/** At the right end of the first line: whose text it is, and what came of the run. A short one has only the verdict. */
-function status(look: CellLook, isShort = false): Line {
-  const { cell } = look.state
+/**
+ * Renders the title's status, which shows whether the learner edited the cell and how its run ended. The
+ * short form prefers the result of the run.
+ */
+function status(props: CellProps, isShort = false): Line {
+  const { cell } = props.state
   const own = cell.kind === 'scenario' || cell.kind === 'ts' ? cell.own : null
-  const now = runStatus(look, isShort)
+  const now = runStatus(props, isShort)
   if (own === null || (isShort && now.length > 0)) return now
   return [...toned('warn', OWN[own]), ...(now.length > 0 ? toned('dim', ' · ') : []), ...now]
 }
@@ -108,7 +111,7 @@ const OWN = {
   scratch: 'yours',
 } as const
 
-function runStatus({ state, isRunning, isPlain, ranBefore, box }: CellLook, isShort: boolean): Line {
+function runStatus({ state, isRunning, isPlain, ranBefore, box }: CellProps, isShort: boolean): Line {
   if (isRunning) return toned('warn', 'running ...')
   if (box !== null) return toned('code', 'Esc keeps it, Ctrl-R runs it')
   if (state.older !== null) return toned('warn', 'of an older text')
@@ -120,7 +123,7 @@ function runStatus({ state, isRunning, isPlain, ranBefore, box }: CellLook, isSh
   return toned('dim', ranBefore ? 'ran before' : 'not run yet')
 }
 
-/** What broke, or else what gave up, or else what held: `broken EffectOnce`; without names if it is short. */
+/** Summarizes the most severe verdicts, as in `broken EffectOnce`. The short form omits property names. */
 function verdictWords(verdicts: CellState['verdicts'], isShort: boolean): Line {
   const [kind, words, tone] = KINDS.find(([kind]) => verdicts.some((one) => one.kind === kind))!
   if (isShort) return toned(tone, words)
@@ -152,7 +155,7 @@ function outcomeLines({ output, problem }: CellState, width: number): Line[] {
   ]
 }
 
-/** The line, and under it the caret at its place. Other problems have no caret. */
+/** Renders an error, keeping its caret (if it has one) aligned with the offending line. */
 function problemText(problem: string, width: number): Line[] {
   const [, line, place, says] = /^(.*)\n( *)(\^ [\s\S]*)$/.exec(problem) ?? []
   if (line === undefined) return wrapSpans(toned('bad', problem), width)
@@ -161,7 +164,7 @@ function problemText(problem: string, width: number): Line[] {
   return [toned('bad', row), ...wrapSpans(toned('bad', says!), width, { first: margin, rest: margin })]
 }
 
-/** A line that was typed, and what came of it. */
+/** Renders a line entered at the prompt and its result. */
 export function exchangeLines(exchange: Exchange, width: number): Line[] {
   const output = exchange.output === null ? [] : indent(renderView(exchange.output, { width: width - 2 }))
   const note = exchange.note === null ? [] : indent(wrapSpans(toned('dim', exchange.note), width - 2))
@@ -169,26 +172,26 @@ export function exchangeLines(exchange: Exchange, width: number): Line[] {
   return [plain(''), ...typed, ...(exchange.problem ?? []), ...output, ...note]
 }
 
-function challengeLines(cell: ChallengeCell, look: CellLook, width: number): CellLines {
-  const { goal, state, exchanges } = look
-  const isDone = goal?.done === true || state.status === 'done' || look.ranBefore
+function challengeLines(cell: ChallengeCell, props: CellProps, width: number): CellLines {
+  const { goal, state, exchanges } = props
+  const isDone = goal?.done === true || state.status === 'done' || props.ranBefore
   const text = [
     ...challengeTitle(cell, isDone, goal === null ? [] : stepSigns(goal.steps, cell.steps), width),
     ...indent(renderMarkdown(cell.says, width - 2)),
     ...cell.commands.flatMap(({ text }) => commandLines(text, width)),
   ]
-  // The picture shows what a line did. Only what it says besides that stands below: a mistake, or an answer.
+  // The diagram already shows each line's effect, so print the last line only if it has an error or output.
   const last = exchanges.at(-1)
-  const isNews = last !== undefined && (last.problem !== null || last.output !== null)
-  const picture = [...text, ...outcomeLines(state, width), ...goalLines(look, width)]
+  const showsLast = last !== undefined && (last.problem !== null || last.output !== null)
+  const diagram = [...text, ...outcomeLines(state, width), ...goalLines(props, width)]
   return {
-    lines: [...picture, ...(isNews ? exchangeLines(last, width) : [])],
-    // What was done last stands at the end of the picture.
-    resultAt: goal === null ? text.length : picture.length - 1,
+    lines: [...diagram, ...(showsLast ? exchangeLines(last, width) : [])],
+    // The latest step is at the end of the diagram.
+    resultAt: goal === null ? text.length : diagram.length - 1,
   }
 }
 
-/** In two lines where one is too narrow for the property and the number of steps. */
+/** Renders a challenge's title, on two lines if the property and step limit don't fit on one. */
 function challengeTitle(
   { property, steps }: ChallengeCell,
   isDone: boolean,
@@ -203,15 +206,14 @@ function challengeTitle(
   return [titleLine(mark, 'good', goal, [], width), justify(toned('strong', `  ${within}`), signs, width)]
 }
 
-/** `●●○○ 2 of 4 steps`. */
-function stepSigns(steps: number, most: number): Line {
-  const signs =
-    most > 12 ? '' : `${'●'.repeat(Math.min(steps, most))}${'○'.repeat(Math.max(0, most - steps))} `
-  return toned(steps > most ? 'warn' : 'plain', `${signs}${steps} of ${most} steps`)
+/** Renders a step counter such as `●●○○ 2 of 4 steps`. */
+function stepSigns(steps: number, max: number): Line {
+  const signs = max > 12 ? '' : `${'●'.repeat(Math.min(steps, max))}${'○'.repeat(Math.max(0, max - steps))} `
+  return toned(steps > max ? 'warn' : 'plain', `${signs}${steps} of ${max} steps`)
 }
 
-/** How far a challenge is. */
-function goalLines({ goal, isPlain, state: { cell } }: CellLook, width: number): Line[] {
+/** Renders the message that describes the progress of a challenge. */
+function goalLines({ goal, isPlain, state: { cell } }: CellProps, width: number): Line[] {
   if (isPlain || cell.kind !== 'challenge') return []
   const isOver = goal !== null && goal.steps > cell.steps
   const [tone, words]: readonly [Tone, string] =

@@ -1,14 +1,14 @@
-/** A claim as styled lines: what people say, whether it is true, and which runs show it. */
+/** Renders a claim cell with its statement, its verdict and the runs that support it. */
 
 import { type Line, plain, type Tone, toned } from '../../../src/base/view.ts'
 import { renderMarkdown } from '../../../src/draw/markdown.ts'
 import { justify, wrapSpans } from '../../../src/draw/wrap.ts'
 import type { ClaimCell, ClaimVerdict } from '../../../src/lesson/lesson.ts'
 import { claimWords, listed, VERDICT_WORDS } from '../../../src/notebook/claimWords.ts'
-import { type CellLook, INDENTED, indent } from './cellParts.ts'
+import { type CellProps, INDENTED, indent } from './cellParts.ts'
 
-/** The sign before a verdict, and its tone. */
-export const VERDICT_LOOKS: { readonly [verdict in ClaimVerdict]: readonly [mark: string, Tone] } = {
+/** The symbol and tone for each verdict. */
+export const VERDICT_STYLES: { readonly [verdict in ClaimVerdict]: readonly [mark: string, Tone] } = {
   true: ['✓ ', 'good'],
   cond: ['○ ', 'warn'],
   imprecise: ['○ ', 'warn'],
@@ -16,17 +16,17 @@ export const VERDICT_LOOKS: { readonly [verdict in ClaimVerdict]: readonly [mark
   opinion: ['', 'strong'],
 }
 
-export function claimLines(cell: ClaimCell, look: CellLook, width: number): Line[] {
-  const running = look.isRunning ? toned('warn', 'running ...') : []
+export function claimLines(cell: ClaimCell, props: CellProps, width: number): Line[] {
+  const running = props.isRunning ? toned('warn', 'running ...') : []
   return [
     justify(toned('strong', 'Is this true?'), running, width),
     ...indent(renderMarkdown(cell.statement, width - 2)),
     plain(''),
-    ...verdictLines(cell, look, width),
+    ...verdictLines(cell, props, width),
   ]
 }
 
-function verdictLines(cell: ClaimCell, { state, ranBefore, missing }: CellLook, width: number): Line[] {
+function verdictLines(cell: ClaimCell, { state, ranBefore, missing }: CellProps, width: number): Line[] {
   if (state.status === 'failed' && missing.length === 0)
     return [
       ...wrapSpans(toned('bad', 'Not shown by the cells as they are now:'), width, INDENTED),
@@ -34,7 +34,7 @@ function verdictLines(cell: ClaimCell, { state, ranBefore, missing }: CellLook, 
     ]
   if (state.status !== 'done' && !ranBefore)
     return wrapSpans(plain(`Run ${listed(missing)} to find out.`), width, INDENTED)
-  const [mark, tone] = VERDICT_LOOKS[cell.verdict]
+  const [mark, tone] = VERDICT_STYLES[cell.verdict]
   const verdict = toned(tone, `${mark}${VERDICT_WORDS[cell.verdict]}`)
   return wrapSpans([...verdict, ...plain([' ', claimWords(cell).join(' ')].join(''))], width, INDENTED)
 }

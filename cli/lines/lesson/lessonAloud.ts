@@ -1,4 +1,4 @@
-/** A lesson from top to bottom to be read aloud: every cell run, pictures as sentences, no signs. */
+/** Renders a whole lesson for screen readers, with diagrams as sentences and no symbols. */
 
 import { type Line, plain } from '../../../src/base/view.ts'
 import { markdownForScreenReader } from '../../../src/draw/screenReader.ts'
@@ -20,7 +20,7 @@ import { programName } from '../../../src/workspace/programName.ts'
 import { type Piece, piecesOf, withAnswers } from './pieces.ts'
 import { ANSWER_FOLLOWS } from './predictCell.ts'
 
-/** No line is wider than `width`. The notebook has been run. */
+/** Renders the lesson within `width` columns. All cells of the notebook must have been run. */
 export function lessonAloud(notebook: Notebook, width: number): Line[] {
   const { lesson } = notebook
   return withAnswers(
@@ -39,24 +39,24 @@ function pieceAloud(piece: Piece, notebook: Notebook, width: number): Line[] {
     case 'cell':
       return cellAloud(piece.cell, notebook, width)
     case 'fold':
-      return said(`Section: ${piece.title}.`, width)
+      return spoken(`Section: ${piece.title}.`, width)
     case 'older':
       return []
     case 'end':
       return exercisesAloud(notebook.lesson, width)
     case 'sources':
-      return notebook.lesson.sources.flatMap((source) => said(`Source: ${source}.`, width))
+      return notebook.lesson.sources.flatMap((source) => spoken(`Source: ${source}.`, width))
   }
 }
 
 function intro({ number, title, unit, minutes }: Lesson, width: number): Line[] {
-  return said(`Lesson ${number}: ${title}. ${unit}. ${minutes} minutes.`, width)
+  return spoken(`Lesson ${number}: ${title}. ${unit}. ${minutes} minutes.`, width)
 }
 
 function exercisesAloud({ exercises }: Lesson, width: number): Line[] {
   const what = exercises.length === 1 ? 'Exercise' : 'Exercises'
   const how = `${what}: ${exercises.join(', ')}. The command is: ${programName()} check ${exercises[0]}`
-  return exercises.length === 0 ? [] : said(how, width)
+  return exercises.length === 0 ? [] : spoken(how, width)
 }
 
 function cellAloud(cell: Cell, notebook: Notebook, width: number): Line[] {
@@ -72,7 +72,7 @@ function cellAloud(cell: Cell, notebook: Notebook, width: number): Line[] {
     case 'challenge': {
       const steps = `${cell.steps} ${cell.steps === 1 ? 'step' : 'steps'}`
       return [
-        ...said(`Challenge: break ${cell.property} in at most ${steps}.`, width),
+        ...spoken(`Challenge: break ${cell.property} in at most ${steps}.`, width),
         ...markdownForScreenReader(cell.says, width).slice(0, -1),
         ...commandsAloud(cell.commands, width),
         ...outcome(state, width),
@@ -85,17 +85,17 @@ function runAloud(cell: RunCell, width: number): Line[] {
   const name = isNamed(cell.id) ? ` ${cell.id}` : ''
   return cell.kind === 'scenario'
     ? [plain(`Run${name}.`), ...commandsAloud(cell.commands, width)]
-    : [plain(`TypeScript${name}:`), ...cell.source.split('\n').flatMap((line) => said(line, width))]
+    : [plain(`TypeScript${name}:`), ...cell.source.split('\n').flatMap((line) => spoken(line, width))]
 }
 
 function commandsAloud(commands: readonly { readonly text: string }[], width: number): Line[] {
-  return commands.flatMap(({ text }) => said(`Command: ${text}`, width))
+  return commands.flatMap(({ text }) => spoken(`Command: ${text}`, width))
 }
 
 function outcome({ output, problem }: CellState, width: number): Line[] {
   return [
     ...(output === null ? [] : [plain('It prints:'), ...renderView(output, { width, sentences: true })]),
-    ...(problem === null ? [] : problem.split('\n').flatMap((line) => said(line, width))),
+    ...(problem === null ? [] : problem.split('\n').flatMap((line) => spoken(line, width))),
   ]
 }
 
@@ -103,11 +103,11 @@ function questionAloud(cell: PredictCell, width: number): Line[] {
   return [
     ...markdownForScreenReader(`Question: ${cell.question}`, width).slice(0, -1),
     ...cell.answers.flatMap(({ text }, i) => paragraph(`Answer ${i + 1}: ${text}`, width)),
-    ...said(ANSWER_FOLLOWS, width),
+    ...spoken(ANSWER_FOLLOWS, width),
   ]
 }
 
-/** Read at the end of the section, so that nobody hears the answer before they have thought about the question. */
+/** Renders a question's answers. They go at the end of the section to give the listener time to think. */
 function answersAloud(cell: PredictCell, width: number): Line[] {
   const reasons = cell.answers.flatMap(({ text, right, reason }, i) =>
     paragraph(`Answer ${i + 1} is ${right ? 'right' : 'wrong'}: ${text}\n\n${reason}`, width),
@@ -126,10 +126,10 @@ function claimAloud(cell: ClaimCell, { status, unproven }: CellState, width: num
       : ['Not shown by the cells as they are now.', ...unproven.map((what) => `${what}.`)]
   return [
     ...markdownForScreenReader(`Is this true? ${cell.statement}`, width).slice(0, -1),
-    ...said(words.join(' '), width),
+    ...spoken(words.join(' '), width),
   ]
 }
 
-function said(text: string, width: number): Line[] {
+function spoken(text: string, width: number): Line[] {
   return wrapSpans(plain(spokenText(text)), width)
 }

@@ -1,4 +1,4 @@
-/** lessonEnd: the last part of a lesson's page. What you did in the lesson, what comes next, and its sources. */
+/** Renders the end of a lesson, with a summary of the learner's results and suggested next steps. */
 import { count } from '../../../src/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { justify, wrapSpans } from '../../../src/draw/wrap.ts'
@@ -7,31 +7,31 @@ import { listed } from '../../../src/notebook/claimWords.ts'
 
 export interface LessonSummary {
   readonly title: string
-  /** The names of the cells that are left; cells without a name have the name of their section. */
+  /** The names of the unfinished cells. An unnamed cell is listed under its section's name. */
   readonly missing: readonly string[]
   readonly cells: number
-  /** What broke in the challenges: `EffectOnce, in 4 steps`. */
+  /** The violations found in challenges, such as `EffectOnce, in 4 steps`. */
   readonly broken: readonly string[]
   readonly claims: readonly ClaimVerdict[]
   readonly predictions: number
-  /** The sections of the predictions that were wrong. */
+  /** The titles of the sections in which the learner's prediction was wrong. */
   readonly surprises: readonly string[]
-  /** Words that this lesson introduces. */
+  /** The glossary terms that this lesson introduces. */
   readonly words: readonly string[]
   readonly next: readonly NextPlace[]
-  /** How much of the unit is done. */
+  /** The learner's progress in the current unit. */
   readonly unit: readonly Line[]
 }
 
-/** An exercise or lesson to go on with. */
+/** A suggested next lesson or exercise. */
 export interface NextPlace {
   readonly kind: 'lesson' | 'exercise'
   readonly id: string
-  /** `02 Order`. */
+  /** The display title, such as `02 Order`. */
   readonly title: string
-  /** `30 min`. */
+  /** The length, such as `30 min`. */
   readonly size: string
-  /** Its first sentences. */
+  /** The opening sentences of the lesson or task. */
   readonly says: string
 }
 
@@ -61,7 +61,7 @@ function leftWords(missing: readonly string[]): string {
     : listed(missing)
 }
 
-/** Rows without content are left out. */
+/** Returns the rows of the summary table, omitting empty ones. */
 function factsOf(summary: LessonSummary): (readonly [name: string, text: string])[] {
   const { broken, claims, predictions, surprises, words, missing } = summary
   const right = predictions - surprises.length
@@ -86,7 +86,7 @@ const GROUPS = [
   ['opinion', 'a matter of opinion'],
 ] as const satisfies readonly (readonly [ClaimVerdict, string])[]
 
-/** `2 are false and 1 is true`. */
+/** Summarizes the verdicts in a phrase such as `1 is true and 2 are false`. */
 function judgement(claims: readonly ClaimVerdict[]): string {
   const [only, ...others] = GROUPS.filter(([verdict]) => claims.includes(verdict))
   if (only !== undefined && others.length === 0) {

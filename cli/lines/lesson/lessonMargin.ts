@@ -1,4 +1,4 @@
-/** lessonMargin: what stands beside a lesson on a wide terminal. Its sections, and the words on this screen. */
+/** Renders the sidebar of a lesson on wide terminals, with its outline and relevant glossary terms. */
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { cutLine, justify, wrapSpans } from '../../../src/draw/wrap.ts'
 import type { Term } from '../../../src/lesson/glossary.ts'
@@ -6,15 +6,15 @@ import type { Section } from './pieces.ts'
 
 interface MarginContent {
   readonly sections: readonly Section[]
-  /** The section that is on the screen. */
+  /** The title of the visible section. */
   readonly here: string | null
-  /** The cells that count, and the one where the learner is. */
+  /** The ids of the cells that count toward completing the lesson. */
   readonly counted: readonly string[]
   readonly current: string | undefined
   readonly done: readonly string[]
-  /** The text on the screen. */
+  /** The visible text, which is searched for glossary terms. */
   readonly text: string
-  /** The glossary, the words that came last in the course first. */
+  /** The glossary, with the most recently introduced terms first. */
   readonly terms: readonly Term[]
 }
 
@@ -28,7 +28,10 @@ export function lessonMargin(content: MarginContent, width: number, height: numb
   ]
 }
 
-/** One line a section, with a sign for each of its cells; those around the current one if there is no room for all. */
+/**
+ * Renders one line per section, with a symbol for each cell. If they don't all fit, shows the sections around
+ * the current one.
+ */
 function sectionLines(
   { sections, here, counted, current, done }: MarginContent,
   width: number,
@@ -48,7 +51,7 @@ function sectionLines(
   })
 }
 
-/** At most four words with what they mean. One whose sentence has no room is left out. */
+/** Renders up to four terms with their definitions, skipping any that don't fit. */
 function wordLines({ terms, text }: MarginContent, width: number, height: number): Line[] {
   const lines: Line[] = []
   for (const { term, says } of termsIn(text, terms).slice(0, 4)) {

@@ -1,4 +1,4 @@
-/** A lesson from top to bottom as plain lines: every cell run, and the answers to its questions at the end of each section. */
+/** Renders a whole lesson as plain text, with the answers to its questions at the end of each section. */
 
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { renderMarkdown } from '../../../src/draw/markdown.ts'
@@ -11,7 +11,7 @@ import { introLines, sourceLines } from './pageBlocks.ts'
 import { type Piece, piecesOf, withAnswers } from './pieces.ts'
 import { answerLines } from './predictCell.ts'
 
-/** The whole lesson, no line wider than `width`. The notebook has been run. */
+/** Renders the lesson within `width` columns. All cells of the notebook must have been run. */
 export function linearLesson(notebook: Notebook, width: number): Line[] {
   return withAnswers(
     piecesOf(notebook.lesson),
@@ -27,7 +27,7 @@ function pieceLines(piece: Piece, notebook: Notebook, width: number): Line[] {
     case 'prose':
       return renderMarkdown(piece.markdown, width)
     case 'cell':
-      return [...cellLines(lookOf(piece.cell, notebook), width).lines]
+      return [...cellLines(propsOf(piece.cell, notebook), width).lines]
     case 'fold':
       return renderMarkdown(`## ${piece.title}`, width)
     case 'older':
@@ -39,7 +39,7 @@ function pieceLines(piece: Piece, notebook: Notebook, width: number): Line[] {
   }
 }
 
-function lookOf(cell: Cell, notebook: Notebook) {
+function propsOf(cell: Cell, notebook: Notebook) {
   return {
     state: notebook.cells.find((one) => one.cell.id === cell.id)!,
     isRunning: false,

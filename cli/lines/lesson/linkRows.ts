@@ -1,15 +1,15 @@
-/** linkRows: where a lesson leads, as lines, each with the number of its link. */
+/** Renders the list of lessons and sources that a lesson links to. */
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { wrapSpans } from '../../../src/draw/wrap.ts'
 import type { Link } from '../../../src/lesson/links.ts'
 
 interface LinkRow {
   readonly line: Line
-  /** -1 for a heading. */
+  /** The index of the link that this row belongs to, or -1 for a heading. */
   readonly link: number
 }
 
-/** The first line of the link `marked` has a sign. */
+/** Renders the links under headings, with a pointer on the link at index `marked`. */
 export function linkRows(links: readonly Link[], marked: number, width: number): LinkRow[] {
   return links.flatMap((link, i): LinkRow[] => {
     const margin = { first: plain(i === marked ? '▸ ' : '  '), rest: plain('  ') }

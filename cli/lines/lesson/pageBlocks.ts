@@ -1,4 +1,4 @@
-/** The blocks of a lesson's page: each piece with all that decides how it looks. */
+/** Converts the pieces of a lesson into page blocks that can be rendered and cached independently. */
 
 import { type Line, plain, type Tone, toned } from '../../../src/base/view.ts'
 import { renderMarkdown } from '../../../src/draw/markdown.ts'
@@ -7,25 +7,25 @@ import { wrapSpans } from '../../../src/draw/wrap.ts'
 import { type Cell, isNamed, type Lesson } from '../../../src/lesson/lesson.ts'
 import type { SavedCell } from '../../../src/notebook/savedNotebook.ts'
 import type { Block, DrawnBlock } from '../pages.ts'
-import { type CellLook, INDENTED } from './cellParts.ts'
+import { type CellProps, INDENTED } from './cellParts.ts'
 import { cellLines } from './cells.ts'
 import type { Piece } from './pieces.ts'
 
 export interface PageLook {
   readonly lesson: Lesson
-  /** Another number whenever a cell would look different. */
+  /** A number that changes whenever any cell needs to be re-rendered. */
   readonly version: number
   readonly isOpen: (fold: string) => boolean
-  look(cell: Cell): CellLook
+  look(cell: Cell): CellProps
   end(width: number): readonly Line[]
 }
 
-/** A piece as a block of the page; an empty line ends it. */
+/** Returns the block for a piece. Each block ends with a blank line. */
 export function pieceBlock(piece: Piece, page: PageLook): Block {
   const isOpen = page.isOpen(piece.id)
   return {
     id: piece.id,
-    uses: usesOf(piece, page, isOpen),
+    deps: depsOf(piece, page, isOpen),
     draw(width) {
       const { lines, ...drawn } = drawPiece(piece, page, isOpen, width)
       return { ...drawn, lines: [...lines, plain('')] }
@@ -33,7 +33,7 @@ export function pieceBlock(piece: Piece, page: PageLook): Block {
   }
 }
 
-function usesOf(piece: Piece, page: PageLook, isOpen: boolean): readonly unknown[] {
+function depsOf(piece: Piece, page: PageLook, isOpen: boolean): readonly unknown[] {
   switch (piece.kind) {
     case 'intro':
     case 'sources':
@@ -45,7 +45,7 @@ function usesOf(piece: Piece, page: PageLook, isOpen: boolean): readonly unknown
     case 'fold':
       return [piece.title, isOpen]
     case 'older':
-      return [piece.kept]
+      return [piece.saved]
     case 'end':
       return [page.version]
   }
@@ -63,7 +63,7 @@ function drawPiece(piece: Piece, page: PageLook, isOpen: boolean, width: number)
     case 'fold':
       return { lines: inMargin([foldLine(piece.title, isOpen)]) }
     case 'older':
-      return { lines: inMargin(olderLines(piece.kept, room)) }
+      return { lines: inMargin(olderLines(piece.saved, room)) }
     case 'end':
       return { lines: inMargin(page.end(room)) }
     case 'sources':
@@ -75,16 +75,16 @@ function inMargin(lines: readonly Line[]): Line[] {
   return lines.map((line) => [...plain(' '), ...line])
 }
 
-/** A cell that the lesson no longer has: its text, the answer that was given, what it printed, what was typed. */
-function olderLines(kept: SavedCell, width: number): Line[] {
+/** Renders the saved source, answer, output and prompt lines of a cell that was removed from the lesson. */
+function olderLines(saved: SavedCell, width: number): Line[] {
   const words = (tone: Tone, text: string): Line[] =>
     text.split('\n').flatMap((line) => wrapSpans(toned(tone, line), width, INDENTED))
-  const printed = [kept.output, ...kept.typed.map((one) => one.output)].flatMap((view) => view ?? [])
-  const typed = kept.typed.map(({ line }) => `> ${line}`)
+  const printed = [saved.output, ...saved.typed.map((one) => one.output)].flatMap((view) => view ?? [])
+  const typed = saved.typed.map(({ line }) => `> ${line}`)
   return [
-    ...wrapSpans(toned('strong', isNamed(kept.id) ? kept.id : 'a cell without a name'), width),
-    ...words('plain', [kept.source, ...typed].join('\n')),
-    ...(kept.answer === null ? [] : words('plain', `You answered: ${kept.answer}`)),
+    ...wrapSpans(toned('strong', isNamed(saved.id) ? saved.id : 'a cell without a name'), width),
+    ...words('plain', [saved.source, ...typed].join('\n')),
+    ...(saved.answer === null ? [] : words('plain', `You answered: ${saved.answer}`)),
     ...printed.flatMap((view) => [
       plain(''),
       ...renderView(view, { width: width - 2 }).map((line) => [...plain('  '), ...line]),

@@ -1,4 +1,4 @@
-/** A lesson cut into the pieces a page is made of: prose, cells, and folded sections such as *Also said*. */
+/** Splits a lesson into the pieces that make up its page: prose, cells and collapsible sections. */
 import type { Cell, Lesson, PredictCell } from '../../../src/lesson/lesson.ts'
 import type { SavedCell } from '../../../src/notebook/savedNotebook.ts'
 
@@ -14,19 +14,19 @@ export type Piece =
     }
   | { readonly kind: 'cell'; readonly id: string; readonly cell: Cell; readonly fold: string | null }
   | { readonly kind: 'fold'; readonly id: string; readonly title: string; readonly fold: null }
-  /** What is kept of a cell that the lesson no longer has. */
-  | { readonly kind: 'older'; readonly id: string; readonly kept: SavedCell; readonly fold: string }
+  /** The saved state of a cell that was removed from the lesson. */
+  | { readonly kind: 'older'; readonly id: string; readonly saved: SavedCell; readonly fold: string }
   | { readonly kind: 'end'; readonly id: string; readonly fold: null }
   | { readonly kind: 'sources'; readonly id: string; readonly fold: null }
 
 const TAG = /<details[^>]*>\s*(?:<summary>([\s\S]*?)<\/summary>)?|<\/details>/gi
 
-/** The pieces of a lesson, from top to bottom. What stands in a folded section carries the id of its fold. */
+/** Returns a lesson's pieces in order. In a collapsible section, `fold` holds the id of that section. */
 export function piecesOf(lesson: Lesson, older: readonly SavedCell[] = []): Piece[] {
   const pieces: Piece[] = [{ kind: 'intro', id: '#intro', fold: null }]
   let fold: string | null = null
   let folds = 0
-  // A place on the page is kept by these numbers, which count a text once, however many sections it has.
+  // Saved scroll positions refer to these numbers, so a prose part counts once even if it is split.
   let count = 1
   const prose = (markdown: string): void => {
     if (markdown.trim() === '') return
@@ -64,10 +64,10 @@ export function piecesOf(lesson: Lesson, older: readonly SavedCell[] = []): Piec
   return pieces
 }
 
-/** What you did in the lesson, and what comes next. Only its sources follow. */
+/** The id of the closing summary, which is followed only by the sources. */
 export const END = '#end'
 
-/** Cuts a text before each heading of the second level. */
+/** Splits Markdown before each second-level heading. */
 function splitSections(markdown: string): { readonly markdown: string; readonly heading: string | null }[] {
   const parts: string[][] = [[]]
   let isCode = false
@@ -82,7 +82,7 @@ function splitSections(markdown: string): { readonly markdown: string; readonly 
     .map((text) => ({ markdown: text, heading: /^\s*## (.*)/.exec(text)?.[1]?.replace(/[*`]/g, '') ?? null }))
 }
 
-/** A part of a lesson under a heading; the text before the first one has no title. */
+/** The part of a lesson under one heading. The text before the first heading has an empty title. */
 export interface Section {
   readonly title: string
   readonly pieces: readonly Piece[]
@@ -98,8 +98,8 @@ export function sectionsOf(pieces: readonly Piece[]): Section[] {
 }
 
 /**
- * Every piece made by `part`, and at the end of each section, in the same order, `answers` to its questions. So somebody who
- * reads on paper has time to think.
+ * Maps each piece with `part`, and appends the `answers` to a section's questions at the end of that section.
+ * This gives readers of a printed lesson time to think.
  */
 export function withAnswers<T>(
   pieces: readonly Piece[],
@@ -116,13 +116,13 @@ export function withAnswers<T>(
   })
 }
 
-/** The title of the section in which a piece stands, or null. */
+/** Returns the title of the section that contains a piece, or null. */
 export function sectionOf(id: string, sections: readonly Section[]): string | null {
   const section = sections.find(({ pieces }) => pieces.some((piece) => piece.id === id))
   return section === undefined || section.title === '' ? null : section.title
 }
 
-/** The fold that holds what belongs to older texts. */
+/** The id of the collapsible section that holds cells from earlier versions of the lesson. */
 export const OLDER = '#older'
 
 function olderPieces(older: readonly SavedCell[]): Piece[] {
@@ -130,11 +130,14 @@ function olderPieces(older: readonly SavedCell[]): Piece[] {
   const title = `From an older text of this lesson (${older.length})`
   return [
     { kind: 'fold', id: OLDER, title, fold: null },
-    ...older.map((kept, i) => ({ kind: 'older' as const, id: `${OLDER}-${i + 1}`, kept, fold: OLDER })),
+    ...older.map((saved, i) => ({ kind: 'older' as const, id: `${OLDER}-${i + 1}`, saved, fold: OLDER })),
   ]
 }
 
-/** The cells that count for having done a lesson: claims prove themselves, folded sections are extra. */
+/**
+ * Returns the ids of the cells required to complete a lesson. Claims are proven automatically and collapsible
+ * sections are optional, so neither counts.
+ */
 export function countedCells({ parts }: Lesson): string[] {
   let isFolded = false
   return parts.flatMap((part) => {

@@ -1,44 +1,44 @@
-/** A prediction as styled lines: the question with its answers, and what happens after one was chosen. */
+/** Renders a prediction cell, showing its options and, once one is chosen, the right answer. */
 
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { renderMarkdown } from '../../../src/draw/markdown.ts'
 import { justify, lineWidth, wrapSpans } from '../../../src/draw/wrap.ts'
 import type { PredictCell } from '../../../src/lesson/lesson.ts'
-import { type CellLook, INDENTED, indent } from './cellParts.ts'
+import { type CellProps, INDENTED, indent } from './cellParts.ts'
 
-export function predictLines(cell: PredictCell, look: CellLook, width: number): Line[] {
-  const { chosen } = look.state
-  return chosen === null ? questionLines(cell, look, width) : answerLines(cell, chosen, width)
+export function predictLines(cell: PredictCell, props: CellProps, width: number): Line[] {
+  const { chosen } = props.state
+  return chosen === null ? questionLines(cell, props, width) : answerLines(cell, chosen, width)
 }
 
-function questionLines(cell: PredictCell, look: CellLook, width: number): Line[] {
+function questionLines(cell: PredictCell, props: CellProps, width: number): Line[] {
   return [
     toned('strong', 'What do you expect?'),
     ...indent(renderMarkdown(cell.question, width - 2)),
     plain(''),
     ...cell.answers.flatMap(({ text }, i) =>
       wrapSpans(inlineOf(text), width, {
-        first: look.isPlain ? plain(`  ${i + 1}. `) : [...plain('  '), ...toned('code', `[${i + 1}] `)],
-        rest: plain(look.isPlain ? '     ' : '      '),
+        first: props.isPlain ? plain(`  ${i + 1}. `) : [...plain('  '), ...toned('code', `[${i + 1}] `)],
+        rest: plain(props.isPlain ? '     ' : '      '),
       }),
     ),
-    ...olderAnswer(look, width),
-    ...(look.isPlain ? [plain(''), ...wrapSpans(plain(ANSWER_FOLLOWS), width, INDENTED)] : []),
+    ...olderAnswer(props, width),
+    ...(props.isPlain ? [plain(''), ...wrapSpans(plain(ANSWER_FOLLOWS), width, INDENTED)] : []),
   ]
 }
 
-/** Said where a question stands that nobody can answer with a key. */
+/** The note that follows a question in non-interactive output. */
 export const ANSWER_FOLLOWS = 'The answer is at the end of this section.'
 
-/** What was answered when the question had another text. */
-function olderAnswer({ state }: CellLook, width: number): Line[] {
+/** Renders the answer that the learner gave to an earlier version of the question. */
+function olderAnswer({ state }: CellProps, width: number): Line[] {
   const answer = state.older?.answer ?? null
   if (answer === null) return []
   const words = `To an older text of this question you answered: ${answer}`
   return [plain(''), ...wrapSpans(toned('warn', words), width, INDENTED)]
 }
 
-/** Every answer, with the reasons of the right one and of the chosen one. */
+/** Renders all options, with explanations for the right and the chosen one, or for all if none was chosen. */
 export function answerLines(cell: PredictCell, chosen: number | null, width: number): Line[] {
   return [
     toned('strong', chosen === null ? 'What happens' : 'What you expected, and what happens'),
@@ -61,7 +61,7 @@ export function answerLines(cell: PredictCell, chosen: number | null, width: num
   ]
 }
 
-/** Inline Markdown as one line that is not wrapped yet. */
+/** Renders inline Markdown as a single unwrapped line. */
 function inlineOf(markdown: string): Line {
   return renderMarkdown(markdown.replace(/\s+/g, ' '), 10_000)[0] ?? []
 }

@@ -1,76 +1,76 @@
-/** Words found in drawn lines, also where they run over the end of one, and shown there. */
+/** Finds and highlights text in rendered lines, including matches that span a line break. */
 import { type Line, lineText, type Span, type Tone } from '../../../src/base/view.ts'
 
-/** Part of a line, in code units of its text. */
+/** A range within one line, in UTF-16 code units. */
 interface Range {
   readonly line: number
   readonly from: number
   readonly to: number
 }
 
-/** One place where the words stand: its part of each line, the first first. */
+/** One occurrence of the query, as one range for each line that it spans, in order. */
 export type Match = readonly Range[]
 
-/** Every place in the lines, top to bottom. Case and the number of blanks do not count, nor do the bars of cells. */
+/** Returns all matches from top to bottom, ignoring case, repeated whitespace and the bars beside cells. */
 export function matchesIn(lines: readonly Line[], query: string): Match[] {
-  const wanted = [...query.trim().replace(/\s+/g, ' ')].map(small).join('')
+  const wanted = [...query.trim().replace(/\s+/g, ' ')].map(toLower).join('')
   if (wanted === '') return []
-  const { text, places } = flowOf(lines)
+  const { text, positions } = flowOf(lines)
   const matches: Match[] = []
   for (let at = text.indexOf(wanted); at >= 0; at = text.indexOf(wanted, at + wanted.length))
-    matches.push(rangesOf(places.slice(at, at + wanted.length)))
+    matches.push(rangesOf(positions.slice(at, at + wanted.length)))
   return matches
 }
 
-/** Null is the blank between two lines. */
-type Place = { readonly line: number; readonly column: number } | null
+/** A position in the lines, or null for the space inserted between two lines. */
+type Position = { readonly line: number; readonly column: number } | null
 
-/** The lines as one text, and where each of its code units stands. */
+/** The lines joined into one normalized string, with the original position of each code unit. */
 interface Flow {
   readonly text: string
-  readonly places: readonly Place[]
+  readonly positions: readonly Position[]
 }
 
-/** A page hands out the same lines until they change, and is searched at every key. */
-const FLOWS = new WeakMap<readonly Line[], Flow>()
+/** A cache, because a page is searched on every key press and reuses its lines until they change. */
+const FLOW_CACHE = new WeakMap<readonly Line[], Flow>()
 
 function flowOf(lines: readonly Line[]): Flow {
-  const flow = FLOWS.get(lines) ?? flowing(lines)
-  FLOWS.set(lines, flow)
+  const flow = FLOW_CACHE.get(lines) ?? buildFlow(lines)
+  FLOW_CACHE.set(lines, flow)
   return flow
 }
 
-function flowing(lines: readonly Line[]): Flow {
+function buildFlow(lines: readonly Line[]): Flow {
   const letters: string[] = []
-  const places: Place[] = []
+  const positions: Position[] = []
   lines.forEach((line, i) => {
     const text = lineText(line)
     const margin = /^[\s│┃|#>•]*/.exec(text)![0].length
     for (let column = margin; column < text.length; column++) {
       const blank = /\s/.test(text[column]!)
       if (blank && (letters.length === 0 || letters.at(-1) === ' ')) continue
-      letters.push(blank ? ' ' : small(text[column]!))
-      places.push({ line: i, column })
+      letters.push(blank ? ' ' : toLower(text[column]!))
+      positions.push({ line: i, column })
     }
     if (letters.length > 0 && letters.at(-1) !== ' ') {
       letters.push(' ')
-      places.push(null)
+      positions.push(null)
     }
   })
-  return { text: letters.join(''), places }
+  return { text: letters.join(''), positions }
 }
 
-/** One code unit stays one, so that places stay right. */
-function small(letter: string): string {
+/** Lowercases a character unless that changes its length, which would shift the positions. */
+function toLower(letter: string): string {
   const lower = letter.toLowerCase()
   return lower.length === letter.length ? lower : letter
 }
 
-function rangesOf(places: readonly Place[]): Match {
+function rangesOf(positions: readonly Position[]): Match {
   const ranges: { line: number; from: number; to: number }[] = []
-  for (const place of places) {
-    if (place === null) continue
-    const { line, column } = place
+  for (const position of positions) {
+    if (position === null) continue
+    const { line, column } = position
     const last = ranges.at(-1)
     if (last?.line === line) last.to = column + 1
     else ranges.push({ line, from: column, to: column + 1 })
@@ -78,7 +78,7 @@ function rangesOf(places: readonly Place[]): Match {
   return ranges
 }
 
-/** A line with its ranges in another tone. */
+/** Returns the line with the given ranges highlighted in `tone`. */
 export function shownIn(line: Line, ranges: readonly Pick<Range, 'from' | 'to'>[], tone: Tone): Line {
   const spans: Span[] = []
   let at = 0

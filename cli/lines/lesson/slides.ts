@@ -1,4 +1,4 @@
-/** Slides: a lesson as a lecturer shows it, one heading or cell at a time, without the text between them. */
+/** Renders a lesson as presentation slides, with one heading or cell per slide and no prose. */
 import { type Line, plain, type Tone, toned } from '../../../src/base/view.ts'
 import { highlight } from '../../../src/draw/highlight.ts'
 import { renderMarkdown } from '../../../src/draw/markdown.ts'
@@ -8,14 +8,14 @@ import { type Cell, isNamed, type Lesson } from '../../../src/lesson/lesson.ts'
 import type { CellState } from '../../../src/notebook/cellState.ts'
 import { claimWords, VERDICT_WORDS } from '../../../src/notebook/claimWords.ts'
 import { blockLetters } from './blockLetters.ts'
-import { VERDICT_LOOKS } from './claimCell.ts'
+import { VERDICT_STYLES } from './claimCell.ts'
 import { piecesOf } from './pieces.ts'
 
 export type Slide =
   | { readonly kind: 'heading'; readonly section: string; readonly text: string }
   | { readonly kind: 'cell'; readonly section: string; readonly cell: Cell }
 
-/** The title, the headings and the cells. Sections that are folded away in the lesson are left out. */
+/** Returns a slide for the title and for each heading and cell, omitting collapsible sections. */
 export function slidesOf(lesson: Lesson): readonly Slide[] {
   let section = ''
   const slides = piecesOf(lesson).flatMap((piece): readonly Slide[] => {
@@ -28,7 +28,7 @@ export function slidesOf(lesson: Lesson): readonly Slide[] {
   return [{ kind: 'heading', section: '', text: lesson.title }, ...slides]
 }
 
-/** What Enter shows next on a slide; null if it shows everything. */
+/** Returns the label for what Enter reveals next, or null if the slide has nothing left to reveal. */
 export function nextOf(slide: Slide, isOpen: boolean): string | null {
   if (slide.kind === 'heading' || isOpen) return null
   switch (slide.cell.kind) {
@@ -44,12 +44,13 @@ export function nextOf(slide: Slide, isOpen: boolean): string | null {
   }
 }
 
-/** Text that is wider is hard to read from far away. */
+/** The maximum width of text, since longer lines are hard to read from a distance. */
 const TEXT_WIDTH = 60
 
 /**
- * The lines of a slide, in the middle of the room. `state` is the result of its cell. With `isOpen` it shows the output, the answer
- * or the verdict in place of the question. More lines than `height` are to be scrolled.
+ * Renders a slide centered in the available space. `state` is the result of its cell. With `isOpen`, the
+ * output, answer or verdict replaces the question. The result may exceed `height`, in which case the caller
+ * must scroll.
  */
 export function slideLines(
   slide: Slide,
@@ -64,13 +65,13 @@ export function slideLines(
           isOpen && state !== null ? openLines(state, width, height) : closedLines(slide.cell, width),
           height,
         )
-  return centred(lines, width, height)
+  return centered(lines, width, height)
 }
 
-/** A paragraph, a picture, or an item of a list. */
+/** A paragraph, diagram or list item. */
 interface Block {
   readonly lines: readonly Line[]
-  /** An item of a list that begins above: no empty line before it where there is little room. */
+  /** Whether the block continues a list, so that the blank line before it can be dropped to save space. */
   readonly isItem?: boolean
 }
 
@@ -128,7 +129,7 @@ function openLines(state: CellState, width: number, height: number): readonly Bl
           : { lines: numbered(`${i + 1}`, withTone(inline(text), 'dim'), room) },
       )
     case 'claim': {
-      const [, tone] = VERDICT_LOOKS[cell.verdict]
+      const [, tone] = VERDICT_STYLES[cell.verdict]
       const verdict = state.status === 'done' ? VERDICT_WORDS[cell.verdict] : 'Not shown by its cells.'
       const why = state.status === 'done' ? claimWords(cell).join(' ') : state.unproven.join('; ')
       return [{ lines: largeLines(verdict, tone, width, height - 6) }, words(plain(why), room)]
@@ -170,12 +171,12 @@ function withTone(line: Line, tone: Tone): Line {
   return line.map((span) => ({ ...span, tone }))
 }
 
-/** Inline Markdown as one line that is not wrapped yet. */
+/** Renders inline Markdown as a single unwrapped line. */
 function inline(markdown: string): Line {
   return renderMarkdown(markdown.replace(/\s+/g, ' '), 10_000)[0] ?? []
 }
 
-/** Block letters; or else the words as they are. */
+/** Renders text in block letters, falling back to ordinary text. */
 function largeLines(words: string, tone: Tone, width: number, height: number): readonly Line[] {
   const large = blockLetters(words.replace(/[*`]/g, ''), width - 4, height)
   return large === null
@@ -183,7 +184,7 @@ function largeLines(words: string, tone: Tone, width: number, height: number): r
     : large.map((row) => (row === '' ? [] : toned(tone, row)))
 }
 
-/** An empty line between blocks; between the items of a list only if all of it still fits. */
+/** Separates blocks with blank lines. List items are separated only if the result still fits. */
 function spread(blocks: readonly Block[], height: number): readonly Line[] {
   const joined = (isWide: boolean): readonly Line[] =>
     blocks
@@ -193,8 +194,8 @@ function spread(blocks: readonly Block[], height: number): readonly Line[] {
   return wide.length <= height ? wide : joined(false)
 }
 
-/** All lines move by the same number of columns, so that columns stay aligned. */
-function centred(lines: readonly Line[], width: number, height: number): readonly Line[] {
+/** Centers the lines as one block, so that their columns stay aligned. */
+function centered(lines: readonly Line[], width: number, height: number): readonly Line[] {
   const widest = Math.max(0, ...lines.map(lineWidth))
   const left = plain(' '.repeat(Math.max(0, Math.floor((width - widest) / 2))))
   const above = Math.max(0, Math.floor((height - lines.length) / 2))

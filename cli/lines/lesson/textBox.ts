@@ -1,4 +1,4 @@
-/** A text of several lines being written: a value, what keys make of it, and how it is drawn. */
+/** The state, key handling and rendering of a multiline text editor. */
 
 import type { Line } from '../../../src/base/view.ts'
 import { cutLine, textWidth } from '../../../src/draw/wrap.ts'
@@ -13,9 +13,9 @@ import {
 import type { KeyPress } from '../../terminal/keyPresses.ts'
 import { type ActionOf, actionFor } from '../../terminal/keys.ts'
 
-/** Shared with prompts, so that a key does the same in both. */
+/** The editor state. It shares `Caret` with the prompt, so that keys behave the same in both. */
 export interface TextBox extends Caret {
-  /** The column that Up and Down come back to. */
+  /** The preferred column for vertical cursor movement. */
   readonly goal: number | null
 }
 
@@ -23,13 +23,13 @@ export function textBox(text: string): TextBox {
   return { text, cursor: text.length, goal: null }
 }
 
-/** What a key makes of it. */
+/** Returns the state after a key press. */
 export function pressedBox(box: TextBox, key: KeyPress): TextBox {
   const action = actionFor('edit', key.name)
-  return action === null ? (key.text === '' ? box : inserted(box, key.text)) : acted(box, action)
+  return action === null ? (key.text === '' ? box : inserted(box, key.text)) : applyAction(box, action)
 }
 
-/** Control characters vanish; tabs are two spaces. */
+/** Inserts text at the cursor, removing control characters and expanding each tab to two spaces. */
 export function inserted({ text, cursor }: TextBox, added: string): TextBox {
   const clean = added
     .replace(/\r\n?/g, '\n')
@@ -42,7 +42,7 @@ export function inserted({ text, cursor }: TextBox, added: string): TextBox {
   }
 }
 
-function acted(box: TextBox, action: ActionOf<'edit'>): TextBox {
+function applyAction(box: TextBox, action: ActionOf<'edit'>): TextBox {
   switch (action) {
     case 'leave':
     case 'runIt':
@@ -54,9 +54,9 @@ function acted(box: TextBox, action: ActionOf<'edit'>): TextBox {
     case 'indent':
       return inserted(box, '  ')
     case 'up':
-      return vertically(box, -1)
+      return moveVertically(box, -1)
     case 'down':
-      return vertically(box, 1)
+      return moveVertically(box, 1)
     case 'left':
       return moved(box, caretBefore(box))
     case 'right':
@@ -82,7 +82,7 @@ function acted(box: TextBox, action: ActionOf<'edit'>): TextBox {
   }
 }
 
-/** At the end of a line its end is erased, as in editors. */
+/** Extends a deletion over the line break if the cursor is at the end of a line, as most editors do. */
 function caretAfterAtEnd(box: TextBox): number {
   return box.cursor === lineEnd(box) ? caretAfter(box) : box.cursor
 }
@@ -104,8 +104,11 @@ function lineEnd({ text, cursor }: TextBox): number {
   return end < 0 ? text.length : end
 }
 
-/** A line up or down, to the same column as far as the line goes; past the ends to the ends. */
-function vertically(box: TextBox, by: 1 | -1): TextBox {
+/**
+ * Moves the cursor up or down a line, staying as close to its column as possible. From the first or last
+ * line, it moves to the start or end of the text.
+ */
+function moveVertically(box: TextBox, by: 1 | -1): TextBox {
   const start = lineStart(box)
   const goal = box.goal ?? textWidth(box.text.slice(start, box.cursor))
   if (by < 0 && start === 0) return moved(box, 0)
@@ -121,7 +124,7 @@ function vertically(box: TextBox, by: 1 | -1): TextBox {
   return { text: box.text, cursor, goal }
 }
 
-/** The text as lines no wider than `width`, and where the cursor is. The line of the cursor is scrolled sideways. */
+/** Renders the text within `width` columns and locates the cursor, whose line scrolls horizontally. */
 export function boxLines(
   box: TextBox,
   width: number,

@@ -1,14 +1,16 @@
-/** firstStartLines: what a learner reads before everything else. A run with two leaders, and what the course is about. */
+/** Renders the welcome page, which shows a run with two leaders and introduces the course. */
 import { count } from '../../../src/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { lineWidth, wrapSpans } from '../../../src/draw/wrap.ts'
 import type { Lesson } from '../../../src/lesson/lesson.ts'
 
-/** A real run, which a test repeats. The first frame must not wait for a simulation. */
+/**
+ * The results of a real run, hard-coded so that the first render needs no simulation. A test verifies them.
+ */
 export const TWO_LEADERS = {
   commands: ['cluster raft-election n1 n2 n3', 'run 192ms', 'partition n1 | n2 n3', 'run 170ms'],
   nodes: ['n1', 'n2', 'n3'],
-  /** When each leader was elected, and when the cable between `cut` and the next node was cut. */
+  /** The times of the first election, the network partition and the second election. */
   firstMs: 190,
   cutMs: 192,
   secondMs: 356,
@@ -20,7 +22,7 @@ const PARAGRAPHS = [
   'You read a little, say what you expect, run it, and break it. Then you write the program that does not break. Nothing here can harm your machine: every cluster is simulated.',
 ] as const
 
-/** Paragraphs that have no room are left out. */
+/** Renders the page, omitting the paragraphs that don't fit. */
 export function firstStartLines(lessons: readonly Lesson[], width: number, height: number): Line[] {
   const minutes = lessons.reduce((sum, lesson) => sum + lesson.minutes, 0)
   const hours = count(Math.max(1, Math.round(minutes / 60)), 'hour')
@@ -29,7 +31,7 @@ export function firstStartLines(lessons: readonly Lesson[], width: number, heigh
     ...(height < 12 ? [] : [plain('')]),
     ...wrapSpans(plain('Three servers elect a leader. Then a cable is cut:'), width),
     plain(''),
-    ...pictureLines(width),
+    ...diagramLines(width),
   ]
   for (const paragraph of [...PARAGRAPHS, size]) {
     const next = [plain(''), ...wrapSpans(plain(paragraph), width)]
@@ -39,14 +41,14 @@ export function firstStartLines(lessons: readonly Lesson[], width: number, heigh
   return lines
 }
 
-function pictureLines(width: number): Line[] {
+function diagramLines(width: number): Line[] {
   const { nodes, firstMs, cutMs, secondMs, after } = TWO_LEADERS
   const isNarrow = width < 60
   const start = isNarrow ? 8 : 15
   const gap = isNarrow ? 10 : 16
   const line = (label: string, cells: readonly Line[]): Line =>
     cells.reduce(
-      (so: Line, cell, i) => [...padded(so, start + i * gap), ...cell],
+      (row: Line, cell, i) => [...padded(row, start + i * gap), ...cell],
       toned('dim', `${' '.repeat(Math.max(0, start - 10))}${label}`),
     )
   const bar = toned('dim', '│')

@@ -1,4 +1,4 @@
-/** The glossary as lines: a word, what it means, and the lessons that show it. */
+/** Renders glossary entries, each with its definition and the lessons that cover it. */
 
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { wrapSpans } from '../../../src/draw/wrap.ts'
@@ -14,7 +14,7 @@ export function glossaryLines(
   return terms.flatMap((term) => [...termLines(term, lessons, width), plain('')])
 }
 
-/** The terms that contain a word, in English or Chinese. */
+/** Returns the terms whose English or Chinese name contains `word`. */
 export function termsWith(terms: readonly Term[], word: string): readonly Term[] {
   return terms.filter(
     ({ term, chinese }) => term.toLowerCase().includes(word.toLowerCase()) || chinese.includes(word),

@@ -1,10 +1,10 @@
-/** itemDetail: what the map says about one lesson or exercise, enough to decide whether to open it. */
+/** Renders the course map's preview of the selected lesson or exercise. */
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { wrapSpans } from '../../../src/draw/wrap.ts'
 import { dateOf } from '../../../src/lesson/currentCourse.ts'
-import { cellsDone, isBegun, type MapItem, numberOf, titleOf } from './mapItems.ts'
+import { cellsDone, isInProgress, type MapItem, numberOf, titleOf } from './mapItems.ts'
 
-/** At most `height` lines. Sentences are left out whole where there is no room for them. */
+/** Renders the preview in at most `height` lines, dropping whole sentences that don't fit. */
 export function itemDetail(item: MapItem, width: number, height: number): Line[] {
   const head = [
     toned('strong', item.kind === 'lesson' ? `${numberOf(item)} ${titleOf(item)}` : titleOf(item)),
@@ -29,12 +29,12 @@ function factsOf(item: MapItem): string {
 
 function timeOf(item: Extract<MapItem, { kind: 'lesson' }>): string {
   const { done, of } = cellsDone(item)
-  if (!isBegun(item) || done === 0) return `about ${item.lesson.minutes} min`
+  if (!isInProgress(item) || done === 0) return `about ${item.lesson.minutes} min`
   const left = Math.max(5, 5 * Math.round((item.lesson.minutes * (1 - done / of)) / 5))
   return `${done} of ${of} cells · about ${left} min left`
 }
 
-/** The first claim of a lesson that was not judged yet, without its quotation marks and last full stop. */
+/** Returns the lesson's first unfinished claim, without its quotation marks and final period. */
 function openClaim({ lesson, progress }: Extract<MapItem, { kind: 'lesson' }>): string | null {
   const claims = lesson.parts.flatMap((part) =>
     part.kind === 'cell' && part.cell.kind === 'claim' ? [part.cell] : [],
@@ -44,7 +44,10 @@ function openClaim({ lesson, progress }: Extract<MapItem, { kind: 'lesson' }>): 
   return words?.replace(/^["“]|\.?["”]?\.?$/g, '') ?? null
 }
 
-/** The first paragraph of a lesson or task, as sentences of plain text. One that leads to a picture is left out. */
+/**
+ * Returns the first paragraph of a lesson or task as plain sentences, omitting any that end in a colon
+ * because they introduce a diagram.
+ */
 export function openingOf(item: MapItem): string[] {
   const markdown =
     item.kind === 'exercise'
@@ -62,7 +65,7 @@ export function openingOf(item: MapItem): string[] {
     .filter((sentence) => !sentence.endsWith(':'))
 }
 
-/** As many sentences as fit, wrapped. */
+/** Wraps as many of the sentences as fit. */
 function fitting(sentences: readonly string[], width: number, height: number): Line[] {
   for (let count = sentences.length; count > 0; count--) {
     const lines = wrapSpans(plain(sentences.slice(0, count).join(' ')), width)

@@ -1,4 +1,4 @@
-/** mapItems: the lessons and exercises of a course in their order, and what the map says about each. */
+/** Orders the lessons and exercises of a course and formats their entries on the course map. */
 import { type Line, plain, type Tone, toned } from '../../../src/base/view.ts'
 import { justify, textWidth } from '../../../src/draw/wrap.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
@@ -26,12 +26,12 @@ export type MapItem =
       readonly id: string
       readonly unit: string
       readonly exercise: Exercise
-      /** The lesson that it belongs to. */
+      /** The lesson that the exercise belongs to. */
       readonly lesson: Lesson | undefined
       readonly progress: ExerciseProgress | null
     }
 
-/** Lessons in their order, each followed by its exercises; exercises without a lesson come last. */
+/** Returns the lessons in order, each followed by its exercises. Exercises without a lesson come last. */
 export function mapItems({ lessons, exercises, progress }: MapContent): MapItem[] {
   const exerciseItem = (exercise: Exercise, lesson?: Lesson): MapItem => ({
     kind: 'exercise',
@@ -51,15 +51,15 @@ export function mapItems({ lessons, exercises, progress }: MapContent): MapItem[
     },
     ...exercises
       .filter((one) => one.lesson === lesson.id)
-      .toSorted((a, b) => placeIn(lesson, a) - placeIn(lesson, b))
+      .toSorted((a, b) => indexIn(lesson, a) - indexIn(lesson, b))
       .map((one) => exerciseItem(one, lesson)),
   ])
   const others = exercises.filter((one) => !lessons.some((lesson) => lesson.id === one.lesson))
   return [...items, ...others.map((one) => exerciseItem(one))]
 }
 
-/** The lesson says in which order its exercises are done. */
-function placeIn({ exercises }: Lesson, { id }: Exercise): number {
+/** Returns an exercise's index in its lesson's list. Unlisted exercises sort last. */
+function indexIn({ exercises }: Lesson, { id }: Exercise): number {
   const at = exercises.indexOf(id)
   return at < 0 ? exercises.length : at
 }
@@ -68,7 +68,7 @@ export function isSameItem(a: Pick<MapItem, 'kind' | 'id'>, b: Pick<MapItem, 'ki
   return a.kind === b?.kind && a.id === b.id
 }
 
-/** Items whose number or name holds what was typed. */
+/** Returns the items whose number, title or id contains the query. */
 export function matching(items: readonly MapItem[], query: string): MapItem[] {
   const wanted = query.trim().toLowerCase()
   return items.filter((item) =>
@@ -76,12 +76,12 @@ export function matching(items: readonly MapItem[], query: string): MapItem[] {
   )
 }
 
-/** The first item that is not done. */
+/** Returns the first unfinished item, or the first item if all are finished. */
 export function nextItem(items: readonly MapItem[]): MapItem | undefined {
   return items.find((item) => !isDone(item)) ?? items[0]
 }
 
-/** The first item after `item` that is not done, or else the first one before it. Undefined if all others are done. */
+/** Returns the next unfinished item after `item`, wrapping around, or undefined if all others are done. */
 export function itemAfter(
   items: readonly MapItem[],
   item: Pick<MapItem, 'kind' | 'id'>,
@@ -94,7 +94,7 @@ export function isDone(item: MapItem): boolean {
   return item.kind === 'lesson' ? item.progress?.finished === true : item.progress?.passed === true
 }
 
-export function isBegun(item: MapItem): boolean {
+export function isInProgress(item: MapItem): boolean {
   return item.progress !== null && !isDone(item)
 }
 
@@ -108,7 +108,7 @@ export function titleOf(item: MapItem): string {
 
 const NONE_DONE = { done: 0, of: 0 }
 
-/** How much of a lesson's cells is done. */
+/** Counts a lesson's completed and required cells. */
 export function cellsDone({ lesson, progress }: Extract<MapItem, { kind: 'lesson' }>): {
   readonly done: number
   readonly of: number
@@ -117,7 +117,7 @@ export function cellsDone({ lesson, progress }: Extract<MapItem, { kind: 'lesson
   return { done: cells.filter((id) => progress?.done.includes(id)).length, of: cells.length }
 }
 
-/** `✓ 09 Two-phase commit   25 min`; `└ exercise   22 of 22`. */
+/** Renders a row of the map, such as `✓ 09 Two-phase commit   25 min` or `└ exercise   22 of 22`. */
 export function itemLine(item: MapItem, isMarked: boolean, width: number): Line {
   const [sign, tone] = signOf(item)
   const left: Line = [
@@ -126,35 +126,35 @@ export function itemLine(item: MapItem, isMarked: boolean, width: number): Line 
     ...(item.kind === 'lesson' ? [...toned('dim', `${numberOf(item)} `), ...plain(titleOf(item))] : []),
     ...(item.kind === 'exercise' ? [...toned('dim', ' └ '), ...plain(exerciseName(item))] : []),
   ]
-  return justify(left, toned('dim', howFar(item)), width)
+  return justify(left, toned('dim', progressLabel(item)), width)
 }
 
 function signOf(item: MapItem): readonly [string, Tone] {
   if (isDone(item)) return ['✓', 'good']
-  return isBegun(item) ? ['●', 'warn'] : ['○', 'dim']
+  return isInProgress(item) ? ['●', 'warn'] : ['○', 'dim']
 }
 
-/** An exercise with the name of its lesson is called "exercise". */
+/** Returns the exercise's title, or just "exercise" if the title is the same as its lesson's. */
 function exerciseName({ exercise, lesson }: Extract<MapItem, { kind: 'exercise' }>): string {
   return exercise.title === lesson?.title ? 'exercise' : exercise.title
 }
 
-function howFar(item: MapItem): string {
+function progressLabel(item: MapItem): string {
   if (item.kind === 'exercise')
     return item.progress === null ? '' : `${item.progress.earned} of ${item.progress.points}`
-  // Whoever counts the cells of a lesson reads all of it.
-  const { done, of } = isBegun(item) ? cellsDone(item) : NONE_DONE
+  // Counting cells parses the whole lesson, so only do it for lessons in progress.
+  const { done, of } = isInProgress(item) ? cellsDone(item) : NONE_DONE
   return done > 0 ? `${done} of ${of}` : `${item.lesson.minutes} min`
 }
 
-/** What Enter does with an item, as few words as there is room for. */
+/** Returns the label for the Enter key, including the item's name if there is room. */
 export function openLabel(item: MapItem, width: number): string {
-  const act = isDone(item) ? 'open' : isBegun(item) ? 'go on' : 'begin'
+  const act = isDone(item) ? 'open' : isInProgress(item) ? 'go on' : 'begin'
   const whole = act === 'go on' ? `go on with ${nameOf(item)}` : `${act} ${nameOf(item)}`
   return textWidth(whole) > width / 2 ? act : whole
 }
 
-/** `10 Recovery`; `the exercise Ask the others`. */
+/** Returns a display name such as `10 Recovery` or `the exercise Ask the others`. */
 export function nameOf(item: MapItem): string {
   return item.kind === 'lesson' ? `${numberOf(item)} ${titleOf(item)}` : `the exercise ${titleOf(item)}`
 }
@@ -164,13 +164,13 @@ export interface Unit {
   readonly items: readonly MapItem[]
 }
 
-/** The units of a course in their order. */
+/** Groups the items by unit, in course order. */
 export function unitsOf(items: readonly MapItem[]): Unit[] {
   const names = [...new Set(items.map(({ unit }) => unit))]
   return names.map((name) => ({ name, items: items.filter(({ unit }) => unit === name) }))
 }
 
-/** The signs of a unit's lessons. They close into a line when its exercises are done too. */
+/** Renders one status symbol per lesson, or a solid line once the unit's exercises are also done. */
 export function unitSigns({ items }: Unit): Line {
   const lessons = items.filter((item) => item.kind === 'lesson')
   const shown = lessons.length === 0 ? items : lessons
@@ -182,7 +182,7 @@ export function unitSigns({ items }: Unit): Line {
       })
 }
 
-/** `Atomic commit  ✓○○○  1 of 4 lessons, 1 of 4 exercises`. */
+/** Renders a summary such as `Atomic commit  ✓○○○  1 of 4 lessons, 1 of 4 exercises`. */
 export function unitSummary(unit: Unit): Line {
   const counts = (['lesson', 'exercise'] as const).flatMap((kind) => {
     const items = unit.items.filter((item) => item.kind === kind)

@@ -1,4 +1,4 @@
-/** What there is to see at a place of a story, as lines: sections under headings, and where each begins. */
+/** Renders the global state at one step of a trace as a list of sections. */
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import type { StepDetails } from '../../../src/draw/inspect.ts'
 import { sightSections } from '../../../src/draw/inspectView.ts'
@@ -7,11 +7,11 @@ import { wrapSpans } from '../../../src/draw/wrap.ts'
 
 export interface SightPage {
   readonly lines: readonly Line[]
-  /** The line of each heading. */
+  /** The line index of each section heading. */
   readonly headings: readonly number[]
 }
 
-/** `hidden` nodes are left out. */
+/** Renders the state, omitting the nodes in `hidden`. */
 export function sightPage(
   sight: StepDetails,
   nodes: readonly string[],
@@ -24,14 +24,14 @@ export function sightPage(
   for (const { title, view } of sightSections(sight, shownNodes(nodes, hidden))) {
     headings.push(lines.length)
     const rule = '─'.repeat(Math.max(0, Math.min(width, 60) - title.length - 4))
-    // What is broken stands on top, and says so itself.
+    // Violations come first and are self-explanatory, so they need no heading.
     if (title !== 'broken') lines.push(toned('dim', `── ${title} ${rule}`))
     lines.push(...renderView(view, { width, ascii }))
   }
   return { lines, headings }
 }
 
-/** The same to be read aloud, section by section. */
+/** Renders the state as sentences for a screen reader. */
 export function sightSentences(
   sight: StepDetails,
   nodes: readonly string[],

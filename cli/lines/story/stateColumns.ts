@@ -1,22 +1,22 @@
-/** stateColumns: what there is at one step of a story, each node's part under its column of the timeline. */
+/** Renders the global state at one step of a trace, with each node's state under its timeline lane. */
 import { type Line, plain, type Tone, toned } from '../../../src/base/view.ts'
 import type { NodeFact, StepDetails } from '../../../src/draw/inspect.ts'
 import { lineWidth, wrapSpans } from '../../../src/draw/wrap.ts'
 import type { SightPage } from './sight.ts'
 
-/** The place of a node or client on the screen. */
+/** The screen area of a node or client. */
 export interface Column {
   readonly name: string
-  /** The first column of the terminal that belongs to it. */
+  /** The leftmost terminal column of the area. */
   readonly x: number
   readonly width: number
 }
 
-/** Where the words at the left edge begin, and where those beside them do. */
-const LABEL = 3
-export const BESIDE = 12
+/** The column where row labels start. Their values start at `VALUE_COLUMN`. */
+const LABEL_COLUMN = 3
+export const VALUE_COLUMN = 12
 
-/** `broken` is apart from the rest, because it stays in view. */
+/** The rendered state. Violations are stored separately in `broken` because they never scroll away. */
 export interface StateLines extends SightPage {
   readonly broken: readonly Line[]
 }
@@ -28,7 +28,7 @@ export function stateColumns(sight: StepDetails, columns: readonly Column[], wid
     row('disk', columns, (name) => diskOf(sight, name)),
     row('clock', columns, (name) => clockOf(sight, name)),
     listed('wire', wireLines(sight, new Set(columns.map(({ name }) => name))), width),
-    listed('cut', sight.cut.length === 0 ? [] : [toned('warn', cutText(sight.cut))], width),
+    listed('cut', sight.cut.length === 0 ? [] : [toned('warn', partitionText(sight.cut))], width),
     listed('open', openLines(sight), width),
     listed('holds', holding(sight), width),
   ]
@@ -41,17 +41,17 @@ export function stateColumns(sight: StepDetails, columns: readonly Column[], wid
   return { lines, headings, broken: brokenLines(sight, width) }
 }
 
-/** One property after the other, in full. */
+/** Renders each violated property with its full explanation. */
 function brokenLines({ properties }: StepDetails, width: number): Line[] {
   return properties.flatMap(({ kind, property, why }) => {
     if (kind !== 'broken') return []
-    const name = [...plain(' '.repeat(LABEL)), ...toned('bad', `✗ ${property}  `)]
+    const name = [...plain(' '.repeat(LABEL_COLUMN)), ...toned('bad', `✗ ${property}  `)]
     const rest = plain(' '.repeat(Math.min(lineWidth(name), 18)))
     return wrapSpans(plain(why ?? 'is broken'), width - 1, { first: name, rest })
   })
 }
 
-/** A label, and below each node its lines. Nothing where no node has any. */
+/** Renders a labeled row with one column per node. Returns no lines if all columns are empty. */
 function row(label: string, columns: readonly Column[], linesOf: (name: string) => readonly Line[]): Line[] {
   const cells = columns.map((column) => ({
     ...column,
@@ -68,19 +68,19 @@ function row(label: string, columns: readonly Column[], linesOf: (name: string) 
   )
 }
 
-/** A label, and lines over the whole width. */
+/** Renders a labeled list that spans the full width. */
 function listed(label: string, items: readonly Line[], width: number): Line[] {
-  const margin = plain(' '.repeat(BESIDE))
+  const margin = plain(' '.repeat(VALUE_COLUMN))
   return items.flatMap((item, i) =>
     wrapSpans(item, width - 1, {
-      first: i === 0 ? padded(labelOf(label), BESIDE) : margin,
+      first: i === 0 ? padded(labelOf(label), VALUE_COLUMN) : margin,
       rest: [...margin, ...plain('  ')],
     }),
   )
 }
 
 function labelOf(label: string): Line {
-  return [...plain(' '.repeat(LABEL)), ...toned('dim', label)]
+  return [...plain(' '.repeat(LABEL_COLUMN)), ...toned('dim', label)]
 }
 
 function padded(line: Line, to: number): Line {
@@ -88,13 +88,13 @@ function padded(line: Line, to: number): Line {
   return missing > 0 ? [...line, ...plain(' '.repeat(missing))] : line
 }
 
-/** What a fact says when there is nothing to say. */
+/** Matches the placeholder texts for an empty value. */
 const EMPTY = /^(?:none|nothing|empty)$/
 
 function memoryOf({ memory, clients }: StepDetails, name: string): Line[] {
-  const asked = clients.filter(({ client }) => client === name).at(-1)
-  if (asked !== undefined) {
-    const { outcome, answer, change } = asked
+  const operation = clients.filter(({ client }) => client === name).at(-1)
+  if (operation !== undefined) {
+    const { outcome, answer, change } = operation
     const words =
       outcome === 'open'
         ? 'waits for an answer'
@@ -131,7 +131,7 @@ function diskOf({ disk }: StepDetails, name: string): Line[] {
   return own.map((fact) => [...factLine(fact), ...(fact.safe ? [] : toned('warn', ' not synced'))])
 }
 
-/** Only a clock that is not right. */
+/** Renders a node's clock only if it is skewed or drifting. */
 function clockOf({ clocks, timeUs }: StepDetails, name: string): Line[] {
   return clocks.flatMap(({ node, us, rate }) => {
     if (node !== name || (us === timeUs && rate === null)) return []
@@ -148,8 +148,8 @@ function wireLines({ wire }: StepDetails, names: ReadonlySet<string>): Line[] {
     ])
 }
 
-/** `n1 and n2` cannot hear each other; `n1 to n2` is one direction. */
-function cutText(cut: readonly string[]): string {
+/** Describes partitioned links: `n1 and n2` if both directions are blocked, `n1 to n2` if only one is. */
+function partitionText(cut: readonly string[]): string {
   const texts = cut.flatMap((link) => {
     const [from = '', to = ''] = link.split('>')
     if (!cut.includes(`${to}>${from}`)) return [`${from} to ${to}`]

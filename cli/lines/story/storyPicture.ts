@@ -1,4 +1,4 @@
-/** storyPicture: the picture of a story. Where there is no room for all of it, its first steps are told in one line. */
+/** Renders the diagram of a trace, collapsing its first steps into one line if it is too tall. */
 
 import {
   type Line,
@@ -13,28 +13,28 @@ import { renderView } from '../../../src/draw/text.ts'
 import { cutLine } from '../../../src/draw/wrap.ts'
 import { lanesOf } from './timeline.ts'
 
-interface PictureLook {
+interface DiagramOptions {
   readonly width: number
   readonly ascii: boolean
-  /** To be read aloud: a sentence for each step. */
+  /** Whether to render one sentence per step for a screen reader. */
   readonly aloud: boolean
-  /** The most lines; all of them if left out. What broke stands at the end, so the beginning is what is shortened. */
+  /** The maximum height, unlimited by default. The start is collapsed because the violation is at the end. */
   readonly rows?: number
 }
 
 const MAX_LANES = 5
 
-/** A picture that lost its headings and nearly all steps would say nothing. */
+/** The minimum height, below which a diagram would show too few steps to be useful. */
 const MIN_ROWS = 8
 
-export function storyPicture(whole: View, { width, ascii, aloud, rows }: PictureLook): Line[] {
+export function storyPicture(whole: View, { width, ascii, aloud, rows }: DiagramOptions): Line[] {
   const view = whole.kind === 'timeline' ? withoutRepeats(whole) : whole
   if (rows === undefined || aloud || view.kind !== 'timeline')
     return renderView(view, { width, ascii, sentences: aloud })
   const painted = paintTimeline(view, width, ascii)
-  const most = Math.max(MIN_ROWS, rows)
-  if (painted.length <= most) return painted.map(({ line }) => line)
-  const folded = painted.length - most + 1
+  const maxRows = Math.max(MIN_ROWS, rows)
+  if (painted.length <= maxRows) return painted.map(({ line }) => line)
+  const folded = painted.length - maxRows + 1
   const shown = paintTimeline(withoutIdle(view, folded), width, ascii).map(({ line }) => line)
   const headings = shown.length - view.rows.length
   return [
@@ -44,7 +44,7 @@ export function storyPicture(whole: View, { width, ascii, aloud, rows }: Picture
   ]
 }
 
-/** One row for a timer that fires many times, or for a message that arrives or is lost many times, while nothing else happens. */
+/** Merges three or more consecutive repeats of the same timer or message into one row. */
 function withoutRepeats(view: TimelineView): TimelineView {
   const rows: TimelineRow[] = []
   for (let from = 0, to = 1; from < view.rows.length; from = to, to++) {
@@ -66,15 +66,15 @@ function isRepeat({ what }: TimelineRow, next: TimelineRow | undefined): boolean
   return next.what.mark === 'timer' && next.what.lane === what.lane
 }
 
-/** Many lanes leave little room for words. The first of those are left out on which nothing happens from a row on. */
+/** Drops lanes that are idle from `row` onward, down to `MAX_LANES`, to leave more room for labels. */
 function withoutIdle(view: TimelineView, row: number): TimelineView {
   const used = new Set(view.rows.slice(row).flatMap(lanesOf))
   const idle = view.lanes.filter((lane) => !used.has(lane))
-  const left = new Set(idle.slice(0, Math.max(0, view.lanes.length - MAX_LANES)))
-  return { ...view, lanes: view.lanes.filter((lane) => !left.has(lane)) }
+  const dropped = new Set(idle.slice(0, Math.max(0, view.lanes.length - MAX_LANES)))
+  return { ...view, lanes: view.lanes.filter((lane) => !dropped.has(lane)) }
 }
 
-/** `1 to 6    begin, prepare x2, yes x2`. */
+/** Summarizes the first `count` rows in a line such as `1 to 6    begin, prepare x2, yes x2`. */
 function foldedLine({ rows }: TimelineView, count: number): Line {
   const folded = rows.slice(0, count)
   const labels = folded.flatMap(({ label }) => (label === '' ? [] : [label]))
@@ -84,14 +84,14 @@ function foldedLine({ rows }: TimelineView, count: number): Line {
     const words = wordsOf(what)
     if (words !== null) times.set(words, (times.get(words) ?? 0) + 1)
   }
-  const said = [...times].map(([words, n]) => (n === 1 ? words : `${words} x${n}`))
+  const parts = [...times].map(([words, n]) => (n === 1 ? words : `${words} x${n}`))
   return [
     ...toned('dim', (first === last ? first : `${first} to ${last}`).padStart(8)),
-    ...plain(`    ${said.join(', ')}`),
+    ...plain(`    ${parts.join(', ')}`),
   ]
 }
 
-/** What an answer logged and what was on a disk is too much for a summary. */
+/** Returns a row's text for the summary, or null for log output and disk contents, which are too detailed. */
 function wordsOf(what: TimelineRow['what']): string | null {
   switch (what.kind) {
     case 'message':

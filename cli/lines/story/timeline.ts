@@ -1,15 +1,15 @@
-/** A timeline with a cursor: what is looked for shown, the rest folded, the step just taken marked, the future dim. */
+/** Renders the debugger's timeline, with filtered steps collapsed and the current step highlighted. */
 
 import type { Line, TimelineRow, TimelineView } from '../../../src/base/view.ts'
 import { paintTimeline } from '../../../src/draw/paint.ts'
 import type { Step } from '../../../src/draw/steps.ts'
 import { cutLine } from '../../../src/draw/wrap.ts'
 
-/** How close one looks: what the outside sees, every step, or also what each node did in it. */
+/** The zoom levels: externally visible events only, every step, or every step with its effects. */
 export const ZOOMS = ['overview', 'steps', 'detail'] as const
 export type Zoom = (typeof ZOOMS)[number]
 
-/** What is looked for. */
+/** The settings that select which steps the timeline shows. */
 export interface TimelineFilter {
   readonly zoom: Zoom
   readonly faultsOnly: boolean
@@ -17,76 +17,78 @@ export interface TimelineFilter {
   readonly hiddenTypes: ReadonlySet<string>
 }
 
-export const WHOLE: TimelineFilter = {
+export const NO_FILTER: TimelineFilter = {
   zoom: 'steps',
   faultsOnly: false,
   hiddenNodes: new Set(),
   hiddenTypes: new Set(),
 }
 
-export function isShown(step: Step, look: TimelineFilter): boolean {
-  if (look.faultsOnly && !step.isFault) return false
-  if (look.zoom === 'overview' && !step.isFault && !step.isSeen) return false
-  if (step.types.length > 0 && step.types.every((type) => look.hiddenTypes.has(type))) return false
-  return step.who.length === 0 || step.who.some((node) => !look.hiddenNodes.has(node))
+export function isShown(step: Step, filter: TimelineFilter): boolean {
+  if (filter.faultsOnly && !step.isFault) return false
+  if (filter.zoom === 'overview' && !step.isFault && !step.isSeen) return false
+  if (step.types.length > 0 && step.types.every((type) => filter.hiddenTypes.has(type))) return false
+  return step.who.length === 0 || step.who.some((node) => !filter.hiddenNodes.has(node))
 }
 
-/** The places where a walk stops: before the first step, after each that is shown, and at the end. */
-export function stopsOf(steps: readonly Step[], look: TimelineFilter): number[] {
-  return [0, ...steps.flatMap((step, i) => (isShown(step, look) || i === steps.length - 1 ? [i + 1] : []))]
+/** Returns the positions where the cursor can stop: the start, the end and after each visible step. */
+export function stopsOf(steps: readonly Step[], filter: TimelineFilter): number[] {
+  return [0, ...steps.flatMap((step, i) => (isShown(step, filter) || i === steps.length - 1 ? [i + 1] : []))]
 }
 
 interface TimeRow {
-  /** -1 for what stands above the rows. */
+  /** The step index, or -1 for a header row. */
   readonly step: number
   readonly line: Line
 }
 
-/** The part of a picture that is shown under a look: nodes that are hidden and take part in nothing are left out. */
+/** Applies a filter's zoom level to a timeline and drops hidden lanes that no visible row involves. */
 export function shownPicture(
   picture: TimelineView,
   steps: readonly Step[],
-  look: TimelineFilter,
+  filter: TimelineFilter,
 ): TimelineView {
-  const rows = look.zoom === 'detail' ? withDetails(picture.rows, steps) : picture.rows
-  const shown = rows.filter(({ step }) => step < 0 || steps[step] === undefined || isShown(steps[step], look))
+  const rows = filter.zoom === 'detail' ? withDetails(picture.rows, steps) : picture.rows
+  const shown = rows.filter(
+    ({ step }) => step < 0 || steps[step] === undefined || isShown(steps[step], filter),
+  )
   const named = new Set(shown.flatMap(lanesOf))
   return {
     ...picture,
-    lanes: picture.lanes.filter((lane) => !look.hiddenNodes.has(lane) || named.has(lane)),
+    lanes: picture.lanes.filter((lane) => !filter.hiddenNodes.has(lane) || named.has(lane)),
     rows,
   }
 }
 
-/** All lines of a story under a look, `width` columns wide. With `gap` the nodes stand so far apart where there is room. */
+/** Renders the filtered timeline within `width` columns. `gap` is the preferred distance between lanes. */
 export function timeRows(
   picture: TimelineView,
   steps: readonly Step[],
-  look: TimelineFilter,
+  filter: TimelineFilter,
   width: number,
   ascii: boolean,
   gap?: number,
 ): TimeRow[] {
-  const shown = steps.map((step) => isShown(step, look))
-  const isOut = ({ step }: { readonly step: number }): boolean => step >= 0 && shown[step] === false
-  const painted = paintTimeline(shownPicture(picture, steps, look), width, ascii, gap)
-  const kept: TimeRow[] = []
+  const shown = steps.map((step) => isShown(step, filter))
+  const isHidden = ({ step }: { readonly step: number }): boolean => step >= 0 && shown[step] === false
+  const painted = paintTimeline(shownPicture(picture, steps, filter), width, ascii, gap)
+  const visible: TimeRow[] = []
   let next = 0
   const foldUpTo = (step: number): void => {
     const hidden = shown.slice(next, step).filter((isOne) => !isOne).length
-    if (hidden > 0) kept.push(foldRow(hidden, step - 1))
+    if (hidden > 0) visible.push(foldRow(hidden, step - 1))
     next = Math.max(next, step)
   }
   for (const row of painted) {
-    if (isOut(row)) continue
+    if (isHidden(row)) continue
     foldUpTo(row.step)
-    kept.push(row)
+    visible.push(row)
   }
   foldUpTo(steps.length)
-  return kept
+  return visible
 }
 
-/** `height` lines around the step that led to place `at`; the names of the lanes stay on top. */
+/** Returns `height` lines around the step that led to position `at`, with the lane names pinned on top. */
 export function walkTimeline(
   rows: readonly TimeRow[],
   at: number,
@@ -111,7 +113,7 @@ export function walkTimeline(
   ].map((line) => cutLine(line, width))
 }
 
-/** Under each step, what its node did that no arrow shows. */
+/** Adds rows under each step for the node's effects that the arrows don't show. */
 function withDetails(rows: readonly TimelineRow[], steps: readonly Step[]): TimelineRow[] {
   return rows.flatMap((row, i) => {
     if (rows[i + 1]?.step === row.step) return [row]
@@ -129,7 +131,7 @@ function withDetails(rows: readonly TimelineRow[], steps: readonly Step[]): Time
   })
 }
 
-/** The nodes and clients of a row. */
+/** Returns the nodes and clients that a row involves. */
 export function lanesOf({ what }: TimelineRow): readonly string[] {
   if (what.kind === 'message') return [what.from, what.to]
   return what.kind === 'mark' ? [what.lane] : []
@@ -139,7 +141,10 @@ function foldRow(steps: number, step: number): TimeRow {
   return { step, line: [{ text: `        · ${steps === 1 ? '1 step' : `${steps} steps`}`, tone: 'dim' }] }
 }
 
-/** The first line of the latest step, `now`, is pointed at. `above` is the step of the line above. */
+/**
+ * Highlights the current step, `now`, and dims later steps. `above` is the previous row's step, which is
+ * needed because only a step's first row gets the pointer.
+ */
 function marked({ step, line }: TimeRow, above: number, now: number, ascii: boolean): Line {
   const pointer = above === step ? '  ' : ascii ? '> ' : '▶ '
   if (step === now) return [{ text: pointer, tone: 'accent' }, ...line.map(bold)]
@@ -151,7 +156,7 @@ function bold(span: Line[number]): Line[number] {
   return span.tone === 'plain' ? { text: span.text, tone: 'strong' } : span
 }
 
-/** A line beside the column of the pointer. */
+/** Indents a line past the pointer column. */
 function indented(line: Line): Line {
   return [{ text: '  ', tone: 'plain' }, ...line]
 }

@@ -1,4 +1,4 @@
-/** A lesson: prose and cells on one page, a current cell, and a prompt on its world. */
+/** The lesson screen, a page of prose and runnable cells with a prompt for inspecting their state. */
 import { Box } from 'ink'
 import { use, useEffect, useLayoutEffect, useState } from 'react'
 import { count } from '../../../src/base/verdict.ts'
@@ -45,12 +45,12 @@ interface LessonProps {
   readonly course: Course
 }
 
-/** Text and cells are no wider than this, with their margins. */
+/** The maximum width of the page, including its margins. */
 const PAGE_WIDTH = 80
-/** With so many columns beside the page it gets a margin. */
+/** The number of spare columns needed to show the sidebar. */
 const MARGIN_WIDTH = 30
-/** Why there is no world yet. To run what follows a question would answer it. */
-const BEHIND = 'The first run comes after the question: answer it, or skip it with n.'
+/** The notice shown when the first runnable cell follows an open question, whose answer it would reveal. */
+const ANSWER_FIRST = 'The first run comes after the question: answer it, or skip it with n.'
 
 export function Lesson({ lesson, course }: LessonProps) {
   useStore(lesson)
@@ -61,7 +61,7 @@ export function Lesson({ lesson, course }: LessonProps) {
   const [notice, say] = useNotice()
   const isFront = useIsFront()
   const [search, setSearch] = useState<Search | null>(null)
-  /** The cell at whose world the learner types, or null. */
+  /** The id of the cell that the prompt is attached to, or null if the prompt is closed. */
   const [typingAt, setTypingAt] = useState<string | null>(null)
 
   const problem = lesson.fileProblem(columns)
@@ -102,7 +102,7 @@ export function Lesson({ lesson, course }: LessonProps) {
   const openPrompt = (): void => {
     const id = page.worldAt(current)
     if (id === null)
-      return say(question === null ? 'This lesson has no cell with a world to type at.' : BEHIND)
+      return say(question === null ? 'This lesson has no cell with a world to type at.' : ANSWER_FIRST)
     setSearch(null)
     lesson.openWorld(id)
     page.showResult(id)
@@ -112,14 +112,14 @@ export function Lesson({ lesson, course }: LessonProps) {
   const walk = (): void => {
     const id = page.worldAt(current)
     if (id === null)
-      return say(question === null ? 'This lesson has no cell with a run to walk through.' : BEHIND)
+      return say(question === null ? 'This lesson has no cell with a run to walk through.' : ANSWER_FIRST)
     lesson.openWorld(id, () => {
       if (!isFront()) return
       const [first, ...others] = lesson.walks(id)
       if (first === undefined)
         return say('This history was written by hand. It has no steps to walk through.')
       const where = [`${number} ${title}`, nameOf(lesson.state(id).cell, 'run')]
-      show(<Debugger where={where} stories={[first, ...others]} keepStory={course.keepStory} />)
+      show(<Debugger where={where} stories={[first, ...others]} saveStory={course.saveStory} />)
     })
   }
 
@@ -139,7 +139,7 @@ export function Lesson({ lesson, course }: LessonProps) {
 
   const isReading = search?.isTyping !== true && typingAt === null && lesson.writing === null
   const { title, number } = lesson.lesson
-  /** While a cell runs, the page can only be read. */
+  /** Wraps an action so that it is refused while a cell is running. */
   const whenIdle = (act: () => void) => (): void =>
     lesson.isRunning ? say('Something is running. Wait for it, or stop it with Esc.') : act()
   useKeys(
@@ -201,14 +201,15 @@ export function Lesson({ lesson, course }: LessonProps) {
     },
     { isActive: isReading && own.question === null },
   )
-  // After the keys of the lesson, so that n is the next match.
+  // Registered after the lesson's keys, so that `n` goes to the next match during a search.
   const found = useLessonSearch(page, search, setSearch, say)
   useInterrupt(() => lesson.stop())
 
   const { counted } = lesson
   const { section } = page
   const at = page.countedAt(counted)
-  const unkept = problem.length > 0 || course.unkept === null ? null : toned('warn', course.unkept)
+  const saveWarning =
+    problem.length > 0 || course.saveWarning === null ? null : toned('warn', course.saveWarning)
   const keys = (): readonly Binding[] => {
     if (own.question !== null) return KEYS.confirm
     if (lesson.writing !== null) return KEYS.edit
@@ -227,7 +228,7 @@ export function Lesson({ lesson, course }: LessonProps) {
       )}
       below={typingAt === null ? belowWords(lesson, page, columns) : promptWords(lesson, typingAt)}
       keys={keys()}
-      notice={own.question === null ? (notice ?? lesson.message ?? unkept) : toned('warn', own.question)}
+      notice={own.question === null ? (notice ?? lesson.message ?? saveWarning) : toned('warn', own.question)}
       bar={
         <>
           <Lines lines={problem} />
@@ -273,7 +274,7 @@ function promptKeys(lesson: LessonModel, id: string): readonly Binding[] {
   return labelled('prompt', isChallenge ? { submit: 'do this step' } : {})
 }
 
-/** At the right end of the title: `cell 4 of 23`. */
+/** Returns the status for the title bar, such as `cell 4 of 23`. */
 function placeWords(lesson: LessonModel, page: LessonPage, columns: number): string {
   const { counted } = lesson
   const cells = count(counted.length, 'cell')
@@ -283,7 +284,7 @@ function placeWords(lesson: LessonModel, page: LessonPage, columns: number): str
   return at < 0 ? cells : `${columns < 60 ? '' : 'cell '}${at + 1} of ${counted.length}`
 }
 
-/** In the lower rule: what is going on, or what lies below. */
+/** Returns the label for the bottom rule, which describes the current activity or the content below. */
 function belowWords(lesson: LessonModel, page: LessonPage, columns: number): string {
   if (lesson.activity !== null) return lesson.activity
   if (page.question !== null && page.isRead(page.question.id))
@@ -294,7 +295,7 @@ function belowWords(lesson: LessonModel, page: LessonPage, columns: number): str
   return hasSources ? `below: ${count(lesson.lesson.sources.length, 'source')}` : ''
 }
 
-/** On which world the prompt works: `prompt: lost-answer, at 104 ms`. */
+/** Returns a label for the state that the prompt operates on, such as `prompt: lost-answer, at 104 ms`. */
 function promptWords(lesson: LessonModel, id: string): string {
   if (lesson.activity !== null) return lesson.activity
   const { run } = lesson.kernel.notebook.session

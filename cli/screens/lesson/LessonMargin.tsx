@@ -1,4 +1,4 @@
-/** The margin of a lesson on a wide terminal, as in a printed textbook: its sections, and the words on this screen. */
+/** The sidebar shown next to a lesson on wide terminals, with its outline and relevant glossary terms. */
 import { Box } from 'ink'
 import { useMemo } from 'react'
 import { lineText } from '../../../src/base/view.ts'
@@ -26,7 +26,7 @@ export function LessonMargin({ lesson, course, page, width, height }: LessonMarg
   const cell = current === null ? undefined : counted[page.countedAt(counted)]
   const text = page.rows.map(({ line }) => lineText(line)).join('\n')
   const done = counted.filter((id) => lesson.isDone(id)).join(' ')
-  // What is typed at the prompt changes nothing here.
+  // Memoized so that typing at the prompt does not re-render the sidebar.
   const lines = useMemo(
     () =>
       lessonMargin(
@@ -51,7 +51,7 @@ export function LessonMargin({ lesson, course, page, width, height }: LessonMarg
   )
 }
 
-/** The words that this lesson or one before it uses, the newest first. */
+/** Returns the terms introduced in this lesson or earlier ones, most recent first. */
 function knownTerms(id: string, { lessons }: Course): readonly Term[] {
   const ids = lessons.map((lesson) => lesson.id)
   const at = (term: Term): number => ids.indexOf(term.lessons[0]!)

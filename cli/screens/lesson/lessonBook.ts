@@ -1,4 +1,4 @@
-/** The learner's copy of a lesson: its file as it is now, their own texts in it, and what cells gave before. */
+/** The learner's copy of a lesson, which combines its current text with their edits and saved output. */
 
 import { cellsOf, isRun, type Lesson, type RunCell } from '../../../src/lesson/lesson.ts'
 import { applyEdits } from '../../../src/notebook/applyEdits.ts'
@@ -18,11 +18,11 @@ import { truncateCell } from '../../../src/notebook/truncateCell.ts'
 import type { NotebookStore } from '../../../src/workspace/notebookFile.ts'
 
 export class LessonBook {
-  kept: SavedNotebook = EMPTY_NOTEBOOK
-  /** What is known to be in the file, by cell. */
+  saved: SavedNotebook = EMPTY_NOTEBOOK
+  /** The JSON of each cell as last read from or written to the file, keyed by cell id. */
   readonly #written = new Map<string, string>()
 
-  /** `revised` is told after the page has another text. */
+  /** `revised` is called whenever the lesson has been rebuilt from the saved notebook. */
   constructor(
     public lesson: Lesson,
     readonly kernel: KernelClient,
@@ -30,57 +30,57 @@ export class LessonBook {
     readonly revised: () => void,
   ) {}
 
-  /** Brings back what was there at the last visit. */
+  /** Restores the state saved during the last visit. */
   open(): void {
-    this.#take(this.file.read())
+    this.#load(this.file.read())
   }
 
-  /** The lesson's file has another text. */
+  /** Reapplies the saved state after the lesson's file has changed. */
   reread(lesson: Lesson): void {
     this.lesson = lesson
-    this.#take(this.file.read())
+    this.#load(this.file.read())
   }
 
-  /** Keeps the results that are not in the file yet. */
-  keep(results: readonly SavedCell[]): void {
-    const news = results.flatMap((result) => {
+  /** Saves the results that differ from those in the file. */
+  save(results: readonly SavedCell[]): void {
+    const updates = results.flatMap((result) => {
       const cell = truncateCell(result)
       const text = JSON.stringify(cell)
       if (text === this.#written.get(cell.id)) return []
       this.#written.set(cell.id, text)
       return [cell]
     })
-    if (news.length === 0) return
-    const before = ownTexts(this.kept)
-    this.kept = this.file.change((fresh) => news.reduce(withCell, migrateNotebook(fresh, this.lesson)))
-    // Somebody else at the same lesson may have written a cell meanwhile.
-    if (ownTexts(this.kept) !== before) this.#take(this.kept)
+    if (updates.length === 0) return
+    const before = ownTexts(this.saved)
+    this.saved = this.file.change((fresh) => updates.reduce(withCell, migrateNotebook(fresh, this.lesson)))
+    // Another process with the same lesson open may have edited a cell in the meantime.
+    if (ownTexts(this.saved) !== before) this.#load(this.saved)
   }
 
-  /** The text of a cell that can be changed, or null. */
+  /** Returns the source of an editable cell, or null if the cell is not editable. */
   textOf(id: string): string | null {
     return this.#run(id)?.source ?? null
   }
 
-  /** In what such a cell is written. */
+  /** Returns the language of an editable cell. */
   languageOf(id: string): Language {
     return this.#run(id)?.kind ?? 'scenario'
   }
 
-  /** Gives a cell another text; `seen` is the one it was made from. Without a text it is removed. */
+  /** Replaces a cell's source. `seen` is the text that the edit was based on. Blank text calls `remove`. */
   setText(id: string, text: string, seen: string): void {
     if (text.trim() === '') return this.remove(id)
     if (text === seen) return
     const source = cellsOf(this.lesson).find((one) => one.id === id)?.source ?? ''
     const language = this.languageOf(id)
-    this.#change((kept) => withText(kept, { id, language, text, source, seen }))
+    this.#change((saved) => withText(saved, { id, language, text, source, seen }))
   }
 
-  /** A new cell below another one; answers with its name. */
+  /** Adds an empty cell after the cell `below` and returns its id. */
   add(below: string, language: Language): string {
     let name = ''
-    this.#change((kept) => {
-      const added = withScratch(kept, below, '', language)
+    this.#change((saved) => {
+      const added = withScratch(saved, below, '', language)
       name = added.id
       return added.kept
     })
@@ -92,26 +92,26 @@ export class LessonBook {
     return cell !== undefined && isRun(cell) ? cell : null
   }
 
-  /** Removes a cell of the learner's own, or takes the lesson's text again. */
+  /** Deletes a cell that the learner added, or reverts an edited cell to the lesson's text. */
   remove(id: string): void {
     const seen = this.textOf(id)
-    if (seen !== null) this.#change((kept) => withoutText(kept, id, seen))
+    if (seen !== null) this.#change((saved) => withoutText(saved, id, seen))
   }
 
-  /** Forgets what belongs to texts that the lesson no longer has. */
+  /** Discards the saved state of cells that the lesson no longer has. */
   forgetOlder(): void {
-    this.#change((kept) => ({ ...kept, older: [] }))
+    this.#change((saved) => ({ ...saved, older: [] }))
   }
 
-  #change(by: (kept: SavedNotebook) => SavedNotebook): void {
-    this.#take(this.file.change((fresh) => by(migrateNotebook(fresh, this.lesson))))
+  #change(by: (saved: SavedNotebook) => SavedNotebook): void {
+    this.#load(this.file.change((fresh) => by(migrateNotebook(fresh, this.lesson))))
   }
 
-  #take(kept: SavedNotebook): void {
-    this.kept = migrateNotebook(kept, this.lesson)
+  #load(saved: SavedNotebook): void {
+    this.saved = migrateNotebook(saved, this.lesson)
     this.#written.clear()
-    for (const cell of this.kept.cells) this.#written.set(cell.id, JSON.stringify(cell))
-    this.kernel.revise(applyEdits(this.lesson, this.kept), this.kept.cells)
+    for (const cell of this.saved.cells) this.#written.set(cell.id, JSON.stringify(cell))
+    this.kernel.revise(applyEdits(this.lesson, this.saved), this.saved.cells)
     this.revised()
   }
 }

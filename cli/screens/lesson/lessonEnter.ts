@@ -1,4 +1,4 @@
-/** enterAct: what Enter does in a lesson now, and the words for it in the footer. */
+/** Determines the current action of the Enter key in a lesson, and its footer label. */
 import { nameOf } from '../../lines/lesson/cellParts.ts'
 import type { NextPlace } from '../../lines/lesson/lessonEnd.ts'
 import type { LessonModel } from './lessonModel.ts'
@@ -11,7 +11,7 @@ interface EnterAct {
 }
 
 interface EnterActs {
-  /** Where the learner can go on after the lesson. */
+  /** The suggested lessons and exercises to continue with. */
   readonly next: readonly NextPlace[]
   run(id: string): void
   openPrompt(): void
@@ -20,12 +20,12 @@ interface EnterActs {
   say(words: string): void
 }
 
-/** Nothing is run, opened or left before everything above it has been on the screen. */
+/** Returns Enter's action. It only scrolls until the current piece has been displayed to its end. */
 export function enterAct(lesson: LessonModel, page: LessonPage, acts: EnterActs): EnterAct {
   const readOn = { label: 'read on', act: page.readOn }
   const { current } = page
   if (current === null || !page.isRead(current.id)) return readOn
-  // To read on here would carry the learner past the result.
+  // Scrolling now would take the learner past the result.
   if (lesson.running === current.id) return { label: 'wait for the result', act: () => {} }
   if (lesson.isRunning) return readOn
   switch (current.kind) {
@@ -39,7 +39,7 @@ export function enterAct(lesson: LessonModel, page: LessonPage, acts: EnterActs)
   }
 }
 
-/** Null if nothing is left to do in the cell. */
+/** Returns Enter's action for a cell, or null if the cell is finished. */
 function cellAct(lesson: LessonModel, id: string, { run, openPrompt, say }: EnterActs): EnterAct | null {
   const { cell, status, older } = lesson.state(id)
   switch (cell.kind) {

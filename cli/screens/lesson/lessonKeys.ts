@@ -1,4 +1,4 @@
-/** lessonKeys: the keys that a lesson shows now. The first one is what Enter does. */
+/** Selects the key hints for a lesson's footer, starting with the current action of Enter. */
 import { isRun } from '../../../src/lesson/lesson.ts'
 import { type Binding, labelled } from '../../terminal/keys.ts'
 import type { LessonModel } from './lessonModel.ts'
@@ -15,7 +15,7 @@ export function lessonKeys(
   const state = cell === null ? null : lesson.state(cell.id)
   const hasRun = cell !== null && isRun(cell) && state?.status === 'done'
   const isOwn = cell !== null && isRun(cell) && cell.own !== null
-  // Before the whole question was on the screen, Enter reads on.
+  // Until the whole question has been displayed, Enter only scrolls.
   const isQuestion = cell?.kind === 'predict' && enter === 'answer'
   const keys = labelled('lesson', {
     run: enter,
@@ -23,7 +23,7 @@ export function lessonKeys(
     rerun: hasRun ? 'run again' : '',
     change: isOwn ? 'change' : '',
     remove: isOwn ? 'remove' : '',
-    // Enter goes to what is left of this lesson, or to its exercise, before it goes to the next one.
+    // Enter visits unfinished cells and exercises first, so offer a separate key for the next lesson.
     nextLesson:
       current?.kind === 'end' && nextLesson !== null && !enter.includes(nextLesson)
         ? `next: ${nextLesson}`

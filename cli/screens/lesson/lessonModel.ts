@@ -1,18 +1,18 @@
-/** LessonModel: a lesson that is open. Its text, what the learner writes in it, and what of it is kept. */
+/** The state of an open lesson, including its text, the learner's edits and their saved progress. */
 import { type Line, toned } from '../../../src/base/view.ts'
 import { type Cell, type ClaimCell, cellsOf, type Lesson } from '../../../src/lesson/lesson.ts'
 import { cellsOfProof } from '../../../src/notebook/claimWords.ts'
 import type { SavedCell } from '../../../src/notebook/savedNotebook.ts'
 import { type LessonProgress, NOT_BEGUN, withLesson } from '../../../src/workspace/progress.ts'
 import type { Course } from '../../course/course.ts'
-import type { CellLook } from '../../lines/lesson/cellParts.ts'
+import type { CellProps } from '../../lines/lesson/cellParts.ts'
 import { countedCells } from '../../lines/lesson/pieces.ts'
 import { type TextBox, textBox } from '../../lines/lesson/textBox.ts'
 import { LessonBook } from './lessonBook.ts'
 import { LessonFile } from './lessonFile.ts'
 import { LessonRuns } from './lessonRuns.ts'
 
-/** A cell that is being written. `seen` is the text that it had before. */
+/** A cell that is being edited. `seen` is its text before the edit. */
 interface OpenText {
   readonly id: string
   readonly seen: string
@@ -21,7 +21,7 @@ interface OpenText {
 
 export class LessonModel extends LessonRuns {
   writing: OpenText | null = null
-  /** Where the learner is on the page. The screen keeps it up to date. */
+  /** The learner's scroll position, which the screen updates on every render. */
   place: LessonProgress['at']
   /** The learner's copy of the lesson. */
   readonly book: LessonBook
@@ -32,7 +32,7 @@ export class LessonModel extends LessonRuns {
   constructor(lesson: Lesson, course: Course) {
     super(course.kernel(lesson), course)
     this.book = new LessonBook(lesson, this.kernel, course.notebook(lesson), () =>
-      this.restore(this.book.kept.cells),
+      this.restore(this.book.saved.cells),
     )
     const isBusy = (): boolean => this.isRunning || this.writing !== null
     this.#file = new LessonFile(course, this.book, isBusy, () => this.changed())
@@ -42,11 +42,11 @@ export class LessonModel extends LessonRuns {
     if (this.book.file.problem !== null) this.message = toned('warn', this.book.file.problem)
   }
 
-  /** Called whenever the lesson comes to the front. */
+  /** Called whenever the lesson comes to the foreground. */
   enter(): void {
     this.course.record((p) => ({ ...p, last: { kind: 'lesson', id: this.lesson.id } }))
     if (!this.#hasEntered) this.#file.watch()
-    // It may have been open in another program in between.
+    // Another process may have changed the notebook in the meantime.
     else if (!this.isRunning && this.writing === null) this.book.open()
     this.#hasEntered = true
   }
@@ -54,26 +54,26 @@ export class LessonModel extends LessonRuns {
   close(): void {
     this.#file.close()
     this.finishWriting()
-    this.keep()
+    this.save()
     if (this.place !== null) this.course.record((p) => withLesson(p, this.lesson.id, { at: this.place }))
     this.kernel.close()
   }
 
   // The lesson and its cells
 
-  /** The text of the author. */
+  /** The lesson as the author wrote it. */
   get lesson(): Lesson {
     return this.book.lesson
   }
 
-  /** The text with the changes of the learner. */
+  /** The lesson with the learner's edits applied. */
   get text(): Lesson {
     return this.kernel.notebook.lesson
   }
 
-  /** What is kept of cells that the lesson no longer has. */
+  /** The saved state of cells that were removed from the lesson. */
   get older(): readonly SavedCell[] {
-    return this.book.kept.older
+    return this.book.saved.older
   }
 
   get progress(): LessonProgress {
@@ -86,20 +86,20 @@ export class LessonModel extends LessonRuns {
     return this.goal(id)?.done === true || this.progress.done.includes(id)
   }
 
-  /** The cells that count, in their order. */
+  /** The ids of the cells required to complete the lesson, in order. */
   get counted(): readonly string[] {
     if (this.#counted.lesson !== this.lesson)
       this.#counted = { lesson: this.lesson, ids: countedCells(this.lesson) }
     return this.#counted.ids
   }
 
-  /** The cells that must still run before a claim can be judged. */
+  /** Returns the cells that must still run before a claim can be verified. */
   missingFor(claim: ClaimCell): readonly string[] {
-    const there = this.kernel.notebook.cells.map(({ cell }) => cell.id)
-    return cellsOfProof(claim).filter((id) => !there.includes(id) || !this.isDone(id))
+    const existing = this.kernel.notebook.cells.map(({ cell }) => cell.id)
+    return cellsOfProof(claim).filter((id) => !existing.includes(id) || !this.isDone(id))
   }
 
-  look(cell: Cell): CellLook {
+  look(cell: Cell): CellProps {
     const { id } = cell
     return {
       state: this.state(id),
@@ -118,17 +118,17 @@ export class LessonModel extends LessonRuns {
     return state?.cell.kind === 'predict' && state.chosen === null
   }
 
-  /** False if the question has no such answer. */
+  /** Records the answer to a prediction. Returns false if the question has no such option. */
   predict(id: string, answer: number): boolean {
     const { cell } = this.state(id)
     if (cell.kind !== 'predict' || cell.answers[answer] === undefined) return false
     this.kernel.notebook.predict(id, answer)
-    this.keep()
+    this.save()
     this.changed()
     return true
   }
 
-  // Texts of the learner
+  // Editing
 
   beginWriting(id: string): void {
     const text = this.book.textOf(id)
@@ -140,7 +140,7 @@ export class LessonModel extends LessonRuns {
     this.changed()
   }
 
-  /** Keeps the text. An empty one is a cell of one's own that is not wanted, or the lesson's text again. */
+  /** Saves the edited text. If it is empty, an added cell is deleted and a lesson's cell is reverted. */
   finishWriting(): void {
     if (this.writing === null) return
     const { id, seen, box } = this.writing
@@ -150,40 +150,41 @@ export class LessonModel extends LessonRuns {
     this.changed()
   }
 
-  /** What is wrong with the lesson's file, for its author. */
+  /** Renders the parse error in the lesson's file, if any, for its author. */
   fileProblem(width: number): readonly Line[] {
     return this.#file.lines(width)
   }
 
-  // What is kept
+  // Persistence
 
-  /** Brings back answers of which the notebook knows nothing, such as from another machine. */
+  /** Restores answers that are in the progress file but not in the notebook, as happens after an import. */
   #restoreAnswers(): void {
     const { notebook } = this.kernel
     for (const { cell, chosen } of notebook.cells) {
       const answer = this.progress.chosen[cell.id]
-      const isKnown = chosen !== null || this.book.kept.cells.some(({ id }) => id === cell.id)
+      const isKnown = chosen !== null || this.book.saved.cells.some(({ id }) => id === cell.id)
       if (cell.kind === 'predict' && !isKnown && answer !== undefined && answer < cell.answers.length)
         notebook.predict(cell.id, answer)
     }
   }
 
-  /** Keeps what cells gave, and what of the lesson is done. */
-  protected override keep(): void {
-    this.book.keep(this.results)
+  /** Saves the results of the cells and the progress in the lesson. */
+  protected override save(): void {
+    this.book.save(this.results)
     const states = this.kernel.notebook.cells
-    // A cell that the learner has added does not count for the lesson.
+    // Cells added by the learner don't count toward completion.
     const own = new Set(cellsOf(this.lesson).map((cell) => cell.id))
     const done = states.flatMap(({ cell }) => (own.has(cell.id) && this.isDone(cell.id) ? [cell.id] : []))
     const all = [...new Set([...this.progress.done, ...done])]
     const chosen = Object.fromEntries(
       states.flatMap((state) => (state.chosen === null ? [] : [[state.cell.id, state.chosen]])),
     )
-    // A lesson that has got new cells since stays finished: its end says what is left.
+    // A finished lesson stays finished if cells are added later. Its summary lists the new ones.
     const finished = this.progress.finished || this.counted.every((id) => all.includes(id))
-    const isNews = finished && !this.progress.finished
+    const isNewlyFinished = finished && !this.progress.finished
     this.course.record((p) => withLesson(p, this.lesson.id, { done: all, chosen, finished }))
-    if (isNews) this.message = toned('good', `Lesson ${this.lesson.number} is done: every cell has run.`)
+    if (isNewlyFinished)
+      this.message = toned('good', `Lesson ${this.lesson.number} is done: every cell has run.`)
   }
 
   protected override settle(): void {

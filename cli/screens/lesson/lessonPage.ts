@@ -1,4 +1,4 @@
-/** useLessonPage: which part of a lesson is on the screen, and which of its cells the keys are about. */
+/** A hook that tracks the scroll position and the focused cell of a lesson. */
 import { useLayoutEffect, useMemo, useState } from 'react'
 import type { Line } from '../../../src/base/view.ts'
 import { isNamed, isRun, type PredictCell } from '../../../src/lesson/lesson.ts'
@@ -7,74 +7,78 @@ import { END, type Piece, piecesOf, sectionOf, sectionsOf } from '../../lines/le
 import { type LineCache, Pages, type Place, type Row } from '../../lines/pages.ts'
 import type { LessonModel } from './lessonModel.ts'
 
-/** A piece that can be current. */
+/** A piece that can receive focus. */
 export type Stop = Extract<Piece, { kind: 'cell' | 'fold' | 'end' }>
 
 /**
- * What is to be seen. `from` is what was at the top before: the page moves no further than it takes. The place is worked out
- * for every frame, so it is right when the output of a run arrives, and at every size.
+ * The content that should be visible. `from` is the previous scroll position, from which the page moves as
+ * little as possible. The actual position is recomputed on every render, so it stays correct when output
+ * arrives or the terminal is resized.
  */
 type Target =
-  /** This line at the top. */
+  /** A line to show at the top of the screen. */
   | { readonly kind: 'top'; readonly place: Place }
-  /** The whole cell, or its beginning if it is too long. */
+  /** A whole cell, or its start if it doesn't fit. */
   | { readonly kind: 'cell'; readonly id: string; readonly from: Place }
   /** The last line of a cell. */
   | { readonly kind: 'end'; readonly id: string; readonly from: Place }
-  /** What a cell gave, to its last line if that is possible. */
+  /** A cell's result, through its last line if that fits. */
   | { readonly kind: 'result'; readonly id: string; readonly from: Place }
   | { readonly kind: 'line'; readonly place: Place; readonly from: Place }
 
 export interface LessonPage {
   readonly pieces: readonly Piece[]
-  /** The line at the top. */
+  /** The position of the first visible line. */
   readonly top: Place
   readonly rows: readonly Row[]
   readonly current: Stop | null
-  /** The title of the section that is on the screen, or null before the first one. */
+  /** The title of the visible section, or null before the first heading. */
   readonly section: string | null
-  /** The open question that ends the page, or null. */
+  /** The unanswered question that hides the rest of the lesson, or null. */
   readonly question: PredictCell | null
-  /** The width of the cells. */
+  /** The width of a cell, in columns. */
   readonly cellWidth: number
   isOpen(fold: string): boolean
-  /** Whether any line of a piece is on the screen. */
+  /** Returns true if any line of the piece is visible. */
   isSeen(id: string): boolean
-  /** Whether a piece can be seen from its beginning to its end. */
+  /** Returns true if the whole piece is visible. */
   isWhole(id: string): boolean
-  /** Whether nothing of a piece lies below the screen. */
+  /** Returns true if no part of the piece is below the viewport. */
   isRead(id: string): boolean
   linesOf(piece: Piece): readonly Line[]
   readOn(): void
-  /** To the next piece that can be current, or the one before. */
+  /** Moves the focus to the next or previous piece. */
   step(by: 1 | -1): void
   scroll(by: number): void
-  /** Scrolls by pages. */
+  /** Scrolls one page down or up. */
   turn(by: 1 | -1): void
   toStart(): void
   toEnd(): void
   focus(id: string): void
   showCell(id: string): void
-  /** Shows what a cell gives, now and when it has run. */
+  /** Scrolls to a cell's result and follows it as output arrives. */
   showResult(id: string): void
   showLine(place: Place): void
-  /** Puts a line at the top. */
+  /** Scrolls so that a line is at the top. */
   goTo(place: Place): void
   toggle(fold: string): void
-  /** Shows what follows the questions that are still open. */
+  /** Reveals the content hidden by unanswered questions. */
   showAll(): void
-  /** The cell whose world a prompt at this place is about: the cell itself, the last one above it, or the first one on the page. */
+  /**
+   * Returns the cell that a prompt opened at `stop` would attach to: the nearest runnable cell at or above
+   * it, or else the first one on the page.
+   */
   worldAt(stop: Stop | null): string | null
-  /** Which of these cells is current or the last one above; -1 above all of them. */
+  /** Returns the index in `ids` of the nearest cell at or above the focus, or -1 if there is none. */
   countedAt(ids: readonly string[]): number
 }
 
 interface PageOptions {
   readonly width: number
   readonly height: number
-  /** Open questions do not end the page. */
+  /** Whether to show the whole lesson, even past unanswered questions. */
   readonly isWhole: boolean
-  /** The last part of the page. */
+  /** Renders the closing summary. */
   readonly end: (width: number, pieces: readonly Piece[]) => readonly Line[]
 }
 
@@ -83,16 +87,16 @@ export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end
   const pieces = useMemo(() => piecesOf(text, older), [text, older])
   const sections = useMemo(() => sectionsOf(pieces), [pieces])
   const [cache] = useState<LineCache>(() => new Map())
-  const [target, see] = useState<Target>(() => ({ kind: 'top', place: lesson.place ?? BEGINNING }))
+  const [target, setTarget] = useState<Target>(() => ({ kind: 'top', place: lesson.place ?? BEGINNING }))
   const [focus, setFocus] = useState(() => lesson.place?.focus ?? null)
   const [open, setOpen] = useState<ReadonlySet<string>>(() => new Set())
   const [skipped, setSkipped] = useState(() => questionsBefore(pieces, lesson.place))
 
-  const [known, setKnown] = useState(pieces)
-  if (known !== pieces) {
-    setKnown(pieces)
-    see(sameTarget(target, known, pieces))
-    if (focus !== null) setFocus(sameStop(focus, known, pieces))
+  const [previousPieces, setPreviousPieces] = useState(pieces)
+  if (previousPieces !== pieces) {
+    setPreviousPieces(pieces)
+    setTarget(sameTarget(target, previousPieces, pieces))
+    if (focus !== null) setFocus(sameStop(focus, previousPieces, pieces))
   }
 
   const gate = isWhole ? -1 : openQuestionAt(pieces, lesson, skipped)
@@ -101,7 +105,7 @@ export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end
   )
   const look: PageLook = {
     lesson: text,
-    version: lesson.edition,
+    version: lesson.revision,
     isOpen: (fold) => open.has(fold),
     look: (cell) => lesson.look(cell),
     end: (room) => end(room, pieces),
@@ -134,9 +138,10 @@ export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end
 
   const showCell = (id: string): void => {
     setFocus(id)
-    see({ kind: 'cell', id, from: top })
+    setTarget({ kind: 'cell', id, from: top })
   }
-  const scroll = (by: number): void => see({ kind: 'top', place: pages.clamp(pages.move(top, by), height) })
+  const scroll = (by: number): void =>
+    setTarget({ kind: 'top', place: pages.clamp(pages.move(top, by), height) })
 
   return {
     pieces,
@@ -153,12 +158,12 @@ export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end
     linesOf: (piece) => pages.linesOf(pieceBlock(piece, look)),
     readOn() {
       if (next === null) return
-      // One line is seen again, and the title of a cell may cover another one.
+      // Overlap by two lines: one for context, and one that a pinned cell title may cover.
       const page = pages.move(top, Math.max(1, height - 2))
       const isNear = !pages.isAbove(pages.move(page, height - 1), lastTextLine(pages, next.id))
-      if (!isNear) return see({ kind: 'top', place: page })
+      if (!isNear) return setTarget({ kind: 'top', place: page })
       setFocus(next.id)
-      if (!isNextSeen) see({ kind: 'end', id: next.id, from: top })
+      if (!isNextSeen) setTarget({ kind: 'end', id: next.id, from: top })
     },
     step(by) {
       if (by < 0) {
@@ -167,7 +172,7 @@ export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end
         return
       }
       if (gatePiece !== undefined && (following === null || current?.id === gatePiece.id)) {
-        // Past an open question: what follows is drawn from now on.
+        // Skip the unanswered question, which reveals the content after it.
         setSkipped(new Set([...skipped, gatePiece.id]))
         const after = pieces.slice(gate + 1).find((piece) => isStop(piece) && piece.fold === null)
         if (after !== undefined) showCell(after.id)
@@ -175,24 +180,24 @@ export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end
     },
     scroll,
     turn: (by) => scroll(by * Math.max(1, height - 2)),
-    goTo: (place) => see({ kind: 'top', place }),
-    toStart: () => see({ kind: 'top', place: BEGINNING }),
+    goTo: (place) => setTarget({ kind: 'top', place }),
+    toStart: () => setTarget({ kind: 'top', place: BEGINNING }),
     toEnd() {
-      const isThere = pages.has(END)
-      setFocus(isThere ? END : (gatePiece?.id ?? null))
-      see({ kind: 'top', place: isThere ? { block: END, offset: 0 } : pages.last })
+      const exists = pages.has(END)
+      setFocus(exists ? END : (gatePiece?.id ?? null))
+      setTarget({ kind: 'top', place: exists ? { block: END, offset: 0 } : pages.last })
     },
     focus: setFocus,
     showCell,
     showResult(id) {
       setFocus(id)
-      see({ kind: 'result', id, from: top })
+      setTarget({ kind: 'result', id, from: top })
     },
     showLine(place) {
       const piece = pieces.find(({ id }) => id === place.block)
       if (piece !== undefined && piece.fold !== null) setOpen(new Set([...open, piece.fold]))
       if (piece !== undefined && isStop(piece)) setFocus(piece.id)
-      see({ kind: 'line', place, from: top })
+      setTarget({ kind: 'line', place, from: top })
     },
     toggle(fold) {
       const others = new Set(open)
@@ -220,7 +225,7 @@ function isStop(piece: Piece): piece is Stop {
   return piece.kind === 'cell' || piece.kind === 'fold' || piece.kind === 'end'
 }
 
-/** The first question that is not answered, where nothing after it was done yet; -1 if there is none. */
+/** Returns the index of the first question after the last completed cell that was not skipped, or -1. */
 function openQuestionAt(pieces: readonly Piece[], lesson: LessonModel, skipped: ReadonlySet<string>): number {
   const lastDone = pieces.findLastIndex((piece) => piece.kind === 'cell' && lesson.isDone(piece.id))
   return pieces.findIndex(
@@ -233,14 +238,14 @@ function openQuestionAt(pieces: readonly Piece[], lesson: LessonModel, skipped: 
   )
 }
 
-/** The questions above the place where the learner was. */
+/** Returns the ids of the pieces above the saved position, so that questions there count as skipped. */
 function questionsBefore(pieces: readonly Piece[], place: LessonModel['place']): ReadonlySet<string> {
   const at = pieces.findIndex(({ id }) => id === place?.block)
   const focus = pieces.findIndex(({ id }) => id === place?.focus)
   return new Set(pieces.slice(0, Math.max(0, at, focus)).map(({ id }) => id))
 }
 
-/** The last line of a block that is not empty. */
+/** Returns a block's last line before its trailing blank line. */
 function lastTextLine(pages: Pages, id: string): Place {
   const end = pages.endOf(id)
   return { ...end, offset: Math.max(0, end.offset - 1) }
@@ -261,13 +266,13 @@ function topFor(target: Target, pages: Pages, height: number): Place {
   if (target.kind === 'end') return pages.clamp(moved, height)
   const beginning = { block: id, offset: 0 }
   const isTooLong = last.offset >= height
-  // The line before the result has the title of the cell.
+  // Start one line before the result, since the pinned cell title covers the top row.
   const result = { block: id, offset: Math.max(0, pages.resultOf(id).offset - 1) }
   const first = target.kind === 'result' && isTooLong ? result : beginning
   return pages.clamp(pages.isAbove(first, moved) ? first : moved, height)
 }
 
-/** A cell whose first line is above the screen has it in the top row. */
+/** Pins a cell's title to the top row if it has scrolled out of view. */
 function withTitle(pages: Pages, rows: readonly Row[]): readonly Row[] {
   const [first, ...others] = rows
   if (first === undefined || first.block.startsWith('#') || first.offset === 0) return rows
@@ -275,7 +280,7 @@ function withTitle(pages: Pages, rows: readonly Row[]): readonly Row[] {
   return [{ ...first, line: pages.rows({ block: first.block, offset: 0 }, 1)[0]!.line }, ...others]
 }
 
-/** The same place in another version of the lesson. */
+/** Maps a scroll target to a new version of the lesson. */
 function sameTarget(target: Target, before: readonly Piece[], now: readonly Piece[]): Target {
   const same = (place: Place): Place => ({ ...place, block: sameId(place.block, before, now) })
   switch (target.kind) {
@@ -288,17 +293,17 @@ function sameTarget(target: Target, before: readonly Piece[], now: readonly Piec
   }
 }
 
-/** The same piece, or the one above it if it is gone. */
+/** Maps the focused piece to a new version of the lesson, falling back to the nearest one above it. */
 function sameStop(id: string, before: readonly Piece[], now: readonly Piece[]): string | null {
-  const isThere = (one: string): boolean => now.some((piece) => piece.id === one)
+  const exists = (one: string): boolean => now.some((piece) => piece.id === one)
   const at = before.findIndex((piece) => piece.id === id)
-  // A cell that was just added is in the new version only.
-  if (at < 0) return isThere(id) ? id : null
+  // A newly added cell exists only in the new version.
+  if (at < 0) return exists(id) ? id : null
   const stops = before.slice(0, at + 1).filter(isStop)
-  return stops.map((stop) => sameId(stop.id, before, now)).findLast(isThere) ?? null
+  return stops.map((stop) => sameId(stop.id, before, now)).findLast(exists) ?? null
 }
 
-/** The id of the piece that has the text of another one; some ids are only numbers. */
+/** Maps a piece's id to a new version by matching its text, because generated ids are positional. */
 function sameId(id: string, before: readonly Piece[], now: readonly Piece[]): string {
   const piece = before.find((one) => one.id === id)
   const text = piece === undefined ? null : textOf(piece)

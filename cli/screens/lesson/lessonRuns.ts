@@ -1,4 +1,4 @@
-/** LessonRuns: cells and typed lines that run in a lesson, and what came of them. */
+/** Runs the cells and prompt lines of a lesson and stores their results. */
 import { count } from '../../../src/base/verdict.ts'
 import { type Line, plain, toned, type View } from '../../../src/base/view.ts'
 import { chainTo, isRun } from '../../../src/lesson/lesson.ts'
@@ -7,35 +7,35 @@ import type { KernelClient, Outcome } from '../../../src/notebook/kernel/kernel.
 import type { KernelRequest } from '../../../src/notebook/kernel/kernelMessages.ts'
 import type { Exchange, SavedCell } from '../../../src/notebook/savedNotebook.ts'
 import type { Course } from '../../course/course.ts'
-import { brokenStories, type NamedWalk, sessionWalk } from '../../course/walk.ts'
+import { counterexamplesIn, type NamedWalk, sessionWalk } from '../../course/walk.ts'
 import { Store } from '../../hooks/store.ts'
 import { declaredIn, exchangeOf } from '../../lines/exchange.ts'
 import { challengePicture } from '../../lines/lesson/challengePicture.ts'
 import { KernelQueue } from '../kernelQueue.ts'
 
-/** A cell to run, or a line to run on the world of a cell. */
+/** A request to run a cell, or to run a line against a cell's state. */
 interface Job {
   readonly request: KernelRequest
   readonly cell: string
-  /** The number of a line among those under its cell; null for a new line. */
+  /** For a line that is being rerun, its index among the cell's lines. Otherwise null. */
   readonly index: number | null
 }
 
 export abstract class LessonRuns extends Store {
-  /** The cell whose world the prompt is at, with all that was typed under it; null if the prompt is at no cell. */
+  /** The cell whose state the kernel currently holds, including the lines entered under it, or null. */
   world: string | null = null
-  /** What came of the last action, until the next key. */
+  /** The message from the last action, shown until the next key press. */
   message: Line | null = null
-  /** Another number whenever a cell may look different. */
-  edition = 0
-  /** How wide a mistake in a typed line may be explained. */
+  /** A counter that increases whenever cells need to be re-rendered. */
+  revision = 0
+  /** The width at which error messages for prompt lines are wrapped. */
   lineWidth = 74
   readonly #queue: KernelQueue<Job>
   readonly #typed = new Map<string, readonly Exchange[]>()
   readonly #goals = new Map<string, ChallengeState>()
-  /** What has happened in each challenge. */
-  readonly #pictures = new Map<string, View>()
-  /** What to say when nothing is left to run, and how much there was. */
+  /** The current diagram of each challenge, keyed by cell id. */
+  readonly #diagrams = new Map<string, View>()
+  /** The size of the current batch of jobs and the message to show when it finishes. */
   #batch: { readonly size: number; readonly says: () => Line } | null = null
 
   constructor(
@@ -43,38 +43,38 @@ export abstract class LessonRuns extends Store {
     readonly course: Course,
   ) {
     super()
-    this.#queue = new KernelQueue(kernel, (job, outcome) => this.#answered(job, outcome))
+    this.#queue = new KernelQueue(kernel, (job, outcome) => this.#onDone(job, outcome))
     this.#queue.subscribe(() => {
-      // How far a search is stands in no cell.
+      // Search progress is not shown in any cell, so it doesn't invalidate the rendered cells.
       if (this.#queue.progress === null) this.changed()
       else super.changed()
     })
   }
 
-  /** Called after every answer. */
-  protected abstract keep(): void
+  /** Called after each job to persist the results. */
+  protected abstract save(): void
 
-  /** Called when nothing runs any more. */
+  /** Called when the queue becomes empty. */
   protected abstract settle(): void
 
-  /** Something can be seen that is new. Cells are drawn again. */
+  /** Notifies subscribers and invalidates the rendered cells. */
   override changed(): void {
-    this.edition++
+    this.revision++
     super.changed()
   }
 
   state(id: string): CellState {
     const state = this.kernel.notebook.cells.find((one) => one.cell.id === id)!
-    const output = this.#pictures.get(id)
+    const output = this.#diagrams.get(id)
     return output === undefined ? state : { ...state, output }
   }
 
-  /** What was typed under a cell, and what came of it. */
+  /** Returns the lines entered under a cell, with their results. */
   typed(id: string): readonly Exchange[] {
     return this.#typed.get(id) ?? []
   }
 
-  /** How far a challenge is; null before it was begun. */
+  /** Returns the progress of a challenge, or null if it has not been started. */
   goal(id: string): ChallengeState | null {
     return this.#goals.get(id) ?? null
   }
@@ -83,12 +83,12 @@ export abstract class LessonRuns extends Store {
     return this.#queue.isRunning
   }
 
-  /** The cell that is running, or at whose world a line is. */
+  /** The id of the cell that the running job belongs to, or null. */
   get running(): string | null {
     return this.#queue.jobs[0]?.cell ?? null
   }
 
-  /** What is going on, in a few words; null if nothing is, or nothing worth a word. */
+  /** A short description of the running search or batch. Null when idle or running a single plain job. */
   get activity(): string | null {
     const { jobs, progress } = this.#queue
     if (progress !== null) return progress
@@ -98,18 +98,18 @@ export abstract class LessonRuns extends Store {
     return `running ${this.#batch.size - jobs.length + 1} of ${this.#batch.size}: ${what} · Ctrl-C stops`
   }
 
-  /** Runs a cell with what it depends on, and forgets what was typed under it. */
+  /** Runs a cell and its dependencies, discarding the lines entered under it. */
   run(id: string): void {
     this.#typed.delete(id)
     this.#run([cellJob(id)])
   }
 
-  /** Runs a cell again, with the lines that were typed under it. */
+  /** Reruns a cell and the lines entered under it. */
   rerun(id: string): void {
-    this.#run(this.#again(id))
+    this.#run(this.#rerunJobs(id))
   }
 
-  /** Runs every cell from the top, up to one of them where one is named. */
+  /** Runs all cells from the top, stopping after `last` if it is given. */
   runAll(last: string | null = null): void {
     const cells = this.kernel.notebook.cells
     const end = last === null ? cells.length : cells.findIndex(({ cell }) => cell.id === last) + 1
@@ -118,7 +118,7 @@ export abstract class LessonRuns extends Store {
     this.#run(ids.map(cellJob), () => this.#verdict(ids))
   }
 
-  /** Begins anew, and runs again all that had run. */
+  /** Restarts the kernel and reruns every cell that had been run. */
   restart(): void {
     const ran = this.kernel.notebook.cells.filter(
       ({ cell, status }) => status !== 'idle' && (isRun(cell) || cell.kind === 'challenge'),
@@ -126,53 +126,57 @@ export abstract class LessonRuns extends Store {
     this.kernel.restart()
     this.world = null
     this.#run(
-      ran.flatMap(({ cell }) => this.#again(cell.id)),
+      ran.flatMap(({ cell }) => this.#rerunJobs(cell.id)),
       () => toned('good', `Begun anew: ${count(ran.length, 'cell')} ran again.`),
     )
   }
 
-  /** Makes sure that the prompt is at the world that is shown under a cell; `then` is called after that. */
+  /**
+   * Brings the kernel to the state shown under a cell, rerunning the cell if needed, and then calls `then`.
+   */
   openWorld(id: string, then: () => void = () => {}): void {
     if (this.world === id) return then()
-    this.#run(this.#again(id), () => {
+    this.#run(this.#rerunJobs(id), () => {
       then()
       return []
     })
   }
 
-  /** Names that lines of TypeScript have declared. */
+  /** The identifiers declared by TypeScript lines at the current prompt. */
   get declared(): readonly string[] {
     return declaredIn(this.world === null ? [] : this.typed(this.world))
   }
 
-  /** Runs lines at the prompt, one after the other. After a mistake the rest does not run. */
+  /** Runs prompt lines in order, stopping at the first error. */
   type(id: string, lines: readonly string[]): void {
     for (const line of lines) this.course.remember(line)
     this.#batch = null
     this.#queue.add(lines.map((line) => ({ request: { kind: 'line', line }, cell: id, index: null })))
   }
 
-  /** Stops what runs and what waits; false if nothing does. */
+  /** Stops the running job and cancels the queued ones. Returns false if nothing is running. */
   stop(): boolean {
     if (!this.isRunning) return false
-    this.#leave()
+    this.#cancelQueued()
     this.kernel.stop()
     const isBatch = (this.#batch?.size ?? 0) > 1
     this.#batch = isBatch ? { size: 1, says: () => plain('Stopped.') } : null
     return true
   }
 
-  /** Whether a cell judges a history that was written by hand. Then there is no run. */
+  /** Returns true if the cell checks a handwritten history, and therefore has no trace. */
   isHistory(id: string): boolean {
     const { cell } = this.state(id)
     const [first] = isRun(cell) ? chainTo(this.kernel.notebook.lesson, cell) : []
     return first?.kind === 'scenario' && first.commands[0]?.text.trim() === 'history'
   }
 
-  /** The stories that a cell, or what was typed under it, found last; then the run that it made. */
+  /**
+   * Returns the latest counterexamples found by a cell or its prompt lines, followed by the cell's own run.
+   */
   walks(id: string): readonly NamedWalk[] {
     const outputs = [this.state(id).output, ...this.typed(id).map((one) => one.output)]
-    const found = outputs.map(brokenStories).findLast((stories) => stories.length > 0) ?? []
+    const found = outputs.map(counterexamplesIn).findLast((stories) => stories.length > 0) ?? []
     const walk = sessionWalk(this.kernel.notebook.session)
     return walk === null ? found : [...found, { name: 'the run of this cell', walk }]
   }
@@ -188,8 +192,8 @@ export abstract class LessonRuns extends Store {
     this.#queue.add(jobs)
   }
 
-  /** A cell and the lines under it. What came of them is forgotten until they have run again. */
-  #again(id: string): Job[] {
+  /** Returns the jobs that rerun a cell and its lines, and clears the lines' previous results. */
+  #rerunJobs(id: string): Job[] {
     const lines = this.typed(id)
     if (lines.length > 0)
       this.#typed.set(
@@ -202,49 +206,49 @@ export abstract class LessonRuns extends Store {
     ]
   }
 
-  #answered(job: Job, outcome: Outcome): void {
-    if (job.request.kind === 'line') this.#lineAnswered(job.request.line, job, outcome)
-    else this.#cellAnswered(job.cell, outcome)
-    this.keep()
+  #onDone(job: Job, outcome: Outcome): void {
+    if (job.request.kind === 'line') this.#onLineDone(job.request.line, job, outcome)
+    else this.#onCellDone(job.cell, outcome)
+    this.save()
     if (this.#queue.jobs.length > 1) return
     const says = this.#batch?.says() ?? []
     if (says.length > 0) this.message = says
     this.#batch = null
-    // The queue is empty only after this.
+    // Defer, because the queue removes this job only after the callback returns.
     queueMicrotask(() => this.settle())
   }
 
-  #cellAnswered(id: string, outcome: Outcome): void {
+  #onCellDone(id: string, outcome: Outcome): void {
     if (outcome.kind !== 'done') {
-      this.#leave()
+      this.#cancelQueued()
       this.#batch = null
       const says = outcome.kind === 'ended' ? `${id}: ${outcome.says}` : outcome.problem.message
       this.message = toned('warn', says)
       return
     }
-    const hasWorld = this.typed(id).length === 0 || this.#isTypedAgain(id)
+    const hasWorld = this.typed(id).length === 0 || this.#hasQueuedLines(id)
     this.world = hasWorld && this.state(id).cell.kind !== 'claim' ? id : null
-    this.#judge(id, outcome.challenge)
+    this.#updateChallenge(id, outcome.challenge)
   }
 
-  #lineAnswered(line: string, { cell, index }: Job, outcome: Outcome): void {
+  #onLineDone(line: string, { cell, index }: Job, outcome: Outcome): void {
     const isNew = index === null
     const skipped = isNew && outcome.kind !== 'done' ? this.#queue.clear().length : 0
     const exchange = exchangeOf(line, outcome, skipped, this.lineWidth)
     const typed = this.typed(cell)
     this.#typed.set(cell, isNew ? [...typed, exchange] : typed.with(index, exchange))
-    if (isNew || index === typed.length - 1 || this.#isTypedAgain(cell)) this.world = cell
+    if (isNew || index === typed.length - 1 || this.#hasQueuedLines(cell)) this.world = cell
     else this.world = null
-    if (outcome.kind === 'done') this.#judge(cell, outcome.challenge)
+    if (outcome.kind === 'done') this.#updateChallenge(cell, outcome.challenge)
   }
 
-  /** Whether lines that stand under a cell will still run on its world. */
-  #isTypedAgain(id: string): boolean {
+  /** Returns true if any of the cell's lines are still queued to be rerun. */
+  #hasQueuedLines(id: string): boolean {
     return this.#queue.jobs.slice(1).some((job) => job.cell === id && job.index !== null)
   }
 
-  /** What has not begun does not run. Then the prompt is not at the world that is shown. */
-  #leave(): void {
+  /** Cancels the queued jobs. If that skips a cell's lines, the kernel no longer holds that cell's state. */
+  #cancelQueued(): void {
     for (const { cell, index } of this.#queue.clear()) {
       if (index === null) continue
       const typed = this.typed(cell)
@@ -253,39 +257,39 @@ export abstract class LessonRuns extends Store {
     }
   }
 
-  /** How far a challenge is after what was done last. */
-  #judge(id: string, now: ChallengeState | null): void {
+  /** Updates the progress and diagram of a challenge after a job. */
+  #updateChallenge(id: string, now: ChallengeState | null): void {
     if (now === null || this.state(id).cell.kind !== 'challenge') return
     this.#goals.set(id, now)
-    const picture = challengePicture(this.kernel.notebook.session)
-    if (picture !== null) this.#pictures.set(id, picture)
+    const diagram = challengePicture(this.kernel.notebook.session)
+    if (diagram !== null) this.#diagrams.set(id, diagram)
   }
 
-  /** Whether these cells ran as the lesson says. */
+  /** Returns a message that says whether these cells produced the output recorded in the lesson. */
   #verdict(ids: readonly string[]): Line {
     const states = ids.map((id) => this.state(id))
-    const odd = states.filter((state) => state.status === 'failed' || state.matches === false)
-    const names = odd.map((state) => state.cell.id).join(' ')
-    return odd.length === 0
+    const mismatched = states.filter((state) => state.status === 'failed' || state.matches === false)
+    const names = mismatched.map((state) => state.cell.id).join(' ')
+    return mismatched.length === 0
       ? toned('good', 'All ran as the lesson says.')
       : toned('bad', `Not as the lesson says: ${names}`)
   }
 
-  /** Brings back what is kept of the cells of another text. The world stays if its cell does. */
-  protected restore(kept: readonly SavedCell[]): void {
+  /** Restores saved results after the lesson changes. The prompt stays attached if its cell is unchanged. */
+  protected restore(saved: readonly SavedCell[]): void {
     this.#typed.clear()
     this.#goals.clear()
-    this.#pictures.clear()
-    for (const { id, typed, goal } of kept) {
+    this.#diagrams.clear()
+    for (const { id, typed, goal } of saved) {
       if (typed.length > 0) this.#typed.set(id, typed)
       if (goal !== null) this.#goals.set(id, goal)
     }
-    const there = this.kernel.notebook.cells.find(({ cell }) => cell.id === this.world)
-    if (there === undefined || there.older !== null) this.world = null
+    const current = this.kernel.notebook.cells.find(({ cell }) => cell.id === this.world)
+    if (current === undefined || current.older !== null) this.world = null
     this.changed()
   }
 
-  /** What cells gave, to be kept. */
+  /** The results of the cells, in the form in which they are saved. */
   protected get results(): readonly SavedCell[] {
     return this.kernel.notebook.cells.flatMap(({ cell }) => this.#resultOf(this.state(cell.id)) ?? [])
   }

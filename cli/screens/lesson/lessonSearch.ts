@@ -1,4 +1,4 @@
-/** Search in a lesson: words typed below the page, the places where they stand, one of them current. */
+/** Incremental search within a lesson. */
 import { type Line, toned } from '../../../src/base/view.ts'
 import { useKeys } from '../../hooks/keys.tsx'
 import type { Say } from '../../hooks/notice.ts'
@@ -8,15 +8,15 @@ import type { LessonPage } from './lessonPage.ts'
 
 export interface Search {
   readonly query: string
-  /** The words are still being typed. */
+  /** Whether the query is still being typed. */
   readonly isTyping: boolean
-  /** Which of the places is current, from 0. */
+  /** The index of the current match. */
   readonly at: number
-  /** What was at the top of the page when the search began. */
+  /** The scroll position when the search began. */
   readonly from: Place
 }
 
-/** A place on the page where the words stand. */
+/** A match and the block that contains it. */
 interface Found {
   readonly block: string
   readonly match: Match
@@ -34,7 +34,7 @@ export function useLessonSearch(
       matchesIn(page.linesOf(piece), words).map((match) => ({ block: piece.id, match })),
     )
   const found = search === null ? [] : find(query)
-  const look = (words: string): void => {
+  const setQuery = (words: string): void => {
     const next = find(words)
     change({ query: words, isTyping: true, at: 0, from })
     show(next[0])
@@ -63,11 +63,11 @@ export function useLessonSearch(
         if (query.trim() !== '') say(toned('warn', `Nothing in this lesson says "${query.trim()}".`))
         change(null)
       },
-      erase: () => (query === '' ? leave() : look([...query].slice(0, -1).join(''))),
-      eraseAll: () => look(''),
+      erase: () => (query === '' ? leave() : setQuery([...query].slice(0, -1).join(''))),
+      eraseAll: () => setQuery(''),
       clear: leave,
     },
-    { isActive: search?.isTyping === true, typed: (text) => look(query + text) },
+    { isActive: search?.isTyping === true, typed: (text) => setQuery(query + text) },
   )
   useKeys(
     'found',
@@ -86,21 +86,21 @@ function placeOf({ block, match }: Found): Place {
   return { block, offset: match[0]!.line }
 }
 
-/** `match 3 of 7`. */
+/** Returns a status such as `match 3 of 7`. */
 export function matchWords({ query, at }: Search, found: readonly Found[]): string {
   if (query.trim() === '') return ''
   return found.length === 0 ? 'no match' : `match ${Math.min(at, found.length - 1) + 1} of ${found.length}`
 }
 
-/** A line of the page in which what was found stands out. A sign at the margin points at the current place. */
+/** Highlights the matches in a row and marks the current match with a pointer in the margin. */
 export function withMatches({ block, offset, line }: Row, found: readonly Found[], current: number): Line {
   const ranges = (list: readonly Found[]): Match =>
     list.flatMap((one) => (one.block === block ? one.match.filter((range) => range.line === offset) : []))
-  const mine = ranges(found.slice(current, current + 1))
+  const selected = ranges(found.slice(current, current + 1))
   const others = ranges(found.filter((_, i) => i !== current))
-  if (mine.length + others.length === 0) return line
-  const marked = shownIn(shownIn(line, others, 'strong'), mine, 'go')
-  if (mine.length === 0) return marked
+  if (selected.length + others.length === 0) return line
+  const marked = shownIn(shownIn(line, others, 'strong'), selected, 'go')
+  if (selected.length === 0) return marked
   const [first, ...rest] = marked
   return [...toned('you', '›'), { ...first!, text: first!.text.slice(1) }, ...rest]
 }

@@ -1,4 +1,4 @@
-/** summaryOf: what a learner has done in a lesson, and where to go on. */
+/** Summarizes the learner's results in a lesson and suggests what to do next. */
 import { count } from '../../../src/base/verdict.ts'
 import { type Line, plain } from '../../../src/base/view.ts'
 import { glossaryOf } from '../../../src/lesson/glossary.ts'
@@ -49,12 +49,12 @@ export function summaryOf(lesson: LessonModel, course: Course, pieces: readonly 
   }
 }
 
-/** The cells that count and are not done. */
+/** Returns the ids of the required cells that are not done yet. */
 export function missingCells(lesson: LessonModel): readonly string[] {
   return lesson.counted.filter((id) => !lesson.isDone(id))
 }
 
-/** The predictions that turned out otherwise. */
+/** Returns the ids of the predictions that the learner got wrong. */
 export function surprisesIn(lesson: LessonModel): readonly string[] {
   return cellsOf(lesson.text).flatMap((cell) => {
     const { chosen } = lesson.state(cell.id)
@@ -63,8 +63,8 @@ export function surprisesIn(lesson: LessonModel): readonly string[] {
 }
 
 /**
- * The open exercises of a lesson, then the next open lesson. If all lessons are done, this is the next open exercise; if those
- * are done too, the lesson that follows.
+ * Returns the lesson's unfinished exercises, followed by one more item: the next unfinished lesson, or else
+ * the next unfinished exercise, or else simply the following lesson.
  */
 export function nextPlaces({ lesson: { id } }: LessonModel, course: Course): readonly NextPlace[] {
   const here = { kind: 'lesson', id } as const
@@ -81,7 +81,7 @@ export function nextPlaces({ lesson: { id } }: LessonModel, course: Course): rea
   return [...exercises, ...(next === undefined ? [] : [next])].map(placeOf)
 }
 
-/** The lesson that follows, whatever the learner has done. */
+/** Returns the following lesson in course order, regardless of progress. */
 export function followingLesson({ lesson }: LessonModel, { lessons }: Course): Place | null {
   const following = lessons[lessons.findIndex(({ id }) => id === lesson.id) + 1]
   return following === undefined ? null : { kind: 'lesson', id: following.id }
@@ -98,7 +98,7 @@ function placeOf(item: MapItem): NextPlace {
   }
 }
 
-/** How much of a unit is done; once all its lessons are, also what its claims came to. */
+/** Renders a unit's progress and, once all its lessons are done, a tally of its claims. */
 function unitLines(name: string, course: Course): Line[] {
   const unit = unitsOf(mapItems(course)).find((one) => one.name === name)
   if (unit === undefined) return []

@@ -1,4 +1,4 @@
-/** useOwnCells: the learner's own texts in a lesson. They change a cell here or in the editor, add one, or take it back. */
+/** A hook that lets the learner edit, add and remove cells in a lesson. */
 import { useState } from 'react'
 import { toned } from '../../../src/base/view.ts'
 import { isRun } from '../../../src/lesson/lesson.ts'
@@ -13,9 +13,9 @@ import type { LessonModel } from './lessonModel.ts'
 import type { LessonPage } from './lessonPage.ts'
 
 interface OwnCells {
-  /** What is asked before something is removed, or null. */
+  /** The confirmation prompt for a pending removal, or null. */
   readonly question: string | null
-  /** The cursor in the text that is written, counted from the first row of the page; null if it cannot be seen. */
+  /** The editor's cursor position relative to the viewport, or null if it is not visible. */
   readonly cursor: { readonly x: number; readonly y: number } | null
   change(): void
   changeInEditor(): void
@@ -102,7 +102,7 @@ export function useOwnCells(
       })
     },
     add(language) {
-      // What follows an open question is not on the page.
+      // A cell added after an unanswered question would be hidden.
       if (current !== null && current.id === page.question?.id)
         return say(toned('warn', 'Answer the question first, or skip it with n: your cell stands below it.'))
       if (current === null || current.kind === 'fold')
@@ -120,7 +120,7 @@ export function useOwnCells(
   }
 }
 
-/** Something of the learner that can be removed, and what to ask before that. */
+/** A pending removal of the learner's content, with its confirmation prompt. */
 interface Removal {
   readonly question: string
   remove(): void

@@ -1,4 +1,4 @@
-/** The pieces screens are made of: the prompt, the frame, the document, and the program that puts them on a terminal. */
+/** Tests the building blocks of screens: the prompt, frame, progress bar, pages and themes. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { footerLine, frame, titleLine } from '../../../cli/lines/frame.ts'
@@ -15,7 +15,7 @@ import { lineWidth } from '../../../src/draw/wrap.ts'
 const words = ['crash', 'check', 'cluster']
 const complete = (head: string) => words.filter((word) => word.startsWith(/\S*$/.exec(head)![0]))
 
-/** Types letters; names in angle brackets are keys. */
+/** Types the given characters, treating names in angle brackets as keys. */
 function typed(keys: string, prompt: Prompt = EMPTY_PROMPT): { prompt: Prompt; submitted: string[] } {
   const submitted: string[] = []
   let now = prompt
@@ -29,7 +29,7 @@ function typed(keys: string, prompt: Prompt = EMPTY_PROMPT): { prompt: Prompt; s
 }
 
 describe('the prompt', () => {
-  test('letters go in at the cursor, whole characters are erased', () => {
+  test('inserts at the cursor and deletes whole characters and words', () => {
     expect(typed('ac<left>b').prompt).toMatchObject({ text: 'abc', cursor: 2 })
     expect(typed('a👩‍🚀<backspace>').prompt.text).toBe('a')
     expect(typed('one two<ctrl-w>x').prompt.text).toBe('one x')
@@ -37,26 +37,26 @@ describe('the prompt', () => {
     expect(typed('one two<alt-b><alt-b><delete>').prompt.text).toBe('ne two')
   })
 
-  test('Enter sends the line, and the history walks back to what was being typed', () => {
+  test('Enter submits the line, and browsing the history preserves the draft', () => {
     const { prompt, submitted } = typed('one<enter>two<enter>thr<up><up><down><down>')
     expect(submitted).toEqual(['one', 'two'])
     expect(prompt.text).toBe('thr')
     expect(typed('<ctrl-p><ctrl-p>', prompt).prompt.text).toBe('one')
   })
 
-  test('Tab fills in what is certain', () => {
+  test('Tab completes only the unambiguous part', () => {
     expect(typed('cra<tab>').prompt.text).toBe('crash ')
     expect(typed('c<tab>').prompt.text).toBe('c')
     expect(typed('zz<tab>').prompt.text).toBe('zz')
   })
 
-  test('of a paste, whole lines are sent one by one and the rest is there to be typed on', () => {
+  test('a paste submits each complete line and leaves the rest in the prompt', () => {
     const { prompt, submitted } = insertedLines(EMPTY_PROMPT, 'crash tm\r\n\n  restart tm\u001b\nshow')
     expect(submitted).toEqual(['crash tm', 'restart tm'])
     expect(prompt.text).toBe('show')
   })
 
-  test('the cursor is always inside the line, and the line inside the terminal', () => {
+  test('the cursor always stays within the visible line', () => {
     fc.assert(
       fc.property(
         fc.string({ maxLength: 120 }),
@@ -93,12 +93,12 @@ describe('the frame', () => {
     }
   })
 
-  test('a narrow footer keeps the first keys and the key that shows all', () => {
+  test('a narrow footer keeps the first hint and the help key', () => {
     expect(lineText(footerLine(KEYS.lesson, 30))).toMatch(/\[Enter\] read on.*\? keys/)
     expect(lineText(footerLine(KEYS.lesson, 90))).toMatch(/q map.*\? keys/)
   })
 
-  test('the place where you are goes before the status, and the status before what else the title says', () => {
+  test('a narrow title drops later breadcrumbs first, then the status', () => {
     const title = (width: number): string =>
       lineText(titleLine(['09 Two-phase commit', 'The answer that did not come'], plain('2 of 9'), width))
     expect(title(20)).toBe(' 09 Two-phase commit')
@@ -108,7 +108,7 @@ describe('the frame', () => {
   })
 })
 
-test('a mistake has its caret under its place, however long the text and wherever the place', () => {
+test('the caret points at the error for any line length and column', () => {
   const place = (text: string, column: number, width: number, indent: number): string => {
     const lines = problemLines(text, { column, message: 'wrong', suggestion: null }, width, indent)
     const drawn = [' '.repeat(indent) + text, ...lines.map(lineText)]
@@ -123,16 +123,16 @@ test('a mistake has its caret under its place, however long the text and whereve
   expect(place('[1,\n2 +* 3]', 7, 80, 4)).toBe('* 3]')
 })
 
-describe('the line under the title', () => {
+describe('the progress bar', () => {
   const text = (parts: readonly Part[], at: number | null, width: number): string =>
     lineText(progressLine(parts, at, width))
 
-  test('is heavy where things are done, with a gap where one was skipped', () => {
+  test('draws completed parts heavy and leaves a gap for skipped ones', () => {
     expect(text(['done', 'done', 'open', 'done', 'open'], 3, 10)).toBe('━━━━──━●──')
     expect(text([], null, 4)).toBe('────')
   })
 
-  test('never leaves out what broke, and always fills the width', () => {
+  test('always shows failures and fills the width', () => {
     const part = fc.constantFrom<Part>('done', 'open', 'broken')
     fc.assert(
       fc.property(
@@ -149,11 +149,11 @@ describe('the line under the title', () => {
 })
 
 describe('the document', () => {
-  /** Counts how often it is drawn. */
+  /** The number of times that a block has been rendered. */
   let drawn = 0
   const block = (id: string, height: number, version = 1): Block => ({
     id,
-    uses: [version],
+    deps: [version],
     draw: () => {
       drawn++
       return { lines: Array.from({ length: height }, (_, i) => plain(`${id}${i}`)) }
@@ -161,7 +161,7 @@ describe('the document', () => {
   })
   const blocksOf = (heights: readonly number[]): Block[] => heights.map((h, i) => block(`b${i}-`, h))
 
-  test('a page is what a naive rendering would show, and every line can be reached from every other', () => {
+  test('scrolling between any two lines matches a naive rendering', () => {
     const heights = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 20 })
     fc.assert(
       fc.property(heights, fc.nat(60), fc.nat(60), fc.integer({ min: 1, max: 30 }), (sizes, a, b, height) => {
@@ -183,7 +183,7 @@ describe('the document', () => {
     )
   })
 
-  test('a block is drawn again only if something that it uses has changed', () => {
+  test('a block is re-rendered only when its dependencies change', () => {
     const cache: LineCache = new Map()
     drawn = 0
     for (let i = 0; i < 5; i++)
@@ -193,7 +193,7 @@ describe('the document', () => {
     expect(drawn).toBe(3)
   })
 
-  test('in the middle of two hundred blocks only those are drawn that are seen', () => {
+  test('only the visible blocks of a long document are rendered', () => {
     const pages = new Pages(blocksOf(Array.from({ length: 200 }, () => 8)), 80)
     drawn = 0
     const top = pages.clamp({ block: 'b100-', offset: 3 }, 20)
@@ -202,22 +202,22 @@ describe('the document', () => {
   })
 })
 
-describe('colours', () => {
+describe('colors', () => {
   const line = [{ text: 'broken', tone: 'bad' as const }]
 
-  test('no colour means no sequences at all', () => {
+  test('the plain theme emits no escape sequences', () => {
     expect(paint(line, PLAIN)).toBe('broken')
     expect(paint(line, COLOUR)).toContain('\u001b[')
   })
 
-  test('NO_COLOR, FORCE_COLOR and pipes', () => {
+  test('the theme depends on NO_COLOR, FORCE_COLOR and whether the stream is a terminal', () => {
     expect(themeFor({ isTTY: true }, { NO_COLOR: '1' })).toEqual(PLAIN)
     expect(themeFor({ isTTY: true }, {})).toEqual(COLOUR)
     expect(themeFor({}, {})).toEqual(PLAIN)
     expect(themeFor({}, { FORCE_COLOR: '1' })).toEqual(COLOUR)
   })
 
-  test('ASCII stands one for one', () => {
+  test('ASCII mode replaces each symbol with one character', () => {
     expect(asciiText('●──yes─▶│ ✓ ›')).toBe('o--yes->| + >')
   })
 })

@@ -1,4 +1,4 @@
-/** The debugger as a learner uses it: walking, looking at nodes, filters and branches. */
+/** Tests navigation, state display, filters and branches in the debugger. */
 import { describe, expect, test } from 'vitest'
 import { newSession } from '../../../cli/course/newSession.ts'
 import { answerWalk, sessionWalk, type Walk } from '../../../cli/course/walk.ts'
@@ -14,13 +14,13 @@ function played(lines = LOST_COORDINATOR): Walk {
 
 function open(size?: Size, walk = played(), course: FakeCourse = fakeCourse()): Promise<Mounted> {
   const stories = [{ name: 'the original', walk }] as const
-  return Mounted.open(<Debugger where={['story']} stories={stories} keepStory={course.keepStory} />, size)
+  return Mounted.open(<Debugger where={['story']} stories={stories} saveStory={course.saveStory} />, size)
 }
 
 const LARGE = { columns: 120, rows: 50 }
 
-describe('walking', () => {
-  test('opens at the end; Home and End, letters and arrows', async () => {
+describe('navigation', () => {
+  test('opens at the last step and moves with letters and arrow keys', async () => {
     const screen = await open()
     expect(screen.text).toMatch(/step (\d+) of \1/)
     await screen.type('g')
@@ -31,7 +31,7 @@ describe('walking', () => {
     expect(screen.text).toContain('step 0 of')
   })
 
-  test('the state of a node stands under its column, and what is broken below it in full', async () => {
+  test("shows each node's state under its lane, with violations in full below", async () => {
     const screen = await open(LARGE)
     await screen.type('gllll')
     const heading = screen.lines.find((line) => /client +tm +rm1 +rm2/.test(line))!
@@ -49,7 +49,7 @@ describe('walking', () => {
     expect(screen.text).not.toContain('✗ NonBlocking')
   })
 
-  test('where the state is longer than the screen, what is broken is in view all the same', async () => {
+  test('violations stay visible when the state is taller than the screen', async () => {
     const screen = await open({ columns: 80, rows: 20 })
     expect(screen.text).toMatch(/─── \d+ more lines?: ↓ ─/)
     expect(screen.text).toContain('✗ NonBlocking')
@@ -58,7 +58,7 @@ describe('walking', () => {
     expect(screen.text).toContain('✗ NonBlocking')
   })
 
-  test('a narrow terminal shows one node at a time, first the one of the step', async () => {
+  test('a narrow terminal shows one node at a time, starting with the active one', async () => {
     const screen = await open({ columns: 40, rows: 20 })
     await screen.type('glll')
     expect(screen.text).toContain('─── rm1 after step 3 · Tab: rm2 ─')
@@ -74,7 +74,7 @@ describe('walking', () => {
     expect(screen.text).toMatch(/client +tm +no answer yet +begin/)
   })
 
-  test('to the next fault and back, to the events of one node, and to the step that breaks a property', async () => {
+  test('jumps between faults, between the events of one node, and to the violation', async () => {
     const screen = await open()
     await screen.type('gx')
     expect(screen.text).toContain('after step 4: tm crashes')
@@ -91,15 +91,15 @@ describe('walking', () => {
     expect(screen.text).toContain('after step 4')
   })
 
-  test('a story in which nothing breaks says so', async () => {
+  test('reports when a trace has no violation', async () => {
     const screen = await open(undefined, played(LOST_COORDINATOR.slice(0, 4)))
     await screen.type('v')
     expect(screen.text).toContain('No property is broken at the end of this story.')
   })
 })
 
-describe('looking for something', () => {
-  test('faults only: the others are folded, and walking goes from fault to fault', async () => {
+describe('filters', () => {
+  test('the faults-only filter collapses other steps and skips them when stepping', async () => {
     const screen = await open()
     await screen.type('F')
     expect(screen.lines[0]).toContain('faults only')
@@ -111,7 +111,7 @@ describe('looking for something', () => {
     expect(screen.text).toContain('─begin─')
   })
 
-  test('nodes and messages by a list', async () => {
+  test('the filter screen hides nodes and message types', async () => {
     const screen = await open()
     await screen.type('f')
     expect(screen.text).toContain('[x] rm2')
@@ -124,7 +124,7 @@ describe('looking for something', () => {
     expect(screen.text).toContain('prepare──')
   })
 
-  test('closer: what each node writes and sends; farther: only what the outside sees', async () => {
+  test('zooming in shows writes and sends, and zooming out shows only external events', async () => {
     const screen = await open(LARGE)
     await screen.type('+')
     expect(screen.text).toContain('■ syncs its disk')
@@ -136,7 +136,7 @@ describe('looking for something', () => {
 })
 
 describe('branches', () => {
-  test('Enter lists what can happen, letters narrow it down, and what is taken is a branch; O is the original', async () => {
+  test('Enter lists the choices, typing filters them, picking one branches, and O returns to the original', async () => {
     const screen = await open()
     await screen.type('gllll<enter>')
     await screen.sees('What happens next?')
@@ -157,7 +157,7 @@ describe('branches', () => {
     expect(screen.text).toContain('step 6 of 6')
   })
 
-  test('a branch is saved under a name, as a file that replays it, and its token is copied', async () => {
+  test('a branch can be saved as a replayable file, and its token can be copied', async () => {
     const course = fakeCourse()
     const screen = await open(undefined, played(), course)
     await screen.type('gllll<enter>')
@@ -179,7 +179,7 @@ describe('branches', () => {
     expect(again.current.moments).toHaveLength(4)
   })
 
-  test('a list that nothing is in says so, and Esc leaves everything as it is', async () => {
+  test('reports when no choice matches, and Esc cancels', async () => {
     const screen = await open()
     await screen.type('<enter>')
     await screen.sees('What happens next?')
@@ -189,14 +189,14 @@ describe('branches', () => {
     expect(screen.text).toContain('step 7 of 7')
   })
 
-  test('the story of an answer branches through the process that has the answer', async () => {
+  test('the trace of an answer branches by replaying through its session', async () => {
     const session = fakeCourse().openExercise(EXERCISE)
     const { token } = reportOf(false).checks.find(({ trace }) => trace !== null)!.trace!
-    const told = await session.retell(token)
-    if (told.kind === 'problem') throw new Error(told.problem.message)
+    const replayed = await session.retell(token)
+    if (replayed.kind === 'problem') throw new Error(replayed.problem.message)
     const screen = await open(
       undefined,
-      answerWalk(told.walked, token, (next) => session.retell(next)),
+      answerWalk(replayed.walked, token, (next) => session.retell(next)),
     )
     await screen.type('h<enter>')
     await screen.sees('What happens next?')

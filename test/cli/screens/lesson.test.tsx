@@ -1,4 +1,4 @@
-/** A lesson as a learner reads it: what Enter does, results that stay in view, questions that end the page. */
+/** Tests scrolling, running cells, questions and the prompt on the lesson screen. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { newNotebook } from '../../../cli/course/newSession.ts'
@@ -18,7 +18,7 @@ const lessonOf = (...parts: readonly string[]) =>
     ),
   ])
 
-/** So many lines of text with their numbers. */
+/** Returns `count` numbered lines of text. */
 const numbered = (count: number): string =>
   Array.from({ length: count }, (_, i) => `- line ${i + 1} of the text`).join('\n')
 
@@ -38,10 +38,10 @@ What happens?
 - [x] Something :: It always does.
 \`\`\``
 
-/** The label of Enter. */
+/** Returns the first key hint in the footer, which is normally the action of Enter. */
 const enter = (screen: Mounted): string => /\[(.+?\] .+?) {2}/.exec(screen.lines.at(-1)!)![1]!
 
-test('neither a prompt nor a walk runs what an open question hides', async () => {
+test('neither the prompt nor the debugger runs a cell hidden by an unanswered question', async () => {
   const screen = await inLesson(lessonOf(numbered(3), QUESTION, RUN), SMALL)
   for (const key of [':', 't']) {
     await screen.type(key)
@@ -52,16 +52,16 @@ test('neither a prompt nor a walk runs what an open question hides', async () =>
 })
 
 describe('Enter', () => {
-  test('reads on page by page until a cell is there as a whole, runs it, and reads on', async () => {
+  test('scrolls until a cell is fully visible, runs it, and continues scrolling', async () => {
     const screen = await inLesson(lessonOf(numbered(50), RUN, numbered(30)), SMALL)
     const seen = new Set<string>()
-    const look = (): void => {
+    const collect = (): void => {
       for (const [line] of screen.text.matchAll(/line \d+ of the text/g)) seen.add(line)
     }
-    look()
+    collect()
     for (let i = 0; i < 10 && enter(screen) === 'Enter] read on'; i++) {
       await screen.type('<enter>')
-      look()
+      collect()
     }
     expect(seen.size).toBe(50)
     expect(enter(screen)).toBe('Enter] run')
@@ -72,7 +72,7 @@ describe('Enter', () => {
     expect(enter(screen)).toBe('Enter] read on')
   })
 
-  test('does not go past a cell that is still running: its result would be missed', async () => {
+  test('does not scroll past a running cell', async () => {
     const course = lessonOf(RUN, numbered(30))
     const kernelOf = course.kernel
     let answer = (): void => {}
@@ -97,14 +97,14 @@ describe('Enter', () => {
     expect(enter(screen)).toBe('Enter] read on')
   })
 
-  test('on a narrow terminal the first line of a run has its verdict without the property', async () => {
+  test('on a narrow terminal, a run shows its verdict without the property name', async () => {
     const cell = RUN.replace('id=lost', 'id=the-inventory-has-no-order-yet')
     const screen = await inLesson(lessonOf(cell), { columns: 40, rows: 40 })
     await screen.type('<enter>')
     expect(screen.text).toMatch(/^┃ [✓✗] the-inventory-has-no-order-yet +held$/m)
   })
 
-  test('in a challenge what was done last is in view, however long the picture is', async () => {
+  test('the latest step of a challenge stays visible in a long diagram', async () => {
     const text = 'It is second 20.\n----\ncluster retry-storm payments\nrun 20s'
     const cell = `\`\`\`challenge id=back property=StaysDown steps=30\n${text}\n\`\`\`\n\n<!-- solution:\nrun 1s\n-->`
     const screen = await inLesson(lessonOf(cell), SMALL)
@@ -118,7 +118,7 @@ describe('Enter', () => {
     expect(narrow.text).toMatch(/Your turn: break StaysDown\n.*in at most 30 steps/)
   })
 
-  test('after a run its whole output can be read, and its first line says what came of it', async () => {
+  test('after a run, the title shows the verdict and all of the output can be read', async () => {
     const screen = await inLesson(lessonOf(numbered(18), RUN, 'The end.'), SMALL)
     await screen.type('n<enter>')
     const first = screen.lines[2]!
@@ -134,11 +134,11 @@ describe('Enter', () => {
   })
 })
 
-/** The lines of the page on the screen, whichever cell is current. */
+/** Returns the visible lines of the page, ignoring which cell has the focus. */
 const bodyOf = (screen: Mounted): string[] =>
   screen.lines.slice(2, -2).map((line) => line.replace('┃', '│').trimEnd())
 
-test('whoever only presses Enter has seen every line at the end, whatever the lesson and the height', {
+test('pressing only Enter displays every line, for any lesson and terminal height', {
   tags: 'full',
 }, async () => {
   const text = fc.integer({ min: 1, max: 45 }).map((count) => ({ kind: 'text', count }) as const)
@@ -180,10 +180,10 @@ test('whoever only presses Enter has seen every line at the end, whatever the le
   )
 })
 
-describe('an open question', () => {
+describe('an unanswered question', () => {
   const course = () => lessonOf('Before.', QUESTION, 'After: something happened.', RUN)
 
-  test('ends the page until it is answered, and then says why', async () => {
+  test('hides the rest of the page until it is answered, and then shows the explanation', async () => {
     const screen = await inLesson(course())
     expect(screen.text).toContain('the lesson goes on when you have answered; n skips')
     expect(screen.text).not.toContain('After:')
@@ -205,13 +205,13 @@ describe('an open question', () => {
     expect(screen.text).toContain('◀ you')
   })
 
-  test('is where the End key goes', async () => {
+  test('is where the End key stops', async () => {
     const screen = await inLesson(lessonOf(RUN, 'Then:', QUESTION, 'After.'), SMALL)
     await screen.type('<end>')
     expect(enter(screen)).toBe('1-2] answer')
   })
 
-  test('is not answered by a key while a part of it is below the screen', async () => {
+  test('cannot be answered while part of it is below the viewport', async () => {
     const screen = await inLesson(lessonOf(numbered(17), QUESTION, 'After.'), SMALL)
     expect(screen.text).not.toContain('[2] Something')
     await screen.type('1')
@@ -225,7 +225,7 @@ describe('an open question', () => {
     expect(screen.text).toContain('◀ you')
   })
 
-  test('hides nothing from a search, nor after everything was run', async () => {
+  test('hides nothing during a search or after running all cells', async () => {
     const screen = await inLesson(course())
     await screen.type('/something happened')
     expect(screen.text).toContain('match 1 of 1')
@@ -236,7 +236,7 @@ describe('an open question', () => {
   })
 })
 
-test('n goes to the first cell of a new lesson, and from the end nowhere', async () => {
+test('n goes to the first cell of a new lesson, and does nothing at the end', async () => {
   const screen = await inLesson(lessonOf(numbered(30), RUN, numbered(40)), SMALL)
   await screen.type('n')
   expect(screen.text).toContain('┃ ▷ lost')
@@ -246,7 +246,7 @@ test('n goes to the first cell of a new lesson, and from the end nowhere', async
   expect(screen.text).toBe(end)
 })
 
-test('Enter runs a cell with what it depends on', async () => {
+test('Enter runs a cell and its dependencies', async () => {
   const screen = await inLesson()
   await screen.type('nn<enter>')
   expect(screen.text).toMatch(/✓ next-run +ran/)
@@ -254,7 +254,7 @@ test('Enter runs a cell with what it depends on', async () => {
 })
 
 describe('the prompt', () => {
-  test('says on which world it works; a mistake gets a caret and the nearest word', async () => {
+  test('shows its cell, and marks an error with a caret and a suggestion', async () => {
     const screen = await inLesson()
     await screen.type('n<enter>:')
     expect(screen.text).toContain('─── prompt: blocked, at 4 ms ───')
@@ -267,7 +267,7 @@ describe('the prompt', () => {
     expect(screen.text).toContain(' › crash tm')
   })
 
-  test('a mistake in a line of several rows is shown in its row', async () => {
+  test('an error in a wrapped line is shown with an excerpt around it', async () => {
     const words = 'again '.repeat(20)
     const cell = await inLesson(lessonOf(RUN.replace('deliver all', `deliver ${words}`)))
     await cell.type('<enter>')
@@ -279,7 +279,7 @@ describe('the prompt', () => {
     expect(screen.lines[caret - 1]!.slice(screen.lines[caret]!.indexOf('^'))).toMatch(/^again/)
   })
 
-  test('Ctrl-C first clears what is typed, Esc leaves', async () => {
+  test('Ctrl-C clears the input, and Esc closes the prompt', async () => {
     const screen = await inLesson()
     await screen.type('n:crash<ctrl-c>')
     expect(screen.text).toMatch(/ › *\n/)
@@ -288,7 +288,7 @@ describe('the prompt', () => {
     expect(screen.text).not.toContain(' › ')
   })
 
-  test('shows what could be typed next', async () => {
+  test('shows completions', async () => {
     const screen = await inLesson()
     await screen.type('nn:deliver p')
     expect(screen.text).not.toContain('deliver prepare')
@@ -297,7 +297,7 @@ describe('the prompt', () => {
   })
 })
 
-test('a challenge is judged after every line, and draws its picture', async () => {
+test('a challenge updates its step count after every line', async () => {
   const screen = await inLesson()
   await screen.type('nnn<enter>')
   expect(screen.text).toContain('0 of 9 steps')
@@ -305,7 +305,7 @@ test('a challenge is judged after every line, and draws its picture', async () =
   expect(screen.text).toMatch(/3 of 9 steps/)
 })
 
-test('a folded section opens', async () => {
+test('Enter expands a collapsed section', async () => {
   const screen = await inLesson()
   await screen.type('nnnn')
   expect(screen.text).toContain('▸ Also said')
@@ -314,7 +314,7 @@ test('a folded section opens', async () => {
   expect(screen.text).toContain('Some say otherwise.')
 })
 
-test('t walks the run in both directions and shows what changed', async () => {
+test('t opens the run in the debugger, and Esc returns to the lesson', async () => {
   const screen = await inLesson()
   await screen.type('n<enter>t<home>')
   expect(screen.text).toContain('before the first step')
@@ -324,7 +324,7 @@ test('t walks the run in both directions and shows what changed', async () => {
   expect(screen.text).toMatch(/✓ blocked +ran/)
 })
 
-test('t on a cell that found a counterexample walks the counterexample; its run is in the list', async () => {
+test('t opens a counterexample found by the cell, and also lists the run itself', async () => {
   const screen = await inLesson()
   await screen.type(
     'n:cluster dual-write orders inventory<enter>request client orders place tx=t1<enter>explore AC1 drops=1<enter><esc>t',
@@ -334,7 +334,7 @@ test('t on a cell that found a counterexample walks the counterexample; its run 
   expect(screen.text).toContain('the run of this cell')
 })
 
-test('what was done is kept, and the place on the page', async () => {
+test('completed cells are saved and restored', async () => {
   const course = fakeCourse()
   const screen = await inLesson(course)
   await screen.type('2n<enter>q')
@@ -344,7 +344,7 @@ test('what was done is kept, and the place on the page', async () => {
   expect((await inLesson(again)).text).toMatch(/blocked +ran before/)
 })
 
-test('y copies a run as the scenario that reaches the same world, and anything else as its words', async () => {
+test('y copies a run as a scenario that reproduces its state, and other cells as text', async () => {
   const screen = await inLesson()
   await screen.type('y')
   expect(screen.copied).toMatch(
@@ -379,7 +379,7 @@ describe('the end of a lesson', () => {
     ),
   ]
 
-  test('names the cells that are left, and Enter goes there', async () => {
+  test('lists the unfinished cells, and Enter goes to the first', async () => {
     const screen = await inLesson(fakeCourse(lessons(), []))
     await screen.type('n<end>')
     expect(screen.text).toContain('0 of 2 cells done.')
@@ -389,7 +389,7 @@ describe('the end of a lesson', () => {
     expect(enter(screen)).toBe('1-2] answer')
   })
 
-  test('says what you did, and Enter opens the next lesson in its place', async () => {
+  test('summarizes the results, and Enter replaces the lesson with the next one', async () => {
     const screen = await inLesson(fakeCourse(lessons(), []))
     await screen.type('1n<enter>')
     expect(screen.text).toContain('✗ False. It breaks in lost. What is true instead: lost keeps EffectOnce.')
@@ -410,7 +410,7 @@ describe('the end of a lesson', () => {
   })
 })
 
-test('every size is filled, and nothing is wider than the terminal', async () => {
+test('fills the terminal at every size without exceeding its width', async () => {
   const screen = await inLesson(lessonOf(numbered(9), QUESTION, RUN, numbered(30)), SMALL)
   for (const [columns, rows] of [
     [40, 20],
@@ -441,7 +441,7 @@ test('every size is filled, and nothing is wider than the terminal', async () =>
   }
 })
 
-test('a wide terminal has a margin with sections and words', async () => {
+test('a wide terminal shows a sidebar with the sections', async () => {
   const text = '## A first run\n\nA **participant** votes.'
   const screen = await inLesson(lessonOf('Before.', text, RUN, '## The end', 'It ends.'), {
     columns: 120,
@@ -453,7 +453,7 @@ test('a wide terminal has a margin with sections and words', async () => {
   expect(screen.text).toMatch(/A first run +●/)
 })
 
-test('progress that cannot be saved is told while the notebook can be', async () => {
-  const course = { ...lessonOf(RUN), unkept: 'Your progress is not saved.' }
+test('warns when progress cannot be saved, even if the notebook can', async () => {
+  const course = { ...lessonOf(RUN), saveWarning: 'Your progress is not saved.' }
   expect((await inLesson(course, SMALL)).text).toContain('Your progress is not saved.')
 })

@@ -1,4 +1,4 @@
-/** The prompt alone on the terminal: lines, several lines at once, stopping and leaving, the debugger. */
+/** Tests input, pasting, stopping, exiting and the debugger on the REPL screen. */
 import { describe, expect, test } from 'vitest'
 import { Repl } from '../../../cli/screens/Repl.tsx'
 import { ReplModel } from '../../../cli/screens/replModel.ts'
@@ -10,13 +10,13 @@ async function typing(first: string | null = null, kernel?: KernelClient): Promi
   const course = fakeCourse()
   const repl = new ReplModel(kernel ?? course.kernel(LESSON), course)
   if (first !== null) repl.type([first])
-  return Mounted.open(<Repl repl={repl} keepStory={course.keepStory} />)
+  return Mounted.open(<Repl repl={repl} saveStory={course.saveStory} />)
 }
 
 const BEGUN = 'cluster dual-write orders inventory<enter>request client orders place tx=t1<enter>'
 
-describe('lines', () => {
-  test('begin with the cluster that was asked for, and stay with what came of them', async () => {
+describe('input', () => {
+  test('starts with the requested cluster and shows each line with its result', async () => {
     const host = await typing('cluster two-phase-commit')
     expect(host.text).toContain('> cluster two-phase-commit')
     expect(host.text).toContain(' two-phase-commit')
@@ -29,7 +29,7 @@ describe('lines', () => {
     expect(host.text).toContain(' › deliver begin')
   })
 
-  test('scroll by pages, and a new one shows the end again', async () => {
+  test('scrolls by pages, and a new line jumps back to the end', async () => {
     const host = await typing('cluster two-phase-commit')
     await host.type('help<enter>')
     expect(host.text).not.toContain('Commands act on a cluster')
@@ -40,7 +40,7 @@ describe('lines', () => {
     expect(host.text).toContain('> step')
   })
 
-  test('a mistake among pasted lines stops those after it', async () => {
+  test('an error in pasted lines stops the remaining ones', async () => {
     const host = await typing()
     await host.paste('cluster two-phase-commit\nheal-all\ncrash tm\ndeli')
     expect(host.text).toContain('no command is called "heal-all"')
@@ -50,7 +50,7 @@ describe('lines', () => {
     expect(host.text).toContain('step 0')
   })
 
-  test('lines between open brackets stay together, pasted or typed', async () => {
+  test('lines inside unclosed brackets are submitted together, whether pasted or typed', async () => {
     const course = fakeCourse()
     const asked: string[] = []
     const kernel = course.kernel(LESSON)
@@ -70,8 +70,8 @@ describe('lines', () => {
   })
 })
 
-describe('leaving', () => {
-  test('Esc twice, Ctrl-C twice; any other key in between stays', async () => {
+describe('exiting', () => {
+  test('Esc or Ctrl-C must be pressed twice in a row', async () => {
     const host = await typing()
     await host.type('<esc>')
     expect(host.text).toContain('Once more leaves')
@@ -86,7 +86,7 @@ describe('leaving', () => {
     expect(other.stack.exitCode).toBe(130)
   })
 
-  test('Ctrl-D on an empty line, and the word exit', async () => {
+  test('Ctrl-D on an empty line and the exit command both exit', async () => {
     const host = await typing()
     await host.type('ab<ctrl-d>')
     expect(host.stack.exitCode !== null).toBe(false)
@@ -97,7 +97,7 @@ describe('leaving', () => {
     expect(other.stack.exitCode !== null).toBe(true)
   })
 
-  test('what runs is stopped by the first', async () => {
+  test('Esc and Ctrl-C stop a running line instead of exiting', async () => {
     const course = fakeCourse()
     let stopped = 0
     const kernel: KernelClient = {
@@ -116,7 +116,7 @@ describe('leaving', () => {
   })
 })
 
-test('Ctrl-T walks the story that a search found, with the run in the list', async () => {
+test('Ctrl-T opens the latest counterexample, or else the current run', async () => {
   const host = await typing()
   await host.type('<ctrl-t>')
   expect(host.text).toContain('There is no cluster yet')
@@ -126,7 +126,7 @@ test('Ctrl-T walks the story that a search found, with the run in the list', asy
   expect(host.text).toContain('step 2 of 2')
 })
 
-test('? lists all keys where nothing is typed, and is a letter where something is', async () => {
+test('? opens the help on an empty line, and is inserted as text otherwise', async () => {
   const host = await typing()
   await host.type('?')
   expect(host.text).toMatch(/^ Keys/)

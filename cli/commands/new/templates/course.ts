@@ -1,13 +1,13 @@
-/** The files of a new course. */
+/** The file templates for a new course. */
 
 export interface NewCourse {
   readonly id: string
   readonly title: string
-  /** The command that starts the program: `npx splitbrain`. */
+  /** The command that starts the program, such as `npx splitbrain`. */
   readonly program: string
 }
 
-/** The text of each file, by its path in the folder of the course. */
+/** Returns the contents of each file, keyed by its path relative to the course folder. */
 export function courseFiles({ id, title, program }: NewCourse): { readonly [path: string]: string } {
   return {
     'course.yaml': `title: ${JSON.stringify(title)}

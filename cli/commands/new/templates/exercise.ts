@@ -1,8 +1,8 @@
-/** The files of a new exercise: a small complete exercise about tickets, which the author changes into another one. */
+/** The file templates for a new exercise, a working ticket server example for the author to adapt. */
 import { UNIQUE } from './protocol.ts'
 
 export interface Subject {
-  /** `NN-slug`. */
+  /** The full name, in the form `NN-slug`. */
   readonly name: string
   readonly slug: string
   readonly title: string
@@ -10,7 +10,7 @@ export interface Subject {
 
 const MESSAGES = "{ type: 'take' }"
 
-/** The text of each file, by its path in the folder of the exercise. */
+/** Returns the contents of each file, keyed by its path relative to the exercise folder. */
 export function exerciseFiles({ slug, title }: Subject): { readonly [path: string]: string } {
   return {
     'task.md': `---

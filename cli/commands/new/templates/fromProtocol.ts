@@ -1,26 +1,29 @@
-/** The files of a new exercise that is made from a protocol: its roles are the answer, its properties the checks. */
+/** The file templates for an exercise generated from a protocol's roles and properties. */
 import type { ObservedMessage, ProtocolBehavior } from '../probeProtocol.ts'
 
 export interface FromProtocol {
   readonly slug: string
   readonly title: string
   readonly behavior: ProtocolBehavior
-  /** The nodes of the protocol as one file, or null if there is no such file. */
+  /** The protocol's nodes bundled into one file, or null if they could not be bundled. */
   readonly solution: string | null
-  /** The file of a protocol of the course, seen from the checks, and the name of its export. Null for one of splitbrain. */
+  /** The protocol's path relative to the checks, and its export name. Null for a built-in protocol. */
   readonly own?: { readonly file: string; readonly exportName: string } | null
-  /** Wrong answers, each with the check that it fails first. A check without one is left out. Null: not known yet. */
+  /**
+   * Wrong answers, each with the first check that it fails, or null before they have been searched for.
+   * Checks that catch no wrong answer are omitted from the exercise.
+   */
   readonly wrong?: readonly WrongChange[] | null
 }
 
-/** A small change of the solution. */
+/** A small mutation of the solution. */
 export interface WrongChange {
   readonly check: string
   readonly says: string
   readonly diff: string
 }
 
-/** The text of each file, by its path in the folder of the exercise. */
+/** Returns the contents of each file, keyed by its path relative to the exercise folder. */
 export function filesFromProtocol(subject: FromProtocol): { readonly [path: string]: string } {
   const { slug, title, behavior, solution, wrong = null } = subject
   const start = (first: string) =>
@@ -72,7 +75,7 @@ Your state, and your files on the disk.
 `
 }
 
-/** Every request of the role has a handler that does nothing. */
+/** Generates the starter code for a role, with an empty handler for each of its requests. */
 function stub(role: string, { requests }: ProtocolBehavior): string {
   const own = requests.filter((request) => request.role === role)
   const types = own.map(({ type }) => `{ type: '${type}' }`).join(' | ') || '{ type: string }'
@@ -92,13 +95,13 @@ export const ${role} = defineNode<Record<string, never>, ${types}>({
 `
 }
 
-function scenario(slug: string, { names, requests, unasked }: ProtocolBehavior): string {
+function scenario(slug: string, { names, requests, spontaneous }: ProtocolBehavior): string {
   const first = requests[0]
   return `# A scenario of your own. Each check runs it on your answer, for no points.
 # Change it, or write more: every file here that ends in .scenario runs.
 cluster ${slug} ${names.join(' ')}
 ${first === undefined ? '' : `request ann ${first.to} ${first.type}\n`}run 5s
-${(first?.inTheEnd ?? unasked).map(({ verb, type: what }) => `expect ${verb} ${what}\n`).join('')}`
+${(first?.eventually ?? spontaneous).map(({ verb, type: what }) => `expect ${verb} ${what}\n`).join('')}`
 }
 
 function checks(subject: FromProtocol): string {
@@ -108,7 +111,7 @@ function checks(subject: FromProtocol): string {
   const kept = keptChecks(subject)
   const groups = [
     group('one message', behavior.requests.map(reactsTo), kept),
-    group('one scenario', [...behavior.requests.map(completes), unasked(behavior)], kept),
+    group('one scenario', [...behavior.requests.map(completes), spontaneous(behavior)], kept),
     group('chaos', [chaos(behavior)], kept),
     group('every schedule', schedules(behavior), kept),
   ].join('')
@@ -159,7 +162,7 @@ interface Check {
   readonly expected: string
   readonly why: string
   readonly hint: string
-  /** The lines of the test. */
+  /** The source code of the test body. */
   readonly body: string
 }
 
@@ -177,7 +180,7 @@ ${body}  })
 `
 }
 
-/** Null if every check is kept. */
+/** Returns the names of the checks to include, or null to include all of them. */
 function keptChecks({ wrong = null }: FromProtocol): ReadonlySet<string> | null {
   return wrong === null ? null : new Set(wrong.map(({ check }) => check))
 }
@@ -191,8 +194,8 @@ function group(name: string, all: readonly (Check | null)[], kept: ReadonlySet<s
 
 type Request = ProtocolBehavior['requests'][number]
 
-/** What the reference does in the step that receives the request. */
-function reactsTo({ type, to, body, atOnce: does }: Request): Check | null {
+/** Builds a check that the answer's immediate reaction to a request matches the reference. */
+function reactsTo({ type, to, body, immediately: does }: Request): Check | null {
   if (does.length === 0) return null
   return {
     name: `reacts to ${type}`,
@@ -206,7 +209,7 @@ ${expectations(to, does)}`,
   }
 }
 
-function completes({ type, to, body, inTheEnd: does }: Request): Check | null {
+function completes({ type, to, body, eventually: does }: Request): Check | null {
   if (does.length === 0) return null
   return {
     name: `completes ${type}`,
@@ -220,7 +223,7 @@ ${expectations(null, does)}`,
   }
 }
 
-function unasked({ unasked: does }: ProtocolBehavior): Check | null {
+function spontaneous({ spontaneous: does }: ProtocolBehavior): Check | null {
   if (does.length === 0) return null
   return {
     name: 'begins by itself',
@@ -265,14 +268,17 @@ function chaos({ chaos: found, requests: [first] }: ProtocolBehavior): Check | n
   }
 }
 
-/** Nodes that do nothing break no property, so each check first wants to see what they do. */
+/**
+ * Builds one exhaustive check per property. Nodes that do nothing satisfy every property vacuously, so each
+ * check first asserts some observable behavior.
+ */
 function schedules({
   schedules: found,
   requests: [first],
-  unasked: alone,
+  spontaneous: alone,
 }: ProtocolBehavior): readonly Check[] {
   if (found === null) return []
-  const seen = (first?.inTheEnd ?? alone).slice(0, 1)
+  const seen = (first?.eventually ?? alone).slice(0, 1)
   return found.properties.map((property) => {
     const args = first === undefined ? `'${property}'` : `REQUEST, '${first.to}', '${property}'`
     return {

@@ -1,4 +1,4 @@
-/** The text of a new lesson, with one prediction and one run, which the author changes into another one. */
+/** The template for a new lesson, with one prediction and one scenario for the author to adapt. */
 
 export function lessonText(title: string, exercises: readonly string[] = []): string {
   return `---

@@ -1,4 +1,4 @@
-/** The text of a new lesson about a protocol: a run, and a claim that the runs prove if a known mistake breaks it. */
+/** The template for a lesson about a protocol, with a sample run and, if possible, a proven claim. */
 import { ScenarioProblem } from '../../../../src/scenario/problem.ts'
 import type { Session } from '../../../../src/scenario/session.ts'
 import type { Protocol, RuleOverride } from '../../../../src/world/model.ts'
@@ -11,7 +11,7 @@ export interface LessonSubject {
   newSession(): Session
 }
 
-/** Faults for a search, the cheapest first. */
+/** The fault budgets to try, cheapest first, each with its description. */
 const FAULTS: { readonly [words: string]: string } = {
   'crashes=1': ', with a crash at any point',
   'dups=1': ', with one message that arrives twice',
@@ -19,7 +19,7 @@ const FAULTS: { readonly [words: string]: string } = {
   '': '',
 }
 const MAX_WORLDS = 20_000
-/** After this time no other mistake is tried. */
+/** The time limit on the search for a proof. */
 const SEARCH_MS = 20_000
 
 export function lessonFromProtocol(subject: LessonSubject): string {
@@ -64,7 +64,7 @@ interface Proof {
   readonly flaw: RuleOverride
 }
 
-/** A property that holds in every schedule, and that a known mistake breaks. Null if the searches find none. */
+/** Finds a property that holds in every schedule but is violated by a faulty variant, or returns null. */
 function findProof(subject: LessonSubject, opening: readonly string[]): Proof | null {
   const { protocol, flawed } = subject
   const end = performance.now() + SEARCH_MS
@@ -84,7 +84,7 @@ function findProof(subject: LessonSubject, opening: readonly string[]): Proof | 
   return null
 }
 
-/** Null if the lines cannot run. */
+/** Runs the lines and returns the verdict of the last one, or null if a line is invalid. */
 function verdictOf({ newSession }: LessonSubject, lines: readonly string[]): string | null {
   const session = newSession()
   try {
@@ -95,7 +95,10 @@ function verdictOf({ newSession }: LessonSubject, lines: readonly string[]): str
   }
 }
 
-/** Two clients send the first request that the protocol accepts. Some protocols begin by themselves. */
+/**
+ * Returns scenario lines in which two clients send the protocol's first usable request. The list is empty for
+ * a protocol that starts on its own.
+ */
 function requestLines(subject: LessonSubject): readonly string[] {
   const { protocol, newSession } = subject
   const session = newSession()
@@ -133,7 +136,7 @@ function proofCells(
   ]
 }
 
-/** With a capital letter and a full stop. */
+/** Capitalizes the text and ends it with a period. */
 function sentence(text: string): string {
   const plain = text.replace(/\.$/, '')
   return `${plain[0]?.toUpperCase() ?? ''}${plain.slice(1)}.`

@@ -1,6 +1,6 @@
-/** The file of a new protocol of a course: a server that gives out tickets, which the author changes into another one. */
+/** The template for a new protocol, a working ticket server for the author to adapt. */
 
-/** The property of the ticket server, as text. */
+/** The source code of the ticket server's invariant. */
 export const UNIQUE = `const unique = property<{ readonly given: readonly number[]; readonly twice: number | null }>({
   name: 'Unique',
   says: 'no number is given twice',

@@ -1,0 +1,59 @@
+/** Rendering options and helpers shared by all parts of a check report. */
+
+import { type Line, plain, type Tone, toned } from '../../../src/base/view.ts'
+import { wrapSpans } from '../../../src/draw/wrap.ts'
+import type { CheckResult, Exercise } from '../../../src/exercise/exercise.ts'
+
+export interface ReportOptions {
+  readonly width: number
+  readonly ascii: boolean
+  /** Whether to render for a screen reader, with diagrams as sentences and symbols as words. */
+  readonly aloud: boolean
+  /** The number of revealed hints for the failed check. */
+  readonly hints: number
+  /** Whether to count the checks that passed before the failure instead of listing them. */
+  readonly brief: boolean
+  /** Whether to suggest keys, as on an interactive screen, instead of shell commands. */
+  readonly keys: boolean
+  /** The exercise, which supplies its lesson and the list of things that a pass does not show. */
+  readonly exercise: Exercise | null
+  /** The screen height. If set, the start of a long diagram is trimmed to keep the violation visible. */
+  readonly height?: number
+  /** The suggested next steps, worded by the caller. */
+  readonly next: readonly Line[]
+}
+
+/** The width below which there is no room for a label column. */
+export const NARROW = 48
+
+/** Renders text with a label, in a separate column if there is room and as a prefix otherwise. */
+export function labelled(label: string, words: Line | null, options: ReportOptions): Line[] {
+  if (words === null) return []
+  const wide = options.width >= NARROW
+  const head: Line = toned('dim', wide ? `  ${label.padEnd(11)}` : label === '' ? '    ' : `  ${label}: `)
+  return wrapSpans(words, options.width, { first: head, rest: plain(wide ? ' '.repeat(13) : '    ') })
+}
+
+/** Renders a check's status symbol and name, wrapping the name instead of truncating it. */
+export function checkLines(check: CheckResult, options: ReportOptions): Line[] {
+  const [sign, tone] = SIGNS[check.verdict]
+  return wrapSpans(plain(check.name), options.width, {
+    first: [{ text: `${mark(sign, options)} `, tone }],
+    rest: plain('  '),
+  })
+}
+
+export const SIGNS: { readonly [verdict in CheckResult['verdict']]: readonly [string, Tone] } = {
+  passed: ['✓', 'good'],
+  failed: ['✗', 'bad'],
+  gaveUp: ['…', 'warn'],
+  error: ['✗', 'bad'],
+  skipped: ['·', 'dim'],
+}
+
+export function mark(sign: string, options: ReportOptions): string {
+  if (options.aloud)
+    return { '✓': 'Held:', '✗': 'Failed:', '…': 'Gave up:', '·': 'Not reached:' }[sign] ?? sign
+  if (!options.ascii) return sign
+  return { '✓': '+', '✗': 'x', '…': '~', '·': '-' }[sign] ?? sign
+}
