@@ -1,4 +1,8 @@
-/** LOST_COORDINATOR: tm crashes after one participant was asked. The other hears of it later, and both votes are lost. */
+/**
+ * A two-phase commit scenario in which the coordinator crashes after one participant has prepared.
+ *
+ * The other participant receives `prepare` later, and both votes are lost.
+ */
 import { newSession } from '../../cli/course/newSession.ts'
 import type { Session } from '../../src/scenario/session.ts'
 

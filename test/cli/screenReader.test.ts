@@ -1,4 +1,4 @@
-/** What a screen reader gets: sentences for every picture, words for every sign, nothing drawn. */
+/** Tests screen reader output, which replaces diagrams with sentences and symbols with words. */
 import { expect, test } from 'vitest'
 import { newNotebook, runAllCells } from '../../cli/course/newSession.ts'
 import { readLessons } from '../../cli/course/readLessons.ts'
@@ -11,7 +11,7 @@ import { renderView } from '../../src/draw/text.ts'
 import { parseLesson } from '../../src/lesson/parseLesson.ts'
 import { EXERCISE, reportOf } from './fakes.ts'
 
-/** Arrows, mathematics, boxes, shapes, marks and bullets: what is read by its name, or not at all. */
+/** Matches the symbols that screen readers spell out or skip, such as arrows, boxes and bullets. */
 const SIGNS = /[\u2190-\u23ff\u2500-\u27bf\u2b00-\u2bff•·…»]/
 
 const LESSON = parseLesson(
@@ -63,12 +63,12 @@ explore AC1 depth=2
 `,
 )
 
-function told(lines: ReturnType<typeof lessonAloud>): string {
+function textOf(lines: ReturnType<typeof lessonAloud>): string {
   return lines.map((line) => lineText(line).trimEnd()).join('\n')
 }
 
-test('a lesson', async () => {
-  const text = told(lessonAloud(await runAllCells(LESSON), 100))
+test('renders a lesson as sentences without symbols', async () => {
+  const text = textOf(lessonAloud(await runAllCells(LESSON), 100))
   expect(text).not.toMatch(SIGNS)
   for (const part of [
     'Lesson 09: Aloud. Tests. 5 minutes.',
@@ -87,9 +87,9 @@ test('a lesson', async () => {
     expect(text).toContain(part)
 })
 
-test('every lesson of the course, before it is run', () => {
+test('no lesson of the course contains symbols before it is run', () => {
   for (const lesson of readLessons().lessons) {
-    const text = told(lessonAloud(newNotebook(lesson), 80))
+    const text = textOf(lessonAloud(newNotebook(lesson), 80))
     expect(
       text.split('\n').filter((line) => SIGNS.test(line)),
       lesson.id,
@@ -97,8 +97,8 @@ test('every lesson of the course, before it is run', () => {
   }
 })
 
-test('a check that failed, and one that passed', () => {
-  const look = {
+test('renders failing and passing reports without symbols', () => {
+  const options = {
     width: 80,
     ascii: false,
     aloud: true,
@@ -108,16 +108,16 @@ test('a check that failed, and one that passed', () => {
     exercise: EXERCISE,
     next: [],
   }
-  const failed = reportLines(reportOf(false), look).map(lineText).map(spokenText).join('\n')
+  const failed = reportLines(reportOf(false), options).map(lineText).map(spokenText).join('\n')
   expect(failed).not.toMatch(SIGNS)
   expect(failed).toContain('Failed: ')
   expect(failed).toContain('Step 1: rm1 receives prepare from tm.')
-  const passed = reportLines(reportOf(true), look).map(lineText).map(spokenText).join('\n')
+  const passed = reportLines(reportOf(true), options).map(lineText).map(spokenText).join('\n')
   expect(passed).not.toMatch(SIGNS)
   expect(passed).toContain('Held: ')
 })
 
-test('a table is a sentence for each row', () => {
+test('renders a table as one sentence per row', () => {
   const table: View = {
     kind: 'table',
     columns: ['node', 'state'],
@@ -126,7 +126,9 @@ test('a table is a sentence for each row', () => {
       [{ text: 'n2' }, { text: '' }],
     ],
   }
-  expect(told(renderView(table, { width: 80, sentences: true }))).toBe('node: n1; state: term=1.\nnode: n2.')
+  expect(textOf(renderView(table, { width: 80, sentences: true }))).toBe(
+    'node: n1; state: term=1.\nnode: n2.',
+  )
 })
 
 test.each([
@@ -137,12 +139,12 @@ test.each([
   ['3 held · 1 open', '3 held, 1 open'],
   ['Paxos — a vote', 'Paxos, a vote'],
   ['Grüße', 'Grüße'],
-])('%j is read as %j', (text, said) => {
-  expect(spokenText(text)).toBe(said)
+])('%j is read as %j', (text, spoken) => {
+  expect(spokenText(text)).toBe(spoken)
 })
 
-test('a quotation and code', () => {
-  expect(told(markdownForScreenReader('> said\n\n```ts\nconst a = 1\n```\n', 80))).toBe(
+test('renders block quotes and code blocks', () => {
+  expect(textOf(markdownForScreenReader('> said\n\n```ts\nconst a = 1\n```\n', 80))).toBe(
     'said\n\nCode:\n  const a = 1\n',
   )
 })

@@ -1,4 +1,4 @@
-/** `claims`: what a run proves is said to be proven, and what it does not is not. */
+/** Tests that `claims` reports a claim as proven only when its runs support it. */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
@@ -14,7 +14,7 @@ function claims(...words: readonly string[]): { code: number | null; out: string
   return { code: done.status, out: done.stdout, err: done.stderr }
 }
 
-/** A lesson whose one claim asks the same run for both verdicts. */
+/** Builds a lesson with one claim that expects the same run to both hold and fail. */
 const lessonOn = (more = '') =>
   parseLesson(
     '90-court.md',
@@ -38,8 +38,8 @@ explore AC1 timeouts=any
 `,
   )
 
-describe('one lesson', () => {
-  test('prints a sentence for each flaw that breaks a proof, and progress on standard error', () => {
+describe('claims for one lesson', () => {
+  test('describes each bug that the proof detects, and prints progress to standard error', () => {
     const { code, out, err } = claims('first-faults')
     expect([code, err]).toEqual([0, '1 of 1  first-faults  2 of 2 proven\n'])
     expect(out).toBe(`MS-4  True. "Distributed systems can be complex and hard to manage."
@@ -56,7 +56,7 @@ MS-9  True. "Calls must be traced to the concrete service, and the whole system
 `)
   })
 
-  test('as JSON, by its number', () => {
+  test('accepts a lesson number and prints JSON', () => {
     const { claims: rows } = JSON.parse(claims('01', '--json').out)
     expect(rows.map(({ id, home, proven }: { [key: string]: unknown }) => [id, home, proven])).toEqual([
       ['MS-4', 'first-faults', true],
@@ -64,7 +64,7 @@ MS-9  True. "Calls must be traced to the concrete service, and the whole system
     ])
   })
 
-  test('that does not exist', () => {
+  test('rejects an unknown lesson', () => {
     expect(claims('nope')).toEqual({
       code: 2,
       out: '',
@@ -73,7 +73,7 @@ MS-9  True. "Calls must be traced to the concrete service, and the whole system
   })
 })
 
-test('a claim is not proven by a run that came out otherwise', async () => {
+test('a claim is not proven if its run has a different verdict', async () => {
   const lesson = lessonOn()
   const other = lessonOn(' COURT-1 is told elsewhere.')
   const runner = new CellRunner(newKernel, 1)

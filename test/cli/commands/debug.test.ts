@@ -1,4 +1,4 @@
-/** The world debugger as plain text, for pipes, for whoever listens, and for programs. */
+/** Tests the debugger's plain-text, screen reader and JSON output. */
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -18,14 +18,14 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 const session = sessionAfter(LOST_COORDINATOR.slice(0, -1))
 const TOKEN = session.token()
 
-async function told(word: string, options: Options = {}, some: Partial<Io> = {}) {
-  const said = { code: -1, out: '', err: '' }
+async function runDebug(word: string, options: Options = {}, some: Partial<Io> = {}) {
+  const result = { code: -1, out: '', err: '' }
   const io: Io = {
     out: (text) => {
-      said.out += text
+      result.out += text
     },
     err: (text) => {
-      said.err += text
+      result.err += text
     },
     columns: 80,
     theme: PLAIN,
@@ -51,13 +51,13 @@ async function told(word: string, options: Options = {}, some: Partial<Io> = {})
     async *lines() {},
     ...some,
   }
-  said.code = await debug.run(io, [word, undefined], options)
-  return said
+  result.code = await debug.run(io, [word, undefined], options)
+  return result
 }
 
-describe('a story as text', () => {
-  test('the timeline, and all that is there at its end', async () => {
-    const { code, out } = await told(TOKEN)
+describe('a trace as text', () => {
+  test('prints the timeline and the final state', async () => {
+    const { code, out } = await runDebug(TOKEN)
     expect(code).toBe(EXIT.good)
     expect(out).toContain('●──begin')
     expect(out).toContain('After step 4 of 4: tm crashes (2 ms)')
@@ -70,41 +70,41 @@ describe('a story as text', () => {
     ['start', 'Before the first step'],
     ['fault', 'After step 4 of 4: tm crashes'],
     ['broken', 'After step 4 of 4: tm crashes'],
-  ])('at %s', async (at, says) => {
-    expect((await told(TOKEN, { at })).out).toContain(says)
+  ])('--at %s prints the state at that position', async (at, says) => {
+    expect((await runDebug(TOKEN, { at })).out).toContain(says)
   })
 
-  test('every place of it', async () => {
-    const { out } = await told(TOKEN, { every: true })
+  test('--every prints the state at every position', async () => {
+    const { out } = await runDebug(TOKEN, { every: true })
     expect(out.match(/── nodes/g)).toHaveLength(5)
   })
 
-  test('what may happen next, and a branch with its token, which is a story again', async () => {
-    const { out } = await told(TOKEN, { at: '4', next: true })
+  test('--next lists the choices, and --take prints a token that replays the branch', async () => {
+    const { out } = await runDebug(TOKEN, { at: '4', next: true })
     const number = /^ +(\d+) {2}tm restarts$/m.exec(out)![1]!
-    const branch = await told(TOKEN, { take: `${number},1` })
+    const branch = await runDebug(TOKEN, { take: `${number},1` })
     expect(branch.out).toContain('After step 6 of 6')
     const token = branch.out.trimEnd().split('\n').at(-1)!
-    expect((await told(token, { at: '5' })).out).toContain('After step 5 of 6: tm restarts')
+    expect((await runDebug(token, { at: '5' })).out).toContain('After step 5 of 6: tm restarts')
   })
 
-  test('only some of it: faults, nodes, messages; and closer', async () => {
-    expect((await told(TOKEN, { faults: true })).out).toContain('· 3 steps')
-    expect((await told(TOKEN, { node: 'rm2' })).out).not.toMatch(/^.. +rm1 /m)
-    expect((await told(TOKEN, { type: 'begin' })).out).not.toContain('─prepare─')
-    expect((await told(TOKEN, { zoom: 'detail' })).out).toContain('■ syncs its disk')
+  test('filters by faults, node and message type, and zooms in', async () => {
+    expect((await runDebug(TOKEN, { faults: true })).out).toContain('· 3 steps')
+    expect((await runDebug(TOKEN, { node: 'rm2' })).out).not.toMatch(/^.. +rm1 /m)
+    expect((await runDebug(TOKEN, { type: 'begin' })).out).not.toContain('─prepare─')
+    expect((await runDebug(TOKEN, { zoom: 'detail' })).out).toContain('■ syncs its disk')
   })
 
-  test('in sentences for whoever listens: no picture, no table', async () => {
-    const { out } = await told(TOKEN, {}, { aloud: true })
+  test('prints sentences instead of diagrams and tables for a screen reader', async () => {
+    const { out } = await runDebug(TOKEN, {}, { aloud: true })
     expect(out).toContain('At 2 ms: rm1 receives prepare from tm.')
     expect(out).toContain('On the disk of rm1, phase t1: coordinator tm, phase prepared, row a, synced.')
     expect(out).toContain('NonBlocking is broken: rm1 voted on t1 and is in doubt')
     expect(out).not.toMatch(/[─│●▶✗✓→]/)
   })
 
-  test('as data', async () => {
-    const { out } = await told(TOKEN, { json: true, next: true, at: '3' })
+  test('prints JSON', async () => {
+    const { out } = await runDebug(TOKEN, { json: true, next: true, at: '3' })
     const data = JSON.parse(out)
     expect(data).toMatchObject({ schemaVersion: 1, nodes: ['tm', 'rm1', 'rm2'], brokenAt: 4 })
     expect(data.steps).toHaveLength(4)
@@ -113,18 +113,20 @@ describe('a story as text', () => {
   })
 })
 
-describe('where a story comes from', () => {
-  test('a story file, a file with a token, and a story that was saved here', async () => {
+describe('opening a trace', () => {
+  test('opens a trace file, a file that contains a token, and a saved trace', async () => {
     const file = join(folder, 'told.story')
     writeFileSync(file, storyText(session))
-    expect((await told(file)).out).toContain('After step 4 of 4')
+    expect((await runDebug(file)).out).toContain('After step 4 of 4')
     writeFileSync(file, `${TOKEN}\n`)
-    expect((await told(file)).out).toContain('After step 4 of 4')
-    const { err } = await told(TOKEN, { save: 'blocked' })
+    expect((await runDebug(file)).out).toContain('After step 4 of 4')
+    const { err } = await runDebug(TOKEN, { save: 'blocked' })
     expect(err).toMatch(/^Saved: splitbrain debug .*blocked\.story\n$/)
-    expect((await told(join(folder, 'workspace', 'stories', 'blocked.story'))).out).toContain('step 4 of 4')
-    await expect(told(TOKEN, { save: 'blocked' })).rejects.toThrow('There is a story "blocked" already')
-    await expect(told(TOKEN, { save: '../x' })).rejects.toThrow('letters, digits and dashes')
+    expect((await runDebug(join(folder, 'workspace', 'stories', 'blocked.story'))).out).toContain(
+      'step 4 of 4',
+    )
+    await expect(runDebug(TOKEN, { save: 'blocked' })).rejects.toThrow('There is a story "blocked" already')
+    await expect(runDebug(TOKEN, { save: '../x' })).rejects.toThrow('letters, digits and dashes')
   })
 
   test.each([
@@ -134,13 +136,15 @@ describe('where a story comes from', () => {
     [{ take: '99' }, 'and none has the number 99'],
     [{ take: 'x' }, '--take needs numbers'],
     [{ zoom: 'near' }, 'zoom is overview, steps, detail, not "near"'],
-  ] as const)('%o is a mistake that says what there is', async (options, says) => {
-    await expect(told(TOKEN, options)).rejects.toThrow(UsageProblem)
-    await expect(told(TOKEN, options)).rejects.toThrow(says)
+  ] as const)('%o is a usage error with a helpful message', async (options, says) => {
+    await expect(runDebug(TOKEN, options)).rejects.toThrow(UsageProblem)
+    await expect(runDebug(TOKEN, options)).rejects.toThrow(says)
   })
 
-  test('a name that is nothing names what it could have been', async () => {
-    await expect(told('two-phase-comit')).rejects.toMatchObject({ next: 'did you mean 09-two-phase-commit?' })
-    await expect(told('./no-such.story')).rejects.toThrow('there is no such file')
+  test('suggests a similar name for an unknown exercise, and reports a missing file', async () => {
+    await expect(runDebug('two-phase-comit')).rejects.toMatchObject({
+      next: 'did you mean 09-two-phase-commit?',
+    })
+    await expect(runDebug('./no-such.story')).rejects.toThrow('there is no such file')
   })
 })

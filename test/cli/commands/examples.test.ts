@@ -1,6 +1,7 @@
 /**
- * The worked examples of lessons/README.md and exercises/README.md do what the pages say, from nothing to audited; and so
- * does an exercise that is made from a protocol.
+ * Tests that the worked examples in lessons/README.md and exercises/README.md behave as documented.
+ *
+ * Also tests that an exercise generated from a protocol passes its audit.
  */
 import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -20,7 +21,7 @@ import { rewrite } from '../../../src/notebook/rewrite.ts'
 import { packageRoot } from '../../../src/packageRoot.ts'
 import { protocols } from '../../../src/protocols/index.ts'
 
-// Inside the clone, so that the checks find Vitest.
+// The folder is inside the repository so that the checks can resolve Vitest.
 const course = mkdtempSync(join(packageRoot(), '.build', 'examples-'))
 afterAll(() => rmSync(course, { recursive: true, force: true }))
 
@@ -46,7 +47,7 @@ function write(folder: string, files: { readonly [path: string]: string }): void
 const lesson = parseLesson(LESSON, example(`lessons/${LESSON}`))
 const lessons = [{ ...lesson, headings: headingsOf(lesson) }]
 
-test('the lesson prints what is written, and its claim is proven', () => {
+test('the example lesson prints its recorded output, and its claim is proven', () => {
   const text = example(`lessons/${LESSON}`)
   const notebook = newNotebook(parseLesson(LESSON, text))
   notebook.runAll()
@@ -55,11 +56,13 @@ test('the lesson prints what is written, and its claim is proven', () => {
   const claims = notebook.cells.filter(({ cell }) => cell.kind === 'claim')
   expect(claims.map(({ unproven }) => unproven)).toEqual([[]])
   const broken = text.replace('fixed=careful', 'fixed=carful')
-  const [said] = /14-tickets\.md:\d+: claim [^`]+/.exec(page)!
-  expect(() => parseLesson(LESSON, broken)).toThrow(said.replace(/\s+/g, ' '))
+  const [message] = /14-tickets\.md:\d+: claim [^`]+/.exec(page)!
+  expect(() => parseLesson(LESSON, broken)).toThrow(message.replace(/\s+/g, ' '))
 })
 
-test('the exercise, with one check and one wrong answer more, is audited', { timeout: 300_000 }, async () => {
+test('the example exercise passes its audit with the added check and wrong answer', {
+  timeout: 300_000,
+}, async () => {
   const home = join(course, '14-tickets')
   write(home, exerciseFiles({ name: '14-tickets', slug: 'tickets', title: 'Tickets' }))
   appendFileSync(
@@ -80,7 +83,7 @@ test('the exercise, with one check and one wrong answer more, is audited', { tim
   )
 })
 
-test('an exercise that is made from a protocol passes its audit', { timeout: 600_000 }, async () => {
+test('an exercise generated from a protocol passes its audit', { timeout: 600_000 }, async () => {
   const protocol = protocols.find(({ name }) => name === 'two-generals')!
   const subject = { name: '15-tickets', slug: 'tickets', title: 'Tickets' }
   const { files } = await exerciseFromProtocol({ err: () => {} } as unknown as Io, subject, protocol)
@@ -97,16 +100,16 @@ test('an exercise that is made from a protocol passes its audit', { timeout: 600
   expect(wrong.map(({ expected }) => expected).sort()).toEqual(exercise.checks.map(({ name }) => name).sort())
 })
 
-test('a solution that is made from a protocol names no file of its author', async () => {
+test('a solution bundled from a protocol contains no file paths', async () => {
   const solution = await bundleProtocol(protocols.find(({ name }) => name === 'two-generals')!, 65_536)
   expect(solution).toContain('defineNode(')
   expect(solution).not.toMatch(/^\/\/ .*(?:\.ts|stubs)$/m)
 })
 
 test.each([
-  ['that announces nothing', 'replicated-register'],
-  ['that begins by itself', 'commit-recovery'],
-])('checks can be made from a protocol %s', (_, name) => {
+  ['that emits no outputs', 'replicated-register'],
+  ['that starts on its own', 'commit-recovery'],
+])('checks can be generated from a protocol %s', (_, name) => {
   const behavior = probeProtocol(protocols.find((one) => one.name === name)!)!
   const files = filesFromProtocol({ slug: 'tickets', title: 'Tickets', behavior, solution: null })
   expect(files['hidden/checks.test.ts']).toContain("test('")

@@ -1,4 +1,4 @@
-/** The report of `simulate --exec` on a machine that was too busy for a fair verdict. */
+/** Tests the hints that `simulate --exec` gives when the machine was overloaded. */
 import { expect, test } from 'vitest'
 import { execReportToJson } from '../../../cli/commands/run/simulateExecReport.ts'
 import type { ForeignOptions, ForeignReport } from '../../../src/maelstrom/foreignRun.ts'
@@ -32,12 +32,12 @@ const report: ForeignReport = {
 }
 const hintOf = (some: Partial<ForeignReport>) => execReportToJson(options, { ...report, ...some }).hint
 
-test('where messages came late, a broken property may be the fault of the machine', () => {
+test('warns that a violation may be due to load if messages arrived late', () => {
   expect(hintOf({})).toMatch(/^This machine was busy: a message arrived 2\.40 s late\. Try a lower --rate /)
   expect(hintOf({ lateMs: 40 })).toBeNull()
   expect(hintOf({ verdict: { kind: 'held', property: 'EventualSet', operations: 1 } })).toBeNull()
 })
 
-test('that nodes have other names explains more than a busy machine', () => {
+test('the hint about node names takes precedence over the hint about load', () => {
   expect(hintOf({ astrayTo: 'n0' })).toContain('use --node-count 2')
 })

@@ -1,4 +1,4 @@
-/** `splitbrain fuzz` as it is typed: what it judges, what it prints at 80 columns, its exit codes, and any number of workers. */
+/** Tests the property selection, output, exit codes and worker count of `splitbrain fuzz`. */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
@@ -14,7 +14,7 @@ function fuzz(...words: readonly string[]) {
 
 const FLAWED = ['two-phase-commit', '--cluster', 'tm rm1 rm2 rule.inDoubt=abort', '--seeds', '40']
 
-test('without names it judges what random runs can judge, and says what is left', () => {
+test('checks all supported properties by default, and lists the skipped ones', () => {
   const { out, exit } = fuzz('two-phase-commit', '--seeds', '5')
   expect(exit).toBe(0)
   expect(out).toMatch(/^AC1 AC2 AC3 {2}held/)
@@ -22,12 +22,12 @@ test('without names it judges what random runs can judge, and says what is left'
   expect(out).toMatch(/\nrandom runs cannot judge NonBlocking, SomeCommit; explore can\n$/)
 })
 
-test('what a protocol breaks by design is judged only where it is named', () => {
+test('checks a property that the protocol violates by design only if it is named', () => {
   expect(fuzz('tcc', '--seeds', '5').out).not.toContain('NoneVisible')
   expect(fuzz('tcc', 'NoneVisible', '--seeds', '5').out).toContain('NoneVisible')
 })
 
-test('what is named is judged, or it says that it cannot be', () => {
+test('gives up on a named property that random runs cannot check', () => {
   const { out, exit } = fuzz('two-phase-commit', 'SomeCommit', '--seeds', '5')
   expect(exit).toBe(4)
   expect(out.replace(/\s+/g, ' ')).toMatch(
@@ -35,7 +35,7 @@ test('what is named is judged, or it says that it cannot be', () => {
   )
 })
 
-test('the same is said, and the same data given, with any number of workers', { timeout: 60_000 }, () => {
+test('text and JSON output do not depend on the number of workers', { timeout: 60_000 }, () => {
   for (const more of [[], ['--json']]) {
     const one = fuzz(...FLAWED, 'AC1', 'AC2', ...more)
     expect(one).toMatchObject({ exit: 1, err: '' })
@@ -44,13 +44,13 @@ test('the same is said, and the same data given, with any number of workers', { 
   }
 })
 
-test('nothing is wider than 80 columns but the word that is to be copied', () => {
+test('no line is wider than 80 columns except the replay command', () => {
   const { out } = fuzz(...FLAWED, 'AC1', 'AC3', '--workers', '2')
   const wide = out.split('\n').filter((line) => line.length > 80)
   expect(wide.every((line) => line.startsWith('npx splitbrain debug sb'))).toBe(true)
 })
 
-describe('a mistake is told with its flag and what would be right', () => {
+describe('an invalid value is reported with its flag and a valid example', () => {
   test.each([
     ['--workers', '0', '--workers: expected from 1 to 64 workers, found 0\nsuch as --workers 2\n'],
     ['--workers', 'x', '--workers: expected a number, found "x"\nsuch as --workers 1\n'],

@@ -1,4 +1,4 @@
-/** `grade` as an instructor uses it: stopped, killed and started again, and with what cannot be graded. */
+/** Tests that `grade` resumes after an interruption and rejects invalid usage. */
 import { spawn, spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -27,7 +27,7 @@ function grade(...words: readonly string[]): { code: number | null; out: string;
   return { code: status, out: stdout, err: stderr }
 }
 
-/** Sends the signal as soon as the program has graded another answer, and waits until all of its processes are gone. */
+/** Sends the signal once the program has graded one more answer, then waits for all its processes to exit. */
 async function stopped(signal: 'SIGINT' | 'SIGKILL'): Promise<{ code: number | null; err: string }> {
   const words = [PROGRAM, 'grade', answers, '--exercise', 'hash-ring', '--judges', '1']
   const program = spawn(process.execPath, words, { stdio: ['ignore', 'ignore', 'pipe'] })
@@ -55,7 +55,7 @@ function filesIn(place: string): readonly (readonly [string, string])[] {
     .map((file) => [file, readFileSync(file, 'utf8')])
 }
 
-test('after Ctrl-C and after a kill it goes on, and leaves no process behind', {
+test('resumes after Ctrl-C and after SIGKILL, and leaves no processes behind', {
   timeout: 300_000,
 }, async () => {
   const interrupted = await stopped('SIGINT')
@@ -94,7 +94,7 @@ test.each([
   [[answers, '--exercise', 'hash-ring', '--moodle', 'nowhere.csv'], 'nowhere.csv: there is no such file'],
   [[join(answers, '..', 'one'), '--classroom50', 'result.json'], '--classroom50 needs CLASSROOM'],
   [[answers, '--exercise', 'hash-ring', '--gradescope', 'results.json'], 'results.json is for one student'],
-])('wrong usage says what to do: $1', (words, says) => {
+])('a usage error suggests a fix: $1', (words, says) => {
   const { code, out, err } = grade(...words)
   expect([code, out]).toEqual([2, ''])
   expect(err).toContain(says)

@@ -1,4 +1,4 @@
-/** `class`, `export` and `learn --present` as an instructor types them. */
+/** Tests the instructor commands `class`, `export` and `learn --present`. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -20,7 +20,7 @@ function splitbrain(...words: readonly string[]): { code: number | null; out: st
   return { code: status, out: stdout, err: stderr }
 }
 
-test('class prints a table, writes a page without names, and names a damaged file', () => {
+test('class prints a table, writes an anonymous page, and reports a corrupt file', () => {
   const result = { checks: 19, failing: 'votes yes when it can', hints: 1, gaveUp: true }
   const progress = progressText(withExercise(NO_PROGRESS, 'two-phase-commit', result))
   mkdirSync(join(folder, 'hw'))
@@ -47,13 +47,13 @@ test.each([
   [['export', '01', '--all'], 'leave out the name of the lesson'],
   [['export', '--all', '--to', 'md'], 'leave out --to, or name one lesson'],
   [['learn', '01', '--present'], 'npx splitbrain learn first-faults --plain'],
-])('%j is usage, and says what to write', (words, says) => {
+])('%j is a usage error that suggests a fix', (words, says) => {
   const { code, out, err } = splitbrain(...words)
   expect([code, out]).toEqual([2, ''])
   expect(err).toContain(says)
 })
 
-test('a lesson is exported as a notebook, and as a sheet', () => {
+test('exports a lesson as a Jupyter notebook and as a worksheet', () => {
   expect(splitbrain('export', '01', '--to', 'ipynb', '--output', '01.ipynb').code).toBe(0)
   expect(JSON.parse(readFileSync(join(folder, '01.ipynb'), 'utf8'))).toMatchObject({ nbformat: 4 })
   const { code, out } = splitbrain('export', '01', '--to', 'md', '--without-answers')

@@ -1,4 +1,4 @@
-/** What `new` writes is an exercise that loads, with a wrong answer for each check, and a lesson that parses. */
+/** Tests that `new` generates valid exercises and lessons. */
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { newFiles } from '../../../cli/commands/new/new.ts'
@@ -12,7 +12,7 @@ import { AnswerFolder } from '../../exercise/answers.ts'
 const course = new AnswerFolder()
 afterAll(() => course.remove())
 
-test('an exercise loads, and each of its checks is named by a wrong answer', async () => {
+test('a new exercise loads and has a wrong answer for each check', async () => {
   const subject = { name: '14-leases', slug: 'leases', title: 'Leases' }
   for (const [path, text] of Object.entries(exerciseFiles(subject))) course.write(`14-leases/${path}`, text)
   const exercise = loadExercise(join(course.folder, '14-leases'))
@@ -23,11 +23,11 @@ test('an exercise loads, and each of its checks is named by a wrong answer', asy
   expect(exercise.lesson).toBe('leases')
 })
 
-test('a lesson parses', () => {
+test('a new lesson parses', () => {
   expect(parseLesson('14-leases.md', lessonText('Leases'))).toMatchObject({ title: 'Leases', number: '14' })
 })
 
-test('a name that is none is told how names are', () => {
+test('rejects an invalid name or kind and explains the valid forms', () => {
   for (const name of ['leases', '1-leases', '14-Leases', '14-', '../14-leases'])
     expect(() => newFiles.run({} as never, ['exercise', name], {})).toThrow('two digits, a dash, and a slug')
   expect(() => newFiles.run({} as never, ['thing', '14-leases'], {})).toThrow(
@@ -35,12 +35,12 @@ test('a name that is none is told how names are', () => {
   )
 })
 
-test('the installed package is no place for a new lesson: the next installation would delete it', () => {
+test('refuses to write into the installed package', () => {
   const io = { readFile: () => ({ problem: 'gone' }), writeFile: () => expect.unreachable('written') }
   expect(() => newFiles.run(io as never, ['exercise', '14-leases'], {})).toThrow('in a clone of the course')
 })
 
-test('nothing is overwritten', () => {
+test('refuses to overwrite existing files', () => {
   const io = { readFile: () => ({ text: '' }), writeFile: () => expect.unreachable('written over') }
   expect(() => newFiles.run(io as never, ['exercise', '14-leases'], {})).toThrow('exists already')
 })

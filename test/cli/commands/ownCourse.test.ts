@@ -1,4 +1,4 @@
-/** A course of one's own, from an empty folder to an audit that finds nothing, with the commands that an instructor types. */
+/** Tests an instructor's course through the CLI, from an empty folder to a clean audit. */
 import { spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { hostname, tmpdir } from 'node:os'
@@ -34,7 +34,7 @@ beforeAll(() => {
     expect(splitbrain(line)).toMatchObject({ code: 0, err: '' })
 }, 120_000)
 
-test('the lesson is in the course, with its exercise, and the claim of its protocol', () => {
+test('the new lesson is listed with its exercise and generated claim', () => {
   const { lessons } = JSON.parse(splitbrain('lessons --json').out) as { lessons: readonly object[] }
   expect(lessons).toMatchObject([
     { id: 'first-faults' },
@@ -43,7 +43,7 @@ test('the lesson is in the course, with its exercise, and the claim of its proto
   expect(splitbrain('lessons --course splitbrain').out).toContain('two-phase-commit')
 })
 
-test('the audit finds nothing in the lesson, and each mistake in it later', { timeout: 120_000 }, () => {
+test('audit passes the new lesson, and reports each error introduced later', { timeout: 120_000 }, () => {
   expect(splitbrain('audit --lessons').code).toBe(0)
   const [name] = readdirSync(join(course, 'lessons')).filter((file) => file.endsWith('-tickets.md'))
   const file = join(course, 'lessons', name!)
@@ -61,7 +61,7 @@ test('the audit finds nothing in the lesson, and each mistake in it later', { ti
   expect(readFileSync(file, 'utf8')).toBe(text)
 })
 
-test('a protocol runs on every thread, and cannot leave the sandbox', () => {
+test('a course protocol runs on worker threads, stays in the sandbox and is validated', () => {
   const search = 'explore ticket-server Unique --crashes 1 --json --after'.split(' ')
   expect(splitbrain(`${search.join(' ')} request`).code).toBe(2)
   const story =
@@ -85,25 +85,27 @@ test('a protocol runs on every thread, and cannot leave the sandbox', () => {
   rmSync(evil)
 })
 
-test('what a protocol throws is told with its line, by nodes and by properties', () => {
-  const ours = readFileSync(join(course, 'protocols', 'ticketServer.ts'), 'utf8').replaceAll(
+test('exceptions from nodes and properties are reported with their line', () => {
+  const source = readFileSync(join(course, 'protocols', 'ticketServer.ts'), 'utf8').replaceAll(
     'ticket-server',
     'faulty',
   )
-  const lineOf = (text: string) => ours.split('\n').findIndex((line) => line.includes(text)) + 1
+  const lineOf = (text: string) => source.split('\n').findIndex((line) => line.includes(text)) + 1
   const file = join(course, 'protocols', 'faulty.ts')
-  const said = (from: string, to: string) => {
-    writeFileSync(file, ours.replace(from, to))
+  const outputWith = (from: string, to: string) => {
+    writeFileSync(file, source.replace(from, to))
     const { out, err } = splitbrain('simulate faulty')
     return (out + err).replace(/\s+/g, ' ')
   }
   const [start, see] = ["ctx.disk.read<number>('given')", 'fold.given.includes(number)']
-  expect(said(start, "ctx.disc.read<number>('given')")).toContain(`(protocols/faulty.ts:${lineOf(start)})`)
-  expect(said(see, 'fold.gven.includes(number)')).toContain(`(protocols/faulty.ts:${lineOf(see)})`)
+  expect(outputWith(start, "ctx.disc.read<number>('given')")).toContain(
+    `(protocols/faulty.ts:${lineOf(start)})`,
+  )
+  expect(outputWith(see, 'fold.gven.includes(number)')).toContain(`(protocols/faulty.ts:${lineOf(see)})`)
   rmSync(file)
 })
 
-test('answers and progress of two courses are apart', () => {
+test('each course has its own answers and progress', () => {
   expect(splitbrain('init').code).toBe(0)
   const [own] = readdirSync(join(workspace, 'courses'))
   expect(own).toMatch(/^distributed-systems-\w{4}$/)
@@ -113,7 +115,7 @@ test('answers and progress of two courses are apart', () => {
   expect(existsSync(join(workspace, 'answers'))).toBe(false)
 })
 
-test('a damaged setting is named, and the answers of another course are not shown instead', () => {
+test('a corrupt course setting is reported instead of falling back to another course', () => {
   const setting = join(workspace, 'course.json')
   const text = readFileSync(setting, 'utf8')
   writeFileSync(setting, text.slice(0, 20))
@@ -126,7 +128,7 @@ test('a damaged setting is named, and the answers of another course are not show
   expect(readFileSync(setting, 'utf8')).toBe(text)
 })
 
-test('an unknown name is told with the course, and where the lesson is', () => {
+test('an unknown lesson is reported with the course title, and a built-in one with advice', () => {
   expect(splitbrain('learn nope').err).toContain(
     'no lesson of the course "Distributed systems" is called "nope"',
   )
@@ -139,11 +141,11 @@ test('an unknown name is told with the course, and where the lesson is', () => {
   })
 })
 
-test('the editor finds no type error in what was written', () => {
+test('the generated protocol has no type errors', () => {
   expect(typeCheck(course, join(course, 'protocols', 'ticketServer.ts')).errors).toEqual([])
 })
 
-test('a lesson with the name of one of ours takes its place, and is listed once', () => {
+test('a lesson with the name of a built-in one replaces it and is listed once', () => {
   splitbrain('new course other')
   expect(splitbrain('new lesson first-faults --course other').out).toContain(
     'It takes the place of the lesson',
@@ -157,7 +159,7 @@ test('a lesson with the name of one of ours takes its place, and is listed once'
   )
 })
 
-test('a course.yaml of Windows keeps its line ends', () => {
+test('CRLF line endings in course.yaml are preserved', () => {
   splitbrain('new course windows')
   const file = join(home, 'windows', 'course.yaml')
   writeFileSync(file, readFileSync(file, 'utf8').replaceAll('\n', '\r\n'))
@@ -165,7 +167,7 @@ test('a course.yaml of Windows keeps its line ends', () => {
   expect(readFileSync(file, 'utf8')).toMatch(/^(?:.*\r\n)+ {2}- \d\d-order-of-events\r\n$/)
 })
 
-test('lessons that are written at the same time are all listed, also after one was killed', async () => {
+test('lessons created concurrently are all listed, even with a stale lock file', async () => {
   splitbrain('new course busy')
   const lock = join(home, 'busy', 'course.yaml.lock')
   writeFileSync(lock, `${spawnSync(process.execPath, ['--version']).pid} ${hostname()}`)
@@ -181,7 +183,7 @@ test('lessons that are written at the same time are all listed, also after one w
   expect(existsSync(lock)).toBe(false)
 })
 
-test('the next steps work on the course and the workspace that were named', () => {
+test('suggested commands repeat --workspace and --course', () => {
   const places = '--workspace elsewhere --course distributed-systems'
   const next = new RegExp(`splitbrain ${places} (hint tickets)`)
   const { out } = splitbrain(`check tickets ${places}`)
@@ -189,7 +191,7 @@ test('the next steps work on the course and the workspace that were named', () =
   expect(splitbrain(`${places} ${next.exec(out)![1]}`).code).toBe(0)
 })
 
-test('nothing new is written into an installed package, which the next installation replaces', () => {
+test('refuses to write into a course that is an installed package', () => {
   const folder = join(home, 'node_modules', 'installed')
   splitbrain('new course node_modules/installed')
   expect(splitbrain('new lesson locks --course installed')).toMatchObject({

@@ -1,4 +1,4 @@
-/** What can be refused at once is refused before the work, which may take minutes. */
+/** Tests that commands validate their arguments before starting work that can take minutes. */
 import { expect, test, vi } from 'vitest'
 import type { CliCommand, Io, Options } from '../../../cli/commands/command.ts'
 import { check } from '../../../cli/commands/exercise/check.ts'
@@ -32,16 +32,21 @@ const io = {
 } as Partial<Io> as Io
 
 test.each<[string, CliCommand, readonly string[], Options]>([
-  ['a workspace that is gone, for its answer', check, ['vector-clock'], {}],
-  ['a workspace that is gone, for another file', check, ['vector-clock', 'other.ts'], {}],
-  ['a page that cannot be written', exportLesson, ['order'], { output: 'page.html' }],
-  ['pictures that cannot be written', exportLesson, ['order'], { to: 'svg' }],
-  ['a log that cannot be written', simulate, [], { exec: 'node echo.js', workload: 'echo', keep: 'logs' }],
+  ['check rejects a missing workspace', check, ['vector-clock'], {}],
+  ['check rejects a missing workspace even for another file', check, ['vector-clock', 'other.ts'], {}],
+  ['export rejects an unwritable page', exportLesson, ['order'], { output: 'page.html' }],
+  ['export rejects an unwritable folder for diagrams', exportLesson, ['order'], { to: 'svg' }],
+  [
+    'simulate rejects an unwritable log folder',
+    simulate,
+    [],
+    { exec: 'node echo.js', workload: 'echo', keep: 'logs' },
+  ],
 ])('%s', async (_, command, words, options) => {
   await expect(async () => command.run(io, words, options)).rejects.toThrow('refused')
 })
 
-test('a level for a model without transactions, before the history is read', async () => {
+test('judge rejects --level for a non-transactional model before reading the history', async () => {
   const options = { model: 'kv', level: 'serializable' }
   await expect(async () => judge.run(io, ['-'], options)).rejects.toThrow('--level is for transactions')
 })
@@ -51,11 +56,11 @@ test.each<[string, CliCommand, readonly string[], Options]>([
   ['--judges needs a whole number, not "0"', worker, [], { queue: 'redis://127.0.0.1', judges: '0' }],
   ['--workers is for threads', fuzz, ['raft-log'], { queue: 'redis://127.0.0.1', workers: '2' }],
   ['the queue needs the address of a Redis server', fuzz, ['raft-log'], { queue: '127.0.0.1' }],
-])('before a queue is opened: %s', async (says, command, words, options) => {
+])('fails before opening the queue: %s', async (says, command, words, options) => {
   await expect(async () => command.run(io, words, options)).rejects.toThrow(says)
 })
 
-test('whoever waits at a terminal for a judgement is told so, and the note is gone afterwards', () => {
+test('judge shows a status message only in a terminal, and erases it afterward', () => {
   const errors: string[] = []
   const text = '{"process":0,"f":"read","value":null,"start":1,"end":2}'
   const terminal = (interactive: boolean) =>

@@ -1,4 +1,4 @@
-/** What the program writes for a learner arrives as a whole, or the learner is told that it did not. */
+/** Tests that the program either writes a learner's data completely or reports the failure. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -17,7 +17,9 @@ const workspace = join(home, 'splitbrain')
 
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 
-/** Runs a line of a shell in the workspace, or in the home folder while there is none. `splitbrain` is the program. */
+/**
+ * Runs a shell command, with `splitbrain` defined, in the workspace or, before it exists, the home folder.
+ */
 function shell(line: string): { readonly code: number | null; readonly out: string; readonly err: string } {
   const { SPLITBRAIN_WORKSPACE: _, XDG_CONFIG_HOME: __, CI: ___, ...env } = process.env
   const command = `splitbrain() { '${process.execPath}' '${PROGRAM}' "$@"; }; ${line}`
@@ -33,19 +35,19 @@ const pass = (id: string) =>
   new ProgressFile(workspace).record((progress) => withExercise(progress, id, { passed: true }))
 const passed = () => Object.keys(new ProgressFile(workspace).progress.exercises)
 
-test('there is nothing to export before there is progress, and the exit code says so', () => {
+test('export fails if there is no progress yet', () => {
   const { code, out, err } = shell('splitbrain progress export')
   expect([code, out]).toEqual([2, ''])
   expect(err).toContain('nothing was exported, because ~/splitbrain/progress.json has no progress')
 })
 
-test('an export into the progress file itself loses nothing', () => {
+test('redirecting an export into the progress file loses nothing', () => {
   pass('saga')
   expect(shell('splitbrain progress export > progress.json').code).toBe(0)
   expect(passed()).toEqual(['saga'])
 })
 
-test('export writes a file that import reads, and no file of another kind', () => {
+test('export writes a file that import reads, and refuses to overwrite unrelated files', () => {
   const exported = shell('splitbrain progress export backup.json')
   expect(exported).toMatchObject({
     code: 0,
@@ -60,13 +62,13 @@ test('export writes a file that import reads, and no file of another kind', () =
   expect(readFileSync(join(workspace, 'answer.ts'), 'utf8')).toBe('// mine')
 })
 
-test('output that does not fit on the disk is told by a sentence and the exit code', () => {
+test('truncated output is reported with a message and an exit code', () => {
   const { code, err } = shell('ulimit -f 4; splitbrain lessons --json > lessons.json')
   expect(code).toBe(2)
   expect(err).toContain('splitbrain: the output is not complete: ')
 })
 
-test('a file that cannot be written as a whole stays as it was', () => {
+test('a failed write leaves the existing file unchanged', () => {
   writeFileSync(join(workspace, 'lesson.html'), 'older')
   const { code, err } = shell('ulimit -f 4; splitbrain export first-faults -o lesson.html')
   expect(code).toBe(2)
@@ -74,17 +76,17 @@ test('a file that cannot be written as a whole stays as it was', () => {
   expect(readFileSync(join(workspace, 'lesson.html'), 'utf8')).toBe('older')
 })
 
-test('init uses the folder of --workspace', () => {
+test('init uses the folder given by --workspace', () => {
   const { out } = shell('splitbrain --workspace ../third init')
   expect(out).toContain('Your workspace is ~/third\n')
   expect(existsSync(join(home, 'third', 'answers'))).toBe(true)
 })
 
-test('what could not be saved is printed when the screen closes', async () => {
+test('unsaved work is printed when the screen closes', async () => {
   const folder = join(home, 'a file')
   writeFileSync(folder, 'where a folder should be')
-  const said: string[] = []
-  const io = { workspace: folder, err: (text: string) => void said.push(text) } as Io
+  const errors: string[] = []
+  const io = { workspace: folder, err: (text: string) => void errors.push(text) } as Io
   const code = await useCourse(io, async (course) => {
     const notebook = course.notebook(course.lessons[0]!)
     notebook.change((kept) => withScratch(kept, '', 'crash n1', 'scenario').kept)
@@ -92,5 +94,5 @@ test('what could not be saved is printed when the screen closes', async () => {
     return 0
   })
   expect(code).toBe(2)
-  expect(said.join('')).toMatch(/^Your notebook is not saved: .*\n\n.*, cell mine-1:\n\ncrash n1\n$/)
+  expect(errors.join('')).toMatch(/^Your notebook is not saved: .*\n\n.*, cell mine-1:\n\ncrash n1\n$/)
 })

@@ -1,4 +1,4 @@
-/** Search in a lesson and its links: found wherever it stands, also over line ends and in what is folded away. */
+/** Tests text search across line breaks, and the links that are extracted from a lesson. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { matchesIn, shownIn } from '../../../cli/lines/lesson/searching.ts'
@@ -28,7 +28,7 @@ It is so.
 `,
 )
 
-test('however a text is wrapped, the same words are found in it, and shown where they stand', () => {
+test('finds and highlights the same matches at any wrap width', () => {
   const word = fc.constantFrom('vote', 'Yes', 'tm', 'prepared', 'İ', '語')
   fc.assert(
     fc.property(
@@ -63,7 +63,7 @@ test('however a text is wrapped, the same words are found in it, and shown where
   )
 })
 
-test('a lesson leads to those it builds on, those it names, those whose claims it names, and to its sources', () => {
+test('a lesson links to its prerequisites, the lessons and claims it mentions, and its sources', () => {
   const text = (more: string) =>
     parseLesson(
       '05-cap.md',
@@ -96,6 +96,6 @@ test('a lesson leads to those it builds on, those it names, those whose claims i
   })
 })
 
-test('nothing is marked where nothing is searched', () => {
+test('a blank query matches nothing', () => {
   expect(matchesIn([plain('a b')], ' ')).toEqual([])
 })

@@ -1,4 +1,4 @@
-/** The text to post: plain, narrow, with what it takes to see the same, and nothing of the hidden checks' code. */
+/** Tests the shareable check report, and the layout of passing and narrow reports. */
 import { expect, test } from 'vitest'
 import { reportLines } from '../../../cli/lines/exercise/report.ts'
 import { SHARE_WIDTH, shareText } from '../../../cli/lines/exercise/share.ts'
@@ -9,7 +9,7 @@ import { EXERCISE, reportOf } from '../fakes.ts'
 
 const VERSIONS = 'splitbrain 0.1.0, Node 24.1.0, linux'
 
-test('a failure is told with its story, token, seed and versions', () => {
+test('a shared failure includes its trace, token, seed and versions', () => {
   const report = reportOf(false)
   const text = shareText(report, EXERCISE, VERSIONS)
   for (const part of [
@@ -27,17 +27,17 @@ test('a failure is told with its story, token, seed and versions', () => {
   expect(text).not.toContain('\u001b')
 })
 
-test('no line but the one with the token is wider than 72', () => {
+test('no line is wider than 72 columns except the replay command', () => {
   for (const passed of [true, false])
     for (const line of shareText(reportOf(passed), EXERCISE, VERSIONS).split('\n'))
       if (!line.startsWith('npx splitbrain debug')) expect(textWidth(line)).toBeLessThanOrEqual(SHARE_WIDTH)
 })
 
-test('a pass says what was not shown, and how the answer compares with the reference', () => {
+test('a pass lists what was not shown and compares the cost with the reference', () => {
   const report = reportOf(true)
   const [first, ...others] = report.checks
   const reference = { messages: 11, syncs: 7, how: 'a prepare, a vote and a decision for each' }
-  const look = {
+  const options = {
     width: 80,
     ascii: false,
     aloud: false,
@@ -47,24 +47,24 @@ test('a pass says what was not shown, and how the answer compares with the refer
     exercise: EXERCISE,
     next: [],
   }
-  const told = (cost: CheckReport['checks'][number]['cost'], of = reference): string => {
+  const render = (cost: CheckReport['checks'][number]['cost'], of = reference): string => {
     const checks = [{ ...first!, reference: of, cost }, ...others]
-    return reportLines({ ...report, checks }, look)
+    return reportLines({ ...report, checks }, options)
       .map(lineText)
       .join('\n')
   }
-  const text = told({ messages: 14, syncs: 7 })
+  const text = render({ messages: 14, syncs: 7 })
   expect(text).toContain('Not shown  two coordinators at once')
   expect(text.replace(/\s+/g, ' ')).toContain(
     '11 messages and 7 forced writes: a prepare, a vote and a decision for each. Yours: 14 messages and 7 forced writes. Which of yours can be left out',
   )
-  expect(told({ messages: 11, syncs: 7 })).toContain('11 messages and 7 forced writes, the same as yours')
-  expect(told({ messages: 11, syncs: 7 })).not.toContain('can be left out')
-  expect(told({ messages: 3, syncs: 0 }, { ...reference, syncs: 0 })).not.toContain('forced')
+  expect(render({ messages: 11, syncs: 7 })).toContain('11 messages and 7 forced writes, the same as yours')
+  expect(render({ messages: 11, syncs: 7 })).not.toContain('can be left out')
+  expect(render({ messages: 3, syncs: 0 }, { ...reference, syncs: 0 })).not.toContain('forced')
 })
 
-test('in a narrow terminal a key is still named, and a text uses the width it has', () => {
-  const look = {
+test('a narrow report still shows key hints and wraps text to the full width', () => {
+  const options = {
     width: 36,
     ascii: false,
     aloud: false,
@@ -74,7 +74,7 @@ test('in a narrow terminal a key is still named, and a text uses the width it ha
     exercise: EXERCISE,
     next: [],
   }
-  const lines = reportLines(reportOf(false), look).map(lineText)
+  const lines = reportLines(reportOf(false), options).map(lineText)
   expect(lines).toContain('Your scenarios')
   expect(lines).toContain('worth no points · s walks them')
   expect(lines).toContain('  Expected: After its restart rm1')

@@ -1,4 +1,4 @@
-/** The picture of a story: what happens many times, with nothing else in between, is one row. */
+/** Tests that a trace diagram merges consecutive repeated events into one row. */
 import { expect, test } from 'vitest'
 import { storyPicture } from '../../../cli/lines/story/storyPicture.ts'
 import { lineText, type TimelineRow } from '../../../src/base/view.ts'
@@ -18,7 +18,7 @@ function picture(rows: readonly TimelineRow[]): readonly string[] {
   return lines.slice(1).map((line) => lineText(line).trim())
 }
 
-test('a timer that fires many times is one row, and so is a message', () => {
+test('repeated timers and messages are merged into one row', () => {
   const rows = rowsOf(fire('a'), fire('a'), fire('a'), ask('lost'), ask('lost'), ask('lost'), ask('received'))
   const [timer, lost, received, ...others] = picture(rows)
   expect(timer).toMatch(/^1 .*again x3/)
@@ -27,7 +27,7 @@ test('a timer that fires many times is one row, and so is a message', () => {
   expect(others).toEqual([])
 })
 
-test('two times are two rows, and so are timers of two nodes', () => {
+test('two repeats are not merged, and neither are timers of different nodes', () => {
   expect(picture(rowsOf(fire('a'), fire('a'), ask('received')))).toHaveLength(3)
   expect(picture(rowsOf(fire('a'), fire('b'), fire('a'), fire('b')))).toHaveLength(4)
 })

@@ -1,4 +1,4 @@
-/** A text being written in a cell: every key does what editors do, and the cursor is always on the screen. */
+/** Tests the key handling and cursor placement of the cell editor. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { boxLines, inserted, pressedBox, type TextBox, textBox } from '../../../cli/lines/lesson/textBox.ts'
@@ -10,7 +10,7 @@ const shown = ({ text, cursor }: TextBox): string => `${text.slice(0, cursor)}|$
 const typed = (text: string, ...keys: string[]): string =>
   shown(keys.reduce((box, name) => pressedBox(box, { name, text: '' }), at(text)))
 
-test('up and down come back to their column, over short lines and wide characters, and stop at the ends', () => {
+test('up and down preserve the column across short lines and wide characters, and stop at the ends', () => {
   expect(typed('abcd|ef\nx\nabcdef', 'down')).toBe('abcdef\nx|\nabcdef')
   expect(typed('abcd|ef\nx\nabcdef', 'down', 'down')).toBe('abcdef\nx\nabcd|ef')
   expect(typed('ab|\n語語', 'down')).toBe('ab\n語|語')
@@ -18,7 +18,7 @@ test('up and down come back to their column, over short lines and wide character
   expect(typed('a|b', 'down')).toBe('ab|')
 })
 
-test('a line is begun, left, emptied and joined', () => {
+test('splits, joins and clears lines, moves within them, and sanitizes inserted text', () => {
   expect(typed('ab|c', 'enter')).toBe('ab\n|c')
   expect(typed('ab\n|c', 'backspace')).toBe('ab|c')
   expect(typed('ab|\nc', 'ctrl-k')).toBe('ab|c')
@@ -28,7 +28,7 @@ test('a line is begun, left, emptied and joined', () => {
   expect(shown(inserted(at('a|'), 'b\r\n\tc\u001b[2J'))).toBe('ab\n  c[2J|')
 })
 
-test('whatever is pressed, the cursor is in the text and inside the width, and no line is wider', () => {
+test('after any keys, the cursor stays in bounds and no line exceeds the width', () => {
   const key = fc.constantFrom(...KEYS.edit.flatMap(({ keys }) => keys), 'x', '語', ' ')
   fc.assert(
     fc.property(

@@ -1,4 +1,4 @@
-/** The course map, and the links of a lesson: lists that lead to lessons and exercises. */
+/** Tests the course map and the links screen. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
@@ -22,7 +22,7 @@ const LESSONS = [
 ]
 
 describe('the course map', () => {
-  test('shows every unit, and marks what comes next', async () => {
+  test('shows every unit and selects the first unfinished item', async () => {
     const course = fakeCourse(LESSONS)
     course.record((progress) => withLesson(progress, 'first', { finished: true }))
     const map = await Mounted.open(<CourseMap course={course} start={null} />)
@@ -36,7 +36,7 @@ describe('the course map', () => {
     expect(map.visited).toMatchObject([{ kind: 'lesson', id: 'order' }])
   })
 
-  test('arrows go through lessons and exercises, and from unit to unit', async () => {
+  test('arrow keys move between items and between units', async () => {
     const map = await Mounted.open(<CourseMap course={fakeCourse(LESSONS)} start={null} />)
     await map.type('<right>')
     expect(map.text).toMatch(/▸○ 09 Two-phase commit/)
@@ -52,7 +52,7 @@ describe('the course map', () => {
     expect(map.text).toMatch(/▸○ 01 First faults/)
   })
 
-  test('finds by number and by name in one write, and says when nothing is found', async () => {
+  test('searches by number or name, also from batched input, and reports no match', async () => {
     const map = await Mounted.open(<CourseMap course={fakeCourse(LESSONS)} start={null} />)
     map.write('/02\r')
     await expect.poll(() => map.visited, { timeout: 10_000 }).toMatchObject([{ id: 'order' }])
@@ -65,7 +65,7 @@ describe('the course map', () => {
     expect(map.text).toMatch(/▸○ 02 Order/)
   })
 
-  test('after something is done, what follows it is marked', async () => {
+  test('selects the next item once the selected one is completed', async () => {
     const course = fakeCourse(LESSONS)
     const map = await Mounted.open(<CourseMap course={course} start={{ kind: 'lesson', id: 'order' }} />)
     course.record((progress) => withLesson(progress, 'order', { finished: true }))
@@ -74,7 +74,7 @@ describe('the course map', () => {
     expect(map.text).toMatch(/▸○ 09 Two-phase commit/)
   })
 
-  test('the signs of a unit close into a line when all of it is done', async () => {
+  test('the symbols of a completed unit become a solid line', async () => {
     const course = fakeCourse([LESSON])
     course.record((progress) => withLesson(progress, LESSON.id, { finished: true }))
     const result = { held: 3, checks: 3, earned: 10, points: 10, passed: true }
@@ -85,7 +85,7 @@ describe('the course map', () => {
     expect(closed.text).toMatch(/^ Atomic commit +━ /m)
   })
 
-  test('a narrow terminal has the list alone, a wide one what is marked beside it', async () => {
+  test('shows only the list when narrow, and adds a preview when wide', async () => {
     const map = await Mounted.open(<CourseMap course={fakeCourse(LESSONS)} start={null} />, {
       columns: 40,
       rows: 20,
@@ -99,7 +99,7 @@ describe('the course map', () => {
 describe('the links of a lesson', () => {
   const from = named('09-after.md', 'After', 'Tools', 'order')
 
-  test('lead to other lessons; a source is copied', async () => {
+  test('Enter opens a lesson or copies a source', async () => {
     const links = await Mounted.open(<Links lesson={from} course={fakeCourse([...LESSONS, from])} />)
     expect(links.text).toContain('▸ 02 Order   this lesson builds on it')
     expect(links.text).toContain('[Enter] open 02 Order')
@@ -112,7 +112,7 @@ describe('the links of a lesson', () => {
   })
 })
 
-describe('whatever is typed at whatever size', () => {
+describe('for any keys and terminal size', () => {
   const key = fc.constantFrom(
     ...['<enter>', '<up>', '<down>', '<left>', '<right>', '<pgdn>', '<pgup>', '<home>', '<end>', '<esc>'],
     ...['<tab>', 'n', 'p', 'j', 'k', '1', '2', '9', ':', 't', 'e', 'h', 'd', 'l', '?', '/', 'q', 'a', '語'],
@@ -120,7 +120,7 @@ describe('whatever is typed at whatever size', () => {
   )
   const size = fc.record({ columns: fc.integer({ min: 1, max: 130 }), rows: fc.integer({ min: 1, max: 50 }) })
 
-  test('a screen has exactly the rows of the terminal, and no line is wider', async () => {
+  test('the screen fills the terminal height and no line exceeds its width', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(fc.tuple(key, size), { minLength: 1, maxLength: 30 }), async (steps) => {
         const course = fakeCourse()

@@ -1,4 +1,4 @@
-/** An exercise as a learner uses it: the task, the verdict after every save, hints, stories, and the way on. */
+/** Tests the task, verdicts, hints, traces and navigation of the exercise screen. */
 import { describe, expect, test } from 'vitest'
 import type { Walk } from '../../../cli/course/walk.ts'
 import type { Size } from '../../../cli/lines/frame.ts'
@@ -10,7 +10,7 @@ import { Mounted } from './mounted.tsx'
 interface Opened {
   readonly screen: Mounted
   readonly checks: AnswerChecks
-  /** The stories that were opened in the debugger. */
+  /** The traces that were opened in the debugger. */
   readonly walked: { readonly name: string; readonly walk: Walk; readonly notice: string | null }[]
 }
 
@@ -38,21 +38,21 @@ async function checked(passes: boolean, size?: Size): Promise<Opened> {
   return opened
 }
 
-test('before the first check: the task, and where the answer is', async () => {
+test('shows the task and the path of the answer before the first check', async () => {
   const { screen } = await open()
   expect(screen.text).toContain('~/splitbrain/answers/two-phase-commit/start.ts')
   expect(screen.text).toContain('Write a participant and a coordinator that agree.')
   expect(screen.text).toContain('[Enter] check now')
   await screen.type('e')
   expect(screen.text.replace(/\s+/g, ' ')).toContain('$EDITOR is not set: open ~/splitbrain/')
-  // A notice of two lines takes them from the page, not from the title.
+  // A two-line notice takes its space from the body and leaves the title in place.
   expect(screen.lines[0]).toContain('09 Two-phase commit · exercise')
   await screen.type('h')
   expect(screen.text).toContain('Hints belong to a check that fails.')
 })
 
 describe('a failure', () => {
-  test('begins with the cross and one sentence about what happened', async () => {
+  test('starts with the failed check and a sentence about what happened', async () => {
     const { screen } = await checked(false)
     expect(screen.text).toMatch(/^ Two-phase commit · your answer, saved 14:02 +1 of 3 checks held$/m)
     expect(screen.lines[2]).toMatch(/^ ✗ a yes vote survives a crash +worth 3 points$/)
@@ -60,7 +60,7 @@ describe('a failure', () => {
     for (const part of ['Expected ', 'Why ', 'start.ts:31', '✗ crash']) expect(screen.text).toContain(part)
   })
 
-  test('has hints, and a story to walk', async () => {
+  test('offers hints and a trace to debug', async () => {
     const { screen, walked } = await checked(false)
     await screen.type('h')
     expect(screen.text).toMatch(/Hint +What is on the disk when the vote leaves\?/)
@@ -71,7 +71,7 @@ describe('a failure', () => {
     expect(walked[0]!.walk.steps).toHaveLength(4)
   })
 
-  test("has the learner's scenarios below it, and s walks them", async () => {
+  test("lists the learner's scenarios, which s opens in the debugger", async () => {
     const { screen, walked } = await checked(false)
     await screen.type('<end>')
     for (const part of ['Your scenarios', '✗ first.scenario:4', 'sent vote from rm1 to tm'])
@@ -80,7 +80,7 @@ describe('a failure', () => {
     await expect.poll(() => walked).toMatchObject([{ notice: 'Line 4: no vote was sent' }])
   })
 
-  test('whose story is long is cut at its beginning: what broke is in view', async () => {
+  test('trims the start of a long trace to keep the violation visible', async () => {
     const course = fakeCourse()
     const report = reportOf(false)
     const row = (step: number, text: string) =>
@@ -104,7 +104,7 @@ describe('a failure', () => {
     expect(screen.lines[2]).toContain('✗ a yes vote survives a crash')
   })
 
-  test('stays on the screen while a save is checked, and t shows the task', async () => {
+  test('t toggles between the verdict and the task', async () => {
     const { screen } = await checked(false)
     await screen.type('t')
     expect(screen.text).toContain('Write a participant')
@@ -137,7 +137,7 @@ describe('a pass', () => {
   })
 })
 
-test('a reset asks first', async () => {
+test('a reset asks for confirmation', async () => {
   const { screen } = await checked(false)
   await screen.type('r')
   expect(screen.text).toContain('Start over?')
@@ -148,7 +148,7 @@ test('a reset asks first', async () => {
   expect(screen.text).toContain('Write a participant')
 })
 
-test('a save during a run ends that run, and only the newest verdict is told', async () => {
+test('a save during a run stops that run, and only the latest verdict is reported', async () => {
   const course = fakeCourse()
   const runs: ((report: ReturnType<typeof reportOf>) => void)[] = []
   let stopped = 0

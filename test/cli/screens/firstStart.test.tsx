@@ -1,4 +1,4 @@
-/** The first page of the course: what it shows is a real run, and Enter begins. */
+/** Tests that the welcome screen shows a real run and fits any terminal size. */
 import { expect, test } from 'vitest'
 import { newSession } from '../../../cli/course/newSession.ts'
 import { sessionWalk } from '../../../cli/course/walk.ts'
@@ -7,7 +7,7 @@ import { FirstStart } from '../../../cli/screens/FirstStart.tsx'
 import { fakeCourse, LESSON } from '../fakes.ts'
 import { Mounted } from './mounted.tsx'
 
-test('the picture is what the commands beside it give', () => {
+test('the hard-coded diagram matches a real run of its commands', () => {
   const session = newSession()
   for (const command of TWO_LEADERS.commands) session.execute(command)
   const walk = sessionWalk(session)!
@@ -26,7 +26,7 @@ test('the picture is what the commands beside it give', () => {
   expect(states).toEqual(TWO_LEADERS.after)
 })
 
-test('Enter begins with the first lesson, m shows the map', async () => {
+test('shows the diagram and the keys for the first lesson and the map', async () => {
   const screen = await Mounted.open(<FirstStart course={fakeCourse()} />)
   expect(screen.text).toMatch(/356 ms +│ +╎ +✓ leader +│/)
   expect(screen.text).toContain(`[Enter] begin with 09 ${LESSON.title}`)
@@ -38,7 +38,7 @@ test.each([
   [40, 20],
   [80, 24],
   [120, 40],
-])('in %i columns and %i rows no sentence is cut', async (columns, rows) => {
+])('in %i columns and %i rows no sentence is truncated', async (columns, rows) => {
   const screen = await Mounted.open(<FirstStart course={fakeCourse()} />, { columns, rows })
   expect(screen.lines).toHaveLength(rows)
   const text = (rows < 16 ? screen.lines.slice(1, -1) : screen.lines.slice(2, -2)).join('\n').trimEnd()

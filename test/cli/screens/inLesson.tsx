@@ -1,4 +1,4 @@
-/** A lesson as a learner has it in front of them, on a course made of values. */
+/** Opens the lesson screen on an in-memory course. */
 
 import type { Size } from '../../../cli/lines/frame.ts'
 import { CourseMap } from '../../../cli/screens/CourseMap.tsx'
@@ -6,7 +6,7 @@ import { placesOf } from '../../../cli/screens/places.ts'
 import { type FakeCourse, fakeCourse } from '../fakes.ts'
 import { Mounted } from './mounted.tsx'
 
-/** High enough for the whole of a small lesson. */
+/** A terminal tall enough to show all of a small lesson. */
 const TALL: Size = { columns: 80, rows: 70 }
 
 /** Opens the first lesson of a course, with the map behind it. */

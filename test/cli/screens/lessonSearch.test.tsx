@@ -1,10 +1,10 @@
-/** Search in a lesson: found wherever it stands, also in what is folded away. */
+/** Tests searching in a lesson, including its collapsed sections. */
 import { expect, test } from 'vitest'
 import { inLesson } from './inLesson.tsx'
 
 const LOW = { columns: 80, rows: 16 }
 
-test('words are found as they are typed, n and N walk around, Esc ends, and n is the next cell again', async () => {
+test('searches incrementally, n and N cycle through matches, and Esc restores the normal keys', async () => {
   const screen = await inLesson()
   await screen.type('/VOTED  yes')
   expect(screen.text).toMatch(/match 1 of 2\n/)
@@ -22,14 +22,14 @@ test('words are found as they are typed, n and N walk around, Esc ends, and n is
   expect(screen.text).toMatch(/┃ ▷ blocked +not run yet/)
 })
 
-test('what is folded away is found, opened and made visible', async () => {
+test('a match in a collapsed section expands it and scrolls into view', async () => {
   const screen = await inLesson(undefined, LOW)
   await screen.type('/say otherwise<enter>')
   expect(screen.text).toContain('▾ Also said')
   expect(screen.text).toContain('›Some say otherwise.')
 })
 
-test('Esc while typing goes back to where one was; words that are nowhere are said to be', async () => {
+test('Esc while typing restores the scroll position, and a failed search is reported', async () => {
   const screen = await inLesson(undefined, LOW)
   const before = screen.text
   await screen.type('/otherwise')

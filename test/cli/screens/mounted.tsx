@@ -1,4 +1,4 @@
-/** A component as it stands on a terminal of any size: what is typed, and what is seen. No process, nothing real. */
+/** Mounts a component on a fake terminal of any size, so that tests can send keys and read the screen. */
 import { EventEmitter } from 'node:events'
 import { stripVTControlCharacters } from 'node:util'
 import { render } from 'ink'
@@ -9,10 +9,10 @@ import { type OpenPlace, ScreenStack } from '../../../cli/hooks/screenStack.ts'
 import type { Size } from '../../../cli/lines/frame.ts'
 import { App } from '../../../cli/screens/App.tsx'
 
-/** Keys by the names that `type` knows in angle brackets. */
+/** The input sequence for each key name that `type` accepts in angle brackets. */
 const SEQUENCES: { readonly [name: string]: string } = {
   enter: '\r',
-  // As terminals with the kitty protocol send it: a bare escape would be waited on.
+  // Use the kitty protocol's encoding, because Ink would wait for more input after a bare escape.
   esc: '\u001b[27u',
   tab: '\t',
   'shift-tab': '\u001b[Z',
@@ -35,15 +35,15 @@ const SEQUENCES: { readonly [name: string]: string } = {
 export class Mounted {
   /** The lessons and exercises that were opened. */
   readonly visited: Place[] = []
-  /** Called while the next frame is drawn. */
+  /** Sets a callback that runs once, while the next frame is being written. */
   set onFrame(call: () => void) {
     this.#stdout.onFrame = call
   }
 
-  /** What was copied last. */
+  /** The text that was last copied to the clipboard. */
   copied: string | null = null
   readonly stack: ScreenStack
-  /** For tests that open many; the others are closed at their end. */
+  /** Closes the screen early, for tests that open many. Otherwise it is closed when the test ends. */
   readonly close: () => void
   readonly #stdout: FakeStdout
   readonly #stdin = new FakeStdin()
@@ -70,7 +70,7 @@ export class Mounted {
     onTestFinished(this.close)
   }
 
-  /** `openPlace` is for tests that go on from screen to screen. */
+  /** Mounts a screen. Pass `openPlace` if the test navigates to other screens. */
   static async open(
     screen: ReactElement,
     size: Size = { columns: 80, rows: 24 },
@@ -81,7 +81,7 @@ export class Mounted {
     return mounted
   }
 
-  /** Types letters; names in angle brackets are keys: `n<enter>`. */
+  /** Types the given characters, treating names in angle brackets as keys, as in `n<enter>`. */
   async type(keys: string): Promise<void> {
     for (const [, name, text] of keys.matchAll(/<([a-z-]+)>|([\s\S])/g)) {
       this.#stdin.write(name === undefined ? text! : SEQUENCES[name]!)
@@ -89,7 +89,7 @@ export class Mounted {
     }
   }
 
-  /** Sends a text as the terminal does that has several keys at once. */
+  /** Sends several keys in a single write, as a terminal may do. */
   write(text: string): void {
     this.#stdin.write(text)
   }
@@ -112,13 +112,13 @@ export class Mounted {
     return this.lines.join('\n')
   }
 
-  /** Waits until the screen shows it; fails with the whole screen. */
+  /** Waits until the screen matches, and prints the whole screen on failure. */
   async sees(what: string | RegExp): Promise<void> {
     await vi.waitFor(() => expect(this.text).toMatch(what), { timeout: 10_000 })
   }
 }
 
-/** A key is drawn in the turn of the event loop that follows it. */
+/** Waits for a key press to be rendered, which happens in the next turn of the event loop. */
 async function drawn(): Promise<void> {
   for (let turn = 0; turn < 2; turn++) await new Promise((resolve) => setImmediate(resolve))
 }

@@ -1,11 +1,11 @@
-/** The notebook as a learner uses it: run, run again, change, add, take back, come back. */
+/** Tests running, editing, adding and removing cells, and restoring them on a later visit. */
 import { expect, test } from 'vitest'
 import { parseLesson } from '../../../src/lesson/parseLesson.ts'
 import { fakeCourse, LESSON } from '../fakes.ts'
 import { inLesson } from './inLesson.tsx'
 import type { Mounted } from './mounted.tsx'
 
-/** The lesson as its author has changed it: the first of the two texts is replaced by the second. */
+/** Returns a new version of the lesson in which `from` is replaced by `to`. */
 function changed(from: string, to: string) {
   const text = SOURCE.replace(from, to)
   expect(text).not.toBe(SOURCE)
@@ -42,7 +42,7 @@ The end.
 `
 const small = () => fakeCourse([parseLesson(LESSON.file, SOURCE)])
 
-test('outputs, answers and what was typed come back on the next visit', async () => {
+test('outputs, answers and prompt lines are restored on the next visit', async () => {
   const course = small()
   const first = await inLesson(course)
   await first.type('2n<enter>:crash rm1<enter>crahs<enter><esc>n<enter>')
@@ -56,7 +56,7 @@ test('outputs, answers and what was typed come back on the next visit', async ()
   expect(again.text.split('\n').slice(2, -2).join('\n')).toContain(seen.split('\n').slice(-20, -4).join('\n'))
 })
 
-test('the prompt is at the world that is shown, also after a visit: lines typed before are typed again', async () => {
+test('on a later visit, opening the prompt replays the saved lines to restore the state', async () => {
   const course = small()
   await (await inLesson(course)).type('n<enter>:crash rm1<enter><esc>q')
   const host = await inLesson(course)
@@ -66,7 +66,7 @@ test('the prompt is at the world that is shown, also after a visit: lines typed 
   expect(text).toMatch(/rm1 .*down/)
 })
 
-test('r runs a cell with the lines under it; x removes them, after a question', async () => {
+test('r reruns a cell with its prompt lines, and x removes them after confirmation', async () => {
   const host = await inLesson(small())
   await host.type('n<enter>:crash rm1<enter><esc>r')
   expect(host.text).toContain('> crash rm1')
@@ -76,7 +76,7 @@ test('r runs a cell with the lines under it; x removes them, after a question', 
   expect(host.text).not.toContain('> crash rm1')
 })
 
-test('lines that are not typed again, because somebody stopped, stay where they were', async () => {
+test('prompt lines skipped by stopping a rerun are kept and marked', async () => {
   const course = small()
   const waiting: (() => void)[] = []
   const kernelOf = course.kernel
@@ -109,14 +109,14 @@ test('lines that are not typed again, because somebody stopped, stay where they 
   expect(host.text).toMatch(
     /> crash rm1[\s\S]*> crash rm2\n.*not run again[\s\S]*> show state\n.*not run again/,
   )
-  // The prompt is not at that world: it is made again first.
+  // The kernel is not in the displayed state, so opening the prompt replays the cell first.
   await host.type(':')
   answer(4)
   await host.sees('─── prompt: blocked, at 4 ms')
   expect(host.text).not.toContain('not run again')
 })
 
-test('u runs up to here, a runs all, and both say that all ran as the lesson says', async () => {
+test('u runs up to the current cell, a runs all cells, and both report that the output matches', async () => {
   const host = await inLesson(small())
   await host.type('nu')
   expect(host.text).toContain('All ran as the lesson says.')
@@ -126,7 +126,7 @@ test('u runs up to here, a runs all, and both say that all ran as the lesson say
   expect(host.text).toContain('✓ next-run')
 })
 
-test('R begins anew and runs again what had run, with what was typed; what was saved is forgotten', async () => {
+test('R restarts the kernel, reruns cells and prompt lines, and discards saved states', async () => {
   const host = await inLesson(small())
   await host.type('n<enter>:save here<enter>crash rm1<enter><esc>R')
   expect(host.text).toContain('Begun anew: 1 cell ran again.')
@@ -136,7 +136,7 @@ test('R begins anew and runs again what had run, with what was typed; what was s
   expect(host.text).toMatch(/> load here\n.*\^/)
 })
 
-test('after all has run, the prompt is at the world that is shown under a cell: its lines are typed again', async () => {
+test('after running all cells, opening the prompt replays the lines under its cell', async () => {
   const host = await inLesson(small())
   await host.type('nn<enter>:crash rm1<enter><esc>a:show wire<enter>')
   expect(host.text.match(/> crash rm1/g)).toHaveLength(1)
@@ -144,7 +144,7 @@ test('after all has run, the prompt is at the world that is shown under a cell: 
   expect(host.text).not.toMatch(/> restart rm1\n.*\^/)
 })
 
-test('a cell is changed in place, and says so; x takes the text of the lesson again, after a question', async () => {
+test('an edited cell is marked as changed, and x reverts it after confirmation', async () => {
   const course = small()
   const host = await inLesson(course)
   await host.type('nnc<ctrl-u>crahs rm1<ctrl-r>')
@@ -164,7 +164,7 @@ test('a cell is changed in place, and says so; x takes the text of the lesson ag
   expect(again.text).toMatch(/next-run +of an older text/)
 })
 
-test('a text that is being written is kept however one leaves', async () => {
+test('an unfinished edit is saved however the screen is closed', async () => {
   for (const leave of [(screen: Mounted) => screen.type('<ctrl-c>'), (screen: Mounted) => screen.close()]) {
     const course = small()
     const host = await inLesson(course)
@@ -174,14 +174,14 @@ test('a text that is being written is kept however one leaves', async () => {
   }
 })
 
-test('o adds a cell of one own below; an empty one is not kept; x removes it', async () => {
+test('o adds a cell below, an empty cell is discarded, and x removes an added cell', async () => {
   const course = small()
   const host = await inLesson(course)
   await host.type('no<esc>')
   expect(host.text).not.toContain('mine-1')
   await host.type('ocrash rm1<enter>show state<ctrl-r>')
   expect(host.text).toMatch(/✓ mine-1 +yours · ran/)
-  // It goes on from the cell above, which has run with it; a cell of one's own does not count.
+  // The new cell continues from the one above, which ran with it. Only that one counts toward progress.
   expect(host.text).toContain('1 of 3 cells done')
   expect(course.progress.lessons[LESSON.id]?.done).toEqual(['blocked'])
   await host.type('pq')
@@ -191,7 +191,7 @@ test('o adds a cell of one own below; an empty one is not kept; x removes it', a
   expect(again.text).not.toContain('mine-1')
 })
 
-test('v changes a cell in the editor; without one it says how else', async () => {
+test('v edits a cell in the external editor, and reports when it cannot', async () => {
   const course = small()
   const host = await inLesson(course)
   course.edited = (text) => ({ kind: 'text', text: `${text}\ncrash rm1` })
@@ -204,7 +204,7 @@ test('v changes a cell in the editor; without one it says how else', async () =>
   expect(host.text).toContain('Only runs can be changed.')
 })
 
-test('an author sees a change at once, at the same place; what ran before is marked, not lost', async () => {
+test('a changed lesson reloads at the same position and marks outdated results', async () => {
   const course = small()
   const host = await inLesson(course, { columns: 80, rows: 16 })
   await host.type('2n<enter>n<enter>')
@@ -221,7 +221,7 @@ test('an author sees a change at once, at the same place; what ran before is mar
   await host.sees('To an older text of this question you answered: Wait')
 })
 
-test('a cell that the author has removed is still there, at the end; x forgets it after a question', async () => {
+test('a cell removed by the author moves to the end, and x discards it after confirmation', async () => {
   const course = small()
   const host = await inLesson(course)
   await host.type('nn<enter>')
@@ -233,7 +233,7 @@ test('a cell that the author has removed is still there, at the end; x forgets i
   expect(host.text).not.toContain('From an older text')
 })
 
-test('a file that no longer parses shows its line and keeps the last good text, until it parses', async () => {
+test('a parse error is shown with its line while the last valid version stays on screen', async () => {
   const course = small()
   const host = await inLesson(course)
   course.author({ kind: 'problem', says: '09-two-phase-commit.md:11: a prediction needs a right answer' })
@@ -247,7 +247,7 @@ test('a file that no longer parses shows its line and keeps the last good text, 
   expect(host.text).not.toContain('Shown is')
 })
 
-test('a change of the file waits until the learner has written what they write', async () => {
+test('a reload waits until the learner has finished editing', async () => {
   const course = small()
   const host = await inLesson(course)
   await host.type('nnc<ctrl-u>crash rm1')
@@ -258,7 +258,7 @@ test('a change of the file waits until the learner has written what they write',
   expect(host.text).toContain('> crash rm1')
 })
 
-test('o says why where the new cell would not be on the page', async () => {
+test('o explains why a cell cannot be added at the current position', async () => {
   const host = await inLesson(small())
   await host.type('o')
   expect(host.text).toContain('Answer the question first, or skip it with n')
@@ -270,7 +270,7 @@ test('o says why where the new cell would not be on the page', async () => {
   expect(top.text).toContain('none is chosen: n goes to the next')
 })
 
-test('two at the same lesson: what each has run and written is there at the end', async () => {
+test("two sessions on the same lesson keep each other's results and edits", async () => {
   const [course, other] = [small(), small()]
   other.notebook = course.notebook
   const [a, b] = [await inLesson(course), await inLesson(other)]

@@ -1,4 +1,4 @@
-/** A lesson for an audience: one key goes through all of it, and nothing large falls off the screen. */
+/** Tests slide navigation and block letters in presentation mode. */
 import { describe, expect, test } from 'vitest'
 import { newNotebook } from '../../../cli/course/newSession.ts'
 import { blockLetters } from '../../../cli/lines/lesson/blockLetters.ts'
@@ -33,7 +33,7 @@ test('Enter shows the title, a heading, a question, its answer, and then a run',
   expect(screen.text).toContain('r run again')
 })
 
-test('it goes back by the same steps, and ends after the last slide', async () => {
+test('going back reverses each step, and Enter exits after the last slide', async () => {
   const { screen, model } = await open()
   await screen.type('<enter><enter><enter><left>')
   expect(screen.text).toContain('[Enter] show the answer')
@@ -51,7 +51,7 @@ test('it goes back by the same steps, and ends after the last slide', async () =
   expect(screen.stack.exitCode).toBe(0)
 })
 
-test('a run that is higher than the screen is read on before the next slide comes', async () => {
+test('Enter scrolls through a tall slide before advancing', async () => {
   const { screen } = await open()
   await screen.resize(80, 12)
   await screen.type('<enter><enter><enter><enter><enter><enter>')
@@ -62,14 +62,14 @@ test('a run that is higher than the screen is read on before the next slide come
   expect(screen.text).toContain('[Enter] next')
 })
 
-test('what is folded away in the lesson is no slide, and no notebook changes', async () => {
+test('collapsed sections get no slides, and the notebook is unchanged', async () => {
   const { model } = await open()
   expect(model.slides.some((slide) => slide.kind === 'cell' && slide.cell.id === 'folded')).toBe(false)
   expect(newNotebook(LESSON).cells.every(({ status }) => status === 'idle')).toBe(true)
 })
 
 describe('block letters', () => {
-  test('are large where there is room, else small, else none', () => {
+  test('use the large size if it fits, then the small size, and otherwise return null', () => {
     expect(blockLetters('Tic', 80, 20)).toEqual([
       '██████████  ██    ██████',
       '    ██      ██  ██',
@@ -82,7 +82,7 @@ describe('block letters', () => {
     expect(blockLetters('naïve', 80, 20)).toBeNull()
   })
 
-  test('show every heading of the course at 80 by 24', () => {
+  test('fit every heading of the course on an 80 by 24 terminal', () => {
     const { lessons } = loadCourse('lessons')
     const headings = lessons.flatMap((lesson) => [lesson.title, ...headingsOf(lesson)])
     expect(headings.filter((text) => blockLetters(text.replace(/[*`]/g, ''), 76, 20) === null)).toEqual([])

@@ -1,4 +1,4 @@
-/** Pages that are only read, and what every screen has: a frame, keys one at a time, the way back. */
+/** Tests read-only pages and the key dispatch shared by all screens. */
 import { Text } from 'ink'
 import { useState } from 'react'
 import { describe, expect, test } from 'vitest'
@@ -9,8 +9,8 @@ import { Help } from '../../../cli/screens/Help.tsx'
 import { fakeCourse } from '../fakes.ts'
 import { Mounted } from './mounted.tsx'
 
-describe('the page of keys', () => {
-  test('explains the keys of a screen, and those that work everywhere', async () => {
+describe('the help page', () => {
+  test('lists the keys of a screen and the global keys', async () => {
     const screen = await Mounted.open(<Help about={['map', 'find']} />)
     expect(screen.text).toMatch(/^ Keys/)
     expect(screen.text).toContain('On the course map')
@@ -18,7 +18,7 @@ describe('the page of keys', () => {
     expect(screen.text).toMatch(/Ctrl-Z +to the shell; fg comes back/)
   })
 
-  test('says how much lies below, and scrolls no further than its end', async () => {
+  test('shows the number of remaining lines and stops scrolling at the end', async () => {
     const screen = await Mounted.open(<Help about={['lesson']} />)
     expect(screen.text).toMatch(/─── \d+ more lines ───/)
     await screen.type('j')
@@ -29,7 +29,7 @@ describe('the page of keys', () => {
     expect(screen.lines[2]).toContain('In a lesson')
   })
 
-  test('fills terminals of every size, and says so where there is no room', async () => {
+  test('fills the terminal at every size, and reports when it is too small', async () => {
     const screen = await Mounted.open(<Help about={['lesson', 'prompt']} />)
     for (const [columns, rows] of [
       [120, 40],
@@ -47,7 +47,7 @@ describe('the page of keys', () => {
   })
 })
 
-test('the glossary says what a word means, and which lesson shows it', async () => {
+test('the glossary can be searched for a term', async () => {
   const screen = await Mounted.open(<Glossary course={fakeCourse()} />)
   expect(screen.text).toMatch(/^ Glossary/)
   expect(screen.text).not.toMatch(/^ participant/m)
@@ -61,7 +61,7 @@ test('the glossary says what a word means, and which lesson shows it', async () 
   expect(screen.text).not.toMatch(/^ participant/m)
 })
 
-/** Counts what is pressed; Enter opens another one, and page up lends the terminal to somebody for a moment. */
+/** A test screen that counts key presses. Enter opens another one, and Page Up briefly lends the terminal. */
 function Counter({ name }: { readonly name: string }) {
   const [count, setCount] = useState(0)
   const { show, back } = useNavigation()
@@ -80,14 +80,14 @@ function Counter({ name }: { readonly name: string }) {
 }
 
 describe('keys', () => {
-  test('that are pressed as soon as the screen is back from another program are not lost', async () => {
+  test('pressed right after another program returns the terminal are not lost', async () => {
     const screen = await Mounted.open(<Counter name="a" />)
     screen.onFrame = () => screen.write('j')
     await screen.type('<pgup>')
     await screen.sees('a 1')
   })
 
-  test('that come in one write are pressed one after the other', async () => {
+  test('that arrive in one write are handled in order', async () => {
     const screen = await Mounted.open(<Counter name="a" />)
     screen.write('jjjjk')
     await screen.sees('a 3')
@@ -97,7 +97,7 @@ describe('keys', () => {
     expect(screen.text).toBe('a 5')
   })
 
-  test('go to the screen in front, and the one behind keeps its state', async () => {
+  test('go to the foreground screen while the background screen keeps its state', async () => {
     const screen = await Mounted.open(<Counter name="a" />)
     await screen.type('j<enter>jj')
     expect(screen.text).toBe("a' 2")
@@ -105,7 +105,7 @@ describe('keys', () => {
     expect(screen.text).toBe('a 1')
   })
 
-  test('that no screen takes still work: Ctrl-C leaves with 130', async () => {
+  test('that no screen handles reach the global bindings, so Ctrl-C exits with 130', async () => {
     const screen = await Mounted.open(<Counter name="a" />)
     await screen.type('<ctrl-c>')
     expect(screen.stack.exitCode).toBe(130)
