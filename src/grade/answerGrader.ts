@@ -1,19 +1,22 @@
-/** AnswerGrader: grades the answers that a queue gives to this machine. */
+/** Grades the answers that this machine receives from a work queue. */
 import type { Exercise } from '../exercise/exercise.ts'
-import { gradeOf, isDoubtful } from './gradeOf.ts'
+import { folderField } from './folderField.ts'
+import { gradeOf, shouldRetry } from './gradeOf.ts'
 import type { Judge } from './judgeHandle.ts'
 import { type JudgeJob, jobKey } from './judgeJob.ts'
 import { Judges } from './judges.ts'
 import type { GradedReport } from './mergeRuns.ts'
-import { ownFolder } from './ownFolder.ts'
-import { Turns } from './turns.ts'
+import { SharedLock } from './sharedLock.ts'
 
 export class AnswerGrader {
   private readonly judges: Judges
   private readonly free: Judge[]
-  private readonly turns = new Turns()
+  private readonly lock = new SharedLock()
 
-  /** At most `count` answers may be graded at the same time. `exercises` are those of the course on this machine. */
+  /**
+   * `count` is the maximum number of answers graded concurrently. `exercises` are the exercises of the course
+   * installed on this machine.
+   */
   constructor(
     count: number,
     private readonly exercises: readonly Pick<Exercise, 'id' | 'folder'>[],
@@ -23,29 +26,30 @@ export class AnswerGrader {
   }
 
   /**
-   * Rejects if the answer could not be graded, or if a limit of time or memory was reached and this is not the last try: the last
-   * one is made while this machine grades nothing else.
+   * Grades one answer. Rejects if the answer could not be graded, or if it hit a time or memory limit and
+   * this is not the last attempt. The last attempt runs while the machine grades nothing else.
    */
-  async grade(key: string, job: JudgeJob, isLast: boolean): Promise<GradedReport> {
+  async grade(key: string, job: JudgeJob, isLastAttempt: boolean): Promise<GradedReport> {
     const exercise = this.exercises.find(({ id }) => id === job.exercise)
-    // The key depends on the answer, the checks and the program.
+    // The key hashes the answer, the checks and the program, so a mismatch means that the versions differ.
     if (exercise === undefined || jobKey(job, exercise) !== key)
       throw new Error(
         `the checks of ${job.exercise} have changed on one of the machines: start the worker again`,
       )
-    const judge = (): Promise<GradedReport> => this.judge({ ...job, ...ownFolder(exercise) }, isLast)
-    return isLast ? this.turns.alone(judge) : this.turns.together(judge)
+    const judge = (): Promise<GradedReport> => this.judge({ ...job, ...folderField(exercise) }, isLastAttempt)
+    return isLastAttempt ? this.lock.exclusive(judge) : this.lock.shared(judge)
   }
 
   close(): Promise<void> {
     return this.judges.close()
   }
 
-  private async judge(job: JudgeJob, isLast: boolean): Promise<GradedReport> {
+  private async judge(job: JudgeJob, isLastAttempt: boolean): Promise<GradedReport> {
     const judge = this.free.pop()!
     try {
       const judgement = await judge.judge(job)
-      if (!isLast && isDoubtful(judgement)) throw new Error('a limit was reached: it is graded again, alone')
+      if (!isLastAttempt && shouldRetry(judgement))
+        throw new Error('a limit was reached: it is graded again, alone')
       const grade = gradeOf(judgement)
       if (grade.kind === 'notGraded') throw new Error(grade.why)
       return { report: grade.report, secret: grade.secret }

@@ -1,14 +1,14 @@
-/** ClassResult: what was found about the answers of a class, from which every table and page is made. */
+/** The grading results of a class, from which all tables and pages are generated. */
 import type { CheckResult, Exercise } from '../exercise/exercise.ts'
 import type { Answer } from './findAnswers.ts'
 import type { Grade } from './gradeOf.ts'
 import type { Student } from './student.ts'
 
 export interface GradedAnswer extends Pick<Answer, 'student' | 'problem'> {
-  /** Null if nothing says which exercise it is. */
+  /** The exercise, or null if it could not be determined from the submission. */
   readonly exercise: Exercise | null
   readonly grade: Grade
-  /** Students whose answers are nearly the same, the most similar first. */
+  /** Students who submitted nearly identical answers, most similar first. */
   readonly similar: readonly { readonly student: Student; readonly share: number }[]
 }
 
@@ -17,7 +17,7 @@ export interface Points {
   readonly most: number
 }
 
-/** Null for an answer that is not graded, which is not the same as no points. */
+/** Returns the earned and maximum points, or null for an ungraded answer (as opposed to zero points). */
 export function pointsOf({ grade }: Pick<GradedAnswer, 'grade'>): Points | null {
   if (grade.kind === 'notGraded') return null
   const { checks } = grade.report
@@ -27,13 +27,13 @@ export function pointsOf({ grade }: Pick<GradedAnswer, 'grade'>): Points | null 
   }
 }
 
-/** The check that failed first, or gave up first if none failed. Null if all held, or if none ran. */
+/** Returns the first check that was neither passed nor skipped, or null if there is none. */
 export function firstFailure({ grade }: Pick<GradedAnswer, 'grade'>): CheckResult | null {
   if (grade.kind === 'notGraded') return null
   return grade.report.checks.find(({ verdict }) => verdict !== 'passed' && verdict !== 'skipped') ?? null
 }
 
-/** Why points are missing, in one sentence; null if none are. */
+/** Returns a one-sentence explanation of why the answer lost points, or null if it lost none. */
 export function reasonOf(answer: GradedAnswer): string | null {
   const { grade } = answer
   if (grade.kind === 'notGraded') return grade.why
@@ -47,11 +47,11 @@ export function reasonOf(answer: GradedAnswer): string | null {
 export interface StudentResult {
   readonly student: Student
   readonly answers: readonly GradedAnswer[]
-  /** For all exercises of the class together. Null if an answer of this student is not graded. */
+  /** The total over all exercises of the class, or null if any of this student's answers is ungraded. */
   readonly points: Points | null
 }
 
-/** The answers by student, in their order. An exercise that a student has left out has no points. */
+/** Groups the answers by student, preserving order. An exercise that a student skipped earns zero points. */
 export function studentsOf(answers: readonly GradedAnswer[]): readonly StudentResult[] {
   const worth = new Map(
     answers.flatMap(({ exercise }) =>

@@ -1,15 +1,18 @@
-/** classroom50Result: what Classroom 50 reads from `result.json` after its autograder has run on one repository. */
+/** Generates the `result.json` that Classroom 50 reads after running its autograder on a repository. */
 import type { StudentResult } from './classResult.ts'
 
-/** The variables with which the runner of Classroom 50 says what it grades. */
+/** The environment variables through which the Classroom 50 runner describes the submission. */
 interface Classroom50Environment {
   readonly [name: string]: string | undefined
 }
 
-/** Without these the runner refuses the result. */
+/** Required environment variables. The runner rejects a result that lacks their values. */
 export const CLASSROOM50_NEEDS = ['CLASSROOM', 'ASSIGNMENT', 'SUBMISSION_TAG', 'COMMIT_URL', 'RELEASE_URL']
 
-/** Null if an answer is not graded. `now` is used only if the tag of the submission has no time. */
+/**
+ * Returns the contents of `result.json`, or null if any answer is ungraded. `now` is used only if the
+ * submission tag has no timestamp.
+ */
 export function classroom50Result(
   { answers, points }: StudentResult,
   env: Classroom50Environment,
@@ -44,7 +47,10 @@ export function classroom50Result(
   return `${JSON.stringify(result, null, 2)}\n`
 }
 
-/** The time in `submit/2026-06-01T14-32-05Z-a1b2c3d`, so that the same submission has the same result. */
+/**
+ * Extracts the timestamp from a tag such as `submit/2026-06-01T14-32-05Z-a1b2c3d`, so that regrading a
+ * submission produces an identical result.
+ */
 function timeOf(tag: string): string | null {
   const [, day, hour, minute, second] = /(\d{4}-\d\d-\d\d)T(\d\d)-(\d\d)-(\d\d)Z/.exec(tag) ?? []
   return day === undefined ? null : `${day}T${hour}:${minute}:${second}Z`

@@ -1,14 +1,14 @@
-/** countStruggles: how many students of a class have passed each exercise and check, gave up, or needed hints. */
+/** Counts how many students passed, gave up on, or needed hints for each exercise and check. */
 import type { Exercise } from '../exercise/exercise.ts'
 import { cellsOf, type Lesson, type PredictCell } from '../lesson/lesson.ts'
 import { type ExerciseProgress, hintsSoFar, type Progress } from '../workspace/progress.ts'
 
-/** Numbers of students. Who has passed after giving up counts for both. */
+/** Student counts. A student who gave up and later passed is counted in both `gaveUp` and `passed`. */
 export interface Counts {
   readonly passed: number
-  /** The check fails first now. For an exercise: it was tried, and not passed yet. */
+  /** Students currently stuck on this check. For an exercise, students who tried it but have not passed. */
   readonly open: number
-  /** Looked at the solution before passing. */
+  /** Students who viewed the solution before passing. */
   readonly gaveUp: number
   readonly hinted: number
 }
@@ -19,7 +19,7 @@ export interface ExerciseCounts extends Counts {
   readonly checks: readonly (Counts & { readonly name: string })[]
 }
 
-/** The exercises that somebody has tried, in the order of the course. */
+/** Returns the counts for every exercise that at least one student has attempted, in course order. */
 export function countStruggles(
   exercises: readonly Exercise[],
   students: readonly Progress[],
@@ -41,10 +41,10 @@ export function countStruggles(
         hinted: count((one) => names.some((name) => hintsFor(one, name) > 0) || one.hints > 0),
         checks: names.map((name, i) => ({
           name,
-          // Checks run in their order, so those before the first failure have passed.
+          // Checks run in order, so every check before the first failure has passed.
           passed: count((one) => one.passed || names.indexOf(one.failing ?? '') > i),
           open: count((one) => !one.passed && one.failing === name),
-          gaveUp: count((one) => one.gaveUp && placeOfGivingUp(one) === name),
+          gaveUp: count((one) => one.gaveUp && checkGivenUpAt(one) === name),
           hinted: count((one) => hintsFor(one, name) > 0),
         })),
       },
@@ -57,41 +57,44 @@ function hintsFor(result: ExerciseProgress, check: string): number {
   return Object.hasOwn(shown, check) ? shown[check]! : 0
 }
 
-/** An older version has not saved the place. Then it is the check that fails now. */
-function placeOfGivingUp({ gaveUpAt, failing, passed }: ExerciseProgress): string | null {
+/**
+ * Returns the check at which the student gave up. Older progress files do not record it, so this falls back
+ * to the currently failing check.
+ */
+function checkGivenUpAt({ gaveUpAt, failing, passed }: ExerciseProgress): string | null {
   return gaveUpAt ?? (passed ? null : failing)
 }
 
-/** A check at which students are stuck, with its exercise. */
+/** A check that students are stuck on, and its exercise. */
 interface Struggle {
   readonly exercise: Exercise
   readonly check: ExerciseCounts['checks'][number]
 }
 
-/** How many checks and questions stand above the table. */
-const MAX_FIRST = 5
+/** The maximum number of checks, and of questions, highlighted above the table. */
+const MAX_HIGHLIGHTS = 5
 
-/** The checks at which most students are stuck or gave up. */
+/** Returns the checks that the most students are stuck on or gave up on. */
 export function hardestChecks(counts: readonly ExerciseCounts[]): readonly Struggle[] {
   const weight = ({ check }: Struggle): number => check.open + check.gaveUp
   return counts
     .flatMap(({ exercise, checks }) => checks.map((check) => ({ exercise, check })))
     .filter((one) => weight(one) > 0)
     .sort((a, b) => weight(b) - weight(a) || b.check.hinted - a.check.hinted)
-    .slice(0, MAX_FIRST)
+    .slice(0, MAX_HIGHLIGHTS)
 }
 
-/** The answers of a class to a question of a lesson. */
+/** The class's answers to one question in a lesson. */
 export interface QuestionCounts {
   readonly lesson: Lesson
   readonly question: PredictCell
   readonly answered: number
   readonly right: number
-  /** How many chose each answer. */
+  /** The number of students who chose each option. */
   readonly chosen: readonly number[]
 }
 
-/** The questions that somebody has answered, in the order of the course. */
+/** Returns the counts for every question that at least one student has answered, in course order. */
 export function countAnswers(
   lessons: readonly Lesson[],
   students: readonly Progress[],
@@ -112,10 +115,10 @@ export function countAnswers(
   })
 }
 
-/** The questions that fewest have answered rightly. */
+/** Returns the questions with the lowest share of correct answers. */
 export function hardestQuestions(counts: readonly QuestionCounts[]): readonly QuestionCounts[] {
   return counts
     .filter(({ answered, right }) => right < answered)
     .sort((a, b) => a.right / a.answered - b.right / b.answered || b.answered - a.answered)
-    .slice(0, MAX_FIRST)
+    .slice(0, MAX_HIGHLIGHTS)
 }

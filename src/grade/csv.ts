@@ -1,4 +1,4 @@
-/** Tables as comma-separated values (RFC 4180), written for spreadsheets. */
+/** Writes comma-separated values (RFC 4180) for spreadsheets. */
 export { parseCsv, separatorOf } from '../base/parseCsv.ts'
 
 export function csvText(rows: readonly (readonly string[])[], separator: string): string {
@@ -8,8 +8,9 @@ export function csvText(rows: readonly (readonly string[])[], separator: string)
 }
 
 /**
- * A text that a spreadsheet shows as it is. An apostrophe goes before what it would take for a formula, a date or a number:
- * `=1+1`, `@home`, `00123`, `3-4`. A name could otherwise run as a formula on the computer of the instructor (CWE-1236).
+ * Escapes text so that a spreadsheet displays it verbatim. Anything that would be interpreted as a formula,
+ * date or number (`=1+1`, `@home`, `00123`, `3-4`) is prefixed with an apostrophe. Otherwise a student's name
+ * could execute as a formula on the instructor's computer (CWE-1236).
  */
 export function spreadsheetText(text: string): string {
   return /^\s*[=+\-@＝＋－＠]|^[\t\r\n]|^0\d|^\d{12,}$|^\d+(?:[eE]\d|[-/.:]\d)/.test(text) ? `'${text}` : text

@@ -1,9 +1,12 @@
-/** explainCheck: a check that did not hold, as plain text with its story. */
+/** Formats a failed check and its counterexample as plain text. */
 import { viewText } from '../draw/text.ts'
 import { safeText } from '../draw/wrap.ts'
 import type { CheckResult } from '../exercise/exercise.ts'
 
-/** `withToken`: also how to replay the story. A token of a secret seed is not for students. */
+/**
+ * Describes the failure. If `withToken` is set, appends the command that replays the counterexample. Tokens
+ * from a secret seed must not be shown to students.
+ */
 export function explainCheck(check: CheckResult, withToken: boolean): string {
   const { happened, expected, why, place, trace } = check
   const lines = [

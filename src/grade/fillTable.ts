@@ -1,16 +1,16 @@
-/** Fills the points into the tables of Moodle and Canvas, as an instructor downloads them there. */
+/** Fills in the points in grade tables downloaded from Moodle or Canvas. */
 import type { Points, StudentResult } from './classResult.ts'
 import { csvText, parseCsv, separatorOf } from './csv.ts'
 
 export interface FilledTable {
   readonly text: string
-  /** The students whose points are in the table. */
+  /** The number of students whose points were filled in. */
   readonly filled: number
-  /** Students with points who are not in the table. */
+  /** Graded students who do not appear in the table. */
   readonly missing: readonly StudentResult[]
 }
 
-/** The table has another form. The message says what is missing, and `next` what to do. */
+/** Thrown if a table has an unexpected format. The message says what is missing and `next` suggests a fix. */
 export class TableProblem extends Error {
   override readonly name = 'TableProblem'
   constructor(
@@ -24,13 +24,13 @@ export class TableProblem extends Error {
 type Rows = readonly (readonly string[])[]
 
 /**
- * Moodle's grading worksheet. Its headings have the language of the site, so `column` names the one for the grade where it is
- * not called `Grade`. The first column ends in the number that Moodle writes into the names of folders.
+ * Fills in a Moodle grading worksheet. Its headers are localized, so `column` names the grade column if it is
+ * not called `Grade`. The first column ends with the student number that Moodle also puts in folder names.
  */
 export function fillMoodle(table: string, students: readonly StudentResult[], column = 'Grade'): FilledTable {
   const [head = [], ...rows] = parseCsv(table)
   const grade = columnNamed(head, column)
-  // Moodle writes the maximum beside the grade.
+  // Moodle puts the maximum grade in the next column.
   const filled = fill(
     rows,
     students,
@@ -42,8 +42,8 @@ export function fillMoodle(table: string, students: readonly StudentResult[], co
 }
 
 /**
- * A gradebook that Canvas has exported. Only the columns about the student and the one of this assignment are kept, so that an
- * import changes nothing else.
+ * Fills in a gradebook exported from Canvas. The result contains only the student columns and this
+ * assignment's column, so that importing it changes nothing else.
  */
 export function fillCanvas(table: string, students: readonly StudentResult[], column?: string): FilledTable {
   const separator = separatorOf(table)
@@ -55,7 +55,7 @@ export function fillCanvas(table: string, students: readonly StudentResult[], co
       'this is not a gradebook of Canvas: it has no columns ID and Section',
       'export it in Canvas: Grades, Export, Export Entire Gradebook',
     )
-  // An assignment ends in its number: `Hash ring (4711)`.
+  // An assignment's header ends with its numeric id: `Hash ring (4711)`.
   const assignments = head.filter((name, i) => i > section && / \(\d+\)$/.test(name))
   const only = assignments.length === 1 ? assignments[0] : undefined
   const grade = columnNamed(head, column ?? only, assignments)
@@ -67,8 +67,8 @@ export function fillCanvas(table: string, students: readonly StudentResult[], co
     (row) => row[id]?.trim(),
     () => possible,
   )
-  const kept = [head, ...filled.rows].map((row) => [...row.slice(0, section + 1), row[grade] ?? ''])
-  return { ...filled, text: csvText(kept, separator) }
+  const trimmed = [head, ...filled.rows].map((row) => [...row.slice(0, section + 1), row[grade] ?? ''])
+  return { ...filled, text: csvText(trimmed, separator) }
 }
 
 function columnNamed(head: readonly string[], name: string | undefined, all = head): number {
@@ -83,15 +83,15 @@ function columnNamed(head: readonly string[], name: string | undefined, all = he
   )
 }
 
-/** Leaves the cells of others as they are: those who have handed in nothing, and those whose answer is not graded. */
+/** Writes the points into `column`. Rows of students who submitted nothing or are ungraded are unchanged. */
 function fill(
   rows: Rows,
   students: readonly StudentResult[],
   column: number,
   numberOf: (row: readonly string[]) => string | undefined,
-  mostOf: (row: readonly string[]) => string | undefined,
+  maxPointsOf: (row: readonly string[]) => string | undefined,
 ): { readonly rows: Rows; readonly filled: number; readonly missing: readonly StudentResult[] } {
-  const open = new Map(
+  const byNumber = new Map(
     students.flatMap((one) =>
       one.student.number === null || one.points === null ? [] : [[one.student.number, one]],
     ),
@@ -99,15 +99,18 @@ function fill(
   const graded = students.filter(({ points }) => points !== null)
   const found = new Set<StudentResult>()
   const changed = rows.map((row) => {
-    const student = open.get(numberOf(row) ?? '')
+    const student = byNumber.get(numberOf(row) ?? '')
     if (student === undefined) return row
     found.add(student)
-    return row.with(column, scaled(student.points!, mostOf(row)))
+    return row.with(column, scaled(student.points!, maxPointsOf(row)))
   })
   return { rows: changed, filled: found.size, missing: graded.filter((one) => !found.has(one)) }
 }
 
-/** The points for an assignment that is worth `most` there: 7 of 10 points are 70 of 100. Two decimals. */
+/**
+ * Scales the points to the platform's maximum, given as `text`, and rounds to two decimals. For example, 7
+ * out of 10 becomes 70 out of 100.
+ */
 function scaled({ earned, most }: Points, text = ''): string {
   const worth = Number(text.trim().replace(',', '.'))
   const points = worth > 0 && most > 0 ? (earned / most) * worth : earned

@@ -1,37 +1,40 @@
-/** findAnswers: the answers that lie in a folder: whose they are, and to which exercises. */
+/** Finds the answers among the submitted files, and determines the student and exercise of each. */
 import type { SourceFile } from '../exercise/solution.ts'
-import { type Delivery, deliveriesIn } from './deliveries.ts'
 import { exerciseNamed, isStart, nameOf } from './fileNames.ts'
 import type { Student } from './student.ts'
+import { type Submission, splitSubmissions } from './submissions.ts'
 import type { SubmittedFile, SubmittedFiles } from './submittedFiles.ts'
 
 export interface Answer {
   readonly student: Student
-  /** The id of the exercise; null if nothing says which one it is. */
+  /** The exercise id, or null if it could not be determined. */
   readonly exercise: string | null
-  /** `start.ts` and the other code in its folder. */
+  /** `start.ts` and the other source files in its folder. */
   readonly files: readonly SourceFile[]
-  /** One sentence that says why there is nothing to grade; null if there is. */
+  /** A one-sentence reason why the answer cannot be graded, or null if it can. */
   readonly problem: string | null
 }
 
 interface AnswerOptions {
-  /** The ids of all exercises, in the order of the course. */
+  /** The ids of all exercises, in course order. */
   readonly exercises: readonly string[]
-  /** Only answers to this exercise. It is also the exercise of an answer whose place names none. */
+  /** Restricts the result to this exercise. Also the default for answers whose path names no exercise. */
   readonly only: string | null
-  /** The name of the student if the whole folder is one answer. */
+  /** The student name to use if the whole folder is a single submission. */
   readonly owner: string
 }
 
 const MAX_CHARACTERS = 1024 * 1024
 
-/** Sorted by student and exercise. Each student who has handed in anything is there, if only with a problem. */
+/**
+ * Returns the answers, sorted by student and exercise. Every student who submitted anything gets an entry,
+ * even if it only describes a problem.
+ */
 export function findAnswers(submitted: SubmittedFiles, options: AnswerOptions): readonly Answer[] {
   const { exercises, owner } = options
   const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
-  return deliveriesIn(submitted, exercises, owner)
-    .flatMap((delivery) => answersOf(delivery, options))
+  return splitSubmissions(submitted, exercises, owner)
+    .flatMap((submission) => answersOf(submission, options))
     .sort(
       (a, b) =>
         compare(a.student.name, b.student.name) ||
@@ -40,36 +43,36 @@ export function findAnswers(submitted: SubmittedFiles, options: AnswerOptions): 
     )
 }
 
-function answersOf(delivery: Delivery, { exercises, only }: AnswerOptions): readonly Answer[] {
-  const { student } = delivery
-  const code = delivery.files.filter(({ path, text, problem }) => {
-    // Somebody who works in a clone has the solutions beside the answer.
-    const isOurs = path.split('/').includes('hidden') || /\.(?:test|d)\.ts$/.test(path)
-    return (text !== null || problem !== null) && !isOurs
+function answersOf(submission: Submission, { exercises, only }: AnswerOptions): readonly Answer[] {
+  const { student } = submission
+  const code = submission.files.filter(({ path, text, problem }) => {
+    // A student who works in a clone also submits the built-in solutions and tests, so exclude them.
+    const isBuiltIn = path.split('/').includes('hidden') || /\.(?:test|d)\.ts$/.test(path)
+    return (text !== null || problem !== null) && !isBuiltIn
   })
   const found = new Map<string | null, SubmittedFile>()
-  const rivals = new Map<string | null, SubmittedFile>()
+  const conflicts = new Map<string | null, SubmittedFile>()
   for (const file of entriesIn(code, exercises)) {
     const place = file.path.split('/').findLast((part) => exerciseNamed(part, exercises) !== null)
-    const exercise = (place === undefined ? delivery.exercise : exerciseNamed(place, exercises)) ?? only
+    const exercise = (place === undefined ? submission.exercise : exerciseNamed(place, exercises)) ?? only
     if (only !== null && exercise !== only) continue
     const first = found.get(exercise)
     if (first === undefined) found.set(exercise, file)
-    else if (isRival(first, file)) rivals.set(exercise, file)
+    else if (isAmbiguous(first, file)) conflicts.set(exercise, file)
   }
   if (found.size > 0)
     return [...found].map(([exercise, entry]) => {
-      const rival = rivals.get(exercise)
+      const conflict = conflicts.get(exercise)
       const answer = { student, exercise, ...filesOf(entry, code) }
-      if (rival === undefined) return answer
-      return { ...answer, problem: `there are two answers, ${entry.path} and ${rival.path}: keep one` }
+      if (conflict === undefined) return answer
+      return { ...answer, problem: `there are two answers, ${entry.path} and ${conflict.path}: keep one` }
     })
-  const exercise = only ?? delivery.exercise
-  return [{ student, exercise, files: [], problem: explainNothing(code, exercise) }]
+  const exercise = only ?? submission.exercise
+  return [{ student, exercise, files: [], problem: explainMissingAnswer(code, exercise) }]
 }
 
-/** True if nothing says which of two files is the answer. */
-function isRival(first: SubmittedFile, other: SubmittedFile): boolean {
+/** Returns true if two different files are equally good candidates for the answer. */
+function isAmbiguous(first: SubmittedFile, other: SubmittedFile): boolean {
   const isAlike = nameOf(first.path) === nameOf(other.path) && depthOf(first) === depthOf(other)
   return isAlike && first.text !== other.text
 }
@@ -79,8 +82,8 @@ function depthOf({ path }: SubmittedFile): number {
 }
 
 /**
- * The files with which answers begin: each `start.ts`, or else each file that is called like an exercise, or else the only
- * file. Those in the outer folders come first.
+ * Returns the entry points of the answers, shallowest first: every `start.ts`, or failing that every file
+ * named after an exercise, or failing that the only file.
  */
 function entriesIn(code: readonly SubmittedFile[], exercises: readonly string[]): readonly SubmittedFile[] {
   const isExact = ({ path }: SubmittedFile): number => Number(nameOf(path) === 'start.ts')
@@ -93,18 +96,18 @@ function entriesIn(code: readonly SubmittedFile[], exercises: readonly string[])
 
 function filesOf(entry: SubmittedFile, code: readonly SubmittedFile[]): Pick<Answer, 'files' | 'problem'> {
   const folder = entry.path.slice(0, entry.path.length - nameOf(entry.path).length)
-  const beside = code.filter(({ path }) => path.startsWith(folder))
+  const siblings = code.filter(({ path }) => path.startsWith(folder))
   const files = new Map([['start.ts', entry.text ?? '']])
   const add = (name: string, text: string | null): void => {
     if (text !== null && !files.has(name)) files.set(name, text)
   }
-  const others = beside
+  const others = siblings
     .filter((file) => file !== entry)
     .map(({ path, text }) => ({ name: path.slice(folder.length).replace(/\.txt$/i, ''), text }))
   for (const { name, text } of others) add(name, text)
-  // Canvas numbers a file that is handed in again, `ring-1.ts`, and the other files still import `ring.ts`.
+  // Canvas renames a resubmitted file to `ring-1.ts`, but the other files still import `ring.ts`.
   for (const { name, text } of others) add(name.replace(/-\d+(?=\.\w+$)/, ''), text)
-  const unread = beside.find(({ problem }) => problem !== null)
+  const unread = siblings.find(({ problem }) => problem !== null)
   const size = [...files.values()].reduce((sum, text) => sum + text.length, 0)
   const tooLarge = size > MAX_CHARACTERS ? 'the files of the answer are larger than 1 MB together' : null
   return {
@@ -113,7 +116,7 @@ function filesOf(entry: SubmittedFile, code: readonly SubmittedFile[]): Pick<Ans
   }
 }
 
-function explainNothing(code: readonly SubmittedFile[], exercise: string | null): string {
+function explainMissingAnswer(code: readonly SubmittedFile[], exercise: string | null): string {
   if (code.length === 0) return 'there is no file of code'
   if (code.some(({ path }) => isStart(nameOf(path)))) return `there is no answer to ${exercise}`
   return `none of the ${code.length} files of code is called start.ts`

@@ -1,42 +1,42 @@
 /**
- * findCopies: answers that have most of their code in common, whatever their names, comments and layout. Similar code is a
- * reason to look, and no proof. The fingerprints are those of Schleimer, Wilkerson and Aiken, "Winnowing", 2003, all of them kept.
+ * Finds answers that share most of their code, ignoring identifiers, comments and formatting. Similarity is a
+ * reason to take a look, not proof of plagiarism. The fingerprints are the k-grams of Schleimer, Wilkerson
+ * and Aiken, "Winnowing", 2003, except that all of them are retained.
  */
 import type { SourceFile } from '../exercise/solution.ts'
 
-/** Two answers, by their places in the list, and the share of the smaller one that is in the other, from 0 to 1. */
+/** The indexes of two similar answers, and the fraction (0 to 1) of the smaller one found in the other. */
 export interface Copy {
   readonly first: number
   readonly second: number
   readonly share: number
 }
 
-/** How many words and signs in a row count as one piece. */
-const PIECE = 16
-/** Answers with fewer pieces of their own say the same by chance. */
-const FEWEST_PIECES = 60
-const SUSPICIOUS = 0.8
+/** The number of consecutive tokens in a k-gram. */
+const KGRAM_LENGTH = 16
+/** Answers with fewer k-grams beyond the starter code can match by chance, so they are not compared. */
+const MIN_KGRAMS = 60
+const MIN_SIMILARITY = 0.8
 
 /**
- * Compares answers to one exercise. Code of `given`, with which everybody began, does not count. The most similar pairs come
- * first.
+ * Compares the answers to one exercise, ignoring the `starter` code. Returns the most similar pairs first.
  */
 export function findCopies(
   answers: readonly (readonly SourceFile[])[],
-  given: readonly SourceFile[],
+  starter: readonly SourceFile[],
 ): readonly Copy[] {
-  const numbers = new Map<string, number>()
-  const known = piecesOf(given, numbers)
-  const pieces = answers.map(
-    (files) => new Set([...piecesOf(files, numbers)].filter((piece) => !known.has(piece))),
+  const ids = new Map<string, number>()
+  const known = kgramsOf(starter, ids)
+  const kgrams = answers.map(
+    (files) => new Set([...kgramsOf(files, ids)].filter((kgram) => !known.has(kgram))),
   )
-  return pieces
+  return kgrams
     .flatMap((a, first) =>
-      pieces.slice(first + 1).flatMap((b, i): Copy[] => {
+      kgrams.slice(first + 1).flatMap((b, i): Copy[] => {
         const smaller = Math.min(a.size, b.size)
-        if (smaller < FEWEST_PIECES) return []
+        if (smaller < MIN_KGRAMS) return []
         const share = countCommon(a, b) / smaller
-        return share < SUSPICIOUS ? [] : [{ first, second: first + 1 + i, share }]
+        return share < MIN_SIMILARITY ? [] : [{ first, second: first + 1 + i, share }]
       }),
     )
     .sort((a, b) => b.share - a.share || a.first - b.first || a.second - b.second)
@@ -44,44 +44,49 @@ export function findCopies(
 
 function countCommon(a: ReadonlySet<number>, b: ReadonlySet<number>): number {
   let common = 0
-  for (const piece of a) if (b.has(piece)) common++
+  for (const kgram of a) if (b.has(kgram)) common++
   return common
 }
 
 const COMMENT = /\/\/.*|\/\*[\s\S]*?\*\//y
-const WORD = /\s+|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|[\w$]+|[^\s\w]/y
-/** Words that say what code does. All others are names, which are changed first. */
+const TOKEN = /\s+|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|[\w$]+|[^\s\w]/y
+/**
+ * Keywords are compared verbatim. Identifiers are normalized, because they are the easiest thing to change.
+ */
 const KEYWORDS = new Set(
   'break case catch class const continue default delete do else export extends finally for function if import in instanceof let new of return static switch this throw try typeof var while yield true false null undefined'.split(
     ' ',
   ),
 )
 
-/** Each piece as a number, because a class has millions of them to compare. `numbers` has those that were given so far. */
-function piecesOf(files: readonly SourceFile[], numbers: Map<string, number>): Set<number> {
+/**
+ * Returns the k-grams of the files, interned as integers because a class produces millions of them. `ids` is
+ * the intern table.
+ */
+function kgramsOf(files: readonly SourceFile[], ids: Map<string, number>): Set<number> {
   return new Set(
     files.flatMap(({ text }) => {
-      const words = wordsOf(text)
-      return words.slice(PIECE - 1).map((_, i) => {
-        const piece = words.slice(i, i + PIECE).join(' ')
-        const number = numbers.get(piece) ?? numbers.size
-        numbers.set(piece, number)
+      const tokens = tokenize(text)
+      return tokens.slice(KGRAM_LENGTH - 1).map((_, i) => {
+        const kgram = tokens.slice(i, i + KGRAM_LENGTH).join(' ')
+        const number = ids.get(kgram) ?? ids.size
+        ids.set(kgram, number)
         return number
       })
     }),
   )
 }
 
-function wordsOf(text: string): readonly string[] {
-  const words: string[] = []
+function tokenize(text: string): readonly string[] {
+  const tokens: string[] = []
   for (let at = 0; at < text.length; ) {
     COMMENT.lastIndex = at
-    WORD.lastIndex = at
+    TOKEN.lastIndex = at
     const comment = COMMENT.exec(text)
-    const [word] = comment ?? WORD.exec(text)!
-    at += word.length
-    if (comment !== null || word.trim() === '' || word === ';' || word === ',') continue
-    words.push(/^[A-Za-z_$]/.test(word) && !KEYWORDS.has(word) ? 'name' : word.replaceAll('"', "'"))
+    const [token] = comment ?? TOKEN.exec(text)!
+    at += token.length
+    if (comment !== null || token.trim() === '' || token === ';' || token === ',') continue
+    tokens.push(/^[A-Za-z_$]/.test(token) && !KEYWORDS.has(token) ? 'name' : token.replaceAll('"', "'"))
   }
-  return words
+  return tokens
 }

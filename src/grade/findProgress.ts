@@ -1,20 +1,20 @@
-/** findProgress: the progress that the students of a class have handed in. */
+/** Reads the progress files submitted by a class. */
 import { mergeProgress, NO_PROGRESS, type Progress, readStoredProgress } from '../workspace/progress.ts'
-import { deliveriesIn } from './deliveries.ts'
 import { nameOf } from './fileNames.ts'
+import { splitSubmissions } from './submissions.ts'
 import type { SubmittedFile, SubmittedFiles } from './submittedFiles.ts'
 
 /**
- * What `progress export` writes may have any name. The other folders of a workspace have no progress, and neither has what
- * ends like code or like a page.
+ * Matches paths that may contain progress. The output of `progress export` can have any name, so this accepts
+ * `.json`, `.txt` and extensionless files, except in workspace folders that never hold progress.
  */
 export const PROGRESS_FILES =
   /^(?!(?:.*\/)?(?:answers|notebooks|stories)\/)(?:.*\/)?(?:[^/.]+|[^/]+\.(?:json|txt))$/i
 
 interface ClassProgress {
-  /** Of each student whose progress can be read, sorted by name. */
+  /** The students whose progress could be read, sorted by name. */
   readonly students: readonly StudentProgress[]
-  /** One for each file that is damaged, also where the rest of it counts. */
+  /** One entry per damaged file, including files that were partly usable. */
   readonly problems: readonly FileProblem[]
 }
 
@@ -26,13 +26,14 @@ interface StudentProgress {
 interface FileProblem {
   readonly student: string
   readonly file: string
-  /** `it is damaged, and nothing in it can be read`. */
+  /** The reason, such as `it is empty`. */
   readonly why: string
 }
 
 /**
- * `owner` is the name of the student if the whole folder is one workspace. `course` is the id of a course of one's own, or null:
- * a workspace has the progress of several courses.
+ * Collects the progress of each student. If the whole folder is a single workspace, `owner` is its student.
+ * Because a workspace can hold progress for several courses, `course` selects one: the id of an instructor's
+ * course, or null for the built-in course.
  */
 export function findProgress(
   { files }: SubmittedFiles,
@@ -41,18 +42,18 @@ export function findProgress(
 ): ClassProgress {
   const students: StudentProgress[] = []
   const problems: FileProblem[] = []
-  for (const { student, files: own } of deliveriesIn({ files, checkouts: [] }, [], owner)) {
-    const name = withoutEnding(student.name)
-    const candidates = ofCourse(
+  for (const { student, files: own } of splitSubmissions({ files, checkouts: [] }, [], owner)) {
+    const name = studentNameOf(student.name)
+    const candidates = filesOfCourse(
       own.filter(({ text, problem }) => text !== null || problem !== null),
       course,
     )
     const read = candidates.map((file) => ({ file, ...readFile(file) }))
     const found = read.flatMap(({ progress }) => progress ?? [])
     if (found.length > 0) students.push({ name, progress: found.reduce(mergeProgress) })
-    // A workspace has other files beside the progress. They are a problem only if there is nothing else.
+    // A workspace contains unrelated files too. Report those only if no progress was found at all.
     for (const { file, progress, why } of read)
-      if (why !== null && (progress !== null || isCalledProgress(file) || found.length === 0))
+      if (why !== null && (progress !== null || hasProgressInName(file) || found.length === 0))
         problems.push({ student: name, file: file.path, why })
     if (candidates.length === 0 && own.length > 0)
       problems.push({ student: name, file: own[0]!.path, why: 'there is no file with progress' })
@@ -60,8 +61,8 @@ export function findProgress(
   return { students: students.sort((a, b) => (a.name < b.name ? -1 : 1)), problems }
 }
 
-/** The files in the part of the workspace that belongs to the course; or else those outside of such parts. */
-function ofCourse(files: readonly SubmittedFile[], course: string | null): readonly SubmittedFile[] {
+/** Returns the files under `courses/<course>/` or, if there are none, the files outside any course folder. */
+function filesOfCourse(files: readonly SubmittedFile[], course: string | null): readonly SubmittedFile[] {
   const partOf = ({ path }: SubmittedFile): string | null =>
     /(?:^|\/)courses\/([^/]+)\//.exec(path)?.[1] ?? null
   const inPart = course === null ? [] : files.filter((file) => partOf(file) === course)
@@ -85,12 +86,12 @@ function readFile({ text, problem }: SubmittedFile): {
   return { progress, why: null }
 }
 
-function isCalledProgress({ path }: SubmittedFile): boolean {
+function hasProgressInName({ path }: SubmittedFile): boolean {
   return /progress/i.test(nameOf(path))
 }
 
-/** `jane` for the file `jane-progress.json`. */
-function withoutEnding(name: string): string {
+/** Derives the student name from a file name: `jane` for `jane-progress.json`. */
+function studentNameOf(name: string): string {
   const stem = name.replace(/\.(?:json|txt)$/gi, '').replace(/\.json$/i, '')
   return stem.replace(/[-_ ]*progress$/i, '') || stem
 }

@@ -1,4 +1,4 @@
-/** gradeByQueue: gives answers to the workers of a queue, on this machine and others. */
+/** Distributes answers to the queue's workers, which may run on other machines. */
 import type { PlatformAbortSignal } from '../base/platformTypes.ts'
 import type { Task, TaskResult } from '../queue/task.ts'
 import type { WorkQueue } from '../queue/workQueue.ts'
@@ -6,7 +6,7 @@ import type { Grade } from './gradeOf.ts'
 import type { JudgeJob } from './judgeJob.ts'
 import type { GradedReport } from './mergeRuns.ts'
 
-/** Calls `settle` with each grade. The queue keeps a result until that has returned. */
+/** Calls `settle` with each grade. A result is removed from the queue only after `settle` has returned. */
 export async function gradeByQueue(
   jobs: readonly { readonly key: string; readonly job: JudgeJob }[],
   queue: WorkQueue,
@@ -14,13 +14,13 @@ export async function gradeByQueue(
   settle: (key: string, grade: Grade) => void,
 ): Promise<void> {
   const all = jobs.map(async ({ key, job }) => {
-    // Each machine has the course in a folder of its own.
+    // Drop the folder, because the course has a different path on each machine.
     const { folder: _, ...input } = job
     const task: Task = { id: key, kind: 'grade', input }
     const result = await queue.ask(task)
     if (signal?.aborted) return
     settle(key, gradeIn(result))
-    // Answers of students should not lie around. One that nobody could grade stays, for whoever looks for the reason.
+    // Don't leave student answers in Redis. A failed task stays so that the failure can be investigated.
     if (result.kind === 'done') queue.forget(task)
   })
   const stopped = new Promise<void>((resolve) => {

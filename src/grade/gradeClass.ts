@@ -1,4 +1,4 @@
-/** gradeClass: grades the answers of a class, and points at those that are nearly the same. */
+/** Grades the answers of a class and flags nearly identical ones. */
 import { readFileSync } from 'node:fs'
 import { startFiles } from '../exercise/answerFiles.ts'
 import type { Exercise } from '../exercise/exercise.ts'
@@ -6,20 +6,20 @@ import type { Limits } from '../sandbox/limits.ts'
 import type { GradedAnswer } from './classResult.ts'
 import type { Answer } from './findAnswers.ts'
 import { findCopies } from './findCopies.ts'
+import { folderField } from './folderField.ts'
 import { type GradeOptions, gradeJobs } from './gradeJobs.ts'
 import type { Grade } from './gradeOf.ts'
-import { ownFolder } from './ownFolder.ts'
 import type { Student } from './student.ts'
 
 interface ClassOptions extends Omit<GradeOptions, 'onGrade'> {
-  /** The first one is the seed that students know. */
+  /** The seeds to run the checks with. The first is the public seed that students use. */
   readonly seeds: readonly number[]
   readonly limits: Limits
-  /** Called for each answer when its grade is known; before the first `await` for those that were graded earlier. */
+  /** Called once per graded answer. For cached results, the call happens before the first `await`. */
   onGrade?(answer: Answer, grade: Grade): void
 }
 
-/** In the order of the answers. Null if the signal came before everything was graded. */
+/** Returns the results in the order of `answers`, or null if aborted before everything was graded. */
 export async function gradeClass(
   answers: readonly Answer[],
   exercises: readonly Exercise[],
@@ -27,10 +27,10 @@ export async function gradeClass(
 ): Promise<readonly GradedAnswer[] | null> {
   const { seeds, limits, onGrade } = options
   const known = new Map(exercises.map((exercise) => [exercise.id, exercise]))
-  const gradable = answers.filter((answer) => reasonAgainst(answer) === null)
+  const gradable = answers.filter((answer) => whyUngradable(answer) === null)
   const jobs = gradable.map(({ exercise, files }) => ({
     exercise: exercise!,
-    ...ownFolder(known.get(exercise!)),
+    ...folderField(known.get(exercise!)),
     files,
     seeds,
     limits,
@@ -45,13 +45,13 @@ export async function gradeClass(
     student: answer.student,
     problem: answer.problem,
     exercise: known.get(answer.exercise ?? '') ?? null,
-    grade: grades[gradable.indexOf(answer)] ?? { kind: 'notGraded', why: reasonAgainst(answer)! },
+    grade: grades[gradable.indexOf(answer)] ?? { kind: 'notGraded', why: whyUngradable(answer)! },
     similar: similar.get(answer) ?? [],
   }))
 }
 
-/** Why an answer cannot be graded; null if it can. */
-function reasonAgainst({ exercise, problem }: Answer): string | null {
+/** Returns the reason why an answer cannot be graded, or null if it can. */
+function whyUngradable({ exercise, problem }: Answer): string | null {
   if (problem !== null) return problem
   return exercise === null ? 'nothing says which exercise it is: use --exercise' : null
 }
@@ -67,10 +67,10 @@ function similarStudents(
   for (const exercise of exercises) {
     const all = answers.filter((answer) => answer.exercise === exercise.id)
     if (all.length < 2) continue
-    const given = startFiles(exercise).map(({ name, path }) => ({ name, text: readFileSync(path, 'utf8') }))
+    const starter = startFiles(exercise).map(({ name, path }) => ({ name, text: readFileSync(path, 'utf8') }))
     const copies = findCopies(
       all.map(({ files }) => files),
-      given,
+      starter,
     )
     for (const { first, second, share } of copies) {
       add(all[first]!, all[second]!, share)

@@ -1,81 +1,88 @@
-/** gradeJobs: gives answers to several judges or to a queue, keeps each result, and grades again what the machine may have spoiled. */
+/**
+ * Runs grading jobs on local judge processes or through a queue, caches each result, and retries jobs that
+ * may have been affected by machine load.
+ */
 import type { PlatformAbortSignal } from '../base/platformTypes.ts'
 import { mapConcurrently } from '../exercise/check/mapConcurrently.ts'
 import type { Exercise } from '../exercise/exercise.ts'
 import type { WorkQueue } from '../queue/workQueue.ts'
 import { gradeByQueue } from './gradeByQueue.ts'
-import { type Grade, gradeOf, isDoubtful } from './gradeOf.ts'
+import { type Grade, gradeOf, shouldRetry } from './gradeOf.ts'
 import type { Judge } from './judgeHandle.ts'
 import { type JudgeJob, jobKey } from './judgeJob.ts'
 import { Judges } from './judges.ts'
 import type { ResultCache } from './resultCache.ts'
 
 export interface GradeOptions {
-  /** How many answers are graded at the same time. The results do not depend on it. */
+  /** The number of answers graded concurrently. It does not affect the results. */
   readonly judges: number
-  /** If there is one, its workers grade the answers, and no judges are started here. */
+  /** If set, the queue's workers grade the answers and no local judge processes are started. */
   readonly queue?: WorkQueue | undefined
   readonly cache: ResultCache
-  /** Ends the work. What is graded by then is kept. */
+  /** Aborts grading. Results obtained so far remain in the cache. */
   readonly signal?: PlatformAbortSignal
-  /** Called for each job with its grade: before the first `await` for those that were kept, and then for the others as they end. */
+  /** Called with each job's grade: before the first `await` for cached results, otherwise on completion. */
   onGrade?(job: number, grade: Grade): void
 }
 
-/** The grades in the order of the jobs. A job that was not graded before the signal has null. */
+/** Returns the grades in job order, with null for any job that was not graded before the abort. */
 export async function gradeJobs(
   jobs: readonly JudgeJob[],
   exercises: readonly Exercise[],
   { judges, queue, cache, signal, onGrade }: GradeOptions,
 ): Promise<readonly (Grade | null)[]> {
   const grades: (Grade | null)[] = jobs.map(() => null)
-  const same = new Map<string, number[]>()
+  const jobsByKey = new Map<string, number[]>()
   jobs.forEach((job, i) => {
     const key = jobKey(job, exercises.find(({ id }) => id === job.exercise)!)
-    same.set(key, [...(same.get(key) ?? []), i])
+    jobsByKey.set(key, [...(jobsByKey.get(key) ?? []), i])
   })
   const settle = (key: string, grade: Grade): void => {
-    for (const i of same.get(key)!) {
+    for (const i of jobsByKey.get(key)!) {
       grades[i] = grade
       onGrade?.(i, grade)
     }
   }
-  const open: { readonly key: string; readonly job: JudgeJob }[] = []
-  for (const [key, [first]] of same) {
-    const before = cache.read(key)
-    if (before === null) open.push({ key, job: jobs[first!]! })
-    else settle(key, { kind: 'graded', ...before })
+  const pending: { readonly key: string; readonly job: JudgeJob }[] = []
+  for (const [key, [first]] of jobsByKey) {
+    const cached = cache.read(key)
+    if (cached === null) pending.push({ key, job: jobs[first!]! })
+    else settle(key, { kind: 'graded', ...cached })
   }
-  // A judge is warm for one exercise at a time.
-  open.sort((a, b) => (a.job.exercise < b.job.exercise ? -1 : a.job.exercise > b.job.exercise ? 1 : 0))
+  // Group the jobs by exercise, because a judge process keeps only one exercise's checker warm.
+  pending.sort((a, b) => (a.job.exercise < b.job.exercise ? -1 : a.job.exercise > b.job.exercise ? 1 : 0))
 
   const end = (key: string, found: Grade): void => {
     if (found.kind === 'graded') cache.keep(key, found)
     settle(key, found)
   }
   if (queue !== undefined) {
-    await gradeByQueue(open, queue, signal, end)
+    await gradeByQueue(pending, queue, signal, end)
     return grades
   }
 
-  const doubtful: typeof open = []
-  const grade = async (one: (typeof open)[number], judge: Judge, isLast: boolean): Promise<void> => {
+  const retries: typeof pending = []
+  const grade = async (
+    one: (typeof pending)[number],
+    judge: Judge,
+    isLastAttempt: boolean,
+  ): Promise<void> => {
     if (signal?.aborted) return
     const judgement = await judge.judge(one.job)
     if (signal?.aborted) return
-    if (!isLast && isDoubtful(judgement)) {
-      doubtful.push(one)
+    if (!isLastAttempt && shouldRetry(judgement)) {
+      retries.push(one)
       return
     }
     end(one.key, gradeOf(judgement))
   }
-  await withJudges(Math.min(judges, open.length), signal, (all) =>
-    mapConcurrently(open, all, (one, judge) => grade(one, judge, false)),
+  await withJudges(Math.min(judges, pending.length), signal, (all) =>
+    mapConcurrently(pending, all, (one, judge) => grade(one, judge, false)),
   )
-  // Alone, so that no other answer takes the processor or the memory away.
-  doubtful.sort((a, b) => (a.key < b.key ? -1 : 1))
-  await withJudges(Math.min(1, doubtful.length), signal, (all) =>
-    mapConcurrently(doubtful, all, (one, judge) => grade(one, judge, true)),
+  // Retry these one at a time, so that no other answer competes for CPU or memory.
+  retries.sort((a, b) => (a.key < b.key ? -1 : 1))
+  await withJudges(Math.min(1, retries.length), signal, (all) =>
+    mapConcurrently(retries, all, (one, judge) => grade(one, judge, true)),
   )
   return grades
 }

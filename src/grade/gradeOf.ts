@@ -1,9 +1,9 @@
-/** gradeOf: what the judgement of an answer means for its points, and whether another run may end better. */
+/** Converts a judge process's result into a grade, and decides whether the job should be retried. */
 import type { CheckReport } from '../exercise/exercise.ts'
 import type { Judgement } from './judgeJob.ts'
 import { type GradedReport, mergeRuns } from './mergeRuns.ts'
 
-/** `notGraded` says nothing about the answer: it has no points, and that is not the same as zero points. */
+/** The grade of an answer. `notGraded` implies nothing about the answer and is distinct from zero points. */
 export type Grade =
   | ({ readonly kind: 'graded' } & GradedReport)
   | { readonly kind: 'notGraded'; readonly why: string }
@@ -21,15 +21,20 @@ export function gradeOf(judgement: Judgement): Grade {
   return error === null ? { kind: 'graded', ...merged } : { kind: 'notGraded', why: error }
 }
 
-/** True if another run may end better: a limit of time or memory was reached, or the course or a judge had an error. */
-export function isDoubtful(judgement: Judgement): boolean {
+/**
+ * Returns true if a retry might do better: a run was stopped, or a check or the judge process had an error.
+ */
+export function shouldRetry(judgement: Judgement): boolean {
   return (
     judgement.kind === 'lost' ||
     judgement.runs.some(({ stoppedBy, report }) => stoppedBy !== null || courseError(report) !== null)
   )
 }
 
-/** The first check that could not judge, which is never a mistake of the answer. An answer that does not compile runs no check. */
+/**
+ * Describes the first check that ended in an error, which is never the answer's fault (an answer that does
+ * not compile runs no checks). Returns null if there is no such check.
+ */
 function courseError({ checks, problem }: CheckReport): string | null {
   const failed = checks.find(({ verdict }) => verdict === 'error')
   return failed === undefined ? null : (problem?.message ?? `${failed.name}: ${failed.happened}`)

@@ -1,9 +1,9 @@
-/** gradesTable: one row for each answer, as a file that a spreadsheet opens. */
+/** Generates a CSV table of grades with one row per answer. */
 import { firstFailure, type GradedAnswer, pointsOf, reasonOf } from './classResult.ts'
 import { csvText, spreadsheetText } from './csv.ts'
 
-/** Programs depend on these names: do not change them. */
-const HEAD = [
+/** The column headers. External programs depend on these names, so do not change them. */
+const COLUMNS = [
   'student',
   'number',
   'late',
@@ -16,7 +16,7 @@ const HEAD = [
   'similar',
 ]
 
-/** Begins with a byte order mark. Without it, Excel reads UTF-8 as something else. */
+/** Returns the CSV text. It starts with a byte order mark, without which Excel does not detect UTF-8. */
 export function gradesTable(answers: readonly GradedAnswer[], separator: string): string {
   const rows = answers.map((answer) => {
     const { student, exercise, grade, similar } = answer
@@ -36,7 +36,7 @@ export function gradesTable(answers: readonly GradedAnswer[], separator: string)
       ...Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, spreadsheetText(text)])),
       ...numbers,
     }
-    return HEAD.map((column) => cells[column]!)
+    return COLUMNS.map((column) => cells[column]!)
   })
-  return `\ufeff${csvText([HEAD, ...rows], separator)}`
+  return `\ufeff${csvText([COLUMNS, ...rows], separator)}`
 }

@@ -1,8 +1,11 @@
-/** gradescopeResults: what Gradescope reads from `results/results.json` after its autograder has run on one student. */
+/** Generates the `results/results.json` that Gradescope reads after autograding one student. */
 import { reasonOf, type StudentResult } from './classResult.ts'
 import { explainCheck } from './explainCheck.ts'
 
-/** Null if an answer is not graded. Without a file Gradescope says that the autograder failed, and gives no points. */
+/**
+ * Returns the file's contents, or null if any answer is ungraded. When the file is missing, Gradescope
+ * reports an autograder failure and assigns no score.
+ */
 export function gradescopeResults({ answers, points }: StudentResult): string | null {
   if (points === null) return null
   const tests = answers.flatMap((answer) => {

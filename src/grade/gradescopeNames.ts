@@ -1,10 +1,10 @@
-/** gradescopeNames: who has handed in which folder, from the list that Gradescope exports with the answers. */
+/** Maps submission folders to students, using the metadata file in a Gradescope export. */
 import { parse } from 'yaml'
 import type { Student } from './student.ts'
 
 /**
- * `submission_metadata.yml` as a map from folders such as `submission_123` to students. Those who handed in together are one
- * student with all names. Empty for a text of another form.
+ * Parses `submission_metadata.yml` into a map from folder names such as `submission_123` to students. A group
+ * submission becomes one student with all the names. Returns an empty map if the text has another format.
  */
 export function gradescopeNames(text: string): ReadonlyMap<string, Student> {
   let list: unknown

@@ -1,4 +1,4 @@
-/** Judge: grades answers in a process of its own, and starts another process if that one ends. */
+/** A handle to a judge: a child process that grades answers and is restarted if it exits. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { mkdirSync, rmSync } from 'node:fs'
 import process from 'node:process'
@@ -7,58 +7,61 @@ import { kitFile } from '../exercise/check/warmVitest.ts'
 import { forkEnvironment } from '../sandbox/fork.ts'
 import type { JudgeJob, Judgement } from './judgeJob.ts'
 
-/** How long a judge may need beyond the limit of its runs, on a busy machine. After that it hangs, and is ended. */
+/** Extra time allowed for a busy machine, on top of the runs' own limits. After that the judge is killed. */
 const SLACK_MS = 180_000
-/** How long a judge may take to end its own processes. */
-const CLOSE_MS = 5000
+/** The time a judge gets to shut down its own child processes. */
+const CLOSE_TIMEOUT_MS = 5000
 const MAX_STDERR_CHARACTERS = 4000
 
 export class Judge {
   private child: ChildProcess | null = null
   private stderr = ''
 
-  /** `folder` is for the files of this judge alone. A judge that is killed leaves files there, so the caller removes it. */
+  /**
+   * `folder` is this judge's private temporary folder. The caller must remove it, because a killed judge
+   * leaves files behind.
+   */
   constructor(private readonly folder: string) {}
 
-  /** Grades one answer. The caller must wait for the result before the next call. Never rejects. */
+  /** Grades one answer. Calls must not overlap. Never rejects. */
   judge(job: JudgeJob): Promise<Judgement> {
     const child = this.child ?? this.start()
     return new Promise((resolve) => {
       const end = (judgement: Judgement): void => {
         clearTimeout(timeout)
-        child.off('message', answer)
-        child.off('exit', lost)
-        child.off('error', failed)
+        child.off('message', onMessage)
+        child.off('exit', onExit)
+        child.off('error', onError)
         resolve(judgement)
       }
-      const answer = (message: unknown): void => {
-        // Libraries in the judge may use the same channel.
+      const onMessage = (message: unknown): void => {
+        // Libraries loaded by the judge may send their own messages on the same IPC channel.
         if (isJudgement(message)) end(message)
       }
-      const lost = (code: number | null, signal: string | null): void =>
+      const onExit = (code: number | null, signal: string | null): void =>
         end({ kind: 'lost', why: this.explainExit(code, signal) })
-      const failed = (error: Error): void => end({ kind: 'lost', why: error.message })
+      const onError = (error: Error): void => end({ kind: 'lost', why: error.message })
       const timeout = setTimeout(
         () => child.kill('SIGKILL'),
         job.seeds.length * job.limits.totalMs + SLACK_MS,
       )
-      child.on('message', answer)
-      child.on('exit', lost)
-      child.on('error', failed)
+      child.on('message', onMessage)
+      child.on('exit', onExit)
+      child.on('error', onError)
       child.send(job, (error) => {
-        if (error !== null) failed(error)
+        if (error !== null) onError(error)
       })
     })
   }
 
-  /** Ends the process and all that it has started. A job that is not done is lost. */
+  /** Terminates the process and its children. An unfinished job resolves as `lost`. */
   async close(): Promise<void> {
     const { child } = this
     if (child === null) return
     const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()))
-    // A judge ends when nobody is connected any more, also after this process was killed.
+    // A judge exits when its IPC channel closes, which also happens if this process is killed.
     if (child.connected) child.disconnect()
-    const timeout = setTimeout(() => child.kill('SIGKILL'), CLOSE_MS)
+    const timeout = setTimeout(() => child.kill('SIGKILL'), CLOSE_TIMEOUT_MS)
     await ended
     clearTimeout(timeout)
   }
@@ -71,7 +74,7 @@ export class Judge {
       execArgv: [],
       env: { ...forkEnvironment(), TMPDIR: this.folder },
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
-      // Ctrl-C in a terminal reaches only this process, which then ends its judges in order.
+      // Detach so that Ctrl-C reaches only this process, which then shuts down its judges cleanly.
       detached: process.platform !== 'win32',
     })
     child.stderr?.on('data', (chunk: Buffer) => {
@@ -86,8 +89,8 @@ export class Judge {
   }
 
   private explainExit(code: number | null, signal: string | null): string {
-    const says = /^\w*Error: .+$/m.exec(this.stderr)?.[0]
-    return `the judge has ended (${signal ?? `exit code ${code}`})${says === undefined ? '' : `: ${says}`}`
+    const detail = /^\w*Error: .+$/m.exec(this.stderr)?.[0]
+    return `the judge has ended (${signal ?? `exit code ${code}`})${detail === undefined ? '' : `: ${detail}`}`
   }
 }
 

@@ -1,4 +1,4 @@
-/** JudgeJob: an answer to grade with all that a judge needs. A judge never learns where the answer comes from. */
+/** Defines the input and output of a judge process. A job contains no information about the student. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { kitFile } from '../exercise/check/warmVitest.ts'
@@ -8,47 +8,53 @@ import type { SourceFile } from '../exercise/solution.ts'
 import type { Limits } from '../sandbox/limits.ts'
 
 export interface JudgeJob {
-  /** The id of the exercise. */
+  /** The exercise id. */
   readonly exercise: string
-  /** Its folder, if it belongs to a course of one's own and not to splitbrain. */
+  /** The exercise folder. Set only for exercises of an instructor's course. */
   readonly folder?: string
-  /** `start.ts`, and the files that it may import, by their paths from its folder. */
+  /** `start.ts` and the files that it may import, with paths relative to its folder. */
   readonly files: readonly SourceFile[]
-  /** The first seed is the one that students know. A check holds if it holds with every seed. */
+  /** The seeds, starting with the public one. A check passes only if it passes with every seed. */
   readonly seeds: readonly number[]
   readonly limits: Limits
 }
 
-/** The checks of one answer with one seed. */
+/** The result of checking one answer with one seed. */
 export interface JudgeRun {
   readonly report: CheckReport
   /**
-   * Why the run was stopped. `limit`: the answer used too much processor time or memory. `outside`: the machine was too slow,
-   * or somebody ended the process. Null if every check could run, or if the answer itself stopped them.
+   * The reason the run was stopped: `limit` if the answer used too much CPU time or memory, `outside` if the
+   * machine was too slow or the process was killed externally. Null if all checks could run, or if the answer
+   * itself stopped them.
    */
   readonly stoppedBy: 'limit' | 'outside' | null
 }
 
-/** What a judge says of a job. `lost`: the judge could not do its work, which says nothing about the answer. */
+/**
+ * The result of a job. `lost` means that the judge process failed, which implies nothing about the answer.
+ */
 export type Judgement =
   | { readonly kind: 'judged'; readonly runs: readonly JudgeRun[] }
   | { readonly kind: 'lost'; readonly why: string }
 
 /**
- * The name under which the result of a job is kept. It changes with the answer, the seeds, the limits, the checks and the
- * program, so that a kept result is always the one that the job would have now.
+ * Returns the cache key of a job. The key hashes the answer, seeds, limits, checks and program, so a cached
+ * result always equals the result of rerunning the job.
  */
 export function jobKey(job: JudgeJob, exercise: Pick<Exercise, 'folder'>): string {
   const files = job.files.toSorted((a, b) => (a.name < b.name ? -1 : 1)).map(({ name, text }) => [name, text])
   const limits = Object.entries(job.limits).sort(([a], [b]) => (a < b ? -1 : 1))
   const parts = [job.exercise, files, job.seeds, limits, checksVersion(exercise), kitVersion()]
-  // It begins with a letter, because some queues take a name of digits for a number.
+  // Start with a letter, because some queues treat an all-digit id as a number.
   return `a${createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 40)}`
 }
 
 let kit: string | undefined
 
-/** A hash of the built files that decide a result. Each of them names its parts by their content. */
+/**
+ * Returns a hash of the bundles that determine a result. They import their chunks by content hash, so the
+ * chunks are covered too.
+ */
 export function kitVersion(): string {
   if (kit !== undefined) return kit
   const hash = createHash('sha256')

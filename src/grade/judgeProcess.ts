@@ -1,4 +1,7 @@
-/** The entry of a judge: a process that grades one answer after the other. It keeps the checker of the last exercise warm. */
+/**
+ * The entry point of a judge process, which grades answers sequentially and reuses the checker of the most
+ * recent exercise.
+ */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve, sep } from 'node:path'
@@ -12,14 +15,14 @@ import type { Ending } from '../sandbox/ending.ts'
 import type { Limits } from '../sandbox/limits.ts'
 import type { JudgeJob, Judgement, JudgeRun } from './judgeJob.ts'
 
-/** How long the processes of the checker may take to end before this one ends without them. They then end by themselves. */
-const CLOSE_MS = 2000
+/** The time to wait for the checker's processes before exiting anyway. They then exit on their own. */
+const CLOSE_TIMEOUT_MS = 2000
 
 let warm: { readonly key: string; readonly checker: Checker } | null = null
 let answers = 0
 
 process.on('disconnect', () => {
-  setTimeout(() => process.exit(0), CLOSE_MS).unref()
+  setTimeout(() => process.exit(0), CLOSE_TIMEOUT_MS).unref()
   void closeChecker().finally(() => process.exit(0))
 })
 process.on('message', (job: unknown) => {
@@ -46,7 +49,7 @@ async function judge(job: JudgeJob): Promise<readonly JudgeRun[]> {
       }
       const report = await checker.check(join(folder, 'start.ts'), { seed, types: false, onEnding })
       runs.push({ report: { ...report, ms: 0 }, stoppedBy })
-      // Another seed can only take points away.
+      // Further seeds can only lower the score, so stop at zero.
       if (report.checks.every(({ earned }) => earned === 0)) break
     }
     return runs
@@ -64,7 +67,7 @@ function causeOf(ending: Ending, { totalMs }: Limits): JudgeRun['stoppedBy'] {
     case 'memory':
       return 'limit'
     case 'overtime':
-      // The limit of the whole run counts real time, and all others count the time of the processor.
+      // Only the overall limit measures wall-clock time. All other limits measure CPU time.
       return ending.ms === totalMs ? 'outside' : 'limit'
     case 'exited':
       return ['SIGKILL', 'SIGTERM', 'SIGINT', 'SIGHUP'].includes(ending.signal ?? '') ? 'outside' : 'limit'

@@ -1,4 +1,4 @@
-/** Judges: several judges, each with a temporary folder of its own. */
+/** A pool of judge processes, each with its own temporary folder. */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { temporaryFolder } from '../workspace/temporaryFolder.ts'

@@ -1,10 +1,13 @@
-/** junitXml: the results as GitLab, Jenkins and other systems for continuous integration read them. */
+/** Generates a JUnit XML report for CI systems such as GitLab and Jenkins. */
 import { escapeXml } from '../draw/svgParts.ts'
 import type { CheckResult } from '../exercise/exercise.ts'
 import { type GradedAnswer, reasonOf } from './classResult.ts'
 import { explainCheck } from './explainCheck.ts'
 
-/** One suite for each answer and one test for each check. GitLab wants each pair of `classname` and `name` once. */
+/**
+ * Emits one suite per answer and one test case per check. GitLab requires each pair of `classname` and `name`
+ * to be unique.
+ */
 export function junitXml(answers: readonly GradedAnswer[]): string {
   const suites = answers.map((answer) => {
     const { student, exercise, grade } = answer

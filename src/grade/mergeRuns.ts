@@ -1,20 +1,20 @@
-/** mergeRuns: one report of several runs of the same answer with different seeds. */
+/** Merges the reports from running one answer with several seeds. */
 import { verdictOf } from '../exercise/check/results.ts'
 import type { CheckReport } from '../exercise/exercise.ts'
 
-/** The report of an answer that was graded. */
+/** The report for a graded answer. */
 export interface GradedReport {
   readonly report: CheckReport
   /**
-   * The names of the checks that hold with the seed that students know, and not with another one. The tokens of their stories
-   * say the seed, so students must not see them.
+   * The names of the checks that pass with the public seed but fail with a secret one. Their replay tokens
+   * reveal the seed, so students must not see them.
    */
   readonly secret: readonly string[]
 }
 
 /**
- * A check holds if it holds in every run. Otherwise the report has the result of the first run in which it does not hold. The
- * first run is the one with the seed that students know.
+ * Merges the reports, the first of which must come from the public seed. A check passes only if it passes in
+ * every run; otherwise its first failing result is used.
  */
 export function mergeRuns([first, ...others]: readonly CheckReport[]): GradedReport {
   if (first === undefined) throw new Error('there is no run to merge')

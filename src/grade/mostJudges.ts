@@ -1,7 +1,7 @@
-/** mostJudges: how many answers this machine can grade at the same time. */
+/** Estimates how many answers this machine can grade concurrently. */
 import { availableParallelism, totalmem } from 'node:os'
 
-/** What a judge and the answer that it grades may need together. */
+/** The memory budget for one judge process and the answer that it grades. */
 const JUDGE_BYTES = 1.2e9
 
 export function mostJudges(): number {

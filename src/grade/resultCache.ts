@@ -1,4 +1,4 @@
-/** ResultCache: a folder with the report of every answer that was graded, so that a later run does not grade it again. */
+/** An on-disk cache of grading reports, so that a later run skips answers that are already graded. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { GradedReport } from './mergeRuns.ts'
@@ -12,8 +12,9 @@ export class ResultCache {
   private readonly folder: string
 
   /**
-   * Opens the folder `kept` in the folder of the results. `write` replaces a file as a whole, and creates its folder. If that is
-   * not possible, it throws here, and not after the first answer.
+   * Opens the `kept` subfolder of the results folder. `write` must replace a file atomically and create its
+   * folder. A README is written immediately, so an unwritable folder throws here rather than after the first
+   * answer is graded.
    */
   constructor(
     results: string,
@@ -23,11 +24,13 @@ export class ResultCache {
     write(join(this.folder, NOTE), NOTE_TEXT)
   }
 
-  /** The report under this key; null if there is none, or if somebody has damaged its file. */
+  /** Returns the cached report, or null if it is missing or corrupt. */
   read(key: string): GradedReport | null {
     try {
-      const kept = JSON.parse(readFileSync(this.fileOf(key), 'utf8')) as Partial<GradedReport> | null
-      return Array.isArray(kept?.report?.checks) && Array.isArray(kept.secret) ? (kept as GradedReport) : null
+      const cached = JSON.parse(readFileSync(this.fileOf(key), 'utf8')) as Partial<GradedReport> | null
+      return Array.isArray(cached?.report?.checks) && Array.isArray(cached.secret)
+        ? (cached as GradedReport)
+        : null
     } catch {
       return null
     }
@@ -37,7 +40,7 @@ export class ResultCache {
     this.write(this.fileOf(key), `${JSON.stringify({ report, secret })}\n`)
   }
 
-  /** True for a folder of results. It may lie beside the answers, and is none of them. */
+  /** Returns true if `folder` holds grading results, which must not be mistaken for a submission. */
   static isIn(folder: string): boolean {
     return existsSync(join(folder, 'kept', NOTE))
   }

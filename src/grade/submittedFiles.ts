@@ -1,4 +1,4 @@
-/** SubmittedFiles: what students have handed in, from a folder or a zip archive. Nothing is unpacked to the disk. */
+/** Reads student submissions from a folder or zip archive, without extracting anything to disk. */
 import { type Dirent, existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '../base/decodeText.ts'
@@ -6,35 +6,35 @@ import { readZip, type ZipEntry, ZipProblem } from './readZip.ts'
 import { ResultCache } from './resultCache.ts'
 
 export interface SubmittedFile {
-  /** `Jane Doe/start.ts`, from the folder that is graded. */
+  /** The path relative to the folder being graded, such as `Jane Doe/start.ts`. */
   readonly path: string
-  /** Null for a file that was not wanted, and for one that cannot be read. */
+  /** The contents, or null if the file was not requested or could not be read. */
   readonly text: string | null
-  /** Why a wanted file cannot be read; null if it can. */
+  /** The reason a requested file could not be read, or null. */
   readonly problem: string | null
 }
 
 export interface SubmittedFiles {
   readonly files: readonly SubmittedFile[]
-  /** The folders that are git checkouts. The empty path is the whole folder. */
+  /** The folders that are git checkouts. The empty path denotes the root. */
   readonly checkouts: readonly string[]
 }
 
-/** Code, also where a browser or a mail program has added `.txt`. */
+/** Matches source files, including those to which a browser or mail client has appended `.txt`. */
 const CODE = /\.[cm]?[jt]s(?:\.txt)?$/i
-/** The list of names that Gradescope adds. */
-const NAMES = /(?:^|\/)submission_metadata\.yml$/i
+/** Matches the Gradescope metadata file, which lists the students. */
+const METADATA = /(?:^|\/)submission_metadata\.yml$/i
 const MAX_BYTES = 1024 * 1024
-const MAX_LIST_BYTES = 64 * 1024 * 1024
-/** A zip archive that a student has handed in. */
+const MAX_METADATA_BYTES = 64 * 1024 * 1024
+/** The size limit for a zip archive submitted by a student. */
 const MAX_ARCHIVE_BYTES = 32 * 1024 * 1024
-const LEFT_OUT = ['node_modules', '__MACOSX']
-/** What `grade` writes, where its results go into the folder of the answers. */
+const IGNORED = ['node_modules', '__MACOSX']
+/** Matches the output of `grade`, in case it was written into the submissions folder. */
 const RESULTS = /^(?:kept|students\/[^/]+\.html)$/
 
 /**
- * Reads a folder or a zip archive. Of other files than those that match `wanted`, it gives only the path. Throws `ZipProblem`
- * and errors of the system.
+ * Reads a folder or zip archive. Files that do not match `wanted` are listed without their contents. Throws
+ * `ZipProblem` or a file system error.
  */
 export function readSubmittedFiles(path: string, wanted = CODE): SubmittedFiles {
   if (!statSync(path).isDirectory())
@@ -51,18 +51,18 @@ export function readSubmittedFiles(path: string, wanted = CODE): SubmittedFiles 
     } catch (error) {
       const why = unreadable(error)
       if (name === '' || why === null) throw error
-      // One student's folder must not keep the others from their grades.
+      // One unreadable folder must not prevent the other students from being graded.
       files.push({ path: name, text: null, problem: why })
       return
     }
     for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
       const inner = name === '' ? entry.name : `${name}/${entry.name}`
-      const place = join(folder, entry.name)
-      if (isLeftOut(entry.name) || (hasResults && RESULTS.test(inner))) continue
-      if (entry.isDirectory()) visit(place, inner)
-      // A symbolic link could lead to a file of the instructor.
+      const fullPath = join(folder, entry.name)
+      if (isIgnored(entry.name) || (hasResults && RESULTS.test(inner))) continue
+      if (entry.isDirectory()) visit(fullPath, inner)
+      // Skip symbolic links, which could point to the instructor's own files.
       else if (entry.isFile())
-        files.push(...readEntry(inner, statSync(place).size, () => readFileSync(place), wanted, true))
+        files.push(...readEntry(inner, statSync(fullPath).size, () => readFileSync(fullPath), wanted, true))
     }
   }
   visit(path, '')
@@ -76,7 +76,7 @@ function unpack(
   opensArchives: boolean,
 ): readonly SubmittedFile[] {
   return readZip(archive)
-    .filter(({ path }) => !path.split('/').some(isLeftOut))
+    .filter(({ path }) => !path.split('/').some(isIgnored))
     .flatMap((entry: ZipEntry) =>
       readEntry(
         folder === '' ? entry.path : `${folder}/${entry.path}`,
@@ -88,12 +88,12 @@ function unpack(
     )
 }
 
-/** Hidden files, and what students do not write. `..` is among them, so that no path leads out of the archive. */
-function isLeftOut(name: string): boolean {
-  return name === '' || name.startsWith('.') || LEFT_OUT.includes(name)
+/** Returns true for hidden and generated files. This also excludes `..`, which prevents path traversal. */
+function isIgnored(name: string): boolean {
+  return name === '' || name.startsWith('.') || IGNORED.includes(name)
 }
 
-/** One file; or the files in a zip archive, which counts as a folder. */
+/** Reads one file. If `opensArchives` is set, a zip archive is expanded as if it were a folder. */
 function readEntry(
   path: string,
   bytes: number,
@@ -107,8 +107,9 @@ function readEntry(
       return bytes > MAX_ARCHIVE_BYTES
         ? problem('it is larger than 32 MB')
         : unpack(read(), path, wanted, false)
-    if (!wanted.test(path) && !NAMES.test(path)) return [{ path, text: null, problem: null }]
-    if (bytes > (path.endsWith('.yml') ? MAX_LIST_BYTES : MAX_BYTES)) return problem('it is larger than 1 MB')
+    if (!wanted.test(path) && !METADATA.test(path)) return [{ path, text: null, problem: null }]
+    if (bytes > (path.endsWith('.yml') ? MAX_METADATA_BYTES : MAX_BYTES))
+      return problem('it is larger than 1 MB')
     return [{ path, text: decodeText(read()), problem: null }]
   } catch (error) {
     if (error instanceof ZipProblem) return problem(error.message)

@@ -1,11 +1,11 @@
-/** ownFolder: the part of a job that says where an exercise lies which does not come with splitbrain. */
+/** Adds the exercise folder to grading jobs for an instructor's course. */
 import { dirname, resolve } from 'node:path'
 import type { Exercise } from '../exercise/exercise.ts'
 import { EXERCISES } from '../exercise/exerciseFolders.ts'
 import type { JudgeJob } from './judgeJob.ts'
 
-/** A judge knows the exercises that come with splitbrain. Those of other courses it finds by their folder. */
-export function ownFolder(exercise: Pick<Exercise, 'folder'> | undefined): Pick<JudgeJob, 'folder'> {
+/** Returns the `folder` field of a job. It is omitted for built-in exercises, which a judge finds by id. */
+export function folderField(exercise: Pick<Exercise, 'folder'> | undefined): Pick<JudgeJob, 'folder'> {
   return exercise === undefined || dirname(exercise.folder) === resolve(EXERCISES)
     ? {}
     : { folder: exercise.folder }

@@ -1,9 +1,9 @@
-/** Turns: what wants to be alone waits for the others, and the others for it. */
+/** SharedLock: what wants to be alone waits for the others, and the others for it. */
 import { expect, test } from 'vitest'
-import { Turns } from '../../src/grade/turns.ts'
+import { SharedLock } from '../../src/grade/sharedLock.ts'
 
 test('together, then alone, then together again, also after a failure', async () => {
-  const turns = new Turns()
+  const lock = new SharedLock()
   const log: string[] = []
   const work =
     (name: string, fails = false) =>
@@ -14,12 +14,12 @@ test('together, then alone, then together again, also after a failure', async ()
       if (fails) throw new Error(name)
     }
   const results = await Promise.allSettled([
-    turns.together(work('a')),
-    turns.together(work('b', true)),
-    turns.alone(work('c', true)),
-    turns.together(work('d')),
-    turns.alone(work('e')),
-    turns.together(work('f')),
+    lock.shared(work('a')),
+    lock.shared(work('b', true)),
+    lock.exclusive(work('c', true)),
+    lock.shared(work('d')),
+    lock.exclusive(work('e')),
+    lock.shared(work('f')),
   ])
   expect(results.map(({ status }) => status === 'rejected')).toEqual([false, true, true, false, false, false])
   const alone = ['c', 'd', 'e', 'f'].flatMap((name) => [`${name} begins`, `${name} ends`])
