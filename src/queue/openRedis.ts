@@ -1,4 +1,4 @@
-/** openRedis: connects to the Redis of a queue. BullMQ and ioredis are loaded here, and only here. */
+/** Connects to a queue's Redis server. This is the only module that loads BullMQ and ioredis. */
 import process from 'node:process'
 import type { Redis } from 'ioredis'
 import { QueueProblem } from './queueProblem.ts'
@@ -8,55 +8,62 @@ interface RedisConnection {
   readonly redis: Redis
 }
 
-/** What those who use a queue are told while it works: one sentence each. */
+/** A callback that receives one-sentence status messages while a queue is in use. */
 export type Notify = (sentence: string) => void
 
-const CONNECT_MS = 10_000
-const LONGEST_WAIT_MS = 2000
+const CONNECT_TIMEOUT_MS = 10_000
+const MAX_RETRY_DELAY_MS = 2000
 
-/** Throws a `QueueProblem` if Redis does not answer now. Later it waits for Redis as long as it takes, and says so once. */
+/**
+ * Connects to Redis, and throws `QueueProblem` if it is unreachable. After the first connection, an outage is
+ * reported once through `notify` and reconnection is retried indefinitely.
+ */
 export async function openRedis(url: string, notify: Notify): Promise<RedisConnection> {
-  const place = placeOf(url)
+  const host = placeOf(url)
   const { bullmq, Redis } = await load()
   let wasReady = false
-  let isAway = false
+  let isDisconnected = false
   let reason = ''
   const redis = new Redis(url, {
     lazyConnect: true,
-    connectTimeout: CONNECT_MS,
-    // BullMQ asks for this. A command then waits until Redis is back.
+    connectTimeout: CONNECT_TIMEOUT_MS,
+    // BullMQ requires this setting. It makes commands wait until Redis is reachable again.
     maxRetriesPerRequest: null,
-    retryStrategy: (times) => (wasReady ? Math.min(times * 200, LONGEST_WAIT_MS) : null),
-    // What the URL says counts more. Other users of the machine can see it in the list of processes, and not this variable.
+    retryStrategy: (times) => (wasReady ? Math.min(times * 200, MAX_RETRY_DELAY_MS) : null),
+    // A password in the URL takes precedence, but unlike this variable it is visible in the process list.
     ...(process.env['REDISCLI_AUTH'] && { password: process.env['REDISCLI_AUTH'] }),
   })
   redis.on('error', (error: NodeJS.ErrnoException) => {
     reason = error.code ?? error.message
-    if (!wasReady || isAway) return
-    isAway = true
-    notify(`Redis at ${place} does not answer (${reason}). Waiting for it.`)
+    if (!wasReady || isDisconnected) return
+    isDisconnected = true
+    notify(`Redis at ${host} does not answer (${reason}). Waiting for it.`)
   })
   redis.on('ready', () => {
-    if (isAway) notify(`Redis at ${place} answers again.`)
+    if (isDisconnected) notify(`Redis at ${host} answers again.`)
     wasReady = true
-    isAway = false
+    isDisconnected = false
   })
   try {
     await redis.connect()
     await redis.ping()
   } catch (error) {
     redis.disconnect()
-    throw unreachable(place, reason || (error as Error).message)
+    throw unreachable(host, reason || (error as Error).message)
   }
   return { bullmq, redis }
 }
 
-/** Tells once what Redis refuses, such as writing when its memory or its disk is full. The connection tells when it is lost. */
-export function refusalTeller(notify: Notify): (error: unknown) => void {
+/**
+ * Returns an error handler that reports commands rejected by Redis, such as writes when its memory or disk is
+ * full. Consecutive duplicates are suppressed. Connection errors are ignored, because `openRedis` reports
+ * them.
+ */
+export function rejectionReporter(notify: Notify): (error: unknown) => void {
   let last = ''
   return (error) => {
     const { name, message } = error as Error
-    // What follows names a script of BullMQ.
+    // Strip the suffix that identifies BullMQ's script.
     const reason = message.replace(/\.? script: .*$/s, '')
     if (name !== 'ReplyError' || reason === last) return
     last = reason
@@ -64,7 +71,7 @@ export function refusalTeller(notify: Notify): (error: unknown) => void {
   }
 }
 
-/** `HOST:PORT`, without the user and the password. Throws a `QueueProblem` if the URL is not that of a Redis server. */
+/** Returns `HOST:PORT` without credentials. Throws `QueueProblem` if `url` is not a Redis URL. */
 export function placeOf(url: string): string {
   const parsed = URL.parse(url)
   if (parsed === null || !/^rediss?:$/.test(parsed.protocol) || parsed.hostname === '')
@@ -88,19 +95,19 @@ async function load() {
   }
 }
 
-function unreachable(place: string, reason: string): QueueProblem {
+function unreachable(host: string, reason: string): QueueProblem {
   if (/NOAUTH|WRONGPASS|invalid password/i.test(reason))
     return new QueueProblem(
-      `Redis at ${place} wants another password`,
+      `Redis at ${host} wants another password`,
       'write redis://:PASSWORD@HOST:PORT, or set the variable REDISCLI_AUTH',
     )
   if (/CERT/.test(reason))
     return new QueueProblem(
-      `the certificate of Redis at ${place} is not trusted here: ${reason}`,
+      `the certificate of Redis at ${host} is not trusted here: ${reason}`,
       'name the file of its issuer in the variable NODE_EXTRA_CA_CERTS',
     )
   return new QueueProblem(
-    `Redis at ${place} does not answer: ${reason}`,
+    `Redis at ${host} does not answer: ${reason}`,
     'start it there, or give the address of another one',
   )
 }

@@ -1,4 +1,4 @@
-/** Presence: who uses the queues of a Redis server now, and with which version of the course. */
+/** Tracks which processes are using a Redis server's queues, and which course version each one runs. */
 import { randomUUID } from 'node:crypto'
 import { hostname } from 'node:os'
 import type { Redis } from 'ioredis'
@@ -13,8 +13,8 @@ interface Member {
 }
 
 const KEY = 'splitbrain:present'
-/** Who has not said for so long that it is there, is not. */
-const GONE_S = 30
+/** A member expires after this many seconds without a heartbeat. */
+const TTL_SECONDS = 30
 
 export class Presence {
   private readonly self: Member
@@ -28,32 +28,37 @@ export class Presence {
     this.self = { id: randomUUID(), role, host: hostname(), program, build }
   }
 
-  /** Says that this process is there, and returns the others. Call it more often than every 30 seconds. */
+  /**
+   * Sends a heartbeat and returns the other members. Must be called at intervals shorter than `TTL_SECONDS`.
+   */
   async renew(): Promise<readonly Member[]> {
-    // The clocks of two machines may differ, so the time is that of Redis.
+    // Use the Redis server's clock, because the members' clocks may be skewed.
     const [seconds] = await this.redis.time()
     const now = Number(seconds)
     await this.redis.zadd(KEY, now, JSON.stringify(this.self))
-    await this.redis.zremrangebyscore(KEY, '-inf', now - GONE_S)
+    await this.redis.zremrangebyscore(KEY, '-inf', now - TTL_SECONDS)
     const members = (await this.redis.zrange(KEY, 0, -1)).map((text) => JSON.parse(text) as Member)
     return members.filter(({ id }) => id !== this.self.id)
   }
 
-  /** One sentence for each of the others that has another version, the first time that it is seen. */
+  /** Returns a warning for each counterpart (worker or client) that runs another version, once per member. */
   mismatches(others: readonly Member[]): readonly string[] {
     const { self, known } = this
-    const strange = others.filter(
+    const mismatched = others.filter(
       ({ id, role, build }) =>
         build !== self.build && (role === 'worker') !== (self.role === 'worker') && !known.has(id),
     )
-    for (const { id } of strange) known.add(id)
-    return strange.map(
+    for (const { id } of mismatched) known.add(id)
+    return mismatched.map(
       (other) =>
         `${other.role} on ${other.host} has another version of the course (${versionOf(other)}, and here it is ${versionOf(self)}). They share no work: install the same version on both.`,
     )
   }
 
-  /** True if one of the others takes the work of this process. */
+  /**
+   * Returns true if any of `others` is a worker with the same build, and can therefore take this process's
+   * tasks.
+   */
   hasWorker(others: readonly Member[]): boolean {
     return others.some(({ role, build }) => role === 'worker' && build === this.self.build)
   }

@@ -1,19 +1,21 @@
-/** QueueAddress: a queue on a Redis server, for one version of the course. */
+/** Identifies the queue for one version of the course on a Redis server. */
 export interface QueueAddress {
   readonly url: string
-  /** The version of the program, for people. */
+  /** The human-readable program version. */
   readonly program: string
-  /** A hash of everything that decides a result. Each build has a queue of its own, so no other version takes its work. */
+  /**
+   * A hash of everything that affects a result. Each build has its own queue, so versions never share work.
+   */
   readonly build: string
 }
 
-/** What a process does with a queue: the name of its command. */
+/** The role of a process that uses a queue, named after its command. */
 export type Role = 'grade' | 'fuzz' | 'worker'
 
-/** The options that all queues of BullMQ need for this address. */
+/** Returns the BullMQ queue name for this address. */
 export function queueNameOf({ build }: QueueAddress): string {
   return `work-${build}`
 }
 
-/** Begins the names of all keys in Redis. */
+/** The prefix of all Redis keys. */
 export const PREFIX = 'splitbrain'

@@ -1,4 +1,4 @@
-/** QueueProblem: a queue that cannot be used, in one sentence, with the next step. */
+/** Thrown if a queue cannot be used. The message gives the reason and `next` suggests a fix. */
 export class QueueProblem extends Error {
   override readonly name = 'QueueProblem'
   constructor(

@@ -1,35 +1,40 @@
-/** takeTasks: does the tasks of a queue on this machine, until it is closed. */
+/** Runs a worker that processes tasks from a queue until it is closed. */
 import type { Job } from 'bullmq'
-import { type Notify, openRedis, refusalTeller } from './openRedis.ts'
+import { type Notify, openRedis, rejectionReporter } from './openRedis.ts'
 import { Presence } from './presence.ts'
 import { PREFIX, type QueueAddress, queueNameOf } from './queueAddress.ts'
 import type { Task } from './task.ts'
 
 /**
- * A worker that was killed has a lock for ten seconds more, and then another one begins its task again. This process must
- * never be busy for so long, so the work is done in others.
+ * The lease on a task. If a worker is killed, another worker restarts the task after the lease expires. This
+ * process must never block for that long, so the actual work runs outside its event loop.
  */
 const LOCK_MS = 10_000
-const LOOK_FOR_KILLED_MS = 5000
-/** A task that was begun three times, and whose worker has ended each time, is set aside. */
-const MAX_KILLED = 2
-const RENEW_MS = 3000
-const LEAVE_MS = 1000
+const STALL_CHECK_MS = 5000
+/** The number of restarts allowed after a worker dies. On the third death, the task is marked as failed. */
+const MAX_STALLS = 2
+const HEARTBEAT_MS = 3000
+const CLOSE_TIMEOUT_MS = 1000
 
 interface TaskWorker {
-  /** How many tasks are done at the same time. */
+  /** The number of tasks processed concurrently. */
   readonly atOnce: number
-  /** Called in the last try, the second one, with `isLast`. If it rejects, its message is the reason why the task has failed. */
-  work(task: Task, isLast: boolean): Promise<object>
+  /**
+   * Processes a task. `isLastAttempt` is true on the second and final attempt. If the promise rejects, its
+   * error message becomes the task's failure reason.
+   */
+  work(task: Task, isLastAttempt: boolean): Promise<object>
   readonly notify: Notify
 }
 
 export interface RunningWorker {
-  /** Ends when the current tasks are done. Others are left to other workers. */
+  /**
+   * Stops taking tasks and resolves when the current ones finish. Queued tasks are left for other workers.
+   */
   close(): Promise<void>
 }
 
-/** Throws a `QueueProblem` if the queue cannot be used. */
+/** Starts the worker. Throws `QueueProblem` if the queue cannot be used. */
 export async function takeTasks(
   address: QueueAddress,
   { atOnce, work, notify }: TaskWorker,
@@ -40,7 +45,7 @@ export async function takeTasks(
     for (const sentence of presence.mismatches(await presence.renew())) notify(sentence)
   }
   await renew()
-  const timer = setInterval(() => renew().catch(() => {}), RENEW_MS)
+  const timer = setInterval(() => renew().catch(() => {}), HEARTBEAT_MS)
   const worker = new bullmq.Worker(
     queueNameOf(address),
     (job: Job) =>
@@ -50,14 +55,14 @@ export async function takeTasks(
       prefix: PREFIX,
       concurrency: atOnce,
       lockDuration: LOCK_MS,
-      stalledInterval: LOOK_FOR_KILLED_MS,
-      maxStalledCount: MAX_KILLED,
+      stalledInterval: STALL_CHECK_MS,
+      maxStalledCount: MAX_STALLS,
     },
   )
-  const tellRefusal = refusalTeller(notify)
+  const reportRejection = rejectionReporter(notify)
   worker.on('error', (error) => {
-    tellRefusal(error)
-    // That happens after a pause of this machine, and after Redis was started again without its data.
+    reportRejection(error)
+    // This happens after the machine was suspended, or after Redis restarted without its data.
     if (/Missing (?:lock|key) for job/.test(error.message))
       notify('A result does not count: another worker has the same task, or Redis has forgotten it.')
   })
@@ -67,7 +72,7 @@ export async function takeTasks(
       await worker.close()
       await Promise.race([
         presence.leave().catch(() => {}),
-        new Promise((resolve) => setTimeout(resolve, LEAVE_MS)),
+        new Promise((resolve) => setTimeout(resolve, CLOSE_TIMEOUT_MS)),
       ])
       redis.disconnect()
     },

@@ -1,18 +1,18 @@
-/** WorkQueue: gives tasks to the workers of a queue, and waits for their results. */
+/** Submits tasks to a queue's workers and waits for the results. */
 import type { Queue, QueueEvents } from 'bullmq'
 import type { Redis } from 'ioredis'
-import { type Notify, openRedis, refusalTeller } from './openRedis.ts'
+import { type Notify, openRedis, rejectionReporter } from './openRedis.ts'
 import { Presence } from './presence.ts'
 import { PREFIX, type QueueAddress, queueNameOf, type Role } from './queueAddress.ts'
 import type { Task, TaskResult } from './task.ts'
 
-/** How often to look whether each task is still there. Redis may have lost some, or the news of a result. */
-const LOOK_MS = 5000
-/** How long to wait for Redis at the end. What is left there is removed after a day. */
-const LEAVE_MS = 1000
-/** Two tries, as on one machine. What nobody has asked for again is removed after a day. */
+/** The interval for polling pending tasks, in case Redis has lost a task or a completion event. */
+const POLL_MS = 5000
+/** The time to wait for Redis when closing. Anything left behind expires after a day. */
+const CLOSE_TIMEOUT_MS = 1000
+/** Tasks get two attempts, as in local grading. Uncollected results expire after a day. */
 const TASK_OPTIONS = { attempts: 2, removeOnComplete: { age: 86_400 }, removeOnFail: { age: 86_400 } }
-/** Events have the results in them: not too many may stay in the memory of Redis. */
+/** The maximum length of the event stream. Events contain results, so they take up memory in Redis. */
 const MAX_EVENTS = 1000
 
 interface Waiting {
@@ -23,10 +23,10 @@ interface Waiting {
 export class WorkQueue {
   private readonly waiting = new Map<string, Waiting>()
   private timer: NodeJS.Timeout | undefined
-  /** How many looks in a row have found no worker. The first look of all counts twice. */
-  private looksAlone = 1
-  /** For errors of Redis. The next look finds out what has become of a task. */
-  private readonly tryLater: (error: unknown) => void
+  /** The number of consecutive polls that found no worker. Starts at 1, so that the first poll can warn. */
+  private pollsWithoutWorker = 1
+  /** The handler for Redis errors. It only reports them, because the next poll recovers any affected task. */
+  private readonly onRedisError: (error: unknown) => void
 
   private constructor(
     private readonly redis: Redis,
@@ -35,37 +35,37 @@ export class WorkQueue {
     private readonly presence: Presence,
     private readonly notify: Notify,
   ) {
-    this.tryLater = refusalTeller(notify)
+    this.onRedisError = rejectionReporter(notify)
   }
 
-  /** Throws a `QueueProblem` if the queue cannot be used. */
+  /** Connects to the queue. Throws `QueueProblem` if it cannot be used. */
   static async open(address: QueueAddress, role: Role, notify: Notify): Promise<WorkQueue> {
     const { bullmq, redis } = await openRedis(address.url, notify)
     const name = queueNameOf(address)
     const common = { connection: redis, prefix: PREFIX }
     const queue = new bullmq.Queue(name, { ...common, streams: { events: { maxLen: MAX_EVENTS } } })
-    // From the newest one on, so that none is missed before the first look.
+    // Subscribe from the latest event, so that none is missed before the first poll.
     const [newest] = await redis.xrevrange(queue.toKey('events'), '+', '-', 'COUNT', 1)
     const events = new bullmq.QueueEvents(name, { ...common, lastEventId: newest?.[0] ?? '0' })
-    const own = new WorkQueue(redis, queue, events, new Presence(redis, address, role), notify)
-    await own.listen()
-    return own
+    const workQueue = new WorkQueue(redis, queue, events, new Presence(redis, address, role), notify)
+    await workQueue.listen()
+    return workQueue
   }
 
   /**
-   * The result of a task, which is added unless it is there already. Never rejects. After `close` the promise stays open.
-   * Only one call at a time may ask for the same task.
+   * Enqueues a task unless it is already queued, and resolves with its result. The promise never rejects, and
+   * it stays pending after `close`. Concurrent calls for the same task are not allowed.
    */
   ask(task: Task): Promise<TaskResult> {
     return new Promise((resolve) => {
       this.waiting.set(task.id, { task, resolve })
-      this.lookAt(task, true).catch(this.tryLater)
+      this.poll(task, true).catch(this.onRedisError)
     })
   }
 
-  /** Removes the result of a task that nobody needs any more. */
+  /** Removes a task whose result is no longer needed. */
   forget({ id }: Task): void {
-    this.queue.remove(id).catch(this.tryLater)
+    this.queue.remove(id).catch(this.onRedisError)
   }
 
   async close(): Promise<void> {
@@ -77,37 +77,40 @@ export class WorkQueue {
       if (isDone) await this.queue.trimEvents(0)
       await Promise.all([this.events.close(), this.queue.close()])
     }
-    await Promise.race([leave().catch(() => {}), new Promise((resolve) => setTimeout(resolve, LEAVE_MS))])
+    await Promise.race([
+      leave().catch(() => {}),
+      new Promise((resolve) => setTimeout(resolve, CLOSE_TIMEOUT_MS)),
+    ])
     this.redis.disconnect()
   }
 
   private async listen(): Promise<void> {
-    this.queue.on('error', this.tryLater)
-    this.events.on('error', this.tryLater)
+    this.queue.on('error', this.onRedisError)
+    this.events.on('error', this.onRedisError)
     this.events.on('completed', ({ jobId, returnvalue }) =>
       this.settle(jobId, { kind: 'done', value: returnvalue }),
     )
     this.events.on('failed', ({ jobId }) => {
       const found = this.waiting.get(jobId)
-      if (found !== undefined) this.lookAt(found.task, false).catch(this.tryLater)
+      if (found !== undefined) this.poll(found.task, false).catch(this.onRedisError)
     })
     await this.events.waitUntilReady()
-    await this.lookAtAll()
-    this.timer = setInterval(() => this.lookAtAll().catch(this.tryLater), LOOK_MS)
+    await this.pollAll()
+    this.timer = setInterval(() => this.pollAll().catch(this.onRedisError), POLL_MS)
   }
 
-  private async lookAtAll(): Promise<void> {
+  private async pollAll(): Promise<void> {
     const others = await this.presence.renew()
     for (const sentence of this.presence.mismatches(others)) this.notify(sentence)
-    this.looksAlone = this.presence.hasWorker(others) ? 0 : this.looksAlone + 1
-    // Redis may have forgotten a worker that is there, until it says so again.
-    if (this.looksAlone === 2)
+    this.pollsWithoutWorker = this.presence.hasWorker(others) ? 0 : this.pollsWithoutWorker + 1
+    // Wait for a second poll, because Redis may have lost a live worker's entry until its next heartbeat.
+    if (this.pollsWithoutWorker === 2)
       this.notify('No worker takes this work now. Start one here or on another machine: worker --queue')
-    await Promise.all([...this.waiting.values()].map(({ task }) => this.lookAt(task, false)))
+    await Promise.all([...this.waiting.values()].map(({ task }) => this.poll(task, false)))
   }
 
-  /** Adds a task that is not there, and reads the result of one that has ended. */
-  private async lookAt(task: Task, isNew: boolean): Promise<void> {
+  /** Enqueues the task if it is missing, or collects its result if it has finished. */
+  private async poll(task: Task, isNew: boolean): Promise<void> {
     const state = await this.queue.getJobState(task.id)
     if (state === 'completed' || state === 'failed') {
       const job = await this.queue.getJob(task.id)
@@ -115,7 +118,7 @@ export class WorkQueue {
         return this.settle(task.id, { kind: 'done', value: job.returnvalue })
       if (job !== undefined && !isNew)
         return this.settle(task.id, { kind: 'failed', why: reasonOf(job.failedReason) })
-      // It was set aside when somebody asked before. Now it gets another chance.
+      // The task failed for an earlier caller. Remove it so that it is retried.
       await this.queue.remove(task.id)
     } else if (state !== 'unknown') return
     if (this.waiting.has(task.id))
