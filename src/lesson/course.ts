@@ -1,4 +1,4 @@
-/** Course: the lessons of a course, read from their files. */
+/** Loads the lessons of a course from their files. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '../base/decodeText.ts'
@@ -10,19 +10,19 @@ import { LessonProblem, parseLesson } from './parseLesson.ts'
 
 export interface Course {
   readonly lessons: readonly Lesson[]
-  /** One for each file that is not a valid lesson. */
+  /** One problem for each file that is not a valid lesson. */
   readonly problems: readonly LessonProblem[]
-  /** The text of every file. */
+  /** The source text of each lesson, by file name. */
   readonly texts: { readonly [file: string]: string }
 }
 
-/** All lessons of a folder, in the order of their numbers. */
+/** Loads all lessons in a folder, ordered by number. */
 export function loadCourse(folder: string): Course {
   const files = courseFileNames(folder).filter(isLessonFile)
   return loadLessons(files.map((file) => ({ file, folder })))
 }
 
-/** The lessons of a course, in its order. Those that `course.yaml` lists and that do not exist are left out. */
+/** Loads the lessons of a course in course order, skipping entries of `course.yaml` that do not exist. */
 export function loadLessonsOf(course: CourseFolder): Course {
   return loadLessons(lessonFiles(course).files)
 }
@@ -34,7 +34,7 @@ function loadLessons(files: readonly Pick<LessonFile, 'file' | 'folder'>[]): Cou
   for (const { file, folder } of files) {
     try {
       const content = readCourseFile(join(folder, file))
-      // Nobody asks for most of them, and the map is there sooner without.
+      // Decode lazily. Most texts are never used, and skipping them makes the course map appear sooner.
       Object.defineProperty(texts, file, { enumerable: true, get: () => decodeText(content) })
       lessons.push(cachedLesson(file, content) ?? parseLesson(file, decodeText(content)))
     } catch (error) {
@@ -47,7 +47,7 @@ function loadLessons(files: readonly Pick<LessonFile, 'file' | 'folder'>[]): Cou
   return { lessons, problems, texts }
 }
 
-/** The text of a lesson's file; null if there is no such file. */
+/** Returns the text of a lesson file, or null if the file does not exist. */
 export function lessonText(folder: string, file: string): string | null {
   try {
     return decodeText(readFileSync(join(folder, file)))
@@ -57,7 +57,7 @@ export function lessonText(folder: string, file: string): string | null {
   }
 }
 
-/** A lesson by `09`, `two-phase-commit` or `09-two-phase-commit`; undefined if there is none. */
+/** Finds a lesson by number, id or both: `09`, `two-phase-commit` or `09-two-phase-commit`. */
 export function findLesson(lessons: readonly Lesson[], id: string): Lesson | undefined {
   return lessons.find(
     (lesson) => id === lesson.id || id === lesson.number || id === `${lesson.number}-${lesson.id}`,

@@ -1,4 +1,4 @@
-/** CourseFolder: a folder with lessons, exercises and protocols, and what its `course.yaml` says about them. */
+/** Reads a course folder, which holds lessons, exercises, protocols and an optional `course.yaml`. */
 import { existsSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { isMap, isScalar, isSeq, LineCounter, type Node, parseDocument } from 'yaml'
@@ -9,28 +9,30 @@ import { packageRoot } from '../packageRoot.ts'
 import { nearest } from '../scenario/words.ts'
 
 export interface CourseFolder {
-  /** The name of its part of a workspace. Null for the course that comes with splitbrain, which has the workspace itself. */
+  /** The name of the course's subfolder in a workspace. Null for the built-in course, which uses the root. */
   readonly id: string | null
   readonly title: string
   readonly folder: string
-  /** The lessons in their order. Null: all lessons of the folder, by their numbers. */
+  /** The lessons in course order, or null to use all lessons in the folder, ordered by number. */
   readonly plan: readonly PlannedLesson[] | null
 }
 
-/** A lesson that `course.yaml` lists. It may be one of the course's own, or one that comes with splitbrain. */
+/**
+ * An entry in the lesson list of `course.yaml`. It names either a lesson of this course or a built-in one.
+ */
 interface PlannedLesson {
   readonly lesson: string
-  /** The day on which the class takes it, such as `2027-02-15`; null if the course says nothing. */
+  /** The date on which the lesson is taught, such as `2027-02-15`, or null if none is given. */
   readonly date: string | null
-  /** The line of `course.yaml`, from 1. */
+  /** The 1-based line number in `course.yaml`. */
   readonly line: number
 }
 
-/** A mistake in `course.yaml`, or a folder that is no course. */
+/** Thrown if `course.yaml` is invalid or a folder is not a course. */
 export class CourseProblem extends Error {
   override readonly name = 'CourseProblem'
   constructor(
-    /** The file and its line, or the folder. */
+    /** The location of the problem: a file and line, or a folder. */
     readonly place: string,
     message: string,
     readonly next: string,
@@ -41,12 +43,15 @@ export class CourseProblem extends Error {
 
 export const COURSE_FILE = 'course.yaml'
 
-/** The course that comes with splitbrain. */
+/** Returns the built-in course. */
 export function kitCourse(): CourseFolder {
   return { id: null, title: 'Splitbrain', folder: packageRoot(), plan: null }
 }
 
-/** Throws `CourseProblem`. A folder with lessons and without `course.yaml` is a course too. */
+/**
+ * Reads the course in `folder`. `course.yaml` is optional if the folder contains `lessons/`. Throws
+ * `CourseProblem` if the course is invalid.
+ */
 export function readCourseFolder(folder: string): CourseFolder {
   if (folder === packageRoot()) return kitCourse()
   const file = join(folder, COURSE_FILE)
@@ -62,7 +67,7 @@ export function readCourseFolder(folder: string): CourseFolder {
   return { id: idOf(basename(folder)), title: basename(folder), folder, plan: null }
 }
 
-/** Small letters, digits and dashes: the name of a folder on every system. */
+/** Reduces a name to lowercase letters, digits and dashes, which makes it a portable folder name. */
 export function idOf(name: string): string {
   const id = name
     .toLowerCase()
@@ -102,17 +107,17 @@ function parseCourse(folder: string, text: string): CourseFolder {
         near === null ? `the file may have ${FIELDS.join(', ')}` : `write ${near}:`,
       )
     }
-  const word = (name: string): string | null => {
+  const stringField = (name: string): string | null => {
     const field = fields.get(name)
     if (field === undefined) return null
     const value = isScalar(field.value) ? field.value.value : null
     if (typeof value === 'string' || typeof value === 'number') return String(value)
     throw problem(lineOf(field.key), `"${name}" has no text`, `write it on the same line, as in ${name}: ...`)
   }
-  const title = word('title')
+  const title = stringField('title')
   if (title === null)
     throw problem(1, 'the course has no title', 'add a line such as title: Distributed systems')
-  const id = word('id') ?? idOf(basename(folder))
+  const id = stringField('id') ?? idOf(basename(folder))
   if (id !== idOf(id))
     throw problem(
       lineOf(fields.get('id')?.key),
@@ -143,28 +148,28 @@ function parseCourse(folder: string, text: string): CourseFolder {
 
 function isDate(text: string): boolean {
   const time = /^\d{4}-\d\d-\d\d$/.test(text) ? Date.parse(text) : Number.NaN
-  // A day such as February 30 is read as a day of the next month.
+  // `Date.parse` rolls a day such as February 30 over into the next month, so check the round trip.
   return !Number.isNaN(time) && new Date(time).toISOString().startsWith(text)
 }
 
-/** The file of a lesson, and the folder in which it is. */
+/** The location of a lesson file. */
 export interface LessonFile {
   readonly file: string
   readonly folder: string
   readonly date: string | null
 }
 
-/** A lesson that `course.yaml` lists and that does not exist. */
+/** A lesson that is listed in `course.yaml` but does not exist. */
 interface MissingLesson extends PlannedLesson {
-  /** A lesson with a similar name, as `course.yaml` would list it. */
+  /** The id of a lesson with a similar name, to offer as a suggestion. */
   readonly near: string | null
 }
 
-/** The files of the lessons in the order of the course. Reads none of them. */
+/** Lists the lesson files in course order, without reading them. */
 export function lessonFiles({ folder, plan }: CourseFolder): {
   readonly files: readonly LessonFile[]
   readonly missing: readonly MissingLesson[]
-  /** What `course.yaml` lists a second time. */
+  /** Duplicate entries in `course.yaml`. */
   readonly repeated: readonly PlannedLesson[]
 } {
   const own = filesIn(join(folder, 'lessons'))
@@ -191,7 +196,7 @@ export function lessonFiles({ folder, plan }: CourseFolder): {
   return { files, missing, repeated }
 }
 
-/** The lessons of a course's own folder that `course.yaml` does not list. */
+/** Returns the lesson files in the course's folder that `course.yaml` does not list. */
 export function unlistedLessons(course: CourseFolder): readonly string[] {
   const { files } = lessonFiles(course)
   return filesIn(join(course.folder, 'lessons'))
@@ -205,12 +210,12 @@ function filesIn(folder: string): readonly LessonFile[] {
     .map((file) => ({ file, folder, date: null }))
 }
 
-/** Pages for authors and instructors, such as `README.md`, are written in capital letters. */
+/** Returns true for Markdown files other than guides such as `README.md`, which have uppercase names. */
 export function isLessonFile(file: string): boolean {
   return file.endsWith('.md') && !/^[A-Z]+\.md$/.test(file)
 }
 
-/** `09-two-phase-commit`. */
+/** Strips the extension, leaving a name such as `09-two-phase-commit`. */
 const nameOf = (file: string): string => file.replace(/\.md$/, '')
-/** `two-phase-commit`. */
+/** Strips the number and extension, leaving a slug such as `two-phase-commit`. */
 const slugOf = (file: string): string => nameOf(file).replace(/^\d+-/, '')

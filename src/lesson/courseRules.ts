@@ -1,4 +1,4 @@
-/** courseIssues: finds mistakes in a course without running it: in `course.yaml`, in its own lessons, and in its glossary. */
+/** Statically checks a course's `course.yaml`, lessons and glossary. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '../base/decodeText.ts'
@@ -19,12 +19,15 @@ import { lessonNames } from './lessonNames.ts'
 import { claimIssues, lessonIssues } from './lessonRules.ts'
 import type { LessonProblem } from './parseLesson.ts'
 
-/** `exercises` are the ids of the exercises that lessons may name. Lessons that come with splitbrain are not read in another course. */
+/**
+ * Returns all issues in a course. `exercises` lists the exercise ids that lessons may refer to. Built-in
+ * lessons included in an instructor's course are not checked again.
+ */
 export function courseIssues(course: CourseFolder, exercises: readonly string[]): readonly LessonIssue[] {
   const { lessons, problems, texts } = loadLessonsOf(course)
-  const ours = join(packageRoot(), 'lessons')
+  const builtIn = join(packageRoot(), 'lessons')
   const others =
-    course.id === null ? [] : lessonNames(ours).filter((one) => !lessons.some(({ id }) => id === one.id))
+    course.id === null ? [] : lessonNames(builtIn).filter((one) => !lessons.some(({ id }) => id === one.id))
   const own = ownLessons(course, lessons)
   return [
     ...planIssues(course, lessons),
@@ -42,14 +45,14 @@ export function courseIssues(course: CourseFolder, exercises: readonly string[])
   ]
 }
 
-/** The lessons whose files are in the folder of the course. */
+/** Returns the lessons whose files are in the course's own folder. */
 export function ownLessons(course: CourseFolder, lessons: Course['lessons']): readonly Lesson[] {
   const folder = join(course.folder, 'lessons')
   const own = lessonFiles(course).files.filter((one) => one.folder === folder)
   return lessons.filter(({ file }) => own.some((one) => one.file === file))
 }
 
-/** Most messages of the parser end with what to do. */
+/** Converts a parse error to an issue. Most parser messages end with a remedy after a semicolon. */
 function formatIssue({ file, line, message }: LessonProblem): LessonIssue {
   const [says = '', ...remedy] = message.slice(`${file}:${line}: `.length).split('; ')
   return { file, line, rule: 'format', message: says, remedy: remedy.join('; ') || 'see lessons/README.md' }
@@ -139,7 +142,7 @@ function lineOfTerm(text: string, term: string): number {
   return text.split(/\r?\n/).findIndex((line) => line.replace(/^- *term: *|["']/g, '').trim() === term) + 1
 }
 
-/** The terms stand in the order of the alphabet, once each, with one sentence and lessons that exist. */
+/** Checks that the terms are unique and sorted, have one-sentence definitions, and name existing lessons. */
 export function glossaryIssues(
   text: string,
   terms: readonly Term[],

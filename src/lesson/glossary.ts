@@ -1,4 +1,4 @@
-/** The glossary: what the words of the course mean, and which lessons show them. */
+/** Loads the glossary, which defines the course's terms and lists the lessons that cover them. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as v from 'valibot'
@@ -15,12 +15,12 @@ export const GLOSSARY_FILE = 'glossary.yaml'
 
 export interface Term {
   readonly term: string
-  /** The Chinese word, for readers who know that one; empty if there is none. */
+  /** The Chinese translation of the term, or an empty string. */
   readonly chinese: string
   readonly says: string
-  /** Ids of lessons; the first one introduces the word. Some may not exist yet. */
+  /** The ids of the lessons that cover the term. The first one introduces it. Some may not exist yet. */
   readonly lessons: readonly string[]
-  /** Why earlier lessons may use the word without an explanation, such as its everyday meaning. */
+  /** The reason earlier lessons may use the term without explaining it, such as an everyday meaning. */
   readonly earlier?: string | undefined
 }
 
@@ -34,7 +34,7 @@ const TERMS: v.GenericSchema<unknown, readonly Term[]> = v.array(
   }),
 )
 
-/** What the build has parsed, which takes longer than a frame. It lies beside the built program. */
+/** The glossary as parsed at build time and stored next to the bundle. Parsing takes longer than a frame. */
 interface GlossaryCache {
   readonly key: string
   readonly terms: readonly Term[]
@@ -48,8 +48,8 @@ const CACHE = new URL(
 let glossary: { readonly folder: string; readonly terms: readonly Term[] } | undefined
 
 /**
- * All terms in alphabetical order, from `lessons/glossary.yaml`; none if there is no such file. A course of one's own adds its
- * terms to ours, and may explain one of them in its own words.
+ * Returns the terms of `lessons/glossary.yaml` in alphabetical order. A missing file counts as empty. An
+ * instructor's course adds its terms to the built-in ones and may override their definitions.
  */
 export function readGlossary(): readonly Term[] {
   const { folder } = currentCourse()
@@ -60,9 +60,9 @@ export function readGlossary(): readonly Term[] {
 function termsOf(folder: string): readonly Term[] {
   const own = readTerms(join(folder, 'lessons', GLOSSARY_FILE))
   if (folder === packageRoot()) return own
-  const ours = readTerms(join(packageRoot(), 'lessons', GLOSSARY_FILE))
+  const builtIn = readTerms(join(packageRoot(), 'lessons', GLOSSARY_FILE))
   const isOwn = ({ term }: Term): boolean => own.some((one) => one.term.toLowerCase() === term.toLowerCase())
-  return [...own, ...ours.filter((one) => !isOwn(one))].sort((a, b) =>
+  return [...own, ...builtIn.filter((one) => !isOwn(one))].sort((a, b) =>
     a.term.toLowerCase() < b.term.toLowerCase() ? -1 : 1,
   )
 }
@@ -88,7 +88,7 @@ function readTerms(file: string): readonly Term[] {
   }
 }
 
-/** Null if the build has parsed another text. */
+/** Returns the cached terms, or null if the cache is missing or was built from different content. */
 function cachedTerms(key: string): readonly Term[] | null {
   try {
     const cache = JSON.parse(readFileSync(CACHE, 'utf8')) as GlossaryCache
@@ -98,7 +98,10 @@ function cachedTerms(key: string): readonly Term[] | null {
   }
 }
 
-/** Parses the glossary `file` and writes it to the file `to`. One that is missing or invalid has no cache: `readGlossary` says why. */
+/**
+ * Parses the glossary in `file` and writes the cache to `to`. A missing or invalid glossary is silently
+ * skipped, because `readGlossary` reports any error later.
+ */
 export function cacheGlossary(file: string, to: string): void {
   try {
     const content = readFileSync(file)
@@ -107,7 +110,7 @@ export function cacheGlossary(file: string, to: string): void {
   } catch {}
 }
 
-/** The terms that at least one of these lessons shows. Each term names only lessons that exist. */
+/** Returns the terms covered by at least one of `lessons`, dropping references to any other lesson. */
 export function glossaryOf(lessons: readonly { readonly id: string }[]): readonly Term[] {
   return readGlossary().flatMap((entry) => {
     const existing = entry.lessons.filter((id) => lessons.some((lesson) => lesson.id === id))

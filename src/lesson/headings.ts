@@ -1,4 +1,4 @@
-/** headingsOf: the headings in the text of a lesson. */
+/** Extracts the headings from a lesson's prose. */
 import { marked } from 'marked'
 import type { Lesson } from './lesson.ts'
 

@@ -1,13 +1,13 @@
-/** Lesson: text and cells, in the order of the page. */
+/** Defines a lesson as a sequence of prose and cells. */
 
 export interface Lesson {
-  /** The slug: `two-phase-commit`. */
+  /** The slug, such as `two-phase-commit`. */
   readonly id: string
   readonly number: string
   readonly title: string
   readonly unit: string
   readonly minutes: number
-  /** The ids of the lessons that it builds on. */
+  /** The ids of the prerequisite lessons. */
   readonly needs: readonly string[]
   readonly exercises: readonly string[]
   readonly sources: readonly string[]
@@ -15,21 +15,21 @@ export interface Lesson {
   readonly parts: readonly Part[]
 }
 
-/** `line` is the line of the file on which the part begins, from 1. */
+/** A block of prose or a cell. `line` is the 1-based line on which it starts. */
 export type Part =
   | { readonly kind: 'prose'; readonly markdown: string; readonly line: number }
   | { readonly kind: 'cell'; readonly cell: Cell; readonly line: number }
 
 export type Cell = RunCell | PredictCell | ClaimCell | ChallengeCell
 
-/** A cell that a learner can run and change. */
+/** A cell that a learner can run and edit. */
 export type RunCell = ScenarioCell | TypeScriptCell
 
-/** The fields of every cell. */
+/** The fields common to all cells. */
 interface CellBase {
-  /** The name that the author gave it, or a number such as `cell-3`. */
+  /** The name given by the author, or a generated one such as `cell-3`. */
   readonly id: string
-  /** The text between the fences, without the expected output. */
+  /** The text between the fences, excluding the expected output. */
   readonly source: string
   readonly line: number
 }
@@ -37,12 +37,12 @@ interface CellBase {
 export interface ScenarioCell extends CellBase {
   readonly kind: 'scenario'
   readonly commands: readonly { readonly text: string; readonly line: number }[]
-  /** The expected output; null if the author has not written it yet. */
+  /** The expected output, or null if the author has not recorded it yet. */
   readonly expected: string | null
   readonly own: CellOrigin
 }
 
-/** TypeScript that reads the world that the cells above have made. It cannot change that world. */
+/** A TypeScript cell. It can read, but not modify, the state produced by the cells above it. */
 export interface TypeScriptCell extends CellBase {
   readonly kind: 'ts'
   readonly expected: string | null
@@ -50,8 +50,12 @@ export interface TypeScriptCell extends CellBase {
 }
 
 /**
- * Where the text of a cell comes from. Null: from the lesson. `changed`: the learner has changed it. `outdated`: the learner
- * has changed it, and the lesson has changed since. `scratch`: the learner has added the cell.
+ * The origin of a cell's text.
+ *
+ * - null: the unmodified lesson.
+ * - `changed`: the learner edited the cell.
+ * - `outdated`: the learner edited the cell, and the lesson has changed since.
+ * - `scratch`: the learner added the cell.
  */
 export type CellOrigin = null | 'changed' | 'outdated' | 'scratch'
 
@@ -67,30 +71,37 @@ export interface ClaimCell extends CellBase {
   readonly kind: 'claim'
   readonly verdict: ClaimVerdict
   readonly statement: string
-  /** The cells that prove it, each with the verdict that it must give. */
+  /** The cells that prove the claim, each with the verdict that it must produce. */
   readonly proof: readonly Proof[]
   /**
-   * Changes that must break a cell which holds, so that the proof is known to notice a mistake. Needed if no other cell of
-   * the claim breaks by such a change.
+   * Bugs to inject into the cells that must hold, to show that those cells can detect a violation. Required
+   * unless a violating cell of the claim already supplies such a bug.
    */
   readonly flaws?: readonly Flaw[]
-  /** Why the author names no flaw, or no other flaw. The lesson then has `flaw=none`. */
+  /** The author's reason for writing `flaw=none`, that is, for naming no (further) flaw. */
   readonly noFlaw?: string | null
 }
 
-/** `flaw=CELL:WORD+WORD`: with these words on its `cluster` line, a cell that holds must break. */
+/**
+ * A bug to inject, written `flaw=CELL:WORD+WORD`. Adding `words` to the cell's `cluster` line must cause a
+ * violation.
+ */
 export interface Flaw {
   readonly cell: string
   readonly words: readonly string[]
 }
 
 /**
- * What a cell proves. In `literal` (the claim as it is worded), `without` (a condition is missing) and `mutant` the property
- * must break. In `fixed`, `with` and `holds` it must hold. `numbers` shows a trade-off.
+ * The role of a cell in a proof. The property must be violated in `literal` (the claim as worded), `without`
+ * (a condition is missing) and `mutant`. It must hold in `fixed`, `with` and `holds`. A `numbers` cell
+ * demonstrates a trade-off.
  */
 export type ProofPart = 'literal' | 'fixed' | 'with' | 'without' | 'holds' | 'mutant' | 'numbers'
 
-/** `literal=CELL:PROPERTY:STEPS`. The steps are those of the shortest story, and may be left out. */
+/**
+ * One part of a proof, such as `literal=CELL:PROPERTY:STEPS`. The optional `STEPS` is the length of the
+ * shortest counterexample.
+ */
 export interface Proof {
   readonly part: ProofPart
   readonly cell: string
@@ -98,24 +109,24 @@ export interface Proof {
   readonly steps: number | null
 }
 
-/** True if the property must hold in the cell. */
+/** Returns true if the property must hold in this part's cell. */
 export function mustHold({ part }: Proof): boolean {
   return part === 'fixed' || part === 'with' || part === 'holds'
 }
 
-/** An open prompt with a goal: break `property` in at most `steps` steps. */
+/** An interactive prompt with a goal: violate `property` in at most `steps` steps. */
 export interface ChallengeCell extends CellBase {
   readonly kind: 'challenge'
   readonly says: string
-  /** Commands that run before the learner begins. */
+  /** Setup commands that run before the learner starts. */
   readonly commands: readonly { readonly text: string; readonly line: number }[]
   readonly property: string
   readonly steps: number
-  /** One way to reach the goal, which the tests play. */
+  /** A reference solution, which the tests run. */
   readonly solution: readonly string[]
 }
 
-/** False for the number that a cell without a name gets. */
+/** Returns true if the id was chosen by the author rather than generated. */
 export function isNamed(id: string): boolean {
   return !/^cell-\d+$/.test(id)
 }
@@ -129,8 +140,9 @@ export function isRun(cell: Cell): cell is RunCell {
 }
 
 /**
- * The cells that must run before this one, and this one: they begin with the nearest cell above that starts with `cluster` or
- * `history`. Cells that the learner has added are left out for a cell of the lesson, so a learner cannot break a lesson.
+ * Returns the cells to run in order to run `cell`: everything from the nearest cell that starts with
+ * `cluster` or `history`, up to and including `cell`. Cells added by the learner are skipped when `cell`
+ * belongs to the lesson, so that they cannot break it.
  */
 export function chainTo(lesson: Lesson, cell: RunCell): readonly RunCell[] {
   const runs = cellsOf(lesson)

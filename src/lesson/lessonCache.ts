@@ -1,21 +1,27 @@
-/** lessonCache: the build stores the parsed lessons, so that no command has to parse them. */
+/** Caches parsed lessons at build time, so that commands do not have to parse them. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { contentKey } from '../contentKey.ts'
 import type { Lesson } from './lesson.ts'
 
-/** The first line of the file. Its keys depend on the content of a lesson, so a lesson that has changed since the build is not found. */
+/**
+ * The index on the first line of the cache file. Keys include a content hash, so a lesson edited since the
+ * build is a cache miss.
+ */
 interface Index {
   readonly [key: string]: CachedLesson
 }
 
-/** A lesson without its parts, and where they stand in the rest of the file. Most commands do not need the parts. */
+/**
+ * A lesson's metadata and the byte range of its parts in the rest of the file. The parts are parsed lazily,
+ * because most commands do not need them.
+ */
 interface CachedLesson extends Omit<Lesson, 'parts'> {
   readonly from: number
   readonly to: number
 }
 
-/** The file lies beside the built program. */
+/** The cache file, located next to the bundle. */
 const CACHE = new URL(
   import.meta.url.endsWith('.ts') ? '../../.build/lessons.jsonl' : './lessons.jsonl',
   import.meta.url,
@@ -23,7 +29,7 @@ const CACHE = new URL(
 
 let cache: { readonly index: Index; readonly parts: Buffer } | null = null
 
-/** The lesson with this content; null if the build has not parsed it. */
+/** Returns the cached lesson for this file name and content, or null on a cache miss. */
 export function cachedLesson(file: string, content: Uint8Array): Lesson | null {
   cache ??= readCache()
   const { index, parts: cachedParts } = cache
@@ -40,7 +46,7 @@ export function cachedLesson(file: string, content: Uint8Array): Lesson | null {
   }
 }
 
-/** Writes lessons, whose files are in `folder`, to the file `to`. */
+/** Writes the cache file `to` for `lessons`, whose source files are in `folder`. */
 export function cacheLessons(lessons: readonly Lesson[], folder: string, to: string): void {
   let from = 0
   const texts: string[] = []

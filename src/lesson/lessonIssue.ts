@@ -1,4 +1,4 @@
-/** LessonIssue: a mistake in a lesson or a course that a learner would meet. */
+/** Describes a mistake in a lesson or course that would affect learners. */
 
 export type LessonRule =
   | 'format'
@@ -19,15 +19,15 @@ export type LessonRule =
   | 'challenge'
 
 export interface LessonIssue {
-  /** The name of the lesson's file, or `course.yaml`. */
+  /** The lesson's file name, or `course.yaml`. */
   readonly file: string
-  /** From 1. */
+  /** The 1-based line number. */
   readonly line: number
   readonly rule: LessonRule
-  /** What is wrong, one sentence without a full stop. */
+  /** A one-sentence description of the problem, without a final period. */
   readonly message: string
-  /** What to do. */
+  /** The suggested fix. */
   readonly remedy: string
-  /** The lesson works, and would be better with the remedy. */
+  /** Whether the issue is only advice: the lesson works, but the remedy would improve it. */
   readonly isAdvice?: boolean
 }

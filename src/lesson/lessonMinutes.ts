@@ -1,10 +1,10 @@
-/** lessonMinutes: computes how long a lesson takes. */
+/** Estimates how long a lesson takes. */
 import type { Cell, Part } from './lesson.ts'
 
-/** For technical text, read by somebody whose first language is another one. */
-const WORDS_A_MINUTE = 100
+/** The reading speed for technical text in a second language. */
+const WORDS_PER_MINUTE = 100
 
-/** The time to run a cell and understand its output, to choose an answer, or to reach a goal at the prompt. */
+/** The minutes needed per cell, to run it and study the output, answer a question, or solve a challenge. */
 const CELL_MINUTES: { readonly [kind in Cell['kind']]: number } = {
   scenario: 1,
   ts: 1,
@@ -13,15 +13,15 @@ const CELL_MINUTES: { readonly [kind in Cell['kind']]: number } = {
   challenge: 5,
 }
 
-/** Rounded to five minutes. */
+/** Returns the estimated duration, rounded to the nearest five minutes. */
 export function lessonMinutes(parts: readonly Part[]): number {
   const minutes = parts.map((part) =>
-    part.kind === 'cell' ? CELL_MINUTES[part.cell.kind] : wordsIn(part.markdown) / WORDS_A_MINUTE,
+    part.kind === 'cell' ? CELL_MINUTES[part.cell.kind] : countWords(part.markdown) / WORDS_PER_MINUTE,
   )
   return Math.max(5, Math.round(minutes.reduce((sum, one) => sum + one, 0) / 5) * 5)
 }
 
-/** Does not count signs, such as the bars of a table. */
-function wordsIn(markdown: string): number {
+/** Counts words, ignoring bare punctuation such as the bars of a table. */
+function countWords(markdown: string): number {
   return markdown.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length
 }

@@ -1,4 +1,4 @@
-/** lessonNames: lists the lessons of a folder by the names of their files, and reads no file. */
+/** Lists the lessons in a folder from their file names alone, without reading the files. */
 import { readdirSync } from 'node:fs'
 import type { Lesson } from './lesson.ts'
 

@@ -1,16 +1,16 @@
-/** lessonRules: finds mistakes in the text of a lesson without running it. */
+/** Statically checks the text of a lesson for mistakes. */
 import { type FrontMatter, readFrontMatter } from '../base/frontMatter.ts'
 import { cellsOf, type Lesson } from './lesson.ts'
+import type { LessonContext } from './lessonContext.ts'
 import type { LessonIssue, LessonRule } from './lessonIssue.ts'
-import { isMisspelt, suggest } from './misspelt.ts'
-import type { Surroundings } from './surroundings.ts'
 import { TextRules } from './textRules.ts'
+import { isTypoOf, suggest } from './typos.ts'
 
-/** In the order of the lines. */
-export function lessonIssues(lesson: Lesson, text: string, around: Surroundings): readonly LessonIssue[] {
+/** Returns the issues in a lesson, sorted by line. */
+export function lessonIssues(lesson: Lesson, text: string, context: LessonContext): readonly LessonIssue[] {
   const front = readFrontMatter(text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n'))
-  const rules = new FrontMatterRules(lesson, front, around)
-  const texts = new TextRules(lesson, around)
+  const rules = new FrontMatterRules(lesson, front, context)
+  const texts = new TextRules(lesson, context)
   const found = [
     ...rules.needs(),
     ...rules.unit(),
@@ -31,14 +31,14 @@ class FrontMatterRules {
   constructor(
     private readonly lesson: Lesson,
     private readonly front: FrontMatter,
-    private readonly around: Surroundings,
+    private readonly context: LessonContext,
   ) {}
 
   private issue(line: number, rule: LessonRule, message: string, remedy: string): LessonIssue {
     return { file: this.lesson.file, line, rule, message, remedy }
   }
 
-  /** The line of an entry of the front matter, or of its field. */
+  /** Returns the line of `entry` in a front matter field, or the line of the field itself. */
   private lineOf(field: string, entry = ''): number {
     const from = this.front.lineOf(field)
     const lines = this.front.whole.split('\n').slice(from - 1)
@@ -46,30 +46,30 @@ class FrontMatterRules {
     return from + Math.max(0, at)
   }
 
-  /** The line of an entry of a list, by its place from 0. The entries may all stand on the line of the field. */
-  private lineOfEntry(field: string, place: number): number {
+  /** Returns the line of the list entry at `index`. In an inline list, all entries share the field's line. */
+  private lineOfEntry(field: string, index: number): number {
     const from = this.front.lineOf(field)
     const lines = this.front.whole.split('\n').slice(from)
     const entries = lines.flatMap((line, i) => (/^\s*- ?/.test(line) ? [i] : []))
-    return /\[/.test(this.front.whole.split('\n')[from - 1] ?? '') ? from : from + 1 + (entries[place] ?? -1)
+    return /\[/.test(this.front.whole.split('\n')[from - 1] ?? '') ? from : from + 1 + (entries[index] ?? -1)
   }
 
   *needs(): Generator<LessonIssue> {
-    const { lesson, around } = this
-    const own = around.lessons.findIndex(({ id }) => id === lesson.id)
+    const { lesson, context } = this
+    const own = context.lessons.findIndex(({ id }) => id === lesson.id)
     for (const id of lesson.needs) {
       const line = this.lineOf('needs', id)
-      const at = around.lessons.findIndex((one) => one.id === id)
+      const at = context.lessons.findIndex((one) => one.id === id)
       if (id === lesson.id)
         yield this.issue(line, 'needs', 'the lesson needs itself', `remove ${id} from "needs"`)
-      else if (at < 0 && !around.others.some((one) => one.id === id))
+      else if (at < 0 && !context.others.some((one) => one.id === id))
         yield this.issue(
           line,
           'needs',
           `there is no lesson "${id}"`,
           suggest(
             id,
-            [...around.lessons, ...around.others].map((one) => one.id),
+            [...context.lessons, ...context.others].map((one) => one.id),
             'write the id of a lesson, as the command "lessons" lists it',
           ),
         )
@@ -84,12 +84,12 @@ class FrontMatterRules {
           isAdvice: true,
         }
       else {
-        const circle = circleThrough(lesson, id, around.lessons)
-        if (circle !== null)
+        const cycle = findCycle(lesson, id, context.lessons)
+        if (cycle !== null)
           yield this.issue(
             line,
             'needs',
-            `these lessons need each other: ${circle.join(' needs ')}`,
+            `these lessons need each other: ${cycle.join(' needs ')}`,
             'remove one of them from the "needs" of another',
           )
         else if (at > own)
@@ -113,21 +113,21 @@ class FrontMatterRules {
         'the unit is empty',
         'write the heading under which the map lists the lesson',
       )
-    const uses = (name: string): number => this.around.lessons.filter((one) => one.unit === name).length
-    const units = [...new Set(this.around.lessons.map((one) => one.unit))]
-    const meant = units.find(
+    const uses = (name: string): number => this.context.lessons.filter((one) => one.unit === name).length
+    const units = [...new Set(this.context.lessons.map((one) => one.unit))]
+    const intended = units.find(
       (other) =>
         other !== unit &&
-        isMisspelt(unit, other) &&
+        isTypoOf(unit, other) &&
         (uses(other) > uses(unit) ||
           (uses(other) === uses(unit) && units.indexOf(other) < units.indexOf(unit))),
     )
-    if (meant !== undefined)
+    if (intended !== undefined)
       yield this.issue(
         line,
         'unit',
-        `the map will have two units, "${meant}" and "${unit}"`,
-        `write unit: ${meant}, or another name`,
+        `the map will have two units, "${intended}" and "${unit}"`,
+        `write unit: ${intended}, or another name`,
       )
   }
 
@@ -144,12 +144,12 @@ class FrontMatterRules {
 
   *exercises(): Generator<LessonIssue> {
     for (const id of this.lesson.exercises)
-      if (!this.around.exercises.includes(id))
+      if (!this.context.exercises.includes(id))
         yield this.issue(
           this.lineOf('exercises', id),
           'exercises',
           `there is no exercise "${id}"`,
-          suggest(id, this.around.exercises, `create it with "new exercise ${this.lesson.number}-${id}"`),
+          suggest(id, this.context.exercises, `create it with "new exercise ${this.lesson.number}-${id}"`),
         )
   }
 
@@ -187,9 +187,9 @@ class FrontMatterRules {
   }
 
   *number(): Generator<LessonIssue> {
-    const { lesson, around } = this
-    const at = around.lessons.indexOf(lesson)
-    const other = around.lessons.find(
+    const { lesson, context } = this
+    const at = context.lessons.indexOf(lesson)
+    const other = context.lessons.find(
       (one, i) => one !== lesson && i < at && (one.number === lesson.number || one.id === lesson.id),
     )
     if (other === undefined) return
@@ -203,8 +203,8 @@ class FrontMatterRules {
   }
 }
 
-/** The lessons on a circle of "needs" that begins with `lesson` and `next`, or null. */
-function circleThrough(lesson: Lesson, next: string, all: readonly Lesson[]): readonly string[] | null {
+/** Returns a cycle of prerequisites that starts with `lesson` and `next`, or null if there is none. */
+function findCycle(lesson: Lesson, next: string, all: readonly Lesson[]): readonly string[] | null {
   const seen = new Set<string>()
   const walk = (id: string, path: readonly string[]): readonly string[] | null => {
     if (id === lesson.id) return [...path, id]
@@ -219,7 +219,7 @@ function circleThrough(lesson: Lesson, next: string, all: readonly Lesson[]): re
   return walk(next, [lesson.id])
 }
 
-/** The cells of a lesson whose name another lesson uses for a claim. Claims are known by name in the whole course. */
+/** Reports duplicate claim ids, which must be unique across the whole course. */
 export function claimIssues(lessons: readonly Lesson[]): readonly LessonIssue[] {
   const seen = new Map<string, string>()
   return lessons.flatMap((lesson) =>

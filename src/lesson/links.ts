@@ -1,26 +1,27 @@
-/** linksOf: the lessons and sources that a lesson links to. */
+/** Collects the lessons and sources that a lesson links to. */
 import { Lexer, marked, type Tokens } from 'marked'
 import { linkedLesson } from '../draw/markdown.ts'
 import { cellsOf, type Lesson } from './lesson.ts'
 
 export type Link =
-  /** `why` says how the two lessons belong together. */
+  /** A related lesson. `why` describes the relationship. */
   | { readonly kind: 'lesson'; readonly lesson: Lesson; readonly why: string }
-  /** `text` is the source or its address. `words` are those of the link in the lesson, if they differ. */
+  /** A source. `text` is the citation or URL, and `words` is the link text if it differs. */
   | { readonly kind: 'source'; readonly text: string; readonly words: string | null }
 
-/** Lessons first, in the order of the course. Lessons that do not exist are left out. */
+/** Returns the related lessons in course order, followed by the sources. Missing lessons are omitted. */
 export function linksOf(lesson: Lesson, lessons: readonly Lesson[]): readonly Link[] {
   const prose = lesson.parts.flatMap((part) => (part.kind === 'prose' ? [part.markdown] : [])).join('\n')
   const links = linksIn(prose)
   const linked = new Set(links.map(({ href }) => linkedLesson(href)))
   const others = lessons.flatMap((other): Link[] => {
     if (other.id === lesson.id) return []
-    const why = whyTo(other, lesson, prose) ?? (linked.has(other.number) ? 'linked in the text' : null)
+    const why =
+      describeRelation(other, lesson, prose) ?? (linked.has(other.number) ? 'linked in the text' : null)
     return why === null ? [] : [{ kind: 'lesson', lesson: other, why }]
   })
-  const addresses = links.flatMap(({ href }) => (/^https?:/.test(href) ? [href] : []))
-  const texts = new Set([...lesson.sources, ...addresses])
+  const urls = links.flatMap(({ href }) => (/^https?:/.test(href) ? [href] : []))
+  const texts = new Set([...lesson.sources, ...urls])
   const sources = [...texts].map((text): Link => {
     const words = links.find(({ href }) => href === text)?.text ?? text
     return { kind: 'source', text, words: words === text ? null : words }
@@ -28,7 +29,7 @@ export function linksOf(lesson: Lesson, lessons: readonly Lesson[]): readonly Li
   return [...others, ...sources]
 }
 
-/** The links in Markdown, in their order. */
+/** Returns the links in a Markdown text, in document order. */
 function linksIn(markdown: string): readonly Tokens.Link[] {
   const links: Tokens.Link[] = []
   marked.walkTokens(Lexer.lex(markdown), (token) => {
@@ -37,7 +38,7 @@ function linksIn(markdown: string): readonly Tokens.Link[] {
   return links
 }
 
-function whyTo(other: Lesson, lesson: Lesson, prose: string): string | null {
+function describeRelation(other: Lesson, lesson: Lesson, prose: string): string | null {
   if (lesson.needs.includes(other.id)) return 'this lesson builds on it'
   if (new RegExp(`\\blessons?\\s+(?:\\d\\d(?:,\\s+|\\s+and\\s+))*${other.number}\\b`, 'i').test(prose))
     return 'named in the text'

@@ -1,4 +1,4 @@
-/** parseLesson: reads a lesson from the text of a Markdown file. */
+/** Parses a lesson from Markdown. */
 import { Lexer } from 'marked'
 import { type FrontMatter, FrontMatterProblem, readFrontMatter } from '../base/frontMatter.ts'
 import { lookalikeIn, lookalikeText } from '../base/lookalike.ts'
@@ -8,7 +8,7 @@ import { type Cell, isRun, type Lesson, mustHold, type Part } from './lesson.ts'
 import { lessonMinutes } from './lessonMinutes.ts'
 import { CellProblem, isCell, readCell } from './readCell.ts'
 
-/** A mistake in the file of a lesson. The message says where it is and what to write instead. */
+/** A syntax error in a lesson file. The message gives the location and a suggested fix. */
 export class LessonProblem extends Error {
   override readonly name = 'LessonProblem'
   constructor(
@@ -20,7 +20,7 @@ export class LessonProblem extends Error {
   }
 }
 
-/** `file` is `NN-slug.md`. Throws `LessonProblem` at the first mistake. */
+/** Parses `source`, the contents of a file named `NN-slug.md`. Throws `LessonProblem` at the first error. */
 export function parseLesson(file: string, source: string): Lesson {
   const name = /^(\d\d)-([a-z0-9-]+)\.md$/.exec(file)
   if (name === null)
@@ -59,14 +59,14 @@ function frontOf(
   { fields, lineOf }: FrontMatter,
   parts: readonly Part[],
 ): Pick<Lesson, 'title' | 'unit' | 'minutes' | 'needs' | 'exercises' | 'sources'> {
-  const strange = Object.keys(fields).find((field) => !FIELDS.includes(field))
-  if (strange !== undefined) {
-    const near = nearest(strange, FIELDS)
+  const unknownField = Object.keys(fields).find((field) => !FIELDS.includes(field))
+  if (unknownField !== undefined) {
+    const near = nearest(unknownField, FIELDS)
     const suggestion = near === null ? `it may have ${FIELDS.join(', ')}` : `did you mean "${near}"?`
     throw new LessonProblem(
       file,
-      lineOf(strange),
-      `the front matter has "${strange}", which is not a field; ${suggestion}`,
+      lineOf(unknownField),
+      `the front matter has "${unknownField}", which is not a field; ${suggestion}`,
     )
   }
   const text = (field: string): string => {
@@ -102,7 +102,7 @@ function partsOf(file: string, body: string, bodyLine: number): Part[] {
   const parts: Part[] = []
   let line = bodyLine
   let cells = 0
-  // Only blocks are parsed here. The text inside a paragraph is parsed when it is drawn.
+  // Parse only the block structure here. Inline markup is parsed at render time.
   for (const token of new Lexer().blockTokens(body, [])) {
     if (token.type === 'code' && isCell(token.lang ?? '', token.text))
       parts.push({ kind: 'cell', cell: cellAt(file, line, token.lang, token.text, ++cells), line })
@@ -129,7 +129,7 @@ function addProse(parts: Part[], raw: string, line: number): void {
   else parts.push({ kind: 'prose', markdown: raw, line })
 }
 
-/** Adds `<!-- solution: ... -->` to the challenge before it. */
+/** Attaches a `<!-- solution: ... -->` comment to the preceding challenge. */
 function addSolution(file: string, line: number, raw: string, parts: Part[]): void {
   const at = parts.findLastIndex((part) => part.kind === 'cell')
   const part = parts[at]
@@ -177,7 +177,7 @@ function checkNames(file: string, parts: readonly Part[]): void {
     }
 }
 
-/** Suggests the cell with the nearest name, or lists all cells. */
+/** Suggests the cell with the closest name, or lists all runnable cells if none is close. */
 function suggestCell(name: string, cells: readonly Cell[]): string {
   const names = cells.filter(isRun).map(({ id }) => id)
   const near = nearest(name, names)

@@ -1,4 +1,4 @@
-/** readCell: reads a cell of a lesson from the text of its fence. */
+/** Parses a lesson cell from a fenced code block. */
 import { parseScenario } from '../scenario/play.ts'
 import type {
   Cell,
@@ -12,7 +12,7 @@ import type {
   RunCell,
 } from './lesson.ts'
 
-/** A mistake in a cell. The message says what to write instead. */
+/** A syntax error in a cell. The message suggests a fix. */
 export class CellProblem extends Error {
   override readonly name = 'CellProblem'
 }
@@ -21,7 +21,7 @@ export const CELL_KINDS: readonly string[] = ['scenario', 'ts', 'predict', 'clai
 const VERDICTS: readonly ClaimVerdict[] = ['true', 'cond', 'imprecise', 'false', 'opinion']
 const PARTS: readonly ProofPart[] = ['literal', 'fixed', 'with', 'without', 'holds', 'mutant', 'numbers']
 
-/** The cells that a claim needs as proof, for each verdict. */
+/** The proof parts that a claim requires, by verdict. */
 const REQUIRED_PARTS: { readonly [verdict in ClaimVerdict]: readonly ProofPart[] } = {
   false: ['literal', 'fixed'],
   imprecise: ['literal', 'fixed'],
@@ -30,23 +30,26 @@ const REQUIRED_PARTS: { readonly [verdict in ClaimVerdict]: readonly ProofPart[]
   opinion: ['numbers'],
 }
 
-/** Separates the commands of a cell from its output. */
-const BAR = /^----\s*$/m
+/** The line that separates a cell's commands from its output. */
+const SEPARATOR = /^----\s*$/m
 
-/** False for TypeScript without a name and without output: readers see it, and cannot run it. */
+/** Returns true if a fenced block is a cell. A `ts` block with no id and no output is display-only. */
 export function isCell(lang: string, text: string): boolean {
-  return CELL_KINDS.includes(lang.split(/\s/)[0]!) && (lang.trim() !== 'ts' || BAR.test(text))
+  return CELL_KINDS.includes(lang.split(/\s/)[0]!) && (lang.trim() !== 'ts' || SEPARATOR.test(text))
 }
 
 const FENCE_OF_CELL = new RegExp(`^\`\`\`(${CELL_KINDS.join('|')})\\b`, 'm')
 
-/** The kind of the cell below, if this one has no end and has taken it in. */
+/** Detects a missing closing fence. Returns the kind of the next cell if `cell` has swallowed it, or null. */
 export function swallowedKind(cell: Cell): string | null {
   const expected = 'expected' in cell ? cell.expected : null
   return FENCE_OF_CELL.exec(`${cell.source}\n${expected ?? ''}`)?.[1] ?? null
 }
 
-/** `lang` stands behind the fence, which begins on `line`. Throws `CellProblem` at the first mistake. */
+/**
+ * Parses a cell. `lang` is the info string of the opening fence, which is on `line`. Throws `CellProblem` at
+ * the first error.
+ */
 export function readCell(lang: string, text: string, line: number, position: number): Cell {
   const [kind, ...words] = lang.trim().split(/\s+/)
   const info = infoOf(words)
@@ -65,9 +68,9 @@ export function readCell(lang: string, text: string, line: number, position: num
   }
 }
 
-/** Makes a cell from the text inside its fence. The fence begins on `line`. */
+/** Builds a runnable cell from the text between its fences. The opening fence is on `line`. */
 export function runCell(kind: RunCell['kind'], id: string, text: string, line: number): RunCell {
-  const source = text.split(BAR)[0]!.trimEnd()
+  const source = text.split(SEPARATOR)[0]!.trimEnd()
   const { commands, expected } = parseScenario(text)
   const run = { id, source, expected, own: null, line }
   return kind === 'ts'
@@ -129,12 +132,12 @@ function claimOf(info: ReadonlyMap<string, string>, text: string): Omit<ClaimCel
   return { kind: 'claim', id, verdict, proof, ...flawOf(info.get('flaw'), text) }
 }
 
-/** The reason for `flaw=none`, which the author writes in the claim. */
+/** Matches the paragraph of a claim in which the author justifies `flaw=none`. */
 const NO_FLAW = /^No flaw: ?((?:.+\n?)*)/m
 
-/** Reads the flaws of `flaw=`, and takes the reason for `none` out of the statement. */
+/** Parses the value of `flaw=`. For `none`, also extracts the justification from the statement. */
 function flawOf(value: string | undefined, text: string): Pick<ClaimCell, 'statement' | 'flaws' | 'noFlaw'> {
-  // Values may have commas, as in `amounts=1,1,0`. The next flaw begins only at a comma before a cell and a colon.
+  // Values may contain commas, as in `amounts=1,1,0`, so split only before `CELL:` or a final `none`.
   const items = value?.split(/,(?=[^,:=+]+:|none$)/) ?? []
   const flaws = items.filter((item) => item !== 'none').map(readFlaw)
   if (flaws.length === items.length) return { statement: text.trim(), flaws, noFlaw: null }
@@ -159,7 +162,7 @@ function challengeOf(
   text: string,
   line: number,
 ): Omit<ChallengeCell, 'source' | 'line'> {
-  const [says = '', setup = ''] = text.split(BAR)
+  const [says = '', setup = ''] = text.split(SEPARATOR)
   const property = info.get('property')
   const steps = Number(info.get('steps'))
   if (property === undefined || !Number.isInteger(steps))

@@ -1,33 +1,33 @@
-/** textRules: finds blocks that are no cells, and links that lead nowhere, in the prose of a lesson. */
+/** Checks a lesson's text for malformed cells, broken links and overlong lines. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { Lexer, marked, type Token } from 'marked'
 import { linkedLesson } from '../draw/markdown.ts'
 import { headingsOf } from './headings.ts'
 import { cellsOf, type Lesson } from './lesson.ts'
+import type { LessonContext } from './lessonContext.ts'
 import type { LessonIssue, LessonRule } from './lessonIssue.ts'
-import { isMisspelt, suggest } from './misspelt.ts'
 import { CELL_KINDS, swallowedKind } from './readCell.ts'
-import type { Surroundings } from './surroundings.ts'
+import { isTypoOf, suggest } from './typos.ts'
 
-/** Words that follow the dashes of a code block which is only shown. */
+/** Language tags that mark an ordinary code block rather than a cell. */
 const LANGUAGES =
   /^(?:text|txt|tsx?|jsx?|json|ya?ml|sh|bash|console|diff|sql|go|java|rust|python|tla|xml|html|css|toml)$/i
-/** The widest line of prose that a terminal shows as it stands. Lists of answers and lines of fences are cut anyway. */
-const WIDEST = 110
-const WIDEST_CODE = 73
+/** The maximum line width in a lesson's source. Indented list items and fence lines are exempt. */
+const MAX_WIDTH = 110
+const MAX_CODE_WIDTH = 73
 
 export class TextRules {
   constructor(
     private readonly lesson: Lesson,
-    private readonly around: Surroundings,
+    private readonly context: LessonContext,
   ) {}
 
   private issue(line: number, rule: LessonRule, message: string, remedy: string): LessonIssue {
     return { file: this.lesson.file, line, rule, message, remedy }
   }
 
-  /** Blocks that are shown as text, although their author meant a cell. */
+  /** Reports blocks that were probably meant to be cells but would be displayed as plain text. */
   *cellKinds(): Generator<LessonIssue> {
     for (const { token, line, isNested } of codeBlocks(this.lesson)) {
       const [kind = '', ...words] = (token.lang ?? '').trim().split(/\s+/)
@@ -41,15 +41,15 @@ export class TextRules {
       else if (kind === '' || CELL_KINDS.includes(kind)) continue
       else if (LANGUAGES.test(kind)) continue
       else {
-        const meant = CELL_KINDS.find((one) => one !== 'ts' && isMisspelt(kind, one))
+        const intended = CELL_KINDS.find((one) => one !== 'ts' && isTypoOf(kind, one))
         const isCell =
           /^\w+=/.test(words[0] ?? '') || /^- \[x\]/m.test(token.text) || /^----\s*$/m.test(token.text)
-        if (meant !== undefined || isCell)
+        if (intended !== undefined || isCell)
           yield this.issue(
             line,
             'cell kind',
             `"${kind}" is no kind of cell, so learners read the block as it stands${/^- \[x\]/m.test(token.text) ? ', with the right answer' : ''}`,
-            meant === undefined ? `write one of ${CELL_KINDS.join(', ')}` : `write ${meant}`,
+            intended === undefined ? `write one of ${CELL_KINDS.join(', ')}` : `write ${intended}`,
           )
       }
     }
@@ -69,8 +69,8 @@ export class TextRules {
   }
 
   *links(): Generator<LessonIssue> {
-    const { lesson, around } = this
-    const known = [...around.lessons, ...around.others]
+    const { lesson, context } = this
+    const known = [...context.lessons, ...context.others]
     for (const part of lesson.parts) {
       if (part.kind !== 'prose') continue
       const lineOf = (text: string): number => {
@@ -92,7 +92,9 @@ export class TextRules {
     }
   }
 
-  /** What is wrong with a link, and the remedy; null if it leads somewhere, or out of the course. */
+  /**
+   * Returns the problem with a link and its remedy, or null if the link resolves or is a valid external URL.
+   */
   private deadLink(
     href: string,
     known: readonly Pick<Lesson, 'id' | 'number'>[],
@@ -102,7 +104,7 @@ export class TextRules {
     if (/^mailto:/.test(href)) return null
     const [path = '', heading = ''] = href.split('#')
     const number = linkedLesson(href)
-    const target = path === '' ? this.lesson : this.around.lessons.find((one) => path.endsWith(one.file))
+    const target = path === '' ? this.lesson : this.context.lessons.find((one) => path.endsWith(one.file))
     if (target !== undefined) {
       const headings = headingsOf(target).map(anchorOf)
       if (heading === '' || headings.includes(decodeURIComponent(heading))) return null
@@ -112,22 +114,22 @@ export class TextRules {
       ]
     }
     if (number !== null && known.some((one) => path.endsWith(`${one.number}-${one.id}.md`))) return null
-    if (existsSync(join(this.around.folder, path))) return null
+    if (existsSync(join(this.context.folder, path))) return null
     const files = known.map((one) => `${one.number}-${one.id}.md`)
     return [`${path} does not exist`, suggest(path, files, 'link to the file of a lesson, or to an address')]
   }
 
-  /** Code that a terminal of 80 columns breaks. */
+  /** Reports lines of code that would wrap in an 80-column terminal. */
   *codeWidth(): Generator<LessonIssue> {
     for (const cell of cellsOf(this.lesson)) {
       if (cell.kind !== 'ts') continue
       for (const [i, line] of cell.source.split('\n').entries())
-        if (line.length > WIDEST_CODE)
+        if (line.length > MAX_CODE_WIDTH)
           yield {
             ...this.issue(
               cell.line + 1 + i,
               'width',
-              `the line of code has ${line.length} characters, and a terminal of 80 columns shows ${WIDEST_CODE}`,
+              `the line of code has ${line.length} characters, and a terminal of 80 columns shows ${MAX_CODE_WIDTH}`,
               'break it, or give a part of it a name',
             ),
             isAdvice: true,
@@ -137,20 +139,20 @@ export class TextRules {
 
   *width(text: string): Generator<LessonIssue> {
     for (const [i, line] of text.split(/\r?\n/).entries())
-      if (line.length > WIDEST && !line.startsWith('  - ') && !line.startsWith('```'))
+      if (line.length > MAX_WIDTH && !line.startsWith('  - ') && !line.startsWith('```'))
         yield {
           ...this.issue(
             i + 1,
             'width',
             `the line has ${line.length} characters, which is hard to read in an editor or a diff`,
-            `break it before ${WIDEST}`,
+            `break it before ${MAX_WIDTH}`,
           ),
           isAdvice: true,
         }
   }
 }
 
-/** The name by which a link finds a heading. */
+/** Returns the link anchor for a heading. */
 function anchorOf(heading: string): string {
   return heading
     .toLowerCase()
@@ -173,7 +175,7 @@ interface CodeBlock {
   readonly isNested: boolean
 }
 
-/** The code blocks in the prose, each with the line on which it begins. */
+/** Yields the code blocks in a lesson's prose, each with its starting line. */
 function* codeBlocks({ parts }: Lesson): Generator<CodeBlock> {
   for (const part of parts) {
     if (part.kind !== 'prose') continue

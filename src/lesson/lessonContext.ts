@@ -1,0 +1,13 @@
+/** Describes the lessons, exercises and files that a lesson may refer to. */
+import type { Lesson } from './lesson.ts'
+
+export interface LessonContext {
+  /** The lessons in course order, including the one being checked. */
+  readonly lessons: readonly Lesson[]
+  /** Built-in lessons that are not part of the course but that learners can still open. */
+  readonly others: readonly Pick<Lesson, 'id' | 'number'>[]
+  /** The ids of the exercises that the lesson may refer to. */
+  readonly exercises: readonly string[]
+  /** The folder that contains the lesson file. */
+  readonly folder: string
+}
