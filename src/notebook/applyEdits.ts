@@ -1,4 +1,4 @@
-/** applyEdits: puts the cells that a learner has changed or added into the lesson. */
+/** Applies a learner's edited and added cells to a lesson. */
 
 import { type Cell, isRun, type Lesson, type Part } from '../lesson/lesson.ts'
 import { runCell } from '../lesson/readCell.ts'

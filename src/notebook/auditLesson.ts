@@ -1,4 +1,4 @@
-/** auditLesson: runs a lesson, and finds the cells, claims and challenges that do not do what the text says. */
+/** Runs a lesson and reports the cells, claims and challenges that do not behave as written. */
 import type { PlatformUrl } from '../base/platformTypes.ts'
 import { type Cell, cellsOf, isRun, type Lesson } from '../lesson/lesson.ts'
 import type { LessonIssue, LessonRule } from '../lesson/lessonIssue.ts'
@@ -10,19 +10,22 @@ import type { Notebook } from './notebook.ts'
 import { rewrite } from './rewrite.ts'
 
 interface LessonAudit {
-  /** In the order of the lines. */
+  /** The issues, sorted by line. */
   readonly issues: readonly LessonIssue[]
-  /** The text of the lesson with what its cells print now. */
+  /** The lesson's source, updated with the current output of its cells. */
   readonly text: string
 }
 
 interface LessonAuditOptions {
   readonly input: SessionInput
-  /** The built module of a kernel's thread. */
+  /** The bundled entry module of the kernel thread. */
   readonly entry: PlatformUrl
-  /** Runs single cells, for the flaws of claims. */
+  /** Runs a single cell. Used to test the flaws of claims. */
   readonly run: RunOneCell
-  /** `source` will be replaced by `text`, so outputs that differ are no issue. Flaws are then left for the next audit. */
+  /**
+   * Whether the caller will overwrite the lesson with the updated text. If so, output mismatches are not
+   * reported and flaws are not tested until the next audit.
+   */
   readonly updates?: boolean
 }
 
@@ -99,7 +102,10 @@ function cellIssues(
       ]
 }
 
-/** The message of a scenario points at the place below the line. A long list of names is left out where one of them was meant. */
+/**
+ * Flattens a scenario error, which has a caret under the offending line, into one line. A long list of valid
+ * names is dropped if the message already suggests one.
+ */
 function oneLine(problem: string): string {
   return problem
     .replace(/\n *\^ */, ': ')
@@ -107,7 +113,7 @@ function oneLine(problem: string): string {
     .replace(/; there are [^.]{100,}\. Try: (.+)$/, '; did you mean $1?')
 }
 
-/** Each challenge can be done as its solution does it, and is not done before. */
+/** Checks that each challenge starts out unsolved and that its reference solution solves it. */
 function challengeIssues(lesson: Lesson, notebook: Notebook): readonly LessonIssue[] {
   return cellsOf(lesson).flatMap((cell): LessonIssue[] => {
     if (cell.kind !== 'challenge') return []

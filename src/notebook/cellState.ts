@@ -1,4 +1,4 @@
-/** CellState: the latest result of a cell in a notebook. */
+/** Describes the latest result of a notebook cell. */
 import type { View } from '../base/view.ts'
 import type { Cell } from '../lesson/lesson.ts'
 import type { Result } from '../scenario/session.ts'
@@ -7,27 +7,30 @@ export interface CellState {
   readonly cell: Cell
   readonly status: 'idle' | 'done' | 'failed'
   readonly output: View | null
-  /** True if the output is the expected one; null if the lesson does not say what to expect. */
+  /** Whether the output matches the expected output, or null if the lesson specifies none. */
   readonly matches: boolean | null
   readonly verdicts: Result['verdicts']
-  /** For predictions: the index of the chosen answer. */
+  /** The index of the chosen answer, for a prediction. */
   readonly chosen: number | null
-  /** For claims that ran: what is missing in the proof; empty if the claim is proven. */
+  /** The gaps in the proof, for a claim that has run. Empty if the claim is proven. */
   readonly unproven: readonly string[]
-  /** For scenarios with an invalid line: the line, the place of the mistake and advice. */
+  /** The error, for a scenario with an invalid line. Includes the line, the position and a suggestion. */
   readonly problem: string | null
-  /** Set if the output belongs to an older text of the cell or of a cell above it. `answer` is the one chosen then. */
+  /**
+   * Set if the result is stale because this cell or an earlier one has changed. `answer` is the answer that
+   * was chosen before the change.
+   */
   readonly older: { readonly answer: string | null } | null
 }
 
-/** How far the learner is in a challenge. */
+/** The learner's progress in a challenge. */
 export interface ChallengeState {
   readonly steps: number
   readonly done: boolean
   readonly says: string
 }
 
-/** The fields of a cell that has not run. */
+/** The state of a cell that has not run. */
 export const IDLE = {
   status: 'idle',
   output: null,

@@ -1,27 +1,28 @@
-/** completeLine: completes commands and TypeScript at a prompt. It runs nothing, so that it is fast to load. */
+/** Completes commands and TypeScript at the prompt. It executes no code, so it loads quickly. */
 import type { Value } from '../base/canonical.ts'
 import { LANGUAGE, UNAVAILABLE } from '../sandbox/globals.ts'
 import type { Session } from '../scenario/session.ts'
 
-/** The functions that draw a picture. */
+/** The names of the chart and table functions. */
 export const DRAW_NAMES = ['bars', 'histogram', 'curve', 'ring', 'table'] as const
-const WORLD_NAMES = ['nodes', 'wire', 'clients', 'now']
+const STATE_NAMES = ['nodes', 'wire', 'clients', 'now']
 const CONSTANTS = ['true', 'false', 'null', 'undefined']
 
-/** The names that a line of TypeScript may begin with. */
+/** The global names that a line of TypeScript may start with. */
 export const TYPED_NAMES: ReadonlySet<string> = new Set([
   'console',
   'Math',
   ...LANGUAGE,
   ...Object.keys(UNAVAILABLE),
   ...DRAW_NAMES,
-  ...WORLD_NAMES,
+  ...STATE_NAMES,
   ...CONSTANTS,
 ])
 
 /**
- * The globals that TypeScript sees of the world: `nodes` has the state of each node (null while it is down), `wire` the messages
- * in flight, `clients` their requests, `now` the time in milliseconds.
+ * Returns the globals that expose the current state to TypeScript: `nodes` holds each node's state (null
+ * while it is down), `wire` the messages in flight, `clients` the client requests, and `now` the time in
+ * milliseconds.
  */
 export function promptGlobals({ run }: Session): { readonly [name: string]: Value } {
   const world = run?.worlds.at(-1)
@@ -37,8 +38,8 @@ export function promptGlobals({ run }: Session): { readonly [name: string]: Valu
 }
 
 /**
- * The words that could replace the last word of a line, best first. The line is a command or TypeScript. `declared` are the
- * names that earlier lines have declared.
+ * Returns completions for the last word of a command or a line of TypeScript, best first. `declared` lists
+ * the names declared by earlier lines.
  */
 export function completeLine(
   session: Session,
@@ -54,7 +55,7 @@ export function completeLine(
   const at = path.lastIndexOf('.')
   const known =
     at < 0
-      ? [...WORLD_NAMES, ...DRAW_NAMES, ...declared, ...LANGUAGE, 'console', 'Math', ...CONSTANTS]
+      ? [...STATE_NAMES, ...DRAW_NAMES, ...declared, ...LANGUAGE, 'console', 'Math', ...CONSTANTS]
       : fieldsOf(valueAt(promptGlobals(session), path.slice(0, at)))
   const stem = typing.slice(0, typing.length - (path.length - (at + 1)))
   const partial = path.slice(at + 1)
@@ -63,8 +64,8 @@ export function completeLine(
   return before === '' && at < 0 ? [...session.complete(head), ...words] : words
 }
 
-function valueAt(scene: { readonly [name: string]: Value }, path: string): unknown {
-  let value: unknown = scene
+function valueAt(globals: { readonly [name: string]: Value }, path: string): unknown {
+  let value: unknown = globals
   for (const [, name, index] of path.matchAll(/([A-Za-z_$][\w$]*)|\[(\d+)\]/g)) {
     if (typeof value !== 'object' || value === null) return undefined
     if (name !== undefined && !Object.hasOwn(value, name)) return undefined
@@ -73,7 +74,7 @@ function valueAt(scene: { readonly [name: string]: Value }, path: string): unkno
   return value
 }
 
-/** The names that may follow a dot. */
+/** Returns the property names to offer after a dot. */
 function fieldsOf(value: unknown): readonly string[] {
   if (value instanceof Map) return ['get', 'has', 'keys', 'values', 'entries', 'size', 'forEach']
   if (value instanceof Set) return ['has', 'values', 'size', 'forEach']

@@ -1,26 +1,28 @@
-/** migrateNotebook: matches the entries of a stored notebook with the cells of its lesson, which may have changed since. */
+/**
+ * Matches the entries of a saved notebook to the cells of a lesson that may have changed since it was saved.
+ */
 
 import { cellsOf, type Lesson } from '../lesson/lesson.ts'
 import { applyEdits } from './applyEdits.ts'
 import { type SavedNotebook, withScratch } from './savedNotebook.ts'
 
 /**
- * An entry goes to the cell with the same text, even if the cell has another name now. If no cell has that text, the entry
- * stays with the cell of the same name and is marked as older. All other entries are put aside in `older`. If the learner has
- * changed a cell that no longer exists, the text becomes a cell of the learner's own.
+ * Assigns each entry to the cell with the same text, even if that cell was renamed. If no text matches, the
+ * entry stays with the cell of the same id and is shown as stale. All remaining entries move to `older`. A
+ * learner's edit to a cell that no longer exists becomes a scratch cell.
  */
-export function migrateNotebook(kept: SavedNotebook, lesson: Lesson): SavedNotebook {
-  const changes = matchEntries(kept.changed, cellsOf(lesson))
+export function migrateNotebook(saved: SavedNotebook, lesson: Lesson): SavedNotebook {
+  const changes = matchEntries(saved.changed, cellsOf(lesson))
   const rehomed = changes.rest.reduce(
     (all, { text, language }) => withScratch(all, '', text, language).kept,
-    kept,
+    saved,
   )
   const own = { ...rehomed, changed: changes.found }
-  const { found, rest } = matchEntries([...kept.cells, ...kept.older], cellsOf(applyEdits(lesson, own)))
+  const { found, rest } = matchEntries([...saved.cells, ...saved.older], cellsOf(applyEdits(lesson, own)))
   return { ...own, cells: found, older: rest }
 }
 
-/** Gives each entry the name of the cell that it belongs to now. No cell gets two. */
+/** Gives each entry the id of the cell that it now belongs to. Each cell receives at most one entry. */
 function matchEntries<T extends { readonly id: string; readonly source: string }>(
   entries: readonly T[],
   cells: readonly { readonly id: string; readonly source: string }[],

@@ -1,4 +1,4 @@
-/** Notebook: runs the cells of a lesson, keeps their results, and judges claims and challenges. */
+/** Runs the cells of a lesson, stores their results, and evaluates claims and challenges. */
 import type { View } from '../base/view.ts'
 import type { HistoryEvent } from '../history/read.ts'
 import {
@@ -26,14 +26,14 @@ import { runSteps, runStepsWith, type Steps, type TypeScriptRunner } from './not
 import type { SavedCell } from './savedNotebook.ts'
 import { unprovenPart } from './unprovenPart.ts'
 
-/** The state of a notebook without its current run, as plain data. */
+/** A serializable snapshot of a notebook, excluding its current run. */
 export interface NotebookRecord {
   readonly states: readonly CellState[]
-  /** The challenge that is open, or null. */
+  /** The id of the open challenge, or null. */
   readonly challenge: string | null
   readonly stepsBefore: number
-  readonly saved: readonly (readonly [name: string, kept: SavedRun])[]
-  /** The history that was written by hand, or null. */
+  readonly saved: readonly (readonly [name: string, run: SavedRun])[]
+  /** The history entered by hand, or null. */
   readonly written: readonly HistoryEvent[] | null
 }
 
@@ -58,20 +58,20 @@ export class Notebook {
     return [...this.states.values()]
   }
 
-  /** The session of the prompt: it has the world of the cell that ran last. */
+  /** The session used by the prompt. It holds the state left by the most recently run cell. */
   get session(): Session {
     return this.active.session
   }
 
   /**
-   * Runs a cell. For a scenario, all cells from the nearest `cluster` or `history` on run before it. A claim runs the cells
-   * that prove it. Throws `RangeError` if there is TypeScript to run: see `runWith`.
+   * Runs a cell. A scenario is preceded by all cells since the nearest `cluster` or `history`, and a claim
+   * runs the cells that prove it. Throws `RangeError` if any of them is TypeScript; use `runWith` for those.
    */
   run(id: string): CellState {
     return runSteps(this.cellSteps(id))
   }
 
-  /** The same, and `runner` runs the TypeScript. */
+  /** Runs a cell like `run`, using `runner` to execute TypeScript. */
   runWith(runner: TypeScriptRunner, id: string): Promise<CellState> {
     return runStepsWith(runner, this.cellSteps(id))
   }
@@ -104,13 +104,13 @@ export class Notebook {
     }
   }
 
-  /** Runs each cell once. A cell that continues the ones that have just run does so in their session. */
+  /** Runs each cell once. A cell that continues from the cells just run reuses their session. */
   private *allSteps(): Steps<void> {
     let ran: readonly RunCell[] = []
     for (const { cell } of this.cells) {
       if (!isRun(cell)) continue
       const above = chainTo(this.text, cell).slice(0, -1)
-      // TypeScript changes nothing that a scenario could see.
+      // TypeScript cells have no effects that a scenario could observe, so they can be ignored here.
       const visible = cell.kind === 'ts' ? ran : ran.filter(({ kind }) => kind === 'scenario')
       if (above.length > 0 && isSameList(above, visible))
         ran = (yield* this.playSteps(this.session, cell)) ? [...ran, cell] : []
@@ -126,12 +126,12 @@ export class Notebook {
     return this.set(id, { ...state, status: 'done', chosen: answer, older: null })
   }
 
-  /** One line typed by the learner. Throws `ScenarioProblem`; then nothing has changed. */
+  /** Executes a line typed by the learner. An invalid line throws `ScenarioProblem` and changes nothing. */
   prompt(line: string): Result {
     return this.session.execute(line)
   }
 
-  /** The state as plain data, for another thread. */
+  /** A serializable snapshot that can be sent to another thread. */
   get record(): NotebookRecord {
     const { session, challenge, stepsBefore } = this.active
     return {
@@ -143,18 +143,18 @@ export class Notebook {
     }
   }
 
-  /** Takes the state of another notebook of this lesson, and its session. */
+  /** Takes over the state and session of another notebook for the same lesson. */
   adopt(record: NotebookRecord, session: Session): void {
-    // The learner answers predictions here, so an answer may be newer than the other notebook.
-    const mine = this.states
+    // Predictions are answered on this thread, so a local answer may be newer than the snapshot.
+    const local = this.states
     this.states = new Map(
       record.states.map((state) => {
-        const own = mine.get(state.cell.id)
+        const own = local.get(state.cell.id)
         return [state.cell.id, own !== undefined && own.chosen !== null ? own : state]
       }),
     )
     session.saved.clear()
-    for (const [name, kept] of record.saved) session.saved.set(name, kept)
+    for (const [name, saved] of record.saved) session.saved.set(name, saved)
     session.written = record.written
     const challenge = record.challenge === null ? null : this.state(record.challenge).cell
     this.active = {
@@ -164,13 +164,13 @@ export class Notebook {
     }
   }
 
-  /** Replaces the text of the lesson and the kept results of its cells. The session keeps its world. */
-  revise(lesson: Lesson, kept: readonly SavedCell[]): void {
+  /** Replaces the lesson and the saved results of its cells. The session's current run is preserved. */
+  revise(lesson: Lesson, saved: readonly SavedCell[]): void {
     this.text = lesson
     const cells = cellsOf(lesson)
     this.states = new Map(
       cells.map((cell) => {
-        const own = kept.find((one) => one.id === cell.id)
+        const own = saved.find((one) => one.id === cell.id)
         return [cell.id, own === undefined ? { cell, ...IDLE } : this.restoreCell(cell, own)]
       }),
     )
@@ -183,12 +183,12 @@ export class Notebook {
     this.judgeFinishedClaims()
   }
 
-  /** Starts again without a world, saved runs or declared names. Outputs of cells are still shown. */
+  /** Discards the current run, saved runs and declared names. Cell outputs remain visible. */
   restart(): void {
     this.active = { session: new Session(this.input), challenge: null, stepsBefore: 0 }
   }
 
-  /** The text of all cells that run before this one, from where its world begins. Empty if the cell cannot run. */
+  /** Returns the joined source of the cells that run before `cell`. Empty if the cell is not runnable. */
   aboveOf(cell: Cell): string {
     if (!isRun(cell)) return ''
     return chainTo(this.text, cell)
@@ -197,21 +197,21 @@ export class Notebook {
       .join('\n')
   }
 
-  private restoreCell(cell: Cell, kept: SavedCell): CellState {
-    const same = kept.source === cell.source
+  private restoreCell(cell: Cell, saved: SavedCell): CellState {
+    const same = saved.source === cell.source
     switch (cell.kind) {
       case 'claim':
         return { cell, ...IDLE }
       case 'predict': {
-        const chosen = same ? cell.answers.findIndex((answer) => answer.text === kept.answer) : -1
+        const chosen = same ? cell.answers.findIndex((answer) => answer.text === saved.answer) : -1
         if (chosen >= 0) return { cell, ...IDLE, status: 'done', chosen }
-        return { cell, ...IDLE, older: kept.answer === null ? null : { answer: kept.answer } }
+        return { cell, ...IDLE, older: saved.answer === null ? null : { answer: saved.answer } }
       }
       case 'challenge':
       case 'ts':
       case 'scenario': {
-        const { status, output, verdicts, problem } = kept
-        if (!same || kept.above !== this.aboveOf(cell))
+        const { status, output, verdicts, problem } = saved
+        if (!same || saved.above !== this.aboveOf(cell))
           return { cell, ...IDLE, output, older: { answer: null } }
         const matches = isRun(cell) && status === 'done' ? matchesExpected(cell, viewsOf(output)) : null
         return { cell, ...IDLE, status, output, matches, verdicts, problem }
@@ -219,19 +219,17 @@ export class Notebook {
     }
   }
 
-  /** Calls `onlooker` while a search runs, in this session and in all later ones. */
+  /** Registers an observer for search progress in the current session and all later ones. */
   watch(onlooker: SearchObserver | null): void {
     this.onlooker = onlooker
     this.active.session.onlooker = onlooker
   }
 
-  /** How the open challenge stands, or null if none is open. */
+  /** Returns the progress of the open challenge, or null if none is open. */
   challengeState(): ChallengeState | null {
     const { challenge, session, stepsBefore } = this.active
     if (challenge === null || session.run === null) return null
-    const steps = session.run.moments
-      .slice(stepsBefore)
-      .filter((moment) => moment.choice.kind !== 'wait').length
+    const steps = session.run.moments.slice(stepsBefore).filter((step) => step.choice.kind !== 'wait').length
     const verdict = session.execute(`check ${challenge.property}`).verdicts[0]
     if (verdict?.kind !== 'broken')
       return { steps, done: false, says: `${steps} of ${challenge.steps} steps; ${challenge.property} holds` }
@@ -248,7 +246,7 @@ export class Notebook {
   private newSession(): Session {
     const session = new Session(this.input)
     session.onlooker = this.onlooker
-    for (const [name, kept] of this.session.saved) session.saved.set(name, kept)
+    for (const [name, saved] of this.session.saved) session.saved.set(name, saved)
     return session
   }
 
@@ -297,14 +295,14 @@ export class Notebook {
     })
   }
 
-  /** Judges each claim whose cells have all run. */
+  /** Evaluates every claim whose cells have all run. */
   private judgeFinishedClaims(): void {
     for (const { cell } of this.cells)
       if (cell.kind === 'claim' && cell.proof.every((proof) => this.state(proof.cell).status === 'done'))
         this.judge(cell)
   }
 
-  /** A claim whose cells have not run is not proven. */
+  /** Evaluates a claim. It remains unproven if any of its cells has not run. */
   private judge(cell: ClaimCell): CellState {
     const unproven = cell.proof.flatMap(
       (proof) => this.changedCellOf(proof) ?? unprovenPart(proof, this.state(proof.cell)) ?? [],
@@ -316,7 +314,9 @@ export class Notebook {
     })
   }
 
-  /** A claim is about the text of the lesson. A cell that the learner has changed proves nothing about it. */
+  /**
+   * Reports whether the learner has edited a cell of the proof, which then proves nothing about the lesson.
+   */
   private changedCellOf({ part, cell: id }: Proof): string | null {
     const { cell } = this.state(id)
     const changed = isRun(cell) ? chainTo(this.text, cell).find((one) => one.own !== null) : undefined
@@ -340,7 +340,7 @@ export class Notebook {
   }
 }
 
-/** Compares names, because the cells on a kernel's thread are copies. */
+/** Compares cells by id rather than identity, because the cells on a kernel thread are copies. */
 function isSameList(a: readonly RunCell[], b: readonly RunCell[]): boolean {
   return a.length === b.length && a.every(({ id }, i) => id === b[i]!.id)
 }
@@ -354,7 +354,7 @@ function playScenario(session: Session, cell: ScenarioCell): Played | LineProble
   }
 }
 
-/** True if the output is the expected one; null if the lesson does not say what to expect. */
+/** Returns whether the output matches the expected output, or null if the lesson specifies none. */
 function matchesExpected(cell: RunCell, views: readonly View[]): boolean | null {
   return cell.expected === null ? null : goldenText(views) === cell.expected
 }

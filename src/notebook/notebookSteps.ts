@@ -1,25 +1,25 @@
-/** Steps: a notebook runs cells in steps, because only the thread of a kernel can run TypeScript. */
+/** Drives cell execution as a generator, so that TypeScript cells can be delegated to the kernel thread. */
 
 import type { TypeScriptCell } from '../lesson/lesson.ts'
 import type { LineProblem, Played } from '../scenario/play.ts'
 import type { Session } from '../scenario/session.ts'
 
-/** Runs the TypeScript of cells. */
+/** Executes TypeScript cells. */
 export interface TypeScriptRunner {
-  /** Forgets all declared names, because a new world begins. */
+  /** Clears all declared names at the start of a new run. */
   begin(): void
-  /** Runs a cell on the world of a session. */
+  /** Runs a cell against the session's current state. */
   type(source: string, session: Session): Promise<Played | LineProblem>
 }
 
-/** Work that the notebook cannot do itself. */
+/** An operation that the notebook delegates to a `TypeScriptRunner`. */
 type Step =
   | { readonly kind: 'begin' }
   | { readonly kind: 'type'; readonly cell: TypeScriptCell; readonly session: Session }
 
 export type Steps<T> = Generator<Step, T, Played | LineProblem | null>
 
-/** Runs steps that need no TypeScript. Throws `RangeError` if one does. */
+/** Runs the steps synchronously. Throws `RangeError` if one of them requires TypeScript. */
 export function runSteps<T>(work: Steps<T>): T {
   let next = work.next(null)
   while (!next.done) {

@@ -1,11 +1,14 @@
-/** rewrite: writes the current output of the cells into the text of a lesson. */
+/** Writes the current output of the cells back into a lesson's source. */
 import type { View } from '../base/view.ts'
 import { isRun } from '../lesson/lesson.ts'
 import { swallowedKind } from '../lesson/readCell.ts'
 import { goldenText } from '../scenario/play.ts'
 import type { Notebook } from './notebook.ts'
 
-/** Every cell that ran gets its output below `----`, unless another cell has fallen into it. The rest of the text does not change. */
+/**
+ * Replaces the text below `----` in every cell that ran, and leaves everything else unchanged. A cell that
+ * has swallowed the next one because of a missing fence is skipped.
+ */
 export function rewrite(source: string, notebook: Notebook): string {
   const lines = source.replace(/\r\n/g, '\n').split('\n')
   const ran = notebook.cells.filter(
@@ -18,8 +21,8 @@ export function rewrite(source: string, notebook: Notebook): string {
       throw new Error(`${notebook.lesson.file}:${cell.line}: no fence where the cell "${cell.id}" starts`)
     const end = lines.findIndex((line, i) => i >= start && line.trimEnd() === fence)
     const body = lines.slice(start, end)
-    const bar = body.findIndex((line) => line.trimEnd() === '----')
-    const commands = bar < 0 ? body : body.slice(0, bar)
+    const separator = body.findIndex((line) => line.trimEnd() === '----')
+    const commands = separator < 0 ? body : body.slice(0, separator)
     lines.splice(start, end - start, ...commands, '----', ...textOf(output))
   }
   return lines.join('\n')

@@ -1,9 +1,10 @@
 /**
- * SavedNotebook: the content of a notebook file.
+ * Defines the notebook file format and the functions that read and update it.
  *
- * It has the outputs of cells, the answers to predictions and the lines typed at prompts, each with the text of its cell. It
- * also has the texts that the learner has written. If the lesson has changed since, `migrateNotebook` finds the cell that each
- * entry belongs to now. `applyEdits` puts the learner's texts into the lesson.
+ * A notebook stores cell outputs, answers to predictions and lines typed at prompts, each with the source of
+ * its cell. It also stores the learner's edits and added cells. If the lesson has changed since,
+ * `migrateNotebook` matches each entry to its current cell. `applyEdits` merges the learner's edits into the
+ * lesson.
  */
 import * as v from 'valibot'
 import type { Line, View } from '../base/view.ts'
@@ -19,32 +20,32 @@ export interface Exchange {
   readonly problem: readonly Line[] | null
 }
 
-/** The result of a cell, with the text that gave it. */
+/** The result of a cell, with the source that produced it. */
 export interface SavedCell {
   readonly id: string
-  /** The text of the cell when it ran or was answered. */
+  /** The source of the cell at the time it was run or answered. */
   readonly source: string
-  /** The text of all cells that ran before it in the same world. */
+  /** The source of all earlier cells in the same run. */
   readonly above: string
   readonly status: CellState['status']
   readonly output: View | null
   readonly verdicts: CellState['verdicts']
   readonly problem: string | null
-  /** For predictions: the text of the chosen answer. */
+  /** The text of the chosen answer, for a prediction. */
   readonly answer: string | null
   readonly goal: ChallengeState | null
   readonly typed: readonly Exchange[]
 }
 
-/** The language of a cell that can run. */
+/** The language of a runnable cell. */
 export type Language = RunCell['kind']
 
-/** A cell of the lesson that the learner has changed. */
+/** A lesson cell that the learner has edited. */
 export interface ChangedCell {
   readonly id: string
   readonly language: Language
   readonly text: string
-  /** The text of the lesson that it replaced. */
+  /** The original source that the edit replaced. */
   readonly source: string
 }
 
@@ -52,7 +53,7 @@ export interface ChangedCell {
 export interface ScratchCell {
   readonly id: string
   readonly language: Language
-  /** The id of the cell above it. If there is no such cell, this one is at the end of the lesson. */
+  /** The id of the preceding cell. If that cell does not exist, this one goes at the end of the lesson. */
   readonly below: string
   readonly text: string
 }
@@ -62,7 +63,7 @@ export interface SavedNotebook {
   readonly cells: readonly SavedCell[]
   readonly changed: readonly ChangedCell[]
   readonly scratch: readonly ScratchCell[]
-  /** Results of texts that the lesson no longer has. */
+  /** Results for cells that are no longer in the lesson. */
   readonly older: readonly SavedCell[]
 }
 
@@ -74,16 +75,18 @@ export const EMPTY_NOTEBOOK: SavedNotebook = {
   older: [],
 }
 
-/** Reads the text of a notebook file. Null if it is not a notebook, or if another version of the program wrote it. */
+/**
+ * Parses a notebook file. Returns null if the text is not a notebook or has an unsupported schema version.
+ */
 export function readNotebook(text: string): SavedNotebook | null {
   return readStoredNotebook(text).notebook
 }
 
-/** What the text of a notebook file says. */
+/** The result of parsing a notebook file. */
 interface StoredNotebook {
-  /** Everything that this version of the program understands; null if that is nothing. */
+  /** The entries that could be parsed, or null if the file is unusable. */
   readonly notebook: SavedNotebook | null
-  /** `damaged`: something in the text is not understood. `newer`: a later version of the program has written it. */
+  /** The file's condition: `damaged` if any part is invalid, `newer` if a later version wrote it. */
   readonly state: 'whole' | 'damaged' | 'newer'
 }
 
@@ -103,7 +106,7 @@ export function readStoredNotebook(text: string): StoredNotebook {
   const lists = { cells, changed, scratch, older }
   const isWhole = LISTS.every((name) => lists[name].length === value[name].length)
   return {
-    // An output that cannot be drawn is no loss: the cell can run again.
+    // Dropping a result that cannot be rendered is harmless, because the cell can be rerun.
     notebook: { ...value, ...lists, cells: cells.filter(isDrawable), older: older.filter(isDrawable) },
     state: isWhole ? 'whole' : 'damaged',
   }
@@ -115,7 +118,7 @@ function entriesOf<T>(list: readonly unknown[], schema: v.GenericSchema<unknown,
   return list.filter((one): one is T => v.is(schema, one))
 }
 
-/** Removes control characters, because a terminal would obey them. */
+/** Removes control characters, which a terminal would interpret. */
 function withoutControls(_: string, value: unknown): unknown {
   return typeof value === 'string' ? value.replace(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f]/g, '') : value
 }
@@ -183,60 +186,63 @@ const SCRATCH: v.GenericSchema<unknown, ScratchCell> = v.looseObject({
   text,
 })
 
-export function notebookText(kept: SavedNotebook): string {
-  return `${JSON.stringify(kept, null, 1)}\n`
+export function notebookText(notebook: SavedNotebook): string {
+  return `${JSON.stringify(notebook, null, 1)}\n`
 }
 
 /** Stores the result of a cell. */
-export function withCell(kept: SavedNotebook, cell: SavedCell): SavedNotebook {
-  const others = kept.cells.filter((one) => one.id !== cell.id)
-  return { ...kept, cells: [...others, cell] }
+export function withCell(notebook: SavedNotebook, cell: SavedCell): SavedNotebook {
+  const others = notebook.cells.filter((one) => one.id !== cell.id)
+  return { ...notebook, cells: [...others, cell] }
 }
 
 /** Removes the result of a cell. */
-export function withoutCell(kept: SavedNotebook, id: string): SavedNotebook {
-  return { ...kept, cells: kept.cells.filter((one) => one.id !== id) }
+export function withoutCell(notebook: SavedNotebook, id: string): SavedNotebook {
+  return { ...notebook, cells: notebook.cells.filter((one) => one.id !== id) }
 }
 
-/** Adds a cell of the learner directly below another one, and returns its id too. */
+/** Adds a scratch cell directly below the cell `below`. Returns the new notebook and the new cell's id. */
 export function withScratch(
-  kept: SavedNotebook,
+  notebook: SavedNotebook,
   below: string,
   text: string,
   language: Language,
 ): { readonly kept: SavedNotebook; readonly id: string } {
-  const numbers = kept.scratch.map((cell) => Number(/^mine-(\d+)$/.exec(cell.id)?.[1] ?? 0))
+  const numbers = notebook.scratch.map((cell) => Number(/^mine-(\d+)$/.exec(cell.id)?.[1] ?? 0))
   const id = `mine-${Math.max(0, ...numbers) + 1}`
-  return { kept: { ...kept, scratch: [{ id, language, below, text }, ...kept.scratch] }, id }
+  return { kept: { ...notebook, scratch: [{ id, language, below, text }, ...notebook.scratch] }, id }
 }
 
 /**
- * Replaces the text of a cell. `seen` is the text that the learner has edited. If another process has changed the cell in the
- * meantime, that other text becomes a cell of its own.
+ * Replaces the text of a cell. `seen` is the version that the learner started editing from. If another
+ * process has changed the cell in the meantime, its version is preserved as a scratch cell.
  */
 export function withText(
-  kept: SavedNotebook,
+  notebook: SavedNotebook,
   { id, language, text, source, seen }: ChangedCell & { readonly seen: string },
 ): SavedNotebook {
-  const mine = kept.scratch.find((one) => one.id === id)
-  const theirs = mine?.text ?? kept.changed.find((one) => one.id === id)?.text ?? null
+  const scratchCell = notebook.scratch.find((one) => one.id === id)
+  const stored = scratchCell?.text ?? notebook.changed.find((one) => one.id === id)?.text ?? null
   const safe =
-    theirs !== null && theirs !== seen && theirs !== text
-      ? withScratch(kept, id, theirs, language).kept
-      : kept
-  if (mine !== undefined)
+    stored !== null && stored !== seen && stored !== text
+      ? withScratch(notebook, id, stored, language).kept
+      : notebook
+  if (scratchCell !== undefined)
     return { ...safe, scratch: safe.scratch.map((one) => (one.id === id ? { ...one, text } : one)) }
   const others = safe.changed.filter((one) => one.id !== id)
   return { ...safe, changed: text === source ? others : [...others, { id, language, text, source }] }
 }
 
-/** Removes a cell that the learner has added, or restores the text of the lesson. Does nothing if another process has changed the cell. */
-export function withoutText(kept: SavedNotebook, id: string, seen: string): SavedNotebook {
+/**
+ * Deletes a scratch cell, or reverts an edited cell to the lesson's text. Does nothing if another process has
+ * changed the cell since it was `seen`.
+ */
+export function withoutText(notebook: SavedNotebook, id: string, seen: string): SavedNotebook {
   const stays = (one: ScratchCell | ChangedCell): boolean => one.id !== id || one.text !== seen
-  const gone = kept.scratch.find((one) => !stays(one))
-  const scratch = kept.scratch
+  const removed = notebook.scratch.find((one) => !stays(one))
+  const scratch = notebook.scratch
     .filter(stays)
-    .map((one) => (gone !== undefined && one.below === id ? { ...one, below: gone.below } : one))
-  const left = { ...kept, scratch, changed: kept.changed.filter(stays) }
-  return gone === undefined ? left : withoutCell(left, id)
+    .map((one) => (removed !== undefined && one.below === id ? { ...one, below: removed.below } : one))
+  const left = { ...notebook, scratch, changed: notebook.changed.filter(stays) }
+  return removed === undefined ? left : withoutCell(left, id)
 }

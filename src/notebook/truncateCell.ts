@@ -1,17 +1,19 @@
-/** truncateCell: shortens the output of a cell that is too long to store. The output then says how much is missing. */
+/** Truncates cell output that is too large to save, and adds a note saying how much was omitted. */
 
 import { grouped } from '../base/verdict.ts'
 import type { View } from '../base/view.ts'
 import type { SavedCell } from './savedNotebook.ts'
 
-/** The most that is stored of one cell, in characters of JSON. The learner can run the cell again. */
+/**
+ * The maximum saved size of a cell, in characters of JSON. The learner can rerun the cell to see the rest.
+ */
 export const MAX_CHARACTERS = 400_000
 
-/** Returns the cell itself if it is short enough. Keeps the last of the lines typed below it. */
-export function truncateCell(cell: SavedCell, most: number = MAX_CHARACTERS): SavedCell {
-  if (sizeOf(cell) <= most) return cell
+/** Returns the cell unchanged if it fits. Otherwise truncates it, keeping the most recent prompt lines. */
+export function truncateCell(cell: SavedCell, maxCharacters: number = MAX_CHARACTERS): SavedCell {
+  if (sizeOf(cell) <= maxCharacters) return cell
   const bare = sizeOf({ ...cell, output: null, typed: [] })
-  let room = Math.max(0, most - bare - 1_000)
+  let room = Math.max(0, maxCharacters - bare - 1_000)
   const output = cell.output === null ? null : headOf(cell.output, room)
   room -= output === null ? 0 : sizeOf(output)
   const typed: SavedCell['typed'][number][] = []
@@ -25,7 +27,7 @@ export function truncateCell(cell: SavedCell, most: number = MAX_CHARACTERS): Sa
   return { ...cell, output, typed }
 }
 
-/** The part of a view that fits, and a sentence that says how much is missing. */
+/** Returns the prefix of a view that fits in `room`, followed by a note about the omitted part. */
 function headOf(view: View, room: number): View {
   if (sizeOf(view) <= room) return view
   const parts = view.kind === 'stack' ? view.views : view.kind === 'lines' ? linesOf(view) : []
@@ -37,10 +39,10 @@ function headOf(view: View, room: number): View {
     kept.push(part)
   }
   const rest = sizeOf(view) - kept.reduce((sum, part) => sum + sizeOf(part), 0)
-  const says = `Cut here: the notebook does not store the other ${grouped(rest)} characters. Run the cell again to see them.`
+  const notice = `Cut here: the notebook does not store the other ${grouped(rest)} characters. Run the cell again to see them.`
   return {
     kind: 'stack',
-    views: [...joinLines(kept), { kind: 'lines', lines: [[{ text: says, tone: 'warn' }]] }],
+    views: [...joinLines(kept), { kind: 'lines', lines: [[{ text: notice, tone: 'warn' }]] }],
   }
 }
 
@@ -48,7 +50,7 @@ function linesOf({ lines }: Extract<View, { kind: 'lines' }>): View[] {
   return lines.map((line) => ({ kind: 'lines', lines: [line] }))
 }
 
-/** Joins lines to one view, because a stack has an empty line between its views. */
+/** Merges consecutive lines into one view, because a stack puts a blank line between its views. */
 function joinLines(views: readonly View[]): View[] {
   return views.every((view) => view.kind === 'lines') && views.length > 0
     ? [{ kind: 'lines', lines: views.flatMap((view) => view.lines) }]

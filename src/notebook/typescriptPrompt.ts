@@ -1,4 +1,4 @@
-/** TypeScriptPrompt: runs TypeScript on a copy of the current world of a session. A line can draw pictures. */
+/** Evaluates TypeScript against a copy of a session's current state, with functions for drawing charts. */
 import { type Value, ValueProblem } from '../base/canonical.ts'
 import { linesView, type View } from '../base/view.ts'
 import { bars, curve, histogram, ring } from '../draw/chart.ts'
@@ -13,9 +13,9 @@ import { ScenarioProblem } from '../scenario/problem.ts'
 import type { Result, Session } from '../scenario/session.ts'
 import { type DRAW_NAMES, promptGlobals, TYPED_NAMES } from './completion.ts'
 
-/** More than a handler has, because a line may loop over thousands of keys. */
+/** The fuel limit per line. It is higher than a handler's, because a line may loop over thousands of keys. */
 const FUEL = 20_000_000
-const MAX_PICTURES = 20
+const MAX_CHARTS = 20
 const DRAWS: { readonly [name in (typeof DRAW_NAMES)[number]]: (...args: never[]) => View } = {
   bars,
   histogram,
@@ -26,14 +26,14 @@ const DRAWS: { readonly [name in (typeof DRAW_NAMES)[number]]: (...args: never[]
 const STATEMENT =
   /^\s*(const|let|var|function|class|if|for|while|do|throw|new|typeof|switch|try|type|interface)\b/
 
-/** The first one locks the whole process or thread for good. */
+/** A TypeScript evaluator. Creating the first instance permanently locks down the current thread. */
 export class TypeScriptPrompt {
   private readonly log = new AnswerLog(DEFAULT_LIMITS)
   private prompt = this.newPrompt()
   private readonly declared = new Set<string>()
-  private pictures: View[] = []
+  private charts: View[] = []
 
-  /** Removes all declared names. */
+  /** Clears all declared names. */
   begin(): void {
     if (this.declared.size === 0) return
     this.declared.clear()
@@ -44,24 +44,24 @@ export class TypeScriptPrompt {
     const prompt = new Prompt({ ...DEFAULT_LIMITS, fuel: FUEL }, this.log)
     for (const [name, draw] of Object.entries(DRAWS))
       prompt.give(name, (...args) => {
-        if (this.pictures.length === MAX_PICTURES)
-          throw new ValueProblem(name, 'one picture too many', `one line draws at most ${MAX_PICTURES}`)
-        this.pictures.push(checkLabels(name, draw(...(args as never[]))))
+        if (this.charts.length === MAX_CHARTS)
+          throw new ValueProblem(name, 'one picture too many', `one line draws at most ${MAX_CHARTS}`)
+        this.charts.push(checkLabels(name, draw(...(args as never[]))))
         return undefined
       })
     return prompt
   }
 
   /**
-   * Runs a line that is not a command. Returns null if it looks like a mistyped command. The world never changes. Throws
-   * `ScenarioProblem` with the place of a mistake.
+   * Evaluates a line that is not a command, without modifying the session. Returns null if the line looks
+   * like a mistyped command. Throws `ScenarioProblem` with the position of any error.
    */
   async run(source: string, session: Session): Promise<Result | null> {
     const word = /^\s*([A-Za-z]\w*)\s*$/.exec(source)?.[1]
-    if (word !== undefined && !this.knows(word)) return null
-    // `heal-all` is a mistyped command and not a subtraction, unless there is a name `heal`.
+    if (word !== undefined && !this.isDefined(word)) return null
+    // Treat `heal-all` as a mistyped command rather than a subtraction, unless `heal` is defined.
     const mistyped = /^\s*([A-Za-z]\w*)(?:-[A-Za-z]\w*)+/.exec(source)?.[1]
-    if (mistyped !== undefined && !this.knows(mistyped)) return null
+    if (mistyped !== undefined && !this.isDefined(mistyped)) return null
     if (word !== undefined && !this.declared.has(word)) {
       const advice = UNAVAILABLE[word]
       if (advice !== undefined)
@@ -71,31 +71,31 @@ export class TypeScriptPrompt {
     }
     const line = await readLine(source, [...this.prompt.names])
     if (line.kind === 'mistake' && /^\s*[A-Za-z-]+\s+\S/.test(source) && !STATEMENT.test(source)) return null
-    const done = line.kind === 'mistake' ? line : this.carryOut(line, session)
+    const done = line.kind === 'mistake' ? line : this.execute(line, session)
     if (done.kind !== 'mistake') return { view: stackViews(done.views), note: null, verdicts: [] }
     const above = source.split('\n').slice(0, done.line - 1)
     const start = above.reduce((sum, line) => sum + line.length + 1, 0)
     throw new ScenarioProblem(start + done.column - 1, done.message)
   }
 
-  private knows(name: string): boolean {
+  private isDefined(name: string): boolean {
     return TYPED_NAMES.has(name) || this.declared.has(name)
   }
 
-  /** Runs a cell of TypeScript. Returns a mistake with its line. */
+  /** Evaluates a TypeScript cell. An error is returned as a `LineProblem` rather than thrown. */
   async type(source: string, session: Session): Promise<Played | LineProblem> {
     const line = await readLine(source, [...this.prompt.names])
-    const done = line.kind === 'mistake' ? line : this.carryOut(line, session)
+    const done = line.kind === 'mistake' ? line : this.execute(line, session)
     if (done.kind !== 'mistake') return { views: done.views, verdicts: [] }
     const text = source.split('\n')[done.line - 1] ?? ''
     return new LineProblem(done.line, text, new ScenarioProblem(done.column - 1, done.message))
   }
 
-  private carryOut(line: ReadyLine, session: Session): LineResult | Mistake {
+  private execute(line: ReadyLine, session: Session): LineResult | Mistake {
     for (const [name, value] of Object.entries(promptGlobals(session)))
       if (!this.declared.has(name)) this.prompt.give(name, value)
     for (const name of line.declares) this.declared.add(name)
-    this.pictures = []
+    this.charts = []
     this.log.take()
     const outcome = this.prompt.run(line)
     if (outcome.kind === 'threw')
@@ -103,7 +103,7 @@ export class TypeScriptPrompt {
     const { lines, dropped } = this.log.take()
     const printed = [...lines, ...(dropped > 0 ? [`... and ${dropped} lines more`] : [])]
     if (outcome.kind === 'value') printed.push(...outcome.text.split('\n'))
-    return { kind: 'done', views: [...(printed.length > 0 ? [linesView(...printed)] : []), ...this.pictures] }
+    return { kind: 'done', views: [...(printed.length > 0 ? [linesView(...printed)] : []), ...this.charts] }
   }
 }
 
@@ -118,7 +118,7 @@ function stackViews(views: readonly View[]): View | null {
   return views.length > 1 ? { kind: 'stack', views } : (views[0] ?? null)
 }
 
-/** Makes a table from a list of records. The first record gives the order of the columns. */
+/** Builds a table from a list of records. The first record determines the column order. */
 function table(rows: readonly { readonly [column: string]: Value }[]): View {
   if (!Array.isArray(rows) || rows.length === 0)
     throw new RangeError('table needs a list of records, one for each row')
@@ -130,15 +130,15 @@ function table(rows: readonly { readonly [column: string]: Value }[]): View {
   }
 }
 
-/** Throws if a label of a picture is not a string, because the code that draws it relies on that. */
+/** Throws if any chart label is not a string, because the renderer assumes that labels are strings. */
 function checkLabels(name: string, view: View): View {
-  const wrong = wordsOf(view).filter((word) => typeof word !== 'string')
+  const wrong = labelsOf(view).filter((word) => typeof word !== 'string')
   if (wrong.length > 0)
     throw new RangeError(`${name}: titles, names and labels must be strings, not ${textOf(wrong[0])}`)
   return view
 }
 
-function wordsOf(view: View): readonly unknown[] {
+function labelsOf(view: View): readonly unknown[] {
   switch (view.kind) {
     case 'bars':
       return [view.title, view.unit, ...view.bars.flatMap(({ label, note = '' }) => [label, note])]

@@ -1,12 +1,15 @@
-/** unprovenPart: says what is missing if a cell does not show what a claim needs. */
+/** Checks whether a cell's result provides the evidence that a claim requires. */
 
 import type { Proof } from '../lesson/lesson.ts'
 import type { CellState } from './cellState.ts'
 
-/** The fields of a cell that count for a claim. */
+/** The fields of a cell's result that matter for a claim. */
 type Outcome = Pick<CellState, 'status' | 'matches' | 'verdicts' | 'problem'>
 
-/** Compares verdict, property and step count, never printed text. Null if the run shows what the claim needs. */
+/**
+ * Describes what is missing, or returns null if the result is as required. Compares the verdict, property and
+ * step count rather than printed text, except in a `numbers` part.
+ */
 export function unprovenPart(proof: Proof, state: Outcome): string | null {
   const { part, cell, property, steps } = proof
   if (state.status === 'failed') return `${part}: the cell ${cell} failed: ${state.problem}`

@@ -1,4 +1,4 @@
-/** isValidView: checks that a value from a file is a view that can be drawn. */
+/** Validates that a value read from a file is a view that can be rendered. */
 import * as v from 'valibot'
 import type { Tone, VerdictView, View } from '../base/view.ts'
 
@@ -54,7 +54,7 @@ const CYCLE = v.looseObject({
 
 const axis = v.looseObject({ name: text, from: maybeNumber, to: maybeNumber })
 
-/** By kind, so that the compiler names a kind of view that is missing here. */
+/** The schemas, keyed by kind so that the compiler reports any kind of view that is missing. */
 const VIEWS = {
   lines: v.looseObject({
     kind: v.literal('lines'),

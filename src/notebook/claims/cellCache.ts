@@ -1,4 +1,4 @@
-/** CellCache: keeps the results of cells in a file, so that `claims` runs only what has changed. */
+/** Caches cell results in a file, so that `claims` reruns only what has changed. */
 import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import process from 'node:process'
@@ -7,24 +7,24 @@ import { ownProtocols } from '../../course/ownProtocols.ts'
 import { cellsOf, isRun } from '../../lesson/lesson.ts'
 import type { CellOutcome, RunOneCell } from './proveClaim.ts'
 
-/** The built modules that run cells. Each names the parts that it imports by their hashes. */
+/** The bundles that run cells. They import their chunks by content hash, so hashing them covers all code. */
 const PROGRAM = ['kernel.js', 'fuzzSupervisor.js', 'fuzzWorker.js']
 
 interface Content {
-  /** A hash of the program. Another program may give other results, so it starts with an empty cache. */
+  /** A hash of the program. A different build may produce different results, so it invalidates the cache. */
   readonly program: string
   readonly outcomes: { readonly [key: string]: CellOutcome }
 }
 
 const EMPTY: Content = { program: '', outcomes: {} }
 
-/** Never fails: without a file that can be read and written, every cell is run. */
+/** A best-effort cache. If its file cannot be read or written, every cell simply runs. */
 export class CellCache {
   private readonly program: string
   private readonly outcomes: Map<string, CellOutcome>
   private readonly file: URL
 
-  /** `folder` has the built program, and gets the file. */
+  /** `folder` contains the bundles, and the cache file is stored there too. */
   constructor(
     folder: PlatformUrl,
     /** Whether results are read from and saved to the file. `SPLITBRAIN_NO_CACHE=1` turns that off. */
@@ -36,12 +36,12 @@ export class CellCache {
     this.outcomes = new Map(program === this.program ? Object.entries(outcomes) : [])
   }
 
-  /** Like `run`, but each cell runs once. A cell that failed runs again the next time. */
+  /** Returns a memoized version of `run`. Failed results are not saved, so they are retried next time. */
   cached(run: RunOneCell): RunOneCell {
     const running = new Map<string, Promise<CellOutcome>>()
     const codes = ownProtocols().map(({ code }) => code)
     return async (lesson, cell) => {
-      // All cells count, because a cell may use a run that another one has saved.
+      // Include every cell in the key, because a cell may load a run that another cell saved.
       const texts = cellsOf(lesson)
         .filter(isRun)
         .flatMap(({ kind, source }) => [kind, source])
@@ -60,10 +60,10 @@ export class CellCache {
     if (!this.isPersistent) return
     const content: Content = { program: this.program, outcomes: Object.fromEntries(this.outcomes) }
     try {
-      // A process that reads a half-written file finds no results in it, and runs every cell.
+      // The write need not be atomic: a reader treats a partial file as an empty cache.
       writeFileSync(this.file, JSON.stringify(content))
     } catch {
-      // The package may be installed where its user cannot write.
+      // The package may be installed in a read-only location.
     }
   }
 }

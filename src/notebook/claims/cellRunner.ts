@@ -1,4 +1,4 @@
-/** CellRunner: runs single cells of lessons, several at a time, each on a thread. */
+/** Runs individual lesson cells concurrently on a pool of kernel threads. */
 import type { View } from '../../base/view.ts'
 import type { Lesson, RunCell } from '../../lesson/lesson.ts'
 import type { Kernel, Outcome } from '../kernel/kernel.ts'
@@ -15,13 +15,13 @@ export class CellRunner {
     private readonly threads: number,
   ) {}
 
-  /** Runs a cell after the cells that it continues. */
+  /** Runs a cell, preceded by the cells that it depends on. */
   async run(lesson: Lesson, cell: RunCell): Promise<CellOutcome> {
     const kernel = await this.kernelFor(lesson)
     try {
       kernel.revise(lesson, [])
       const alone = await outcomeOf(kernel, { kind: 'cell', id: cell.id }, cell)
-      // It may need a run that another cell has saved.
+      // On failure, run the whole lesson, because the cell may need a run that another cell saves.
       return alone.status === 'failed' && lesson.parts.length > 1
         ? await outcomeOf(kernel, { kind: 'all' }, cell)
         : alone
@@ -57,7 +57,7 @@ async function outcomeOf(kernel: Kernel, ask: KernelRequest, cell: RunCell): Pro
   return { status, matches, verdicts, problem, limit: output === null ? null : limitOf(output) }
 }
 
-/** The limit at which the first search gave up. */
+/** Returns the limit hit by the first search that gave up, or null if none did. */
 function limitOf(view: View): string | null {
   if (view.kind === 'stack') return view.views.map(limitOf).find((limit) => limit !== null) ?? null
   return view.kind === 'verdict' && view.verdict === 'gaveUp' ? view.headline.replace('gave up: ', '') : null

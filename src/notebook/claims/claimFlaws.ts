@@ -1,4 +1,7 @@
-/** claimFlaws: finds flaws that must break a cell of a claim, and makes the commands that run the cell with a flaw. */
+/**
+ * Derives the flaws (injected bugs) that a claim's cells must detect, and the commands that run a cell with a
+ * flaw.
+ */
 import {
   type ClaimCell,
   cellsOf,
@@ -10,22 +13,25 @@ import {
 } from '../../lesson/lesson.ts'
 import { splitWords } from '../../scenario/words.ts'
 
-/** Words for the `cluster` line of cells that hold. They must break one of these cells. */
+/** Words to add to the `cluster` line of `cells`. They must cause a violation in at least one of them. */
 interface RuleFlaw {
   readonly words: readonly string[]
   readonly cells: readonly string[]
 }
 
-/** The limit of a search for a flaw, if the cell has no `worlds=` of its own. */
-const MAX_WORLDS = 1_000_000
+/** The state limit for a search with a flaw, unless the cell sets `worlds=` itself. */
+const MAX_STATES = 1_000_000
 
-/** The properties that hold in one cell of the claim and break in another one. */
+/** Returns the properties that hold in one of the claim's cells and are violated in another. */
 export function contestedProperties({ proof }: ClaimCell): readonly (string | null)[] {
   const held = proof.filter(mustHold).map(({ property }) => property)
-  return [...new Set(held)].filter((property) => proof.some((part) => isBroken(part, property)))
+  return [...new Set(held)].filter((property) => proof.some((part) => mustViolate(part, property)))
 }
 
-/** The rules of cells that break a property, if it holds without them in a cell with the same protocol. */
+/**
+ * Infers flaws from the cells that violate `property`. A flaw is the set of `rule.` overrides that such a
+ * cell has and that a passing cell with the same protocol lacks.
+ */
 export function ruleFlaws(
   lesson: Lesson,
   { proof }: ClaimCell,
@@ -33,13 +39,13 @@ export function ruleFlaws(
 ): readonly RuleFlaw[] {
   const held = proof.filter((part) => mustHold(part) && part.property === property).map(({ cell }) => cell)
   const flaws = proof
-    .filter((part) => isBroken(part, property))
+    .filter((part) => mustViolate(part, property))
     .flatMap(({ cell }): RuleFlaw[] => {
-      const broken = clusterOf(lesson, cell)
-      const rules = broken.slice(2).filter((word) => word.startsWith('rule.'))
+      const violating = clusterOf(lesson, cell)
+      const rules = violating.slice(2).filter((word) => word.startsWith('rule.'))
       const candidates = held.filter((one) => {
         const words = clusterOf(lesson, one)
-        return words[1] === broken[1] && rules.some((rule) => !words.includes(rule))
+        return words[1] === violating[1] && rules.some((rule) => !words.includes(rule))
       })
       const words = rules.filter((rule) => candidates.some((one) => !clusterOf(lesson, one).includes(rule)))
       return candidates.length === 0 ? [] : [{ words, cells: [...new Set(candidates)] }]
@@ -48,7 +54,7 @@ export function ruleFlaws(
   return flaws.filter((_, i) => texts.indexOf(texts[i]!) === i)
 }
 
-/** The commands that run a cell with a flaw: one list for each command of the cell that judges the property. */
+/** Returns the command lists that run a cell with a flaw, one for each command that checks the property. */
 export function flawedRuns(
   lesson: Lesson,
   cell: string,
@@ -58,20 +64,21 @@ export function flawedRuns(
   const before: string[] = []
   const runs: (readonly string[])[] = []
   for (const command of commandsOf(lesson, cell)) {
-    const judging = judgingWords(command, property)
-    if (judging !== null) runs.push([...withFlaw(before, judging, words), limitSearch(judging, words)])
+    const checkWords = checkCommandWords(command, property)
+    if (checkWords !== null)
+      runs.push([...withFlaw(before, checkWords, words), limitSearch(checkWords, words)])
     if (!/^(?:explore|check|fuzz|judge|show|expect)\b/.test(command)) before.push(command)
   }
   return runs
 }
 
-function isBroken({ part, property }: Proof, by: string | null): boolean {
+function mustViolate({ part, property }: Proof, by: string | null): boolean {
   return (
     ['literal', 'without', 'mutant'].includes(part) && (property === by || property === null || by === null)
   )
 }
 
-/** All commands of the cell, after those of the cells that it continues. */
+/** Returns the cell's commands, preceded by those of the cells that it depends on. */
 function commandsOf(lesson: Lesson, id: string): readonly string[] {
   const cell = cellsOf(lesson).find((one): one is ScenarioCell => one.id === id && one.kind === 'scenario')
   if (cell === undefined) return []
@@ -80,13 +87,13 @@ function commandsOf(lesson: Lesson, id: string): readonly string[] {
   )
 }
 
-/** The words of the last `cluster` line; empty if the cell judges a history that is written by hand. */
+/** Returns the words of the last `cluster` line, or none if the cell checks a handwritten history. */
 export function clusterOf(lesson: Lesson, cell: string): readonly string[] {
   return wordsOf(commandsOf(lesson, cell).findLast((command) => /^cluster\b/.test(command)) ?? '')
 }
 
-/** The words of a command that judges the property, without other properties. Null if it does not judge it. */
-function judgingWords(command: string, property: string | null): readonly string[] | null {
+/** Returns the words of `command` restricted to `property`, or null if the command does not check it. */
+function checkCommandWords(command: string, property: string | null): readonly string[] | null {
   const [name = '', ...rest] = wordsOf(command)
   if (name === 'simulate') return [name, ...rest]
   if (!['explore', 'check', 'fuzz', 'judge'].includes(name)) return null
@@ -96,10 +103,10 @@ function judgingWords(command: string, property: string | null): readonly string
   return [name, property, ...rest.filter((word) => word.includes('='))]
 }
 
-/** The commands before the one that judges, with the flaw in each `cluster` line. */
+/** Returns the setup commands with the flaw applied to each `cluster` line. */
 function withFlaw(
   before: readonly string[],
-  judging: readonly string[],
+  checkWords: readonly string[],
   flaw: readonly string[],
 ): readonly string[] {
   return before.map((command) => {
@@ -108,7 +115,7 @@ function withFlaw(
     const other = flaw.find((word) => word.startsWith('protocol='))?.slice('protocol='.length)
     const nodes = flaw.filter((word) => !word.includes('='))
     const added = flaw.filter(
-      (word) => word.includes('=') && !word.startsWith('protocol=') && !hasName(judging, word),
+      (word) => word.includes('=') && !word.startsWith('protocol=') && !hasName(checkWords, word),
     )
     const own = nodes.length === 0 ? rest : [...nodes, ...rest.filter((word) => word.includes('='))]
     return [
@@ -122,14 +129,17 @@ function withFlaw(
   })
 }
 
-/** The command that judges, with the budgets of the flaw. A search also gets a limit, because it must end if nothing breaks. */
-function limitSearch(judging: readonly string[], flaw: readonly string[]): string {
-  const words = replaceValues(judging, flaw).filter((word) => !word.endsWith('='))
-  const isSearch = judging[0] === 'explore' && !hasName(judging, 'worlds=')
-  return [...words, ...(isSearch ? [`worlds=${MAX_WORLDS}`] : [])].join(' ')
+/**
+ * Returns the checking command with the flaw's budgets applied. A search also gets a state limit, so that it
+ * terminates even if it finds no violation.
+ */
+function limitSearch(checkWords: readonly string[], flaw: readonly string[]): string {
+  const words = replaceValues(checkWords, flaw).filter((word) => !word.endsWith('='))
+  const isSearch = checkWords[0] === 'explore' && !hasName(checkWords, 'worlds=')
+  return [...words, ...(isSearch ? [`worlds=${MAX_STATES}`] : [])].join(' ')
 }
 
-/** Replaces each `name=value` for which the flaw has another value. */
+/** Replaces each `name=value` that the flaw overrides. */
 function replaceValues(words: readonly string[], flaw: readonly string[]): readonly string[] {
   return words.map((word) => (word.includes('=') && flaw.find((one) => nameOf(one) === nameOf(word))) || word)
 }

@@ -1,4 +1,4 @@
-/** describeFlaw: says in one sentence which flaw breaks a cell of a claim, and which property breaks. */
+/** Describes in one sentence which flaw makes a claim's cell violate which property. */
 import type { Json } from '../../base/canonical.ts'
 import { count } from '../../base/verdict.ts'
 import type { Lesson } from '../../lesson/lesson.ts'
@@ -6,13 +6,16 @@ import type { Protocol, RuleOverride } from '../../world/model.ts'
 import { clusterOf } from './claimFlaws.ts'
 import type { FlawVerdict } from './proveClaim.ts'
 
-/** The protocols and rule overrides that a flaw can name. */
+/** The protocols and rule overrides that a flaw can refer to. */
 interface FlawTexts {
   readonly protocols: readonly Protocol[]
   readonly alternatives: readonly RuleOverride[]
 }
 
-/** `The cell "careful" breaks EffectOnce if the bank books every request that arrives (rule.isNew=always).` */
+/**
+ * Returns a sentence such as `The cell "careful" breaks EffectOnce if the bank books every request that
+ * arrives (rule.isNew=always).`
+ */
 export function describeFlaw(
   lesson: Lesson,
   { cell, property, flaw }: Pick<FlawVerdict, 'cell' | 'property' | 'flaw'>,
@@ -23,7 +26,7 @@ export function describeFlaw(
   return `The cell "${cell}" ${breaks} if ${changes.join(', and ')}.`
 }
 
-/** One clause for each change of the `cluster` line. */
+/** Returns one clause for each change to the `cluster` line. */
 function changesOf(cluster: readonly string[], flaw: readonly string[], texts: FlawTexts): readonly string[] {
   const [, own = '', ...words] = cluster
   const name = valueIn(flaw, 'protocol') ?? own
@@ -72,7 +75,7 @@ function changeText(
   ].join('')
 }
 
-/** `traitors=b lies=1` as `b may lie once`; null without traitors. */
+/** Describes `traitors=b lies=1` as `b may lie once`. Returns null if the flaw adds no Byzantine nodes. */
 function lieText(flaw: readonly string[]): string | null {
   const [traitors, lies] = [valueIn(flaw, 'traitors'), valueIn(flaw, 'lies')]
   if (traitors === undefined) return null
@@ -80,7 +83,7 @@ function lieText(flaw: readonly string[]): string | null {
   return `${who} may lie${lies === undefined ? '' : lies === '1' ? ' once' : ` ${lies} times`}`
 }
 
-/** Leaves out a remark in parentheses at the end, such as `(safe, but slow)`: it is about other runs. */
+/** Strips a trailing remark such as `(safe, but slow)`, which does not apply to this run. */
 function withoutRemark(text: string): string {
   return text.replace(/ \((?:safe|to bound)[^()]*\)$/, '')
 }
@@ -93,7 +96,7 @@ function valueIn(words: readonly string[], setting: string): string | undefined 
   return words.map(splitSetting).find(([name]) => name === setting)?.[1]
 }
 
-/** `rule.quorum=half` as `['rule.quorum', 'half']`. A node name has no value. */
+/** Splits `rule.quorum=half` into `['rule.quorum', 'half']`. A node name has no value. */
 function splitSetting(word: string): readonly [string, string?] {
   const at = word.indexOf('=')
   return at < 0 ? [word] : [word.slice(0, at), word.slice(at + 1)]

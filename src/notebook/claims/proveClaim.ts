@@ -1,40 +1,40 @@
-/** proveClaim: checks that the cells of a claim give the verdicts it needs, and that they notice a flaw. */
+/** Verifies that a claim's cells produce the required verdicts and can detect an injected flaw. */
 import { type ClaimCell, cellsOf, isRun, type Lesson, mustHold, type RunCell } from '../../lesson/lesson.ts'
 import { runCell } from '../../lesson/readCell.ts'
 import type { CellState } from '../cellState.ts'
 import { unprovenPart } from '../unprovenPart.ts'
 import { contestedProperties, flawedRuns, ruleFlaws } from './claimFlaws.ts'
 
-/** The result of a cell without its pictures. */
+/** The result of a cell, without its rendered output. */
 export interface CellOutcome extends Pick<CellState, 'status' | 'matches' | 'verdicts' | 'problem'> {
-  /** The limit at which a search gave up: `1000000 worlds`; else null. */
+  /** The limit at which a search gave up, such as `1000000 worlds`, or null. */
   readonly limit: string | null
 }
 
-/** Runs one cell of a lesson, after the cells that it continues. */
+/** Runs one cell of a lesson, preceded by the cells that it depends on. */
 export type RunOneCell = (lesson: Lesson, cell: RunCell) => Promise<CellOutcome>
 
 export interface ClaimProof {
-  /** What is missing, with the next step; empty if the claim is proven. */
+  /** The gaps in the proof, with suggested fixes. Empty if the claim is proven. */
   readonly missing: readonly string[]
-  /** The flaws that were tried, each with its verdict. */
+  /** The flaws that were tested, with their verdicts. */
   readonly flaws: readonly FlawVerdict[]
 }
 
 export interface FlawVerdict {
   readonly cell: string
-  /** Null if the claim is about every property that the cell judges. */
+  /** The property, or null if the claim covers every property that the cell checks. */
   readonly property: string | null
-  /** The words that replaced others in the `cluster` line, as the lesson writes them: `rule.forceVote=never`. */
+  /** The words applied to the `cluster` line, as written in the lesson: `rule.forceVote=never`. */
   readonly flaw: string
-  /** `broken`: the cell notices the flaw. `stopped`: the cell cannot run with it. */
+  /** The result. `broken` means that the cell detected the flaw, and `stopped` that it could not run. */
   readonly verdict: 'broken' | 'held' | 'gaveUp' | 'stopped'
   readonly steps: number | null
-  /** The limit at which the search gave up, or where and why the run stopped; else null. */
+  /** The limit at which the search gave up, or the reason the run stopped. Otherwise null. */
   readonly why: string | null
 }
 
-/** Runs the cells of a claim. If they give the right verdicts, runs them again with flaws. */
+/** Runs the cells of a claim and, if they produce the required verdicts, reruns them with flaws. */
 export async function proveClaim(lesson: Lesson, claim: ClaimCell, run: RunOneCell): Promise<ClaimProof> {
   const missing = await Promise.all(
     claim.proof.map(async (proof) => {
@@ -47,20 +47,20 @@ export async function proveClaim(lesson: Lesson, claim: ClaimCell, run: RunOneCe
 }
 
 /**
- * Runs the cells of a claim that must hold with flaws in them: first the flaws that the claim names, then the rules of its
- * broken cells. Each flaw must break the same property in at least one of these cells.
+ * Injects flaws into the cells that must hold: first the flaws that the claim names, then the rule overrides
+ * of its violating cells. Each flaw must violate the same property in at least one of those cells.
  */
 export async function tryFlaws(lesson: Lesson, claim: ClaimCell, run: RunOneCell): Promise<ClaimProof> {
   if (!claim.proof.some(mustHold)) return { missing: [], flaws: [] }
   const flaws: FlawVerdict[] = []
   const missing: string[] = []
-  const note = (tried: readonly FlawVerdict[]): void => {
+  const record = (tried: readonly FlawVerdict[]): void => {
     flaws.push(...tried)
-    if (!tried.some(isNoticed)) missing.push(explainUnnoticed(tried))
+    if (!tried.some(isNoticed)) missing.push(explainUndetected(tried))
   }
   for (const { cell, words } of claim.flaws ?? []) {
     const held = claim.proof.filter((proof) => mustHold(proof) && proof.cell === cell)
-    note(await Promise.all(held.map(({ property }) => tryFlaw(lesson, cell, property, words, run))))
+    record(await Promise.all(held.map(({ property }) => tryFlaw(lesson, cell, property, words, run))))
   }
   if (missing.length > 0 || (claim.noFlaw ?? null) !== null) return { missing, flaws }
   const contested = contestedProperties(claim)
@@ -72,7 +72,7 @@ export async function tryFlaws(lesson: Lesson, claim: ClaimCell, run: RunOneCell
       const tried: FlawVerdict[] = []
       for (const cell of cells)
         if (!tried.some(isNoticed)) tried.push(await tryFlaw(lesson, cell, property, words, run))
-      note(tried)
+      record(tried)
     }
   }
   if (contested.length === 0 && (claim.flaws ?? []).length === 0) missing.push(askForFlaw(claim, null))
@@ -83,7 +83,7 @@ export function isNoticed({ verdict }: FlawVerdict): boolean {
   return verdict === 'broken'
 }
 
-/** Runs a held cell with the flaw, once for each command that judges the property, until one of them is broken. */
+/** Runs a cell with a flaw, once for each command that checks the property, until one finds a violation. */
 async function tryFlaw(
   lesson: Lesson,
   cell: string,
@@ -106,13 +106,16 @@ async function tryFlaw(
   return worst(tried) ?? { ...none, why: 'it has no command that judges the property of a cluster' }
 }
 
-/** Why a command cannot run, without the command itself: the lesson does not have it in this form. */
+/** Strips the command from an error message, because the lesson does not contain the rewritten command. */
 function reasonOf(problem: string | null, commands: readonly string[]): string | null {
   const command = commands.find((one) => problem?.startsWith(`${one}: `))
   return command === undefined ? problem : problem!.slice(command.length + 2)
 }
 
-/** The most telling verdict. `gaveUp` comes before `held`, because a search that gave up may have missed the flaw. */
+/**
+ * Returns the most significant verdict. `gaveUp` outranks `held`, because an incomplete search may have
+ * missed the flaw.
+ */
 function worst<T extends Pick<FlawVerdict, 'verdict'>>(verdicts: readonly T[]): T | undefined {
   return (['broken', 'gaveUp', 'stopped', 'held'] as const)
     .map((kind) => verdicts.find(({ verdict }) => verdict === kind))
@@ -126,8 +129,8 @@ const NEXT = {
   broken: '',
 } as const satisfies { readonly [verdict in FlawVerdict['verdict']]: string }
 
-/** Says why no cell broke, and what to do. */
-function explainUnnoticed(tried: readonly FlawVerdict[]): string {
+/** Explains why no cell detected the flaw, and suggests a fix. */
+function explainUndetected(tried: readonly FlawVerdict[]): string {
   const reasons = tried.map(({ cell, property, flaw, verdict, why }) => {
     const what = property ?? 'all its properties'
     if (verdict === 'gaveUp') return `${cell} gave up at ${why} before ${flaw} broke ${what}`
@@ -137,7 +140,7 @@ function explainUnnoticed(tried: readonly FlawVerdict[]): string {
   return `${reasons.join('; ').replace(/\.$/, '')}. ${NEXT[worst(tried)!.verdict]}`
 }
 
-/** Says what to do if neither the claim nor a broken cell names a flaw. */
+/** Returns the advice for a claim whose flaw is neither named nor inferable from a violating cell. */
 function askForFlaw({ proof }: ClaimCell, property: string | null): string {
   const held = proof.find((one) => mustHold(one) && (property === null || one.property === property))!
   const what = property ?? held.property ?? 'its properties'

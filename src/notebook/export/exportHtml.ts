@@ -1,4 +1,4 @@
-/** exportHtml: writes a lesson as one HTML file that needs no other file and no scripts. */
+/** Exports a lesson as a single self-contained HTML file without scripts. */
 import { SVG_STYLE } from '../../draw/svg.ts'
 import type { ExportInput } from './exportInput.ts'
 import { htmlWriter } from './htmlWriter.ts'

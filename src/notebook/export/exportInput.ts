@@ -1,14 +1,14 @@
-/** ExportInput: the lesson to export, and the words that all formats share. */
+/** Defines the input to the lesson exporters and the wording shared by all formats. */
 import type { View } from '../../base/view.ts'
 import type { Lesson } from '../../lesson/lesson.ts'
 import type { CellState } from '../cellState.ts'
 import { cellsOfProof, claimWords, listed } from '../claimWords.ts'
 
-/** A lesson with the results of its cells. A cell that has not run has no output, and its claim is not proven. */
+/** A lesson and the results of its cells. A cell that has not run has no output and proves no claim. */
 export interface ExportInput {
   readonly lesson: Lesson
   readonly cells: readonly CellState[]
-  /** True for a sheet of tasks, which tells no answer, verdict or solution. See `withoutAnswers`. */
+  /** Whether this is a worksheet, which reveals no answers, verdicts or solutions. See `withoutAnswers`. */
   readonly isTaskSheet?: boolean
 }
 
@@ -18,7 +18,7 @@ export function stateOf({ cells }: ExportInput, id: string): CellState {
   return state
 }
 
-/** What the cells of a claim show, after its verdict. */
+/** Returns the summary of the evidence that follows a claim's verdict. */
 export function proofWords({ cell, status, unproven }: CellState): string {
   if (cell.kind !== 'claim') return ''
   if (status === 'done') return claimWords(cell).join(' ')
@@ -27,13 +27,13 @@ export function proofWords({ cell, status, unproven }: CellState): string {
     : `Run ${listed(cellsOfProof(cell))} to see it.`
 }
 
-/** The pictures and texts of an output, one by one. */
+/** Flattens an output into its individual diagrams and texts. */
 export function partsOf(output: View): readonly View[] {
   return output.kind === 'stack' ? output.views.flatMap(partsOf) : [output]
 }
 
-/** What a reader of a task sheet can say about a claim. */
+/** The prompt shown below a claim on a worksheet. */
 export const VERDICT_CHOICES = 'True, true only if ..., not precise, or false? Why?'
 
-/** The words above the commands that answer the question before them. */
+/** The caption for the commands that answer the preceding question on a worksheet. */
 export const TRY_IT = 'To see it, run this:'

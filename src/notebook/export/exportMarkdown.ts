@@ -1,4 +1,4 @@
-/** exportMarkdown: writes a lesson as one Markdown text with the outputs of its cells. */
+/** Exports a lesson and the output of its cells as a single Markdown document. */
 import { linkedLesson } from '../../draw/markdown.ts'
 import { viewText } from '../../draw/text.ts'
 import {
@@ -24,7 +24,7 @@ export function titleMarkdown({ title, unit, minutes }: Lesson): string {
   return `# ${title}\n\n*${unit} · ${minutes} minutes*`
 }
 
-/** The exercises and sources of a lesson. Empty if it has none. */
+/** Renders a lesson's exercises and sources. Returns an empty string if it has neither. */
 export function endMarkdown({ exercises, sources }: Lesson): string {
   return [
     ...(exercises.length > 0 ? [`Exercise: ${exercises.map((id) => `\`${id}\``).join(', ')}`] : []),
@@ -32,7 +32,7 @@ export function endMarkdown({ exercises, sources }: Lesson): string {
   ].join('\n\n')
 }
 
-/** The text of a lesson. A link to the file of another lesson becomes words, because that file may be missing. */
+/** Renders prose. Links to other lessons become plain text, because their files may not be available. */
 export function proseMarkdown(markdown: string): string {
   return markdown.trim().replace(/\[([^\]]+)\]\(([^)\s]+)\)/g, (link, words: string, href: string) => {
     const lesson = linkedLesson(href)
@@ -68,7 +68,7 @@ function nameOf(id: string, input: ExportInput): string {
   return isNamed(id) ? `Run \`${id}\`:\n\n` : ''
 }
 
-/** The output of a cell, and the problem if it failed. */
+/** Returns the output of a cell, followed by its error if it failed. */
 function outputOf(id: string, input: ExportInput): string[] {
   const { output, problem } = stateOf(input, id)
   const texts = output === null ? [] : partsOf(output).map((view) => viewText(view))
@@ -93,7 +93,7 @@ function challengeText(cell: ChallengeCell, { isTaskSheet }: ExportInput): strin
   return [goal, ...setup, ...(isTaskSheet === true ? [] : [solution])].join('\n\n')
 }
 
-/** The fence is longer than any row of backticks in the text. */
+/** Wraps text in a code fence that is longer than any run of backticks in the text. */
 function fenced(text: string, language = 'text'): string {
   const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map((run) => run[0].length))
   const fence = '`'.repeat(longest + 1)

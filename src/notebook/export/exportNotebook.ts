@@ -1,7 +1,7 @@
 /**
- * exportNotebook: writes a lesson as a Jupyter notebook with the outputs of its cells.
+ * Exports a lesson and the output of its cells as a Jupyter notebook (nbformat 4.5).
  *
- * The format: nbformat 4.5. A picture is an image in HTML, because GitHub and a notebook that is not trusted show no other SVG.
+ * Diagrams are embedded as HTML images, because GitHub and untrusted notebooks display SVG in no other form.
  */
 import { Buffer } from 'node:buffer'
 import type { View } from '../../base/view.ts'
@@ -40,7 +40,7 @@ export function exportNotebook(input: ExportInput): string {
   const { lesson } = input
   let runs = 0
   const cellOf = (part: Part, i: number): readonly (MarkdownCell | CodeCell)[] => {
-    // An id has letters, digits, hyphens and underscores, at most 64. The number makes it unlike all others.
+    // Cell ids are limited to 64 letters, digits, hyphens and underscores. The index makes them unique.
     const id = `${i + 1}-${part.kind === 'cell' ? part.cell.id : 'text'}`.replace(/[^\w-]/g, '_').slice(0, 64)
     if (part.kind === 'prose') return markdownCell(id, proseMarkdown(part.markdown))
     if (!isRun(part.cell)) return markdownCell(id, cellMarkdown(part.cell, input))
@@ -91,14 +91,14 @@ function streamOutput(name: 'stdout' | 'stderr', text: string): Output {
   return { output_type: 'stream', name, text: linesOf(`${text}\n`) }
 }
 
-/** A text; or a picture with its text below it. */
+/** Converts a view to an output: plain text, or a diagram with a text version below it. */
 function viewOutput(view: View, title: string): Output {
   const text = viewText(view, { width: 100 })
   if (!isPicture(view)) return streamOutput('stdout', text)
   const sentences = viewText(view, { width: 10_000, sentences: true }).replace(/\n+/g, ' ')
-  const address = `data:image/svg+xml;base64,${Buffer.from(svgFile(view, title)).toString('base64')}`
+  const dataUrl = `data:image/svg+xml;base64,${Buffer.from(svgFile(view, title)).toString('base64')}`
   const html = [
-    `<img alt="${escapeXml(sentences)}" src="${address}">`,
+    `<img alt="${escapeXml(sentences)}" src="${dataUrl}">`,
     `<details><summary>as text</summary><pre>${escapeXml(text)}</pre></details>`,
   ].join('\n')
   return {
@@ -108,7 +108,7 @@ function viewOutput(view: View, title: string): Output {
   }
 }
 
-/** The lines of a text, each with its end, as Jupyter writes them. */
+/** Splits text into lines that retain their newlines, as Jupyter stores them. */
 function linesOf(text: string): readonly string[] {
   return text.match(/[^\n]*\n|[^\n]+$/g) ?? []
 }

@@ -1,14 +1,14 @@
-/** exportPictures: writes each picture of a lesson as an SVG file. */
+/** Exports each diagram of a lesson as an SVG file. */
 import { isPicture, svgFile } from '../../draw/svg.ts'
 import { type ExportInput, partsOf } from './exportInput.ts'
 
 export interface PictureFile {
-  /** `in-doubt.svg`; `in-doubt-2.svg` for the second picture of a cell. */
+  /** The file name, such as `in-doubt.svg`, or `in-doubt-2.svg` for the second diagram of a cell. */
   readonly name: string
   readonly svg: string
 }
 
-/** The pictures of all cells that have run, in the order of the page. */
+/** Returns the diagrams of all cells that have run, in lesson order. */
 export function exportPictures({ lesson, cells }: ExportInput): readonly PictureFile[] {
   return cells.flatMap(({ cell, output }) => {
     const pictures = output === null ? [] : partsOf(output).filter(isPicture)

@@ -1,4 +1,4 @@
-/** exportSite: writes a course as a small website. It needs no server, and no script to be read. */
+/** Exports a course as a static website that can be read without a server or JavaScript. */
 import { count } from '../../base/verdict.ts'
 import { SVG_STYLE } from '../../draw/svg.ts'
 import { escapeXml } from '../../draw/svgParts.ts'
@@ -14,36 +14,36 @@ import { SEARCH_SCRIPT } from './searchScript.ts'
 import { SITE_STYLE } from './siteStyle.ts'
 
 interface SiteFile {
-  /** `index.html`, in the folder of the website. */
+  /** The path relative to the site root, such as `index.html`. */
   readonly name: string
   readonly text: string
 }
 
-/** What the map of the website shows of a course. */
+/** The course data shown on the website. */
 export interface SiteCourse {
   readonly title: string
   readonly lessons: readonly Lesson[]
   readonly exercises: readonly SiteExercise[]
   readonly terms: readonly Term[]
-  /** The day on which the class takes a lesson, such as `2027-02-15`; null if nobody has set it. */
+  /** Returns the date of a lesson, such as `2027-02-15`, or null if none is set. */
   dateOf(lesson: Lesson): string | null
 }
 
 interface SiteExercise {
   readonly id: string
   readonly title: string
-  /** The id of its lesson. */
+  /** The id of the exercise's lesson. */
   readonly lesson: string
-  /** The task in Markdown, with its title. */
+  /** The task description in Markdown, including its title. */
   readonly task: string
 }
 
-/** The page of a lesson, and what the search knows of it. */
+/** A lesson's page and its entries in the search index. */
 export interface LessonPage extends SiteFile {
   readonly sections: readonly SearchedSection[]
 }
 
-/** `09-two-phase-commit.html`. */
+/** Returns the file name of a lesson's page, such as `09-two-phase-commit.html`. */
 function pageOf({ number, id }: Lesson): string {
   return `${number}-${id}.html`
 }
@@ -66,13 +66,16 @@ export function exportLessonPage(input: ExportInput, { lessons, exercises }: Sit
       ...[header!, title!, facts!, end!],
       contents(writer.headings),
       ...body,
-      neighbours(lessons[at - 1], lessons[at + 1]),
+      neighborLinks(lessons[at - 1], lessons[at + 1]),
     ]),
     sections: indexSections(name, `${lesson.number} ${lesson.title}`, body.join('\n')),
   }
 }
 
-/** The exercises, the map, the glossary, the search and the style. `pages` are those of all lessons. */
+/**
+ * Generates the exercise pages, course map, glossary, search page and stylesheet. `pages` must contain the
+ * pages of all lessons.
+ */
 export function exportSiteFrame(course: SiteCourse, pages: readonly LessonPage[]): readonly SiteFile[] {
   const terms = course.terms.map(({ term, says }): SearchedSection => {
     return { page: `glossary.html#${termId(term)}`, lesson: 'Glossary', title: term, text: says }
@@ -85,7 +88,7 @@ export function exportSiteFrame(course: SiteCourse, pages: readonly LessonPage[]
     { name: 'glossary.html', text: glossaryPage(course) },
     { name: 'search.html', text: searchPage() },
     { name: 'search.js', text: SEARCH_SCRIPT },
-    // A page that was opened as a file may load a script, and no data.
+    // The index is a script, because a page opened from `file:` can load scripts but cannot fetch data.
     { name: 'search-index.js', text: `var SECTIONS = ${JSON.stringify(index)}\n` },
     { name: 'style.css', text: `${PAGE_STYLE}\n${SVG_STYLE}\n${SITE_STYLE}\n` },
   ]
@@ -122,7 +125,7 @@ function withoutLinks(html: string): string {
   return html.replace(/<\/?a\b[^>]*>/g, '')
 }
 
-function neighbours(before: Lesson | undefined, after: Lesson | undefined): string {
+function neighborLinks(before: Lesson | undefined, after: Lesson | undefined): string {
   const link = (lesson: Lesson | undefined, word: string): string =>
     lesson === undefined ? '' : `<a href="${pageOf(lesson)}">${word}: ${escapeXml(lesson.title)}</a>`
   return `<nav class="next" aria-label="Other lessons">\n${link(before, 'Before')}\n${link(after, 'Next')}\n</nav>`
@@ -165,7 +168,7 @@ function exerciseLink(exercise: SiteExercise): string {
   return `<a href="${exercisePage(exercise)}">${escapeXml(exercise.title)}</a>`
 }
 
-/** The task of an exercise. It has no checks, hints or solution. */
+/** Renders the task of an exercise, without its checks, hints or solution. */
 function taskPage(exercise: SiteExercise, { lessons }: SiteCourse): LessonPage {
   const { id, title, task } = exercise
   const name = exercisePage(exercise)

@@ -1,4 +1,4 @@
-/** HtmlWriter: turns the Markdown of a lesson into HTML that is safe to open. */
+/** Converts a lesson's Markdown to sanitized HTML. */
 import { Marked, type Tokens } from 'marked'
 import type { Line } from '../../base/view.ts'
 import { highlight } from '../../draw/highlight.ts'
@@ -6,25 +6,28 @@ import { linkedLesson } from '../../draw/markdown.ts'
 import { escapeXml } from '../../draw/svgParts.ts'
 
 export interface Heading {
-  /** The part of the address behind `#`. */
+  /** The URL fragment, without the `#`. */
   readonly id: string
   readonly html: string
 }
 
-/** One for each page, because every heading of a page has an id of its own. */
+/** A Markdown renderer. Use one per page, because it keeps heading ids unique within the page. */
 export interface HtmlWriter {
-  /** Paragraphs, lists, tables and headings. */
+  /** Renders block content: paragraphs, lists, tables and headings. */
   prose(markdown: string): string
-  /** Words without a paragraph. */
+  /** Renders inline content without wrapping it in a paragraph. */
   inline(markdown: string): string
-  /** The headings of the second level that were written so far. */
+  /** The level-2 headings rendered so far. */
   readonly headings: readonly Heading[]
 }
 
-/** The tags that a lesson may use, without attributes. Any other tag is shown as text. */
+/** The tags that a lesson may use, without attributes. Any other tag is escaped. */
 const ALLOWED = /^<\/?(details|summary|br|sub|sup|kbd)>$/i
 
-/** `pageOf` gives the page of a lesson by its number. A link to a lesson without a page is only its words. */
+/**
+ * Creates a writer. `pageOf` maps a lesson number to its page. A link to a lesson that has no page is
+ * rendered as plain text.
+ */
 export function htmlWriter(pageOf: (number: string) => string | null = () => null): HtmlWriter {
   const headings: Heading[] = []
   const ids = new Set<string>()
@@ -70,10 +73,10 @@ export function htmlWriter(pageOf: (number: string) => string | null = () => nul
       marked
         .parse(text, { async: false })
         .trim()
-        // A wide table scrolls. The tags are ours: those in a lesson are shown as text.
+        // Make wide tables scroll. Only generated tags can match, because a lesson's own are escaped.
         .replaceAll('<table>', '<div class="wide" tabindex="0"><table>')
         .replaceAll('</table>', '</table></div>')
-        // The corner of a table is no heading.
+        // An empty corner cell is not a header.
         .replace(/<th[^>]*><\/th>/g, '<td></td>'),
     inline: (text) => marked.parseInline(text.replace(/\s+/g, ' ').trim(), { async: false }),
   }

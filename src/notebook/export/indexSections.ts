@@ -1,16 +1,19 @@
-/** indexSections: the text of a page by its sections, for the search of the website. */
+/** Splits a page into sections for the website's search index. */
 
 export interface SearchedSection {
-  /** `09-two-phase-commit.html#in-doubt`. */
+  /** The section's URL, such as `09-two-phase-commit.html#in-doubt`. */
   readonly page: string
-  /** `09 Two-phase commit`. */
+  /** The lesson's number and title, such as `09 Two-phase commit`. */
   readonly lesson: string
-  /** The heading of the section. Empty for the text before the first one. */
+  /** The section heading. Empty for the text before the first heading. */
   readonly title: string
   readonly text: string
 }
 
-/** Reads what is on the page, and so never finds what the page does not show. Runs, pictures and answers are left out. */
+/**
+ * Indexes the rendered HTML, so that a search never finds text that is not on the page. Cell output, diagrams
+ * and answers are excluded.
+ */
 export function indexSections(page: string, lesson: string, html: string): readonly SearchedSection[] {
   const prose = html
     .replace(/<li><details>[\s\S]*?<\/details><\/li>/g, '')

@@ -1,4 +1,4 @@
-/** lessonHtml: the text and the cells of a lesson as HTML. */
+/** Renders the prose and cells of a lesson as HTML. */
 
 import type { View } from '../../base/view.ts'
 import { highlight } from '../../draw/highlight.ts'
@@ -18,7 +18,9 @@ import { VERDICT_WORDS } from '../claimWords.ts'
 import { type ExportInput, partsOf, proofWords, stateOf, TRY_IT, VERDICT_CHOICES } from './exportInput.ts'
 import { type HtmlWriter, linesHtml } from './htmlWriter.ts'
 
-/** The title, the parts and the sources of a lesson. `exercise` writes the name of one of its exercises. */
+/**
+ * Renders a lesson's title, parts and sources. The `exercise` callback renders a reference to an exercise.
+ */
 export function lessonHtml(
   input: ExportInput,
   writer: HtmlWriter,
@@ -72,7 +74,7 @@ function runHtml(cell: RunCell, input: ExportInput): string {
   return `<figure class="run" id="run-${escapeXml(cell.id)}">${name}\n${text}\n${parts.join('\n')}${wrong}</figure>`
 }
 
-/** A picture has its text beside it, for people who cannot see it or want to copy it. */
+/** Renders a view. A diagram is accompanied by a text version for screen readers and for copying. */
 function viewHtml(view: View, title: string): string {
   if (!isPicture(view))
     return `<pre class="output" tabindex="0">${linesHtml(renderView(view, { width: 80 }))}</pre>`

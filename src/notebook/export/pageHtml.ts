@@ -1,10 +1,10 @@
-/** pageHtml: the frame of every page that the program writes for a browser. */
+/** The HTML skeleton shared by all generated pages. */
 import { escapeXml } from '../../draw/svgParts.ts'
 
 interface PageContent {
-  /** The name of the page; the name of the program follows it. */
+  /** The page title. The program name is appended to it. */
   readonly title: string
-  /** Elements for the head, such as a style. */
+  /** Additional elements for `<head>`, such as a stylesheet. */
   readonly head: readonly string[]
   readonly body: readonly string[]
 }

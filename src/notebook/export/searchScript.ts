@@ -1,6 +1,6 @@
 /**
- * The script of the search page. It runs in a browser, which has no modules in pages that are opened as files.
- * `SECTIONS` is the list that `indexSections` makes.
+ * The browser script for the search page. It is a classic script, because pages opened from `file:` cannot
+ * load modules. The global `SECTIONS` is the list produced by `indexSections`.
  */
 export const SEARCH_SCRIPT = `'use strict'
 const MOST = 40

@@ -1,8 +1,8 @@
 /**
- * withoutAnswers: a lesson as a sheet of tasks.
+ * Turns a lesson into a worksheet that reveals no answers.
  *
- * The sheet has the text and the runs that a learner sees before the first question. After it come only the questions, claims
- * and challenges: in the lesson, the text between them tells what happened.
+ * The worksheet includes the prose and runs up to the first question. After that it has only the questions,
+ * claims and challenges, because the prose between them gives the answers away.
  */
 import {
   chainTo,
@@ -22,7 +22,11 @@ export function withoutAnswers({ lesson, cells }: ExportInput): ExportInput {
   return {
     lesson: {
       ...lesson,
-      parts: [...reading.map(withoutOpenHeading), ...(tasks.length === 0 ? [] : [intro(lesson)]), ...tasks],
+      parts: [
+        ...reading.map(withoutTrailingHeading),
+        ...(tasks.length === 0 ? [] : [intro(lesson)]),
+        ...tasks,
+      ],
     },
     cells: [
       ...cells.filter(({ cell }) => seen.has(cell.id)),
@@ -32,7 +36,9 @@ export function withoutAnswers({ lesson, cells }: ExportInput): ExportInput {
   }
 }
 
-/** The lesson up to its first question, claim or challenge. A sheet needs the results of these cells only. */
+/**
+ * Returns the lesson up to its first question, claim or challenge. A worksheet needs to run only these cells.
+ */
 export function beforeQuestions(lesson: Lesson): Lesson {
   const first = lesson.parts.findIndex((part) => part.kind === 'cell' && !isRun(part.cell))
   return first < 0 ? lesson : { ...lesson, parts: lesson.parts.slice(0, first) }
@@ -46,31 +52,37 @@ function intro({ id }: Lesson): Part {
   return { kind: 'prose', markdown, line: 0 }
 }
 
-/** The questions, claims and challenges from part `first` on, and after each question the run that answers it. */
+/**
+ * Returns the questions, claims and challenges from part `first` onward. Each question is followed by the run
+ * that answers it.
+ */
 function tasksOf(lesson: Lesson, first: number): readonly Part[] {
-  let isAsked = false
+  let followsQuestion = false
   let task = 0
   return lesson.parts.slice(first).flatMap((part): readonly Part[] => {
     if (part.kind === 'prose') return []
     const { cell, line } = part
     if (!isRun(cell)) {
-      isAsked = cell.kind === 'predict'
+      followsQuestion = cell.kind === 'predict'
       return [{ kind: 'prose', markdown: `### Task ${++task}`, line }, part]
     }
-    if (!isAsked || cell.kind === 'ts') return []
-    isAsked = false
-    return [{ kind: 'cell', cell: wholeRun(lesson, cell, `task-${task}`), line }]
+    if (!followsQuestion || cell.kind === 'ts') return []
+    followsQuestion = false
+    return [{ kind: 'cell', cell: standaloneRun(lesson, cell, `task-${task}`), line }]
   })
 }
 
-/** The cell with all commands that run before it, so that it can be typed alone. Its own name could tell the answer. */
-function wholeRun(lesson: Lesson, cell: ScenarioCell, id: string): RunCell {
+/**
+ * Makes a cell self-contained by prepending the commands that it depends on. The cell is also renamed,
+ * because its id could give the answer away.
+ */
+function standaloneRun(lesson: Lesson, cell: ScenarioCell, id: string): RunCell {
   const commands = chainTo(lesson, cell).flatMap((one) => (one.kind === 'scenario' ? one.commands : []))
   return { ...cell, id, commands, source: commands.map(({ text }) => text).join('\n'), expected: null }
 }
 
-/** A heading at the end of a text belongs to the question that is now a task. */
-function withoutOpenHeading(part: Part): Part {
+/** Removes a trailing heading, which introduced a question that has moved to the task list. */
+function withoutTrailingHeading(part: Part): Part {
   if (part.kind === 'cell') return part
   return { ...part, markdown: part.markdown.replace(/(?:^|\n)#{2,6} [^\n]*\s*$/, '\n') }
 }

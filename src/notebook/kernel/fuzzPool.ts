@@ -1,4 +1,4 @@
-/** fuzzPool: shares the runs of one `fuzz` between worker threads. The calling thread blocks until they answer. */
+/** Distributes the runs of a `fuzz` command across worker threads. The calling thread blocks for results. */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
 import type { QueueAddress } from '../../queue/queueAddress.ts'
 import type { FuzzRun, LostRun } from '../../run/fuzz/fuzzRuns.ts'
@@ -13,26 +13,30 @@ import {
   type WorkerEnding,
 } from './fuzzPoolMessages.ts'
 
-/** How long to block before the caller may stop the search. */
+/** The longest time to block before giving the caller a chance to cancel. */
 const POLL_MS = 50
 
 export interface FuzzPoolParts {
-  /** The built module that runs on each worker. */
+  /** The bundled module that runs on each worker. */
   readonly fuzzer: URL
-  /** The built module that starts the workers. The calling thread cannot do that, because it blocks and gets no events. */
+  /**
+   * The bundled module that starts the workers. The caller blocks, so it cannot handle their events itself.
+   */
   readonly supervisor: URL
-  /** The limit for the heap of a worker. Default: 1,024. A usual run needs less than a tenth of it. */
+  /** The heap limit per worker. Defaults to 1,024; a typical run needs less than a tenth of that. */
   readonly memoryMb?: number
-  /** If no run ends for this long, the current runs are given up. Default: two minutes. */
+  /**
+   * The time without any run finishing after which the current runs are abandoned. Defaults to two minutes.
+   */
   readonly timeoutMs?: number
-  /** The workers of this queue make the runs. `fuzzer` is then the module that asks them. */
+  /** If set, this queue's workers execute the runs, and `fuzzer` is the module that submits them. */
   readonly queue?: QueueAddress
 }
 
 export function fuzzPool(parts: FuzzPoolParts): WorkerPool {
   return {
     isRemote: parts.queue !== undefined,
-    // The threads start at the first `next()`. Without it, nothing would end them.
+    // Start the threads lazily on the first `next()`. An unstarted generator would never terminate them.
     *runs(workers, job) {
       yield* new Runs(parts, parts.queue === undefined ? Math.min(workers, job.seeds) : 1, job).inOrder()
     },
@@ -42,9 +46,9 @@ export function fuzzPool(parts: FuzzPoolParts): WorkerPool {
 class Runs {
   private readonly counters: Counters
   private readonly ports: readonly MessagePort[]
-  private readonly ends: MessagePort
+  private readonly exits: MessagePort
   private readonly supervisor: Worker
-  /** Finished runs that are not yielded yet, by the index of their seed. */
+  /** Finished runs that have not been yielded yet, keyed by seed index. */
   private readonly finished = new Map<number, FuzzRun>()
   private readonly ended = new Map<number, WorkerEnding['how']>()
 
@@ -57,29 +61,29 @@ class Runs {
       new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT * (CURRENT_RUNS + workers)),
     )
     const channels = Array.from({ length: workers }, () => new MessageChannel())
-    const ends = new MessageChannel()
-    const begin: SupervisorStart = {
+    const exits = new MessageChannel()
+    const start: SupervisorStart = {
       module: parts.fuzzer.href,
       memoryMb: parts.memoryMb ?? 1024,
-      begins: channels.map(({ port2 }, worker) => ({
+      inputs: channels.map(({ port2 }, worker) => ({
         ...job,
         ...(parts.queue !== undefined && { queue: parts.queue }),
         worker,
         counters: this.counters,
         port: port2,
       })),
-      port: ends.port2,
+      port: exits.port2,
     }
     this.ports = channels.map(({ port1 }) => port1)
-    this.ends = ends.port1
-    const transferList = [ends.port2, ...channels.map(({ port2 }) => port2)]
-    this.supervisor = new Worker(parts.supervisor, { workerData: begin, transferList })
+    this.exits = exits.port1
+    const transferList = [exits.port2, ...channels.map(({ port2 }) => port2)]
+    this.supervisor = new Worker(parts.supervisor, { workerData: start, transferList })
   }
 
   /**
-   * Yields the runs in the order of their seeds, and null while the next one is not finished. A run whose worker has died,
-   * or that does not end, is yielded as lost, and nothing follows it. If a worker threw, throws its error at the seed where
-   * that happened. Ends the threads when the caller stops asking.
+   * Yields the runs in seed order, and yields null while waiting for the next one. If a run hangs or its
+   * worker dies, yields it as lost and stops. If a worker threw, rethrows the error at the seed where it
+   * occurred. The threads are terminated when the caller stops iterating.
    */
   *inOrder(): Generator<FuzzRun | LostRun | null> {
     try {
@@ -91,17 +95,17 @@ class Runs {
         this.finished.delete(at)
       }
     } finally {
-      for (const port of [...this.ports, this.ends]) port.close()
-      // The workers end with their supervisor.
+      for (const port of [...this.ports, this.exits]) port.close()
+      // Terminating the supervisor also terminates its workers.
       void this.supervisor.terminate()
     }
   }
 
-  /** Blocks until this run is finished or lost. */
+  /** Blocks until the run at index `at` has finished, is lost or times out. */
   private *waitFor(at: number): Generator<null> {
-    const most = Math.ceil((this.parts.timeoutMs ?? 120_000) / POLL_MS)
-    // Counts polls instead of time, so that the time in which the machine sleeps does not count.
-    for (let polls = 0; polls < most && !this.finished.has(at) && !this.isLost(at); polls++) {
+    const maxPolls = Math.ceil((this.parts.timeoutMs ?? 120_000) / POLL_MS)
+    // Count polls rather than elapsed time, so that suspending the machine does not trigger the timeout.
+    for (let polls = 0; polls < maxPolls && !this.finished.has(at) && !this.isLost(at); polls++) {
       const before = Atomics.load(this.counters, SENT_MESSAGES)
       if (this.readMessages() > 0) {
         polls = -1
@@ -112,35 +116,35 @@ class Runs {
     }
   }
 
-  /** Reads the messages of all workers and returns how many there were. */
+  /** Drains the messages from all workers and returns their number. */
   private readMessages(): number {
-    const ends = messagesOn<WorkerEnding>(this.ends)
-    // Ends are read first: a worker sent all of its messages before it ended, so none is missed below.
+    const exits = messagesOn<WorkerEnding>(this.exits)
+    // Exits are read first. A worker sends all its messages before it exits, so none can be missed below.
     const messages = this.ports.map((port) => messagesOn<FromFuzzWorker>(port))
     for (const [worker, own] of messages.entries())
       for (const message of own)
         if (message.kind === 'run') this.finished.set(message.run.seed - this.job.firstSeed, message.run)
         else this.ended.set(worker, message)
-    for (const { worker, how } of ends) if (!this.ended.has(worker)) this.ended.set(worker, how)
-    return ends.length + messages.flat().length
+    for (const { worker, how } of exits) if (!this.ended.has(worker)) this.ended.set(worker, how)
+    return exits.length + messages.flat().length
   }
 
-  /** True if the worker that made this run has ended, or if all workers have. */
+  /** Returns true if the worker responsible for this run has exited, or if all workers have. */
   private isLost(at: number): boolean {
     return this.ended.size === this.workers || this.ended.has(this.workerAt(at))
   }
 
-  /** The number of the worker that makes this run; -1 if no worker has begun it. */
+  /** Returns the index of the worker executing this run, or -1 if none has started it. */
   private workerAt(at: number): number {
     return this.counters.subarray(CURRENT_RUNS).indexOf(at + 1)
   }
 
-  /** Why this run is missing. Throws what a worker threw. */
+  /** Explains why a run is missing. If its worker threw, rethrows the error. */
   private lost(at: number): LostRun {
-    const begun = this.workerAt(at)
-    const seed = begun < 0 ? null : this.job.firstSeed + at
-    // If no worker has begun it, all workers have ended, unless the supervisor did not start.
-    const worker = begun < 0 ? this.ended.keys().next().value : begun
+    const owner = this.workerAt(at)
+    const seed = owner < 0 ? null : this.job.firstSeed + at
+    // If no worker started the run, either all workers have exited or the supervisor failed to start.
+    const worker = owner < 0 ? this.ended.keys().next().value : owner
     if (worker === undefined) return { seed, why: `none of ${this.workers} workers has started` }
     const who = `worker ${worker + 1} of ${this.workers}`
     const where = this.positionOf(worker)
@@ -167,10 +171,10 @@ class Runs {
 }
 
 function messagesOn<T>(port: MessagePort): readonly T[] {
-  const heard: T[] = []
+  const messages: T[] = []
   for (let got = receiveMessageOnPort(port); got !== undefined; got = receiveMessageOnPort(port))
-    heard.push(got.message as T)
-  return heard
+    messages.push(got.message as T)
+  return messages
 }
 
 function errorOf({ message, range }: Failure, what: string): Error {

@@ -1,26 +1,29 @@
-/** The messages between `fuzzPool`, its supervisor and its workers. They are plain data. */
+/** The plain-data messages exchanged by `fuzzPool`, its supervisor and its workers. */
 import type { MessagePort } from 'node:worker_threads'
 import type { FuzzRun } from '../../run/fuzz/fuzzRuns.ts'
 import type { FuzzJob } from '../../scenario/session.ts'
 
-/** Places in the shared counters: the number of seeds that workers have taken, and the number of messages sent. */
+/** Indexes into the shared counters: the number of seeds claimed by workers, and of messages sent. */
 export const TAKEN_SEEDS = 0
 export const SENT_MESSAGES = 1
-/** From here on, one place for each worker: the number of its current run, from 1. It is 0 before the first run. */
+/**
+ * The index of the first per-worker slot. Each slot holds the 1-based number of the worker's current run, or
+ * 0 before its first run.
+ */
 export const CURRENT_RUNS = 2
 
 export type Counters = Int32Array<SharedArrayBuffer>
 
-/** What every worker of a supervisor gets. */
+/** The data that the supervisor passes to every worker. */
 export interface WorkerStart {
-  /** Its number, from 0. */
+  /** The worker's 0-based index. */
   readonly worker: number
-  /** The supervisor wakes the thread that waits for them. */
+  /** The shared counters, which are also used to wake the waiting thread. */
   readonly counters: Counters
   readonly port: MessagePort
 }
 
-/** The input of a worker. Its port is for messages of the type `FromFuzzWorker`. */
+/** The input of a fuzz worker. Its port carries `FromFuzzWorker` messages. */
 export type FuzzWorkerStart = FuzzJob & WorkerStart
 
 /** The input of the supervisor. */
@@ -28,8 +31,8 @@ export interface SupervisorStart {
   /** The URL of the module that runs on each worker. */
   readonly module: string
   readonly memoryMb: number
-  readonly begins: readonly WorkerStart[]
-  /** For messages of the type `Ended`. */
+  readonly inputs: readonly WorkerStart[]
+  /** The port for `WorkerEnding` messages. */
   readonly port: MessagePort
 }
 
@@ -37,14 +40,16 @@ export type FromFuzzWorker =
   | { readonly kind: 'run'; readonly run: FuzzRun }
   | { readonly kind: 'failed'; readonly failure: Failure }
 
-/** An error as plain data. */
+/** A serialized error. */
 export interface Failure {
   readonly message: string
-  /** True for a `RangeError`: the request makes no sense. Any other error is a bug of ours. */
+  /**
+   * Whether it was a `RangeError`, which indicates an invalid request. Any other error is an internal bug.
+   */
   readonly range: boolean
 }
 
-/** How a worker ended. It comes after all messages of that worker. */
+/** A notice that a worker has exited. It is sent after all of that worker's own messages. */
 export interface WorkerEnding {
   readonly worker: number
   readonly how:
@@ -58,7 +63,7 @@ export function failureOf(error: unknown): Failure {
   return { message: error.message, range: error instanceof RangeError }
 }
 
-/** Wakes the thread that waits for messages. Call it after each one. */
+/** Wakes the thread that is waiting for messages. Must be called after posting each message. */
 export function wake(counters: Counters): void {
   Atomics.add(counters, SENT_MESSAGES, 1)
   Atomics.notify(counters, SENT_MESSAGES)

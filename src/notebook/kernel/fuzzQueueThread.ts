@@ -1,4 +1,4 @@
-/** The one thread of a `fuzzPool` whose runs are made by the workers of a queue. */
+/** The single thread of a `fuzzPool` that delegates its runs to the workers of a queue. */
 import { createHash } from 'node:crypto'
 import { workerData } from 'node:worker_threads'
 import type { QueueAddress } from '../../queue/queueAddress.ts'
@@ -8,32 +8,32 @@ import type { FuzzJob } from '../../scenario/session.ts'
 import { type FromFuzzWorker, type FuzzWorkerStart, failureOf, wake } from './fuzzPoolMessages.ts'
 import type { FuzzTaskResult } from './fuzzTask.ts'
 
-/** A task takes about a second. A small fuzz is shared as well. */
+/** The maximum number of seeds per task, about a second of work. Small jobs use fewer, to spread the load. */
 const MAX_SEEDS = 50
 const MIN_TASKS = 8
-/** Tasks that wait when somebody stops are done for nothing, so there are never many. */
+/** The maximum number of outstanding tasks. It is low because queued tasks are wasted if the user cancels. */
 const MAX_TASKS = 32
 
 const start = workerData as FuzzWorkerStart & { readonly queue: QueueAddress }
 const { counters, port, firstSeed, seeds } = start
 
 try {
-  // The program itself watches the queue, and tells what is wrong with it.
+  // Ignore notifications, because the main thread monitors the queue and reports its problems.
   const queue = await WorkQueue.open(start.queue, 'fuzz', () => {})
   const tasks = tasksOf(start)
-  const askOne = async (): Promise<void> => {
+  const submitTasks = async (): Promise<void> => {
     for (const task of tasks) {
       const result = await queue.ask(task)
       if (result.kind === 'failed')
         throw new RangeError(`${task.input.firstSeed} could not be run: ${result.why}`)
-      for (const run of (result.value as FuzzTaskResult).runs) say({ kind: 'run', run })
+      for (const run of (result.value as FuzzTaskResult).runs) post({ kind: 'run', run })
       queue.forget(task)
     }
   }
-  await Promise.all(Array.from({ length: MAX_TASKS }, askOne))
+  await Promise.all(Array.from({ length: MAX_TASKS }, submitTasks))
   await queue.close()
 } catch (error) {
-  say({ kind: 'failed', failure: failureOf(error) })
+  post({ kind: 'failed', failure: failureOf(error) })
 }
 
 interface FuzzTask extends Task {
@@ -42,7 +42,7 @@ interface FuzzTask extends Task {
 
 function* tasksOf({ kept, options }: FuzzJob): Generator<FuzzTask> {
   const size = Math.max(1, Math.min(MAX_SEEDS, Math.ceil(seeds / MIN_TASKS)))
-  // Only a search of every schedule has budgets. They may be infinite, which JSON cannot say.
+  // Drop the budgets. Only exhaustive search uses them, and JSON cannot represent infinite ones.
   const run = { ...kept, budgets: {} }
   for (let at = 0; at < seeds; at += size) {
     const input: FuzzJob = {
@@ -56,7 +56,7 @@ function* tasksOf({ kept, options }: FuzzJob): Generator<FuzzTask> {
   }
 }
 
-function say(message: FromFuzzWorker): void {
+function post(message: FromFuzzWorker): void {
   port.postMessage(message)
   wake(counters)
 }

@@ -1,4 +1,4 @@
-/** A supervisor thread: starts the workers of a thread that blocks, and reports how each of them ended. */
+/** A supervisor thread that starts workers on behalf of a blocked thread and reports how each one exits. */
 import { Worker, workerData } from 'node:worker_threads'
 import {
   failureOf,
@@ -8,20 +8,20 @@ import {
   wake,
 } from './fuzzPoolMessages.ts'
 
-const { module, memoryMb, begins, port } = workerData as SupervisorStart
+const { module, memoryMb, inputs, port } = workerData as SupervisorStart
 
-for (const begin of begins) {
+for (const input of inputs) {
   try {
-    start(begin)
+    start(input)
   } catch (error) {
-    tell(begin, { kind: 'failed', failure: failureOf(error) })
+    reportExit(input, { kind: 'failed', failure: failureOf(error) })
   }
 }
 
-function start(begin: WorkerStart): void {
+function start(input: WorkerStart): void {
   const worker = new Worker(new URL(module), {
-    workerData: begin,
-    transferList: [begin.port],
+    workerData: input,
+    transferList: [input.port],
     resourceLimits: { maxOldGenerationSizeMb: memoryMb },
   })
   let how: WorkerEnding['how'] | null = null
@@ -29,10 +29,10 @@ function start(begin: WorkerStart): void {
     const memory = error.code === 'ERR_WORKER_OUT_OF_MEMORY'
     how = memory ? { kind: 'memory' } : { kind: 'failed', failure: failureOf(error) }
   })
-  worker.on('exit', (code) => tell(begin, how ?? { kind: 'exit', code }))
+  worker.on('exit', (code) => reportExit(input, how ?? { kind: 'exit', code }))
 }
 
-function tell({ worker, counters }: WorkerStart, how: WorkerEnding['how']): void {
+function reportExit({ worker, counters }: WorkerStart, how: WorkerEnding['how']): void {
   port.postMessage({ worker, how } satisfies WorkerEnding)
   wake(counters)
 }

@@ -1,19 +1,22 @@
-/** FuzzTask: some of the random runs of a `fuzz`, made on another machine. */
+/** Executes a batch of `fuzz` runs received from a queue. */
 import { MessageChannel, Worker } from 'node:worker_threads'
 import type { PlatformUrl } from '../../base/platformTypes.ts'
 import type { FuzzRun } from '../../run/fuzz/fuzzRuns.ts'
 import type { FuzzJob } from '../../scenario/session.ts'
 import { CURRENT_RUNS, type FromFuzzWorker, type FuzzWorkerStart } from './fuzzPoolMessages.ts'
 
-/** What comes back over a queue. */
+/** The result that is sent back through the queue. */
 export interface FuzzTaskResult {
   readonly runs: readonly FuzzRun[]
 }
 
-/** The limit for the heap of the thread, as for a thread of `fuzzPool`. */
+/** The thread's heap limit, the same as in `fuzzPool`. */
 const MEMORY_MB = 1024
 
-/** Makes the runs on a thread. `fuzzer` is the built module of a worker thread. Rejects if one of them cannot be made. */
+/**
+ * Executes the runs on a worker thread that loads the bundled module `fuzzer`. Rejects if any run fails to
+ * execute.
+ */
 export function runFuzzTask(fuzzer: PlatformUrl, job: FuzzJob): Promise<FuzzTaskResult> {
   const { port1, port2 } = new MessageChannel()
   const counters = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT * (CURRENT_RUNS + 1)))
@@ -30,7 +33,7 @@ export function runFuzzTask(fuzzer: PlatformUrl, job: FuzzJob): Promise<FuzzTask
       else if (runs.push(message.run) === job.seeds) resolve({ runs })
     })
     worker.on('error', reject)
-    // All messages of the thread have arrived when its port is closed.
+    // The port closes only after all of the thread's messages have been delivered.
     port1.on('close', () => reject(new Error(`the runs from seed ${job.firstSeed} on have ended too early`)))
   }).finally(() => port1.close())
 }

@@ -1,4 +1,4 @@
-/** A worker thread of a `fuzzPool`: takes one seed after the other and makes its run. */
+/** A worker thread of `fuzzPool` that repeatedly claims a seed and executes its run. */
 import { workerData } from 'node:worker_threads'
 import { inheritProtocols } from '../../course/inheritProtocols.ts'
 import { alternatives, protocols } from '../../protocols/index.ts'
@@ -23,12 +23,12 @@ try {
   if (problem !== null) throw new Error(problem)
   const from = kept.trace.length === 0 ? {} : { from: session.world }
   for (const run of fuzzRuns(session.current.model, { ...options, ...from }, nextSeeds()))
-    say({ kind: 'run', run })
+    post({ kind: 'run', run })
 } catch (error) {
-  say({ kind: 'failed', failure: failureOf(error) })
+  post({ kind: 'failed', failure: failureOf(error) })
 }
 
-/** Takes seeds that no other worker has taken, in ascending order. */
+/** Atomically claims unused seeds in ascending order. */
 function* nextSeeds(): Generator<number> {
   for (
     let at = Atomics.add(counters, TAKEN_SEEDS, 1);
@@ -40,7 +40,7 @@ function* nextSeeds(): Generator<number> {
   }
 }
 
-function say(message: FromFuzzWorker): void {
+function post(message: FromFuzzWorker): void {
   port.postMessage(message)
   wake(counters)
 }

@@ -1,15 +1,16 @@
 /**
- * Kernel: runs the cells of a notebook on a thread of its own, so that the screen can go on and can stop them.
+ * Runs notebook cells on a separate thread, so that the UI stays responsive and can cancel them.
  *
- * A screen computes nothing. It asks the kernel, whose thread (`kernelThread.ts`) runs cells and lines typed at the prompt,
- * reports how far a search is, and checks whether it should stop. If the thread does not react, the kernel ends it and
- * starts another one from the last good state.
+ * Screens do no computation themselves. They send requests to the kernel, whose thread (`kernelThread.ts`)
+ * runs cells and prompt lines, reports search progress, and polls a cancellation flag. If the thread does not
+ * respond to cancellation, the kernel terminates it and starts a new one from the last good state.
  *
- * If the first word of a line is a command, the line is a command. Any other line that parses is TypeScript
- * (`typescriptPrompt.ts`). It runs in the sandbox, with a limit on its steps and on copies of the world, so it can look at
- * everything and change nothing. Cells of TypeScript run in the same way. Names that were declared are gone in a new world.
+ * A line that starts with a command name is a command. Any other line that parses is TypeScript
+ * (`typescriptPrompt.ts`). It runs in the sandbox with a step limit and on a copy of the global state, so it
+ * can inspect everything but change nothing. TypeScript cells run the same way. Declared names are cleared
+ * when a new run starts.
  *
- * `fuzz ... workers=N` runs on more threads (`fuzzPool.ts`).
+ * `fuzz ... workers=N` uses additional threads (`fuzzPool.ts`).
  */
 import { Worker } from 'node:worker_threads'
 import type { PlatformUrl } from '../../base/platformTypes.ts'
@@ -29,33 +30,35 @@ import {
   type ToKernelThread,
 } from './kernelMessages.ts'
 
-/** How long a search may take to stop. After that its thread is ended. */
+/** The time a search gets to stop cooperatively before its thread is terminated. */
 const STOP_TIMEOUT_MS = 90
 
-/** The answer to a request. */
+/** The outcome of a request. */
 export type Outcome =
   | Extract<KernelAnswer, { kind: 'done' }>
   | { readonly kind: 'problem'; readonly problem: ScenarioProblem }
-  /** The thread was ended. The notebook is as it was before the request. */
+  /** The thread was terminated. The notebook is unchanged by the request. */
   | { readonly kind: 'ended'; readonly cause: 'stopped' | 'memory' | 'mistake'; readonly says: string }
 
-/** Callbacks of a request: `done` is called once, `seen` reports progress. */
+/** The callbacks for a request. `done` is called once, and `seen` reports progress. */
 export interface RequestCallbacks {
   done(outcome: Outcome): void
   seen?(progress: Progress, ms: number): void
 }
 
-/** The part of a kernel that screens use. Tests replace it. */
+/** The kernel interface that screens use. Tests substitute a fake. */
 export interface KernelClient {
-  /** The notebook after the last answer. Only read it: to run something, call `ask`. */
+  /** The notebook as of the last response. Treat it as read-only, and call `ask` to run anything. */
   readonly notebook: Notebook
   readonly busy: boolean
-  ask(ask: KernelRequest, asker: RequestCallbacks): void
-  /** Replaces the text of the lesson and the kept results of its cells. Only while nothing is running. */
+  ask(ask: KernelRequest, callbacks: RequestCallbacks): void
+  /**
+   * Replaces the lesson and the saved results of its cells. Must not be called while a request is running.
+   */
   revise(lesson: Lesson, kept: readonly SavedCell[]): void
-  /** Starts again without a world, saved runs or declared names. Outputs of cells are still shown. */
+  /** Discards the current run, saved runs and declared names. Cell outputs remain visible. */
   restart(): void
-  /** Stops what is running, by force after `timeoutMs`. Returns false if nothing is running. */
+  /** Cancels the running request, forcibly after `timeoutMs`. Returns false if nothing is running. */
   stop(timeoutMs?: number): boolean
   close(): void
 }
@@ -65,11 +68,14 @@ export class Kernel implements KernelClient {
   private worker: Worker | null = null
   private asking: RequestCallbacks | null = null
   private timer: NodeJS.Timeout | undefined
-  private readonly waiting: { ask: KernelRequest; asker: RequestCallbacks }[] = []
-  /** Set to 1 to ask a search to stop. */
+  private readonly waiting: { ask: KernelRequest; callbacks: RequestCallbacks }[] = []
+  /** The cancellation flag. Setting it to 1 asks a search to stop. */
   private readonly flag = new Int32Array(new SharedArrayBuffer(4))
 
-  /** `entry` is the built module that runs on the thread. If there is a queue, its workers make the runs of `fuzz`. */
+  /**
+   * `entry` is the bundled module that runs on the thread. If `queue` is given, its workers execute the runs
+   * of `fuzz`.
+   */
   constructor(
     lesson: Lesson,
     private readonly input: SessionInput,
@@ -83,18 +89,18 @@ export class Kernel implements KernelClient {
     return this.asking !== null
   }
 
-  /** Starts the thread before the first request, which then does not wait for it. */
+  /** Starts the thread ahead of time, so that the first request does not wait for it. */
   warm(): void {
     this.worker ??= this.boot()
   }
 
-  /** Requests are answered one after the other. */
-  ask(ask: KernelRequest, asker: RequestCallbacks): void {
-    this.waiting.push({ ask, asker })
+  /** Queues a request. Requests are processed in order, one at a time. */
+  ask(ask: KernelRequest, callbacks: RequestCallbacks): void {
+    this.waiting.push({ ask, callbacks })
     if (this.asking === null) this.next()
   }
 
-  /** A search that is stopped answers that it gave up. Anything else is ended. */
+  /** Cancels the running request. A search reports that it gave up; any other work is terminated. */
   stop(timeoutMs = STOP_TIMEOUT_MS): boolean {
     if (this.asking === null) return false
     this.waiting.length = 0
@@ -113,7 +119,7 @@ export class Kernel implements KernelClient {
     this.notebook.restart()
   }
 
-  /** Ends the thread. No callback is called any more. */
+  /** Terminates the thread. No further callbacks are invoked. */
   close(): void {
     clearTimeout(this.timer)
     this.asking = null
@@ -126,30 +132,30 @@ export class Kernel implements KernelClient {
   private next(): void {
     const first = this.waiting.shift()
     if (first === undefined) return
-    this.asking = first.asker
+    this.asking = first.callbacks
     Atomics.store(this.flag, 0, 0)
     this.worker ??= this.boot()
-    // Keeps the process alive until the answer is there.
+    // Keep the process alive until the response arrives.
     this.worker.ref()
     this.worker.postMessage({ ask: first.ask } satisfies ToKernelThread)
   }
 
   private boot(): Worker {
-    const begin: KernelStart = {
+    const start: KernelStart = {
       lesson: this.notebook.lesson,
       flag: this.flag,
       record: this.notebook.record,
       kept: keep(this.notebook.session),
       queue: this.queue,
     }
-    const worker = new Worker(this.entry, { workerData: begin, stdin: false })
+    const worker = new Worker(this.entry, { workerData: start, stdin: false })
     worker.unref()
-    const mine = (then: () => void) => () => {
+    const ifCurrent = (then: () => void) => () => {
       if (this.worker === worker) then()
     }
-    worker.on('message', (message: FromKernelThread) => mine(() => this.receive(message))())
+    worker.on('message', (message: FromKernelThread) => ifCurrent(() => this.receive(message))())
     worker.on('error', (error: NodeJS.ErrnoException) =>
-      mine(() => {
+      ifCurrent(() => {
         if (error.code === 'ERR_WORKER_OUT_OF_MEMORY')
           this.lose('memory', 'out of memory; the cluster is as it was before')
         else this.lose('mistake', `this is our bug, not yours: ${error.message}`)
@@ -172,7 +178,7 @@ export class Kernel implements KernelClient {
     )
   }
 
-  /** Starts a new thread from the last good state, then ends the old one. */
+  /** Starts a new thread from the last good state, then terminates the old one. */
   private swap(says: string): void {
     const old = this.worker
     this.worker = this.boot()
@@ -180,7 +186,10 @@ export class Kernel implements KernelClient {
     this.settle({ kind: 'ended', cause: 'stopped', says })
   }
 
-  /** The thread has died. Only the next request starts another one. Otherwise a thread that cannot start would start for ever. */
+  /**
+   * Handles a crashed thread. The replacement is not started until the next request, because a thread that
+   * fails on startup would otherwise restart forever.
+   */
   private lose(cause: 'memory' | 'mistake', says: string): void {
     this.worker = null
     if (this.asking !== null) this.settle({ kind: 'ended', cause, says })
@@ -190,9 +199,9 @@ export class Kernel implements KernelClient {
     clearTimeout(this.timer)
     this.timer = undefined
     this.worker?.unref()
-    const asker = this.asking
+    const callbacks = this.asking
     this.asking = null
-    asker?.done(outcome)
+    callbacks?.done(outcome)
     if (this.asking === null) this.next()
   }
 }

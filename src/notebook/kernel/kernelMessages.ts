@@ -1,4 +1,4 @@
-/** The messages between a kernel and its thread. They are plain data, so protocols are named and not sent. */
+/** The messages between a kernel and its thread. They are plain data, so protocols are referenced by name. */
 
 import type { Lesson } from '../../lesson/lesson.ts'
 import type { QueueAddress } from '../../queue/queueAddress.ts'
@@ -17,19 +17,19 @@ import type { ChallengeState } from '../cellState.ts'
 import type { Notebook, NotebookRecord } from '../notebook.ts'
 import type { SavedCell } from '../savedNotebook.ts'
 
-/** The work for a kernel: run a cell, all cells, or a line typed at the prompt. */
+/** A request to run one cell, all cells, or a line typed at the prompt. */
 export type KernelRequest =
   | { readonly kind: 'cell'; readonly id: string }
   | { readonly kind: 'all' }
   | { readonly kind: 'line'; readonly line: string }
 
-/** The input of the thread. It replays the current run from `kept`. */
+/** The input of the kernel thread, which restores the current run by replaying `kept`. */
 export interface KernelStart {
   readonly lesson: Lesson
   readonly flag: Int32Array<SharedArrayBuffer>
   readonly record: NotebookRecord
   readonly kept: SavedRun | null
-  /** The queue whose workers make random runs; null for threads of this process. */
+  /** The queue whose workers execute random runs, or null to use local threads. */
   readonly queue: QueueAddress | null
 }
 
@@ -50,23 +50,23 @@ export type FromKernelThread =
   | { readonly kind: 'seen'; readonly progress: Progress; readonly ms: number }
   | { readonly kind: 'answer'; readonly answered: KernelAnswer; readonly change: NotebookChange | null }
 
-/** The change that a request has made to the notebook. */
+/** The changes that a request made to the notebook. */
 interface NotebookChange {
   readonly record: NotebookRecord
   readonly run: RunChange | null
 }
 
-/** A run, sent as a change of the run before: the first `kept` worlds are the same, and new ones follow. */
+/** A run encoded as a delta: the first `kept` states of the previous run, followed by the new ones. */
 interface RunChange {
   readonly origin: Origin
   readonly budgets: Run['budgets']
-  /** 0 if nothing is the same, not even the cluster. */
+  /** The length of the common prefix, or 0 if even the cluster differs. */
   readonly kept: number
   readonly worlds: Run['worlds']
   readonly moments: Run['moments']
 }
 
-/** The change from one run to the next. */
+/** Computes the delta between two runs. */
 export function runChange(before: Run | null, now: Run | null): RunChange | null {
   if (now === null) return null
   const { origin, budgets, worlds, moments } = now
@@ -82,7 +82,7 @@ export function runChange(before: Run | null, now: Run | null): RunChange | null
   }
 }
 
-/** Applies a change that the notebook on the other thread has made. */
+/** Applies the changes made on the kernel thread to the local notebook. */
 export function applyChange(notebook: Notebook, { record, run }: NotebookChange, input: SessionInput): void {
   const before = notebook.session.run
   const session = new Session(input)
@@ -104,7 +104,7 @@ function runOf(session: Session, before: Run | null, change: RunChange): Run {
   return { ...session.current, worlds, moments }
 }
 
-/** The mistake in a line as plain data. Throws any other error again. */
+/** Serializes a `ScenarioProblem`. Rethrows any other error. */
 export function problemData(error: unknown): KernelAnswer {
   if (!(error instanceof ScenarioProblem)) throw error
   return { kind: 'problem', column: error.column, message: error.message, suggestion: error.suggestion }

@@ -1,4 +1,6 @@
-/** The thread of a kernel: runs cells and lines, reports progress, and checks whether it should stop. */
+/**
+ * The kernel's worker thread, which runs cells and prompt lines, reports progress and polls for cancellation.
+ */
 import { totalmem } from 'node:os'
 import process from 'node:process'
 import { parentPort, workerData } from 'node:worker_threads'
@@ -25,9 +27,9 @@ import { searchThreads } from './searchThreads.ts'
 
 const supervisor = new URL('./fuzzSupervisor.js', import.meta.url)
 const searcher = new URL('./searchWorker.js', import.meta.url)
-/** At most half of what the machine or the container has: the rest of the program and others need some too. */
+/** The memory limit for a search. It leaves at least half of the machine or container for everything else. */
 const SEARCH_BYTES = Math.min(2 * 1024 ** 3, totalmem() / 2, (process.constrainedMemory() || Infinity) / 2)
-const SEEN_EVERY_MS = 100
+const PROGRESS_INTERVAL_MS = 100
 
 await inheritProtocols()
 const input = { protocols, alternatives, commands }
@@ -37,49 +39,49 @@ const session = new Session(input)
 if (kept !== null) replayRun(session, kept)
 notebook.adopt(record, session)
 
-/** Made at the first line of TypeScript, because its sandbox locks this thread down for good. */
+/** Created lazily on the first line of TypeScript, because its sandbox permanently locks down this thread. */
 let typescript: TypeScriptPrompt | null = null
 const runner: TypeScriptRunner = {
   begin: () => typescript?.begin(),
   type: async (source, session) => (await typescriptPrompt()).type(source, session),
 }
-let began = 0
-let lastSeen = 0
+let startedAt = 0
+let lastProgressAt = 0
 notebook.watch({
   maxBytes: SEARCH_BYTES,
   crew:
     queue === null
       ? fuzzPool({ fuzzer: new URL('./fuzzWorker.js', import.meta.url), supervisor })
-      : // Somebody may start the workers later.
-        fuzzPool({
+      : fuzzPool({
           fuzzer: new URL('./fuzzQueue.js', import.meta.url),
           supervisor,
           queue,
+          // Never time out, because the workers may be started later.
           timeoutMs: Number.POSITIVE_INFINITY,
         }),
   helpers: (run, search) => searchThreads({ searcher, supervisor, run, search }),
   seen(progress) {
     const now = performance.now()
-    if (now - lastSeen >= SEEN_EVERY_MS) {
-      lastSeen = now
-      say({ kind: 'seen', progress, ms: now - began })
+    if (now - lastProgressAt >= PROGRESS_INTERVAL_MS) {
+      lastProgressAt = now
+      post({ kind: 'seen', progress, ms: now - startedAt })
     }
     return Atomics.load(flag, 0) === 0
   },
 })
 
 parentPort!.on('message', (request: ToKernelThread) => {
-  if ('ask' in request) void carryOut(request.ask)
+  if ('ask' in request) void handleRequest(request.ask)
   else notebook.revise(request.revise.lesson, request.revise.kept)
 })
 
-async function carryOut(ask: KernelRequest): Promise<void> {
+async function handleRequest(ask: KernelRequest): Promise<void> {
   const before = notebook.session.run
-  began = performance.now()
-  lastSeen = began
+  startedAt = performance.now()
+  lastProgressAt = startedAt
   const answered = await answer(ask)
   const run = runChange(before, notebook.session.run)
-  say({
+  post({
     kind: 'answer',
     answered,
     change: answered.kind === 'problem' ? null : { record: notebook.record, run },
@@ -88,7 +90,8 @@ async function carryOut(ask: KernelRequest): Promise<void> {
 
 async function answer(ask: KernelRequest): Promise<KernelAnswer> {
   try {
-    const result = ask.kind === 'line' ? ((await typedResult(ask.line)) ?? notebook.prompt(ask.line)) : null
+    const result =
+      ask.kind === 'line' ? ((await evaluateTypeScript(ask.line)) ?? notebook.prompt(ask.line)) : null
     if (ask.kind === 'cell') await notebook.runWith(runner, ask.id)
     if (ask.kind === 'all') await notebook.runAllWith(runner)
     return { kind: 'done', result, challenge: notebook.challengeState() }
@@ -97,8 +100,8 @@ async function answer(ask: KernelRequest): Promise<KernelAnswer> {
   }
 }
 
-/** The result of a line of TypeScript; null if the line is a command, was meant as one, or is empty. */
-async function typedResult(line: string): Promise<Result | null> {
+/** Evaluates a line as TypeScript. Returns null if the line is empty, a command or a mistyped command. */
+async function evaluateTypeScript(line: string): Promise<Result | null> {
   const first = /^\s*([^\s#]+)/.exec(line)?.[1]
   if (first === undefined || commands.some((command) => command.name === first)) return null
   return (await typescriptPrompt()).run(line, notebook.session)
@@ -109,6 +112,6 @@ async function typescriptPrompt(): Promise<TypeScriptPrompt> {
   return typescript
 }
 
-function say(message: FromKernelThread): void {
+function post(message: FromKernelThread): void {
   parentPort!.postMessage(message)
 }

@@ -1,4 +1,4 @@
-/** runLesson: runs all cells of a lesson, to print, export or test it. */
+/** Runs all cells of a lesson, for printing, exporting or testing. */
 
 import type { PlatformUrl } from '../../base/platformTypes.ts'
 import type { Lesson } from '../../lesson/lesson.ts'
@@ -7,8 +7,8 @@ import { Notebook } from '../notebook.ts'
 import { Kernel, type Outcome } from './kernel.ts'
 
 /**
- * The sandbox for TypeScript locks its thread down. So a lesson with TypeScript runs on a kernel's thread, and any other
- * lesson on this one. `entry` is the built module of the kernel's thread.
+ * Runs a lesson on the current thread, unless it contains TypeScript. The TypeScript sandbox locks down its
+ * thread, so such a lesson runs on a kernel thread loaded from the bundled module `entry`.
  */
 export async function runLesson(lesson: Lesson, input: SessionInput, entry: PlatformUrl): Promise<Notebook> {
   const notebook = new Notebook(lesson, input)

@@ -1,4 +1,4 @@
-/** searchThreads: the other processors of this machine, for a search that takes long. */
+/** Manages the helper threads that spread a long search across the machine's other cores. */
 import { availableParallelism } from 'node:os'
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
 import type { ExploreOptions } from '../../run/explore/explore.ts'
@@ -7,39 +7,39 @@ import type { Helpers } from '../../run/explore/searchTogether.ts'
 import type { SavedRun } from '../../scenario/session.ts'
 import type { Counters, SupervisorStart, WorkerStart } from './fuzzPoolMessages.ts'
 
-/** Places in the shared counters. Place 1 belongs to the supervisor. */
+/** Indexes into the shared counters. Index 1 is reserved for the supervisor. */
 export const [LEVEL, DONE, READY] = [0, 2, 3]
 
-/** The input of a worker. Its port brings the memory of the search, before the first level. */
+/** The input of a search worker. The search's shared memory arrives on its port before the first level. */
 export interface SearchWorkerStart extends WorkerStart {
   readonly run: SavedRun
   readonly search: Pick<ExploreOptions, 'properties' | 'budgets'>
 }
 
 interface SearchThreadsParts extends Pick<SearchWorkerStart, 'run' | 'search'> {
-  /** The built modules that run on each worker, and that start the workers. */
+  /** The bundled modules for the workers and for the supervisor that starts them. */
   readonly searcher: URL
   readonly supervisor: URL
-  /** Default: one for each processor but this one, and at most seven. */
+  /** The number of helper threads. Defaults to one per additional core, up to seven. */
   readonly threads?: number
 }
 
-/** Null on a machine with one processor. */
+/** Returns the helper threads, or null on a single-core machine. */
 export function searchThreads(parts: SearchThreadsParts): Helpers | null {
   const { threads = Math.min(7, availableParallelism() - 1) } = parts
   return threads < 1 ? null : new SearchThreads(parts, threads)
 }
 
-/** How long to wait for the others before looking whether they are still there. */
+/** The interval at which a waiting search checks that its workers are still alive. */
 const POLL_MS = 200
 
 class SearchThreads implements Helpers {
-  /** A second thread is no use until it has loaded the protocols and its code is warm. */
+  /** Helpers join late, because a thread is useful only once it has loaded the protocols and warmed up. */
   readonly joinAfter = 20_000
   private readonly counters: Counters = new Int32Array(new SharedArrayBuffer(4 * 4))
   private supervisor: Worker | null = null
   private ports: readonly MessagePort[] = []
-  private ends: MessagePort | null = null
+  private exits: MessagePort | null = null
   private hasEnded = false
 
   constructor(
@@ -67,8 +67,8 @@ class SearchThreads implements Helpers {
     for (;;) {
       const done = Atomics.load(this.counters, DONE)
       if (done === this.threads) return true
-      // What the supervisor says is that a worker has ended.
-      if (receiveMessageOnPort(this.ends!) !== undefined) return false
+      // Any message from the supervisor means that a worker has exited.
+      if (receiveMessageOnPort(this.exits!) !== undefined) return false
       Atomics.wait(this.counters, DONE, done, POLL_MS)
     }
   }
@@ -76,16 +76,16 @@ class SearchThreads implements Helpers {
   end(): void {
     this.hasEnded = true
     for (const port of this.ports) port.close()
-    this.ends?.close()
-    // The workers end with their supervisor.
+    this.exits?.close()
+    // Terminating the supervisor also terminates its workers.
     void this.supervisor?.terminate()
   }
 
   private start(): void {
     const { run, search, searcher, supervisor } = this.parts
     const channels = Array.from({ length: this.threads }, () => new MessageChannel())
-    const ends = new MessageChannel()
-    const begins = channels.map(
+    const exits = new MessageChannel()
+    const inputs = channels.map(
       ({ port2 }, worker): SearchWorkerStart => ({
         run,
         search,
@@ -94,10 +94,10 @@ class SearchThreads implements Helpers {
         port: port2,
       }),
     )
-    const begin: SupervisorStart = { module: searcher.href, memoryMb: 2048, begins, port: ends.port2 }
+    const start: SupervisorStart = { module: searcher.href, memoryMb: 2048, inputs, port: exits.port2 }
     this.ports = channels.map(({ port1 }) => port1)
-    this.ends = ends.port1
-    const transferList = [ends.port2, ...channels.map(({ port2 }) => port2)]
-    this.supervisor = new Worker(supervisor, { workerData: begin, transferList })
+    this.exits = exits.port1
+    const transferList = [exits.port2, ...channels.map(({ port2 }) => port2)]
+    this.supervisor = new Worker(supervisor, { workerData: start, transferList })
   }
 }

@@ -1,4 +1,4 @@
-/** A worker thread of `searchThreads`: makes the model again, and expands a part of each level. */
+/** A worker thread of `searchThreads` that rebuilds the model and expands its share of each search level. */
 import { receiveMessageOnPort, workerData } from 'node:worker_threads'
 import { inheritProtocols } from '../../course/inheritProtocols.ts'
 import { alternatives, protocols } from '../../protocols/index.ts'
@@ -22,7 +22,7 @@ Atomics.add(counters, READY, 1)
 
 Atomics.wait(counters, LEVEL, 0)
 const expander = new LevelExpander(model, space, receiveMessageOnPort(port)!.message as SearchMemory)
-// The thread ends with its supervisor.
+// Loop until the supervisor is terminated.
 for (let level = 1; ; level++) {
   expander.catchUp()
   while (expander.expandNext());
