@@ -1,4 +1,4 @@
-/** Where a class struggles: whose progress is found, and what is counted. */
+/** Tests how the progress files of a class are found and aggregated. */
 import { describe, expect, test } from 'vitest'
 import type { Exercise } from '../../src/exercise/exercise.ts'
 import { countAnswers, countStruggles, hardestChecks } from '../../src/grade/countStruggles.ts'
@@ -21,8 +21,8 @@ const [FIRST, SECOND, THIRD] = EXERCISE.checks.map(({ name }) => name) as [strin
 const with2pc = (result: Partial<ExerciseProgress>, before: Progress = NO_PROGRESS): Progress =>
   withExercise(before, EXERCISE.id, { checks: 3, ...result })
 
-/** As `readSubmittedFiles` gives them: the text only of files that may have progress. */
-function handedIn(texts: { readonly [path: string]: string }, owner = 'class') {
+/** Runs `findProgress` on fake files. As in `readSubmittedFiles`, only possible progress files have text. */
+function submit(texts: { readonly [path: string]: string }, owner = 'class') {
   const files = Object.entries(texts).map(([path, text]) => ({
     path,
     text: PROGRESS_FILES.test(path) ? text : null,
@@ -34,9 +34,9 @@ function handedIn(texts: { readonly [path: string]: string }, owner = 'class') {
 
 const TEXT = progressText(with2pc({ failing: SECOND }))
 
-describe('the progress of a class', () => {
-  test('comes from exports, workspaces, and what learning platforms make of them', () => {
-    const { names, problems } = handedIn({
+describe('findProgress', () => {
+  test('reads exports, workspaces and files renamed by learning platforms', () => {
+    const { names, problems } = submit({
       'alice.json': TEXT,
       'bob-progress.json': TEXT,
       'Carl Cook_12_assignsubmission_file/my progress.json': TEXT,
@@ -52,12 +52,12 @@ describe('the progress of a class', () => {
     expect(problems).toEqual([])
   })
 
-  test('may be one workspace, and then the student is called like the folder', () => {
-    expect(handedIn({ 'progress.json': TEXT, 'answers/paxos/start.ts': '' }, 'gina').names).toEqual(['gina'])
+  test('names the student after the folder if it is a single workspace', () => {
+    expect(submit({ 'progress.json': TEXT, 'answers/paxos/start.ts': '' }, 'gina').names).toEqual(['gina'])
   })
 
-  test('a damaged file is named, and the rest counts', () => {
-    const { names, problems } = handedIn({
+  test('reports damaged files and uses the rest', () => {
+    const { names, problems } = submit({
       'alice.json': TEXT,
       'bob.json': TEXT.slice(0, 80),
       'carl.json': ' ',
@@ -77,7 +77,7 @@ describe('the progress of a class', () => {
     for (const { why } of problems) expect(why).toMatch(/damaged|empty|newer/)
   })
 
-  test('of a workspace with several courses, only that of the course counts', () => {
+  test('uses only the selected course of a workspace that has several', () => {
     const files = ['alice/progress.json', 'alice/courses/ds-1/progress.json', 'bob/progress.json'].map(
       (path, i) => ({ path, text: progressText(with2pc({ earned: i + 1 })), problem: null }),
     )
@@ -89,8 +89,8 @@ describe('the progress of a class', () => {
     expect(earnedIn('ds-1')).toEqual([2, 3])
   })
 
-  test('two files of a student are put together', () => {
-    const { students } = handedIn({
+  test('merges two files from the same student', () => {
+    const { students } = submit({
       'bob.json': TEXT,
       'alice/one.json': progressText(with2pc({ passed: true })),
       'alice/two.json': progressText(withExercise(NO_PROGRESS, 'paxos', { checks: 2 })),
@@ -100,10 +100,10 @@ describe('the progress of a class', () => {
   })
 })
 
-describe('counting', () => {
+describe('class statistics', () => {
   const exercises: readonly Exercise[] = [EXERCISE, { ...EXERCISE, id: 'untouched' }]
 
-  test('checks before the first failure have passed, and those after it are open', () => {
+  test('counts checks before the first failure as passed, and the failing check as open', () => {
     const [counts, ...others] = countStruggles(exercises, [
       with2pc({ passed: true }),
       with2pc({ failing: SECOND }),
@@ -119,7 +119,7 @@ describe('counting', () => {
     ])
   })
 
-  test('hints and giving up stay with their check after the exercise is passed', () => {
+  test('still attributes hints and giving up to their check after the exercise is passed', () => {
     const stuck = withHints(with2pc({ failing: SECOND }), EXERCISE.id, SECOND, 1)
     const gaveUp = with2pc({ gaveUp: true, gaveUpAt: SECOND }, stuck)
     const [counts] = countStruggles(exercises, [with2pc({ passed: true, failing: null }, gaveUp)])
@@ -128,20 +128,20 @@ describe('counting', () => {
     expect(hardestChecks([counts!]).map(({ check }) => check.name)).toEqual([SECOND])
   })
 
-  test('files of older versions know the check that fails now', () => {
+  test('uses the currently failing check for files from older versions', () => {
     const {
       hinted: _,
       gaveUpAt: __,
       ...older
     } = { ...NOT_TRIED, checks: 3, failing: FIRST, hints: 2, gaveUp: true }
     const text = JSON.stringify({ ...NO_PROGRESS, exercises: { [EXERCISE.id]: older } })
-    const { students, problems } = handedIn({ 'alice.json': text })
+    const { students, problems } = submit({ 'alice.json': text })
     expect(problems).toEqual([])
     const [counts] = countStruggles(exercises, [students[0]!.progress])
     expect(counts!.checks[0]).toEqual({ name: FIRST, passed: 0, open: 1, gaveUp: 1, hinted: 1 })
   })
 
-  test('answers to the questions of lessons', () => {
+  test('counts the answers to lesson questions', () => {
     const lesson = parseLesson(
       '01-small.md',
       '---\ntitle: Small\nunit: Tools\nsources: []\n---\n\n```predict id=q\nHow often?\n- [x] Twice :: Yes.\n- [ ] Once :: No.\n```\n',

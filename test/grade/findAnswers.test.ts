@@ -1,4 +1,4 @@
-/** Whose answers lie in a folder, as people and learning platforms lay it out. */
+/** Tests that answers are matched to students and exercises in manual and platform-generated layouts. */
 import { expect, test } from 'vitest'
 import { type Answer, findAnswers } from '../../src/grade/findAnswers.ts'
 import type { SubmittedFile } from '../../src/grade/submittedFiles.ts'
@@ -20,8 +20,8 @@ function found(
   return findAnswers({ files, checkouts }, { exercises: EXERCISES, only, owner: 'owner' })
 }
 
-/** `Jane 12 late: hash-ring: start.ts, ring.ts`, or the problem. */
-function told(answers: readonly Answer[]): readonly string[] {
+/** Summarizes each answer as `Jane 12 late: hash-ring: start.ts, ring.ts`, or with its problem. */
+function summarize(answers: readonly Answer[]): readonly string[] {
   return answers.map(({ student, exercise, files, problem }) => {
     const who = [student.name, student.number, student.late ? 'late' : null].filter(Boolean).join(' ')
     return `${who}: ${exercise}: ${problem ?? files.map(({ name }) => name).join(', ')}`
@@ -30,37 +30,37 @@ function told(answers: readonly Answer[]): readonly string[] {
 
 test.each([
   [
-    'files of students',
+    'one file per student',
     ['bob.ts', 'alice.ts', 'notes.pdf'],
     ['alice: null: start.ts', 'bob: null: start.ts'],
   ],
   [
-    'folders of students, and a folder around them',
+    'one folder per student, inside a wrapper folder',
     ['hw1/alice/start.ts', 'hw1/alice/ring.ts', 'hw1/bob/answer.js'],
     ['alice: null: start.ts, ring.ts', 'bob: null: start.ts'],
   ],
   [
-    'workspaces of students',
+    'one workspace per student',
     ['alice/answers/paxos/start.ts', 'alice/answers/hash-ring/start.ts', 'bob/19-hash-ring/start.ts'],
     ['alice: hash-ring: start.ts', 'alice: paxos: start.ts', 'bob: hash-ring: start.ts'],
   ],
   [
-    'a folder for each exercise',
+    'one folder per exercise',
     ['hash-ring/alice.ts', 'paxos/alice.ts'],
     ['alice: hash-ring: start.ts', 'alice: paxos: start.ts'],
   ],
   [
-    'two files that may both be the answer',
+    'two ambiguous candidates for the answer',
     ['alice/paxos/new/start.ts', 'alice/paxos/old/start.ts', 'bob/paxos/start.ts', 'bob/paxos/old/start.ts'],
     [
       'alice: paxos: there are two answers, paxos/new/start.ts and paxos/old/start.ts: keep one',
       'bob: paxos: start.ts, old/start.ts',
     ],
   ],
-  ['one student alone', ['start.ts', 'ring.ts'], ['owner: null: start.ts, ring.ts']],
-  ['the workspace of one student', ['answers/paxos/start.ts'], ['owner: paxos: start.ts']],
+  ['a single student', ['start.ts', 'ring.ts'], ['owner: null: start.ts, ring.ts']],
+  ['a single workspace', ['answers/paxos/start.ts'], ['owner: paxos: start.ts']],
   [
-    'a clone with the solutions of the course',
+    'a clone that includes the solutions',
     [
       'alice/exercises/19-hash-ring/start.ts',
       'alice/exercises/19-hash-ring/hidden/solution.ts',
@@ -87,7 +87,7 @@ test.each([
     ['Jane Doe 123: null: start.ts, ring.ts'],
   ],
   [
-    'Canvas, with a file that was handed in again',
+    'Canvas, with a resubmitted file',
     [
       'doejane_LATE_12_345_start-1.ts',
       'doejane_LATE_12_346_ring-2.ts',
@@ -97,46 +97,49 @@ test.each([
     ['doejane 12 late: null: start.ts, ring-2.ts, ring.ts', 'roe 13: null: start.ts'],
   ],
   [
-    'Canvas, with hidden names and an archive in the archive',
+    'Canvas, with anonymized names and a nested archive',
     ['LATE_anon_x7Yz2_345_start.ts', 'anon_b2_346_work.zip/start.ts'],
     ['anon_b2: null: start.ts', 'anon_x7Yz2 late: null: start.ts'],
   ],
 ] as const)('%s', (_, paths, answers) => {
-  expect(told(found(paths))).toEqual(answers)
+  expect(summarize(found(paths))).toEqual(answers)
 })
 
-test('Gradescope lists who has handed in which folder', () => {
+test('takes student names from the Gradescope metadata', () => {
   const list = 'export/submission_metadata.yml'
   const texts = {
     [list]:
       "submission_7:\n  :submitters:\n  - :name: Jane Doe\n    :sid: '0012'\n  - :name: Max\n    :sid: '13'\n  :score: 0.0\n",
   }
   const paths = [list, 'export/submission_7/start.ts']
-  expect(told(found(paths, { texts }))).toEqual(['Jane Doe, Max 0012, 13: null: start.ts'])
-  expect(told(found(paths, { texts: { [list]: 'no: [list' } }))).toEqual(['export: null: start.ts'])
+  expect(summarize(found(paths, { texts }))).toEqual(['Jane Doe, Max 0012, 13: null: start.ts'])
+  expect(summarize(found(paths, { texts: { [list]: 'no: [list' } }))).toEqual(['export: null: start.ts'])
 })
 
-test('checkouts of Classroom 50 name the classroom, the assignment and the student', () => {
+test('parses the student and exercise from Classroom 50 checkout names', () => {
   const checkouts = ['cs1-ring-anna-maria', 'cs1-ring-bob']
   const paths = checkouts.map((name) => `${name}/start.ts`)
-  expect(told(found(paths, { checkouts }))).toEqual(['anna-maria: null: start.ts', 'bob: null: start.ts'])
+  expect(summarize(found(paths, { checkouts }))).toEqual([
+    'anna-maria: null: start.ts',
+    'bob: null: start.ts',
+  ])
   const single = ['cs1-hash-ring-bob']
-  expect(told(found(['cs1-hash-ring-bob/start.ts'], { checkouts: single }))).toEqual([
+  expect(summarize(found(['cs1-hash-ring-bob/start.ts'], { checkouts: single }))).toEqual([
     'bob: hash-ring: start.ts',
   ])
-  expect(told(found(['src/start.ts'], { checkouts: [''] }))).toEqual(['owner: null: start.ts'])
+  expect(summarize(found(['src/start.ts'], { checkouts: [''] }))).toEqual(['owner: null: start.ts'])
 })
 
-test('--exercise leaves out the others, and names those that are missing', () => {
+test('--exercise skips other exercises and reports missing answers', () => {
   const paths = ['alice/paxos/start.ts', 'alice/hash-ring/start.ts', 'bob/paxos/start.ts', 'carl/start.ts']
-  expect(told(found(paths, { only: 'hash-ring' }))).toEqual([
+  expect(summarize(found(paths, { only: 'hash-ring' }))).toEqual([
     'alice: hash-ring: start.ts',
     'bob: hash-ring: there is no answer to hash-ring',
     'carl: hash-ring: start.ts',
   ])
 })
 
-test('a backup beside the answer is not the answer', () => {
+test('prefers start.ts to a backup next to it', () => {
   const [answer] = found(['alice/start-1.ts', 'alice/start.ts', 'alice/start.js'])
   expect(answer!.files.find(({ name }) => name === 'start.ts')!.text).toBe('// alice/start.ts')
   const [none] = found(['alice/a.ts', 'alice/b.ts', 'bob/start.ts'])

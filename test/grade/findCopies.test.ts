@@ -1,4 +1,4 @@
-/** Copies are found under other names and comments, and honest answers are not taken for copies. */
+/** Tests that disguised copies are detected and that independent answers are not flagged. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -9,7 +9,7 @@ const read = (name: string) => [
   { name: 'start.ts', text: readFileSync(join(packageRoot(), 'exercises/19-hash-ring', name), 'utf8') },
 ]
 
-test('a copy with other names, quotes, comments and layout', () => {
+test('detects a copy with different identifiers, quotes, comments and formatting', () => {
   const [original] = read('hidden/solution.ts')
   const text = original!.text
     .replace(/\b(?:points|others|first|from|walk|keep)\b/g, (word) => `my${word}`)
@@ -25,6 +25,6 @@ test('a copy with other names, quotes, comments and layout', () => {
   expect(copies.map(({ first, second }) => [first, second])).toEqual([[0, 2]])
 })
 
-test('two who have written nothing have copied nothing', () => {
+test('does not flag two unmodified starters', () => {
   expect(findCopies([read('start.ts'), read('start.ts')], read('start.ts'))).toEqual([])
 })

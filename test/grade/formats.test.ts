@@ -1,4 +1,4 @@
-/** The files for spreadsheets, learning platforms and continuous integration have the form that those read. */
+/** Tests the output formats for spreadsheets, learning platforms and CI systems. */
 import { describe, expect, test } from 'vitest'
 import { studentPage } from '../../cli/lines/class/studentPage.ts'
 import { type GradedAnswer, studentsOf } from '../../src/grade/classResult.ts'
@@ -32,8 +32,8 @@ const ANSWERS = [
 ]
 const STUDENTS = studentsOf(ANSWERS)
 
-describe('the table for a spreadsheet', () => {
-  test('has names as text, and no points for what is not graded', () => {
+describe('the CSV table', () => {
+  test('escapes names and leaves the points of ungraded answers blank', () => {
     const text = gradesTable(ANSWERS, ';')
     expect(text.startsWith('\ufeffstudent;number;')).toBe(true)
     const rows = parseCsv(text).map((row) => row.slice(0, 7))
@@ -59,13 +59,13 @@ describe('the table for a spreadsheet', () => {
     '1/2',
     '12:30',
     '1234567890123',
-  ])('%j gets an apostrophe', (text) => expect(spreadsheetText(text)).toBe(`'${text}`))
+  ])('prefixes %j with an apostrophe', (text) => expect(spreadsheetText(text)).toBe(`'${text}`))
 
-  test.each(['Jane', '12', 'O=1', '1 of 2', '0'])('%j stays as it is', (text) =>
+  test.each(['leaves %j unchanged', '12', 'O=1', '1 of 2', '0'])('%j stays as it is', (text) =>
     expect(spreadsheetText(text)).toBe(text),
   )
 
-  test('what is written is read again', () => {
+  test('round-trips through the parser', () => {
     const rows = [
       ['a', '', 'with "quotes", and\nlines', ''],
       ['', 'é;x', ' blank ', '""'],
@@ -80,29 +80,29 @@ describe("Moodle's worksheet", () => {
     `\ufeffIdentifier,"Full name",${grade},"Maximum Grade","Last modified (grade)"\n` +
     'Participant 12,Anna,,100.00,-\n"Participant 13","Doe, Jane",5.00,100.00,-\nParticipant 14,Lost,3.00,100.00,-\n'
 
-  test('gets the points as a share of its maximum, and keeps everything else', () => {
+  test('scales the points to the maximum and preserves all other cells', () => {
     const { text, filled, missing } = fillMoodle(sheet('Grade'), STUDENTS)
     expect(parseCsv(text).map((row) => row[2])).toEqual(['Grade', '', '100', '3.00'])
     expect(parseCsv(text).map((row) => row.toSpliced(2, 1))).toEqual(
       parseCsv(sheet('Grade')).map((row) => row.toSpliced(2, 1)),
     )
-    // 0012 is another number than 12.
+    // The id 0012 must not match 12.
     expect([filled, missing.map(({ student }) => student.number)]).toEqual([1, ['0012']])
   })
 
-  test('may have headings in another language', () => {
+  test('supports localized headers', () => {
     expect(() => fillMoodle(sheet('Bewertung'), STUDENTS)).toThrow('the table has no column "Grade"')
     expect(() => fillMoodle('', STUDENTS)).toThrow('its first line has no columns')
     expect(fillMoodle(sheet('Bewertung'), STUDENTS, 'Bewertung').filled).toBe(1)
   })
 })
 
-describe('a gradebook of Canvas', () => {
+describe('the Canvas gradebook', () => {
   const book = (columns: string): string =>
     `Student,ID,SIS Login ID,Section,${columns},Final Score\n    Points Possible,,,,20,20,(read only)\n` +
     '"Doe, Jane",13,jane,One,1,2,3\nRoe,99,roe,One,4,5,6\n'
 
-  test('keeps only the columns about the student and the one of the assignment', () => {
+  test('includes only the student columns and the assignment column', () => {
     const { text } = fillCanvas(book('Ring (7),Paxos (8)'), STUDENTS, 'Paxos')
     expect(parseCsv(text)).toEqual([
       ['Student', 'ID', 'SIS Login ID', 'Section', 'Paxos (8)'],
@@ -112,13 +112,13 @@ describe('a gradebook of Canvas', () => {
     ])
   })
 
-  test('asks which column, if there are several', () => {
+  test('requires a column name if there are several assignments', () => {
     expect(() => fillCanvas(book('Ring (7),Paxos (8)'), STUDENTS)).toThrow('nothing says which column')
     expect(() => fillCanvas('a,b\n1,2\n', STUDENTS)).toThrow('this is not a gradebook of Canvas')
   })
 })
 
-test('Gradescope gets every check with its points, and nothing for what is not graded', () => {
+test('the Gradescope result lists points per check, and is null for an ungraded answer', () => {
   const { score, tests } = JSON.parse(gradescopeResults(STUDENTS[0]!)!)
   expect(score).toBe(2)
   expect(tests.map((one: { score: number; max_score: number }) => [one.score, one.max_score])).toEqual([
@@ -130,7 +130,7 @@ test('Gradescope gets every check with its points, and nothing for what is not g
   expect(gradescopeResults(STUDENTS[2]!)).toBeNull()
 })
 
-test('Classroom 50 gets who, what and when from its runner', () => {
+test("the Classroom 50 result takes its metadata from the runner's environment", () => {
   const env = {
     CLASSROOM: 'cs1',
     ASSIGNMENT: 'commit',
@@ -158,7 +158,7 @@ test('Classroom 50 gets who, what and when from its runner', () => {
   expect(classroom50Result(STUDENTS[2]!, env, new Date(0))).toBeNull()
 })
 
-test('JUnit has an error for what is not graded, and each test once', () => {
+test('the JUnit report has unique test names, and an error for an ungraded answer', () => {
   const xml = junitXml(ANSWERS)
   expect(xml).toContain(
     'name="Lost &amp; &lt;b&gt; (14): two-phase-commit" tests="1" failures="0" errors="1" skipped="0"',
@@ -168,7 +168,7 @@ test('JUnit has an error for what is not graded, and each test once', () => {
   expect(new Set(names).size).toBe(7)
 })
 
-test('the token of a secret seed is for the instructor alone', () => {
+test('only the instructor sees the token of a secret seed', () => {
   const secret = answerOf('Eve', null, {
     grade: { ...failed, secret: failed.report.checks.map(({ name }) => name) },
   })
@@ -180,7 +180,7 @@ test('the token of a secret seed is for the instructor alone', () => {
   expect(gradesTable([secret], ',')).toContain(TOKEN)
 })
 
-test('the page of a student says nothing of our errors', () => {
+test("a student's page does not reveal internal errors", () => {
   const page = studentPage(STUDENTS[2]!)
   expect(page).toContain('<h1>Lost &amp; &lt;b&gt;</h1>')
   expect(page).toContain('This answer is not graded yet.')

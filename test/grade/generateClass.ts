@@ -1,4 +1,4 @@
-/** generateClass: writes the answers of a class: right ones, wrong ones, copies, and some that mean harm, with odd names and encodings. */
+/** Generates a class's submissions: correct, wrong, copied and hostile, with unusual names and encodings. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { knownAnswers } from '../../src/exercise/audit/knownAnswers.ts'
@@ -7,7 +7,7 @@ import { loadExercises } from '../../src/exercise/loadExercise.ts'
 import { readSolution } from '../../src/exercise/solution.ts'
 import { HOSTILE } from '../exercise/hostileAnswers.ts'
 
-/** They take little time, and their answers are one file. */
+/** Exercises that are quick to grade and have single-file answers. */
 const EXERCISES = ['two-phase-commit', 'hash-ring', 'vector-clock']
 
 const NAMES = [
@@ -23,7 +23,7 @@ const NAMES = [
   '$(date) %s "x"',
 ]
 
-/** How students save a text. */
+/** The encodings and line endings in which students might save a file. */
 const ENCODINGS: readonly ((text: string) => Uint8Array)[] = [
   (text) => Buffer.from(text),
   (text) => Buffer.from(`\ufeff${text}`),
@@ -31,7 +31,7 @@ const ENCODINGS: readonly ((text: string) => Uint8Array)[] = [
   (text) => Buffer.from(`\ufeff${text}`, 'utf16le'),
 ]
 
-/** Two of ten answers mean harm, and one has the code of another student. */
+/** Writes the submissions. Of every ten, two are hostile and one is copied from another student. */
 export async function generateClass(folder: string, students: number): Promise<void> {
   const exercises = loadExercises().filter(({ id }) => EXERCISES.includes(id))
   const known = await Promise.all(exercises.map(knownTexts))
@@ -53,7 +53,7 @@ interface Answer {
 
 interface KnownTexts {
   readonly exercise: string
-  /** The solution, and then the wrong answers. */
+  /** The solution, followed by the wrong answers. */
   readonly texts: readonly string[]
 }
 
@@ -65,7 +65,7 @@ async function knownTexts(exercise: Exercise): Promise<KnownTexts> {
 
 function answerOf(i: number, known: readonly KnownTexts[]): Answer {
   if (i % 5 === 3) {
-    // From all over the list, because those of one kind stand side by side.
+    // Stride through the list, because similar hostile answers are adjacent in it.
     const { source, beside } = HOSTILE[(Math.floor(i / 5) * 7) % HOSTILE.length]!
     return { exercise: 'two-phase-commit', files: { 'start.ts': `${source}\n// ${i}\n`, ...beside } }
   }

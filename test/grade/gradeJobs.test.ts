@@ -1,4 +1,4 @@
-/** Judges: hostile answers lose their own points only, and the results do not depend on the number of judges. */
+/** Tests that a hostile answer affects only its own grade, and that concurrency does not change results. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
@@ -17,7 +17,7 @@ const solution = readFileSync(join(exercises[0]!.folder, 'hidden/solution.ts'), 
 const folder = new AnswerFolder()
 afterAll(() => folder.remove())
 
-/** The solution, which does this when a node is added. */
+/** Builds a job from the solution, with `onAdd` injected into the handler that adds a node. */
 function job(onAdd: string, seeds = [1]): JudgeJob {
   const text = solution.replace('const { node, points } = message.body', (line) => `${onAdd}\n${line}`)
   return { exercise: 'hash-ring', files: [{ name: 'start.ts', text }], seeds, limits: DEFAULT_LIMITS }
@@ -51,7 +51,7 @@ const filesIn = (name: string) =>
     .sort()
     .map((file) => [file, readFileSync(join(folder.folder, name, 'kept', file), 'utf8')])
 
-test('two judges and kept results say the same', { timeout: 300_000 }, async () => {
+test('cached results match those from two judge processes', { timeout: 300_000 }, async () => {
   const two = await graded('two', 2)
   expect(two.grades.map((grade) => pointsOf({ grade: grade! })?.earned ?? null)).toEqual([
     17,
@@ -68,7 +68,7 @@ test('two judges and kept results say the same', { timeout: 300_000 }, async () 
   })
   expect(descendants(process.pid).filter(({ command }) => /judge\.js|worker\.js/.test(command))).toEqual([])
 
-  // Equal answers are graded once, and an error is not kept.
+  // Identical answers are graded once, and errors are not cached.
   const kept = filesIn('two')
   expect(kept.map(([file]) => file)).toEqual([
     'README.txt',
@@ -77,7 +77,7 @@ test('two judges and kept results say the same', { timeout: 300_000 }, async () 
   expect((await graded('two', 1)).grades).toEqual(two.grades)
 })
 
-test('one judge says the same as two', { tags: 'full', timeout: 300_000 }, async () => {
+test('one judge process gives the same results as two', { tags: 'full', timeout: 300_000 }, async () => {
   const [two, one] = [await graded('both', 2), await graded('one', 1)]
   expect(one.grades).toEqual(two.grades)
   expect(filesIn('one')).toEqual(filesIn('both'))

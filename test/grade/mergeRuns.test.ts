@@ -1,4 +1,4 @@
-/** A check holds if it holds with every seed. */
+/** Tests that a check passes only if it passes with every seed. */
 import { expect, test } from 'vitest'
 import { mergeRuns } from '../../src/grade/mergeRuns.ts'
 import { reportOf } from '../cli/fakes.ts'
@@ -8,13 +8,13 @@ const [passes, fails] = [
   { ...reportOf(false), seed: 4711 },
 ]
 
-test('what fails only with the secret seed costs its points, and is marked', () => {
+test('a check that fails only with the secret seed loses its points and is marked secret', () => {
   const { report, secret } = mergeRuns([passes, fails])
   expect(report).toEqual({ ...fails, seed: 1, scenarios: passes.scenarios })
   expect(secret).toEqual(fails.checks.slice(1).map(({ name }) => name))
 })
 
-test('what fails with the seed that students know is no secret', () => {
+test('a check that fails with the public seed is not marked secret', () => {
   expect(mergeRuns([fails, passes])).toEqual({ report: fails, secret: [] })
   expect(mergeRuns([passes])).toEqual({ report: passes, secret: [] })
 })

@@ -1,8 +1,8 @@
-/** SharedLock: what wants to be alone waits for the others, and the others for it. */
+/** Tests that exclusive tasks never overlap with other tasks. */
 import { expect, test } from 'vitest'
 import { SharedLock } from '../../src/grade/sharedLock.ts'
 
-test('together, then alone, then together again, also after a failure', async () => {
+test('runs shared tasks concurrently and exclusive tasks alone, even after a failure', async () => {
   const lock = new SharedLock()
   const log: string[] = []
   const work =
@@ -22,6 +22,6 @@ test('together, then alone, then together again, also after a failure', async ()
     lock.shared(work('f')),
   ])
   expect(results.map(({ status }) => status === 'rejected')).toEqual([false, true, true, false, false, false])
-  const alone = ['c', 'd', 'e', 'f'].flatMap((name) => [`${name} begins`, `${name} ends`])
-  expect(log).toEqual(['a begins', 'b begins', 'a ends', 'b ends', ...alone])
+  const sequential = ['c', 'd', 'e', 'f'].flatMap((name) => [`${name} begins`, `${name} ends`])
+  expect(log).toEqual(['a begins', 'b begins', 'a ends', 'b ends', ...sequential])
 })

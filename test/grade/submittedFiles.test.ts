@@ -1,4 +1,4 @@
-/** What students have handed in is read from folders and archives, and leads to no other file. */
+/** Tests reading submissions from folders and archives without accessing files outside them. */
 import fs, { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
@@ -22,7 +22,7 @@ function write(path: string, content: string | Buffer): string {
 const textsOf = (path: string) =>
   readSubmittedFiles(path).files.map((file) => [file.path, file.text ?? file.problem])
 
-test('an archive has the same files as a folder, and so has an archive in it', () => {
+test('reads archives and nested archives like folders', () => {
   const inner = zipOf({ 'start.ts': 'inner', '../out.ts': 'no', '__MACOSX/start.ts': 'no' })
   write('class/José/start.ts', 'é')
   write('class/work.pdf', 'pdf')
@@ -43,7 +43,7 @@ test('an archive has the same files as a folder, and so has an archive in it', (
   expect(textsOf(write('class.zip', whole))[0]).toEqual(['José/start.ts', 'é'])
 })
 
-test('a link is not followed, and a folder of results is not an answer', () => {
+test('skips symbolic links and results folders', () => {
   const secret = write('secret.ts', 'secret')
   write('links/alice/start.ts', 'a')
   write('links/grades/start.ts', 'b')
@@ -54,11 +54,11 @@ test('a link is not followed, and a folder of results is not an answer', () => {
   expect(readSubmittedFiles(join(folder, 'links')).checkouts).toEqual(['bob'])
 })
 
-test('a folder that nobody may read is a problem of its student alone', () => {
+test('an unreadable folder affects only its own student', () => {
   write('rights/alice/start.ts', 'a')
   write('rights/bob/start.ts', 'b')
   const { readdirSync } = fs
-  // Root may read everything, so rights alone would not refuse it in every place where tests run.
+  // Mock the error, because file permissions have no effect when the tests run as root.
   fs.readdirSync = ((path: string, options: { withFileTypes: true }) => {
     if (path.endsWith('bob')) throw Object.assign(new Error('no'), { code: 'EACCES' })
     return readdirSync(path, options)
@@ -75,7 +75,7 @@ test('a folder that nobody may read is a problem of its student alone', () => {
   }
 })
 
-test('results in the folder of the answers itself hide no answer, and are none', () => {
+test('ignores results written into the submissions folder, but still finds the answers', () => {
   write('same/alice/start.ts', 'a')
   write('same/students/bob.ts', 'b')
   write('same/students/alice.html', 'results')
@@ -86,7 +86,7 @@ test('results in the folder of the answers itself hide no answer, and are none',
   ])
 })
 
-test('what is damaged or no archive is said, and never taken for an empty answer', () => {
+test('reports damaged, invalid and oversized files instead of treating them as empty', () => {
   const archive = zipOf({ 'start.ts': 'some text that is long enough to be packed' })
   const damaged = Buffer.from(archive)
   damaged.writeUInt8(damaged[44]! ^ 0xff, 44)

@@ -1,7 +1,7 @@
-/** zipOf: a small zip archive for tests. */
+/** Builds small zip archives for tests. */
 import { crc32, deflateRawSync } from 'node:zlib'
 
-/** The first name is written as UTF-8, like all others. A file without text is a folder. */
+/** Returns an archive of `files` with UTF-8 names. A path that ends in `/` denotes a folder. */
 export function zipOf(files: { readonly [path: string]: string }): Buffer {
   const parts: Buffer[] = []
   const list: Buffer[] = []

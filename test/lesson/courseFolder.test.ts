@@ -1,4 +1,4 @@
-/** course.yaml says which lessons a course has, and a mistake in it is told with its line. */
+/** Tests that `course.yaml` determines a course's lessons and that its errors are reported with a line. */
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -24,7 +24,7 @@ function course(files: { readonly [path: string]: string }): string {
 
 const lesson = (title: string) => `---\ntitle: ${title}\nunit: Tools\nsources: [a book]\n---\n\nSome words.\n`
 
-test('the lessons stand in the order of the list, and one of the course wins over ours of the same name', () => {
+test("lessons follow the listed order, and a course's lesson overrides a built-in one of the same name", () => {
   const home = course({
     'course.yaml': 'title: Mine\nlessons:\n  - order\n  - 40-tickets: 2027-02-15\n  - cap\n',
     'lessons/40-tickets.md': lesson('Tickets'),
@@ -37,21 +37,21 @@ test('the lessons stand in the order of the list, and one of the course wins ove
   expect(lessonFiles(read).files.map(({ date }) => date)).toEqual([null, '2027-02-15', null])
 })
 
-test('without a list a course has all lessons of its folder, and without course.yaml too', () => {
+test('a course without a lesson list or course.yaml includes every lesson in its folder', () => {
   const files = { 'lessons/02-b.md': lesson('B'), 'lessons/01-a.md': lesson('A') }
   for (const home of [course(files), course({ ...files, 'course.yaml': 'title: Mine' })])
     expect(loadLessonsOf(readCourseFolder(home)).lessons.map(({ title }) => title)).toEqual(['A', 'B'])
 })
 
-test('what editors and archives put beside a lesson is no lesson', () => {
+test('ignores files left by editors and archivers', () => {
   const home = course({ 'lessons/01-a.md': lesson('A'), 'lessons/._01-a.md': '\0' })
-  // Emacs does this as long as a file has changes that are not saved.
+  // Emacs creates this lock file while a buffer has unsaved changes.
   symlinkSync('jane@laptop.4711', join(home, 'lessons', '.#01-a.md'))
   const { lessons, problems } = loadLessonsOf(readCourseFolder(home))
   expect([lessons.map(({ title }) => title), problems]).toEqual([['A'], []])
 })
 
-test('a lesson that cannot be read is told, and the others are there', () => {
+test('reports an unreadable lesson and loads the others', () => {
   const home = course({ 'lessons/01-a.md': lesson('A'), 'lessons/02-b.md/note.txt': '' })
   const { lessons, problems } = loadLessonsOf(readCourseFolder(home))
   expect(lessons.map(({ title }) => title)).toEqual(['A'])
@@ -60,7 +60,7 @@ test('a lesson that cannot be read is told, and the others are there', () => {
   ])
 })
 
-test('a folder in the place of course.yaml, and a file in the place of lessons/, are told with their paths', () => {
+test('reports the path if course.yaml is a folder or lessons/ is a file', () => {
   const read = (home: string) => () => loadLessonsOf(readCourseFolder(home))
   const withFolder = course({ 'course.yaml/note.txt': '' })
   const withFile = course({ 'course.yaml': 'title: Mine', lessons: '' })
@@ -69,7 +69,7 @@ test('a folder in the place of course.yaml, and a file in the place of lessons/,
   expect(read(withFile)).toThrow(`${join(withFile, 'lessons')}: this is a file`)
 })
 
-test('the course of splitbrain is read in the same way', () => {
+test('loads the built-in course like any other', () => {
   expect(readCourseFolder(packageRoot())).toEqual(kitCourse())
   expect(loadLessonsOf(kitCourse()).lessons[0]).toMatchObject({ id: 'first-faults', number: '01' })
 })
@@ -85,7 +85,7 @@ test.each([
   ['title: A\nlessons:\n  - cap\n - order', 4, 'this is not YAML: this line does not begin below', 'correct'],
   ['title: A\nlessons:\n  - cap\n- order', 4, 'this is not YAML: this line does not begin below', 'correct'],
   ['', 1, 'the file has no fields', 'title: '],
-])('%j', (text, line, message, next) => {
+])('rejects %j', (text, line, message, next) => {
   const home = course({ 'course.yaml': text })
   try {
     readCourseFolder(home)
@@ -98,7 +98,7 @@ test.each([
   }
 })
 
-test('the audit names what the list has wrong, with its line', () => {
+test('the audit reports problems in the lesson list with their lines', () => {
   const home = course({
     'course.yaml':
       'title: Mine\nlessons:\n  - tickets\n  - 40-tickets\n  - ordre\n  - first-faults: 2027-03-01\n  - histories: 2027-02-01\n',

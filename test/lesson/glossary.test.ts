@@ -1,4 +1,4 @@
-/** The glossary: sorted, each word once, and with those lessons that introduce and use it. */
+/** Tests that the glossary is sorted, has no duplicates, and lists the right lessons for each term. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -9,7 +9,7 @@ import { readText } from '../house/source.ts'
 
 const GLOSSARY = readGlossary()
 
-/** In the order of the course. */
+/** The built-in lessons, in course order. */
 const lessons = readdirSync(join(import.meta.dirname, '../../lessons'))
   .filter((file) => /^\d\d-/.test(file))
   .sort()
@@ -19,19 +19,19 @@ const lessons = readdirSync(join(import.meta.dirname, '../../lessons'))
   })
 const place = (id: string) => lessons.findIndex((lesson) => lesson.id === id)
 
-test('what the build has cached is what the file says', () => {
+test('the build cache matches the source file', () => {
   const file = parse(
     readFileSync(join(import.meta.dirname, '../../lessons/glossary.yaml'), 'utf8'),
   ) as object[]
   expect(GLOSSARY).toEqual(file.map((entry) => ({ chinese: '', ...entry })))
 })
 
-test('the audit finds no mistake in it', () => {
+test('the audit finds no issues in the glossary', () => {
   const known = lessons.map(({ id }) => id)
   expect(glossaryIssues(readText('lessons/glossary.yaml'), GLOSSARY, known)).toEqual([])
 })
 
-test('each word names its lessons in the order of the course', () => {
+test('each term lists its lessons in course order', () => {
   for (const { term, lessons: named } of GLOSSARY) {
     const places = named.map(place).filter((at) => at >= 0)
     expect(places, term).toEqual([...places].sort((a, b) => a - b))
@@ -41,14 +41,14 @@ test('each word names its lessons in the order of the course', () => {
 test.each([
   ['- term: lock\n- term: Lease\n', 'comes after "lock"'],
   ['- term: lease\n- term: lease\n', 'stands there twice'],
-])('%j', (text, message) => {
+])('reports unsorted or duplicate terms in %j', (text, message) => {
   const term = { term: 'lease', chinese: '', says: 'A promise that ends by itself.', lessons: ['leases'] }
   expect(glossaryIssues(text, [term], ['leases']).map((issue) => issue.message)).toEqual([
     expect.stringContaining(message),
   ])
 })
 
-test('a word needs one sentence and a lesson that is there', () => {
+test('a term needs a one-sentence definition and existing lessons', () => {
   const term = { term: 'lease', chinese: '', says: 'a promise', lessons: ['cap', 'cap'] }
   const messages = glossaryIssues('- term: lease\n', [term], []).map(({ message }) => message)
   expect(messages).toEqual([
@@ -59,7 +59,7 @@ test('a word needs one sentence and a lesson that is there', () => {
   ])
 })
 
-test('a word is shown with the lessons that are there, and not at all before there is one', () => {
+test('a term is shown only with existing lessons, and is hidden if it has none', () => {
   const shown = glossaryOf([{ id: 'order' }])
   expect(shown.map(({ term }) => term)).toContain('vector clock')
   expect(shown.map(({ term }) => term)).not.toContain('lease')
@@ -68,7 +68,7 @@ test('a word is shown with the lessons that are there, and not at all before the
   expect(new Set(two.flatMap(({ lessons: named }) => named))).toEqual(new Set(['exploring', 'cap']))
 })
 
-test('a lesson that a word names uses that word, if only in the name of a property', () => {
+test('every lesson listed for a term uses that term, at least in a property name', () => {
   const unused = GLOSSARY.flatMap(({ term, lessons: named }) =>
     lessons
       .filter(
@@ -79,7 +79,7 @@ test('a lesson that a word names uses that word, if only in the name of a proper
   expect(unused).toEqual([])
 })
 
-test('a lesson that sets a word in bold is one that the word names', () => {
+test('every lesson that puts a term in bold is listed for that term', () => {
   const unnamed = GLOSSARY.flatMap(({ term, lessons: named }) =>
     lessons
       .filter(({ id, prose }) => !named.includes(id) && inBold(term).test(prose))
@@ -88,13 +88,15 @@ test('a lesson that sets a word in bold is one that the word names', () => {
   expect(unnamed).toEqual([])
 })
 
-/** All words in small letters, with one space before each; a name such as `NoLostUpdate` is three words. */
+/** Normalizes text to lowercase words, each preceded by a space. `NoLostUpdate` becomes three words. */
 function spaced(text: string): string {
   const words = text.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase()
   return ` ${words.replace(/[^\p{L}\p{N}]+/gu, ' ')}`
 }
 
-/** What is read: without the front matter, the cells and what names a lesson (`*three-phase-commit*`), in one line. */
+/**
+ * Returns the prose as one line, without front matter, cells or lesson references (`*three-phase-commit*`).
+ */
 function proseOf(text: string): string {
   return text
     .replace(/^---\n[\s\S]*?\n---\n/, '')
@@ -103,7 +105,7 @@ function proseOf(text: string): string {
     .replace(/\s+/g, ' ')
 }
 
-/** The beginnings of its words, so that "to drift" is a use of "clock drift". */
+/** Returns a prefix of each word in the term, so that "to drift" counts as a use of "clock drift". */
 function stems(term: string): readonly string[] {
   return spaced(term)
     .trim()

@@ -1,4 +1,4 @@
-/** How long a lesson takes: by one rule, unless its author says otherwise. */
+/** Tests the estimate of a lesson's duration and the author's override. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -11,7 +11,7 @@ const prose = (words: number) => `\n${'word '.repeat(words)}\n`
 const run = '\n```scenario\ncluster tcommit\n```\n'
 const prediction = '\n```predict\nWhat?\n- [x] This :: Because.\n- [ ] That :: No.\n```\n'
 
-test('a hundred words take a minute, and so does a cell, in steps of five', () => {
+test('counts one minute per hundred words and per cell, rounded to five minutes', () => {
   expect(minutesOf(prose(1000))).toBe(10)
   expect(minutesOf(prose(1000) + run.repeat(9) + prediction)).toBe(20)
   expect(minutesOf(prose(1000) + run.repeat(2))).toBe(10)
@@ -19,11 +19,11 @@ test('a hundred words take a minute, and so does a cell, in steps of five', () =
   expect(minutesOf('\nA sentence.\n')).toBe(5)
 })
 
-test('an author may say otherwise', () => {
+test('an author can override the estimate', () => {
   expect(minutesOf(prose(1000), 'minutes: 42\n')).toBe(42)
 })
 
-test('no lesson of the course does: all of them can be compared', () => {
+test('no built-in lesson overrides the estimate, so that durations are comparable', () => {
   const folder = join(import.meta.dirname, '../../lessons')
   const own = readdirSync(folder).filter((file) =>
     /^minutes:/m.test(readFileSync(join(folder, file), 'utf8')),

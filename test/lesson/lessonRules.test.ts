@@ -1,4 +1,4 @@
-/** Each rule for the text of a lesson finds its mistake at its line, and nothing in a lesson that is right. */
+/** Tests that each lesson rule reports its mistake on the right line and accepts a valid lesson. */
 import { expect, test } from 'vitest'
 import { lessonIssues } from '../../src/lesson/lessonRules.ts'
 import { parseLesson } from '../../src/lesson/parseLesson.ts'
@@ -49,11 +49,11 @@ function issuesOf(text: string) {
 }
 
 test.each([
-  ['as it is', GOOD],
+  ['unchanged', GOOD],
   ['with a byte order mark', `\ufeff${GOOD}`],
-  ['with the line ends of Windows', GOOD.replaceAll('\n', '\r\n')],
-  ['with blanks behind the dashes', GOOD.replaceAll('---\n', '---  \n')],
-])('nothing is wrong with a lesson that is right, %s', (_, text) => {
+  ['with Windows line endings', GOOD.replaceAll('\n', '\r\n')],
+  ['with trailing spaces after the dashes', GOOD.replaceAll('---\n', '---  \n')],
+])('accepts a valid lesson, %s', (_, text) => {
   expect(issuesOf(text)).toEqual([])
 })
 
@@ -89,7 +89,7 @@ test.each<[rule: string, line: number, old: string, by: string, message: string,
     'break it',
   ],
   ['cell kind', 20, '```scenario id', '- a list\n\n  ```scenario id', 'inside a list', 'left margin'],
-])('%s, line %i: %j instead of %j', (rule, line, old, by, message, remedy) => {
+])('reports a %s issue on line %i when %j becomes %j', (rule, line, old, by, message, remedy) => {
   const text = GOOD.replace(old, by).replace(/^( {2}```scenario.*\n)(.*)\n```/m, '$1  $2\n  ```')
   expect(text).not.toBe(GOOD)
   const [issue, ...others] = issuesOf(text)

@@ -1,4 +1,4 @@
-/** Lessons: what a file must have, and what an author is told where it has not. */
+/** Tests lesson parsing and the error messages that authors see. */
 import { describe, expect, test } from 'vitest'
 import { cellsOf } from '../../src/lesson/lesson.ts'
 import { LessonProblem, parseLesson } from '../../src/lesson/parseLesson.ts'
@@ -14,7 +14,7 @@ const fixed = '```scenario id=fixed\ncluster two-phase-commit\nrequest client tm
 const lesson = (body: string) => parseLesson('42-a-lesson.md', front + body)
 const notebook = (body: string) => new Notebook(lesson(body), { protocols, alternatives, commands })
 
-test('blanks behind the dashes, a byte order mark and the line ends of any system change nothing', () => {
+test('ignores trailing spaces after the dashes, a byte order mark and the style of line endings', () => {
   const body = `${front}\nHello.\n\n${fixed}`
   const plain = parseLesson('42-a-lesson.md', body)
   for (const text of [
@@ -26,9 +26,9 @@ test('blanks behind the dashes, a byte order mark and the line ends of any syste
     expect(parseLesson('42-a-lesson.md', text)).toEqual(plain)
 })
 
-describe('a mistake in a lesson is told with its file and line', () => {
+describe('an invalid lesson is reported with its file and line', () => {
   test.each<[string, string, string, string]>([
-    ['a file name', 'lesson.md', front, 'lesson.md:1: a lesson is called NN-slug.md'],
+    ['an invalid file name', 'lesson.md', front, 'lesson.md:1: a lesson is called NN-slug.md'],
     ['no front matter', '42-a.md', '# Hello', '42-a.md:1: a lesson begins with its front matter'],
     [
       'front matter that is not YAML',
@@ -37,13 +37,13 @@ describe('a mistake in a lesson is told with its file and line', () => {
       '42-a.md:2: the front matter is not YAML',
     ],
     [
-      'dashes that a word processor has joined',
+      'dashes converted by a word processor',
       '42-a.md',
       front.replaceAll('---', '—-'),
       'two lines of three dashes; — (U+2014) only looks like -',
     ],
     [
-      'the colon of an input method',
+      'a full-width colon',
       '42-a.md',
       '---\ntitle： A title\n---\n',
       '42-a.md:2: the front matter has no fields, such as title: A title; ： (U+FF1A) only looks like :',
@@ -68,51 +68,51 @@ describe('a mistake in a lesson is told with its file and line', () => {
     ],
     ['a long file', '42-a.md', front + 'Hello.\n\n'.repeat(100_000), '42-a.md:1: the file has 800,0'],
     [
-      'aliases that multiply',
+      'exponentially expanding YAML aliases',
       '42-a.md',
       `---\na: &a [x,x,x,x,x,x,x,x,x]\n${['ab', 'bc', 'cd', 'de'].map(([of, to]) => `${to}: &${to} [${`*${of},`.repeat(9)}]\n`).join('')}---\n`,
       '42-a.md:1: the front matter is nested too deeply, or repeats too much',
     ],
     [
-      'a field of the front matter that is none',
+      'an unknown front matter field',
       '42-a.md',
       '---\ntitle: A title\nunit: A unit\nminuts: 5\n---\n',
       '42-a.md:4: the front matter has "minuts", which is not a field; did you mean "minutes"?',
     ],
     [
-      'a list that is none',
+      'a scalar instead of a list',
       '42-a.md',
       '---\ntitle: A title\nunit: A unit\nminutes: 5\nneeds: order\n---\n',
       '42-a.md:5: "needs" is a list, such as: needs: [first, second]',
     ],
     [
-      'YAML that ends too early',
+      'an unterminated YAML list',
       '42-a.md',
       '---\ntitle: A title\nunit: A unit\nneeds: [order\nminutes: 5\n---\n',
       '42-a.md:5: the front matter is not YAML',
     ],
     [
-      'a claim that names a cell by a slip',
+      'a claim with a misspelled cell name',
       '42-a.md',
       `${front + scenario}\`\`\`claim id=X verdict=false literal=brokn:AC1 fixed=broken:AC1\nx\n\`\`\`\n`,
       'claim X names the cell "brokn", but no cell that runs has this name; did you mean "broken"?',
     ],
-    ['front matter without a field', '42-a.md', '---\n---\n', 'the front matter needs "title", a text'],
+    ['empty front matter', '42-a.md', '---\n---\n', 'the front matter needs "title", a text'],
     ['no title', '42-a.md', '---\nunit: x\nminutes: 5\n---\n', 'the front matter needs "title", a text'],
     [
-      'minutes that are no number',
+      'non-numeric minutes',
       '42-a.md',
       '---\ntitle: x\nunit: x\nminutes: long\n---\n',
       '"minutes" is not a number; if you leave it out, it is computed',
     ],
     [
-      'sources that are no list',
+      'sources that are not a list',
       '42-a.md',
       '---\ntitle: x\nunit: x\nminutes: 5\nsources: Gray\n---\n',
       '"sources" is a list',
     ],
     [
-      'one name for two cells',
+      'duplicate cell ids',
       '42-a.md',
       front + scenario + scenario,
       '42-a.md:11: two cells are called "broken"',
@@ -148,37 +148,37 @@ describe('a mistake in a lesson is told with its file and line', () => {
       'a claim needs verdict= and one of true, cond, imprecise, false, opinion',
     ],
     [
-      'a claim without all its proof',
+      'a claim with an incomplete proof',
       '42-a.md',
       `${front + scenario}\`\`\`claim id=X verdict=false literal=broken:AC1\nx\n\`\`\`\n`,
       'a claim that is false needs literal and fixed: "fixed=CELL:PROPERTY" is missing',
     ],
     [
-      'a claim proven by a cell that is not there',
+      'a claim that refers to a missing cell',
       '42-a.md',
       `${front + scenario}\`\`\`claim id=X verdict=false literal=broken:AC1 fixed=nowhere:AC1\nx\n\`\`\`\n`,
       'claim X names the cell "nowhere", but no cell that runs has this name',
     ],
     [
-      'a flaw for a cell that is not there',
+      'a flaw for a missing cell',
       '42-a.md',
       `${front + scenario + fixed}\`\`\`claim id=X verdict=false literal=broken:AC1 fixed=fixed:AC1 flaw=fixd:rule.inDoubt=abort\nx\n\`\`\`\n`,
       '42-a.md:16: claim X names the cell "fixd", but no cell that runs has this name; did you mean "fixed"?',
     ],
     [
-      'a flaw for a cell that is broken as it is',
+      'a flaw for a cell that is already violated',
       '42-a.md',
       `${front + scenario + fixed}\`\`\`claim id=X verdict=false literal=broken:AC1 fixed=fixed:AC1 flaw=broken:votes=any\nx\n\`\`\`\n`,
       'claim X has a flaw for the cell "broken", which does not have to hold; name fixed instead',
     ],
     [
-      'a flaw that says nothing',
+      'an empty flaw',
       '42-a.md',
       `${front + scenario + fixed}\`\`\`claim id=X verdict=false literal=broken:AC1 fixed=fixed:AC1 flaw=fixed\nx\n\`\`\`\n`,
       'a flaw is written flaw=CELL:WORD, such as flaw=fixed:rule.forceVote=never, or flaw=none; found "fixed"',
     ],
     [
-      'no flaw, and no reason',
+      'flaw=none without a reason',
       '42-a.md',
       `${front + scenario + fixed}\`\`\`claim id=X verdict=false literal=broken:AC1 fixed=fixed:AC1 flaw=none\nx\n\`\`\`\n`,
       '42-a.md:16: flaw=none needs a reason: add a line to the claim that begins with "No flaw: "',
@@ -196,7 +196,7 @@ describe('a mistake in a lesson is told with its file and line', () => {
       'a challenge needs a solution after it',
     ],
     [
-      'a word that is no setting',
+      'a cell option that is not name=value',
       '42-a.md',
       `${front}\`\`\`scenario fast\ncluster two-phase-commit\n\`\`\`\n`,
       'expected name=value after the kind of the cell, found "fast"',
@@ -207,7 +207,7 @@ describe('a mistake in a lesson is told with its file and line', () => {
   })
 })
 
-describe('claims', () => {
+describe('a claim', () => {
   const claim = (proof: string) => `\`\`\`claim id=X verdict=false ${proof}\nIt is so.\n\`\`\`\n`
   const proofOf = (text: string) => {
     const book = notebook(scenario + fixed + claim(text))
@@ -226,17 +226,17 @@ describe('claims', () => {
       'literal: the cell broken should give AC1 broken in 4 steps, but it gave broken in 6 steps',
     ],
     [
-      'a property the cell does not judge',
+      'a property that the cell does not check',
       'literal=broken:AC2 fixed=fixed:AC1',
       'literal: the cell broken gave no verdict on AC2',
     ],
     [
-      'a run that holds where it must break',
+      'a run that holds when it should be violated',
       'literal=fixed:AC1 fixed=fixed:AC1',
       'literal: the cell fixed should give AC1 broken, but it gave held',
     ],
     [
-      'a run that breaks where it must hold',
+      'a run that is violated when it should hold',
       'literal=broken:AC1 fixed=broken:AC1',
       'fixed: the cell broken should give AC1 held, but it gave broken in 6 steps',
     ],
@@ -265,11 +265,11 @@ describe('the flaw of a claim', () => {
     return { statement: cell.statement, flaws: cell.flaws, noFlaw: cell.noFlaw }
   }
 
-  test('is none by name where the claim does not say it', () => {
+  test('is empty if the claim names none', () => {
     expect(claimWith('')).toEqual({ statement: 'It is so.', flaws: [], noFlaw: null })
   })
 
-  test('has several words for a cell, and values with commas', () => {
+  test('can have several words per cell, and values with commas', () => {
     const { flaws } = claimWith('flaw=fixed:rule.inDoubt=abort+amounts=1,1,0,fixed:protocol=dual-write')
     expect(flaws).toEqual([
       { cell: 'fixed', words: ['rule.inDoubt=abort', 'amounts=1,1,0'] },
@@ -277,7 +277,7 @@ describe('the flaw of a claim', () => {
     ])
   })
 
-  test('is none for a reason, which is no part of the statement', () => {
+  test('can be none, with a reason that is removed from the statement', () => {
     expect(claimWith('flaw=none', 'It is so.\nNo flaw: it is about\nnumbers only.')).toEqual({
       statement: 'It is so.',
       flaws: [],
@@ -285,7 +285,7 @@ describe('the flaw of a claim', () => {
     })
   })
 
-  test('is named for some cells, and none for the others', () => {
+  test('can be named for some cells and none for the rest', () => {
     const { flaws, noFlaw } = claimWith('flaw=fixed:votes=any,none', 'It is so.\n\nNo flaw: for a reason.')
     expect({ flaws, noFlaw }).toEqual({
       flaws: [{ cell: 'fixed', words: ['votes=any'] }],
@@ -298,19 +298,19 @@ describe('a notebook', () => {
   const three =
     '```scenario id=one\ncluster two-phase-commit\nrequest client tm begin\n```\n\ntext\n\n```scenario id=two\ndeliver all\n```\n\n```scenario id=three\nshow costs\n```\n'
 
-  test('runs a cell from its nearest cluster on', () => {
+  test('runs all cells since the nearest cluster command', () => {
     const book = notebook(three)
     expect(book.run('three').output).toMatchObject({ kind: 'table' })
     expect(book.cells.map(({ status }) => status)).toEqual(['done', 'done', 'done'])
   })
 
-  test('says which earlier cell stands in the way', () => {
+  test('reports which earlier cell failed', () => {
     const book = notebook(three.replace('deliver all', 'deliver nothing'))
     expect(book.run('three').problem).toBe('it continues the cell "two", which failed')
     expect(book.cells[1]?.problem).toContain('no nothing is in flight')
   })
 
-  test('says whether the output is the written one', () => {
+  test('reports whether the output matches the expected output', () => {
     const book = notebook(
       `${three}\`\`\`scenario id=four\nshow wire\n----\nnothing is in flight\n\`\`\`\n\n\`\`\`scenario id=five\nshow wire\n----\nsomething\n\`\`\`\n`,
     )
@@ -321,7 +321,7 @@ describe('a notebook', () => {
     ])
   })
 
-  test('rewriting keeps a cell that is a part of the one above, because that has no end', () => {
+  test('rewriting preserves a cell swallowed by an unclosed fence', () => {
     const source = `${front}\`\`\`scenario id=one\ncluster two-phase-commit\n----\n\n\`\`\`scenario id=two\nshow wire\n\`\`\`\n`
     const book = new Notebook(parseLesson('42-a-lesson.md', source), { protocols, alternatives, commands })
     book.runAll()
@@ -329,7 +329,7 @@ describe('a notebook', () => {
     expect(rewrite(source, book)).toBe(source)
   })
 
-  test('rewriting keeps every other character', () => {
+  test('rewriting changes nothing but the outputs', () => {
     const source = `${front}Before.\n\n${three}\nAfter.\n`
     const book = new Notebook(parseLesson('42-a-lesson.md', source), { protocols, alternatives, commands })
     book.runAll()

@@ -1,4 +1,4 @@
-/** What Tab fills in at a prompt: commands, and names of the world for TypeScript. */
+/** Tests tab completion of commands and TypeScript names at the prompt. */
 import { describe, expect, test } from 'vitest'
 import { newSession } from '../../cli/course/newSession.ts'
 import { completeLine } from '../../src/notebook/completion.ts'

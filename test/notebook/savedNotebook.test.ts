@@ -1,4 +1,4 @@
-/** What is kept of a notebook: it goes with the texts it belongs to, and nobody's text is lost. */
+/** Tests that saved results follow their cells when a lesson changes, and that no learner edits are lost. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { parseLesson } from '../../src/lesson/parseLesson.ts'
@@ -31,7 +31,7 @@ const CLUSTER = ['cluster two-phase-commit tm rm1 rm2', 'request client tm begin
 const QUESTION = '```predict id=guess\nWhich?\n- [x] this :: yes\n- [ ] that :: no\n```'
 const CLAIM = '```claim id=X-1 verdict=opinion numbers=first\nIt is so.\n```'
 
-function keptOf(notebook: Notebook): SavedCell[] {
+function savedCellsOf(notebook: Notebook): SavedCell[] {
   return notebook.cells.flatMap(({ cell, status, output, verdicts, problem, chosen }) => {
     if (cell.kind === 'claim' || status === 'idle') return []
     const answer = cell.kind === 'predict' && chosen !== null ? cell.answers[chosen]!.text : null
@@ -41,12 +41,12 @@ function keptOf(notebook: Notebook): SavedCell[] {
   })
 }
 
-/** What is kept after all of a lesson was run and its question answered. */
-function taken(of: ReturnType<typeof lesson>): SavedNotebook {
+/** Returns the saved notebook after running the whole lesson and answering its question. */
+function savedAfterRun(of: ReturnType<typeof lesson>): SavedNotebook {
   const notebook = new Notebook(of, INPUT)
   notebook.runAll()
   if (notebook.cells.some(({ cell }) => cell.id === 'guess')) notebook.predict('guess', 1)
-  return keptOf(notebook).reduce(withCell, EMPTY_NOTEBOOK)
+  return savedCellsOf(notebook).reduce(withCell, EMPTY_NOTEBOOK)
 }
 
 function opened(of: ReturnType<typeof lesson>, kept: SavedNotebook) {
@@ -59,27 +59,27 @@ function opened(of: ReturnType<typeof lesson>, kept: SavedNotebook) {
 const FIRST = run(' id=first', ...CLUSTER)
 const SECOND = run(' id=second', 'crash tm', 'show state')
 
-describe('the same text again', () => {
-  test('brings back every output, answer, verdict and proof', () => {
+describe('an unchanged lesson', () => {
+  test('restores every output, answer, verdict and proof', () => {
     const text = lesson(QUESTION, FIRST, SECOND, CLAIM)
     const before = new Notebook(text, INPUT)
     before.runAll()
     before.predict('guess', 1)
-    const { notebook, now } = opened(text, taken(text))
+    const { notebook, now } = opened(text, savedAfterRun(text))
     expect(notebook.cells).toEqual(before.cells)
     expect(now.older).toEqual([])
   })
 
-  test('survives its file', () => {
-    const kept = taken(lesson(QUESTION, FIRST))
+  test('round-trips through the notebook file', () => {
+    const kept = savedAfterRun(lesson(QUESTION, FIRST))
     expect(readNotebook(notebookText(kept))).toEqual(kept)
     for (const text of ['', '[]', 'null', '{ "schemaVersion": 2 }', '{ "schemaVersion": 1, "cells": [3] }'])
       expect(readNotebook(text)).toBeNull()
   })
 })
 
-test('what a file may hold by somebody else is left out: what cannot be drawn, and what a terminal would obey', () => {
-  const kept = taken(lesson(QUESTION, FIRST, SECOND))
+test('drops invalid views and terminal control characters from an untrusted file', () => {
+  const kept = savedAfterRun(lesson(QUESTION, FIRST, SECOND))
   const [guess, first, second] = kept.cells
   const odd = { ...first!, output: { kind: 'timeline', lanes: ['a', null] } } as unknown as SavedCell
   const hostile = { ...second!, problem: 'a\u001b]52;c;AAAA\u0007b\u009b2J' }
@@ -89,9 +89,9 @@ test('what a file may hold by somebody else is left out: what cannot be drawn, a
   ])
 })
 
-describe('another text', () => {
-  test('marks what a cell printed before, and all that goes on from it', () => {
-    const kept = taken(lesson(FIRST, SECOND))
+describe('a changed lesson', () => {
+  test('marks the output of a changed cell and its dependents as stale', () => {
+    const kept = savedAfterRun(lesson(FIRST, SECOND))
     const { state } = opened(lesson(run(' id=first', ...CLUSTER, 'show state'), SECOND), kept)
     for (const id of ['first', 'second']) {
       expect(state(id)).toMatchObject({ status: 'idle', older: { answer: null } })
@@ -99,8 +99,8 @@ describe('another text', () => {
     expect(state('second').output).not.toBeNull()
   })
 
-  test('keeps an answer as one to an older question; the same answer under another number stays the answer', () => {
-    const kept = taken(lesson(QUESTION))
+  test('marks the answer to a changed question as stale', () => {
+    const kept = savedAfterRun(lesson(QUESTION))
     expect(opened(lesson(QUESTION.replace('Which?', 'Which one?')), kept).state('guess')).toMatchObject({
       status: 'idle',
       chosen: null,
@@ -108,23 +108,23 @@ describe('another text', () => {
     })
   })
 
-  test('a cell without a name is known by its text, wherever it stands now', () => {
-    const kept = taken(lesson(run('', ...CLUSTER), run('', 'show state')))
+  test('matches an unnamed cell by its text after it moves', () => {
+    const kept = savedAfterRun(lesson(run('', ...CLUSTER), run('', 'show state')))
     const { state, now } = opened(lesson(QUESTION, run('', ...CLUSTER), run('', 'show state')), kept)
     expect(state('cell-2')).toMatchObject({ status: 'done', older: null })
     expect(state('cell-3')).toMatchObject({ status: 'done', older: null })
     expect(now.cells.map(({ id }) => id)).toEqual(['cell-2', 'cell-3'])
   })
 
-  test('what belongs to a cell that is gone is put aside, and found again if it comes back', () => {
+  test('sets aside the result of a deleted cell, and restores it if the cell returns', () => {
     const [all, less] = [lesson(FIRST, SECOND), lesson(FIRST)]
-    const without = migrateNotebook(taken(all), less)
+    const without = migrateNotebook(savedAfterRun(all), less)
     expect(without.older.map(({ id }) => id)).toEqual(['second'])
     expect(migrateNotebook(without, less)).toEqual(without)
     expect(opened(all, without).state('second').status).toBe('done')
   })
 
-  test('a change of a cell that is gone becomes a cell of one own; one of a cell with another text says so', () => {
+  test('turns an edit of a deleted cell into a scratch cell, and marks an edit of a changed cell as outdated', () => {
     const changed = withText(EMPTY_NOTEBOOK, {
       language: 'scenario',
       id: 'second',
@@ -141,8 +141,8 @@ describe('another text', () => {
   })
 })
 
-describe("the learner's own cells", () => {
-  test('go on from the lesson, and the lesson never from them', () => {
+describe('cells added or edited by the learner', () => {
+  test("continue from the lesson's cells but do not affect them", () => {
     const added = withScratch(EMPTY_NOTEBOOK, 'first', 'crash rm1', 'scenario').kept
     const { notebook, state } = opened(lesson(FIRST, SECOND), added)
     expect(notebook.cells.map(({ cell }) => cell.id)).toEqual(['first', 'mine-1', 'second'])
@@ -153,7 +153,7 @@ describe("the learner's own cells", () => {
     expect(notebook.session.world.nodes['rm1']!.state).not.toBeNull()
   })
 
-  test('a claim is not proven by what the learner has changed, nor by what goes on from it', () => {
+  test('do not prove a claim, and neither do the cells that depend on them', () => {
     const claim = CLAIM.replace('numbers=first', 'numbers=second')
     const changed = withText(EMPTY_NOTEBOOK, {
       language: 'scenario',
@@ -169,7 +169,7 @@ describe("the learner's own cells", () => {
     })
   })
 
-  test('the text of the lesson again leaves no change behind', () => {
+  test("leave no edit behind when reverted to the lesson's text", () => {
     const change = {
       id: 'second',
       language: 'scenario' as const,
@@ -183,21 +183,21 @@ describe("the learner's own cells", () => {
   })
 })
 
-test('two who write at once lose nothing: every text that somebody wrote and nobody saw replaced is there', () => {
+test('concurrent writers lose no text that was not knowingly replaced', () => {
   const source = CLUSTER.join('\n')
-  const deed = fc.record({
+  const action = fc.record({
     who: fc.constantFrom(0, 1),
     what: fc.constantFrom('look', 'change', 'add', 'edit', 'remove'),
     pick: fc.nat(20),
   })
   fc.assert(
-    fc.property(fc.array(deed, { maxLength: 25 }), (deeds) => {
+    fc.property(fc.array(action, { maxLength: 25 }), (actions) => {
       let file = EMPTY_NOTEBOOK
-      // What each of the two has on the screen, which may be older than the file.
+      // Each writer's view of the notebook, which may be staler than the file.
       const seen = [file, file]
       const alive = new Set<string>()
       let n = 0
-      for (const { who, what, pick } of deeds) {
+      for (const { who, what, pick } of actions) {
         const mine = seen[who]!
         const text = `crash n${++n}`
         const own = mine.scratch[pick % Math.max(1, mine.scratch.length)]

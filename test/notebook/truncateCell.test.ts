@@ -1,4 +1,4 @@
-/** What is kept of a cell that printed too much: as much as fits, and a sentence that says so. */
+/** Tests that oversized cell output is truncated to fit, with a note about the omission. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { View } from '../../src/base/view.ts'
@@ -20,12 +20,12 @@ const exchange = (n: number, length: number): SavedCell['typed'][number] => ({
   problem: null,
 })
 
-test('what is not too long is kept as it is', () => {
+test('leaves a cell under the limit unchanged', () => {
   const cell = cellWith(line('x'.repeat(MAX_CHARACTERS - 1_000)), [exchange(1, 100)])
   expect(truncateCell(cell)).toBe(cell)
 })
 
-test('an output of half a million characters is cut between its lines, and says how much is missing', () => {
+test('truncates a large output at a line boundary and reports how much is missing', () => {
   const output: View = {
     kind: 'lines',
     lines: Array.from({ length: 5_000 }, (_, i) => [{ text: `${i} ${'x'.repeat(95)}`, tone: 'plain' }]),
@@ -40,7 +40,7 @@ test('an output of half a million characters is cut between its lines, and says 
   expect(JSON.stringify(kept).length).toBeLessThanOrEqual(MAX_CHARACTERS)
 })
 
-test('of lines that were typed the outputs of the last are kept, and those before say that they are cut', () => {
+test('keeps the output of the latest prompt lines and marks earlier output as truncated', () => {
   const typed = Array.from({ length: 10 }, (_, i) => exchange(i, 100_000))
   const kept = truncateCell(cellWith(null, typed)).typed
   expect(kept.map((one) => one.line)).toEqual(typed.map((one) => one.line))
@@ -48,7 +48,7 @@ test('of lines that were typed the outputs of the last are kept, and those befor
   for (const { output } of kept.slice(0, -3)) expect(viewText(output!, { width: 200 })).toMatch(/^Cut here: /)
 })
 
-test('whatever the sizes are, it fits', () => {
+test('the result always fits the limit', () => {
   const size = fc.integer({ min: 0, max: 3_000 })
   const stack = fc
     .array(size)

@@ -1,4 +1,4 @@
-/** TypeScript cells: on the world of the cells above, the same on a kernel as wherever a lesson is run whole. */
+/** Tests that TypeScript cells see the state of the cells above, whether run singly or in a whole lesson. */
 import { afterEach, describe, expect, test } from 'vitest'
 import { kitFile } from '../../src/exercise/check/warmVitest.ts'
 import { parseLesson } from '../../src/lesson/parseLesson.ts'
@@ -49,7 +49,7 @@ One message is in flight.
 const source = (cells = CELLS): string =>
   `---\ntitle: A\nunit: U\nminutes: 5\nneeds: []\nexercises: []\nsources: []\n---\n\n${cells}\n`
 const lesson = (cells?: string) => parseLesson('42-a-lesson.md', source(cells))
-const taken = (cells?: string) => runLesson(lesson(cells), INPUT, KERNEL)
+const runAll = (cells?: string) => runLesson(lesson(cells), INPUT, KERNEL)
 const stateOf = (notebook: Notebook, id: string) => notebook.cells.find(({ cell }) => cell.id === id)!
 
 let kernel: Kernel | null = null
@@ -59,7 +59,7 @@ function ask(what: Parameters<Kernel['ask']>[0]): Promise<Outcome> {
   return new Promise((done) => kernel!.ask(what, { done }))
 }
 
-test('a fence of TypeScript with a name or an output runs; without either it is there to be read', () => {
+test('a ts block runs if it has an id or an output, and is display-only otherwise', () => {
   expect(lesson().parts.flatMap((part) => (part.kind === 'cell' ? [part.cell.id] : []))).toEqual([
     'first',
     'flight',
@@ -71,60 +71,60 @@ test('a fence of TypeScript with a name or an output runs; without either it is 
 })
 
 describe('a whole lesson', () => {
-  test('runs each on its own world, compares what it prints, and proves numbers with it', async () => {
-    const notebook = await taken()
+  test('runs each cell against its own state, compares the output, and proves a numbers claim', async () => {
+    const notebook = await runAll()
     expect(stateOf(notebook, 'flight')).toMatchObject({ status: 'done', matches: true })
     expect(stateOf(notebook, 'down')).toMatchObject({ status: 'done', problem: null, matches: null })
     expect(stateOf(notebook, 'X-1')).toMatchObject({ status: 'done', unproven: [] })
     const now = rewrite(source(), notebook)
     expect(now).toMatch(/texts.length \+ now\n----\n1\n\nup\ntm .* 0\nrm1 .* 1\nrm2 .* 1\n```/)
-    expect(rewrite(now, await taken(now.split('---\n\n')[1]))).toBe(now)
+    expect(rewrite(now, await runAll(now.split('---\n\n')[1]))).toBe(now)
   })
 
-  test('what prints something else is not proof', async () => {
-    const notebook = await taken(CELLS.replace('1 in flight\n[', '2 in flight\n['))
+  test('does not prove a claim if the output differs', async () => {
+    const notebook = await runAll(CELLS.replace('1 in flight\n[', '2 in flight\n['))
     expect(stateOf(notebook, 'X-1').unproven).toEqual(['numbers: the cell flight printed something else'])
   })
 
-  test('a mistake is told with its line, and what goes on from it says so; the world goes on', async () => {
-    const notebook = await taken(
+  test('reports an error with its line, and fails dependent TypeScript cells but not scenarios', async () => {
+    const notebook = await runAll(
       CELLS.replace("console.log(texts.length, 'in flight')", 'texts.missing.here'),
     )
     expect(stateOf(notebook, 'flight')).toMatchObject({ status: 'failed' })
     expect(stateOf(notebook, 'flight').problem).toMatch(/^texts\.missing\.here\n +\^ /)
     expect(stateOf(notebook, 'down').problem).toBe('it continues the cell "flight", which failed')
     expect(stateOf(notebook, 'second').status).toBe('done')
-    const wrong = await taken(CELLS.replace('texts\n----', 'const = 3\n----'))
+    const wrong = await runAll(CELLS.replace('texts\n----', 'const = 3\n----'))
     expect(stateOf(wrong, 'flight').problem).toMatch(/^const = 3\n {6}\^ Expected identifier/)
   })
 
-  test('is exported with its code and what it printed', async () => {
-    const notebook = await taken()
+  test('is exported with its code and output', async () => {
+    const notebook = await runAll()
     const whole = { lesson: lesson(), cells: notebook.cells }
     expect(exportHtml(whole)).toMatch(/id="run-down"[\s\S]*bars[\s\S]*<svg/)
     expect(exportMarkdown(whole)).toMatch(/Run `flight`:\n\n```ts\nconst texts[\s\S]*```text\n1 in flight\n/)
   })
 
-  test('an endless loop ends, and nothing gets out', async () => {
-    const loop = await taken('```ts id=loop\nwhile (true) {}\n```\n\n```ts id=out\nfetch("x")\n```')
+  test('stops infinite loops and blocks access to the process', async () => {
+    const loop = await runAll('```ts id=loop\nwhile (true) {}\n```\n\n```ts id=out\nfetch("x")\n```')
     expect(stateOf(loop, 'loop').problem).toContain('it had not returned after')
-    const out = await taken('```ts id=out\nprocess.exit(3)\n```')
+    const out = await runAll('```ts id=out\nprocess.exit(3)\n```')
     expect(stateOf(out, 'out').problem).toContain('process')
   })
 })
 
-test('a notebook on this thread says that it needs a kernel', () => {
+test('a notebook without a kernel throws on TypeScript cells', () => {
   expect(() => new Notebook(lesson(), INPUT).runAll()).toThrow('ask one')
 })
 
-test('one cell on a kernel gives what the whole lesson gives; the prompt knows its names, a new world does not', async () => {
-  const whole = await taken()
+test('a single cell matches the whole-lesson result, and its names last until a new run starts', async () => {
+  const whole = await runAll()
   kernel = new Kernel(lesson(), INPUT, KERNEL)
   await ask({ kind: 'cell', id: 'down' })
   expect(stateOf(kernel.notebook, 'down')).toEqual(stateOf(whole, 'down'))
   expect(await ask({ kind: 'line', line: 'texts[0]' })).toMatchObject({ kind: 'done' })
   expect(await ask({ kind: 'line', line: 'const bars = 3' })).toMatchObject({ kind: 'done' })
-  // What somebody typed before does not disturb a cell.
+  // Names declared at the prompt do not affect a cell.
   await ask({ kind: 'cell', id: 'down' })
   expect(stateOf(kernel.notebook, 'down')).toEqual(stateOf(whole, 'down'))
   await ask({ kind: 'cell', id: 'first' })

@@ -1,4 +1,4 @@
-/** TypeScript at the prompt of a kernel: on the world as it is, kept between lines, and without a way out. */
+/** Tests that TypeScript at the prompt sees the current state, remembers names and stays sandboxed. */
 import { afterAll, expect, test } from 'vitest'
 import { viewText } from '../../src/draw/text.ts'
 import { kitFile } from '../../src/exercise/check/warmVitest.ts'
@@ -24,7 +24,7 @@ const kernel = new Kernel(LESSON, { protocols, alternatives, commands }, kitFile
 
 afterAll(() => kernel.close())
 
-/** What is printed, or where the mistake is and what it says. */
+/** Evaluates a line and returns its output, or the column and message of its error. */
 async function type(line: string): Promise<string | null> {
   const outcome = await new Promise<Outcome>((done) => kernel.ask({ kind: 'line', line }, { done }))
   switch (outcome.kind) {
@@ -37,7 +37,7 @@ async function type(line: string): Promise<string | null> {
   }
 }
 
-test('the world as it is, copied: nothing that a line does changes it', async () => {
+test('a line sees a copy of the current state and cannot modify the original', async () => {
   expect(await type('Object.keys(nodes)')).toBe('[]')
   await type('cluster two-phase-commit tm rm1 rm2')
   await type('request client tm begin tx=t1')
@@ -52,7 +52,7 @@ test('the world as it is, copied: nothing that a line does changes it', async ()
   expect(await type('nodes.tm')).toBe('null')
 })
 
-test('names are kept, may be declared again, and may hide those that are given', async () => {
+test('declared names persist, can be redeclared, and can shadow the globals', async () => {
   expect(await type('const n = 1')).toBeNull()
   expect(await type('const n: number = 2; n + 1')).toBe('3')
   expect(await type('n')).toBe('2')
@@ -60,7 +60,7 @@ test('names are kept, may be declared again, and may hide those that are given',
   expect(await type('now')).toBe('7')
 })
 
-test('a command is a command, and what is neither is told with the nearest one', async () => {
+test('reports unknown commands and TypeScript errors with their column', async () => {
   expect(await type('crsh')).toBe('0: no command is called "crsh"; type help for all of them')
   expect(await type('who leads')).toBe('0: no command is called "who"; type help for all of them')
   expect(await type('const = 3')).toBe('6: Expected identifier but found "="')
@@ -70,7 +70,7 @@ test('a command is a command, and what is neither is told with the nearest one',
   expect(await type('# only a note')).toBeNull()
 })
 
-test('a loop ends, and there is no way out', async () => {
+test('stops infinite loops and blocks sandbox escapes', async () => {
   expect(await type('while (true) {}')).toBe(
     '0: it had not returned after 20,000,000 turns of loops and calls',
   )
@@ -79,7 +79,7 @@ test('a loop ends, and there is no way out', async () => {
   expect(await type("bars.constructor('return process')()")).toContain('code cannot be made from text')
 })
 
-test('pictures are shown below what is printed; what cannot be drawn is refused', async () => {
+test('shows charts below the printed output, and rejects invalid ones', async () => {
   expect(await type('console.log("so:"); bars("terms", { n1: 1, n2: 2 }, "of 3")')).toMatch(
     /^so:\n\nterms\nn1 .* 1 of 3\nn2 .* 2 of 3$/,
   )
@@ -96,14 +96,14 @@ test('pictures are shown below what is printed; what cannot be drawn is refused'
   )
 })
 
-test('a slip with a dash is a command that there is not, and no subtraction', async () => {
+test('treats a hyphenated typo as an unknown command rather than a subtraction', async () => {
   expect(await type('heal-all')).toBe('0: no command is called "heal-all"; type help for all of them')
   expect(await type('heal-all; 3')).toMatch(/^0: no command is called "heal-all;"/)
   expect(await type('let heal = 5; let all = 2')).toBe(null)
   expect(await type('heal-all')).toBe('3')
 })
 
-test('what is not available says so when it is named, and what is of the language is no mere function', async () => {
+test('explains unavailable globals, and identifies JavaScript built-ins', async () => {
   expect(await type('process')).toBe(
     '0: process is not available here: a node has no process: it sees its state, its messages and ctx',
   )

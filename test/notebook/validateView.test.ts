@@ -1,4 +1,4 @@
-/** isValidView knows every kind of view, and refuses one that lacks something. */
+/** Tests that `isValidView` accepts every kind of view and rejects views with missing fields. */
 import { expect, test } from 'vitest'
 import type { View } from '../../src/base/view.ts'
 import { isValidView } from '../../src/notebook/validateView.ts'
@@ -13,7 +13,7 @@ const timeline: View = {
   ],
 }
 
-/** One of each kind; the compiler names a kind that is missing. */
+/** One view of each kind. The type makes the compiler report a missing kind. */
 const VIEWS: { readonly [kind in View['kind']]: View } = {
   lines: { kind: 'lines', lines: [[{ text: 'a', tone: 'plain' }], []] },
   table: { kind: 'table', columns: ['name'], rows: [[{ text: 'a' }, { text: 'b', tone: 'dim' }]] },
@@ -59,6 +59,6 @@ test.each(Object.entries(VIEWS))('%s', (_, view) => {
 })
 
 test.each([null, 3, 'lines', [], {}, { kind: 'constructor' }, { kind: 'stack', views: [{ kind: 'lines' }] }])(
-  'no view: %j',
+  'rejects %j',
   (value) => expect(isValidView(value)).toBe(false),
 )

@@ -1,4 +1,4 @@
-/** A sheet without answers gives nothing away, whatever the lesson and the format. */
+/** Tests that a worksheet reveals no answers, for every lesson and format. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { plain } from '../../src/base/view.ts'
@@ -14,7 +14,7 @@ import { beforeQuestions, withoutAnswers } from '../../src/notebook/export/witho
 
 const FORMATS = { html: exportHtml, md: exportMarkdown, ipynb: exportNotebook }
 
-/** Every cell has run, and every run has printed a word that no lesson has. */
+/** Fakes a completed lesson in which every run has printed a unique marker. */
 function played(lesson: Lesson): ExportInput {
   const cells = cellsOf(lesson).map((cell) => ({
     cell,
@@ -25,7 +25,7 @@ function played(lesson: Lesson): ExportInput {
   return { lesson, cells }
 }
 
-/** The words without markup, quotes and the ends of lines. */
+/** Strips markup, quotes and line breaks, leaving only the words. */
 function wordsOf(text: string): string {
   return text
     .replace(/\\n",\s+"|\\n/g, ' ')
@@ -46,17 +46,17 @@ describe.each(lessons.map((lesson) => [lesson.file, lesson] as const))('%s', (_,
     return cell.kind === 'challenge' ? [cell.solution.join('\n')] : []
   })
 
-  /** Those of a word or two stand in every text. */
+  /** Ignore very short secrets, which could appear in any text by chance. */
   const long = secrets.map((secret) => wordsOf(secret).trim()).filter((words) => words.length > 12)
-  const toldIn = (text: string): readonly string[] =>
+  const revealedIn = (text: string): readonly string[] =>
     long.filter((words) => text.includes(words) && !read.includes(words))
 
   test.each(Object.entries(FORMATS))('as %s', (_, format) => {
     const text = wordsOf(format(sheet))
-    expect(toldIn(text)).toEqual([])
+    expect(revealedIn(text)).toEqual([])
     expect(text).not.toMatch(/What is true instead|It breaks in|Changed on purpose/)
-    // Most of them are found where they are told.
-    expect(toldIn(wordsOf(format(whole))).length).toBeGreaterThan(long.length * 0.8)
+    // As a control, the full export must contain most of the secrets.
+    expect(revealedIn(wordsOf(format(whole))).length).toBeGreaterThan(long.length * 0.8)
   })
 })
 
@@ -95,7 +95,7 @@ deliver all
 `,
 )
 
-test('the text up to the first question stays, and after it the questions with the run that answers each', () => {
+test('keeps the text before the first question, then only the questions and the runs that answer them', () => {
   expect(exportMarkdown(withoutAnswers(played(SMALL)))).toBe(`# Small
 
 *Tools · ${SMALL.minutes} minutes*
@@ -131,7 +131,7 @@ To see it, run this:
 `)
 })
 
-test('a lesson without questions is a sheet as it is', () => {
+test('leaves a lesson without questions unchanged', () => {
   const lesson = parseLesson(
     '01-small.md',
     readFileSync('lessons/01-first-faults.md', 'utf8').split('## The first fault')[0]!,

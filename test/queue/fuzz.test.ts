@@ -1,4 +1,4 @@
-/** `fuzz --queue` prints what `fuzz` prints, whoever makes the runs. */
+/** Tests that `fuzz --queue` prints the same output as a local `fuzz`. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { Program } from './program.ts'
 import { startRedis, type TestRedis } from './startRedis.ts'
@@ -12,7 +12,7 @@ afterAll(async () => {
   await redis?.stop()
 })
 
-test('random runs are the same on other machines', async () => {
+test('queue workers produce the same results as a local run', async () => {
   const worker = Program.worker(redis)
   const flawed = [
     'two-phase-commit',
@@ -23,13 +23,13 @@ test('random runs are the same on other machines', async () => {
     '--seeds',
     '40',
   ]
-  const [here, there] = [[], ['--queue', redis.url]].map(
+  const [local, queued] = [[], ['--queue', redis.url]].map(
     (more) => new Program(redis, ['fuzz', ...flawed, '--json', ...more]),
   )
-  expect(await here!.code).toBe(1)
-  expect(await there!.code).toBe(1)
-  expect(here!.out).toContain('AC1: seed 9')
-  expect(there!.out).toBe(here!.out)
+  expect(await local!.code).toBe(1)
+  expect(await queued!.code).toBe(1)
+  expect(local!.out).toContain('AC1: seed 9')
+  expect(queued!.out).toBe(local!.out)
   worker.process.kill('SIGTERM')
   expect(await worker.code).toBe(143)
   expect(worker.err).toMatch(/^fuzz two-phase-commit \w+ {2}5 runs/m)

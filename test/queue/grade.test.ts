@@ -1,6 +1,6 @@
 /**
- * A class is graded on this machine alone, and then by workers of a queue, of which one is killed. `npm run test:all` does
- * this with 20 answers; `ANSWERS=200` in the environment makes it more.
+ * Grades a class locally and then through a queue, killing one of the workers along the way. `npm run
+ * test:all` uses 20 answers; set `ANSWERS=200` in the environment for a larger class.
  */
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -32,22 +32,22 @@ afterAll(async () => {
 const grade = (to: string, ...words: string[]): Program =>
   new Program(redis, ['grade', join(folder, 'class'), '--output', join(folder, to), ...words])
 
-test('a killed worker loses nothing, nothing is graded twice, and the results are those of one machine', {
+test('killing a worker loses nothing, nothing is graded twice, and the results match local grading', {
   timeout: 60_000 + STUDENTS * 10_000,
 }, async () => {
-  const here = grade('here', '--judges', '2')
-  await here.code
+  const local = grade('here', '--judges', '2')
+  await local.code
 
   const events = await watchEvents()
   const workers = [Program.worker(redis), Program.worker(redis)]
-  const there = grade('there', '--queue', redis.url)
+  const queued = grade('there', '--queue', redis.url)
   const killed = workers[0]!
   await until(() => killed.err.split('\ngrade ').length > 2)
   const below = descendants(killed.process.pid!).map(({ pid }) => pid)
   killed.process.kill('SIGKILL')
   workers.push(Program.worker(redis))
 
-  expect(await there.code).toBe(await here.code)
+  expect(await queued.code).toBe(await local.code)
   expect(filesIn('there')).toEqual(filesIn('here'))
   const kept = filesIn('there/kept').map(([file]) => /\/(\w+)\.json$/.exec(file)?.[1])
   expect([...events.completed].sort()).toEqual(kept.filter((key) => key !== undefined))
@@ -60,7 +60,7 @@ test('a killed worker loses nothing, nothing is graded twice, and the results ar
   expect(descendants(process.pid).filter(({ command }) => /judge\.js|worker\.js/.test(command))).toEqual([])
 })
 
-/** The ids of all answers that were graded, and of those whose worker was gone. */
+/** Records the ids of completed tasks, and of tasks that stalled because their worker died. */
 async function watchEvents() {
   const connection = new Redis(redis.url, { password: redis.password, maxRetriesPerRequest: null })
   const name = queueNameOf(queueOf({ versions: '' }, redis.url))

@@ -1,4 +1,4 @@
-/** Program: the built program with the queue of a test. */
+/** Runs the built CLI as a child process that can connect to a test's Redis server. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
@@ -9,7 +9,7 @@ const FILE = fileURLToPath(new URL('../../cli/splitbrain.cjs', import.meta.url))
 export class Program {
   private static readonly started: Program[] = []
   readonly process: ChildProcess
-  /** The exit code; null if it was killed. */
+  /** The exit code, or null if the process was killed by a signal. */
   readonly code: Promise<number | null>
   out = ''
   err = ''
@@ -29,7 +29,7 @@ export class Program {
     Program.started.push(this)
   }
 
-  /** Ends what a test has left running because it failed. */
+  /** Kills any processes that a failed test left running. */
   static async endAll(): Promise<void> {
     for (const program of Program.started) program.process.kill()
     await Promise.all(Program.started.map(({ code }) => code))

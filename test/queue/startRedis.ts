@@ -1,4 +1,4 @@
-/** startRedis: a Redis server for one test, on a free port of this machine, with a folder and a password of its own. */
+/** Starts a temporary Redis server on a free local port, with its own folder and password. */
 import { spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 export interface TestRedis {
-  /** Without the password. */
+  /** The server's URL, without the password. */
   readonly url: string
   readonly password: string
   stop(): Promise<void>

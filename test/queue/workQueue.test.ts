@@ -1,4 +1,4 @@
-/** A queue on a real Redis: what fails is tried again and then set aside, and what Redis forgets is added again. */
+/** Tests deduplication, retries and recovery from data loss against a real Redis server. */
 import { Redis } from 'ioredis'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import type { QueueAddress } from '../../src/queue/queueAddress.ts'
@@ -10,7 +10,7 @@ import { startRedis, type TestRedis } from './startRedis.ts'
 let redis: TestRedis
 let address: QueueAddress
 const open: { close(): Promise<void> }[] = []
-/** The tries of each task. */
+/** A log of the attempts at each task. */
 let tries: string[] = []
 let notices: string[] = []
 
@@ -33,15 +33,18 @@ async function client(): Promise<WorkQueue> {
   return queue
 }
 
-async function worker(work: (task: Task, isLast: boolean) => object, build = 'a'): Promise<RunningWorker> {
+async function worker(
+  work: (task: Task, isLastAttempt: boolean) => object,
+  build = 'a',
+): Promise<RunningWorker> {
   const running = await takeTasks(
     { ...address, build },
     {
       atOnce: 1,
       notify,
-      async work(task, isLast) {
-        tries.push(`${task.id} ${isLast}`)
-        return work(task, isLast)
+      async work(task, isLastAttempt) {
+        tries.push(`${task.id} ${isLastAttempt}`)
+        return work(task, isLastAttempt)
       },
     },
   )
@@ -51,7 +54,7 @@ async function worker(work: (task: Task, isLast: boolean) => object, build = 'a'
 
 const task = (id: string): Task => ({ id, kind: 'grade', input: { of: id } })
 
-test('a task is done once, also when two ask for it', async () => {
+test('a task runs once even if two clients request it', async () => {
   await worker(({ input }) => ({ echo: input }))
   const [one, two] = [await client(), await client()]
   const done = { kind: 'done', value: { echo: { of: 'a1' } } }
@@ -60,7 +63,7 @@ test('a task is done once, also when two ask for it', async () => {
   expect(tries).toEqual(['a1 false'])
 })
 
-test('what fails is tried twice and set aside with its reason, until somebody asks again', async () => {
+test('a failing task is attempted twice and reported with its reason, then retried on a new request', async () => {
   let isBroken = true
   await worker(() => {
     if (isBroken) throw new Error('the disk is full')
@@ -73,7 +76,7 @@ test('what fails is tried twice and set aside with its reason, until somebody as
   expect(await queue.ask(task('b1'))).toEqual({ kind: 'done', value: {} })
 })
 
-test('a task that Redis has forgotten is added again', async () => {
+test('a task that Redis has lost is resubmitted', async () => {
   const queue = await client()
   const asked = queue.ask(task('c1'))
   const own = new Redis(address.url)
@@ -84,7 +87,7 @@ test('a task that Redis has forgotten is added again', async () => {
   expect(await asked).toEqual({ kind: 'done', value: { late: true } })
 })
 
-test('two versions share no work, and both sides say so', async () => {
+test('different versions share no work, and both sides report the mismatch', async () => {
   await worker(() => ({}), 'b')
   const queue = await client()
   expect(notices).toEqual([
@@ -99,7 +102,7 @@ test('two versions share no work, and both sides say so', async () => {
   expect(await queue.ask(task('d1'))).toEqual({ kind: 'done', value: { by: 'a' } })
 })
 
-test('a queue that cannot be used says why', async () => {
+test('an unusable queue reports the reason', async () => {
   const opened = (url: string) => WorkQueue.open({ ...address, url }, 'grade', notify)
   await expect(opened('localhost:6379')).rejects.toThrow('the queue needs the address of a Redis server')
   await expect(opened(redis.url)).rejects.toThrow('wants another password')

@@ -1,4 +1,4 @@
-/** What was run is not run again, until the text or the program is another. Its file may be missing, damaged or read-only. */
+/** Tests cache hits, invalidation, and recovery from a missing, corrupt or unwritable cache file. */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -14,7 +14,7 @@ afterAll(() => rmSync(temporary, { recursive: true, force: true }))
 
 const HELD: CellOutcome = { status: 'done', matches: null, verdicts: [], problem: null, limit: null }
 
-/** A folder with a built program in it. */
+/** Creates a folder with fake bundles. */
 function programFolder(): string {
   const folder = mkdtempSync(join(temporary, 'program-'))
   for (const name of ['kernel.js', 'fuzzSupervisor.js', 'fuzzWorker.js'])
@@ -22,7 +22,7 @@ function programFolder(): string {
   return folder
 }
 
-/** A lesson with a cell that runs `command` and one that saves a run. */
+/** Builds a lesson with one cell that runs `command` and another that saves a run. */
 function lessonWith(command: string, { prose = 'Read on.', saved = 'cluster saga' } = {}) {
   const front = '---\ntitle: A title\nunit: A unit\nminutes: 5\n---\n'
   const cells = [`scenario\n${command}`, `scenario\n${saved}`].map((text) => `\`\`\`${text}\n\`\`\`\n`)
@@ -30,7 +30,7 @@ function lessonWith(command: string, { prose = 'Read on.', saved = 'cluster saga
   return { lesson, cell: cellsOf(lesson).find(isRun)! }
 }
 
-/** Runs a cell as a new process does, and says how often that took a run. */
+/** Requests a cell through a fresh cache, as a new process would, and returns how often it actually ran. */
 async function runsOf(
   folder: string,
   asked: ReturnType<typeof lessonWith>,
@@ -48,7 +48,7 @@ async function runsOf(
   return runs
 }
 
-test('a cell is run once for the same cells, whatever is written around them', async () => {
+test('reruns a cell if any cell changes, but not if only the prose does', async () => {
   const folder = programFolder()
   const command = 'cluster tcommit'
   expect(await runsOf(folder, lessonWith(command))).toBe(1)
@@ -78,7 +78,7 @@ test('the cache is turned off while tests run', () => {
   expect(readdirSync(folder)).not.toContain('claims.json')
 })
 
-test('a cell is run again by another program', async () => {
+test('reruns a cell after the program changes', async () => {
   const folder = programFolder()
   const asked = lessonWith('cluster tcommit')
   await runsOf(folder, asked)
@@ -86,14 +86,14 @@ test('a cell is run again by another program', async () => {
   expect(await runsOf(folder, asked)).toBe(1)
 })
 
-test('a cell that failed is run again', async () => {
+test('reruns a cell that failed', async () => {
   const folder = programFolder()
   const failed: CellOutcome = { ...HELD, status: 'failed', problem: 'out of memory' }
   const asked = lessonWith('cluster tcommit')
   expect([await runsOf(folder, asked, failed), await runsOf(folder, asked, failed)]).toEqual([1, 1])
 })
 
-test('a search that gave up is remembered with its limit', async () => {
+test('caches a search that gave up, together with its limit', async () => {
   const folder = programFolder()
   const verdicts = [{ property: 'AC1', kind: 'gaveUp', steps: null }] as const
   const gaveUp: CellOutcome = { ...HELD, verdicts, limit: '60 worlds' }
@@ -101,7 +101,7 @@ test('a search that gave up is remembered with its limit', async () => {
   expect([await runsOf(folder, asked, gaveUp), await runsOf(folder, asked, gaveUp)]).toEqual([1, 0])
 })
 
-test('a cell that two claims ask for at once is run once', async () => {
+test('runs a cell once if two claims request it concurrently', async () => {
   let runs = 0
   const run = new CellCache(pathToFileURL(`${programFolder()}/`), true).cached(async () => {
     runs++
@@ -112,14 +112,14 @@ test('a cell that two claims ask for at once is run once', async () => {
   expect(runs).toBe(1)
 })
 
-test('a damaged file is written anew', async () => {
+test('overwrites a corrupt cache file', async () => {
   const folder = programFolder()
   writeFileSync(join(folder, 'claims.json'), '{"program":')
   const asked = lessonWith('cluster tcommit')
   expect([await runsOf(folder, asked), await runsOf(folder, asked)]).toEqual([1, 0])
 })
 
-test('every cell is run where the file cannot be written', async () => {
+test('runs every cell if the cache file is unwritable', async () => {
   const folder = programFolder()
   mkdirSync(join(folder, 'claims.json', 'inside'), { recursive: true })
   const asked = lessonWith('cluster tcommit')

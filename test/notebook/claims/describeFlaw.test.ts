@@ -1,4 +1,4 @@
-/** Each flaw is one sentence: which cell, what breaks, and what was changed. */
+/** Tests that a flaw is described in one sentence that names the cell, the property and the change. */
 import { expect, test } from 'vitest'
 import { parseLesson } from '../../../src/lesson/parseLesson.ts'
 import { describeFlaw } from '../../../src/notebook/claims/describeFlaw.ts'

@@ -1,4 +1,4 @@
-/** A claim is proven by a run that a flaw breaks: which flaw is put in, and what is said where nobody notices it. */
+/** Tests which flaws are injected into a claim's cells, and what is reported if they go undetected. */
 import { afterAll, describe, expect, test } from 'vitest'
 import { kitFile } from '../../../src/exercise/check/warmVitest.ts'
 import { cellsOf } from '../../../src/lesson/lesson.ts'
@@ -9,7 +9,7 @@ import { Kernel } from '../../../src/notebook/kernel/kernel.ts'
 import { alternatives, protocols } from '../../../src/protocols/index.ts'
 import { commands } from '../../../src/scenario/commands/index.ts'
 
-/** A trip with a step that is refused, one where all goes well, and one whose search has just the worlds it needs. */
+/** Saga runs for a trip: with a refused step, without failures, and with a barely sufficient state limit. */
 const LESSON = `---
 title: Flaws
 unit: Tools
@@ -54,8 +54,8 @@ function claimOf(words: string, text = '"Sagas are easy."') {
   return proveClaim(lesson, claim, (one, cell) => runner.run(one, cell))
 }
 
-describe('the rule of the broken cell', () => {
-  test('breaks a cell that notices it', async () => {
+describe('the flaw inferred from the violating cell', () => {
+  test('causes a violation in a cell that exercises it', async () => {
     const { missing, flaws } = await claimOf('fixed=refused:AllOrCompensated')
     expect(missing).toEqual([])
     expect(flaws).toMatchObject([
@@ -63,7 +63,7 @@ describe('the rule of the broken cell', () => {
     ])
   })
 
-  test('is not noticed by a cell in which it changes nothing', async () => {
+  test('is not detected by a cell that it does not affect', async () => {
     const { missing, flaws } = await claimOf('fixed=smooth:AllOrCompensated')
     expect(flaws).toMatchObject([{ cell: 'smooth', verdict: 'held' }])
     expect(missing).toEqual([
@@ -71,47 +71,47 @@ describe('the rule of the broken cell', () => {
     ])
   })
 
-  test('has to be noticed by one of the cells that hold the property', async () => {
+  test('needs to be detected by only one of the passing cells', async () => {
     const { missing, flaws } = await claimOf('fixed=smooth:AllOrCompensated,refused:AllOrCompensated')
     expect([missing, flaws.map(({ verdict }) => verdict)]).toEqual([[], ['held', 'broken']])
   })
 })
 
-describe('the flaw that a claim names', () => {
-  test('counts where no broken cell has a rule for the property', async () => {
+describe('an explicit flaw', () => {
+  test('is used if no violating cell has a rule for the property', async () => {
     const { missing, flaws } = await claimOf('fixed=smooth:EffectOnce flaw=smooth:rule.onDo=every-time')
     expect(missing).toEqual([])
     expect(flaws).toMatchObject([{ cell: 'smooth', property: 'EffectOnce', verdict: 'broken' }])
   })
 
-  test('is asked for where nothing else says what must break the cell', async () => {
+  test('is required if no flaw can be inferred', async () => {
     const { missing } = await claimOf('fixed=refused:EffectOnce')
     expect(missing).toEqual([
       'The claim names no flaw that breaks EffectOnce in refused. Next: add flaw=refused:WORD to the claim, or flaw=none and a paragraph "No flaw: REASON".',
     ])
   })
 
-  test('must be noticed as well', async () => {
+  test('must also be detected', async () => {
     const { missing } = await claimOf('fixed=smooth:EffectOnce flaw=smooth:rule.onRefusal=stop')
     expect(missing).toEqual([
       expect.stringMatching(/^EffectOnce holds in smooth even with rule.onRefusal=stop\./),
     ])
   })
 
-  test('may be any word of the cluster line', async () => {
+  test('can be any word of the cluster line', async () => {
     const { missing, flaws } = await claimOf(
       'fixed=smooth:AllOrCompensated flaw=smooth:amounts=1,0+rule.onRefusal=stop',
     )
     expect([missing, flaws.map(({ flaw }) => flaw)]).toEqual([[], ['amounts=1,0 rule.onRefusal=stop']])
   })
 
-  test('proves nothing where the cell cannot be played with it', async () => {
+  test('proves nothing if the cell cannot run with it', async () => {
     const { missing, flaws } = await claimOf('fixed=refused:EffectOnce flaw=refused:rule.onDo=twice')
     expect(flaws).toMatchObject([{ verdict: 'stopped' }])
     expect(missing[0]).toMatch(/^refused cannot run with rule.onDo=twice: .*no other reading/)
   })
 
-  test('proves nothing where the search gives up, and the limit is told', async () => {
+  test('proves nothing if the search gives up, and the limit is reported', async () => {
     const { missing, flaws } = await claimOf('fixed=tight:AllOrCompensated flaw=tight:crashes=2')
     expect(flaws).toMatchObject([{ verdict: 'gaveUp', why: '60 worlds' }])
     expect(missing).toEqual([
@@ -128,7 +128,7 @@ test('a claim that gives a reason needs no flaw', async () => {
   expect(proof).toEqual({ missing: [], flaws: [] })
 })
 
-test('a cell that is broken without a flaw notices none', async () => {
+test('no flaws are tested if a cell is already violated', async () => {
   const { missing, flaws } = await claimOf('fixed=stops:AllOrCompensated')
   expect([missing.length, flaws]).toEqual([1, []])
 })

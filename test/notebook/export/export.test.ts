@@ -1,4 +1,4 @@
-/** Exports: whole, self-contained, and safe to open. */
+/** Tests that exported lessons are complete, self-contained and safe to open. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { kitFile } from '../../../src/exercise/check/warmVitest.ts'
@@ -13,14 +13,14 @@ import { commands } from '../../../src/scenario/commands/index.ts'
 
 const FILE = '09-two-phase-commit.md'
 
-function taken(file: string, source: string) {
+function runAll(file: string, source: string) {
   const lesson = parseLesson(file, source)
   const notebook = new Notebook(lesson, { protocols, alternatives, commands })
   notebook.runAll()
   return { lesson, cells: notebook.cells }
 }
 
-/** It has TypeScript, so a kernel runs it. */
+/** A real lesson. It contains TypeScript, so it runs on a kernel. */
 const real = await runLesson(
   parseLesson(FILE, readFileSync(`lessons/${FILE}`, 'utf8')),
   { protocols, alternatives, commands },
@@ -28,14 +28,14 @@ const real = await runLesson(
 )
 
 function small(body: string) {
-  return taken(
+  return runAll(
     '01-small.md',
     `---\ntitle: Small & <odd>\nunit: Tools\nminutes: 5\nneeds: []\nexercises: []\nsources:\n  - A paper\n---\n\n${body}\n`,
   )
 }
 
-describe('as a page', () => {
-  test('it holds every cell and what each run printed', () => {
+describe('HTML export', () => {
+  test('includes every cell and the output of every run', () => {
     const html = exportHtml(real)
     for (const { cell } of real.cells) {
       if (cell.kind === 'scenario') expect(html).toContain(`id="run-${cell.id}"`)
@@ -49,13 +49,13 @@ describe('as a page', () => {
     expect(html).not.toContain('the cells do not show it')
   })
 
-  test('it needs nothing but itself: no script, no file, no server', () => {
+  test('has no scripts or external resources', () => {
     const html = exportHtml(real)
     expect(html).not.toMatch(/<script|<link|<img|<iframe|@import|url\(|\bsrc=|\bon[a-z]+=/i)
     expect(html.startsWith('<!doctype html>\n<html lang="en">')).toBe(true)
   })
 
-  test('what a lesson may not do is shown as it was written', () => {
+  test('escapes disallowed HTML', () => {
     const html = exportHtml(
       small(
         'Look: <script>alert(1)</script> <b onclick="x()">b</b> [here](javascript:alert(1)) [there](https://example.org/a?b="c")\n\n<!-- not shown -->\n\n<iframe src="x"></iframe>',
@@ -67,7 +67,7 @@ describe('as a page', () => {
     expect(html).toContain('<title>Small &amp; &lt;odd&gt; · Splitbrain</title>')
   })
 
-  test('folded sections stay folded, and answers too', () => {
+  test('keeps collapsible sections and answers collapsed', () => {
     const html = exportHtml(
       small(
         '<details><summary>Also said</summary>\n\nmore\n\n</details>\n\n```predict\nWhich?\n- [x] this :: because\n- [ ] that :: no\n```',
@@ -80,8 +80,8 @@ describe('as a page', () => {
   })
 })
 
-describe('as Markdown', () => {
-  test('it holds the words of every run with what it printed', () => {
+describe('Markdown export', () => {
+  test('includes the commands and output of every run', () => {
     const text = exportMarkdown(real)
     for (const { cell } of real.cells)
       if (cell.kind === 'scenario') {
@@ -91,20 +91,20 @@ describe('as Markdown', () => {
     expect(text).toMatch(/^# Two-phase commit\n/)
   })
 
-  test('fences are longer than what they hold', () => {
+  test('uses fences longer than any backticks in the content', () => {
     const text = exportMarkdown(small('```scenario\ncluster nobody ```\n```'))
     expect(text).toContain('````text\n> cluster nobody ```')
   })
 })
 
-test('pictures are those of the runs that drew any, and are named after them', () => {
+test('exports each diagram under the name of its cell', () => {
   const pictures = exportPictures(real)
   expect(pictures.map((one) => one.name)).toContain('in-doubt.svg')
   expect(new Set(pictures.map((one) => one.name)).size).toBe(pictures.length)
   for (const { svg } of pictures) expect(svg).toMatch(/^<svg [^>]*role="img"[\s\S]*<\/svg>\n$/)
 })
 
-test('a cell that has not run is shown without output, and its claim as one to be proven', () => {
+test('a cell that has not run is exported without output, and its claim as unproven', () => {
   const lesson = parseLesson(FILE, readFileSync(`lessons/${FILE}`, 'utf8'))
   const idle = { lesson, cells: new Notebook(lesson, { protocols, alternatives, commands }).cells }
   expect(exportPictures(idle)).toEqual([])

@@ -1,4 +1,4 @@
-/** Notebooks for Jupyter: what the schema of nbformat 4.5 demands, and what a reader sees. */
+/** Tests that Jupyter exports conform to nbformat 4.5 and have the right content. */
 import * as v from 'valibot'
 import { expect, test } from 'vitest'
 import { parseLesson } from '../../../src/lesson/parseLesson.ts'
@@ -7,7 +7,7 @@ import { Notebook } from '../../../src/notebook/notebook.ts'
 import { alternatives, protocols } from '../../../src/protocols/index.ts'
 import { commands } from '../../../src/scenario/commands/index.ts'
 
-/** From nbformat.v4.5.schema.json. Objects with `additionalProperties: false` there are strict here. */
+/** The schema, from `nbformat.v4.5.schema.json`. `additionalProperties: false` maps to a strict object. */
 const lines = v.array(v.string())
 const id = v.pipe(v.string(), v.regex(/^[a-zA-Z0-9-_]{1,64}$/))
 const output = v.variant('output_type', [
@@ -71,11 +71,11 @@ notebook.runAll()
 const text = exportNotebook({ lesson: LESSON, cells: notebook.cells })
 const { cells } = v.parse(NOTEBOOK, JSON.parse(text))
 
-test('every cell has an id of its own', () => {
+test('every cell has a unique id', () => {
   expect(new Set(cells.map((one) => one.id)).size).toBe(cells.length)
 })
 
-test('a timeline is a picture with its words, and the same as text', () => {
+test('a timeline is exported as an image with alt text, and as plain text', () => {
   const paid = cells.find((one) => one.id.endsWith('paid'))
   if (paid?.cell_type !== 'code') throw new Error('no code')
   expect(paid.source.join('')).toMatch(/^cluster deposit shop bank\nrequest ann/)
@@ -91,12 +91,12 @@ test('a timeline is a picture with its words, and the same as text', () => {
   expect(Buffer.from(svg!, 'base64').toString()).toMatch(/^<svg [\s\S]*<\/svg>\n$/)
 })
 
-test('a mistake in a cell is on its standard error', () => {
+test("a cell's error goes to stderr", () => {
   const wrong = cells.find((one) => one.id.includes('long-long'))
   expect(wrong).toMatchObject({ outputs: [{ output_type: 'stream', name: 'stderr' }] })
 })
 
-test('text has no comments, and no links to files that are not there', () => {
+test('the prose has no comments and no links to missing files', () => {
   const words = cells.flatMap((one) => (one.cell_type === 'markdown' ? one.source : [])).join('')
   expect(words).toContain('See locks (lesson 08).')
   expect(words).not.toContain('not shown')

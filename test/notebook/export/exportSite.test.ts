@@ -1,4 +1,4 @@
-/** The website of a course: every link leads somewhere, and the search finds what is on the pages. */
+/** Tests that the course website has no broken links and that its search finds the pages' content. */
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { parseLesson } from '../../../src/lesson/parseLesson.ts'
@@ -46,7 +46,7 @@ const pages = lessons.map((one) => {
 const files = new Map([...pages, ...exportSiteFrame(course, pages)].map(({ name, text }) => [name, text]))
 const html = [...files].filter(([name]) => name.endsWith('.html'))
 
-test('every link leads to a file, and to a place that it has', () => {
+test('every link points to an existing file and anchor', () => {
   const links = html.flatMap(([name, text]) =>
     [...text.matchAll(/(?:href|src)="(?!https:)([^"]*)"/g)].map(([, target]) => {
       const [file, place] = target!.split('#')
@@ -60,7 +60,7 @@ test('every link leads to a file, and to a place that it has', () => {
   expect(dead).toEqual([])
 })
 
-test('every page has a title, a main part, one first heading, and a way past the links', () => {
+test('every page has a title, a main element, one h1 and a skip link', () => {
   for (const [name, text] of html) {
     expect(text, name).toMatch(/<title>[^<]+ · Splitbrain<\/title>/)
     expect(text.match(/<h1/g), name).toHaveLength(1)
@@ -72,18 +72,18 @@ test('every page has a title, a main part, one first heading, and a way past the
   }
 })
 
-test('a wide table can be scrolled with the keyboard, and its empty corner is no heading', () => {
+test('a wide table is keyboard-scrollable, and its empty corner is not a header', () => {
   expect(files.get('01-faults.html')).toMatch(
     /<div class="wide" tabindex="0"><table>\n<thead>\n<tr>\n<td><\/td>\n<th>b<\/th>[\s\S]*<\/table><\/div>/,
   )
 })
 
-test('the map says when the class takes a lesson', () => {
+test('the course map shows lesson dates', () => {
   expect(files.get('index.html')).toContain('<time>2027-02-15</time> · 30 minutes')
   expect(files.get('index.html')!.match(/<time>/g)).toHaveLength(1)
 })
 
-test('a link to a lesson that the course does not have is only its words', () => {
+test('a link to a lesson outside the course becomes plain text', () => {
   expect(files.get('02-locks.html')).toContain('See <a href="01-faults.html">faults</a>, order.')
 })
 
@@ -92,7 +92,7 @@ interface Found {
   readonly textContent: string
 }
 
-/** Types words into the search page, in a browser that has only what its script uses. */
+/** Runs a query through the search script, using a minimal fake DOM. */
 function search(words: string): { readonly count: string; readonly found: readonly Found[] } {
   const count = { textContent: '' }
   let found: readonly Found[] = []
@@ -121,7 +121,7 @@ function search(words: string): { readonly count: string; readonly found: readon
   return { count: count.textContent, found }
 }
 
-test('the search finds sections that have all words, those in headings first', () => {
+test('search finds sections that contain every word, ranking heading matches first', () => {
   expect(search('wire')).toMatchObject({
     count: '3 places',
     found: [
@@ -134,7 +134,7 @@ test('the search finds sections that have all words, those in headings first', (
   expect(search('lost update').found[0]?.href).toBe('glossary.html#term-lost-update')
 })
 
-test('the search tells no answer to a question, and says what to do if it finds nothing', () => {
+test('search does not reveal answers, and gives advice if nothing matches', () => {
   expect(search('booked').found).toHaveLength(1)
   expect(search('perseverance')).toEqual({
     count: 'Nothing found. Try fewer or shorter words.',

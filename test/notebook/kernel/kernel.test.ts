@@ -1,4 +1,4 @@
-/** The kernel: the same as the notebook it computes for, and stopped whenever someone asks. */
+/** Tests that the kernel behaves like a local notebook and can always be stopped. */
 import { afterEach, expect, test } from 'vitest'
 import { kitFile } from '../../../src/exercise/check/warmVitest.ts'
 import { parseLesson } from '../../../src/lesson/parseLesson.ts'
@@ -79,7 +79,7 @@ const LINES = [
   'show timeline',
 ]
 
-test('what it reached is what a notebook on this thread reaches, line by line', async () => {
+test('matches a local notebook after every line', async () => {
   start()
   const here = new Notebook(LESSON, INPUT)
   for (const id of ['first', 'second', 'doubt']) {
@@ -100,7 +100,7 @@ test('what it reached is what a notebook on this thread reaches, line by line', 
   }
 })
 
-test('a search that is stopped gave up, and says that it was stopped by hand', async () => {
+test('a canceled search reports that it gave up because it was stopped', async () => {
   start()
   await line('cluster raft-log n1 n2 n3')
   const seen: Progress[] = []
@@ -118,12 +118,12 @@ test('a search that is stopped gave up, and says that it was stopped by hand', a
   expect(kernel.stop()).toBe(false)
 })
 
-test('after a thread was ended by force, a new one goes on from what was reached', async () => {
+test('after a thread is terminated, a new one resumes from the last state', async () => {
   start()
   await ask({ kind: 'cell', id: 'first' })
   kernel.notebook.predict('guess', 0)
   await line('save before')
-  // Nothing looks whether to stop while time passes in a run: it is ended by force.
+  // `run` never checks the cancellation flag, so its thread has to be terminated.
   await line('cluster raft-log n1 n2 n3')
   const asked = line('run 3000s')
   kernel.stop()
@@ -136,7 +136,7 @@ test('after a thread was ended by force, a new one goes on from what was reached
   expect(kernel.notebook.cells.find((state) => state.cell.id === 'guess')!.chosen).toBe(0)
 })
 
-test('a thread that cannot boot is not booted for ever: each question is told so, once', async () => {
+test('a thread that fails on startup is not restarted forever, and each request fails once', async () => {
   const entry = new URL('data:text/javascript,throw new Error("no such chip")')
   kernel = new Kernel(LESSON, INPUT, entry)
   kernel.warm()
@@ -152,7 +152,7 @@ test('a thread that cannot boot is not booted for ever: each question is told so
 
 test('a line that is stopped mid-run reports it, and the next line runs', async () => {
   start()
-  // Each step of so many servers takes long, so the run does not end by itself before it is stopped.
+  // With this many servers each step is slow, so the run cannot finish before it is stopped.
   await line(`cluster raft-log ${Array.from({ length: 200 }, (_, i) => `n${i}`).join(' ')}`)
   const asked = line('run 3000s')
   await new Promise((resolve) => setTimeout(resolve, 300))

@@ -1,4 +1,4 @@
-/** searchThreads: a long search on several processors says what one says, and goes on alone if the others fail. */
+/** Tests that a parallel search matches a single-threaded one, and continues alone if its helpers fail. */
 import { describe, expect, test } from 'vitest'
 import { kitFile } from '../../../src/exercise/check/warmVitest.ts'
 import { READY, searchThreads } from '../../../src/notebook/kernel/searchThreads.ts'
@@ -10,7 +10,7 @@ import { type SearchObserver, Session } from '../../../src/scenario/session.ts'
 const SEARCHER = kitFile('searchWorker.js')
 const supervisor = kitFile('fuzzSupervisor.js')
 
-/** Threads that join every search early, and how many levels they took part in. */
+/** Returns helpers that join every search early, and a count of the levels that they took part in. */
 function eager(searcher = SEARCHER): { helpers: SearchObserver['helpers']; readonly levels: () => number } {
   let levels = 0
   return {
@@ -36,7 +36,7 @@ function eager(searcher = SEARCHER): { helpers: SearchObserver['helpers']; reado
   }
 }
 
-function given(lines: readonly string[], helpers?: SearchObserver['helpers']): string {
+function resultOf(lines: readonly string[], helpers?: SearchObserver['helpers']): string {
   const session = new Session({ protocols, alternatives, commands })
   session.onlooker = { maxBytes: 1e10, seen: () => true, ...(helpers !== undefined && { helpers }) }
   return JSON.stringify(lines.map((line) => session.execute(line)).at(-1))
@@ -52,17 +52,17 @@ const SEARCHES = [
 describe('a search with helpers', () => {
   test.each(SEARCHES)('%s, %s, %s', { tags: 'full', timeout: 120_000 }, (...lines) => {
     const { helpers, levels } = eager()
-    expect(given(lines, helpers)).toBe(given(lines))
+    expect(resultOf(lines, helpers)).toBe(resultOf(lines))
     expect(levels()).toBeGreaterThan(1)
   })
 
-  test('a thread that ends is no harm', { timeout: 120_000 }, () => {
+  test('continues if a helper thread exits', { timeout: 120_000 }, () => {
     const text = `import { workerData } from 'node:worker_threads'
       Atomics.add(workerData.counters, ${READY}, 1)
       Atomics.wait(workerData.counters, 0, 0)
       process.exit(1)`
     const { helpers, levels } = eager(new URL(`data:text/javascript,${encodeURIComponent(text)}`))
-    expect(given(SEARCHES[0]!, helpers)).toBe(given(SEARCHES[0]!))
+    expect(resultOf(SEARCHES[0]!, helpers)).toBe(resultOf(SEARCHES[0]!))
     expect(levels()).toBe(1)
   })
 })
