@@ -19,6 +19,8 @@ const rules = {
 }
 type Rules = typeof rules
 
+type ShopConfig = { readonly patienceMs: number }
+
 interface Shop {
   /** Payments without an answer, and the client that waits. */
   open: Map<string, { client: string; op: OperationId | null }>
@@ -26,7 +28,7 @@ interface Shop {
 
 /** Asks the bank, and asks again until it gets an answer. */
 const shop = (is: Rules) =>
-  defineNode<Shop, ToShop>({
+  defineNode<Shop, ToShop, ShopConfig>({
     start: () => ({ open: new Map() }),
     on: {
       pay(state, { from, op, body: { id } }, ctx) {
@@ -44,11 +46,12 @@ const shop = (is: Rules) =>
     timers: {
       retry: (_state, ctx, id) => ask(is, ctx, String(id)),
     },
+    view: ({ open }) => ({ open: [...open.keys()] }),
   })
 
-function ask(is: Rules, ctx: Context, id: string): void {
+function ask(is: Rules, ctx: Context<ShopConfig>, id: string): void {
   ctx.send(ctx.peers[0]!, { type: 'add', id })
-  if (is.again()) ctx.arm('retry', Number(ctx.config['patienceMs']), id)
+  if (is.again()) ctx.arm('retry', ctx.config.patienceMs, id)
 }
 
 /** Books each payment once, however often it arrives. */
@@ -97,10 +100,6 @@ export const deposit = defineProtocol({
     }
   },
   requests: { pay: { to: 'shop', fields: { id: 'o1' }, says: 'pays 10 for an order' } },
-  view: (state) =>
-    'open' in (state as object)
-      ? { open: [...(state as unknown as Shop).open.keys()] }
-      : (state as { readonly [field: string]: number }),
   properties: [effectOnce, confirmedIsKept, attributed, booked],
   label(body) {
     if (body.type === 'pay_ok') return 'paid'

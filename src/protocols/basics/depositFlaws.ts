@@ -1,8 +1,9 @@
 /** Flawed rules for the payment. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
+import { deposit } from './deposit.ts'
 
-const of = overrideOf('deposit')
+const of = overrideOf(deposit)
 
 export const flawedDeposit: readonly RuleOverride[] = [
   of('isNew', 'always', 'the bank books every request that arrives', () => true),

@@ -3,6 +3,8 @@ import { type Context, defineNode } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 
+type Config = { readonly letters: number }
+
 interface General {
   attacks: boolean
 }
@@ -15,13 +17,13 @@ const attack = (state: General, ctx: Context): void => {
 }
 
 /** Sends the next letter of the plan. Attacks after the last letter that this general has to write or read. */
-function followPlan(state: General, ctx: Context, n: number): void {
-  const letters = Number(ctx.config['letters'])
+function followPlan(state: General, ctx: Context<Config>, n: number): void {
+  const { letters } = ctx.config
   if (n < letters) ctx.send(ctx.peers[0]!, { type: 'letter', n: n + 1 })
   if (n >= letters - 1) attack(state, ctx)
 }
 
-const general = defineNode<General, Letter>({
+const general = defineNode<General, Letter, Config>({
   start: () => ({ attacks: false }),
   on: {
     plan: (state, _message, ctx) => followPlan(state, ctx, 0),

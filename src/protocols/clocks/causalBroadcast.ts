@@ -53,6 +53,10 @@ const process = (is: typeof rules) =>
         }
       },
     },
+    view: ({ seen, waiting }) => ({
+      seen,
+      ...(waiting.length > 0 && { waiting: waiting.map(({ text }) => text) }),
+    }),
   })
 
 function deliver(state: State, ctx: Context, from: string, text: string): void {
@@ -75,9 +79,5 @@ export const causalBroadcast = defineProtocol({
     if (body.type === 'write') return String(body['text'])
     if (body.type === 'deliver') return `shows ${body['text']}`
     return body.type === 'wrote' ? '' : body.type
-  },
-  view: (state) => {
-    const { seen, waiting } = state as unknown as State
-    return { seen, ...(waiting.length > 0 && { waiting: waiting.map(({ text }) => text) }) }
   },
 })

@@ -1,7 +1,7 @@
 /** Logical clocks: two protocols that stamp events with a number (Lamport 1978), or with a vector of numbers (Fidge 1988, Mattern 1988). */
-import type { Json, Value } from '../../base/canonical.ts'
+import type { Json } from '../../base/canonical.ts'
 import { type Context, defineNode } from '../../node/node.ts'
-import type { Protocol, Rule } from '../../world/model.ts'
+import type { Protocol } from '../../world/model.ts'
 import type { AnyProperty } from '../../world/property.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { completeCut, consistentCut } from './cuts.ts'
@@ -35,8 +35,7 @@ interface State<Stamp> {
   recorded: boolean
 }
 
-interface ClockRules<Stamp extends Json> {
-  readonly [name: string]: Rule
+export interface ClockRules<Stamp extends Json> {
   readonly tick: Clock<Stamp>['tick']
   /** Combines the clock of the receiver with the stamp of a message, before the receiver ticks. */
   readonly onHear: (own: Stamp, heard: Stamp) => Stamp
@@ -86,6 +85,7 @@ function processNode<Stamp extends Json>(
         event(state, ctx, { heard: id })
       },
     },
+    view: ({ clock: own, recorded }) => ({ clock: clock.text(own), ...(recorded && { recorded }) }),
   })
 }
 
@@ -107,7 +107,9 @@ interface ClockDefinition<Stamp extends Json> {
 }
 
 /** Makes a protocol whose nodes act, send messages and record themselves, and stamp every event with this clock. */
-export function clockProtocol<Stamp extends Json>(shape: ClockDefinition<Stamp>): Protocol {
+export function clockProtocol<Stamp extends Json>(
+  shape: ClockDefinition<Stamp>,
+): Protocol<ClockRules<Stamp>> {
   const { name, source, says, clock, onHear, before, properties = [], params = {}, tickMs } = shape
   const isBefore = (a: Json, b: Json) => before(a as Stamp, b as Stamp)
   const rules: ClockRules<Stamp> = { tick: clock.tick, onHear, recordFirst, wasOnItsWay }
@@ -146,10 +148,6 @@ export function clockProtocol<Stamp extends Json>(shape: ClockDefinition<Stamp>)
       if (body.type === 'event' || body.type === 'told') return clock.text(body['stamp'] as Stamp)
       if (body.type === 'on its way') return `${body['id']} was on its way`
       return body.type
-    },
-    view: (state) => {
-      const { clock: own, recorded } = state as unknown as State<Stamp>
-      return { clock: clock.text(own), ...(recorded && { recorded }) } as { readonly [field: string]: Value }
     },
   })
 }

@@ -36,10 +36,20 @@ const rules: CommitRecoveryRules = {
   allInDoubt: () => 'wait',
 }
 
-const presumptionOf = (ctx: Context) => ctx.config['presumes'] as Presumption
+type Config = { readonly presumes: Presumption; readonly inquireMs: number }
+type CoordinatorConfig = Config & {
+  /** The participants that take part in the second phase. */
+  readonly writers: readonly string[]
+  readonly patienceMs: number
+}
+type ParticipantConfig = Config & {
+  readonly coordinator: string
+  readonly votes: string
+  readonly isReader: boolean
+}
 
 /** True if this decision is forced to disk and confirmed by the participants. The presumed one needs neither. */
-const isConfirmed = (ctx: Context, decision: Decision) => decision !== presumptionOf(ctx)
+const isConfirmed = (ctx: Context<Config>, decision: Decision) => decision !== ctx.config.presumes
 
 interface Coordinator {
   /** Null if it has no record. */
@@ -55,28 +65,25 @@ type ToCoordinator =
   | { readonly type: 'acknowledge' }
 
 function coordinator(rule: CommitRecoveryRules) {
-  /** The participants that take part in the second phase: all that have changed something. */
-  const writers = (ctx: Context) => ctx.config['writers'] as readonly string[]
-
-  function decide(state: Coordinator, ctx: Context, decision: Decision): void {
+  function decide(state: Coordinator, ctx: Context<CoordinatorConfig>, decision: Decision): void {
     ctx.disarm('votes')
     // An abort needs no record where a missing one, or that of the beginning, means the same.
-    if (decision === 'commit' || presumptionOf(ctx) === 'nothing') {
+    if (decision === 'commit' || ctx.config.presumes === 'nothing') {
       ctx.disk.write('record', decision)
       ctx.disk.sync()
     }
     tell(state, ctx, decision)
   }
 
-  function tell(state: Coordinator, ctx: Context, decision: Decision): void {
+  function tell(state: Coordinator, ctx: Context<CoordinatorConfig>, decision: Decision): void {
     ctx.output({ type: 'decide', tx: 't1', decision })
-    for (const name of writers(ctx)) ctx.send(name, { type: 'decision', decision })
-    Object.assign(state, { phase: decision, yes: [], missing: writers(ctx) })
-    if (isConfirmed(ctx, decision)) ctx.arm('repeat', Number(ctx.config['inquireMs']))
+    for (const name of ctx.config.writers) ctx.send(name, { type: 'decision', decision })
+    Object.assign(state, { phase: decision, yes: [], missing: ctx.config.writers })
+    if (isConfirmed(ctx, decision)) ctx.arm('repeat', ctx.config.inquireMs)
     else forget(state, ctx)
   }
 
-  function forget(state: Coordinator, ctx: Context): void {
+  function forget(state: Coordinator, ctx: Context<CoordinatorConfig>): void {
     Object.assign(state, { phase: null, missing: [] })
     ctx.disarm('repeat')
     ctx.disk.write('record', null)
@@ -84,22 +91,22 @@ function coordinator(rule: CommitRecoveryRules) {
   }
 
   /** Answers with the decision, or with what is presumed where there is no record. */
-  function answer({ phase }: Coordinator, ctx: Context, to: string): void {
+  function answer({ phase }: Coordinator, ctx: Context<CoordinatorConfig>, to: string): void {
     if (phase === 'collecting') return
-    const presumed = presumptionOf(ctx) === 'commit' ? 'commit' : 'abort'
+    const presumed = ctx.config.presumes === 'commit' ? 'commit' : 'abort'
     ctx.send(to, { type: 'decision', decision: phase ?? presumed })
   }
 
-  return defineNode<Coordinator, ToCoordinator>({
+  return defineNode<Coordinator, ToCoordinator, CoordinatorConfig>({
     start(ctx) {
       const state: Coordinator = { phase: null, yes: [], missing: [] }
       if (ctx.boot === 'first') {
-        if (presumptionOf(ctx) === 'commit') {
+        if (ctx.config.presumes === 'commit') {
           ctx.disk.write('record', 'collecting')
           rule.forceBegin(ctx)
         }
         ctx.broadcast({ type: 'prepare' })
-        ctx.arm('votes', Number(ctx.config['patienceMs']))
+        ctx.arm('votes', ctx.config.patienceMs)
         return { ...state, phase: 'collecting' }
       }
       const record = ctx.disk.read<'collecting' | Decision>('record')
@@ -118,14 +125,14 @@ function coordinator(rule: CommitRecoveryRules) {
       acknowledge(state, { from }, ctx) {
         if (!state.missing.includes(from)) return
         state.missing = state.missing.filter((name) => name !== from)
-        if (rule.mayForget(state.missing, writers(ctx))) forget(state, ctx)
+        if (rule.mayForget(state.missing, ctx.config.writers)) forget(state, ctx)
       },
     },
     timers: {
       votes: (state, ctx) => decide(state, ctx, 'abort'),
       repeat(state, ctx) {
         for (const name of state.missing) ctx.send(name, { type: 'decision', decision: state.phase })
-        ctx.arm('repeat', Number(ctx.config['inquireMs']))
+        ctx.arm('repeat', ctx.config.inquireMs)
       },
     },
   })
@@ -145,7 +152,12 @@ type ToParticipant =
   | { readonly type: 'in doubt' }
 
 function participant(rule: CommitRecoveryRules) {
-  function decide(state: Participant, ctx: Context, decision: Decision, force: boolean): void {
+  function decide(
+    state: Participant,
+    ctx: Context<ParticipantConfig>,
+    decision: Decision,
+    force: boolean,
+  ): void {
     Object.assign(state, { phase: decision, inDoubt: [] })
     ctx.disarm('inquire')
     ctx.disk.write('record', decision)
@@ -153,30 +165,30 @@ function participant(rule: CommitRecoveryRules) {
     ctx.output({ type: 'decide', tx: 't1', decision })
   }
 
-  function vote(state: Participant, ctx: Context, to: string): void {
-    const choice = ctx.config['votes']
+  function vote(state: Participant, ctx: Context<ParticipantConfig>, to: string): void {
+    const choice = ctx.config.votes
     const yes = choice === 'any' ? ctx.pick([true, false]) : choice === 'yes'
     if (!yes) decide(state, ctx, 'abort', true)
-    else if (ctx.config['isReader'] === true && presumptionOf(ctx) !== 'nothing') {
+    else if (ctx.config.isReader && ctx.config.presumes !== 'nothing') {
       state.phase = 'reader'
     } else {
       state.phase = 'prepared'
       ctx.disk.write('record', 'prepared')
       ctx.disk.sync()
-      ctx.arm('inquire', Number(ctx.config['inquireMs']))
+      ctx.arm('inquire', ctx.config.inquireMs)
     }
     sendVote(ctx, to, yes)
     if (state.phase === 'reader') ctx.output({ type: 'stop' })
   }
 
-  return defineNode<Participant, ToParticipant>({
+  return defineNode<Participant, ToParticipant, ParticipantConfig>({
     start(ctx) {
       const phase = ctx.disk.read<'prepared' | Decision>('record')
       if (phase === 'prepared') {
         ctx.output({ type: 'vote', tx: 't1', yes: true })
-        ctx.arm('inquire', Number(ctx.config['inquireMs']))
+        ctx.arm('inquire', ctx.config.inquireMs)
       } else if (phase !== null) ctx.output({ type: 'decide', tx: 't1', decision: phase })
-      else if (ctx.boot === 'restart' && ctx.config['isReader'] === true) ctx.output({ type: 'stop' })
+      else if (ctx.boot === 'restart' && ctx.config.isReader) ctx.output({ type: 'stop' })
       return { phase, inDoubt: [] }
     },
     on: {
@@ -188,7 +200,7 @@ function participant(rule: CommitRecoveryRules) {
         if (state.phase === 'prepared' || (state.phase === null && decision === 'abort'))
           decide(state, ctx, decision, isConfirmed(ctx, decision))
         // A peer that has answered needs no confirmation.
-        if (!isConfirmed(ctx, decision) || from !== ctx.config['coordinator']) return
+        if (!isConfirmed(ctx, decision) || from !== ctx.config.coordinator) return
         ctx.send(from, { type: 'acknowledge' })
         if (decision !== 'commit' || !rule.forgetsCommit()) return
         state.phase = null
@@ -212,9 +224,8 @@ function participant(rule: CommitRecoveryRules) {
     },
     timers: {
       inquire(_state, ctx) {
-        for (const name of rule.asks(String(ctx.config['coordinator']), ctx.peers))
-          ctx.send(name, { type: 'inquire' })
-        ctx.arm('inquire', Number(ctx.config['inquireMs']))
+        for (const name of rule.asks(ctx.config.coordinator, ctx.peers)) ctx.send(name, { type: 'inquire' })
+        ctx.arm('inquire', ctx.config.inquireMs)
       },
     },
   })

@@ -1,15 +1,16 @@
 /** Flawed rules for what nodes of two-phase commit remember, forget and tell each other. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
+import { commitRecovery } from './commitRecovery.ts'
 
-const of = overrideOf('commit-recovery')
+const of = overrideOf(commitRecovery)
 
 export const flawedRecovery: readonly RuleOverride[] = [
   of(
     'mayForget',
     'first-answer',
     'the coordinator deletes its record when the first participant has confirmed the decision',
-    (missing: readonly string[], all: readonly string[]) => missing.length < all.length,
+    (missing, all) => missing.length < all.length,
   ),
   of(
     'forceBegin',
@@ -18,14 +19,14 @@ export const flawedRecovery: readonly RuleOverride[] = [
     () => {},
   ),
   of('asks', 'nobody', 'a participant in doubt waits and asks nobody', () => []),
-  of('asks', 'coordinator', 'a participant in doubt asks only the coordinator', (coordinator: string) => [
+  of('asks', 'coordinator', 'a participant in doubt asks only the coordinator', (coordinator) => [
     coordinator,
   ]),
   of(
     'asks',
     'one-other',
     'a participant in doubt asks the coordinator and only one other participant',
-    (coordinator: string, peers: readonly string[]) => [coordinator, ...peers.slice(-1)],
+    (coordinator, peers) => [coordinator, ...peers.slice(-1)],
   ),
   of(
     'beforeItSaysNoVote',

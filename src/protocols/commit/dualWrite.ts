@@ -12,13 +12,16 @@ type ToOrders =
   | { readonly type: 'deducted'; readonly tx: string }
 type ToInventory = { readonly type: 'deduct'; readonly tx: string }
 
+type OrdersConfig = { readonly patienceMs: number }
+type InventoryConfig = { readonly stock: number }
+
 interface Orders {
   /** The local transactions that wait for the answer of the remote call. */
   open: Map<string, { client: string; op: OperationId | null }>
 }
 
 /** The caller: its local transaction commits or rolls back by what the call returned. */
-const orders = defineNode<Orders, ToOrders>({
+const orders = defineNode<Orders, ToOrders, OrdersConfig>({
   start(ctx) {
     // The database rolls back the transactions that were open when the node lost power.
     for (const key of ctx.disk.keys()) {
@@ -34,7 +37,7 @@ const orders = defineNode<Orders, ToOrders>({
       ctx.disk.write(`order ${tx}`, 'open')
       ctx.disk.sync()
       ctx.send(ctx.peers[0]!, { type: 'deduct', tx })
-      ctx.arm('deadline', Number(ctx.config['patienceMs']), tx)
+      ctx.arm('deadline', ctx.config.patienceMs, tx)
     },
     deducted: (state, { body: { tx } }, ctx) => end(state, ctx, tx, 'commit'),
   },
@@ -55,11 +58,11 @@ function end(state: Orders, ctx: Context, tx: string, decision: 'commit' | 'abor
 }
 
 /** The callee: commits at once, and then answers. */
-const inventory = defineNode<{ stock: number }, ToInventory>({
+const inventory = defineNode<{ stock: number }, ToInventory, InventoryConfig>({
   start(ctx) {
     for (const key of ctx.disk.keys().filter((k) => k.startsWith('deducted ')))
       announce(ctx, key.slice('deducted '.length))
-    return { stock: ctx.disk.read<number>('stock') ?? Number(ctx.config['stock']) }
+    return { stock: ctx.disk.read<number>('stock') ?? ctx.config.stock }
   },
   on: {
     deduct(state, { from, body: { tx } }, ctx) {

@@ -47,19 +47,25 @@ function decide(state: Coordinator, ctx: Context, decision: Decision): void {
   ctx.broadcast({ type: 'decision', decision })
 }
 
+type ParticipantConfig = { readonly votes: string }
+
 type ToParticipant =
   | { readonly type: 'canCommit' }
   | { readonly type: 'prepare' }
   | { readonly type: 'decision'; readonly decision: Decision }
 
 /** The answer to the inquiry promises nothing. The vote does, as in two-phase commit. */
-const participant = defineNode<{ phase: 'working' | 'prepared' | Decision }, ToParticipant>({
+const participant = defineNode<
+  { phase: 'working' | 'prepared' | Decision },
+  ToParticipant,
+  ParticipantConfig
+>({
   start: () => ({ phase: 'working' }),
   on: {
     canCommit: (_state, { from }, ctx) => ctx.send(from, { type: 'can', yes: true }),
     prepare(state, { from }, ctx) {
       if (state.phase !== 'working') return ctx.refuse()
-      const yes = ctx.config['votes'] === 'any' ? ctx.pick([true, false]) : ctx.config['votes'] === 'yes'
+      const yes = ctx.config.votes === 'any' ? ctx.pick([true, false]) : ctx.config.votes === 'yes'
       ctx.output({ type: 'vote', tx: 't1', yes })
       ctx.send(from, { type: 'vote', yes })
       state.phase = yes ? 'prepared' : 'abort'

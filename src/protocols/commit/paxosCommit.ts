@@ -54,6 +54,13 @@ const rules: PaxosCommitRules = {
 
 type Store = { readonly [participant: string]: StoredVote }
 
+type Config = {
+  readonly order: readonly string[]
+  readonly participants: readonly string[]
+  readonly patienceMs: number
+  readonly ballots: number
+}
+
 interface Coordinator {
   /** The highest ballot that it has promised. On disk. */
   promised: number
@@ -77,41 +84,46 @@ type ToCoordinator =
   | { readonly type: 'decision'; readonly decision: Decision }
 
 function coordinator(rule: PaxosCommitRules) {
-  const participantsOf = (ctx: Context) => ctx.config['participants'] as readonly string[]
-  const quorumOf = (ctx: Context) => rule.quorum(ctx.peers.length + 1)
+  const quorumOf = (ctx: Context<Config>) => rule.quorum(ctx.peers.length + 1)
 
-  function remember({ promised, votes }: Coordinator, ctx: Context): void {
+  function remember({ promised, votes }: Coordinator, ctx: Context<Config>): void {
     ctx.disk.write('store', { promised, votes })
     ctx.disk.sync()
   }
 
-  function wait(ctx: Context): void {
-    const patienceMs = Number(ctx.config['patienceMs'])
+  function wait(ctx: Context<Config>): void {
+    const { patienceMs } = ctx.config
     ctx.arm('patience', [patienceMs, 2 * patienceMs])
   }
 
   /** Stores votes, and tells the leader of the ballot when it has one of each participant. */
-  function store(state: Coordinator, ctx: Context, ballot: number, votes: StoredVotes): void {
+  function store(state: Coordinator, ctx: Context<Config>, ballot: number, votes: StoredVotes): void {
     if (!rule.mayStore(ballot, state.promised)) return
     state.promised = Math.max(state.promised, ballot)
     const added = Object.entries(votes).map(([name, yes]) => [name, { ballot, yes }])
     state.votes = { ...state.votes, ...Object.fromEntries(added) }
     remember(state, ctx)
-    const all = participantsOf(ctx)
+    const all = ctx.config.participants
     if (!all.every((name) => state.votes[name]?.ballot === ballot)) return
     const whole = Object.fromEntries(all.map((name) => [name, state.votes[name]!.yes]))
-    const order = ctx.config['order'] as readonly string[]
+    const { order } = ctx.config
     const leader = order[ballot % order.length]!
     if (leader === ctx.self) count(state, ctx, leader, ballot, whole)
     else ctx.send(leader, { type: 'stored', ballot, votes: whole })
   }
 
   /** With a majority the votes cannot change any more, and so neither can the decision. */
-  function count(state: Coordinator, ctx: Context, from: string, ballot: number, votes: StoredVotes): void {
+  function count(
+    state: Coordinator,
+    ctx: Context<Config>,
+    from: string,
+    ballot: number,
+    votes: StoredVotes,
+  ): void {
     if (ballot !== state.leads || state.decision !== null) return
     state.stored = [...new Set([...state.stored, from])].sort()
     if (state.stored.length < quorumOf(ctx)) return
-    const all = participantsOf(ctx)
+    const all = ctx.config.participants
     const yes = all.filter((name) => votes[name])
     const decision = rule.mayCommit(yes, all) ? 'commit' : 'abort'
     decide(state, ctx, decision)
@@ -120,19 +132,19 @@ function coordinator(rule: PaxosCommitRules) {
     ctx.broadcast({ type: 'decision', decision })
   }
 
-  function decide(state: Coordinator, ctx: Context, decision: Decision): void {
+  function decide(state: Coordinator, ctx: Context<Config>, decision: Decision): void {
     state.decision = decision
     ctx.disarm('patience')
     ctx.output({ type: 'decide', tx: 't1', decision })
   }
 
   /** With a majority of promises a new leader proposes a vote for each participant. */
-  function propose(state: Coordinator, ctx: Context): void {
+  function propose(state: Coordinator, ctx: Context<Config>): void {
     const reports = Object.values(state.promises ?? {})
     if (state.leads === null || reports.length < quorumOf(ctx)) return
     state.promises = null
     const votes = Object.fromEntries(
-      participantsOf(ctx).map((name) => [
+      ctx.config.participants.map((name) => [
         name,
         rule.findVote(reports.flatMap((report) => report[name] ?? [])),
       ]),
@@ -141,11 +153,11 @@ function coordinator(rule: PaxosCommitRules) {
     store(state, ctx, state.leads, votes)
   }
 
-  return defineNode<Coordinator, ToCoordinator>({
+  return defineNode<Coordinator, ToCoordinator, Config>({
     start(ctx) {
       const kept = ctx.disk.read<{ promised: number; votes: Store }>('store')
-      const isFirst = ctx.boot === 'first' && (ctx.config['order'] as readonly string[])[0] === ctx.self
-      if (isFirst) for (const name of participantsOf(ctx)) ctx.send(name, { type: 'prepare' })
+      const isFirst = ctx.boot === 'first' && ctx.config.order[0] === ctx.self
+      if (isFirst) for (const name of ctx.config.participants) ctx.send(name, { type: 'prepare' })
       wait(ctx)
       return {
         promised: kept?.promised ?? 0,
@@ -184,12 +196,12 @@ function coordinator(rule: PaxosCommitRules) {
     timers: {
       /** Nothing is decided yet: this coordinator leads a ballot of its own. */
       patience(state, ctx) {
-        const order = ctx.config['order'] as readonly string[]
+        const { order } = ctx.config
         let attempt = 0
         const ballotOf = () => paxosRules.ballot(attempt, order.indexOf(ctx.self), order.length)
         while (ballotOf() <= state.promised) attempt++
         const ballot = ballotOf()
-        if (ballot >= Number(ctx.config['ballots'])) return ctx.refuse()
+        if (ballot >= ctx.config.ballots) return ctx.refuse()
         state.promised = ballot
         state.leads = ballot
         state.stored = []

@@ -1,10 +1,11 @@
 /** Flawed rules for commits with more than one coordinator: a standby that guesses, and misreadings of Paxos Commit. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
-import type { StoredVote } from './paxosCommit.ts'
+import { paxosCommit, type StoredVote } from './paxosCommit.ts'
+import { standbyCommit } from './standbyCommit.ts'
 
-const standby = overrideOf('standby-commit')
-const of = overrideOf('paxos-commit')
+const standby = overrideOf(standbyCommit)
+const of = overrideOf(paxosCommit)
 
 export const flawedPaxosCommit: readonly RuleOverride[] = [
   standby(
@@ -17,20 +18,20 @@ export const flawedPaxosCommit: readonly RuleOverride[] = [
     'onSilence',
     'first-aborts',
     'the first coordinator aborts if a participant does not answer in time, and the standby waits',
-    (isStandby: boolean) => (isStandby ? 'wait' : 'abort'),
+    (isStandby) => (isStandby ? 'wait' : 'abort'),
   ),
-  of('mayCommit', 'one-yes', 'one yes is enough to commit', (yes: readonly string[]) => yes.length > 0),
+  of('mayCommit', 'one-yes', 'one yes is enough to commit', (yes) => yes.length > 0),
   of(
     'mayCommit',
     'majority-of-participants',
     'the yes of a majority of the participants is enough to commit',
-    (yes: readonly string[], participants: readonly string[]) => 2 * yes.length > participants.length,
+    (yes, participants) => 2 * yes.length > participants.length,
   ),
   of(
     'findVote',
     'guesses-yes',
     'a new leader that knows no vote of a participant proposes yes',
-    (reported: readonly StoredVote[]) => latest(reported) ?? true,
+    (reported) => latest(reported) ?? true,
   ),
   of('findVote', 'always-no', 'a new leader aborts, whatever the others report', () => false),
   of('quorum', 'one', 'a vote counts as soon as one coordinator has stored it', () => 1),
@@ -38,7 +39,7 @@ export const flawedPaxosCommit: readonly RuleOverride[] = [
     'quorum',
     'all',
     'a vote counts only when all coordinators have stored it',
-    (coordinators: number) => coordinators,
+    (coordinators) => coordinators,
   ),
   of('mayStore', 'always', 'a coordinator stores votes of ballots below its promise', () => true),
 ]

@@ -36,6 +36,8 @@ const noHalf = property<{ readonly [participant: string]: string }>({
   },
 })
 
+type Config = { readonly isStandby: boolean; readonly patienceMs: number }
+
 interface Coordinator {
   /** The votes that it has heard. */
   votes: StoredVotes
@@ -47,31 +49,31 @@ type ToCoordinator =
   | { readonly type: 'decision'; readonly decision: Decision }
 
 function coordinator(rule: StandbyCommitRules) {
-  function decide(state: Coordinator, ctx: Context, decision: Decision): void {
+  function decide(state: Coordinator, ctx: Context<Config>, decision: Decision): void {
     if (state.decision !== null) return
     ctx.disk.write('decision', decision)
     ctx.disk.sync()
     tell(state, ctx, decision)
   }
 
-  function tell(state: Coordinator, ctx: Context, decision: Decision): void {
+  function tell(state: Coordinator, ctx: Context<Config>, decision: Decision): void {
     state.decision = decision
     ctx.disarm('silence')
     ctx.output({ type: 'decide', tx: 't1', decision })
     ctx.broadcast({ type: 'decision', decision })
   }
 
-  function ask(ctx: Context): void {
+  function ask(ctx: Context<Config>): void {
     ctx.broadcast({ type: 'prepare' })
-    ctx.arm('silence', Number(ctx.config['patienceMs']))
+    ctx.arm('silence', ctx.config.patienceMs)
   }
 
-  return defineNode<Coordinator, ToCoordinator>({
+  return defineNode<Coordinator, ToCoordinator, Config>({
     start(ctx) {
       const state: Coordinator = { votes: {}, decision: null }
       const decision = ctx.disk.read<Decision>('decision')
       if (decision !== null) tell(state, ctx, decision)
-      else if (ctx.config['isStandby'] === true) ctx.arm('takeover', Number(ctx.config['patienceMs']))
+      else if (ctx.config.isStandby) ctx.arm('takeover', ctx.config.patienceMs)
       else ask(ctx)
       return state
     },
@@ -90,7 +92,7 @@ function coordinator(rule: StandbyCommitRules) {
         if (state.decision === null) ask(ctx)
       },
       silence(state, ctx) {
-        const move = rule.onSilence(ctx.config['isStandby'] === true)
+        const move = rule.onSilence(ctx.config.isStandby)
         if (move === 'wait') ask(ctx)
         else decide(state, ctx, move)
       },

@@ -4,6 +4,8 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { agreement, someCommit } from './atomicCommit.ts'
 
 type ManagerState = 'working' | 'prepared' | 'committed' | 'aborted'
+type Config = { readonly managers: readonly string[] }
+
 interface State {
   rm: Record<string, ManagerState>
 }
@@ -12,11 +14,11 @@ interface State {
  * One node has all resource managers. Its timer picks a manager and an action, and refuses what the guards of TCommit do not
  * allow.
  */
-const tCommitNode = defineNode<State, never>({
+const tCommitNode = defineNode<State, never, Config>({
   start(ctx) {
     ctx.arm('next', 1)
     return {
-      rm: Object.fromEntries((ctx.config['managers'] as string[]).map((rm) => [rm, 'working' as const])),
+      rm: Object.fromEntries(ctx.config.managers.map((rm) => [rm, 'working' as const])),
     }
   },
   on: {},

@@ -4,7 +4,7 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { atomicCommit, commitLabel, type Decision } from './atomicCommit.ts'
 
 /** `wait`: the process has voted Yes and is uncertain. `preCommitted`: it knows that all have voted Yes. */
-export type Phase = 'working' | 'wait' | 'preCommitted' | Decision
+type Phase = 'working' | 'wait' | 'preCommitted' | Decision
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface ThreePhaseCommitRules {
@@ -38,6 +38,15 @@ type Body =
   | { readonly type: 'stateRequest' }
   | { readonly type: 'state'; readonly phase: Phase }
 
+type Config = {
+  readonly order: readonly string[]
+  readonly begun: boolean
+  readonly votes: string
+  readonly detector: string
+  readonly mayStop: readonly string[]
+  readonly patienceMs: number
+}
+
 interface State {
   phase: Phase
   /** Crash-stop: a process that has stopped does nothing any more, not even after a restart. */
@@ -55,12 +64,13 @@ interface State {
  * down, which may be wrong.
  */
 function site(rule: ThreePhaseCommitRules) {
-  const others = (state: State, ctx: Context) => ctx.peers.filter((name) => !state.down.includes(name))
-  const order = (ctx: Context) => ctx.config['order'] as readonly string[]
-  const inCharge = (state: State, ctx: Context) => order(ctx).find((name) => !state.down.includes(name))
+  const others = (state: State, ctx: Context<Config>) =>
+    ctx.peers.filter((name) => !state.down.includes(name))
+  const inCharge = (state: State, ctx: Context<Config>) =>
+    ctx.config.order.find((name) => !state.down.includes(name))
   const isDecided = ({ phase }: State) => phase === 'commit' || phase === 'abort'
 
-  function decide(state: State, ctx: Context, decision: Decision): void {
+  function decide(state: State, ctx: Context<Config>, decision: Decision): void {
     state.phase = decision
     state.asking = null
     state.answers = {}
@@ -69,12 +79,12 @@ function site(rule: ThreePhaseCommitRules) {
     if (inCharge(state, ctx) === ctx.self) sendToOthers(state, ctx, { type: 'decision', decision })
   }
 
-  function sendToOthers(state: State, ctx: Context, body: Body): void {
+  function sendToOthers(state: State, ctx: Context<Config>, body: Body): void {
     for (const name of others(state, ctx)) ctx.send(name, body)
   }
 
   /** The coordinator asks all running processes, and goes on when all of them have answered. */
-  function ask(state: State, ctx: Context, asking: 'votes' | 'states' | 'acks', body: Body): void {
+  function ask(state: State, ctx: Context<Config>, asking: 'votes' | 'states' | 'acks', body: Body): void {
     state.asking = asking
     state.answers = {}
     sendToOthers(state, ctx, body)
@@ -82,10 +92,10 @@ function site(rule: ThreePhaseCommitRules) {
     continueTermination(state, ctx)
   }
 
-  const missing = (state: State, ctx: Context) =>
+  const missing = (state: State, ctx: Context<Config>) =>
     others(state, ctx).filter((name) => state.answers[name] === undefined)
 
-  function continueTermination(state: State, ctx: Context): void {
+  function continueTermination(state: State, ctx: Context<Config>): void {
     if (state.asking === null || missing(state, ctx).length > 0) return
     if (state.asking === 'acks') return decide(state, ctx, 'commit')
     if (state.asking === 'votes')
@@ -95,18 +105,18 @@ function site(rule: ThreePhaseCommitRules) {
     else decide(state, ctx, move)
   }
 
-  function preCommit(state: State, ctx: Context): void {
+  function preCommit(state: State, ctx: Context<Config>): void {
     state.phase = 'preCommitted'
     ask(state, ctx, 'acks', { type: 'preCommit' })
   }
 
-  function answer(state: State, ctx: Context, from: string, asking: State['asking'], phase: Phase) {
+  function answer(state: State, ctx: Context<Config>, from: string, asking: State['asking'], phase: Phase) {
     if (state.asking !== asking || state.answers[from] !== undefined) return ctx.refuse()
     state.answers = { ...state.answers, [from]: phase }
     return continueTermination(state, ctx)
   }
 
-  function markDown(state: State, ctx: Context, who: string): void {
+  function markDown(state: State, ctx: Context<Config>, who: string): void {
     const wasInCharge = inCharge(state, ctx) === who
     // A missing vote counts as No. A Yes that has arrived still counts.
     const lostVote = state.asking === 'votes' && state.answers[who] === undefined
@@ -122,13 +132,13 @@ function site(rule: ThreePhaseCommitRules) {
     else ask(state, ctx, 'states', { type: 'stateRequest' })
   }
 
-  function armSilence(ctx: Context): void {
-    if (ctx.config['detector'] === 'timeout') ctx.arm('silence', Number(ctx.config['patienceMs']))
+  function armSilence(ctx: Context<Config>): void {
+    if (ctx.config.detector === 'timeout') ctx.arm('silence', ctx.config.patienceMs)
   }
 
   const ignores = (state: State, { from }: Message<unknown>) => state.stopped || state.down.includes(from)
 
-  return defineNode<State, Body>({
+  return defineNode<State, Body, Config>({
     start(ctx) {
       const { begun, mayStop } = ctx.config
       const state: State = {
@@ -139,8 +149,8 @@ function site(rule: ThreePhaseCommitRules) {
         answers: {},
       }
       if (state.stopped) return state
-      if ((mayStop as readonly string[]).includes(ctx.self)) ctx.arm('stop', 1)
-      if (begun === true && order(ctx)[0] === ctx.self) ask(state, ctx, 'votes', { type: 'canCommit' })
+      if (mayStop.includes(ctx.self)) ctx.arm('stop', 1)
+      if (begun && ctx.config.order[0] === ctx.self) ask(state, ctx, 'votes', { type: 'canCommit' })
       return state
     },
     on: {
@@ -150,7 +160,7 @@ function site(rule: ThreePhaseCommitRules) {
       },
       canCommit(state, message, ctx) {
         if (ignores(state, message) || state.phase !== 'working') return ctx.refuse()
-        const yes = ctx.config['votes'] === 'any' ? ctx.pick([true, false]) : ctx.config['votes'] === 'yes'
+        const yes = ctx.config.votes === 'any' ? ctx.pick([true, false]) : ctx.config.votes === 'yes'
         ctx.output({ type: 'vote', tx: 't1', yes })
         ctx.send(message.from, { type: 'vote', yes })
         if (!yes) return decide(state, ctx, 'abort')
@@ -183,7 +193,7 @@ function site(rule: ThreePhaseCommitRules) {
       /** The sender is the new coordinator, so all processes before it are down. */
       stateRequest(state, message, ctx) {
         if (ignores(state, message)) return ctx.refuse()
-        const before = order(ctx).slice(0, order(ctx).indexOf(message.from))
+        const before = ctx.config.order.slice(0, ctx.config.order.indexOf(message.from))
         state.down = [...new Set([...state.down, ...before])].sort()
         state.asking = null
         state.answers = {}
@@ -213,6 +223,11 @@ function site(rule: ThreePhaseCommitRules) {
         for (const who of silent) markDown(state, ctx, who)
       },
     },
+    view: ({ phase, stopped, down, asking, answers }) => ({
+      phase: stopped ? 'stopped' : phase,
+      ...(down.length > 0 && { down }),
+      ...(asking !== null && { asking, heard: Object.keys(answers) }),
+    }),
   })
 }
 
@@ -262,12 +277,4 @@ export const threePhaseCommit = defineProtocol({
           : body.type === 'stop'
             ? '' // the timer that fired says it already
             : (commitLabel(body) ?? body.type),
-  view(state) {
-    const { phase, stopped, down, asking, answers } = state as unknown as State
-    return {
-      phase: stopped ? 'stopped' : phase,
-      ...(down.length > 0 && { down }),
-      ...(asking !== null && { asking, heard: Object.keys(answers) }),
-    }
-  },
 })

@@ -1,9 +1,9 @@
 /** Flawed rules for three-phase commit. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
-import type { Phase } from './threePhaseCommit.ts'
+import { threePhaseCommit } from './threePhaseCommit.ts'
 
-const of = overrideOf('three-phase-commit')
+const of = overrideOf(threePhaseCommit)
 
 export const flawedThreePhaseCommit: readonly RuleOverride[] = [
   of(
@@ -16,24 +16,21 @@ export const flawedThreePhaseCommit: readonly RuleOverride[] = [
     'onSilence',
     'by-phase',
     'each participant decides alone after a timeout: commit if it is pre-committed, abort if it is not',
-    (phase: Phase) => (phase === 'preCommitted' ? 'commit' : 'abort'),
+    (phase) => (phase === 'preCommitted' ? 'commit' : 'abort'),
   ),
   of('onSilence', 'wait', 'all participants wait until the coordinator comes back', () => 'wait'),
   of(
     'terminate',
     'commit-at-once',
     'a new coordinator commits at once if one participant is pre-committed',
-    (phases: readonly Phase[]) =>
+    (phases) =>
       phases.includes('abort')
         ? 'abort'
         : phases.some((p) => p === 'commit' || p === 'preCommitted')
           ? 'commit'
           : 'abort',
   ),
-  of(
-    'terminate',
-    'commit-uncertain',
-    'a new coordinator commits if nobody has aborted',
-    (phases: readonly Phase[]) => (phases.includes('abort') ? 'abort' : 'commit'),
+  of('terminate', 'commit-uncertain', 'a new coordinator commits if nobody has aborted', (phases) =>
+    phases.includes('abort') ? 'abort' : 'commit',
   ),
 ]

@@ -60,6 +60,9 @@ const rules: TwoPhaseCommitRules = {
   mayForget: (unacknowledged) => unacknowledged.length === 0,
 }
 
+type CoordinatorConfig = { readonly patienceMs: number; readonly inquireMs: number; readonly acks: string }
+type ParticipantConfig = CoordinatorConfig & { readonly votes: string; readonly open: string | null }
+
 interface Collecting {
   readonly yes: readonly string[]
   readonly client: string
@@ -74,10 +77,15 @@ interface CoordinatorState {
 }
 
 function coordinator(rule: TwoPhaseCommitRules) {
-  const decided = (ctx: Context, tx: string) => ctx.disk.read<Decision>(`decision ${tx}`)
+  const decided = (ctx: Context<CoordinatorConfig>, tx: string) => ctx.disk.read<Decision>(`decision ${tx}`)
 
   /** Forces the decision to disk and then sends it. After the force it cannot change any more. */
-  function decide(state: CoordinatorState, ctx: Context, tx: string, decision: Decision): void {
+  function decide(
+    state: CoordinatorState,
+    ctx: Context<CoordinatorConfig>,
+    tx: string,
+    decision: Decision,
+  ): void {
     const own = state.collecting.get(tx)
     state.collecting.delete(tx)
     ctx.disarm('votes', tx)
@@ -90,19 +98,24 @@ function coordinator(rule: TwoPhaseCommitRules) {
   }
 
   /** Keeps the record of a decision while a participant may still ask for it, and sends the decision again. */
-  function keepOrForget(state: CoordinatorState, ctx: Context, tx: string, missing: readonly string[]): void {
+  function keepOrForget(
+    state: CoordinatorState,
+    ctx: Context<CoordinatorConfig>,
+    tx: string,
+    missing: readonly string[],
+  ): void {
     if (rule.mayForget(missing)) {
       state.unacknowledged.delete(tx)
       ctx.disarm('repeat', tx)
       ctx.disk.write(`decision ${tx}`, null)
       ctx.output({ type: 'forget', tx })
-    } else if (ctx.config['acks'] === 'yes') {
+    } else if (ctx.config.acks === 'yes') {
       state.unacknowledged.set(tx, missing)
-      ctx.arm('repeat', inquireMs(ctx), tx)
+      ctx.arm('repeat', ctx.config.inquireMs, tx)
     }
   }
 
-  return defineNode<CoordinatorState, ToCoordinator>({
+  return defineNode<CoordinatorState, ToCoordinator, CoordinatorConfig>({
     start(ctx) {
       const state: CoordinatorState = { collecting: new Map(), unacknowledged: new Map() }
       // The crash may have come before the decision was announced, so announce it again.
@@ -122,7 +135,7 @@ function coordinator(rule: TwoPhaseCommitRules) {
         if (state.collecting.has(tx)) return
         state.collecting.set(tx, { yes: [], client: from, op })
         ctx.broadcast({ type: 'prepare', tx, row })
-        ctx.arm('votes', Number(ctx.config['patienceMs']), tx)
+        ctx.arm('votes', ctx.config.patienceMs, tx)
       },
       vote(state, { from, body: { tx, yes } }, ctx) {
         const decision = decided(ctx, tx)
@@ -158,9 +171,12 @@ function coordinator(rule: TwoPhaseCommitRules) {
         const decision = decided(ctx, tx)
         for (const name of state.unacknowledged.get(tx) ?? [])
           ctx.send(name, { type: 'decision', tx, decision })
-        ctx.arm('repeat', inquireMs(ctx), tx)
+        ctx.arm('repeat', ctx.config.inquireMs, tx)
       },
     },
+    view: ({ collecting }) => ({
+      collecting: Object.fromEntries([...collecting].map(([tx, { yes }]) => [tx, yes])),
+    }),
   })
 }
 
@@ -175,8 +191,14 @@ interface ParticipantState {
 }
 
 function participant(rule: TwoPhaseCommitRules) {
-  function vote(state: ParticipantState, ctx: Context, to: string, tx: string, row: string): void {
-    const choice = ctx.config['votes']
+  function vote(
+    state: ParticipantState,
+    ctx: Context<ParticipantConfig>,
+    to: string,
+    tx: string,
+    row: string,
+  ): void {
+    const choice = ctx.config.votes
     const yes = choice === 'any' ? ctx.pick([true, false]) : choice === 'yes'
     ctx.disarm('patience', tx)
     if (yes) {
@@ -189,10 +211,15 @@ function participant(rule: TwoPhaseCommitRules) {
     // A No means abort. It is on disk before it is sent, so a crash cannot lose it.
     if (!yes) decide(state, ctx, tx, 'abort')
     sendVote(ctx, to, tx, yes)
-    if (yes) ctx.arm('inquire', inquireMs(ctx), tx)
+    if (yes) ctx.arm('inquire', ctx.config.inquireMs, tx)
   }
 
-  function decide(state: ParticipantState, ctx: Context, tx: string, decision: Decision): void {
+  function decide(
+    state: ParticipantState,
+    ctx: Context<ParticipantConfig>,
+    tx: string,
+    decision: Decision,
+  ): void {
     const locked = [...state.locks].find(([, holder]) => holder === tx)?.[0]
     const row = locked ?? ctx.disk.read<TransactionRecord>(`phase ${tx}`)?.row ?? null
     state.phase.set(tx, decision)
@@ -215,19 +242,19 @@ function participant(rule: TwoPhaseCommitRules) {
   }
 
   /** The participant has worked on `tx` before the run began. That work is only in memory, so a crash before the vote loses it. */
-  function work(state: ParticipantState, ctx: Context, tx: string): void {
+  function work(state: ParticipantState, ctx: Context<ParticipantConfig>, tx: string): void {
     state.phase.set(tx, 'working')
-    if (ctx.boot === 'first') ctx.arm('patience', Number(ctx.config['patienceMs']), tx)
+    if (ctx.boot === 'first') ctx.arm('patience', ctx.config.patienceMs, tx)
     else giveUp(state, ctx, tx)
   }
 
   /** A participant that has not voted has promised nothing, so it may abort alone. */
-  function giveUp(state: ParticipantState, ctx: Context, tx: string): void {
+  function giveUp(state: ParticipantState, ctx: Context<ParticipantConfig>, tx: string): void {
     decide(state, ctx, tx, 'abort')
     ctx.output({ type: 'vote', tx, yes: false })
   }
 
-  return defineNode<ParticipantState, ToParticipant>({
+  return defineNode<ParticipantState, ToParticipant, ParticipantConfig>({
     start(ctx) {
       const state: ParticipantState = {
         phase: new Map(),
@@ -242,9 +269,9 @@ function participant(rule: TwoPhaseCommitRules) {
         state.locks.set(row, tx)
         state.coordinators.set(tx, coordinator)
         ctx.output({ type: 'vote', tx, yes: true })
-        ctx.arm('inquire', inquireMs(ctx), tx)
+        ctx.arm('inquire', ctx.config.inquireMs, tx)
       }
-      const open = ctx.config['open']
+      const { open } = ctx.config
       if (typeof open === 'string' && !state.phase.has(open)) work(state, ctx, open)
       return state
     },
@@ -260,7 +287,7 @@ function participant(rule: TwoPhaseCommitRules) {
       },
       decision(state, { from, body: { tx, decision } }, ctx) {
         if (rule.isNew(state.phase.get(tx) ?? 'working', decision)) decide(state, ctx, tx, decision)
-        if (ctx.config['acks'] === 'yes') ctx.send(from, { type: 'acknowledge', tx })
+        if (ctx.config.acks === 'yes') ctx.send(from, { type: 'acknowledge', tx })
       },
       read(_state, message, ctx) {
         const { row } = message.body
@@ -274,10 +301,17 @@ function participant(rule: TwoPhaseCommitRules) {
         if (move === 'wait') return
         if (move !== 'ask') return decide(state, ctx, tx, move)
         ctx.send(state.coordinators.get(tx)!, { type: 'inquire', tx })
-        ctx.arm('inquire', inquireMs(ctx), tx)
+        ctx.arm('inquire', ctx.config.inquireMs, tx)
       },
       patience: (state, ctx, tx) => giveUp(state, ctx, String(tx)),
     },
+    view: ({ phase, locks, waiting }) => ({
+      ...Object.fromEntries(
+        [...phase].map(([tx, now]) => [tx, now === 'prepared' ? 'prepared (in doubt)' : now]),
+      ),
+      ...(locks.size > 0 && { locked: [...locks].map(([row, tx]) => `row ${row} by ${tx}`) }),
+      ...(waiting.length > 0 && { waiting: waiting.map((w) => w.tx) }),
+    }),
   })
 }
 
@@ -308,10 +342,6 @@ function readRecords(ctx: Context): [string, TransactionRecord][] {
     .keys()
     .filter((key) => key.startsWith('phase '))
     .map((key) => [key.slice('phase '.length), ctx.disk.read<TransactionRecord>(key)!])
-}
-
-function inquireMs(ctx: Context): number {
-  return Number(ctx.config['inquireMs'])
 }
 
 export const twoPhaseCommit = defineProtocol({
@@ -389,19 +419,5 @@ export const twoPhaseCommit = defineProtocol({
     if (body.type === 'decision' || body.type === 'begin_ok') return String(body['decision'])
     if (body.type === 'read_ok') return body['tx'] === null ? EMPTY_TEXT : String(body['tx'])
     return commitLabel(body) ?? body.type
-  },
-  view(state, role) {
-    if (role === 'coordinator') {
-      const { collecting } = state as unknown as CoordinatorState
-      return { collecting: Object.fromEntries([...collecting].map(([tx, { yes }]) => [tx, yes])) }
-    }
-    const { phase, locks, waiting } = state as unknown as ParticipantState
-    return {
-      ...Object.fromEntries(
-        [...phase].map(([tx, now]) => [tx, now === 'prepared' ? 'prepared (in doubt)' : now]),
-      ),
-      ...(locks.size > 0 && { locked: [...locks].map(([row, tx]) => `row ${row} by ${tx}`) }),
-      ...(waiting.length > 0 && { waiting: waiting.map((w) => w.tx) }),
-    }
   },
 })

@@ -1,18 +1,14 @@
 /** Flawed rules for two-phase commit. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
+import { twoPhaseCommit } from './twoPhaseCommit.ts'
 
-const of = overrideOf('two-phase-commit')
+const of = overrideOf(twoPhaseCommit)
 
 export const flawedTwoPhaseCommit: readonly RuleOverride[] = [
   of('forceVote', 'never', 'a participant sends its Yes vote before the vote is on disk', () => {}),
   of('forceDecision', 'never', 'the coordinator sends its decision before the decision is on disk', () => {}),
-  of(
-    'mayCommit',
-    'majority',
-    'a majority of Yes votes is enough',
-    (yes: readonly string[], all: readonly string[]) => yes.length * 2 > all.length,
-  ),
+  of('mayCommit', 'majority', 'a majority of Yes votes is enough', (yes, all) => yes.length * 2 > all.length),
   of('mayCommit', 'never', 'the coordinator never commits', () => false),
   of('inDoubt', 'abort', 'a participant in doubt aborts after a while', () => 'abort'),
   of('inDoubt', 'commit', 'a participant in doubt commits after a while', () => 'commit'),

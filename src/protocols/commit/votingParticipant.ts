@@ -9,19 +9,21 @@ export type ToParticipant =
   | { readonly type: 'prepare' }
   | { readonly type: 'decision'; readonly decision: Decision }
 
+type Config = { readonly votes: string; readonly inquireMs: number }
+
 interface State {
   /** Null until it has voted. */
   phase: 'prepared' | Decision | null
 }
 
-function moveTo(state: State, ctx: Context, phase: 'prepared' | Decision): void {
+function moveTo(state: State, ctx: Context<Config>, phase: 'prepared' | Decision): void {
   state.phase = phase
   ctx.disk.write('phase', phase)
   ctx.disk.sync()
   announce(phase, ctx)
 }
 
-function announce(phase: 'prepared' | Decision, ctx: Context): void {
+function announce(phase: 'prepared' | Decision, ctx: Context<Config>): void {
   if (phase === 'prepared') {
     ctx.output({ type: 'vote', tx: 't1', yes: true })
     waitForDecision(ctx)
@@ -32,8 +34,8 @@ function announce(phase: 'prepared' | Decision, ctx: Context): void {
 }
 
 /** With `inquireMs` 0 it never asks, which keeps a search small in which no message is lost. */
-function waitForDecision(ctx: Context): void {
-  const inquireMs = Number(ctx.config['inquireMs'])
+function waitForDecision(ctx: Context<Config>): void {
+  const { inquireMs } = ctx.config
   if (inquireMs > 0) ctx.arm('inquire', inquireMs)
 }
 
@@ -42,7 +44,7 @@ function waitForDecision(ctx: Context): void {
  * of them.
  */
 export const votingParticipant = (tells: 'who asked' | 'all') =>
-  defineNode<State, ToParticipant>({
+  defineNode<State, ToParticipant, Config>({
     start(ctx) {
       const phase = ctx.disk.read<'prepared' | Decision>('phase')
       if (phase !== null) announce(phase, ctx)
@@ -51,7 +53,7 @@ export const votingParticipant = (tells: 'who asked' | 'all') =>
     on: {
       prepare(state, { from }, ctx) {
         if (state.phase === null) {
-          const choice = ctx.config['votes']
+          const choice = ctx.config.votes
           const yes = choice === 'any' ? ctx.pick([true, false]) : choice === 'yes'
           moveTo(state, ctx, yes ? 'prepared' : 'abort')
           if (tells === 'all') ctx.broadcast({ type: 'vote', yes })
@@ -66,7 +68,7 @@ export const votingParticipant = (tells: 'who asked' | 'all') =>
     timers: {
       inquire(_state, ctx) {
         ctx.broadcast({ type: 'vote', yes: true })
-        ctx.arm('inquire', Number(ctx.config['inquireMs']))
+        ctx.arm('inquire', ctx.config.inquireMs)
       },
     },
   })

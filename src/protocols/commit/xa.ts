@@ -9,7 +9,7 @@ import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCo
 import { damageReported, logEnds } from './xaProperties.ts'
 
 /** What a recovery job knows about a branch that a resource manager has listed. */
-export interface FoundBranch {
+interface FoundBranch {
   /** The id of the branch begins with the name of this manager. */
   readonly isMine: boolean
   /** This manager has not decided yet. */
@@ -59,6 +59,13 @@ type Call = (typeof CALLS)[number]
 
 type Outcome = 'ok' | 'rolled back' | 'unknown' | `${Decision} by hand`
 
+type ManagerConfig = {
+  readonly isActive: boolean
+  readonly from: Call
+  readonly patienceMs: number
+  readonly recoverMs: number
+}
+
 interface Manager {
   /** The call that is being answered, or the commit that is in the log; null if there is neither. */
   phase: Call | 'commit' | null
@@ -72,15 +79,15 @@ type ToManager =
   | { readonly type: 'list'; readonly branches: readonly string[] }
 
 function manager(rule: XaRules) {
-  const ownTx = (ctx: Context) => `${ctx.self}-1`
+  const ownTx = (ctx: Context<ManagerConfig>) => `${ctx.self}-1`
 
-  function makeCall(state: Manager, ctx: Context, call: Call): void {
+  function makeCall(state: Manager, ctx: Context<ManagerConfig>, call: Call): void {
     Object.assign(state, { phase: call, answered: [] })
     ctx.broadcast({ type: call, tx: ownTx(ctx) })
     if (call === 'prepare') commitIfAllowed(state, ctx)
   }
 
-  function commitIfAllowed(state: Manager, ctx: Context): void {
+  function commitIfAllowed(state: Manager, ctx: Context<ManagerConfig>): void {
     if (!rule.mayCommit(state.answered, ctx.peers)) return
     ctx.disarm('votes')
     ctx.disk.write('commit', true)
@@ -89,20 +96,20 @@ function manager(rule: XaRules) {
     ctx.broadcast({ type: 'commit', tx: ownTx(ctx) })
   }
 
-  function announceCommit(state: Manager, ctx: Context): void {
+  function announceCommit(state: Manager, ctx: Context<ManagerConfig>): void {
     ctx.output({ type: 'decide', tx: ownTx(ctx), decision: 'commit' })
     Object.assign(state, { phase: 'commit', answered: [], missing: ctx.peers })
   }
 
   /** Presumed rollback: the log has no record of it. */
-  function rollBack(state: Manager, ctx: Context): void {
+  function rollBack(state: Manager, ctx: Context<ManagerConfig>): void {
     ctx.disarm('votes')
     Object.assign(state, { phase: null, answered: [] })
     ctx.output({ type: 'decide', tx: ownTx(ctx), decision: 'abort' })
     ctx.broadcast({ type: 'rollback', tx: ownTx(ctx) })
   }
 
-  function confirm(state: Manager, ctx: Context, from: string): void {
+  function confirm(state: Manager, ctx: Context<ManagerConfig>, from: string): void {
     if (state.phase !== 'commit') return
     state.missing = state.missing.filter((name) => name !== from)
     if (!rule.mayForget(state.missing, ctx.peers)) return
@@ -112,25 +119,25 @@ function manager(rule: XaRules) {
   }
 
   /** One pass of the recovery job: it repeats what was not confirmed, and asks which branches are left. */
-  function runRecovery(state: Manager, ctx: Context): void {
+  function runRecovery(state: Manager, ctx: Context<ManagerConfig>): void {
     for (const name of state.missing) ctx.send(name, { type: 'commit', tx: ownTx(ctx) })
     ctx.broadcast({ type: 'recover' })
-    ctx.arm('recover', Number(ctx.config['recoverMs']))
+    ctx.arm('recover', ctx.config.recoverMs)
   }
 
-  return defineNode<Manager, ToManager>({
+  return defineNode<Manager, ToManager, ManagerConfig>({
     start(ctx) {
       const state: Manager = { phase: null, answered: [], missing: [] }
       if (ctx.boot === 'restart') {
         if (ctx.disk.read('commit') === true) announceCommit(state, ctx)
-        else if (ctx.config['isActive'] === true) ctx.output({ type: 'erase', tx: ownTx(ctx) })
+        else if (ctx.config.isActive) ctx.output({ type: 'erase', tx: ownTx(ctx) })
         runRecovery(state, ctx)
         return state
       }
-      ctx.arm('recover', Number(ctx.config['recoverMs']))
-      if (ctx.config['isActive'] !== true) return state
-      ctx.arm('votes', Number(ctx.config['patienceMs']))
-      makeCall(state, ctx, ctx.config['from'] as Call)
+      ctx.arm('recover', ctx.config.recoverMs)
+      if (!ctx.config.isActive) return state
+      ctx.arm('votes', ctx.config.patienceMs)
+      makeCall(state, ctx, ctx.config.from)
       return state
     },
     on: {
@@ -177,6 +184,15 @@ interface Branch {
   readonly isByHand: boolean
 }
 
+type ResourceConfig = {
+  readonly open: readonly string[]
+  readonly votes: string
+  readonly isLast: boolean
+  readonly operator: Decision | null
+  readonly disconnectMs: number
+  readonly operatorMs: number
+}
+
 interface Resource {
   branches: Map<string, Branch>
 }
@@ -217,12 +233,11 @@ function resource(rule: XaRules) {
     ctx.send(to, { type: 'answer', call, tx, outcome })
   }
 
-  return defineNode<Resource, ToResource>({
+  return defineNode<Resource, ToResource, ResourceConfig>({
     start(ctx) {
       const branches = new Map<string, Branch>()
       if (ctx.boot === 'first')
-        for (const tx of ctx.config['open'] as readonly string[])
-          branches.set(tx, { phase: 'working', isByHand: false })
+        for (const tx of ctx.config.open) branches.set(tx, { phase: 'working', isByHand: false })
       for (const tx of ctx.disk.keys()) {
         const branch = ctx.disk.read<Branch>(tx)
         if (branch === null) continue
@@ -238,17 +253,16 @@ function resource(rule: XaRules) {
       },
       end(state, { from, body: { tx } }, ctx) {
         const isWorking = state.branches.get(tx)?.phase === 'working'
-        if (isWorking && !rule.canPrepare(ctx.config['isLast'] === true)) change(state, ctx, tx, 'commit')
+        if (isWorking && !rule.canPrepare(ctx.config.isLast)) change(state, ctx, tx, 'commit')
         answer(ctx, from, 'end', tx, state.branches.has(tx) ? 'ok' : 'unknown')
       },
       prepare(state, { from, body: { tx } }, ctx) {
-        const votes = ctx.config['votes']
+        const { votes } = ctx.config
         if (state.branches.get(tx)?.phase === 'working') {
           const yes = votes === 'any' ? ctx.pick([true, false]) : votes === 'yes'
           change(state, ctx, tx, yes ? 'prepared' : 'abort')
-          if (yes) ctx.arm('disconnect', Number(ctx.config['disconnectMs']), tx)
-          if (yes && ctx.config['operator'] !== null)
-            ctx.arm('operator', Number(ctx.config['operatorMs']), tx)
+          if (yes) ctx.arm('disconnect', ctx.config.disconnectMs, tx)
+          if (yes && ctx.config.operator !== null) ctx.arm('operator', ctx.config.operatorMs, tx)
         }
         const phase = state.branches.get(tx)?.phase ?? 'abort'
         answer(ctx, from, 'prepare', tx, phase === 'abort' ? 'rolled back' : 'ok')
@@ -278,7 +292,7 @@ function resource(rule: XaRules) {
       },
       /** Somebody loses patience and settles the branch by hand. */
       operator(state, ctx, tx) {
-        change(state, ctx, String(tx), ctx.config['operator'] as Decision, true)
+        change(state, ctx, String(tx), ctx.config.operator!, true)
       },
     },
   })

@@ -2,35 +2,34 @@
 
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
-import type { FoundBranch } from './xa.ts'
+import { xa } from './xa.ts'
 
-const of = overrideOf('xa')
+const of = overrideOf(xa)
 
 export const flawedXa: readonly RuleOverride[] = [
   of(
     'recover',
     'any-manager',
     'the recovery job also rolls back the branches of other managers',
-    ({ isInProgress, isCommitted }: FoundBranch) =>
-      isInProgress ? null : isCommitted ? 'commit' : 'rollback',
+    ({ isInProgress, isCommitted }) => (isInProgress ? null : isCommitted ? 'commit' : 'rollback'),
   ),
   of(
     'recover',
     'in-progress',
     'the recovery job also rolls back branches whose transaction is still in progress',
-    ({ isMine, isCommitted }: FoundBranch) => (!isMine ? null : isCommitted ? 'commit' : 'rollback'),
+    ({ isMine, isCommitted }) => (!isMine ? null : isCommitted ? 'commit' : 'rollback'),
   ),
   of(
     'recover',
     'by-age',
     'the recovery job rolls back each own branch that is old enough for it, and does not look at the log',
-    ({ isMine, isInProgress }: FoundBranch) => (!isMine || isInProgress ? null : 'rollback'),
+    ({ isMine, isInProgress }) => (!isMine || isInProgress ? null : 'rollback'),
   ),
   of(
     'recover',
     'commit-all',
     'the recovery job commits each own branch that is prepared',
-    ({ isMine, isInProgress }: FoundBranch) => (!isMine || isInProgress ? null : 'commit'),
+    ({ isMine, isInProgress }) => (!isMine || isInProgress ? null : 'commit'),
   ),
   of('recover', 'nothing', 'the recovery job settles nothing', () => null),
   of('mayCommit', 'without-votes', 'the manager commits without waiting for anybody to prepare', () => true),
@@ -38,7 +37,7 @@ export const flawedXa: readonly RuleOverride[] = [
     'mayForget',
     'first-answer',
     'the manager deletes the commit from its log when the first resource manager has confirmed it',
-    (missing: readonly string[], all: readonly string[]) => missing.length < all.length,
+    (missing, all) => missing.length < all.length,
   ),
   of(
     'onUnknown',
@@ -50,13 +49,13 @@ export const flawedXa: readonly RuleOverride[] = [
     'onDamage',
     'says-nothing',
     'the manager treats a branch that was settled against its decision as a success',
-    (_report: () => void, forget: () => void) => forget(),
+    (_report, forget) => forget(),
   ),
   of(
     'onDamage',
     'forget-first',
     'the manager says "forget" before it has reported the damage',
-    (report: () => void, forget: () => void) => {
+    (report, forget) => {
       forget()
       report()
     },
@@ -71,6 +70,6 @@ export const flawedXa: readonly RuleOverride[] = [
     'canPrepare',
     'not-the-last',
     'the last resource manager cannot prepare: it carries out its work at once',
-    (isLast: boolean) => !isLast,
+    (isLast) => !isLast,
   ),
 ]

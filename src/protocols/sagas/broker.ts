@@ -23,7 +23,7 @@ export interface ConsumerRules {
 }
 
 /** The actions of a consumer. `applyOnce`, `apply` and `remember` are each a transaction, which is on disk when they return. */
-export interface ConsumerActs {
+interface ConsumerActs {
   /** Applies the effect and stores the id in the inbox, in one transaction. */
   applyOnce(): void
   apply(): void
@@ -42,6 +42,12 @@ export const consumerRules: ConsumerRules = {
     if (!knows.database) act.applyOnce()
     act.acknowledge()
   },
+}
+
+export type BrokerConfig = {
+  readonly consumer: string
+  readonly attempts: number
+  readonly redeliverMs: number
 }
 
 type ToBroker =
@@ -64,14 +70,14 @@ function readQueue(ctx: Context): Queue {
 }
 
 /** Writes the queue to disk, and delivers its first message. */
-function keepQueue(ctx: Context, queue: Queue): void {
+function keepQueue(ctx: Context<BrokerConfig>, queue: Queue): void {
   ctx.disk.write('queue', queue)
   ctx.disk.sync()
   deliverFirst(ctx, queue)
 }
 
 /** Adds a message to the queue, unless the broker has it already. */
-export function enqueue(ctx: Context, letter: Letter): void {
+export function enqueue(ctx: Context<BrokerConfig>, letter: Letter): void {
   const queue = readQueue(ctx)
   if (queue.waiting.some(({ tx }) => tx === letter.tx)) return
   if (queue.dead.includes(letter.tx)) return
@@ -81,30 +87,34 @@ export function enqueue(ctx: Context, letter: Letter): void {
   if (waiting.length === 1) deliverFirst(ctx, { ...queue, waiting })
 }
 
-function deliverFirst(ctx: Context, { waiting }: Queue): void {
+function deliverFirst(ctx: Context<BrokerConfig>, { waiting }: Queue): void {
   const first = waiting[0]
   ctx.disarm('redeliver')
   if (first === undefined) return
-  ctx.send(String(ctx.config['consumer']), { type: 'event', ...first })
-  ctx.arm('redeliver', Number(ctx.config['redeliverMs']))
+  ctx.send(ctx.config.consumer, { type: 'event', ...first })
+  ctx.arm('redeliver', ctx.config.redeliverMs)
 }
 
 /** The handlers of every broker. `halfMessage.ts` adds those for half messages. */
 export function brokerHandlers(rule: BrokerRules) {
   return {
-    publish(_state: object, { from, body: { tx, poison } }: { from: string; body: Letter }, ctx: Context) {
+    publish(
+      _state: object,
+      { from, body: { tx, poison } }: { from: string; body: Letter },
+      ctx: Context<BrokerConfig>,
+    ) {
       enqueue(ctx, { tx, poison })
       ctx.send(from, { type: 'published', tx })
     },
-    ack(_state: object, { body: { tx } }: { body: { tx: string } }, ctx: Context) {
+    ack(_state: object, { body: { tx } }: { body: { tx: string } }, ctx: Context<BrokerConfig>) {
       const queue = readQueue(ctx)
       if (queue.waiting[0]?.tx !== tx) return
       keepQueue(ctx, { ...queue, waiting: queue.waiting.slice(1), refused: 0 })
     },
-    nack(_state: object, { body: { tx } }: { body: { tx: string } }, ctx: Context) {
+    nack(_state: object, { body: { tx } }: { body: { tx: string } }, ctx: Context<BrokerConfig>) {
       const queue = readQueue(ctx)
       if (queue.waiting[0]?.tx !== tx) return
-      const limit = Number(ctx.config['attempts'])
+      const limit = ctx.config.attempts
       const refused = Math.min(queue.refused + 1, limit)
       const move = rule.refused(refused, limit)
       if (move === 'retry') return keepQueue(ctx, { ...queue, refused })
@@ -116,11 +126,11 @@ export function brokerHandlers(rule: BrokerRules) {
 }
 
 export const brokerTimers = {
-  redeliver: (_state: object, ctx: Context) => deliverFirst(ctx, readQueue(ctx)),
+  redeliver: (_state: object, ctx: Context<BrokerConfig>) => deliverFirst(ctx, readQueue(ctx)),
 }
 
 /** After a restart the broker announces the dead letters again, and delivers its first message again. */
-export function startBroker(ctx: Context): object {
+export function startBroker(ctx: Context<BrokerConfig>): object {
   const queue = readQueue(ctx)
   for (const tx of queue.dead) ctx.output({ type: 'dead-letter', tx })
   deliverFirst(ctx, queue)
@@ -128,7 +138,11 @@ export function startBroker(ctx: Context): object {
 }
 
 export function broker(rule: BrokerRules) {
-  return defineNode<object, ToBroker>({ start: startBroker, on: brokerHandlers(rule), timers: brokerTimers })
+  return defineNode<object, ToBroker, BrokerConfig>({
+    start: startBroker,
+    on: brokerHandlers(rule),
+    timers: brokerTimers,
+  })
 }
 
 /** The database of the consumer: how often each transaction took effect, and which messages have arrived. */

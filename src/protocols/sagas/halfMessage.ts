@@ -6,6 +6,7 @@ import { ownValue } from '../../base/ownValue.ts'
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import {
+  type BrokerConfig,
   type BrokerRules,
   brokerHandlers,
   brokerRules,
@@ -45,6 +46,8 @@ interface Order {
   readonly decision: Decision | null
 }
 
+type ProducerConfig = { readonly broker: string; readonly commits: string }
+
 interface Producer {
   /** Orders whose half message is not confirmed yet. Their local transaction has not begun. */
   open: {
@@ -58,7 +61,7 @@ interface Producer {
 }
 
 function producer(rule: HalfMessageRules) {
-  return defineNode<Producer, ToProducer>({
+  return defineNode<Producer, ToProducer, ProducerConfig>({
     start(ctx) {
       for (const [tx, { decision }] of Object.entries(readOrders(ctx)))
         if (decision !== null) ctx.output({ type: 'decide', tx, decision })
@@ -75,14 +78,14 @@ function producer(rule: HalfMessageRules) {
           keep(ctx, tx, { half: half + 1, decision })
           state.open[tx] = { from: message.from, op: message.op }
         }
-        ctx.send(String(ctx.config['broker']), { type: 'half', tx, half: isNew ? half + 1 : half, poison })
+        ctx.send(ctx.config.broker, { type: 'half', tx, half: isNew ? half + 1 : half, poison })
       },
       /** The broker has stored the half message. Only now does the local transaction run. */
       half_ok(state, { from, body: { tx, half } }, ctx) {
         const request = ownValue(state.open, tx)
         if (request === undefined || half !== readOrder(ctx, tx).half) return ctx.refuse()
         delete state.open[tx]
-        const commits = ctx.config['commits'] === 'any' ? ctx.pick([true, false]) : true
+        const commits = ctx.config.commits === 'any' ? ctx.pick([true, false]) : true
         const decision = commits ? 'commit' : 'abort'
         keep(ctx, tx, { half, decision })
         if (commits) state.done[tx] = half
@@ -119,6 +122,8 @@ function keep(ctx: Context, tx: string, order: Order): void {
   ctx.disk.sync()
 }
 
+type HalfBrokerConfig = BrokerConfig & { readonly producer: string; readonly checkMs: number }
+
 type ToBroker =
   | { readonly type: 'publish'; readonly tx: string; readonly poison: boolean }
   | { readonly type: 'ack'; readonly tx: string }
@@ -144,8 +149,8 @@ function broker(rule: HalfMessageRules) {
       ctx,
       readHalves(ctx).filter(({ tx, half }) => tx !== letter.tx || half !== letter.half),
     )
-  const ask = (ctx: Context) => ctx.arm('check', Number(ctx.config['checkMs']))
-  return defineNode<object, ToBroker>({
+  const ask = (ctx: Context<HalfBrokerConfig>) => ctx.arm('check', ctx.config.checkMs)
+  return defineNode<object, ToBroker, HalfBrokerConfig>({
     start(ctx) {
       if (readHalves(ctx).length > 0) ask(ctx)
       return startBroker(ctx)
@@ -177,8 +182,7 @@ function broker(rule: HalfMessageRules) {
       check(_state, ctx) {
         const halves = readHalves(ctx)
         if (halves.length === 0) return ctx.refuse()
-        for (const { tx, half } of halves)
-          ctx.send(String(ctx.config['producer']), { type: 'check', tx, half })
+        for (const { tx, half } of halves) ctx.send(ctx.config.producer, { type: 'check', tx, half })
         ask(ctx)
       },
     },

@@ -24,7 +24,7 @@ interface OutboxRules extends BrokerRules, ConsumerRules {
   relay(act: { publish(): void; deleteRow(): void }): void
 }
 
-export interface ProducerActs {
+interface ProducerActs {
   /** Writes the change and the row of the outbox in one transaction. False if the transaction was rolled back. */
   commitWithRow(): boolean
   /** Writes only the change. */
@@ -47,13 +47,15 @@ type ToProducer =
   | { readonly type: 'pay'; readonly tx: string; readonly poison: boolean }
   | { readonly type: 'published'; readonly tx: string }
 
+type ProducerConfig = { readonly broker: string; readonly commits: string; readonly relayMs: number }
+
 interface Orders {
   readonly paid: readonly string[]
   readonly outbox: readonly Letter[]
 }
 
 function producer(rule: OutboxRules) {
-  return defineNode<object, ToProducer>({
+  return defineNode<object, ToProducer, ProducerConfig>({
     start(ctx) {
       const { paid, outbox } = readOrders(ctx)
       for (const tx of paid) ctx.output({ type: 'decide', tx, decision: 'commit' })
@@ -65,7 +67,7 @@ function producer(rule: OutboxRules) {
         const { tx, poison } = message.body
         if (readOrders(ctx).paid.includes(tx))
           return ctx.reply(message, { type: 'pay_ok', tx, decision: 'commit' })
-        const accepts = ctx.config['commits'] === 'any' ? ctx.pick([true, false]) : true
+        const accepts = ctx.config.commits === 'any' ? ctx.pick([true, false]) : true
         const commit = (row: boolean): boolean => {
           if (accepts) {
             const orders = readOrders(ctx)
@@ -118,12 +120,12 @@ function deleteRow(ctx: Context, tx: string): void {
     keep(ctx, { ...orders, outbox: orders.outbox.filter((row) => row.tx !== tx) })
 }
 
-function publish(ctx: Context, letter: Letter): void {
-  ctx.send(String(ctx.config['broker']), { type: 'publish', ...letter })
+function publish(ctx: Context<ProducerConfig>, letter: Letter): void {
+  ctx.send(ctx.config.broker, { type: 'publish', ...letter })
 }
 
-function scheduleRelay(ctx: Context): void {
-  ctx.arm('relay', Number(ctx.config['relayMs']))
+function scheduleRelay(ctx: Context<ProducerConfig>): void {
+  ctx.arm('relay', ctx.config.relayMs)
 }
 
 export const outbox = defineProtocol({

@@ -10,6 +10,7 @@ import {
   announceSteps,
   doStep,
   restock,
+  type ServiceConfig,
   type ServiceRules,
   serviceRules,
   spend,
@@ -50,6 +51,12 @@ interface Entry {
 
 const isOver = ({ way }: Entry): boolean => way === 'completed' || way === 'compensated'
 
+type OrchestratorConfig = {
+  readonly services: readonly string[]
+  readonly pivot: number
+  readonly patienceMs: number
+}
+
 interface State {
   asked: { [saga: string]: { readonly from: string; readonly op: OperationId | null } }
 }
@@ -61,12 +68,10 @@ type ToOrchestrator =
   | { readonly type: 'undone'; readonly saga: string }
 
 function orchestrator(rule: SagaRules) {
-  const pivot = (ctx: Context) => Number(ctx.config['pivot'])
-  const services = (ctx: Context) => ctx.config['services'] as readonly string[]
   const read = (ctx: Context, saga: string) => ctx.disk.read<Entry>(`saga ${saga}`)
 
   /** Writes the new state of the saga to the log, and calls the next service. */
-  function continueSaga(state: State, ctx: Context, saga: string, entry: Entry): void {
+  function continueSaga(state: State, ctx: Context<OrchestratorConfig>, saga: string, entry: Entry): void {
     const over = isOver(entry)
     rule.log(
       () => {
@@ -84,18 +89,24 @@ function orchestrator(rule: SagaRules) {
     if (request !== undefined) ctx.reply(request, { type: 'begin_ok', saga, outcome: entry.way })
   }
 
-  function call(ctx: Context, saga: string, { way, at }: Entry): void {
-    const step = { type: 'do', saga, ...(at > pivot(ctx) && { mustHappen: true }) }
-    ctx.send(services(ctx)[at]!, way === 'forward' ? step : { type: 'undo', saga })
-    ctx.arm('silence', Number(ctx.config['patienceMs']), saga)
+  function call(ctx: Context<OrchestratorConfig>, saga: string, { way, at }: Entry): void {
+    const step = { type: 'do', saga, ...(at > ctx.config.pivot && { mustHappen: true }) }
+    ctx.send(ctx.config.services[at]!, way === 'forward' ? step : { type: 'undo', saga })
+    ctx.arm('silence', ctx.config.patienceMs, saga)
   }
 
-  function compensate(state: State, ctx: Context, saga: string, at: number, until = -1): void {
+  function compensate(
+    state: State,
+    ctx: Context<OrchestratorConfig>,
+    saga: string,
+    at: number,
+    until = -1,
+  ): void {
     if (at === until) continueSaga(state, ctx, saga, { way: 'compensated', at, until })
     else continueSaga(state, ctx, saga, { way: 'backward', at, until })
   }
 
-  return defineNode<State, ToOrchestrator>({
+  return defineNode<State, ToOrchestrator, OrchestratorConfig>({
     start(ctx) {
       for (const key of ctx.disk.keys()) {
         const saga = key.slice('saga '.length)
@@ -117,18 +128,18 @@ function orchestrator(rule: SagaRules) {
       },
       done(state, { from, body: { saga } }, ctx) {
         const entry = read(ctx, saga)
-        if (entry?.way !== 'forward' || services(ctx)[entry.at] !== from) return ctx.refuse()
+        if (entry?.way !== 'forward' || ctx.config.services[entry.at] !== from) return ctx.refuse()
         const at = entry.at + 1
         continueSaga(state, ctx, saga, {
-          way: at === services(ctx).length ? 'completed' : 'forward',
+          way: at === ctx.config.services.length ? 'completed' : 'forward',
           at,
           until: -1,
         })
       },
       refused(state, { from, body: { saga } }, ctx) {
         const entry = read(ctx, saga)
-        if (entry?.way !== 'forward' || services(ctx)[entry.at] !== from) return ctx.refuse()
-        const move = rule.onRefusal(entry.at, pivot(ctx))
+        if (entry?.way !== 'forward' || ctx.config.services[entry.at] !== from) return ctx.refuse()
+        const move = rule.onRefusal(entry.at, ctx.config.pivot)
         // The timer is still armed, and will call the service again.
         if (move === 'retry') return
         if (move === null) continueSaga(state, ctx, saga, { way: 'compensated', at: entry.at, until: -1 })
@@ -137,7 +148,7 @@ function orchestrator(rule: SagaRules) {
       },
       undone(state, { from, body: { saga } }, ctx) {
         const entry = read(ctx, saga)
-        if (entry?.way !== 'backward' || services(ctx)[entry.at] !== from) return ctx.refuse()
+        if (entry?.way !== 'backward' || ctx.config.services[entry.at] !== from) return ctx.refuse()
         compensate(state, ctx, saga, entry.until < 0 ? entry.at - 1 : entry.at + 1, entry.until)
       },
     },
@@ -147,7 +158,7 @@ function orchestrator(rule: SagaRules) {
         const entry = read(ctx, id)
         if (entry?.way !== 'forward' && entry?.way !== 'backward') return ctx.refuse()
         if (entry.way === 'backward') return call(ctx, id, entry)
-        const move = rule.onSilence(entry.at, pivot(ctx))
+        const move = rule.onSilence(entry.at, ctx.config.pivot)
         if (move.way === 'forward') call(ctx, id, entry)
         else compensate(state, ctx, id, move.at)
       },
@@ -162,7 +173,7 @@ type ToService =
   | { readonly type: 'restock'; readonly amount: number }
 
 function service(rule: ServiceRules) {
-  return defineNode<object, ToService>({
+  return defineNode<object, ToService, ServiceConfig>({
     start(ctx) {
       announceSteps(ctx)
       return {}
@@ -181,6 +192,7 @@ function service(rule: ServiceRules) {
         ctx.reply(message, { type: 'restock_ok' })
       },
     },
+    view: () => ({}),
   })
 }
 
@@ -239,7 +251,6 @@ export const saga = defineProtocol({
   },
   properties: [...sagaProperties(), pivotStays, sagaEnds, completes],
   label: sagaLabel,
-  view: (state, role) => (role === 'service' ? {} : (state as never)),
 })
 
 /** The text of messages and outputs in a picture. */

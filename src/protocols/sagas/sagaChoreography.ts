@@ -12,6 +12,7 @@ import {
   type Notification,
   pendingNotifications,
   removeNotification,
+  type ServiceConfig,
   type ServiceRules,
   serviceRules,
   undoStep,
@@ -27,6 +28,12 @@ const rules: ChoreographyRules = {
   tell: () => 'until heard',
 }
 
+type Config = ServiceConfig & {
+  readonly before: string | null
+  readonly next: string | null
+  readonly patienceMs: number
+}
+
 type Messages =
   | { readonly type: 'begin'; readonly saga: string }
   | { readonly type: 'do'; readonly saga: string }
@@ -34,23 +41,23 @@ type Messages =
   | { readonly type: 'heard'; readonly saga: string; readonly what: string }
 
 function service(rule: ChoreographyRules) {
-  const row = (ctx: Context, saga: string) =>
+  const row = (ctx: Context<Config>, saga: string) =>
     pendingNotifications(ctx).find(([key]) => key === saga)?.[1] ?? null
 
-  function send(ctx: Context, saga: string, { to, type }: Notification): void {
+  function send(ctx: Context<Config>, saga: string, { to, type }: Notification): void {
     ctx.send(to, { type, saga })
-    ctx.arm('again', Number(ctx.config['patienceMs']), saga)
+    ctx.arm('again', ctx.config.patienceMs, saga)
   }
 
   /** The message for the next service; null if this is the last one. */
-  function nextOf(ctx: Context, type: 'do' | 'undo'): Notification | null {
+  function nextOf(ctx: Context<Config>, type: 'do' | 'undo'): Notification | null {
     const to = ctx.config[type === 'do' ? 'next' : 'before']
-    return to === null ? null : { to: String(to), type }
+    return to === null ? null : { to, type }
   }
 
   const kept = (next: Notification | null) => (rule.tell() === 'once' ? null : next)
 
-  function tell(ctx: Context, saga: string, type: 'do' | 'undo'): void {
+  function tell(ctx: Context<Config>, saga: string, type: 'do' | 'undo'): void {
     const next = nextOf(ctx, type)
     if (next === null)
       ctx.output({ type: 'saga', saga, outcome: type === 'do' ? 'completed' : 'compensated' })
@@ -59,12 +66,12 @@ function service(rule: ChoreographyRules) {
 
   const typeOf = (answer: 'done' | 'refused') => (answer === 'done' ? 'do' : 'undo')
 
-  function take(ctx: Context, saga: string): void {
+  function take(ctx: Context<Config>, saga: string): void {
     const answer = doStep(rule, ctx, saga, { tells: (is) => kept(nextOf(ctx, typeOf(is))) })
     tell(ctx, saga, typeOf(answer))
   }
 
-  return defineNode<object, Messages>({
+  return defineNode<object, Messages, Config>({
     start(ctx) {
       announceSteps(ctx)
       for (const [saga, open] of pendingNotifications(ctx)) send(ctx, saga, open)
@@ -73,7 +80,7 @@ function service(rule: ChoreographyRules) {
     on: {
       begin(_state, { body: { saga } }, ctx) {
         // Only the first service can begin a saga, because nobody would tell the services before this one.
-        if (ctx.config['before'] !== null) return ctx.refuse()
+        if (ctx.config.before !== null) return ctx.refuse()
         take(ctx, saga)
       },
       do(_state, { from, body: { saga } }, ctx) {
@@ -98,6 +105,7 @@ function service(rule: ChoreographyRules) {
         send(ctx, String(saga), open)
       },
     },
+    view: () => ({}),
   })
 }
 
@@ -143,5 +151,4 @@ export const sagaChoreography = defineProtocol({
   requests: { begin: { to: 'service', fields: { saga: 's1' }, says: 'begins a saga, at the first service' } },
   properties: [...sagaProperties(), sagaEnds, completes],
   label: sagaLabel,
-  view: () => ({}),
 })

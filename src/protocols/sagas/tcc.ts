@@ -11,10 +11,10 @@ import { effectOnce } from '../shared/effectOnce.ts'
 import { noHangingTry, resourceConservation } from './tccProperties.ts'
 
 /** What an account has written about a transaction. Null: it has never heard of it. */
-export type Note = 'tried' | 'confirmed' | 'cancelled' | null
+type Note = 'tried' | 'confirmed' | 'cancelled' | null
 
 /** The row of a transaction in the database of an account. */
-export interface Entry {
+interface Entry {
   readonly note: Note
   readonly reserved: number
   readonly spent: number
@@ -48,6 +48,9 @@ const rules: TccRules = {
 
 const NOTHING: Entry = { note: null, reserved: 0, spent: 0 }
 
+/** Both fields come from list parameters, where a value such as `+1` is parsed as a string. */
+type AccountConfig = { readonly has: number | string; readonly takes: number | string }
+
 type ToAccount =
   | { readonly type: 'try'; readonly tx: string }
   | { readonly type: 'confirm'; readonly tx: string }
@@ -56,7 +59,7 @@ type ToAccount =
   | { readonly type: 'buy'; readonly amount: number }
 
 function account(rule: TccRules) {
-  function save(ctx: Context, tx: string, after: Partial<Entry>): void {
+  function save(ctx: Context<AccountConfig>, tx: string, after: Partial<Entry>): void {
     const before = entryOf(ctx, tx)
     const write = (entry: Entry) => {
       ctx.disk.write(`tx ${tx}`, entry)
@@ -67,7 +70,7 @@ function account(rule: TccRules) {
     showAccount(ctx)
   }
 
-  return defineNode<object, ToAccount>({
+  return defineNode<object, ToAccount, AccountConfig>({
     start(ctx) {
       for (const tx of transactions(ctx)) announce(ctx, tx)
       if (ctx.boot === 'restart') showAccount(ctx)
@@ -75,7 +78,7 @@ function account(rule: TccRules) {
     },
     on: {
       try(_state, { from, body: { tx } }, ctx) {
-        const takes = Number(ctx.config['takes'])
+        const takes = Number(ctx.config.takes)
         const { note, reserved } = entryOf(ctx, tx)
         const move = rule.onTry(note)
         const yes = move === 'answer' || (move === 'reserve' && available(ctx) >= takes)
@@ -85,7 +88,7 @@ function account(rule: TccRules) {
         ctx.send(from, { type: yes ? 'reserved' : 'refused', tx })
       },
       confirm(_state, { from, body: { tx } }, ctx) {
-        const takes = Number(ctx.config['takes'])
+        const takes = Number(ctx.config.takes)
         const { note, reserved, spent } = entryOf(ctx, tx)
         const move = rule.onConfirm(note)
         if (move === 'refuse') return ctx.refuse()
@@ -94,7 +97,7 @@ function account(rule: TccRules) {
         ctx.send(from, { type: 'done', tx })
       },
       cancel(_state, { from, body: { tx } }, ctx) {
-        const takes = Number(ctx.config['takes'])
+        const takes = Number(ctx.config.takes)
         const { note, reserved } = entryOf(ctx, tx)
         const move = rule.onCancel(note)
         if (move === 'give back') save(ctx, tx, { note: 'cancelled', reserved: reserved - takes })
@@ -118,6 +121,7 @@ function account(rule: TccRules) {
         ctx.reply(message, { type: 'buy_ok', paid })
       },
     },
+    view: () => ({}),
   })
 }
 
@@ -133,33 +137,32 @@ function transactions(ctx: Context): readonly string[] {
 }
 
 /** What is neither reserved nor spent. */
-function available(ctx: Context): number {
+function available(ctx: Context<AccountConfig>): number {
   const entries = transactions(ctx).map((tx) => entryOf(ctx, tx))
   const sold = ctx.disk.read<number>('sold') ?? 0
-  return entries.reduce(
-    (left, { reserved, spent }) => left - reserved - spent,
-    Number(ctx.config['has']) - sold,
-  )
+  return entries.reduce((left, { reserved, spent }) => left - reserved - spent, Number(ctx.config.has) - sold)
 }
 
 /** Announces what is on disk about a transaction, in the words of two-phase commit. */
-function announce(ctx: Context, tx: string): void {
+function announce(ctx: Context<AccountConfig>, tx: string): void {
   const { note, spent } = entryOf(ctx, tx)
   if (note === 'tried') ctx.output({ type: 'vote', tx, yes: true })
   if (note === 'confirmed') ctx.output({ type: 'decide', tx, decision: 'commit' })
   if (note === 'cancelled') ctx.output({ type: 'decide', tx, decision: 'abort' })
-  if (spent > 0) ctx.output({ type: 'effect', id: tx, times: spent / Number(ctx.config['takes']) })
+  if (spent > 0) ctx.output({ type: 'effect', id: tx, times: spent / Number(ctx.config.takes) })
 }
 
-function showAccount(ctx: Context): void {
+function showAccount(ctx: Context<AccountConfig>): void {
   const open = transactions(ctx).map((tx) => [tx, entryOf(ctx, tx).reserved] as const)
   ctx.output({
     type: 'account',
     available: available(ctx),
-    has: ctx.config['has']!,
+    has: ctx.config.has,
     reserved: open.filter(([, amount]) => amount !== 0).map(([tx, amount]) => ({ tx, amount })),
   })
 }
+
+type CoordinatorConfig = { readonly patienceMs: number }
 
 interface Coordinator {
   /** Who has asked for a transaction that is not decided, and the accounts that have reserved. */
@@ -180,9 +183,14 @@ type ToCoordinator =
 type Phase = 'trying' | 'confirm' | 'cancel'
 
 function coordinator(rule: TccRules) {
-  const phaseOf = (ctx: Context, tx: string) => ctx.disk.read<Phase>(tx)
+  const phaseOf = (ctx: Context<CoordinatorConfig>, tx: string) => ctx.disk.read<Phase>(tx)
 
-  function decide(state: Coordinator, ctx: Context, tx: string, phase: 'confirm' | 'cancel'): void {
+  function decide(
+    state: Coordinator,
+    ctx: Context<CoordinatorConfig>,
+    tx: string,
+    phase: 'confirm' | 'cancel',
+  ): void {
     ctx.disk.write(tx, phase)
     rule.forceDecision(ctx)
     tell(state, ctx, tx, phase)
@@ -191,15 +199,20 @@ function coordinator(rule: TccRules) {
     if (own !== undefined) ctx.reply({ from: own.client, op: own.op }, { type: 'begin_ok', tx, phase })
   }
 
-  function tell(state: Coordinator, ctx: Context, tx: string, phase: 'confirm' | 'cancel'): void {
+  function tell(
+    state: Coordinator,
+    ctx: Context<CoordinatorConfig>,
+    tx: string,
+    phase: 'confirm' | 'cancel',
+  ): void {
     ctx.output({ type: 'decide', tx, decision: phase === 'confirm' ? 'commit' : 'abort' })
     state.missing.set(tx, ctx.peers)
     ctx.broadcast({ type: phase, tx })
-    if (rule.repeats()) ctx.arm('silence', Number(ctx.config['patienceMs']), tx)
+    if (rule.repeats()) ctx.arm('silence', ctx.config.patienceMs, tx)
     else ctx.disarm('silence', tx)
   }
 
-  return defineNode<Coordinator, ToCoordinator>({
+  return defineNode<Coordinator, ToCoordinator, CoordinatorConfig>({
     start(ctx) {
       const state: Coordinator = { trying: new Map(), missing: new Map() }
       for (const tx of ctx.disk.keys()) {
@@ -218,7 +231,7 @@ function coordinator(rule: TccRules) {
         rule.forceBegin(ctx)
         state.trying.set(tx, { client: from, op, reserved: [] })
         ctx.broadcast({ type: 'try', tx })
-        ctx.arm('silence', Number(ctx.config['patienceMs']), tx)
+        ctx.arm('silence', ctx.config.patienceMs, tx)
       },
       reserved(state, { from, body: { tx } }, ctx) {
         const own = state.trying.get(tx)
@@ -244,7 +257,7 @@ function coordinator(rule: TccRules) {
         const phase = phaseOf(ctx, tx)!
         if (phase === 'trying') return decide(state, ctx, tx, 'cancel')
         for (const name of state.missing.get(tx) ?? []) ctx.send(name, { type: phase, tx })
-        ctx.arm('silence', Number(ctx.config['patienceMs']), tx)
+        ctx.arm('silence', ctx.config.patienceMs, tx)
       },
     },
   })
@@ -325,5 +338,4 @@ export const tcc = defineProtocol({
         return commitLabel(body) ?? body.type
     }
   },
-  view: (state, role) => (role === 'participant' ? {} : (state as never)),
 })

@@ -1,15 +1,13 @@
 /** Flawed rules for try, confirm and cancel. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
-import type { Entry, Note } from './tcc.ts'
+import { tcc } from './tcc.ts'
 
-const of = overrideOf('tcc')
-
-type Write = (entry: Entry) => void
+const of = overrideOf(tcc)
 
 export const flawedTcc: readonly RuleOverride[] = [
   of('onTry', 'always', 'an account reserves on every Try, whatever has come before', () => 'reserve'),
-  of('onTry', 'forgets', 'an account deletes its note when it has refused a late Try', (note: Note) =>
+  of('onTry', 'forgets', 'an account deletes its note when it has refused a late Try', (note) =>
     note === null ? 'reserve' : note === 'cancelled' ? 'refuse and forget' : 'answer',
   ),
   of('onConfirm', 'always', 'an account spends on every Confirm, whatever has come before', () => 'spend'),
@@ -19,14 +17,14 @@ export const flawedTcc: readonly RuleOverride[] = [
     'an account gives back on every Cancel, whatever has come before',
     () => 'give back',
   ),
-  of('onCancel', 'no-note', 'a Cancel that finds no reservation leaves no note', (note: Note) =>
+  of('onCancel', 'no-note', 'a Cancel that finds no reservation leaves no note', (note) =>
     note === 'tried' ? 'give back' : 'answer',
   ),
   of(
     'save',
     'money-first',
     'an account writes the money in one local transaction and the note in the next',
-    (write: Write, before: Entry, after: Entry) => {
+    (write, before, after) => {
       write({ ...after, note: before.note })
       write(after)
     },
@@ -35,7 +33,7 @@ export const flawedTcc: readonly RuleOverride[] = [
     'save',
     'note-first',
     'an account writes the note in one local transaction and the money in the next',
-    (write: Write, before: Entry, after: Entry) => {
+    (write, before, after) => {
       write({ ...before, note: after.note })
       write(after)
     },

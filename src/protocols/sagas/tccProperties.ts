@@ -1,4 +1,5 @@
 /** The properties of accounts that reserve: no money comes from nowhere, and no reservation stands for ever. */
+import type { Body } from '../../node/node.ts'
 import { type Observation, property } from '../../world/property.ts'
 
 type Reserved = { readonly tx: string; readonly amount: number }
@@ -14,7 +15,7 @@ type Accounts = {
 
 function follow(fold: Accounts, seen: Observation): Accounts {
   if (seen.kind !== 'output' || seen.body.type !== 'account') return fold
-  const { available, has, reserved } = seen.body as unknown as Accounts[string]
+  const { available, has, reserved } = seen.body as Body & Accounts[string]
   return { ...fold, [seen.node]: { available, has, reserved } }
 }
 

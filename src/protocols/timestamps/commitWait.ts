@@ -35,20 +35,21 @@ interface DatedValue {
 type Put = { readonly type: 'put'; readonly value: string }
 type Get = { readonly type: 'get' }
 
+type Config = { readonly epsilonMs: number }
+
 interface State {
   /** Writes that have a date and are not shown yet, oldest first. */
   waiting: { readonly dateMs: number; readonly put: Message<Put> }[]
 }
 
-const epsilonMs = (ctx: Context) => Number(ctx.config['epsilonMs'])
 const shown = (ctx: Context) => ctx.disk.read<DatedValue>('shown')
 
 function server(rule: CommitWaitRules) {
   /** Shows the writes whose date is past, and waits for the next one. */
-  function showPast(state: State, ctx: Context): void {
+  function showPast(state: State, ctx: Context<Config>): void {
     while (state.waiting.length > 0) {
       const { dateMs, put } = state.waiting[0]!
-      const leftMs = rule.shownAfterMs(dateMs, epsilonMs(ctx)) - ctx.now()
+      const leftMs = rule.shownAfterMs(dateMs, ctx.config.epsilonMs) - ctx.now()
       // The date must be past and not only reached, so wait one millisecond more.
       if (leftMs >= 0) return ctx.arm('wait', leftMs + 1)
       state.waiting = state.waiting.slice(1)
@@ -59,13 +60,13 @@ function server(rule: CommitWaitRules) {
     }
   }
 
-  return defineNode<State, Put | Get>({
+  return defineNode<State, Put | Get, Config>({
     start: () => ({ waiting: [] }),
     on: {
       put(state, put, ctx) {
         // The dates of a server always grow, also if two writes arrive at once or its clock was set back.
         const last = state.waiting.at(-1) ?? shown(ctx)
-        const ownMs = rule.date(ctx.now(), epsilonMs(ctx))
+        const ownMs = rule.date(ctx.now(), ctx.config.epsilonMs)
         const dateMs = last === null ? ownMs : Math.max(ownMs, last.dateMs + 1)
         state.waiting = [...state.waiting, { dateMs, put }]
         ctx.output({ type: 'dated', dateMs })

@@ -7,10 +7,9 @@ import { clockProtocol } from '../clocks/logicalClocks.ts'
 import { mustBeMillis } from './clockBound.ts'
 
 /** The largest clock reading that the node knows, in milliseconds, and the number of events since it knows it. */
-export interface HybridStamp {
+type HybridStamp = {
   readonly ms: number
   readonly count: number
-  readonly [field: string]: number
 }
 
 export function isBefore(a: HybridStamp, b: HybridStamp): boolean {
@@ -45,7 +44,7 @@ function readingProperty(
       const readingMs = Number(body['readingMs'])
       const past = fold.events.filter((e) => e.node === node || (e.sent !== null && e.sent === body['heard']))
       const largestMs = Math.max(readingMs, ...past.map((e) => e.largestMs))
-      const { ms } = body['stamp'] as unknown as HybridStamp
+      const { ms } = body['stamp'] as HybridStamp
       const why = wrong(ms, largestMs, readingMs, Number(body['apartMs']))
       if (why !== null) return { events: [], wrong: `${node} ${why}` }
       const event: Event = { node, sent: body['sent'] as string | null, largestMs }

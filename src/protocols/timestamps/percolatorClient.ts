@@ -37,6 +37,17 @@ type ToClient =
   | { readonly type: 'prewritten' | 'refused'; readonly start: number }
   | { readonly type: 'outcome'; readonly start: number; readonly commit: number | null }
 
+type Config = {
+  readonly job: string
+  readonly oracle: string
+  readonly rows: readonly string[]
+  readonly forUpdate: boolean
+  readonly tries: number
+  readonly retryMs: number
+  readonly client: number
+  readonly laterMs: number
+}
+
 interface Client {
   /** How many transactions it has begun. */
   begun: number
@@ -61,13 +72,13 @@ const FRESH = { start: null, writes: null, locked: [], committed: [], commit: nu
 const questionOf = ({ begun, start }: Client) => `${start === null ? 'start' : 'commit'} ${begun}`
 
 export function percolatorClient(rule: ClientRules, jobs: { readonly [job: string]: Job }) {
-  function begin(state: Client, ctx: Context): void {
+  function begin(state: Client, ctx: Context<Config>): void {
     Object.assign(state, FRESH, { begun: state.begun + 1, reads: rule.keepsReads(state.reads) })
     goOn(state, ctx)
   }
 
-  function refused(state: Client, ctx: Context): void {
-    const isLast = state.begun === ctx.config['tries']
+  function refused(state: Client, ctx: Context<Config>): void {
+    const isLast = state.begun === ctx.config.tries
     ctx.output({ type: 'ended', how: isLast ? 'refused' : 'begins again' })
     if (!isLast) return begin(state, ctx)
     state.start = null
@@ -75,11 +86,10 @@ export function percolatorClient(rule: ClientRules, jobs: { readonly [job: strin
   }
 
   /** Sends the next question, or the same one again. */
-  function goOn(state: Client, ctx: Context): void {
-    const rows = ctx.config['rows'] as readonly string[]
-    const oracle = String(ctx.config['oracle'])
+  function goOn(state: Client, ctx: Context<Config>): void {
+    const { rows, oracle } = ctx.config
     const { start, found, reads, commit } = state
-    ctx.arm('retry', Number(ctx.config['retryMs']))
+    ctx.arm('retry', ctx.config.retryMs)
     if (found !== null) return endOther(found, state.outcomes[found.start], ctx)
     if (start === null) return ctx.send(oracle, { type: 'time', id: questionOf(state) })
     const unread = rows.find((row) => reads[row] === undefined)
@@ -99,13 +109,13 @@ export function percolatorClient(rule: ClientRules, jobs: { readonly [job: strin
   }
 
   /** All is read. Without anything to write, this is the end. */
-  function decide({ start, reads }: Client, ctx: Context): Values {
+  function decide({ start, reads }: Client, ctx: Context<Config>): Values {
     const { job, rows, client, forUpdate } = ctx.config
-    const writes = jobs[String(job)]!(reads, rows as readonly string[], Number(client))
+    const writes = jobs[job]!(reads, rows, client)
     ctx.output({ type: 'transaction', tx: `t${start}`, reads, writes })
     if (Object.keys(writes).length === 0) ctx.output({ type: 'ended', how: 'done' })
     // A row that is read for update gets a lock and a record, and keeps its value.
-    else if (forUpdate === true) return { ...reads, ...writes }
+    else if (forUpdate) return { ...reads, ...writes }
     return writes
   }
 
@@ -113,20 +123,20 @@ export function percolatorClient(rule: ClientRules, jobs: { readonly [job: strin
   function endOther(
     { row, start, primary }: Lock & { row: string },
     commit: number | null | undefined,
-    ctx: Context,
+    ctx: Context<Config>,
   ) {
     if (commit === undefined) ctx.send(rule.decides(primary, row), { type: 'rollback', start })
     else if (commit === null) ctx.send(row, { type: 'rollback', start })
     else ctx.send(row, { type: 'commit', start, commit })
   }
 
-  return defineNode<Client, ToClient>({
+  return defineNode<Client, ToClient, Config>({
     start(ctx) {
       const state: Client = { ...FRESH, begun: 0, reads: {}, outcomes: {} }
       // A client that has crashed does not know its transaction any more.
       if (ctx.boot === 'restart') ctx.output({ type: 'ended', how: 'gave up' })
-      else if (ctx.config['laterMs'] === 0) begin(state, ctx)
-      else ctx.arm('begin', Number(ctx.config['laterMs']))
+      else if (ctx.config.laterMs === 0) begin(state, ctx)
+      else ctx.arm('begin', ctx.config.laterMs)
       return state
     },
     on: {

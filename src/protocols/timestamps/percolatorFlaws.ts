@@ -1,10 +1,9 @@
 /** Flawed rules for transactions that are made of one-row steps. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
-import type { Values } from './percolatorClient.ts'
-import type { Row } from './percolatorRow.ts'
+import { percolator } from './percolator.ts'
 
-const of = overrideOf('percolator')
+const of = overrideOf(percolator)
 
 export const flawedPercolator: readonly RuleOverride[] = [
   of('blocks', 'nobody', 'a row answers a reader, although somebody has locked it', () => undefined),
@@ -12,20 +11,19 @@ export const flawedPercolator: readonly RuleOverride[] = [
     'mayLock',
     'unless-locked',
     'a row looks only for locks before it accepts a new one, and not for newer values',
-    ({ locks }: Row) => locks.length === 0,
+    ({ locks }) => locks.length === 0,
   ),
   of(
     'mayLock',
     'unless-newer',
     'a row looks only for newer values before it accepts a lock, and not for other locks',
-    ({ writes }: Row, start: number) => !writes.some(({ commit }) => commit !== null && commit > start),
+    ({ writes }, start) => !writes.some(({ commit }) => commit !== null && commit > start),
   ),
   of(
     'mayCommit',
     'always',
     'a row commits a transaction whose lock is gone',
-    ({ writes }: Row, start: number) =>
-      !writes.some((write) => write.start === start && write.commit !== null),
+    ({ writes }, start) => !writes.some((write) => write.start === start && write.commit !== null),
   ),
   of('remembersRollback', 'never', 'a row removes a lock, and keeps no record of that', () => false),
   of(
@@ -38,14 +36,14 @@ export const flawedPercolator: readonly RuleOverride[] = [
     'decides',
     'the-locked-row',
     'whoever finds a lock removes it, and does not ask the primary',
-    (_primary: string, row: string) => row,
+    (_primary, row) => row,
   ),
   of('mayEndOthers', 'never', 'a reader waits until the owner of a lock removes it', () => false),
   of(
     'keepsReads',
     'always',
     'a client that was refused begins again with the values that it had read before',
-    (reads: Values) => reads,
+    (reads) => reads,
   ),
   of('forceTime', 'never', 'the oracle has its last time only in memory', () => {}),
 ]

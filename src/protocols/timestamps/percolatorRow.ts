@@ -12,7 +12,7 @@ export interface Lock {
 }
 
 /** The three columns of a row. */
-export interface Row {
+interface Row {
   /** The values, by the start of the transaction that wrote them. */
   readonly data: { readonly [start: number]: number }
   readonly locks: readonly Lock[]
@@ -40,6 +40,8 @@ export const rowRules: RowRules = {
   mayCommit: ({ locks }, start) => locks.some((lock) => lock.start === start),
   remembersRollback: () => true,
 }
+
+type Config = { readonly value: number }
 
 type ToRow =
   | { readonly type: 'get'; readonly at: number }
@@ -75,9 +77,9 @@ function tellOutcome(row: Row, start: number, ctx: Context, to: string): void {
 }
 
 export const percolatorRow = (rule: RowRules) =>
-  defineNode<Row, ToRow>({
+  defineNode<Row, ToRow, Config>({
     start(ctx) {
-      const value = Number(ctx.config['value'])
+      const { value } = ctx.config
       const row = ctx.disk.read<Row>('row') ?? { data: { [FIRST.start]: value }, locks: [], writes: [FIRST] }
       if (ctx.boot === 'first') ctx.output({ type: 'holds', value })
       // The power may have failed between the record and its announcement.
