@@ -1,4 +1,4 @@
-/** Deposit: a payment that is safe to repeat. The shop retries until it gets an answer, and the bank books each id once. */
+/** An idempotent payment: the shop retries until the bank replies, and the bank deduplicates by id. */
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { effectOnce } from '../shared/effectOnce.ts'
@@ -8,13 +8,13 @@ type ToShop = { readonly type: 'pay'; readonly id: string } | { readonly type: '
 type ToBank = { readonly type: 'add'; readonly id: string }
 
 const rules = {
-  /** True if the bank has not booked this payment yet. */
+  /** Returns true if the bank has not recorded this payment yet. */
   isNew: (booked: readonly string[], id: string): boolean => !booked.includes(id),
-  /** Forces a booking to disk before the bank answers. */
+  /** Makes the payment durable before the bank replies. */
   force: (ctx: Context): void => ctx.disk.sync(),
-  /** The text by which the books name a payment. */
+  /** Returns the reference under which the ledger records a payment. */
   reference: (id: string): string => id,
-  /** True if the shop asks again when it gets no answer. */
+  /** Returns true if the shop retries when it gets no reply. */
   again: (): boolean => true,
 }
 type Rules = typeof rules
@@ -22,40 +22,42 @@ type Rules = typeof rules
 type ShopConfig = { readonly patienceMs: number }
 
 interface Shop {
-  /** Payments without an answer, and the client that waits. */
+  /**
+   * The payments that the bank has not confirmed yet, each with the client request that is waiting for it.
+   */
   open: Map<string, { client: string; op: OperationId | null }>
 }
 
-/** Asks the bank, and asks again until it gets an answer. */
-const shop = (is: Rules) =>
+/** Creates the shop, which forwards each payment to the bank and retries until the bank confirms it. */
+const shop = (rule: Rules) =>
   defineNode<Shop, ToShop, ShopConfig>({
     start: () => ({ open: new Map() }),
     on: {
       pay(state, { from, op, body: { id } }, ctx) {
         state.open.set(id, { client: from, op })
-        ask(is, ctx, id)
+        sendPayment(rule, ctx, id)
       },
       added(state, { body: { id } }, ctx) {
-        const own = state.open.get(id)
-        if (own === undefined) return
+        const request = state.open.get(id)
+        if (request === undefined) return
         state.open.delete(id)
         ctx.disarm('retry', id)
-        ctx.reply({ from: own.client, op: own.op }, { type: 'pay_ok', id })
+        ctx.reply({ from: request.client, op: request.op }, { type: 'pay_ok', id })
       },
     },
     timers: {
-      retry: (_state, ctx, id) => ask(is, ctx, String(id)),
+      retry: (_state, ctx, id) => sendPayment(rule, ctx, String(id)),
     },
     view: ({ open }) => ({ open: [...open.keys()] }),
   })
 
-function ask(is: Rules, ctx: Context<ShopConfig>, id: string): void {
+function sendPayment(rule: Rules, ctx: Context<ShopConfig>, id: string): void {
   ctx.send(ctx.peers[0]!, { type: 'add', id })
-  if (is.again()) ctx.arm('retry', ctx.config.patienceMs, id)
+  if (rule.again()) ctx.arm('retry', ctx.config.patienceMs, id)
 }
 
-/** Books each payment once, however often it arrives. */
-const bank = (is: Rules) =>
+/** Creates the bank, which applies each payment once and acknowledges every duplicate. */
+const bank = (rule: Rules) =>
   defineNode<{ balance: number }, ToBank>({
     start(ctx) {
       const booked = ctx.disk.records<string>('booked')
@@ -64,12 +66,12 @@ const bank = (is: Rules) =>
     },
     on: {
       add(state, { from, body: { id } }, ctx) {
-        if (is.isNew(ctx.disk.records<string>('booked'), id)) {
+        if (rule.isNew(ctx.disk.records<string>('booked'), id)) {
           state.balance += 10
-          ctx.disk.append('booked', is.reference(id))
-          is.force(ctx)
+          ctx.disk.append('booked', rule.reference(id))
+          rule.force(ctx)
           const booked = ctx.disk.records<string>('booked')
-          const reference = is.reference(id)
+          const reference = rule.reference(id)
           ctx.output({
             type: 'effect',
             id: reference,
@@ -88,15 +90,15 @@ export const deposit = defineProtocol({
   says: 'a shop asks a bank to book a payment',
   cluster: ['shop', 'bank'],
   rules,
-  roles: (is) => ({ shop: shop(is), bank: bank(is) }),
+  roles: (rule) => ({ shop: shop(rule), bank: bank(rule) }),
   params: { patienceMs: { default: 100, says: 'how long the shop waits before it asks again' } },
   assign(names, params) {
-    const [asks, books, ...more] = names
-    if (asks === undefined || books === undefined || more.length > 0)
+    const [shopName, bankName, ...more] = names
+    if (shopName === undefined || bankName === undefined || more.length > 0)
       throw new RangeError('deposit needs two nodes, such as: shop bank')
     return {
-      [asks]: { role: 'shop', peers: [books], config: { patienceMs: params['patienceMs'] ?? 100 } },
-      [books]: { role: 'bank', peers: [asks], config: {} },
+      [shopName]: { role: 'shop', peers: [bankName], config: { patienceMs: params['patienceMs'] ?? 100 } },
+      [bankName]: { role: 'bank', peers: [shopName], config: {} },
     }
   },
   requests: { pay: { to: 'shop', fields: { id: 'o1' }, says: 'pays 10 for an order' } },

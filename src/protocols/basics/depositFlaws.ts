@@ -1,4 +1,4 @@
-/** Flawed rules for the payment. */
+/** Faulty variants of the deposit protocol. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { deposit } from './deposit.ts'

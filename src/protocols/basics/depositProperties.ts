@@ -1,9 +1,9 @@
-/** The properties of a payment: a confirmed one is kept, a booked one names its request, and each is booked in the end. */
+/** The properties of the deposit protocol: durability, traceability and eventual completion of payments. */
 import { property } from '../../world/property.ts'
 
 /**
- * Needs outputs `effect` with an id, `opens` with the ids that are `booked` after a restart, and requests and
- * replies that carry the id.
+ * Requires every confirmed payment to survive a crash. The bank must emit `effect` with the id of each
+ * payment and, after a restart, `opens` with the recovered ids in `booked`. Replies must also carry the id.
  */
 export const confirmedIsKept = property<{
   readonly kept: readonly string[]
@@ -43,7 +43,10 @@ export const attributed = property<{ readonly asked: readonly string[]; readonly
   judge: { kind: 'always', broken: (fold) => fold.stray },
 })
 
-/** Clients do not retry, so a request that is lost on its way to the shop does not count. */
+/**
+ * Requires every payment to be recorded eventually. Clients don't retry, so a request that is lost before it
+ * reaches the shop is exempt.
+ */
 export const booked = property<{ readonly asked: readonly string[]; readonly booked: readonly string[] }>({
   name: 'Booked',
   says: 'Booked: every payment that a client asks for is booked in the end, if no more faults come',
@@ -69,6 +72,6 @@ export const booked = property<{ readonly asked: readonly string[]; readonly boo
   },
 })
 
-function addOnce(list: readonly string[], one: string): readonly string[] {
-  return list.includes(one) ? list : [...list, one].sort()
+function addOnce(list: readonly string[], item: string): readonly string[] {
+  return list.includes(item) ? list : [...list, item].sort()
 }

@@ -1,4 +1,7 @@
-/** Two generals who must attack together and can only send messengers (Akkoyunlu, Ekanadham & Huber 1975; Gray 1978). */
+/**
+ * The Two Generals' Problem, in which two armies must coordinate an attack over a lossy channel (Akkoyunlu,
+ * Ekanadham & Huber 1975; Gray 1978).
+ */
 import { type Context, defineNode } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -16,7 +19,7 @@ const attack = (state: General, ctx: Context): void => {
   state.attacks = true
 }
 
-/** Sends the next letter of the plan. Attacks after the last letter that this general has to write or read. */
+/** Sends the next letter, if any, and attacks once this general has sent or received its last letter. */
 function followPlan(state: General, ctx: Context<Config>, n: number): void {
   const { letters } = ctx.config
   if (n < letters) ctx.send(ctx.peers[0]!, { type: 'letter', n: n + 1 })
@@ -31,7 +34,7 @@ const general = defineNode<General, Letter, Config>({
   },
 })
 
-/** Judged when no letter is in flight, because a general that has not attacked then never will. */
+/** Checked only when no letters are in flight, because a general that has not attacked by then never will. */
 const together = property<{ readonly attackers: readonly string[] }>({
   name: 'Together',
   says: 'Together: both generals attack, or neither does',
@@ -49,7 +52,7 @@ const together = property<{ readonly attackers: readonly string[] }>({
   },
 })
 
-/** Shows that the generals attack at all. */
+/** Rules out the trivial solution in which neither general ever attacks. */
 const bothAttack = property<{ readonly count: number }>({
   name: 'BothAttack',
   says: 'Both attack: in some run they do',
