@@ -1,33 +1,36 @@
 /**
- * Causal broadcast (Birman, Schiper & Stephenson, Lightweight Causal and Atomic Group Multicast, TOCS 1991,
- * protocol CBCAST): a node delivers a message only after all messages that its sender had seen.
+ * Causal broadcast, in which a node delivers a message only after every message that causally precedes it.
+ * This is CBCAST from Birman, Schiper & Stephenson, Lightweight Causal and Atomic Group Multicast, TOCS 1991.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { causalOrder, deliveredOnce, nothingHeldBack } from './causalOrder.ts'
 import type { VectorStamp } from './logicalClocks.ts'
 
-/** `stamp` counts, for each node, the posts that the sender had seen. It includes this post. */
+/** A broadcast message. `stamp` is the sender's vector clock, which already counts this post. */
 type Post = { readonly type: 'post'; readonly text: string; readonly stamp: VectorStamp }
 type Write = { readonly type: 'write'; readonly text: string }
 
 interface State {
-  /** How many posts of each node were delivered here. */
+  /** The number of posts delivered from each node. */
   seen: { [node: string]: number }
-  /** The texts written here. A request that arrives twice is written once. */
+  /** The texts that this node has posted, used to deduplicate client requests. */
   written: string[]
   waiting: { from: string; text: string; stamp: VectorStamp }[]
 }
 
 const rules = {
-  /** True if this is the next post of its sender, and every post that the sender had seen was delivered here. */
+  /**
+   * Returns true if the post is the next one from its sender and all its causal predecessors have been
+   * delivered.
+   */
   mayDeliver: (seen: VectorStamp, from: string, stamp: VectorStamp): boolean =>
     Object.keys(stamp).every((node) =>
       node === from ? stamp[node] === seen[node]! + 1 : stamp[node]! <= seen[node]!,
     ),
 }
 
-const process = (is: typeof rules) =>
+const process = (rule: typeof rules) =>
   defineNode<State, Write | Post>({
     start: (ctx) => ({
       seen: Object.fromEntries([ctx.self, ...ctx.peers].map((name) => [name, 0])),
@@ -46,7 +49,7 @@ const process = (is: typeof rules) =>
       post(state, { from, body: { text, stamp } }, ctx) {
         state.waiting.push({ from, text, stamp })
         for (;;) {
-          const next = state.waiting.findIndex((post) => is.mayDeliver(state.seen, post.from, post.stamp))
+          const next = state.waiting.findIndex((post) => rule.mayDeliver(state.seen, post.from, post.stamp))
           if (next < 0) return
           const [post] = state.waiting.splice(next, 1)
           deliver(state, ctx, post!.from, post!.text)
@@ -70,7 +73,7 @@ export const causalBroadcast = defineProtocol({
   says: 'everybody sees an answer after what it answers',
   cluster: ['ann', 'bob', 'carl'],
   rules,
-  roles: (is) => ({ process: process(is) }),
+  roles: (rule) => ({ process: process(rule) }),
   requests: { write: { to: 'process', fields: { text: 'hello' }, says: 'posts a text to everybody' } },
   properties: [causalOrder, deliveredOnce, nothingHeldBack],
   label(body) {

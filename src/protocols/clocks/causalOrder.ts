@@ -1,14 +1,16 @@
 /**
- * CausalOrder and other promises of causal broadcast. Nodes announce `{ type: 'wrote', text }` when they post a text, and
- * `{ type: 'deliver', text }` when they show one. All texts must be different.
+ * The properties of causal broadcast.
+ *
+ * A node emits `{ type: 'wrote', text }` when it broadcasts a text and `{ type: 'deliver', text }` when it
+ * delivers one. Texts must be unique.
  */
 import { ownValue } from '../../base/ownValue.ts'
 import { type AnyProperty, type Observation, property } from '../../world/property.ts'
 
 type Fold = {
-  /** For each text, the texts that its writer had seen before. */
+  /** The causal predecessors of each text: the texts that its sender had already delivered. */
   readonly past: { readonly [text: string]: readonly string[] }
-  /** The texts that each node has shown, in order. */
+  /** The texts that each node has delivered, in order. */
   readonly shown: { readonly [node: string]: readonly string[] }
   readonly disturbed: boolean
 }
@@ -20,9 +22,10 @@ function see(fold: Fold, seen: Observation): Fold {
     return fold.disturbed ? fold : { ...fold, disturbed: true }
   if (seen.kind !== 'output') return fold
   const text = String(seen.body['text'])
-  const own = fold.shown[seen.node] ?? []
-  if (seen.body.type === 'wrote') return { ...fold, past: { ...fold.past, [text]: own } }
-  if (seen.body.type === 'deliver') return { ...fold, shown: { ...fold.shown, [seen.node]: [...own, text] } }
+  const delivered = fold.shown[seen.node] ?? []
+  if (seen.body.type === 'wrote') return { ...fold, past: { ...fold.past, [text]: delivered } }
+  if (seen.body.type === 'deliver')
+    return { ...fold, shown: { ...fold.shown, [seen.node]: [...delivered, text] } }
   return fold
 }
 
@@ -54,8 +57,8 @@ export const deliveredOnce: AnyProperty = property<Fold>({
     kind: 'always',
     broken({ past, shown }) {
       for (const [node, texts] of Object.entries(shown)) {
-        const twice = texts.find((text, i) => texts.indexOf(text) !== i)
-        if (twice !== undefined) return `${node} is shown ${twice} twice`
+        const duplicate = texts.find((text, i) => texts.indexOf(text) !== i)
+        if (duplicate !== undefined) return `${node} is shown ${duplicate} twice`
         const stray = texts.find((text) => ownValue(past, text) === undefined)
         if (stray !== undefined) return `${node} is shown ${stray}, which nobody wrote`
       }
@@ -64,7 +67,7 @@ export const deliveredOnce: AnyProperty = property<Fold>({
   },
 })
 
-/** Demanded only if no message is lost and no node crashes. */
+/** Requires every node to deliver every text, but only in runs without message loss or crashes. */
 export const nothingHeldBack: AnyProperty = property<Fold>({
   name: 'NothingHeldBack',
   says: 'Nothing held back: once all messages have arrived everybody has been shown every text',

@@ -1,10 +1,10 @@
-/** Flawed rules for logical clocks, cuts and causal broadcast. */
+/** Faulty variants of logical clocks, snapshots and causal broadcast. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { causalBroadcast } from './causalBroadcast.ts'
 import { lamportClocks, vectorClocks } from './logicalClocks.ts'
 
-export const flawedOrder: readonly RuleOverride[] = [
+export const flawedClocks: readonly RuleOverride[] = [
   overrideOf(lamportClocks)('onHear', 'ignore', 'a node counts only its own events', (own) => own),
   overrideOf(vectorClocks)('onHear', 'ignore', 'a node counts only its own events', (own) => own),
   overrideOf(vectorClocks)(

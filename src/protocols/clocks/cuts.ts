@@ -1,8 +1,10 @@
 /**
- * ConsistentCut and CompleteCut. A cut has one record of each node, made while messages are in flight (Chandy & Lamport 1985).
+ * The properties of a global snapshot (Chandy & Lamport 1985). A cut consists of one local snapshot per node,
+ * taken while messages may be in flight.
  *
- * Nodes announce `{ type: 'event', sent, heard }` with ids of messages or null, `{ type: 'record' }`, and
- * `{ type: 'on its way', id }` for a message that arrived after the record and belongs to the cut.
+ * Nodes emit `{ type: 'event', sent, heard }` for each event, where `sent` and `heard` are message ids or
+ * null, and `{ type: 'record' }` when they take their snapshot. They emit `{ type: 'on its way', id }` for a
+ * message that was in flight across the cut.
  */
 import { type AnyProperty, type Observation, property } from '../../world/property.ts'
 
@@ -11,7 +13,7 @@ type Messages = { readonly sent: readonly string[]; readonly heard: readonly str
 type Cut = {
   readonly sent: { readonly [node: string]: readonly string[] }
   readonly heard: { readonly [node: string]: readonly string[] }
-  /** The messages that each record has. */
+  /** The messages that each node had sent and received when it took its snapshot. */
   readonly records: { readonly [node: string]: Messages }
 }
 
@@ -40,17 +42,20 @@ export const consistentCut: AnyProperty = property<Cut>({
   judge: {
     kind: 'always',
     broken({ sent, records }) {
-      for (const [hearer, { heard }] of Object.entries(records))
+      for (const [receiver, { heard }] of Object.entries(records))
         for (const id of heard)
           for (const [sender, record] of Object.entries(records))
             if (sent[sender]?.includes(id) && !record.sent.includes(id))
-              return `${hearer} recorded ${id} as heard, and ${sender} did not record it as sent`
+              return `${receiver} recorded ${id} as heard, and ${sender} did not record it as sent`
       return null
     },
   },
 })
 
-/** Judged when every message has arrived and every node has a record. Demands nothing if a message was lost. */
+/**
+ * Requires the snapshot to account for every message sent before the cut. It is checked once all messages
+ * have arrived and all nodes have taken a snapshot, and doesn't apply if a message was lost.
+ */
 export const completeCut: AnyProperty = property<{
   readonly cut: Cut
   readonly onTheirWay: readonly string[]

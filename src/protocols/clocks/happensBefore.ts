@@ -1,15 +1,17 @@
 /**
- * Happens-before (Lamport 1978): an event happens after all earlier events of its node, and a message is received after it was
- * sent. The properties compare this order with the stamps of the events.
+ * Properties that compare the timestamps of events with the happens-before relation (Lamport 1978). Events on
+ * the same node are ordered, and sending a message happens before receiving it.
  *
- * Nodes announce `{ type: 'event', stamp, sent, heard }` with ids of messages or null.
+ * Nodes emit `{ type: 'event', stamp, sent, heard }`, where `sent` and `heard` are message ids or null.
  */
 import type { Json } from '../../base/canonical.ts'
 import { type AnyProperty, type Observation, property } from '../../world/property.ts'
 
 type Before = (a: Json, b: Json) => boolean
 
-/** An event, and the names of all events that happened before it. `ann 2` is the second event of ann. */
+/**
+ * An event and its causal past. Events are named by node and position: `ann 2` is the second event on `ann`.
+ */
 type KnownEvent = {
   readonly name: string
   readonly node: string
@@ -21,7 +23,7 @@ type KnownEvent = {
 function withEvent(events: readonly KnownEvent[], seen: Observation): readonly KnownEvent[] {
   if (seen.kind !== 'output' || seen.body.type !== 'event') return events
   const own = events.filter((e) => e.node === seen.node)
-  // Found by its name, because `ann 10` is before `ann 9` in this list.
+  // The list is sorted as text (`ann 10` before `ann 9`), so look up the node's latest event by name.
   const last = own.find((e) => e.name === `${seen.node} ${own.length}`)
   const sending = events.find((e) => e.sent !== null && e.sent === seen.body['heard'])
   const past = [last, sending].flatMap((e) => (e === undefined ? [] : [...e.past, e.name]))
@@ -37,7 +39,7 @@ function withEvent(events: readonly KnownEvent[], seen: Observation): readonly K
 
 const ordinal = (event: KnownEvent) => `event ${event.name.split(' ')[1]} of ${event.node}`
 
-/** If one event happened before another, its stamp is smaller. */
+/** Requires that if event a happened before event b, then a has the smaller timestamp. */
 export function clockCondition(before: Before): AnyProperty {
   return property<readonly KnownEvent[]>({
     name: 'ClockCondition',
@@ -57,7 +59,7 @@ export function clockCondition(before: Before): AnyProperty {
   })
 }
 
-/** The converse: if the stamp of an event is smaller, the event happened before. */
+/** Requires the converse: if event a has a smaller timestamp than event b, then a happened before b. */
 export function strongClockCondition(before: Before): AnyProperty {
   return property<readonly KnownEvent[]>({
     name: 'StrongClockCondition',
@@ -77,7 +79,10 @@ export function strongClockCondition(before: Before): AnyProperty {
   })
 }
 
-/** Nodes that ignore all messages would satisfy the clock condition. This property is judged when every message has arrived. */
+/**
+ * Requires an event for every request and every received message, because nodes could otherwise satisfy the
+ * clock condition by ignoring them. It is checked once all messages have arrived.
+ */
 export const nothingIgnored: AnyProperty = property<{
   readonly asked: number
   readonly own: number

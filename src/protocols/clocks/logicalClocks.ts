@@ -1,4 +1,4 @@
-/** Logical clocks: two protocols that stamp events with a number (Lamport 1978), or with a vector of numbers (Fidge 1988, Mattern 1988). */
+/** Lamport clocks (Lamport 1978) and vector clocks (Fidge 1988, Mattern 1988). */
 import type { Json } from '../../base/canonical.ts'
 import { type Context, defineNode } from '../../node/node.ts'
 import type { Protocol } from '../../world/model.ts'
@@ -7,13 +7,13 @@ import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { completeCut, consistentCut } from './cuts.ts'
 import { clockCondition, nothingIgnored, strongClockCondition } from './happensBefore.ts'
 
-/** For each node, how many of its events are known. */
+/** A vector timestamp: the number of known events on each node. */
 export type VectorStamp = { readonly [node: string]: number }
 
-/** The operations of a clock. */
+/** The operations of a logical clock. */
 interface Clock<Stamp extends Json> {
   readonly zero: (names: readonly string[]) => Stamp
-  /** The stamp of the next event at this node. `now` reads the physical clock, in milliseconds. */
+  /** Returns the timestamp of this node's next event. `now` reads the physical clock, in milliseconds. */
   readonly tick: (own: Stamp, self: string, now: () => number) => Stamp
   readonly text: (stamp: Stamp) => string
 }
@@ -22,7 +22,7 @@ type Request =
   | { readonly type: 'act' }
   | { readonly type: 'tell'; readonly to: string }
   | { readonly type: 'record' }
-type ToldMessage<Stamp> = {
+type StampedMessage<Stamp> = {
   readonly type: 'told'
   readonly id: string
   readonly stamp: Stamp
@@ -37,34 +37,37 @@ interface State<Stamp> {
 
 export interface ClockRules<Stamp extends Json> {
   readonly tick: Clock<Stamp>['tick']
-  /** Combines the clock of the receiver with the stamp of a message, before the receiver ticks. */
+  /** Merges the timestamp of a message into the receiver's clock, before that clock ticks. */
   readonly onHear: (own: Stamp, heard: Stamp) => Stamp
-  /** True if a receiver makes its record before it processes the message. */
+  /** Returns true if the receiver must take its snapshot before it processes the message. */
   readonly recordFirst: (marked: boolean, recorded: boolean) => boolean
-  /** True if the message was in flight when the records were made. */
+  /** Returns true if the message was in flight across the cut. */
   readonly wasOnItsWay: (marked: boolean, recorded: boolean) => boolean
 }
 
-/** A node marks the messages that it sends after its record. A receiver without a record makes one first (Lai & Yang 1987). */
+/**
+ * A node marks every message that it sends after its snapshot. A receiver that has no snapshot yet must take
+ * one before it processes a marked message (Lai & Yang 1987).
+ */
 const recordFirst = (marked: boolean, recorded: boolean): boolean => marked && !recorded
-/** A message without a mark is in the record of its sender. It arrived after the receiver had made its record. */
+/** An unmarked message was sent before the cut, so it crossed the cut if it arrives after the snapshot. */
 const wasOnItsWay = (marked: boolean, recorded: boolean): boolean => !marked && recorded
 
 function processNode<Stamp extends Json>(
-  { clock, announced }: ClockDefinition<Stamp>,
-  is: ClockRules<Stamp>,
+  { clock, extraFields }: ClockDefinition<Stamp>,
+  rule: ClockRules<Stamp>,
 ) {
-  const event = (state: State<Stamp>, ctx: Context, what: { sent?: string; heard?: string }) => {
-    state.clock = is.tick(state.clock, ctx.self, () => ctx.now())
-    const [sent, heard] = [what.sent ?? null, what.heard ?? null]
-    ctx.output({ type: 'event', stamp: state.clock, sent, heard, ...announced?.(ctx) })
+  const event = (state: State<Stamp>, ctx: Context, ids: { sent?: string; heard?: string }) => {
+    state.clock = rule.tick(state.clock, ctx.self, () => ctx.now())
+    const [sent, heard] = [ids.sent ?? null, ids.heard ?? null]
+    ctx.output({ type: 'event', stamp: state.clock, sent, heard, ...extraFields?.(ctx) })
   }
   const record = (state: State<Stamp>, ctx: Context) => {
     if (state.recorded) return
     state.recorded = true
     ctx.output({ type: 'record' })
   }
-  return defineNode<State<Stamp>, Request | ToldMessage<Stamp>>({
+  return defineNode<State<Stamp>, Request | StampedMessage<Stamp>>({
     start: (ctx) => ({
       clock: clock.zero([ctx.self, ...ctx.peers].sort()),
       told: 0,
@@ -79,9 +82,9 @@ function processNode<Stamp extends Json>(
         ctx.send(to, { type: 'told', id, stamp: state.clock, marked: state.recorded })
       },
       told(state, { body: { id, stamp, marked } }, ctx) {
-        if (is.recordFirst(marked, state.recorded)) record(state, ctx)
-        else if (is.wasOnItsWay(marked, state.recorded)) ctx.output({ type: 'on its way', id })
-        state.clock = is.onHear(state.clock, stamp)
+        if (rule.recordFirst(marked, state.recorded)) record(state, ctx)
+        else if (rule.wasOnItsWay(marked, state.recorded)) ctx.output({ type: 'on its way', id })
+        state.clock = rule.onHear(state.clock, stamp)
         event(state, ctx, { heard: id })
       },
     },
@@ -95,22 +98,25 @@ interface ClockDefinition<Stamp extends Json> {
   readonly says: string
   readonly clock: Clock<Stamp>
   readonly onHear: ClockRules<Stamp>['onHear']
-  /** True if the stamps say that event a happened before event b. */
+  /** Returns true if timestamp `a` precedes timestamp `b`. */
   readonly before: (a: Stamp, b: Stamp) => boolean
-  /** More fields that every event announces, for the properties of this clock. */
-  readonly announced?: (ctx: Context) => { readonly [field: string]: Json }
+  /** Returns additional fields to emit with every event, for use by this clock's `properties`. */
+  readonly extraFields?: (ctx: Context) => { readonly [field: string]: Json }
   readonly properties?: readonly AnyProperty[]
   readonly params?: Protocol['params']
-  /** Throws `RangeError` if the parameters make no sense. */
-  readonly mustMakeSense?: (params: { readonly [name: string]: Json }) => void
+  /** Throws `RangeError` if the parameters are invalid. */
+  readonly validateParams?: (params: { readonly [name: string]: Json }) => void
   readonly tickMs?: number
 }
 
-/** Makes a protocol whose nodes act, send messages and record themselves, and stamp every event with this clock. */
+/**
+ * Creates a protocol that timestamps every event with the given clock. Its nodes perform local events, send
+ * messages and take snapshots on request.
+ */
 export function clockProtocol<Stamp extends Json>(
-  shape: ClockDefinition<Stamp>,
+  definition: ClockDefinition<Stamp>,
 ): Protocol<ClockRules<Stamp>> {
-  const { name, source, says, clock, onHear, before, properties = [], params = {}, tickMs } = shape
+  const { name, source, says, clock, onHear, before, properties = [], params = {}, tickMs } = definition
   const isBefore = (a: Json, b: Json) => before(a as Stamp, b as Stamp)
   const rules: ClockRules<Stamp> = { tick: clock.tick, onHear, recordFirst, wasOnItsWay }
   return defineProtocol({
@@ -119,11 +125,11 @@ export function clockProtocol<Stamp extends Json>(
     says,
     cluster: ['ann', 'bob', 'carl'],
     rules,
-    roles: (is) => ({ process: processNode(shape, is) }),
+    roles: (rule) => ({ process: processNode(definition, rule) }),
     params,
     ...(tickMs !== undefined && { tickMs }),
     assign(names, config) {
-      shape.mustMakeSense?.(config)
+      definition.validateParams?.(config)
       return assignAlike('process', names, config)
     },
     requests: {
@@ -144,7 +150,7 @@ export function clockProtocol<Stamp extends Json>(
       ...properties,
     ],
     label(body) {
-      // A message is shown by the stamp that it carries.
+      // Label each message with its timestamp.
       if (body.type === 'event' || body.type === 'told') return clock.text(body['stamp'] as Stamp)
       if (body.type === 'on its way') return `${body['id']} was on its way`
       return body.type

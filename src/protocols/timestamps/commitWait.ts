@@ -1,33 +1,34 @@
 /**
- * Commit wait: servers date their writes by clocks with a bounded error. They show a write only when its date is past by every
- * such clock (Corbett et al., Spanner, OSDI 2012, sections 3 and 4.1.2).
+ * Spanner's commit wait (Corbett et al., OSDI 2012, sections 3 and 4.1.2). Each server assigns commit
+ * timestamps from a clock with bounded error, and makes a write visible only when its timestamp is guaranteed
+ * to be in the past.
  */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type Message } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { answered } from '../shared/clients.ts'
-import { mustBeMillis } from './clockBound.ts'
+import { assertMillis } from './clockBound.ts'
 import { externalConsistency, noInversion } from './externalConsistency.ts'
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `timestampFlaws.ts` override. */
 interface CommitWaitRules {
-  /** The date of a write. The clock shows `nowMs`, and its error is at most `epsilonMs`. */
+  /** Returns the commit timestamp of a write, given the clock reading and its error bound. */
   date(nowMs: number, epsilonMs: number): number
-  /** The clock must be past this time before a write with this date is shown and its client gets an answer. */
+  /** Returns the time that the local clock must pass before the write becomes visible and is acknowledged. */
   shownAfterMs(dateMs: number, epsilonMs: number): number
-  /** True if a read may return a write. `isShown` says that its date is past and that its client has the answer. */
+  /** Returns true if a read may return a write. `isShown` is true once the write's commit wait is over. */
   mayRead(isShown: boolean): boolean
 }
 
 const rules: CommitWaitRules = {
-  // Spanner's rule Start: the latest time that it can be now.
+  // Spanner's Start rule: use `TT.now().latest`.
   date: (nowMs, epsilonMs) => nowMs + epsilonMs,
-  // Spanner's rule Commit Wait: even the earliest time that it can be now is later than the date.
+  // Spanner's Commit Wait rule: wait until `TT.now().earliest` is later than the timestamp.
   shownAfterMs: (dateMs, epsilonMs) => dateMs + epsilonMs,
   mayRead: (isShown) => isShown,
 }
 
-interface DatedValue {
+interface TimestampedValue {
   readonly value: string
   readonly dateMs: number
 }
@@ -38,20 +39,20 @@ type Get = { readonly type: 'get' }
 type Config = { readonly epsilonMs: number }
 
 interface State {
-  /** Writes that have a date and are not shown yet, oldest first. */
+  /** The writes that have a timestamp and are still in commit wait, oldest first. */
   waiting: { readonly dateMs: number; readonly put: Message<Put> }[]
 }
 
-const shown = (ctx: Context) => ctx.disk.read<DatedValue>('shown')
+const readVisible = (ctx: Context) => ctx.disk.read<TimestampedValue>('shown')
 
 function server(rule: CommitWaitRules) {
-  /** Shows the writes whose date is past, and waits for the next one. */
-  function showPast(state: State, ctx: Context<Config>): void {
+  /** Commits the writes whose commit wait is over, and sets a timer for the next one. */
+  function commitReady(state: State, ctx: Context<Config>): void {
     while (state.waiting.length > 0) {
       const { dateMs, put } = state.waiting[0]!
-      const leftMs = rule.shownAfterMs(dateMs, ctx.config.epsilonMs) - ctx.now()
-      // The date must be past and not only reached, so wait one millisecond more.
-      if (leftMs >= 0) return ctx.arm('wait', leftMs + 1)
+      const remainingMs = rule.shownAfterMs(dateMs, ctx.config.epsilonMs) - ctx.now()
+      // The clock must be strictly past the deadline, so wait one extra millisecond.
+      if (remainingMs >= 0) return ctx.arm('wait', remainingMs + 1)
       state.waiting = state.waiting.slice(1)
       ctx.disk.write('shown', { value: put.body.value, dateMs })
       ctx.disk.sync()
@@ -64,24 +65,24 @@ function server(rule: CommitWaitRules) {
     start: () => ({ waiting: [] }),
     on: {
       put(state, put, ctx) {
-        // The dates of a server always grow, also if two writes arrive at once or its clock was set back.
-        const last = state.waiting.at(-1) ?? shown(ctx)
-        const ownMs = rule.date(ctx.now(), ctx.config.epsilonMs)
-        const dateMs = last === null ? ownMs : Math.max(ownMs, last.dateMs + 1)
+        // Keep timestamps strictly increasing, even if two writes arrive at once or the clock is set back.
+        const last = state.waiting.at(-1) ?? readVisible(ctx)
+        const proposedMs = rule.date(ctx.now(), ctx.config.epsilonMs)
+        const dateMs = last === null ? proposedMs : Math.max(proposedMs, last.dateMs + 1)
         state.waiting = [...state.waiting, { dateMs, put }]
         ctx.output({ type: 'dated', dateMs })
-        showPast(state, ctx)
+        commitReady(state, ctx)
       },
       get(state, message, ctx) {
         const next = state.waiting.at(-1)
         const written =
           next === undefined || !rule.mayRead(false)
-            ? shown(ctx)
+            ? readVisible(ctx)
             : { value: next.put.body.value, dateMs: next.dateMs }
         ctx.reply(message, { type: 'get_ok', ...(written ?? { value: null, dateMs: null }) })
       },
     },
-    timers: { wait: showPast },
+    timers: { wait: commitReady },
   })
 }
 
@@ -96,7 +97,7 @@ export const commitWait = defineProtocol({
     epsilonMs: { default: 4, says: 'how far a clock is taken to be from true time at most' },
   },
   assign(names, config) {
-    mustBeMillis('epsilonMs', config['epsilonMs'])
+    assertMillis('epsilonMs', config['epsilonMs'])
     return assignAlike('server', names, config)
   },
   requests: {

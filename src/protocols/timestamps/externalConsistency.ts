@@ -1,19 +1,25 @@
 /**
- * ExternalConsistency (Corbett et al., Spanner, OSDI 2012). Answers carry `dateMs`, the date of the value that was written or
- * read. A write that begins after some client has seen a date must get a later date.
+ * External consistency, as defined for Spanner (Corbett et al., OSDI 2012).
+ *
+ * Each reply carries `dateMs`, the commit timestamp of the value that was written or read. A write that
+ * starts after any client has observed a timestamp must get a later one.
  */
 import { type AnyProperty, type Observation, property } from '../../world/property.ts'
 
-type OpenWrite = {
+type PendingWrite = {
   readonly client: string
   readonly n: number
-  /** The largest date that any client had seen when the write began. */
+  /** The highest timestamp that any client had observed when the write started. */
   readonly toldMs: number
 }
 
-type Fold = { readonly open: readonly OpenWrite[]; readonly toldMs: number; readonly wrong: string | null }
+type Fold = { readonly open: readonly PendingWrite[]; readonly toldMs: number; readonly wrong: string | null }
 
-function dateProperty(name: string, says: string, isWrong: (laterMs: number, earlierMs: number) => boolean) {
+function timestampProperty(
+  name: string,
+  says: string,
+  violates: (laterMs: number, earlierMs: number) => boolean,
+) {
   return property<Fold>({
     name,
     says,
@@ -22,35 +28,40 @@ function dateProperty(name: string, says: string, isWrong: (laterMs: number, ear
       if (fold.wrong !== null) return fold
       if (seen.kind === 'invoke') {
         if (seen.body.type !== 'put') return fold
-        const asked: OpenWrite = { ...seen.op, toldMs: fold.toldMs }
-        return { ...fold, open: [...fold.open, asked].sort((a, b) => (a.client < b.client ? -1 : 1)) }
+        const write: PendingWrite = { ...seen.op, toldMs: fold.toldMs }
+        return { ...fold, open: [...fold.open, write].sort((a, b) => (a.client < b.client ? -1 : 1)) }
       }
       if (seen.kind !== 'return' || typeof seen.body['dateMs'] !== 'number') return fold
       const { client, n } = seen.op
-      const isOwn = (asked: OpenWrite) => asked.client === client && asked.n === n
-      const own = fold.open.find(isOwn)
+      const isThisOperation = (write: PendingWrite) => write.client === client && write.n === n
+      const completed = fold.open.find(isThisOperation)
       const dateMs = seen.body['dateMs']
-      if (own !== undefined && isWrong(dateMs, own.toldMs))
+      if (completed !== undefined && violates(dateMs, completed.toldMs))
         return {
           ...fold,
-          wrong: `${client} wrote with the date ${dateMs}, after somebody had been told of ${own.toldMs}`,
+          wrong: `${client} wrote with the date ${dateMs}, after somebody had been told of ${completed.toldMs}`,
         }
-      const open = fold.open.filter((asked) => !isOwn(asked))
+      const open = fold.open.filter((write) => !isThisOperation(write))
       return { ...fold, open, toldMs: Math.max(fold.toldMs, dateMs) }
     },
     judge: { kind: 'always', broken: ({ wrong }) => wrong },
   })
 }
 
-/** Section 4.1.2: if a transaction starts after another one has committed, its date is larger. */
-export const externalConsistency: AnyProperty = dateProperty(
+/**
+ * Requires a transaction that starts after another has committed to get a higher timestamp (section 4.1.2).
+ */
+export const externalConsistency: AnyProperty = timestampProperty(
   'ExternalConsistency',
   'External consistency: what is asked for after somebody was told a date is written with a larger date',
   (laterMs, earlierMs) => laterMs <= earlierMs,
 )
 
-/** The same, but equal dates are allowed. In a search no time has to pass between an answer and the next request. */
-export const noInversion: AnyProperty = dateProperty(
+/**
+ * Like `externalConsistency`, but allows equal timestamps, because the model checker can start a request at
+ * the same instant as the previous reply.
+ */
+export const noInversion: AnyProperty = timestampProperty(
   'NoInversion',
   'No inversion: what is asked for after somebody was told a date is not written with a smaller date',
   (laterMs, earlierMs) => laterMs < earlierMs,

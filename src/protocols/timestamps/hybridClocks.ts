@@ -1,12 +1,12 @@
 /**
- * Hybrid logical clocks: stamps that respect happened-before, as Lamport's do, and stay near the time on the clock
- * (Kulkarni, Demirbas, Madappa, Avva & Leone, Logical Physical Clocks, OPODIS 2014).
+ * Hybrid logical clocks, whose timestamps respect happens-before like Lamport's but stay close to physical
+ * time (Kulkarni, Demirbas, Madappa, Avva & Leone, Logical Physical Clocks, OPODIS 2014).
  */
 import { type AnyProperty, type Observation, property } from '../../world/property.ts'
 import { clockProtocol } from '../clocks/logicalClocks.ts'
-import { mustBeMillis } from './clockBound.ts'
+import { assertMillis } from './clockBound.ts'
 
-/** The largest clock reading that the node knows, in milliseconds, and the number of events since it knows it. */
+/** An HLC timestamp: the highest physical time seen so far (`l` in the paper) and a counter (`c`). */
 type HybridStamp = {
   readonly ms: number
   readonly count: number
@@ -19,20 +19,23 @@ export function isBefore(a: HybridStamp, b: HybridStamp): boolean {
 type Event = {
   readonly node: string
   readonly sent: string | null
-  /** The largest clock reading at this event and at all events that happened before it. */
+  /** The highest physical clock reading at this event or in its causal past. */
   readonly largestMs: number
 }
 
 type ReadingHistory = { readonly events: readonly Event[]; readonly wrong: string | null }
 
 /**
- * Makes a property of single events. `wrong` gets the time in the stamp and the largest clock reading that happened before. Events
- * announce `{ stamp, sent, heard, readingMs, apartMs }`: the reading of the own clock, and how far clocks may be apart.
+ * Creates an invariant that calls `violation` for each event, with the physical part of its timestamp and the
+ * highest clock reading in its causal past.
+ *
+ * Events must be emitted as `{ stamp, sent, heard, readingMs, apartMs }`, where `readingMs` is the node's
+ * physical time and `apartMs` is the bound on clock skew.
  */
 function readingProperty(
   name: string,
   says: string,
-  wrong: (stampMs: number, largestMs: number, readingMs: number, apartMs: number) => string | null,
+  violation: (stampMs: number, largestMs: number, readingMs: number, apartMs: number) => string | null,
 ): AnyProperty {
   return property<ReadingHistory>({
     name,
@@ -45,12 +48,12 @@ function readingProperty(
       const past = fold.events.filter((e) => e.node === node || (e.sent !== null && e.sent === body['heard']))
       const largestMs = Math.max(readingMs, ...past.map((e) => e.largestMs))
       const { ms } = body['stamp'] as HybridStamp
-      const why = wrong(ms, largestMs, readingMs, Number(body['apartMs']))
+      const why = violation(ms, largestMs, readingMs, Number(body['apartMs']))
       if (why !== null) return { events: [], wrong: `${node} ${why}` }
       const event: Event = { node, sent: body['sent'] as string | null, largestMs }
-      // Keeps the last event of a node, and each event that has sent a message, because that may still arrive.
-      const kept = fold.events.filter((e) => e.node !== node || e.sent !== null)
-      return { events: [...kept, event].sort(compareEvents), wrong: null }
+      // Retain each node's latest event, and every send event because its message may still arrive.
+      const retained = fold.events.filter((e) => e.node !== node || e.sent !== null)
+      return { events: [...retained, event].sort(compareEvents), wrong: null }
     },
     judge: { kind: 'always', broken: (fold) => fold.wrong },
   })
@@ -61,7 +64,7 @@ function compareEvents(a: Event, b: Event): number {
   return left < right ? -1 : left > right ? 1 : a.largestMs - b.largestMs
 }
 
-/** The paper proves that the time in a stamp is the largest clock reading of which the event is aware. */
+/** The paper proves that the physical part of a timestamp is the highest clock reading in its causal past. */
 const largestReading = readingProperty(
   'LargestReading',
   'Largest reading: the time in a stamp is the largest reading of a clock at this event and all that happened before it',
@@ -69,7 +72,7 @@ const largestReading = readingProperty(
     ms === largestMs ? null : `stamped ${ms} ms, and the largest reading that it knew of was ${largestMs} ms`,
 )
 
-/** It follows that a stamp is never behind the own clock, and ahead of it by at most the distance between two clocks. */
+/** It follows that a timestamp never lags the local clock, and leads it by at most the maximum skew. */
 const nearTheClock = readingProperty(
   'NearTheClock',
   "Near the clock: the time in a stamp is not behind the node's clock, and ahead by no more than clocks are apart",
@@ -95,11 +98,11 @@ export const hybridClocks = clockProtocol<HybridStamp>({
   },
   onHear: (own, heard) => (isBefore(own, heard) ? heard : own),
   before: isBefore,
-  announced: (ctx) => ({ readingMs: ctx.now(), apartMs: ctx.config['apartMs']! }),
+  extraFields: (ctx) => ({ readingMs: ctx.now(), apartMs: ctx.config['apartMs']! }),
   properties: [largestReading, nearTheClock],
   params: {
     apartMs: { default: 6, says: 'how far two clocks are taken to be apart at most' },
   },
-  mustMakeSense: ({ apartMs }) => mustBeMillis('apartMs', apartMs),
+  validateParams: ({ apartMs }) => assertMillis('apartMs', apartMs),
   tickMs: 10,
 })

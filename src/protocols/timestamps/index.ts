@@ -4,9 +4,9 @@ import { commitWait } from './commitWait.ts'
 import { hybridClocks } from './hybridClocks.ts'
 import { percolator } from './percolator.ts'
 import { flawedPercolator } from './percolatorFlaws.ts'
-import { flawedDates } from './timestampFlaws.ts'
+import { flawedTimestamps } from './timestampFlaws.ts'
 
 export const timestampsFamily: Family = {
   protocols: [percolator, commitWait, hybridClocks],
-  flaws: [...flawedPercolator, ...flawedDates],
+  flaws: [...flawedPercolator, ...flawedTimestamps],
 }

@@ -1,6 +1,7 @@
 /**
- * Percolator: transactions over many rows, made of steps that change one row each. There is no coordinator. The lock in one of the rows, the
- * primary, decides about all others (Peng & Dabek, Large-scale Incremental Processing Using Distributed Transactions and Notifications, 2010).
+ * Percolator, which builds multi-row transactions from single-row atomic operations. There is no central
+ * coordinator: the lock on one row, the primary, determines the outcome of the whole transaction (Peng &
+ * Dabek, Large-scale Incremental Processing Using Distributed Transactions and Notifications, 2010).
  */
 import type { Json } from '../../base/canonical.ts'
 import type { Body } from '../../node/node.ts'
@@ -8,33 +9,36 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { agreement, someCommit, stability } from '../commit/atomicCommit.ts'
 import { type ClientRules, clientRules, type Job, percolatorClient, type Values } from './percolatorClient.ts'
 import {
-  everybodyEnds,
-  nobodyBlocks,
-  noLostChange,
+  noLostUpdate,
+  nonBlocking,
+  progress,
   serializability,
   snapshotIsolation,
 } from './percolatorProperties.ts'
 import { percolatorRow, type RowRules, rowRules } from './percolatorRow.ts'
 import { type OracleRules, oracleRules, timestampOracle } from './timestampOracle.ts'
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `percolatorFlaws.ts` override. */
 interface PercolatorRules extends ClientRules, RowRules, OracleRules {}
 
 const rules: PercolatorRules = { ...clientRules, ...rowRules, ...oracleRules }
 
 const jobs: { readonly [job: string]: { readonly first: readonly number[]; readonly job: Job } } = {
-  /** The first client moves 7 from the first row to the second one. The others only read. */
+  /** The first client transfers 7 from the first row to the second. The other clients only read. */
   transfer: {
     first: [10, 2],
     job: (reads, [from = '', to = ''], client) =>
       client === 0 ? { [from]: reads[from]! - 7, [to]: reads[to]! + 7 } : {},
   },
-  /** The clients add 1, 2, 4 and so on to the first row. So the sum shows who is missing. */
+  /** Each client adds a different power of two to the first row, so the sum reveals which update was lost. */
   count: {
     first: [10],
     job: (reads, [row = ''], client) => ({ [row]: reads[row]! + 2 ** client }),
   },
-  /** Each client is a doctor on call, with a row that is 1. It goes home if somebody else stays. */
+  /**
+   * The write skew example. Each client is a doctor whose row is 1 while on call, and goes off call if
+   * another doctor is still on call.
+   */
   'go-home': {
     first: [1],
     job(reads, rows, client) {
@@ -111,17 +115,17 @@ export const percolator = defineProtocol({
   properties: [
     snapshotIsolation,
     serializability,
-    noLostChange,
+    noLostUpdate,
     agreement,
     stability,
     someCommit,
-    nobodyBlocks,
-    everybodyEnds,
+    nonBlocking,
+    progress,
   ],
   label,
 })
 
-const listed = (values: Json | undefined) => Object.values(values as Values).join(' and ')
+const formatValues = (values: Json | undefined) => Object.values(values as Values).join(' and ')
 
 function label(body: Body): string {
   const { type, at, start, commit, value, time } = body
@@ -146,7 +150,7 @@ function label(body: Body): string {
     case 'outcome':
       return commit === null ? 'rolled back' : 'committed'
     case 'transaction':
-      return `sees ${listed(body['reads'])}`
+      return `sees ${formatValues(body['reads'])}`
     case 'decide':
       return body['decision'] === 'commit' ? `now ${value}` : `undid ${body['tx']}`
     case 'ended':

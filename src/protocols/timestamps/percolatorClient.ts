@@ -1,22 +1,25 @@
 /**
- * percolatorClient: a program that reads rows and writes some of them in one transaction. It has no coordinator: it is one itself, and if it
- * dies, whoever finds one of its locks ends the transaction.
+ * A Percolator client, which reads all rows and writes some of them in one transaction. Each client
+ * coordinates its own commit. If it crashes, the next client that encounters one of its locks rolls the
+ * transaction forward or back.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import type { Lock } from './percolatorRow.ts'
 
-/** Values of rows, by their names. */
+/** Values by row name. */
 export type Values = { readonly [row: string]: number }
 
-/** The rules of a client. Each file in `flawed/` replaces one of them at a time. */
+/** The client rules that the faulty variants in `percolatorFlaws.ts` override. */
 export interface ClientRules {
-  /** True if it may ask for the time of its commit. `unlocked` are the rows that it still has to lock. */
+  /**
+   * Returns true if the client may request its commit timestamp. `unlocked` lists the rows not yet locked.
+   */
   mayTakeCommitTime(unlocked: readonly string[]): boolean
-  /** The row that decides about a transaction whose lock was found in `row`. */
+  /** Returns the row that determines the outcome of a transaction whose lock was found on `row`. */
   decides(primary: string, row: string): string
-  /** True if it may end a transaction whose lock is in its way. */
+  /** Returns true if the client may clean up another transaction's lock. */
   mayEndOthers(): boolean
-  /** What it still believes to have read when its transaction was refused and it begins again. */
+  /** Returns the reads to reuse when the client retries an aborted transaction. */
   keepsReads(reads: Values): Values
 }
 
@@ -27,7 +30,7 @@ export const clientRules: ClientRules = {
   keepsReads: () => ({}),
 }
 
-/** What a transaction writes after it has read all rows. `client` is 0 for the first client. */
+/** Computes a transaction's writes from its reads. `client` is the zero-based index of the client. */
 export type Job = (reads: Values, rows: readonly string[], client: number) => Values
 
 type ToClient =
@@ -49,32 +52,35 @@ type Config = {
 }
 
 interface Client {
-  /** How many transactions it has begun. */
+  /** The number of attempts started so far. */
   begun: number
-  /** The time of its snapshot; null before it has one. */
+  /** The start timestamp, which defines the snapshot, or null if there is none yet. */
   start: number | null
   reads: Values
-  /** What it writes; null before it has read everything. The first row is the primary. */
+  /** The buffered writes, or null until all reads are complete. The first row is the primary. */
   writes: Values | null
-  /** Rows that have its lock, and rows that have its commit. */
+  /** The rows that have acknowledged the prewrite. */
   locked: readonly string[]
+  /** The rows that have acknowledged the commit. */
   committed: readonly string[]
   commit: number | null
-  /** A lock of another transaction in the row that it wants to read. */
+  /** Another transaction's lock that is blocking the current read. */
   found: (Lock & { readonly row: string }) | null
-  /** How other transactions have ended, by their start: the time of the commit, or null for a rollback. */
+  /**
+   * The known outcomes of other transactions by start timestamp: a commit timestamp, or null for a rollback.
+   */
   outcomes: { readonly [start: number]: number | null }
 }
 
 const FRESH = { start: null, writes: null, locked: [], committed: [], commit: null, found: null }
 
-/** What it asks the oracle for. Each question has its own name, so that a late answer is no answer to the next one. */
-const questionOf = ({ begun, start }: Client) => `${start === null ? 'start' : 'commit'} ${begun}`
+/** Returns a distinct id for each timestamp request, so that a late reply can't be matched to a newer one. */
+const oracleRequestId = ({ begun, start }: Client) => `${start === null ? 'start' : 'commit'} ${begun}`
 
 export function percolatorClient(rule: ClientRules, jobs: { readonly [job: string]: Job }) {
   function begin(state: Client, ctx: Context<Config>): void {
     Object.assign(state, FRESH, { begun: state.begun + 1, reads: rule.keepsReads(state.reads) })
-    goOn(state, ctx)
+    advance(state, ctx)
   }
 
   function refused(state: Client, ctx: Context<Config>): void {
@@ -85,22 +91,22 @@ export function percolatorClient(rule: ClientRules, jobs: { readonly [job: strin
     ctx.disarm('retry')
   }
 
-  /** Sends the next question, or the same one again. */
-  function goOn(state: Client, ctx: Context<Config>): void {
+  /** Sends the next request of the transaction, or resends the outstanding one. */
+  function advance(state: Client, ctx: Context<Config>): void {
     const { rows, oracle } = ctx.config
     const { start, found, reads, commit } = state
     ctx.arm('retry', ctx.config.retryMs)
-    if (found !== null) return endOther(found, state.outcomes[found.start], ctx)
-    if (start === null) return ctx.send(oracle, { type: 'time', id: questionOf(state) })
+    if (found !== null) return resolveLock(found, state.outcomes[found.start], ctx)
+    if (start === null) return ctx.send(oracle, { type: 'time', id: oracleRequestId(state) })
     const unread = rows.find((row) => reads[row] === undefined)
     if (unread !== undefined) return ctx.send(unread, { type: 'get', at: start })
 
-    state.writes ??= decide(state, ctx)
+    state.writes ??= computeWrites(state, ctx)
     const [primary, ...others] = Object.keys(state.writes)
     if (primary === undefined) return ctx.disarm('retry')
     const [unlocked, ...rest] = [primary, ...others].filter((row) => !state.locked.includes(row))
     if (commit === null && rule.mayTakeCommitTime(unlocked === undefined ? [] : [unlocked, ...rest]))
-      return ctx.send(oracle, { type: 'time', id: questionOf(state) })
+      return ctx.send(oracle, { type: 'time', id: oracleRequestId(state) })
     if (unlocked !== undefined)
       return ctx.send(unlocked, { type: 'prewrite', start, primary, value: state.writes[unlocked]! })
     const next = [primary, ...others].find((row) => !state.committed.includes(row))
@@ -108,19 +114,22 @@ export function percolatorClient(rule: ClientRules, jobs: { readonly [job: strin
     else ctx.send(next, { type: 'commit', start, commit })
   }
 
-  /** All is read. Without anything to write, this is the end. */
-  function decide({ start, reads }: Client, ctx: Context<Config>): Values {
+  /** Returns the transaction's writes once all reads are complete. A read-only transaction finishes here. */
+  function computeWrites({ start, reads }: Client, ctx: Context<Config>): Values {
     const { job, rows, client, forUpdate } = ctx.config
     const writes = jobs[job]!(reads, rows, client)
     ctx.output({ type: 'transaction', tx: `t${start}`, reads, writes })
     if (Object.keys(writes).length === 0) ctx.output({ type: 'ended', how: 'done' })
-    // A row that is read for update gets a lock and a record, and keeps its value.
+    // As with `SELECT FOR UPDATE`, lock the rows that were only read by writing their values back.
     else if (forUpdate) return { ...reads, ...writes }
     return writes
   }
 
-  /** Asks the primary how the other transaction has ended, and then tells the row. A primary that is still locked is rolled back. */
-  function endOther(
+  /**
+   * Resolves another transaction's lock by getting the outcome from the primary and applying it to the locked
+   * row. If the primary is still locked, the transaction is rolled back.
+   */
+  function resolveLock(
     { row, start, primary }: Lock & { row: string },
     commit: number | null | undefined,
     ctx: Context<Config>,
@@ -133,7 +142,7 @@ export function percolatorClient(rule: ClientRules, jobs: { readonly [job: strin
   return defineNode<Client, ToClient, Config>({
     start(ctx) {
       const state: Client = { ...FRESH, begun: 0, reads: {}, outcomes: {} }
-      // A client that has crashed does not know its transaction any more.
+      // The transaction was held only in memory, so a client can't resume it after a crash.
       if (ctx.boot === 'restart') ctx.output({ type: 'ended', how: 'gave up' })
       else if (ctx.config.laterMs === 0) begin(state, ctx)
       else ctx.arm('begin', ctx.config.laterMs)
@@ -141,28 +150,28 @@ export function percolatorClient(rule: ClientRules, jobs: { readonly [job: strin
     },
     on: {
       time(state, { body: { id, time } }, ctx) {
-        if (id !== questionOf(state) || state.commit !== null) return
+        if (id !== oracleRequestId(state) || state.commit !== null) return
         if (state.start === null) state.start = time
         else state.commit = time
-        goOn(state, ctx)
+        advance(state, ctx)
       },
       value(state, { from, body: { at, value } }, ctx) {
         if (at !== state.start || state.reads[from] !== undefined) return
         state.reads = { ...state.reads, [from]: value }
         state.found = null
-        goOn(state, ctx)
+        advance(state, ctx)
       },
       locked(state, { from, body: { at, start, primary } }, ctx) {
         if (at !== state.start || state.reads[from] !== undefined || state.found !== null) return
         if (!rule.mayEndOthers()) return
         state.found = { row: from, start, primary }
-        // The owner may still be at work. It has until the timer fires.
-        if (state.outcomes[start] !== undefined) goOn(state, ctx)
+        // The lock's owner may still be running, so unless its outcome is known, wait for the retry timer.
+        if (state.outcomes[start] !== undefined) advance(state, ctx)
       },
       prewritten(state, { from, body: { start } }, ctx) {
         if (start !== state.start || state.locked.includes(from)) return
         state.locked = [...state.locked, from]
-        goOn(state, ctx)
+        advance(state, ctx)
       },
       refused(state, { from, body: { start } }, ctx) {
         if (start === state.start && !state.locked.includes(from)) refused(state, ctx)
@@ -172,16 +181,16 @@ export function percolatorClient(rule: ClientRules, jobs: { readonly [job: strin
         if (start === found?.start) {
           state.outcomes = { ...state.outcomes, [start]: commit }
           if (from === found.row) state.found = null
-          return goOn(state, ctx)
+          return advance(state, ctx)
         }
         if (start !== state.start || state.commit === null || committed.includes(from)) return
         if (committed.length === 0 && commit === null) return refused(state, ctx)
         state.committed = [...committed, from]
-        // The transaction is committed as soon as its primary is.
+        // Committing the primary is the commit point of the whole transaction.
         if (committed.length === 0) ctx.output({ type: 'ended', how: 'done' })
-        goOn(state, ctx)
+        advance(state, ctx)
       },
     },
-    timers: { begin, retry: goOn },
+    timers: { begin, retry: advance },
   })
 }

@@ -1,4 +1,4 @@
-/** Flawed rules for transactions that are made of one-row steps. */
+/** Faulty variants of Percolator. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { percolator } from './percolator.ts'

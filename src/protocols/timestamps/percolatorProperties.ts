@@ -1,8 +1,9 @@
 /**
- * The properties of transactions over several rows: what they read and write fits together, and each of them ends.
+ * The isolation and liveness properties of multi-row transactions.
  *
- * Needs outputs `holds` of each row with its first `value`, `transaction` of a client with its name `tx`, what it `reads` and what it `writes`, and
- * `decide` of a row (see `atomicCommit.ts`). No two transactions write the same value to a row.
+ * Each row emits `holds` with its initial `value`, and `decide` as described in `atomicCommit.ts`. Each
+ * client emits `transaction` with its id `tx`, its `reads` and its `writes`. No two transactions may write
+ * the same value to the same row.
  */
 import type { History, HistoryOperation } from '../../history/history.ts'
 import { serializable, snapshotIsolated } from '../../history/isolation.ts'
@@ -13,30 +14,30 @@ import type { Values } from './percolatorClient.ts'
 type Transaction = {
   readonly reads: Values
   readonly writes: Values
-  /** True for one that only reads, too. */
+  /** Whether the transaction has committed. A read-only transaction counts as committed. */
   readonly hasCommitted: boolean
 }
 
 type Fold = { readonly first: Values; readonly transactions: { readonly [tx: string]: Transaction } }
 
-function follow(fold: Fold, seen: Observation): Fold {
+function observe(fold: Fold, seen: Observation): Fold {
   if (seen.kind !== 'output') return fold
   const { type, value, tx, reads, writes, decision } = seen.body
   if (type === 'holds') return { ...fold, first: { ...fold.first, [seen.node]: Number(value) } }
   const known = fold.transactions[String(tx)]
-  const withTransaction = (own: Transaction): Fold => ({
+  const withTransaction = (transaction: Transaction): Fold => ({
     ...fold,
-    transactions: { ...fold.transactions, [String(tx)]: own },
+    transactions: { ...fold.transactions, [String(tx)]: transaction },
   })
   if (type === 'transaction') {
-    const own = { reads: reads as Values, writes: writes as Values }
-    return withTransaction({ ...own, hasCommitted: Object.keys(own.writes).length === 0 })
+    const transaction = { reads: reads as Values, writes: writes as Values }
+    return withTransaction({ ...transaction, hasCommitted: Object.keys(transaction.writes).length === 0 })
   }
   if (type !== 'decide' || decision !== 'commit' || known === undefined || known.hasCommitted) return fold
   return withTransaction({ ...known, hasCommitted: true })
 }
 
-/** What was committed, as a history. The first transaction has written the first values. */
+/** Returns the history of committed transactions, preceded by one that writes the initial values. */
 function historyOf({ first, transactions }: Fold): History {
   const committed = Object.entries(transactions).filter(([, { hasCommitted }]) => hasCommitted)
   const all: readonly (readonly [string, Omit<Transaction, 'hasCommitted'>])[] = [
@@ -67,28 +68,28 @@ function isolation(
   judge: (history: History) => HistoryVerdict,
   byName: boolean,
 ): AnyProperty {
-  const judged = new WeakMap<Fold, string | null>()
+  const cache = new WeakMap<Fold, string | null>()
   return property<Fold>({
     name,
     says,
     byName,
     first: { first: {}, transactions: {} },
-    see: follow,
+    see: observe,
     judge: {
       kind: 'always',
       broken(fold) {
-        const known = judged.get(fold)
+        const known = cache.get(fold)
         if (known !== undefined) return known
         const verdict = judge(historyOf(fold))
         const why = verdict.kind === 'broken' ? verdict.why : null
-        judged.set(fold, why)
+        cache.set(fold, why)
         return why
       },
     },
   })
 }
 
-/** The promise of Percolator. */
+/** The isolation level that Percolator guarantees. */
 export const snapshotIsolation = isolation(
   'SnapshotIsolated',
   'Snapshot isolated: each transaction reads from the state at one moment, and no two that overlap write the same row',
@@ -96,7 +97,7 @@ export const snapshotIsolation = isolation(
   false,
 )
 
-/** What it does not promise. */
+/** A stronger level than Percolator guarantees, so it is checked only on request. */
 export const serializability = isolation(
   'Serializable',
   'Serializable: some order of the transactions, one after the other, explains all that they have read',
@@ -104,12 +105,12 @@ export const serializability = isolation(
   true,
 )
 
-/** Two transactions have changed the same value of a row, so one change is gone. */
-export const noLostChange = property<Fold>({
+/** Violated if two committed transactions read the same version of a row and both overwrite it. */
+export const noLostUpdate = property<Fold>({
   name: 'NoLostUpdate',
   says: 'No lost update: whoever writes a row has read its newest value',
   first: { first: {}, transactions: {} },
-  see: follow,
+  see: observe,
   judge: {
     kind: 'always',
     broken({ transactions }) {
@@ -140,8 +141,8 @@ function waiting(fold: Ended, { names, roleOf }: Parameters<AnyProperty['see']>[
     .map((node) => ({ node, what: `${node} ends`, why: `${node} ${why}`, state: 'waits' }))
 }
 
-/** A client that has crashed must not hold up the others. */
-export const nobodyBlocks = property<Ended>({
+/** Requires that a crashed client never blocks the others. */
+export const nonBlocking = property<Ended>({
   name: 'NonBlocking',
   says: 'Non-blocking: every client that is up can end its transaction, without waiting for a repair',
   ...ends,
@@ -152,8 +153,8 @@ export const nobodyBlocks = property<Ended>({
   },
 })
 
-/** After a repair a lost message is no excuse. */
-export const everybodyEnds = property<Ended>({
+/** Requires every client to finish once faults stop, even if messages were lost earlier. */
+export const progress = property<Ended>({
   name: 'Progress',
   says: 'Progress: every client ends its transaction, once all is repaired and no more faults come',
   ...ends,

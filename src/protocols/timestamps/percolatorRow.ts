@@ -1,39 +1,39 @@
 /**
- * percolatorRow: a row of Percolator, and the oracle that gives out times. A row does one thing at a time, keeps it on its disk, and knows
- * nothing of other rows. Each version of a value belongs to the transaction that began at this time.
+ * A Percolator row, which executes each operation atomically and durably, independently of other rows. Every
+ * version of its value is keyed by the start timestamp of the transaction that wrote it.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 
 export interface Lock {
-  /** The time at which its transaction began. It is the name of the transaction too. */
+  /** The start timestamp of the transaction, which also serves as its id. */
   readonly start: number
-  /** The row whose lock decides about the whole transaction. */
+  /** The row that holds the transaction's primary lock. */
   readonly primary: string
 }
 
-/** The three columns of a row. */
+/** The `data`, `lock` and `write` columns of the paper. */
 interface Row {
-  /** The values, by the start of the transaction that wrote them. */
+  /** The versions of the value, by start timestamp. */
   readonly data: { readonly [start: number]: number }
   readonly locks: readonly Lock[]
-  /** Which transaction has committed at which time. Null is the record of a transaction that was rolled back. */
+  /** The write records, which map start to commit timestamps. A null `commit` marks a rollback. */
   readonly writes: readonly { readonly start: number; readonly commit: number | null }[]
 }
 
-/** The rules of a row. Each file in `flawed/` replaces one of them at a time. */
+/** The row rules that the faulty variants in `percolatorFlaws.ts` override. */
 export interface RowRules {
-  /** The lock that a reader at this time has to wait for. */
+  /** Returns the lock that blocks a read at timestamp `at`, if any. */
   blocks(row: Row, at: number): Lock | undefined
-  /** True if a transaction may lock the row. */
+  /** Returns true if the transaction may lock the row. */
   mayLock(row: Row, start: number): boolean
-  /** True if a transaction may turn its lock into a commit. */
+  /** Returns true if the transaction may commit on this row. */
   mayCommit(row: Row, start: number): boolean
-  /** True if the row remembers whom it has rolled back. */
+  /** Returns true if a rollback leaves a record in the row. */
   remembersRollback(): boolean
 }
 
 export const rowRules: RowRules = {
-  // What commits after this reader has begun gets a later time, unless it is locked already.
+  // Only a transaction that already holds a lock can still commit with a timestamp below the reader's.
   blocks: ({ locks }, at) => locks.find(({ start }) => start <= at),
   mayLock: ({ locks, writes }, start) =>
     locks.length === 0 && !writes.some(({ commit }) => commit !== null && commit > start),
@@ -49,9 +49,9 @@ type ToRow =
   | { readonly type: 'commit'; readonly start: number; readonly commit: number }
   | { readonly type: 'rollback'; readonly start: number }
 
-const FIRST: Row['writes'][number] = { start: 5, commit: 6 }
+const INITIAL_WRITE: Row['writes'][number] = { start: 5, commit: 6 }
 
-/** Changes the row in one step: all of it is on the disk, or nothing. */
+/** Applies `change` to the row in a single atomic, durable write. */
 function save(row: Row, change: Partial<Row>, ctx: Context): void {
   Object.assign(row, change)
   ctx.disk.write('row', row)
@@ -60,19 +60,19 @@ function save(row: Row, change: Partial<Row>, ctx: Context): void {
 
 const outcomeOf = (row: Row, start: number) => row.writes.find((write) => write.start === start)
 
-/** Replaces the lock of a transaction by its outcome: the time of its commit, or null if it is rolled back. */
-function end(row: Row, start: number, commit: number | null, ctx: Context, hasRecord = true): void {
+/** Releases a transaction's lock and records its outcome. `commit` is null for a rollback. */
+function finalize(row: Row, start: number, commit: number | null, ctx: Context, hasRecord = true): void {
   const locks = row.locks.filter((lock) => lock.start !== start)
   save(row, { locks, writes: hasRecord ? [...row.writes, { start, commit }] : row.writes }, ctx)
-  announce(row, { start, commit }, ctx)
+  emitDecision(row, { start, commit }, ctx)
 }
 
-function announce({ data }: Row, { start, commit }: Row['writes'][number], ctx: Context): void {
+function emitDecision({ data }: Row, { start, commit }: Row['writes'][number], ctx: Context): void {
   const decision = commit === null ? 'abort' : 'commit'
   ctx.output({ type: 'decide', tx: `t${start}`, decision, value: commit && data[start]! })
 }
 
-function tellOutcome(row: Row, start: number, ctx: Context, to: string): void {
+function sendOutcome(row: Row, start: number, ctx: Context, to: string): void {
   ctx.send(to, { type: 'outcome', start, commit: outcomeOf(row, start)?.commit ?? null })
 }
 
@@ -80,18 +80,23 @@ export const percolatorRow = (rule: RowRules) =>
   defineNode<Row, ToRow, Config>({
     start(ctx) {
       const { value } = ctx.config
-      const row = ctx.disk.read<Row>('row') ?? { data: { [FIRST.start]: value }, locks: [], writes: [FIRST] }
+      const row = ctx.disk.read<Row>('row') ?? {
+        data: { [INITIAL_WRITE.start]: value },
+        locks: [],
+        writes: [INITIAL_WRITE],
+      }
       if (ctx.boot === 'first') ctx.output({ type: 'holds', value })
-      // The power may have failed between the record and its announcement.
-      else for (const write of row.writes) if (write.start !== FIRST.start) announce(row, write, ctx)
+      // The node may have crashed after writing an outcome but before emitting it.
+      else
+        for (const write of row.writes) if (write.start !== INITIAL_WRITE.start) emitDecision(row, write, ctx)
       return row
     },
     on: {
       get(row, { from, body: { at } }, ctx) {
         const lock = rule.blocks(row, at)
         if (lock !== undefined) return ctx.send(from, { type: 'locked', at, ...lock })
-        const old = row.writes.filter(({ commit }) => commit !== null && commit <= at)
-        const newest = old.reduce((a, b) => (b.commit! > a.commit! ? b : a))
+        const visible = row.writes.filter(({ commit }) => commit !== null && commit <= at)
+        const newest = visible.reduce((a, b) => (b.commit! > a.commit! ? b : a))
         ctx.send(from, { type: 'value', at, value: row.data[newest.start]! })
       },
       prewrite(row, { from, body: { start, primary, value } }, ctx) {
@@ -103,12 +108,12 @@ export const percolatorRow = (rule: RowRules) =>
         ctx.send(from, { type: 'prewritten', start })
       },
       commit(row, { from, body: { start, commit } }, ctx) {
-        if (rule.mayCommit(row, start)) end(row, start, commit, ctx)
-        tellOutcome(row, start, ctx, from)
+        if (rule.mayCommit(row, start)) finalize(row, start, commit, ctx)
+        sendOutcome(row, start, ctx, from)
       },
       rollback(row, { from, body: { start } }, ctx) {
-        if (outcomeOf(row, start) === undefined) end(row, start, null, ctx, rule.remembersRollback())
-        tellOutcome(row, start, ctx, from)
+        if (outcomeOf(row, start) === undefined) finalize(row, start, null, ctx, rule.remembersRollback())
+        sendOutcome(row, start, ctx, from)
       },
     },
   })

@@ -1,4 +1,4 @@
-/** Flawed rules for commit wait and for hybrid clocks. */
+/** Faulty variants of commit wait and hybrid logical clocks. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { commitWait } from './commitWait.ts'
@@ -7,7 +7,7 @@ import { hybridClocks } from './hybridClocks.ts'
 const ofCommitWait = overrideOf(commitWait)
 const ofHybridClocks = overrideOf(hybridClocks)
 
-export const flawedDates: readonly RuleOverride[] = [
+export const flawedTimestamps: readonly RuleOverride[] = [
   ofCommitWait('date', 'reading', 'the date of a write is the time on the clock', (nowMs) => nowMs),
   ofCommitWait('shownAfterMs', 'at-once', 'a write is shown at once', () => Number.NEGATIVE_INFINITY),
   ofCommitWait(

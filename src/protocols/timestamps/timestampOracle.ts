@@ -1,27 +1,30 @@
-/** timestampOracle: gives out times that only grow. A time is a number and says nothing about a clock. */
+/** Percolator's timestamp oracle, which issues strictly increasing logical timestamps. */
 import { type Context, defineNode } from '../../node/node.ts'
 
 export interface OracleRules {
-  /** What the oracle does with a new time before it sends it. */
+  /** Makes a new timestamp durable before the oracle sends it. */
   forceTime(ctx: Context): void
 }
 
 export const oracleRules: OracleRules = { forceTime: (ctx) => ctx.disk.sync() }
 
-/** The rows of a new database were written at the times 5 and 6. */
-const LAST = 6
+/** The last timestamp already in use: the initial rows were written at 5 and committed at 6. */
+const INITIAL_TIMESTAMP = 6
 
-/** A question that comes twice gets the same answer, so that a search comes to an end. Real oracles give out a new time. */
+/**
+ * Creates the oracle. Unlike a real oracle, it returns the same timestamp for a duplicate request, which
+ * keeps the state space finite.
+ */
 export const timestampOracle = (rule: OracleRules) =>
   defineNode<object, { readonly type: 'time'; readonly id: string }>({
     start: () => ({}),
     on: {
       time(_state, { from, body: { id } }, ctx) {
-        const question = `${from} ${id}`
-        const times = ctx.disk.read<{ readonly [question: string]: number }>('times') ?? {}
-        const time = times[question] ?? Math.max(LAST, ...Object.values(times)) + 1
-        if (times[question] === undefined) {
-          ctx.disk.write('times', { ...times, [question]: time })
+        const requestId = `${from} ${id}`
+        const times = ctx.disk.read<{ readonly [requestId: string]: number }>('times') ?? {}
+        const time = times[requestId] ?? Math.max(INITIAL_TIMESTAMP, ...Object.values(times)) + 1
+        if (times[requestId] === undefined) {
+          ctx.disk.write('times', { ...times, [requestId]: time })
           rule.forceTime(ctx)
         }
         ctx.send(from, { type: 'time', id, time })
