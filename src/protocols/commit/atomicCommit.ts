@@ -1,9 +1,9 @@
 /**
- * Atomic commitment, as outputs show it: AC1 to AC5 and NonBlocking (Bernstein, Hadzilacos & Goodman,
- * Concurrency Control and Recovery, section 7.3).
+ * The atomic commitment properties AC1 to AC5 and NonBlocking (Bernstein, Hadzilacos & Goodman, Concurrency
+ * Control and Recovery, section 7.3).
  *
- * Protocols announce `{ type: 'vote', tx, yes }` and `{ type: 'decide', tx, decision }`. The roles that vote
- * are the participants.
+ * A protocol must emit `{ type: 'vote', tx, yes }` and `{ type: 'decide', tx, decision }`. The participants
+ * are the nodes that vote.
  */
 import {
   entriesOf,
@@ -27,7 +27,7 @@ export type Decision = 'commit' | 'abort'
 type Vote = { readonly node: string; readonly tx: string; readonly yes: boolean }
 type Decide = { readonly node: string; readonly tx: string; readonly decision: Decision }
 
-/** The text of a vote, a decision or an effect in a picture; null for any other body. */
+/** Returns the diagram label of a vote, a decision or an effect, or null for any other message. */
 export function commitLabel(body: Body): string | null {
   if (body.type === 'decide') return String(body['decision'])
   if (body.type === 'vote') return body['yes'] === true ? 'yes' : 'no'
@@ -35,7 +35,7 @@ export function commitLabel(body: Body): string | null {
   return null
 }
 
-/** AC1 also holds if nobody ever decides. This property shows that some process commits. */
+/** Requires a commit in at least one run, because AC1 holds trivially if no process ever decides. */
 export const someCommit: AnyProperty = property<boolean>({
   name: 'SomeCommit',
   says: 'Some commit: in some run a process commits',
@@ -45,7 +45,7 @@ export const someCommit: AnyProperty = property<boolean>({
   judge: { kind: 'sometimes', shown: (fold) => fold },
 })
 
-/** The six properties, for protocols whose participants have the given role. */
+/** Returns AC1 to AC5 and NonBlocking for a protocol whose participants have the given role. */
 export function atomicCommit(participantRole = 'participant'): readonly AnyProperty[] {
   return [
     agreement,
@@ -57,7 +57,7 @@ export function atomicCommit(participantRole = 'participant'): readonly AnyPrope
   ]
 }
 
-/** AC1: no two decisions on a transaction differ, even if a process has crashed since. */
+/** AC1: no two processes reach different decisions on a transaction, even if one of them later crashes. */
 export const agreement = property<GrowingRecord<readonly string[]>>({
   name: 'AC1',
   says: 'Agreement: no two processes decide differently on the same transaction, not even one that crashed later',
@@ -69,15 +69,15 @@ export const agreement = property<GrowingRecord<readonly string[]>>({
   judge: {
     kind: 'always',
     broken(fold) {
-      const differs = findEntry(fold, (decisions) => decisions.length > 1)
-      return differs === undefined
+      const conflict = findEntry(fold, (decisions) => decisions.length > 1)
+      return conflict === undefined
         ? null
-        : `${differs[0]} was committed by one process and aborted by another`
+        : `${conflict[0]} was committed by one process and aborted by another`
     },
   },
 })
 
-/** AC2: a process never takes a decision back, not even across a restart. */
+/** AC2: a process never reverses its decision, even after a restart. */
 export const stability = property<GrowingRecord<readonly string[]>>({
   name: 'AC2',
   says: 'Stability: a process that decided does not change its mind, across restarts too',
@@ -98,7 +98,7 @@ export const stability = property<GrowingRecord<readonly string[]>>({
   },
 })
 
-/** AC3: each commit is preceded by a Yes vote of every participant. */
+/** AC3: a transaction commits only after every participant has voted Yes. */
 function commitValidity(role: string): AnyProperty {
   return property<GrowingRecord<{ readonly yes: readonly string[]; readonly early: string | null }>>({
     name: 'AC3',
@@ -107,30 +107,30 @@ function commitValidity(role: string): AnyProperty {
     see(fold, seen, cluster) {
       const vote = voteOf(seen)
       if (vote?.yes) {
-        const own = lookUp(fold, vote.tx) ?? { yes: [], early: null }
-        return own.yes.includes(vote.node)
+        const entry = lookUp(fold, vote.tx) ?? { yes: [], early: null }
+        return entry.yes.includes(vote.node)
           ? fold
-          : withValue(fold, vote.tx, { ...own, yes: [...own.yes, vote.node].sort() })
+          : withValue(fold, vote.tx, { ...entry, yes: [...entry.yes, vote.node].sort() })
       }
       const decide = decisionOf(seen)
       if (decide?.decision !== 'commit') return fold
-      const own = lookUp(fold, decide.tx) ?? { yes: [], early: null }
-      const missing = participants(cluster, role).filter((name) => !own.yes.includes(name))
-      if (missing.length === 0 || own.early !== null) return fold
+      const entry = lookUp(fold, decide.tx) ?? { yes: [], early: null }
+      const missing = participants(cluster, role).filter((name) => !entry.yes.includes(name))
+      if (missing.length === 0 || entry.early !== null) return fold
       const early = `${decide.node} committed ${decide.tx}, but ${missing.join(' and ')} had not voted Yes`
-      return withValue(fold, decide.tx, { ...own, early })
+      return withValue(fold, decide.tx, { ...entry, early })
     },
     judge: {
       kind: 'always',
-      broken: (fold) => findEntry(fold, (own) => own.early !== null)?.[1].early ?? null,
+      broken: (fold) => findEntry(fold, (entry) => entry.early !== null)?.[1].early ?? null,
     },
   })
 }
 
 type Undisturbed = {
-  /** True after a fault. The property then demands nothing more. */
+  /** Whether a fault has occurred, after which the property no longer applies. */
   readonly excused: boolean
-  /** The nodes that voted Yes on each transaction, and those that committed it. */
+  /** The nodes that voted Yes, by transaction. `committed` likewise lists the nodes that committed. */
   readonly yes: GrowingRecord<readonly string[]>
   readonly committed: GrowingRecord<readonly string[]>
 }
@@ -142,7 +142,9 @@ const UNDISTURBED: Undisturbed = {
 }
 const EXCUSED: Undisturbed = { ...UNDISTURBED, excused: true }
 
-/** AC4: without a crash, a loss, a partition or a timeout, if all vote Yes, all commit. */
+/**
+ * AC4: if all participants vote Yes and there is no crash, message loss, partition or timeout, all commit.
+ */
 function nonTriviality(role: string): AnyProperty {
   return property<Undisturbed>({
     name: 'AC4',
@@ -176,7 +178,9 @@ function nonTriviality(role: string): AnyProperty {
 
 type Undecided = GrowingRecord<{ readonly [node: string]: 'voted' | 'decided' }>
 
-/** Follows which processes have voted and not decided. A process that has announced `stop` does not have to decide. */
+/**
+ * Tracks the processes that have voted but not decided. A process that emits `stop` doesn't have to decide.
+ */
 const voters = {
   first: growingRecord() as Undecided,
   see(fold: Undecided, seen: Observation): Undecided {
@@ -190,9 +194,9 @@ const voters = {
       : withValue(fold, decide.tx, { ...lookUp(fold, decide.tx), [decide.node]: 'decided' })
   },
   open(fold: Undecided, cluster: Cluster, why: (node: string, tx: string) => string): Obligation[] {
-    return entriesOf(fold).flatMap(([tx, own]) =>
+    return entriesOf(fold).flatMap(([tx, entry]) =>
       cluster.names
-        .filter((node) => own[node] === 'voted')
+        .filter((node) => entry[node] === 'voted')
         .map((node) => ({ node, what: `${node} decides ${tx}`, why: why(node, tx), state: 'in doubt' })),
     )
   },
@@ -200,11 +204,11 @@ const voters = {
 
 function releaseNode(fold: Undecided, node: string): Undecided {
   return entriesOf(fold)
-    .filter(([, own]) => own[node] === 'voted')
-    .reduce((released, [tx, own]) => withValue(released, tx, { ...own, [node]: 'decided' }), fold)
+    .filter(([, entry]) => entry[node] === 'voted')
+    .reduce((released, [tx, entry]) => withValue(released, tx, { ...entry, [node]: 'decided' }), fold)
 }
 
-/** AC5: once everything is repaired and no more faults come, every process that has voted decides. */
+/** AC5: once all failures are repaired and no new ones occur, every process that voted eventually decides. */
 export const termination = property<Undecided>({
   name: 'AC5',
   says: 'Termination: once all is repaired and no more faults come, every process that voted decides',
@@ -221,7 +225,9 @@ export const termination = property<Undecided>({
   },
 })
 
-/** NonBlocking: no process that is up and has voted is left undecided for as long as nothing is repaired. */
+/**
+ * NonBlocking: an operational process that has voted can decide without waiting for a failure to be repaired.
+ */
 export const nonBlocking = property<Undecided>({
   name: 'NonBlocking',
   says: 'Non-blocking: a process that is up and has voted can always come to a decision, without waiting for a repair',
@@ -246,10 +252,10 @@ function participants(cluster: Cluster, role: string): string[] {
 function addTo(
   record: GrowingRecord<readonly string[]>,
   key: string,
-  one: string,
+  item: string,
 ): GrowingRecord<readonly string[]> {
   const known = lookUp(record, key) ?? []
-  return known.includes(one) ? record : withValue(record, key, [...known, one].sort())
+  return known.includes(item) ? record : withValue(record, key, [...known, item].sort())
 }
 
 function voteOf(seen: Observation): Vote | null {

@@ -1,19 +1,19 @@
-/** BlockedRows: a transaction in doubt blocks only its own rows, and not everything, as people often say. */
+/** Properties that show that an in-doubt transaction blocks only the rows it has locked. */
 import { type GrowingRecord, growingRecord, lookUp, withValue } from '../../base/growingRecord.ts'
 import { property } from '../../world/property.ts'
 
 type Fold = {
-  /** The row that each transaction writes, from the requests of the clients. */
+  /** The row that each transaction writes, taken from the client's request. */
   readonly row: GrowingRecord<string>
-  /** `t1 at rm1`: rm1 has voted Yes on t1 and not decided. */
+  /** Entries such as `t1 at rm1`, which means that `rm1` has voted Yes on `t1` but has not decided. */
   readonly inDoubt: readonly string[]
   readonly wrong: string | null
 }
 
 const FIRST: Fold = { row: growingRecord(), inDoubt: [], wrong: null }
 
-/** Follows requests, votes and decisions. The properties below set `wrong`. */
-const follow: Parameters<typeof property<Fold>>[0]['see'] = (fold, seen) => {
+/** Tracks requests, votes and decisions. Each property below sets `wrong` itself. */
+const observe: Parameters<typeof property<Fold>>[0]['see'] = (fold, seen) => {
   if (seen.kind === 'invoke' && seen.body.type === 'begin')
     return { ...fold, row: withValue(fold.row, String(seen.body['tx']), String(seen.body['row'])) }
   if (seen.kind !== 'output') return fold
@@ -25,13 +25,13 @@ const follow: Parameters<typeof property<Fold>>[0]['see'] = (fold, seen) => {
   return fold
 }
 
-/** What people often say: a participant in doubt can do nothing else. */
+/** States the common misconception that an in-doubt participant can't complete any other transaction. */
 export const waitsForEverything = property<Fold>({
   name: 'WaitsForEverything',
   says: 'Waits for everything: while a participant is in doubt about one transaction it decides no other',
   first: FIRST,
   see(fold, seen, cluster) {
-    const next = follow(fold, seen, cluster)
+    const next = observe(fold, seen, cluster)
     if (seen.kind !== 'output' || seen.body.type !== 'decide' || next.wrong !== null) return next
     const tx = String(seen.body['tx'])
     const doubt = next.inDoubt.find(
@@ -44,13 +44,13 @@ export const waitsForEverything = property<Fold>({
   judge: { kind: 'always', broken: (fold) => fold.wrong },
 })
 
-/** What is true: a transaction waits only if a transaction in doubt has written the same row. */
+/** Requires that a transaction waits only for an in-doubt transaction that wrote the same row. */
 export const blockedRows = property<Fold>({
   name: 'BlockedRows',
   says: 'Blocked rows: a transaction waits at a participant only if one in doubt there holds the same row',
   first: FIRST,
   see(fold, seen, cluster) {
-    const next = follow(fold, seen, cluster)
+    const next = observe(fold, seen, cluster)
     if (seen.kind !== 'output' || seen.body.type !== 'wait' || next.wrong !== null) return next
     const [tx, holder] = [String(seen.body['tx']), String(seen.body['for'])]
     if (

@@ -1,28 +1,37 @@
 /**
- * Commit recovery: two-phase commit whose nodes write and remember as little as they can. What a missing record means is agreed before:
- * presumed abort or presumed commit (Mohan, Lindsay & Obermarck, Transaction Management in the R* Distributed Database Management System,
- * 1986). Participants in doubt also ask each other (Bernstein, Hadzilacos & Goodman 1987, section 7.4). There is one transaction, t1.
+ * Two-phase commit with the presumed abort and presumed commit optimizations, which save log writes by giving
+ * a missing record a default meaning (Mohan, Lindsay & Obermarck, Transaction Management in the R*
+ * Distributed Database Management System, 1986).
+ *
+ * In-doubt participants also run the cooperative termination protocol (Bernstein, Hadzilacos & Goodman 1987,
+ * section 7.4). The model has a single transaction, `t1`.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCommit.ts'
 
-/** What a coordinator without a record means. With "nothing" it has a record of every decision, until all have confirmed it. */
+/**
+ * The outcome to presume when the coordinator has no record. With `nothing`, it logs every decision and
+ * retains the record until all participants have acknowledged it.
+ */
 type Presumption = 'nothing' | Decision
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `commitRecoveryFlaws.ts` override. */
 interface CommitRecoveryRules {
-  /** True if the coordinator may delete its record. `missing` are the participants that have not confirmed the decision. */
+  /**
+   * Returns true if the coordinator may delete its record while `missing` have yet to acknowledge the
+   * decision.
+   */
   mayForget(missing: readonly string[], all: readonly string[]): boolean
-  /** Presumed commit: forces to disk that votes are being collected, before the first question. */
+  /** Forces the collecting record to disk before `prepare` is sent. Used only under presumed commit. */
   forceBegin(ctx: Context): void
-  /** The nodes that a participant in doubt asks. */
+  /** Returns the nodes that an in-doubt participant asks for the decision. */
   asks(coordinator: string, peers: readonly string[]): readonly string[]
-  /** What a participant does before it tells another one that it has not voted. */
+  /** Runs before a participant that has not voted responds to a peer's inquiry. */
   beforeItSaysNoVote(abort: () => void): void
-  /** True if a participant deletes its record of a commit, once it has confirmed it. */
+  /** Returns true if a participant deletes its commit record after acknowledging the commit. */
   forgetsCommit(): boolean
-  /** The reaction of a participant in doubt when all others are in doubt as well. */
+  /** Returns the action that an in-doubt participant takes when all its peers are also in doubt. */
   allInDoubt(): 'wait' | Decision
 }
 
@@ -30,7 +39,7 @@ const rules: CommitRecoveryRules = {
   mayForget: (missing) => missing.length === 0,
   forceBegin: (ctx) => ctx.disk.sync(),
   asks: (coordinator, peers) => [coordinator, ...peers],
-  // Otherwise it could vote yes later, after the other one has aborted.
+  // Abort first, or this participant could still vote Yes after the peer has aborted.
   beforeItSaysNoVote: (abort) => abort(),
   forgetsCommit: () => false,
   allInDoubt: () => 'wait',
@@ -38,7 +47,7 @@ const rules: CommitRecoveryRules = {
 
 type Config = { readonly presumes: Presumption; readonly inquireMs: number }
 type CoordinatorConfig = Config & {
-  /** The participants that take part in the second phase. */
+  /** The participants in the second phase. Under either presumption, read-only ones are excluded. */
   readonly writers: readonly string[]
   readonly patienceMs: number
 }
@@ -48,14 +57,16 @@ type ParticipantConfig = Config & {
   readonly isReader: boolean
 }
 
-/** True if this decision is forced to disk and confirmed by the participants. The presumed one needs neither. */
-const isConfirmed = (ctx: Context<Config>, decision: Decision) => decision !== ctx.config.presumes
+/**
+ * Returns true if participants must force and acknowledge the decision. The presumed outcome needs neither.
+ */
+const needsAck = (ctx: Context<Config>, decision: Decision) => decision !== ctx.config.presumes
 
 interface Coordinator {
-  /** Null if it has no record. */
+  /** Null if the coordinator has no record of the transaction. */
   phase: 'collecting' | Decision | null
   yes: readonly string[]
-  /** The participants that have not confirmed the decision. */
+  /** The participants that have not acknowledged the decision. */
   missing: readonly string[]
 }
 
@@ -67,19 +78,20 @@ type ToCoordinator =
 function coordinator(rule: CommitRecoveryRules) {
   function decide(state: Coordinator, ctx: Context<CoordinatorConfig>, decision: Decision): void {
     ctx.disarm('votes')
-    // An abort needs no record where a missing one, or that of the beginning, means the same.
+    // Under either presumption an abort needs no record: recovery infers it from a missing record (presumed
+    // abort) or from the collecting record (presumed commit).
     if (decision === 'commit' || ctx.config.presumes === 'nothing') {
       ctx.disk.write('record', decision)
       ctx.disk.sync()
     }
-    tell(state, ctx, decision)
+    broadcastDecision(state, ctx, decision)
   }
 
-  function tell(state: Coordinator, ctx: Context<CoordinatorConfig>, decision: Decision): void {
+  function broadcastDecision(state: Coordinator, ctx: Context<CoordinatorConfig>, decision: Decision): void {
     ctx.output({ type: 'decide', tx: 't1', decision })
     for (const name of ctx.config.writers) ctx.send(name, { type: 'decision', decision })
     Object.assign(state, { phase: decision, yes: [], missing: ctx.config.writers })
-    if (isConfirmed(ctx, decision)) ctx.arm('repeat', ctx.config.inquireMs)
+    if (needsAck(ctx, decision)) ctx.arm('repeat', ctx.config.inquireMs)
     else forget(state, ctx)
   }
 
@@ -90,8 +102,8 @@ function coordinator(rule: CommitRecoveryRules) {
     ctx.output({ type: 'forget' })
   }
 
-  /** Answers with the decision, or with what is presumed where there is no record. */
-  function answer({ phase }: Coordinator, ctx: Context<CoordinatorConfig>, to: string): void {
+  /** Replies with the decision, or with the presumed outcome if there is no record. */
+  function sendDecision({ phase }: Coordinator, ctx: Context<CoordinatorConfig>, to: string): void {
     if (phase === 'collecting') return
     const presumed = ctx.config.presumes === 'commit' ? 'commit' : 'abort'
     ctx.send(to, { type: 'decision', decision: phase ?? presumed })
@@ -110,18 +122,18 @@ function coordinator(rule: CommitRecoveryRules) {
         return { ...state, phase: 'collecting' }
       }
       const record = ctx.disk.read<'collecting' | Decision>('record')
-      // Nothing was decided before the crash, and some votes are lost.
-      if (record !== null) tell(state, ctx, record === 'collecting' ? 'abort' : record)
+      // A collecting record means that the crash came before the decision. The votes are lost, so abort.
+      if (record !== null) broadcastDecision(state, ctx, record === 'collecting' ? 'abort' : record)
       return state
     },
     on: {
       vote(state, { from, body: { yes } }, ctx) {
-        if (state.phase !== 'collecting') return answer(state, ctx, from)
+        if (state.phase !== 'collecting') return sendDecision(state, ctx, from)
         if (!yes) return decide(state, ctx, 'abort')
         state.yes = [...new Set([...state.yes, from])].sort()
         if (state.yes.length === ctx.peers.length) decide(state, ctx, 'commit')
       },
-      inquire: (state, { from }, ctx) => answer(state, ctx, from),
+      inquire: (state, { from }, ctx) => sendDecision(state, ctx, from),
       acknowledge(state, { from }, ctx) {
         if (!state.missing.includes(from)) return
         state.missing = state.missing.filter((name) => name !== from)
@@ -139,9 +151,9 @@ function coordinator(rule: CommitRecoveryRules) {
 }
 
 interface Participant {
-  /** Null if it has no record. A reader has nothing to commit or to undo, so the decision does not matter to it. */
+  /** Null if there is no record. A `reader` is read-only, so the decision doesn't affect it. */
   phase: 'prepared' | 'reader' | Decision | null
-  /** The others that have said that they are in doubt. */
+  /** The peers that have reported that they are in doubt. */
   inDoubt: readonly string[]
 }
 
@@ -198,9 +210,9 @@ function participant(rule: CommitRecoveryRules) {
       },
       decision(state, { from, body: { decision } }, ctx) {
         if (state.phase === 'prepared' || (state.phase === null && decision === 'abort'))
-          decide(state, ctx, decision, isConfirmed(ctx, decision))
-        // A peer that has answered needs no confirmation.
-        if (!isConfirmed(ctx, decision) || from !== ctx.config.coordinator) return
+          decide(state, ctx, decision, needsAck(ctx, decision))
+        // Only the coordinator needs an acknowledgment, not a peer that responded to an inquiry.
+        if (!needsAck(ctx, decision) || from !== ctx.config.coordinator) return
         ctx.send(from, { type: 'acknowledge' })
         if (decision !== 'commit' || !rule.forgetsCommit()) return
         state.phase = null
@@ -208,7 +220,7 @@ function participant(rule: CommitRecoveryRules) {
       },
       inquire(state, { from }, ctx) {
         if (state.phase === 'prepared') {
-          // Who waits in any case needs no answer.
+          // If the rule is to wait, the peer blocks either way, so there is no need to reply.
           if (rule.allInDoubt() !== 'wait') ctx.send(from, { type: 'in doubt' })
           return
         }
@@ -216,10 +228,10 @@ function participant(rule: CommitRecoveryRules) {
         if (state.phase !== 'reader') ctx.send(from, { type: 'decision', decision: state.phase ?? 'abort' })
       },
       'in doubt'(state, { from }, ctx) {
-        const move = rule.allInDoubt()
-        if (state.phase !== 'prepared' || move === 'wait') return
+        const action = rule.allInDoubt()
+        if (state.phase !== 'prepared' || action === 'wait') return
         state.inDoubt = [...new Set([...state.inDoubt, from])].sort()
-        if (state.inDoubt.length === ctx.peers.length) decide(state, ctx, move, true)
+        if (state.inDoubt.length === ctx.peers.length) decide(state, ctx, action, true)
       },
     },
     timers: {
@@ -264,7 +276,7 @@ export const commitRecovery = defineProtocol({
       throw new RangeError(`presumes is "abort", "commit" or "nothing", not "${String(presumes)}"`)
     const changed = participants.slice(0, participants.length - Number(readers))
     const writers = presumes === 'nothing' ? participants : changed
-    const own = (name: string) => ({
+    const assignParticipant = (name: string) => ({
       role: 'participant',
       peers: writers.filter((other) => other !== name),
       config: { coordinator: tm, presumes, votes, isReader: !changed.includes(name), inquireMs },
@@ -275,7 +287,7 @@ export const commitRecovery = defineProtocol({
         peers: participants,
         config: { presumes, writers, patienceMs, inquireMs },
       },
-      ...Object.fromEntries(participants.map((name) => [name, own(name)])),
+      ...Object.fromEntries(participants.map((name) => [name, assignParticipant(name)])),
     }
   },
   properties: [...atomicCommit(), someCommit],

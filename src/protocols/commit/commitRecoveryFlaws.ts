@@ -1,4 +1,4 @@
-/** Flawed rules for what nodes of two-phase commit remember, forget and tell each other. */
+/** Faulty variants of logging, recovery and cooperative termination in two-phase commit. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { commitRecovery } from './commitRecovery.ts'

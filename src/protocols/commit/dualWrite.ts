@@ -1,6 +1,7 @@
 /**
- * Dual write: a local transaction around a remote call. It commits if the call was answered, and rolls back if not. People often
- * call this two-phase commit, but nobody votes, and no decision is recorded before the nodes act on it.
+ * A dual write, in which a local transaction wraps a remote call, commits if the call returns and rolls back
+ * otherwise. The pattern is often mistaken for two-phase commit, but there is no vote, and no decision is
+ * logged before the nodes act on it.
  */
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -16,14 +17,14 @@ type OrdersConfig = { readonly patienceMs: number }
 type InventoryConfig = { readonly stock: number }
 
 interface Orders {
-  /** The local transactions that wait for the answer of the remote call. */
+  /** The local transactions that are waiting for the remote call to return. */
   open: Map<string, { client: string; op: OperationId | null }>
 }
 
-/** The caller: its local transaction commits or rolls back by what the call returned. */
+/** The caller, which commits its local transaction on a reply and rolls it back on a timeout. */
 const orders = defineNode<Orders, ToOrders, OrdersConfig>({
   start(ctx) {
-    // The database rolls back the transactions that were open when the node lost power.
+    // Recovery rolls back the transactions that were open at the time of the crash.
     for (const key of ctx.disk.keys()) {
       const tx = key.slice('order '.length)
       const committed = ctx.disk.read(key) === 'committed'
@@ -47,21 +48,21 @@ const orders = defineNode<Orders, ToOrders, OrdersConfig>({
 })
 
 function end(state: Orders, ctx: Context, tx: string, decision: 'commit' | 'abort'): void {
-  const own = state.open.get(tx)
-  if (own === undefined) return
+  const request = state.open.get(tx)
+  if (request === undefined) return
   state.open.delete(tx)
   ctx.disarm('deadline', tx)
   ctx.disk.write(`order ${tx}`, decision === 'commit' ? 'committed' : 'rolled back')
   ctx.disk.sync()
   ctx.output({ type: 'decide', tx, decision })
-  if (own.op) ctx.reply({ from: own.client, op: own.op }, { type: 'place_ok', tx, decision })
+  if (request.op) ctx.reply({ from: request.client, op: request.op }, { type: 'place_ok', tx, decision })
 }
 
-/** The callee: commits at once, and then answers. */
+/** The callee, which commits immediately and then replies. */
 const inventory = defineNode<{ stock: number }, ToInventory, InventoryConfig>({
   start(ctx) {
     for (const key of ctx.disk.keys().filter((k) => k.startsWith('deducted ')))
-      announce(ctx, key.slice('deducted '.length))
+      emitCommit(ctx, key.slice('deducted '.length))
     return { stock: ctx.disk.read<number>('stock') ?? ctx.config.stock }
   },
   on: {
@@ -70,13 +71,13 @@ const inventory = defineNode<{ stock: number }, ToInventory, InventoryConfig>({
       ctx.disk.write('stock', state.stock)
       ctx.disk.write(`deducted ${tx}`, (ctx.disk.read<number>(`deducted ${tx}`) ?? 0) + 1)
       ctx.disk.sync()
-      announce(ctx, tx)
+      emitCommit(ctx, tx)
       ctx.send(from, { type: 'deducted', tx })
     },
   },
 })
 
-function announce(ctx: Context, tx: string): void {
+function emitCommit(ctx: Context, tx: string): void {
   ctx.output({ type: 'decide', tx, decision: 'commit' })
   ctx.output({ type: 'effect', id: tx, times: ctx.disk.read<number>(`deducted ${tx}`) ?? 0 })
 }

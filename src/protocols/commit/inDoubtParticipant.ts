@@ -1,10 +1,10 @@
-/** inDoubtParticipant: one participant has voted Yes and knows no decision. The other participants have received nothing. */
+/** A starting state in which one participant is in doubt and the others have not received `prepare`. */
 
 import type { Situation } from '../../world/model.ts'
 import { requestBody } from '../../world/protocol.ts'
 import { Walk } from '../../world/situation.ts'
 
-/** For protocols whose coordinator takes `begin` and sends `prepare` (Gray 1978: the window of uncertainty). */
+/** Leads into the window of uncertainty (Gray 1978), for a coordinator that sends `prepare` on `begin`. */
 export const inDoubtParticipant: Situation = {
   name: 'in-doubt participant',
   says: 'one participant has voted Yes and does not know what was decided',

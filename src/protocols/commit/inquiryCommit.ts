@@ -1,4 +1,7 @@
-/** Inquiry commit: two-phase commit with an inquiry before it. People often call it three-phase commit, but the extra phase does not help. */
+/**
+ * Two-phase commit preceded by a non-binding inquiry. It is often presented as three-phase commit, but the
+ * extra phase doesn't prevent blocking.
+ */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { atomicCommit, commitLabel, type Decision } from './atomicCommit.ts'
@@ -18,23 +21,23 @@ const coordinator = defineNode<Coordinator, ToCoordinator>({
     return { asking: ctx.boot === 'first' ? 'canCommit' : null, yes: [] }
   },
   on: {
-    can: (state, { from, body }, ctx) => countAnswer(state, ctx, 'canCommit', from, body.yes),
-    vote: (state, { from, body }, ctx) => countAnswer(state, ctx, 'prepare', from, body.yes),
+    can: (state, { from, body }, ctx) => countResponse(state, ctx, 'canCommit', from, body.yes),
+    vote: (state, { from, body }, ctx) => countResponse(state, ctx, 'prepare', from, body.yes),
   },
 })
 
-function countAnswer(
+function countResponse(
   state: Coordinator,
   ctx: Context,
-  asked: Coordinator['asking'],
+  round: Coordinator['asking'],
   from: string,
   yes: boolean,
 ) {
-  if (state.asking !== asked || state.yes.includes(from)) return ctx.refuse()
+  if (state.asking !== round || state.yes.includes(from)) return ctx.refuse()
   if (!yes) return decide(state, ctx, 'abort')
   state.yes = [...state.yes, from].sort()
   if (state.yes.length < ctx.peers.length) return
-  if (asked === 'prepare') return decide(state, ctx, 'commit')
+  if (round === 'prepare') return decide(state, ctx, 'commit')
   state.asking = 'prepare'
   state.yes = []
   ctx.broadcast({ type: 'prepare' })
@@ -54,7 +57,7 @@ type ToParticipant =
   | { readonly type: 'prepare' }
   | { readonly type: 'decision'; readonly decision: Decision }
 
-/** The answer to the inquiry promises nothing. The vote does, as in two-phase commit. */
+/** A participant. Its reply to `canCommit` is not binding; only its vote is, as in two-phase commit. */
 const participant = defineNode<
   { phase: 'working' | 'prepared' | Decision },
   ToParticipant,

@@ -1,12 +1,12 @@
-/** NoFracturedRead: no reader sees only a part of a transaction. */
+/** The property that no reader observes only part of a transaction. */
 
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { ownValue } from '../../base/ownValue.ts'
 import { property } from '../../world/property.ts'
 
 /**
- * Clients read the same row at several nodes. Each answer `{ type: 'read_ok', row, tx }` names the transaction that wrote the row
- * last. All reads of a client count as one query.
+ * Treats all of a client's reads of one row, across several nodes, as a single query. Each reply `{ type:
+ * 'read_ok', row, tx }` identifies the transaction that last wrote the row.
  */
 export const noFracturedRead = property<{ readonly [reader: string]: readonly string[] }>({
   name: 'NoFracturedRead',

@@ -1,9 +1,9 @@
-/** NoneVisible: nobody sees what a transaction does before it is decided. */
+/** The property that a transaction's effects are invisible until it is decided. */
 import { property } from '../../world/property.ts'
 
 /**
- * Needs outputs `{ type: 'decide', tx }`, and replies `{ type: 'read_ok', tx }` that name a transaction whose effect the client has seen,
- * or null.
+ * Relies on `{ type: 'decide', tx }` outputs and `{ type: 'read_ok', tx }` replies. In a reply, `tx` is the
+ * transaction whose effect the client observed, or null.
  */
 export const noneVisible = property<{ readonly decided: readonly string[]; readonly early: string | null }>({
   name: 'NoneVisible',

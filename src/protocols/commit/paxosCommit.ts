@@ -1,6 +1,8 @@
 /**
- * Paxos Commit: each participant's vote is a decision of Paxos, stored at several coordinators (Gray & Lamport, Consensus on Transaction Commit, 2006;
- * tlaplus/Examples, transaction_commit/PaxosCommit.tla). There is one transaction, t1.
+ * Paxos Commit, which runs one instance of Paxos on each participant's vote (Gray & Lamport, Consensus on
+ * Transaction Commit, 2006; tlaplus/Examples, transaction_commit/PaxosCommit.tla).
+ *
+ * Each coordinator is both an acceptor and a potential leader. The model has a single transaction, `t1`.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
@@ -9,7 +11,7 @@ import { paxosRules } from '../paxos/paxos.ts'
 import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCommit.ts'
 import { type StoredVotes, votingParticipant } from './votingParticipant.ts'
 
-/** For a search of the way out: a transaction that comes to an end breaks it. */
+/** Violated once all participants have decided, so a counterexample shows how the transaction can finish. */
 const staysOpen = property<readonly string[]>({
   name: 'StaysOpen',
   says: 'Stays open: not all participants are told a decision',
@@ -29,25 +31,25 @@ const staysOpen = property<readonly string[]>({
   },
 })
 
-/** The vote of a participant, and the ballot in which a coordinator has stored it. */
+/** A participant's vote and the ballot in which a coordinator accepted it. */
 export type StoredVote = { readonly ballot: number; readonly yes: boolean }
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `paxosCommitFlaws.ts` override. */
 interface PaxosCommitRules {
-  /** So many coordinators must have stored the votes, or promised a ballot. */
+  /** Returns the number of coordinators that form a quorum, in both phases. */
   quorum(coordinators: number): number
-  /** True if a coordinator may store votes in this ballot. */
+  /** Returns true if a coordinator may accept votes in `ballot`. */
   mayStore(ballot: number, promised: number): boolean
-  /** The vote that a new leader proposes for a participant, from what the others report. */
+  /** Returns the vote that a new leader proposes for a participant, given the votes reported in phase 1. */
   findVote(reported: readonly StoredVote[]): boolean
-  /** True if these participants are enough to commit. */
+  /** Returns true if Yes votes from the participants in `yes` are enough to commit. */
   mayCommit(yes: readonly string[], participants: readonly string[]): boolean
 }
 
 const rules: PaxosCommitRules = {
   quorum: (coordinators) => Math.floor(coordinators / 2) + 1,
   mayStore: (ballot, promised) => ballot >= promised,
-  // Nobody can have counted a vote that no majority has stored. So the leader may abort.
+  // If a majority reports no vote, then none can have been chosen, and the leader is free to propose No.
   findVote: (reported) => [...reported].sort((a, b) => b.ballot - a.ballot)[0]?.yes ?? false,
   mayCommit: (yes, participants) => participants.every((name) => yes.includes(name)),
 }
@@ -62,15 +64,15 @@ type Config = {
 }
 
 interface Coordinator {
-  /** The highest ballot that it has promised. On disk. */
+  /** The highest ballot promised. Persisted to disk. */
   promised: number
-  /** The votes that it has stored. On disk. */
+  /** The accepted votes. Persisted to disk. */
   votes: Store
-  /** The ballot that it leads; null if it leads none. The first coordinator leads ballot 0. */
+  /** The ballot that this coordinator is leading, or null. The first coordinator leads ballot 0. */
   leads: number | null
-  /** What others have reported for this ballot; null once it has proposed votes. */
+  /** The phase 1 responses for the current ballot, or null once the leader has proposed. */
   promises: { readonly [coordinator: string]: Store } | null
-  /** The coordinators that have stored all votes of this ballot. */
+  /** The coordinators that have accepted every participant's vote in the current ballot. */
   stored: readonly string[]
   decision: Decision | null
 }
@@ -86,34 +88,37 @@ type ToCoordinator =
 function coordinator(rule: PaxosCommitRules) {
   const quorumOf = (ctx: Context<Config>) => rule.quorum(ctx.peers.length + 1)
 
-  function remember({ promised, votes }: Coordinator, ctx: Context<Config>): void {
+  function persist({ promised, votes }: Coordinator, ctx: Context<Config>): void {
     ctx.disk.write('store', { promised, votes })
     ctx.disk.sync()
   }
 
-  function wait(ctx: Context<Config>): void {
+  function armTimeout(ctx: Context<Config>): void {
     const { patienceMs } = ctx.config
     ctx.arm('patience', [patienceMs, 2 * patienceMs])
   }
 
-  /** Stores votes, and tells the leader of the ballot when it has one of each participant. */
+  /** Accepts votes, and notifies the ballot's leader once there is one for every participant (phase 2b). */
   function store(state: Coordinator, ctx: Context<Config>, ballot: number, votes: StoredVotes): void {
     if (!rule.mayStore(ballot, state.promised)) return
     state.promised = Math.max(state.promised, ballot)
     const added = Object.entries(votes).map(([name, yes]) => [name, { ballot, yes }])
     state.votes = { ...state.votes, ...Object.fromEntries(added) }
-    remember(state, ctx)
+    persist(state, ctx)
     const all = ctx.config.participants
     if (!all.every((name) => state.votes[name]?.ballot === ballot)) return
-    const whole = Object.fromEntries(all.map((name) => [name, state.votes[name]!.yes]))
+    const allVotes = Object.fromEntries(all.map((name) => [name, state.votes[name]!.yes]))
     const { order } = ctx.config
     const leader = order[ballot % order.length]!
-    if (leader === ctx.self) count(state, ctx, leader, ballot, whole)
-    else ctx.send(leader, { type: 'stored', ballot, votes: whole })
+    if (leader === ctx.self) countAccepted(state, ctx, leader, ballot, allVotes)
+    else ctx.send(leader, { type: 'stored', ballot, votes: allVotes })
   }
 
-  /** With a majority the votes cannot change any more, and so neither can the decision. */
-  function count(
+  /**
+   * Counts a phase 2b message. Once a quorum has accepted the votes, they are chosen and the decision is
+   * final.
+   */
+  function countAccepted(
     state: Coordinator,
     ctx: Context<Config>,
     from: string,
@@ -127,7 +132,8 @@ function coordinator(rule: PaxosCommitRules) {
     const yes = all.filter((name) => votes[name])
     const decision = rule.mayCommit(yes, all) ? 'commit' : 'abort'
     decide(state, ctx, decision)
-    // The participants first: a coordinator that knows the decision does not take over.
+    // Notify the participants first, because a coordinator that knows the decision won't take over after a
+    // crash.
     for (const name of all) ctx.send(name, { type: 'decision', decision })
     ctx.broadcast({ type: 'decision', decision })
   }
@@ -138,7 +144,7 @@ function coordinator(rule: PaxosCommitRules) {
     ctx.output({ type: 'decide', tx: 't1', decision })
   }
 
-  /** With a majority of promises a new leader proposes a vote for each participant. */
+  /** Proposes a vote for each participant once a quorum has promised (phase 2a). */
   function propose(state: Coordinator, ctx: Context<Config>): void {
     const reports = Object.values(state.promises ?? {})
     if (state.leads === null || reports.length < quorumOf(ctx)) return
@@ -155,13 +161,13 @@ function coordinator(rule: PaxosCommitRules) {
 
   return defineNode<Coordinator, ToCoordinator, Config>({
     start(ctx) {
-      const kept = ctx.disk.read<{ promised: number; votes: Store }>('store')
+      const saved = ctx.disk.read<{ promised: number; votes: Store }>('store')
       const isFirst = ctx.boot === 'first' && ctx.config.order[0] === ctx.self
       if (isFirst) for (const name of ctx.config.participants) ctx.send(name, { type: 'prepare' })
-      wait(ctx)
+      armTimeout(ctx)
       return {
-        promised: kept?.promised ?? 0,
-        votes: kept?.votes ?? {},
+        promised: saved?.promised ?? 0,
+        votes: saved?.votes ?? {},
         leads: isFirst ? 0 : null,
         promises: null,
         stored: [],
@@ -169,7 +175,7 @@ function coordinator(rule: PaxosCommitRules) {
       }
     },
     on: {
-      /** A participant proposes its own vote, in ballot 0. It repeats it while it is in doubt. */
+      /** A participant proposes its own vote in ballot 0, and resends it while it is in doubt. */
       vote(state, { from, body: { yes } }, ctx) {
         if (state.decision !== null) ctx.send(from, { type: 'decision', decision: state.decision })
         else if (state.votes[from] === undefined) store(state, ctx, 0, { [from]: yes })
@@ -179,7 +185,7 @@ function coordinator(rule: PaxosCommitRules) {
         if (ballot <= state.promised) return
         state.promised = ballot
         state.leads = null
-        remember(state, ctx)
+        persist(state, ctx)
         ctx.send(from, { type: 'promise', ballot, votes: state.votes })
       },
       promise(state, { from, body: { ballot, votes } }, ctx) {
@@ -188,13 +194,14 @@ function coordinator(rule: PaxosCommitRules) {
         propose(state, ctx)
       },
       store: (state, { body: { ballot, votes } }, ctx) => store(state, ctx, ballot, votes),
-      stored: (state, { from, body: { ballot, votes } }, ctx) => count(state, ctx, from, ballot, votes),
+      stored: (state, { from, body: { ballot, votes } }, ctx) =>
+        countAccepted(state, ctx, from, ballot, votes),
       decision(state, { body: { decision } }, ctx) {
         if (state.decision === null) decide(state, ctx, decision)
       },
     },
     timers: {
-      /** Nothing is decided yet: this coordinator leads a ballot of its own. */
+      /** Starts a new ballot led by this coordinator, because no decision arrived in time. */
       patience(state, ctx) {
         const { order } = ctx.config
         let attempt = 0
@@ -206,9 +213,9 @@ function coordinator(rule: PaxosCommitRules) {
         state.leads = ballot
         state.stored = []
         state.promises = { [ctx.self]: state.votes }
-        remember(state, ctx)
+        persist(state, ctx)
         ctx.broadcast({ type: 'ballot', ballot })
-        wait(ctx)
+        armTimeout(ctx)
         propose(state, ctx)
       },
     },
@@ -239,13 +246,15 @@ export const paxosCommit = defineProtocol({
       throw new RangeError(
         'paxos-commit needs coordinators whose names begin with tm, and participants, such as: tm1 tm2 tm3 rm1 rm2',
       )
-    const lead = (name: string) => ({
+    const assignCoordinator = (name: string) => ({
       role: 'coordinator',
       peers: order.filter((other) => other !== name),
       config: { order, participants, patienceMs, ballots },
     })
-    const follow = { role: 'participant', peers: order, config: { votes, inquireMs } }
-    return Object.fromEntries(names.map((name) => [name, order.includes(name) ? lead(name) : follow]))
+    const participant = { role: 'participant', peers: order, config: { votes, inquireMs } }
+    return Object.fromEntries(
+      names.map((name) => [name, order.includes(name) ? assignCoordinator(name) : participant]),
+    )
   },
   properties: [...atomicCommit(), someCommit, staysOpen],
   label(body) {

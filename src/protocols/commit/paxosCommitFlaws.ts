@@ -1,4 +1,4 @@
-/** Flawed rules for commits with more than one coordinator: a standby that guesses, and misreadings of Paxos Commit. */
+/** Faulty variants of Paxos Commit and of two-phase commit with a standby coordinator. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { paxosCommit, type StoredVote } from './paxosCommit.ts'

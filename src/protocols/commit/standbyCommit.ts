@@ -1,6 +1,9 @@
 /**
- * Two-phase commit with a standby: a second coordinator that takes over when the first one is silent. It cannot read the record of the first one. It
- * looks at the participants (tlaplus/Examples, transaction_commit/2PCwithBTM.tla). There is one transaction, t1.
+ * Two-phase commit with a standby coordinator that takes over after a timeout (tlaplus/Examples,
+ * transaction_commit/2PCwithBTM.tla).
+ *
+ * The standby can't read the primary's log, so it polls the participants instead. The model has a single
+ * transaction, `t1`.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
@@ -8,15 +11,15 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCommit.ts'
 import { type StoredVotes, votingParticipant } from './votingParticipant.ts'
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `paxosCommitFlaws.ts` override. */
 interface StandbyCommitRules {
-  /** What a coordinator does if a participant does not answer in time. */
+  /** Returns the action that a coordinator takes when a participant doesn't respond in time. */
   onSilence(isStandby: boolean): 'wait' | Decision
 }
 
 const rules: StandbyCommitRules = { onSilence: () => 'wait' }
 
-/** Weaker than AC1: what coordinators decide does not matter here. */
+/** A weaker form of AC1 that compares only the decisions of participants and ignores the coordinators. */
 const noHalf = property<{ readonly [participant: string]: string }>({
   name: 'NoHalf',
   says: 'No half: no participant commits what another one aborts',
@@ -39,7 +42,7 @@ const noHalf = property<{ readonly [participant: string]: string }>({
 type Config = { readonly isStandby: boolean; readonly patienceMs: number }
 
 interface Coordinator {
-  /** The votes that it has heard. */
+  /** The votes received so far. */
   votes: StoredVotes
   decision: Decision | null
 }
@@ -53,17 +56,17 @@ function coordinator(rule: StandbyCommitRules) {
     if (state.decision !== null) return
     ctx.disk.write('decision', decision)
     ctx.disk.sync()
-    tell(state, ctx, decision)
+    broadcastDecision(state, ctx, decision)
   }
 
-  function tell(state: Coordinator, ctx: Context<Config>, decision: Decision): void {
+  function broadcastDecision(state: Coordinator, ctx: Context<Config>, decision: Decision): void {
     state.decision = decision
     ctx.disarm('silence')
     ctx.output({ type: 'decide', tx: 't1', decision })
     ctx.broadcast({ type: 'decision', decision })
   }
 
-  function ask(ctx: Context<Config>): void {
+  function requestVotes(ctx: Context<Config>): void {
     ctx.broadcast({ type: 'prepare' })
     ctx.arm('silence', ctx.config.patienceMs)
   }
@@ -72,9 +75,9 @@ function coordinator(rule: StandbyCommitRules) {
     start(ctx) {
       const state: Coordinator = { votes: {}, decision: null }
       const decision = ctx.disk.read<Decision>('decision')
-      if (decision !== null) tell(state, ctx, decision)
+      if (decision !== null) broadcastDecision(state, ctx, decision)
       else if (ctx.config.isStandby) ctx.arm('takeover', ctx.config.patienceMs)
-      else ask(ctx)
+      else requestVotes(ctx)
       return state
     },
     on: {
@@ -84,17 +87,17 @@ function coordinator(rule: StandbyCommitRules) {
         if (!yes) decide(state, ctx, 'abort')
         else if (ctx.peers.every((name) => state.votes[name])) decide(state, ctx, 'commit')
       },
-      /** A participant that knows the decision answers with it. */
+      /** A participant that already knows the decision replies with it instead of a vote. */
       decision: (state, { body: { decision } }, ctx) => decide(state, ctx, decision),
     },
     timers: {
       takeover(state, ctx) {
-        if (state.decision === null) ask(ctx)
+        if (state.decision === null) requestVotes(ctx)
       },
       silence(state, ctx) {
-        const move = rule.onSilence(ctx.config.isStandby)
-        if (move === 'wait') ask(ctx)
-        else decide(state, ctx, move)
+        const action = rule.onSilence(ctx.config.isStandby)
+        if (action === 'wait') requestVotes(ctx)
+        else decide(state, ctx, action)
       },
     },
   })
@@ -121,16 +124,16 @@ export const standbyCommit = defineProtocol({
       throw new RangeError(
         'standby-commit needs a coordinator, a standby and at least one participant, such as: tm standby rm1 rm2',
       )
-    const lead = (isStandby: boolean) => ({
+    const assignCoordinator = (isStandby: boolean) => ({
       role: 'coordinator',
       peers: participants,
       config: { isStandby, patienceMs },
     })
-    const follow = { role: 'participant', peers: [tm, standby], config: { votes, inquireMs } }
+    const participant = { role: 'participant', peers: [tm, standby], config: { votes, inquireMs } }
     return {
-      [tm]: lead(false),
-      [standby]: lead(true),
-      ...Object.fromEntries(participants.map((name) => [name, follow])),
+      [tm]: assignCoordinator(false),
+      [standby]: assignCoordinator(true),
+      ...Object.fromEntries(participants.map((name) => [name, participant])),
     }
   },
   properties: [...atomicCommit(), someCommit, noHalf],

@@ -1,4 +1,4 @@
-/** TCommit: the specification of transaction commit, without messages. Every commit protocol implements it (Gray & Lamport 2006). */
+/** TCommit, the abstract specification that every commit protocol implements (Gray & Lamport 2006). */
 import { defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { agreement, someCommit } from './atomicCommit.ts'
@@ -11,8 +11,8 @@ interface State {
 }
 
 /**
- * One node has all resource managers. Its timer picks a manager and an action, and refuses what the guards of TCommit do not
- * allow.
+ * A single node that holds the state of all resource managers. Its timer picks a manager and an action
+ * nondeterministically, and refuses the step if TCommit doesn't enable that action.
  */
 const tCommitNode = defineNode<State, never, Config>({
   start(ctx) {
@@ -27,14 +27,14 @@ const tCommitNode = defineNode<State, never, Config>({
       const managers = Object.keys(state.rm)
       const rm = ctx.pick(managers)
       const action = ctx.pick(['prepare', 'commit', 'abort'])
-      const own = state.rm[rm]
+      const current = state.rm[rm]
       const all = Object.values(state.rm)
       const canCommit = all.every((s) => s === 'prepared' || s === 'committed')
       const notCommitted = all.every((s) => s !== 'committed')
       ctx.arm('next', 1)
-      if (action === 'prepare' && own === 'working') state.rm[rm] = 'prepared'
-      else if (action === 'commit' && own === 'prepared' && canCommit) state.rm[rm] = 'committed'
-      else if (action === 'abort' && (own === 'working' || own === 'prepared') && notCommitted)
+      if (action === 'prepare' && current === 'working') state.rm[rm] = 'prepared'
+      else if (action === 'commit' && current === 'prepared' && canCommit) state.rm[rm] = 'committed'
+      else if (action === 'abort' && (current === 'working' || current === 'prepared') && notCommitted)
         state.rm[rm] = 'aborted'
       else return ctx.refuse()
       if (action !== 'prepare') ctx.output({ type: 'decide', tx: 't1', decision: action })

@@ -1,18 +1,23 @@
-/** Three-phase commit with Skeen's termination protocol: no process commits while another one is still uncertain (Skeen, Nonblocking Commit Protocols, 1981). */
+/**
+ * Three-phase commit and its termination protocol (Skeen, Nonblocking Commit Protocols, 1981). No process
+ * commits while another operational process is still uncertain.
+ */
 import { type Context, defineNode, type Message } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { atomicCommit, commitLabel, type Decision } from './atomicCommit.ts'
 
-/** `wait`: the process has voted Yes and is uncertain. `preCommitted`: it knows that all have voted Yes. */
+/**
+ * A process in `wait` has voted Yes and is uncertain. One in `preCommitted` knows that all have voted Yes.
+ */
 type Phase = 'working' | 'wait' | 'preCommitted' | Decision
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `threePhaseCommitFlaws.ts` override. */
 interface ThreePhaseCommitRules {
-  /** What the coordinator does when everybody has voted Yes. */
+  /** Returns the coordinator's next step after a unanimous Yes vote. */
   afterVotes(): 'preCommit' | 'commit'
-  /** The decision of a new coordinator, from the phases of all running processes. */
+  /** Returns a new coordinator's next step, given the phases of all operational processes. */
   terminate(phases: readonly Phase[]): Decision | 'preCommit'
-  /** The reaction of a process when the coordinator is silent. `terminate` runs the termination protocol. */
+  /** Returns the action to take when the coordinator fails. `terminate` runs the termination protocol. */
   onSilence(phase: Phase): 'terminate' | 'wait' | Decision
 }
 
@@ -21,7 +26,7 @@ const rules: ThreePhaseCommitRules = {
   terminate(phases) {
     if (phases.includes('commit')) return 'commit'
     if (phases.includes('abort')) return 'abort'
-    // All processes first move to preCommitted, so that a crash now does not leave any of them uncertain.
+    // Move every process to `preCommitted` first, so that another crash can't leave any of them uncertain.
     return phases.includes('preCommitted') ? 'preCommit' : 'abort'
   },
   onSilence: () => 'terminate',
@@ -49,24 +54,26 @@ type Config = {
 
 interface State {
   phase: Phase
-  /** Crash-stop: a process that has stopped does nothing any more, not even after a restart. */
+  /** Whether the process has stopped. Failures are crash-stop, so it stays inactive even after a restart. */
   stopped: boolean
-  /** The processes that this one believes to be down. It ignores their messages. */
+  /** The processes that are believed to have failed. Their messages are ignored. */
   down: string[]
-  /** At the coordinator: the current question, and the answers so far. */
+  /** The kind of response that the coordinator is collecting in `answers`, or null. */
   asking: 'votes' | 'states' | 'acks' | null
   answers: { readonly [name: string]: Phase }
 }
 
 /**
- * Every process has the same handlers, because any participant may become the coordinator. Skeen assumes a perfect failure detector:
- * a process stops for good, and the others then get the message `down`. With `detector: timeout` they treat a silent coordinator as
- * down, which may be wrong.
+ * Creates a process. All processes have the same handlers, because any participant may become the
+ * coordinator.
+ *
+ * Skeen assumes a perfect failure detector, which is modeled by a `down` message to the others when a process
+ * stops. With `detector=timeout`, processes also suspect an unresponsive coordinator, possibly wrongly.
  */
 function site(rule: ThreePhaseCommitRules) {
   const others = (state: State, ctx: Context<Config>) =>
     ctx.peers.filter((name) => !state.down.includes(name))
-  const inCharge = (state: State, ctx: Context<Config>) =>
+  const coordinatorOf = (state: State, ctx: Context<Config>) =>
     ctx.config.order.find((name) => !state.down.includes(name))
   const isDecided = ({ phase }: State) => phase === 'commit' || phase === 'abort'
 
@@ -76,15 +83,20 @@ function site(rule: ThreePhaseCommitRules) {
     state.answers = {}
     ctx.disarm('silence')
     ctx.output({ type: 'decide', tx: 't1', decision })
-    if (inCharge(state, ctx) === ctx.self) sendToOthers(state, ctx, { type: 'decision', decision })
+    if (coordinatorOf(state, ctx) === ctx.self) sendToOthers(state, ctx, { type: 'decision', decision })
   }
 
   function sendToOthers(state: State, ctx: Context<Config>, body: Body): void {
     for (const name of others(state, ctx)) ctx.send(name, body)
   }
 
-  /** The coordinator asks all running processes, and goes on when all of them have answered. */
-  function ask(state: State, ctx: Context<Config>, asking: 'votes' | 'states' | 'acks', body: Body): void {
+  /** Sends `body` to all operational processes and starts collecting their responses. */
+  function startRound(
+    state: State,
+    ctx: Context<Config>,
+    asking: 'votes' | 'states' | 'acks',
+    body: Body,
+  ): void {
     state.asking = asking
     state.answers = {}
     sendToOthers(state, ctx, body)
@@ -100,36 +112,42 @@ function site(rule: ThreePhaseCommitRules) {
     if (state.asking === 'acks') return decide(state, ctx, 'commit')
     if (state.asking === 'votes')
       return rule.afterVotes() === 'commit' ? decide(state, ctx, 'commit') : preCommit(state, ctx)
-    const move = rule.terminate([state.phase, ...Object.values(state.answers)])
-    if (move === 'preCommit') preCommit(state, ctx)
-    else decide(state, ctx, move)
+    const action = rule.terminate([state.phase, ...Object.values(state.answers)])
+    if (action === 'preCommit') preCommit(state, ctx)
+    else decide(state, ctx, action)
   }
 
   function preCommit(state: State, ctx: Context<Config>): void {
     state.phase = 'preCommitted'
-    ask(state, ctx, 'acks', { type: 'preCommit' })
+    startRound(state, ctx, 'acks', { type: 'preCommit' })
   }
 
-  function answer(state: State, ctx: Context<Config>, from: string, asking: State['asking'], phase: Phase) {
+  function recordResponse(
+    state: State,
+    ctx: Context<Config>,
+    from: string,
+    asking: State['asking'],
+    phase: Phase,
+  ) {
     if (state.asking !== asking || state.answers[from] !== undefined) return ctx.refuse()
     state.answers = { ...state.answers, [from]: phase }
     return continueTermination(state, ctx)
   }
 
   function markDown(state: State, ctx: Context<Config>, who: string): void {
-    const wasInCharge = inCharge(state, ctx) === who
-    // A missing vote counts as No. A Yes that has arrived still counts.
+    const wasCoordinator = coordinatorOf(state, ctx) === who
+    // A missing vote counts as No, but a Yes that arrived before the failure still counts.
     const lostVote = state.asking === 'votes' && state.answers[who] === undefined
     state.down = [...state.down, who].sort()
     if (lostVote) return decide(state, ctx, 'abort')
-    if (!wasInCharge) return continueTermination(state, ctx)
-    const move = isDecided(state) ? 'terminate' : rule.onSilence(state.phase)
-    if (move === 'wait') return
-    if (move !== 'terminate') decide(state, ctx, move)
-    else if (inCharge(state, ctx) !== ctx.self) armSilence(ctx)
+    if (!wasCoordinator) return continueTermination(state, ctx)
+    const action = isDecided(state) ? 'terminate' : rule.onSilence(state.phase)
+    if (action === 'wait') return
+    if (action !== 'terminate') decide(state, ctx, action)
+    else if (coordinatorOf(state, ctx) !== ctx.self) armSilence(ctx)
     else if (isDecided(state))
       sendToOthers(state, ctx, { type: 'decision', decision: state.phase as Decision })
-    else ask(state, ctx, 'states', { type: 'stateRequest' })
+    else startRound(state, ctx, 'states', { type: 'stateRequest' })
   }
 
   function armSilence(ctx: Context<Config>): void {
@@ -150,13 +168,13 @@ function site(rule: ThreePhaseCommitRules) {
       }
       if (state.stopped) return state
       if (mayStop.includes(ctx.self)) ctx.arm('stop', 1)
-      if (begun && ctx.config.order[0] === ctx.self) ask(state, ctx, 'votes', { type: 'canCommit' })
+      if (begun && ctx.config.order[0] === ctx.self) startRound(state, ctx, 'votes', { type: 'canCommit' })
       return state
     },
     on: {
       begin(state, message, ctx) {
         if (ignores(state, message) || state.phase !== 'working' || state.asking !== null) return ctx.refuse()
-        ask(state, ctx, 'votes', { type: 'canCommit' })
+        startRound(state, ctx, 'votes', { type: 'canCommit' })
       },
       canCommit(state, message, ctx) {
         if (ignores(state, message) || state.phase !== 'working') return ctx.refuse()
@@ -170,7 +188,7 @@ function site(rule: ThreePhaseCommitRules) {
       vote(state, message, ctx) {
         if (ignores(state, message) || state.asking !== 'votes') return ctx.refuse()
         if (!message.body.yes) return decide(state, ctx, 'abort')
-        return answer(state, ctx, message.from, 'votes', 'wait')
+        return recordResponse(state, ctx, message.from, 'votes', 'wait')
       },
       preCommit(state, message, ctx) {
         if (ignores(state, message) || isDecided(state) || state.phase === 'working') return ctx.refuse()
@@ -180,7 +198,7 @@ function site(rule: ThreePhaseCommitRules) {
       },
       ack(state, message, ctx) {
         if (ignores(state, message)) return ctx.refuse()
-        return answer(state, ctx, message.from, 'acks', 'preCommitted')
+        return recordResponse(state, ctx, message.from, 'acks', 'preCommitted')
       },
       decision(state, message, ctx) {
         if (ignores(state, message) || isDecided(state)) return ctx.refuse()
@@ -190,7 +208,9 @@ function site(rule: ThreePhaseCommitRules) {
         if (state.stopped || state.down.includes(message.body.who)) return ctx.refuse()
         markDown(state, ctx, message.body.who)
       },
-      /** The sender is the new coordinator, so all processes before it are down. */
+      /**
+       * The sender is the new coordinator, which implies that all processes before it in the order are down.
+       */
       stateRequest(state, message, ctx) {
         if (ignores(state, message)) return ctx.refuse()
         const before = ctx.config.order.slice(0, ctx.config.order.indexOf(message.from))
@@ -202,11 +222,11 @@ function site(rule: ThreePhaseCommitRules) {
       },
       state(state, message, ctx) {
         if (ignores(state, message)) return ctx.refuse()
-        return answer(state, ctx, message.from, 'states', message.body.phase)
+        return recordResponse(state, ctx, message.from, 'states', message.body.phase)
       },
     },
     timers: {
-      /** The process stops, and the failure detector tells the others. Both happen in one step. */
+      /** Stops the process and, in the same step, notifies the others on behalf of the failure detector. */
       stop(state, ctx) {
         state.stopped = true
         state.asking = null
@@ -215,12 +235,15 @@ function site(rule: ThreePhaseCommitRules) {
         ctx.output({ type: 'stop' })
         ctx.broadcast({ type: 'down', who: ctx.self })
       },
-      /** Treats a silent coordinator as down. At the coordinator, treats the processes that have not answered as down. */
+      /**
+       * Suspects the coordinator or, if this process is the coordinator, every process that has not
+       * responded.
+       */
       silence(state, ctx) {
         if (state.stopped || isDecided(state)) return ctx.refuse()
-        const leader = inCharge(state, ctx)
-        const silent = leader === ctx.self ? missing(state, ctx) : [leader!]
-        for (const who of silent) markDown(state, ctx, who)
+        const leader = coordinatorOf(state, ctx)
+        const suspects = leader === ctx.self ? missing(state, ctx) : [leader!]
+        for (const who of suspects) markDown(state, ctx, who)
       },
     },
     view: ({ phase, stopped, down, asking, answers }) => ({
@@ -275,6 +298,6 @@ export const threePhaseCommit = defineProtocol({
         : body.type === 'state'
           ? `state ${String(body['phase'])}`
           : body.type === 'stop'
-            ? '' // the timer that fired says it already
+            ? '' // The diagram already shows the `stop` timer.
             : (commitLabel(body) ?? body.type),
 })

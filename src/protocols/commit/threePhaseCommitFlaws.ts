@@ -1,4 +1,4 @@
-/** Flawed rules for three-phase commit. */
+/** Faulty variants of three-phase commit. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { threePhaseCommit } from './threePhaseCommit.ts'

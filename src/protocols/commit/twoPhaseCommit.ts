@@ -1,9 +1,9 @@
 /**
- * Two-phase commit with disks, crashes, timeouts and clients (Gray, Notes on Data
- * Base Operating Systems, 1978; Bernstein, Hadzilacos & Goodman, Concurrency Control and Recovery, 7.4).
+ * Two-phase commit with durable logs, crashes, timeouts and clients (Gray, Notes on Data Base Operating
+ * Systems, 1978; Bernstein, Hadzilacos & Goodman, Concurrency Control and Recovery, section 7.4).
  *
- * A decision exists once the coordinator has forced it to disk. A Yes vote is a promise, so it is forced to disk before it is sent.
- * Everything in memory can be lost at any time.
+ * A crash can erase a node's memory at any time. A decision therefore takes effect only when the coordinator
+ * has forced it to disk, and a participant forces its Yes vote before sending it.
  */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type NodeDisk, type OperationId } from '../../node/node.ts'
@@ -29,23 +29,23 @@ export type ToParticipant =
 
 type Phase = 'working' | 'prepared' | Decision
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `twoPhaseCommitFlaws.ts` override. */
 interface TwoPhaseCommitRules {
   /** Forces the Yes vote to disk before it is sent. */
   forceVote(disk: NodeDisk): void
   /** Forces the decision to disk before it is sent. */
   forceDecision(disk: NodeDisk): void
-  /** True if these Yes votes are enough to commit. */
+  /** Returns true if Yes votes from the participants in `yes` are enough to commit. */
   mayCommit(yes: readonly string[], participants: readonly string[]): boolean
-  /** The reaction of a participant that has voted Yes and has heard no decision for a while. */
+  /** Returns the action that an in-doubt participant takes when it times out waiting for the decision. */
   inDoubt(): 'ask' | 'wait' | Decision
-  /** True if a participant in this phase must carry out the decision. False for a copy. */
+  /** Returns true if a participant in `phase` must apply the decision, and false if it is a duplicate. */
   isNew(phase: Phase, decision: Decision): boolean
-  /** True if a transaction on `row` must wait for a transaction that has locked `locked`. */
+  /** Returns true if a transaction on `row` must wait for one that holds the lock on `locked`. */
   conflicts(row: string, locked: string): boolean
-  /** The decision on a transaction of which the coordinator has no record. */
+  /** Returns the presumed outcome of a transaction that the coordinator has no record of. */
   unknown(): Decision
-  /** True if the coordinator may delete its record. `unacknowledged` are the participants that have not confirmed the decision. */
+  /** Returns true if the coordinator may delete its record, given the participants yet to acknowledge. */
   mayForget(unacknowledged: readonly string[]): boolean
 }
 
@@ -70,35 +70,41 @@ interface Collecting {
 }
 
 interface CoordinatorState {
-  /** Transactions whose votes are not complete. A crash may lose them, because nothing has been decided yet. */
+  /**
+   * The transactions that are still collecting votes. They are undecided, so it is safe to lose them in a
+   * crash.
+   */
   collecting: Map<string, Collecting>
-  /** With `acks=yes`: for each decided transaction, the participants that have not acknowledged the decision. */
+  /** The participants that have not acknowledged each decision. Used only with `acks=yes`. */
   unacknowledged: Map<string, readonly string[]>
 }
 
 function coordinator(rule: TwoPhaseCommitRules) {
   const decided = (ctx: Context<CoordinatorConfig>, tx: string) => ctx.disk.read<Decision>(`decision ${tx}`)
 
-  /** Forces the decision to disk and then sends it. After the force it cannot change any more. */
+  /** Forces the decision to disk, which makes it final, and then sends it to the participants. */
   function decide(
     state: CoordinatorState,
     ctx: Context<CoordinatorConfig>,
     tx: string,
     decision: Decision,
   ): void {
-    const own = state.collecting.get(tx)
+    const pending = state.collecting.get(tx)
     state.collecting.delete(tx)
     ctx.disarm('votes', tx)
     ctx.disk.write(`decision ${tx}`, decision)
     rule.forceDecision(ctx.disk)
     ctx.output({ type: 'decide', tx, decision })
     ctx.broadcast({ type: 'decision', tx, decision })
-    if (own?.op) ctx.reply({ from: own.client, op: own.op }, { type: 'begin_ok', tx, decision })
-    keepOrForget(state, ctx, tx, ctx.peers)
+    if (pending?.op) ctx.reply({ from: pending.client, op: pending.op }, { type: 'begin_ok', tx, decision })
+    retainOrForget(state, ctx, tx, ctx.peers)
   }
 
-  /** Keeps the record of a decision while a participant may still ask for it, and sends the decision again. */
-  function keepOrForget(
+  /**
+   * Deletes the decision record if no participant can still need it. Otherwise, with `acks=yes`, schedules a
+   * resend to the participants in `missing`.
+   */
+  function retainOrForget(
     state: CoordinatorState,
     ctx: Context<CoordinatorConfig>,
     tx: string,
@@ -118,13 +124,13 @@ function coordinator(rule: TwoPhaseCommitRules) {
   return defineNode<CoordinatorState, ToCoordinator, CoordinatorConfig>({
     start(ctx) {
       const state: CoordinatorState = { collecting: new Map(), unacknowledged: new Map() }
-      // The crash may have come before the decision was announced, so announce it again.
+      // The node may have crashed after logging a decision but before emitting it, so emit each one again.
       for (const key of ctx.disk.keys()) {
         const tx = key.slice('decision '.length)
         const decision = decided(ctx, tx)
         if (decision === null) continue
         ctx.output({ type: 'decide', tx, decision })
-        keepOrForget(state, ctx, tx, ctx.peers)
+        retainOrForget(state, ctx, tx, ctx.peers)
       }
       return state
     },
@@ -140,11 +146,11 @@ function coordinator(rule: TwoPhaseCommitRules) {
       vote(state, { from, body: { tx, yes } }, ctx) {
         const decision = decided(ctx, tx)
         if (decision !== null) return ctx.send(from, { type: 'decision', tx, decision })
-        const own = state.collecting.get(tx)
-        if (own === undefined) return decide(state, ctx, tx, rule.unknown())
+        const pending = state.collecting.get(tx)
+        if (pending === undefined) return decide(state, ctx, tx, rule.unknown())
         if (!yes) return decide(state, ctx, tx, 'abort')
-        const votes = own.yes.includes(from) ? own.yes : [...own.yes, from].sort()
-        state.collecting.set(tx, { ...own, yes: votes })
+        const votes = pending.yes.includes(from) ? pending.yes : [...pending.yes, from].sort()
+        state.collecting.set(tx, { ...pending, yes: votes })
         if (rule.mayCommit(votes, ctx.peers)) decide(state, ctx, tx, 'commit')
       },
       inquire(state, { from, body: { tx } }, ctx) {
@@ -155,7 +161,7 @@ function coordinator(rule: TwoPhaseCommitRules) {
       acknowledge(state, { from, body: { tx } }, ctx) {
         const missing = state.unacknowledged.get(tx)
         if (missing === undefined) return
-        keepOrForget(
+        retainOrForget(
           state,
           ctx,
           tx,
@@ -164,7 +170,9 @@ function coordinator(rule: TwoPhaseCommitRules) {
       },
     },
     timers: {
-      /** The coordinator does not wait for ever. Until it has decided, it can abort. */
+      /**
+       * Aborts if the votes don't arrive in time, which is safe as long as the coordinator has not decided.
+       */
       votes: (state, ctx, tx) => decide(state, ctx, String(tx), 'abort'),
       repeat(state, ctx, arg) {
         const tx = String(arg)
@@ -182,11 +190,11 @@ function coordinator(rule: TwoPhaseCommitRules) {
 
 interface ParticipantState {
   phase: Map<string, Phase>
-  /** The transaction that has locked each row. */
+  /** The transaction that holds the lock on each row. */
   locks: Map<string, string>
-  /** The coordinator to ask about each transaction in doubt. */
+  /** The coordinator of each in-doubt transaction. */
   coordinators: Map<string, string>
-  /** Messages `prepare` that wait for a locked row. */
+  /** The `prepare` requests that are waiting for a row lock. */
   waiting: { from: string; tx: string; row: string }[]
 }
 
@@ -208,7 +216,7 @@ function participant(rule: TwoPhaseCommitRules) {
       state.coordinators.set(tx, to)
       rule.forceVote(ctx.disk)
     }
-    // A No means abort. It is on disk before it is sent, so a crash cannot lose it.
+    // Voting No is a unilateral abort. Log it before sending the vote, so that it survives a crash.
     if (!yes) decide(state, ctx, tx, 'abort')
     sendVote(ctx, to, tx, yes)
     if (yes) ctx.arm('inquire', ctx.config.inquireMs, tx)
@@ -231,7 +239,7 @@ function participant(rule: TwoPhaseCommitRules) {
       ctx.disk.write(`row ${row}`, { tx, times: last?.tx === tx ? last.times + 1 : 1 })
     }
     ctx.disk.sync()
-    announce(ctx, tx, decision, row)
+    emitDecision(ctx, tx, decision, row)
     state.waiting = state.waiting.filter((w) => w.tx !== tx)
     if (locked === undefined) return
     state.locks.delete(locked)
@@ -241,15 +249,18 @@ function participant(rule: TwoPhaseCommitRules) {
     if (first !== undefined) vote(state, ctx, first.from, first.tx, first.row)
   }
 
-  /** The participant has worked on `tx` before the run began. That work is only in memory, so a crash before the vote loses it. */
+  /**
+   * Models work done on `tx` before the run started. The work is only in memory, so a crash before the vote
+   * forces an abort.
+   */
   function work(state: ParticipantState, ctx: Context<ParticipantConfig>, tx: string): void {
     state.phase.set(tx, 'working')
     if (ctx.boot === 'first') ctx.arm('patience', ctx.config.patienceMs, tx)
-    else giveUp(state, ctx, tx)
+    else abortUnilaterally(state, ctx, tx)
   }
 
-  /** A participant that has not voted has promised nothing, so it may abort alone. */
-  function giveUp(state: ParticipantState, ctx: Context<ParticipantConfig>, tx: string): void {
+  /** Aborts unilaterally, which a participant may do at any time before it votes. */
+  function abortUnilaterally(state: ParticipantState, ctx: Context<ParticipantConfig>, tx: string): void {
     decide(state, ctx, tx, 'abort')
     ctx.output({ type: 'vote', tx, yes: false })
   }
@@ -264,7 +275,7 @@ function participant(rule: TwoPhaseCommitRules) {
       }
       for (const [tx, { phase, row, coordinator }] of readRecords(ctx)) {
         state.phase.set(tx, phase)
-        if (phase === 'commit' || phase === 'abort') announce(ctx, tx, phase, row)
+        if (phase === 'commit' || phase === 'abort') emitDecision(ctx, tx, phase, row)
         if (phase !== 'prepared' || row === null || coordinator === null) continue
         state.locks.set(row, tx)
         state.coordinators.set(tx, coordinator)
@@ -297,17 +308,17 @@ function participant(rule: TwoPhaseCommitRules) {
     timers: {
       inquire(state, ctx, arg) {
         const tx = String(arg)
-        const move = rule.inDoubt()
-        if (move === 'wait') return
-        if (move !== 'ask') return decide(state, ctx, tx, move)
+        const action = rule.inDoubt()
+        if (action === 'wait') return
+        if (action !== 'ask') return decide(state, ctx, tx, action)
         ctx.send(state.coordinators.get(tx)!, { type: 'inquire', tx })
         ctx.arm('inquire', ctx.config.inquireMs, tx)
       },
-      patience: (state, ctx, tx) => giveUp(state, ctx, String(tx)),
+      patience: (state, ctx, tx) => abortUnilaterally(state, ctx, String(tx)),
     },
     view: ({ phase, locks, waiting }) => ({
       ...Object.fromEntries(
-        [...phase].map(([tx, now]) => [tx, now === 'prepared' ? 'prepared (in doubt)' : now]),
+        [...phase].map(([tx, current]) => [tx, current === 'prepared' ? 'prepared (in doubt)' : current]),
       ),
       ...(locks.size > 0 && { locked: [...locks].map(([row, tx]) => `row ${row} by ${tx}`) }),
       ...(waiting.length > 0 && { waiting: waiting.map((w) => w.tx) }),
@@ -321,7 +332,7 @@ type TransactionRecord = {
   readonly coordinator: string | null
 }
 
-/** The transaction that wrote a row last, and how often it was applied. */
+/** The last transaction that wrote a row, and the number of times it was applied. */
 type RowRecord = { readonly tx: string; readonly times: number }
 
 function sendVote(ctx: Context, to: string, tx: string, yes: boolean): void {
@@ -329,14 +340,14 @@ function sendVote(ctx: Context, to: string, tx: string, yes: boolean): void {
   ctx.send(to, { type: 'vote', tx, yes })
 }
 
-/** Announces the decision that is on disk. After a restart it is announced again, because the crash may have come before that. */
-function announce(ctx: Context, tx: string, decision: Decision, row: string | null): void {
+/** Emits a logged decision. Also called on restart, in case the node crashed before emitting it. */
+function emitDecision(ctx: Context, tx: string, decision: Decision, row: string | null): void {
   ctx.output({ type: 'decide', tx, decision })
   const times = ctx.disk.read<RowRecord>(`row ${row}`)?.times
   if (decision === 'commit' && times !== undefined) ctx.output({ type: 'effect', id: tx, times })
 }
 
-/** Reads the record of each transaction from disk. */
+/** Reads all transaction records from disk. */
 function readRecords(ctx: Context): [string, TransactionRecord][] {
   return ctx.disk
     .keys()

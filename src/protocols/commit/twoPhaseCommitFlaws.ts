@@ -1,4 +1,4 @@
-/** Flawed rules for two-phase commit. */
+/** Faulty variants of two-phase commit. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { twoPhaseCommit } from './twoPhaseCommit.ts'

@@ -1,4 +1,7 @@
-/** Two-phase commit as in the TLA+ module TwoPhase: no disks, no crashes, and messages that may be received any number of times. */
+/**
+ * Two-phase commit as specified in the TLA+ module TwoPhase. There are no disks or crashes, and a message may
+ * be received any number of times.
+ */
 import { defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { agreement, someCommit } from './atomicCommit.ts'
@@ -9,7 +12,9 @@ interface Manager {
   rmState: 'working' | 'prepared' | 'committed' | 'aborted'
 }
 
-/** The internal actions RMPrepare and RMChooseToAbort are timers, which refuse if they are not possible. */
+/**
+ * A resource manager. The actions RMPrepare and RMChooseToAbort are timers that refuse to fire when disabled.
+ */
 const resourceManager = defineNode<Manager, Message>({
   start(ctx) {
     ctx.arm('prepare', 1)

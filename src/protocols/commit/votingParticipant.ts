@@ -1,8 +1,11 @@
-/** A participant with several coordinators. It repeats its vote until it hears a decision. There is one transaction, t1. */
+/**
+ * A participant for commit protocols with several coordinators. It resends its vote on the only transaction,
+ * `t1`, until it learns the decision.
+ */
 import { type Context, defineNode } from '../../node/node.ts'
 import type { Decision } from './atomicCommit.ts'
 
-/** The votes of participants, by name. */
+/** Votes by participant name. */
 export type StoredVotes = { readonly [participant: string]: boolean }
 
 export type ToParticipant =
@@ -12,7 +15,7 @@ export type ToParticipant =
 type Config = { readonly votes: string; readonly inquireMs: number }
 
 interface State {
-  /** Null until it has voted. */
+  /** Null until the participant votes or learns the decision. */
   phase: 'prepared' | Decision | null
 }
 
@@ -20,10 +23,10 @@ function moveTo(state: State, ctx: Context<Config>, phase: 'prepared' | Decision
   state.phase = phase
   ctx.disk.write('phase', phase)
   ctx.disk.sync()
-  announce(phase, ctx)
+  emitPhase(phase, ctx)
 }
 
-function announce(phase: 'prepared' | Decision, ctx: Context<Config>): void {
+function emitPhase(phase: 'prepared' | Decision, ctx: Context<Config>): void {
   if (phase === 'prepared') {
     ctx.output({ type: 'vote', tx: 't1', yes: true })
     waitForDecision(ctx)
@@ -33,21 +36,23 @@ function announce(phase: 'prepared' | Decision, ctx: Context<Config>): void {
   }
 }
 
-/** With `inquireMs` 0 it never asks, which keeps a search small in which no message is lost. */
+/**
+ * Arms the retry timer. An `inquireMs` of 0 disables retries, which shrinks a search without message loss.
+ */
 function waitForDecision(ctx: Context<Config>): void {
   const { inquireMs } = ctx.config
   if (inquireMs > 0) ctx.arm('inquire', inquireMs)
 }
 
 /**
- * `ctx.peers` are the coordinators, and `ctx.config.votes` is "yes", "no" or "any". The first vote goes to the coordinator that has asked, or to all
- * of them.
+ * Creates a participant whose peers are the coordinators. `voteTo` selects whether its first vote goes to all
+ * of them or only to the sender of `prepare`. `ctx.config.votes` is `yes`, `no` or `any`.
  */
-export const votingParticipant = (tells: 'who asked' | 'all') =>
+export const votingParticipant = (voteTo: 'who asked' | 'all') =>
   defineNode<State, ToParticipant, Config>({
     start(ctx) {
       const phase = ctx.disk.read<'prepared' | Decision>('phase')
-      if (phase !== null) announce(phase, ctx)
+      if (phase !== null) emitPhase(phase, ctx)
       return { phase }
     },
     on: {
@@ -56,7 +61,7 @@ export const votingParticipant = (tells: 'who asked' | 'all') =>
           const choice = ctx.config.votes
           const yes = choice === 'any' ? ctx.pick([true, false]) : choice === 'yes'
           moveTo(state, ctx, yes ? 'prepared' : 'abort')
-          if (tells === 'all') ctx.broadcast({ type: 'vote', yes })
+          if (voteTo === 'all') ctx.broadcast({ type: 'vote', yes })
           else ctx.send(from, { type: 'vote', yes })
         } else if (state.phase === 'prepared') ctx.send(from, { type: 'vote', yes: true })
         else ctx.send(from, { type: 'decision', decision: state.phase })

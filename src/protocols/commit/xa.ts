@@ -1,38 +1,43 @@
 /**
- * XA: transaction managers that commit at several resource managers, by the calls of the standard (X/Open, Distributed Transaction Processing:
- * The XA Specification, 1991). Each manager runs a recovery job, which settles the branches that a crash has left behind. Several managers
- * may share the resource managers; each has one transaction, called after it: tm1-1.
+ * The XA protocol between transaction managers and resource managers (X/Open, Distributed Transaction
+ * Processing: The XA Specification, 1991).
+ *
+ * Each transaction manager runs a recovery job that resolves the branches left in doubt by a crash. Several
+ * transaction managers may share the resource managers. Each runs at most one transaction, whose id is
+ * derived from its name, such as `tm1-1`.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCommit.ts'
 import { damageReported, logEnds } from './xaProperties.ts'
 
-/** What a recovery job knows about a branch that a resource manager has listed. */
+/** The information that the recovery job has about a branch returned by `xa_recover`. */
 interface FoundBranch {
-  /** The id of the branch begins with the name of this manager. */
+  /** Whether the branch belongs to this transaction manager. */
   readonly isMine: boolean
-  /** This manager has not decided yet. */
+  /** Whether the transaction is still undecided. */
   readonly isInProgress: boolean
-  /** The log of this manager has a commit for it. */
+  /** Whether the transaction manager's log has a commit record for the transaction. */
   readonly isCommitted: boolean
 }
 
-/** The rules of the protocol. Each entry of `flawed/xa.ts` replaces one of them. */
+/** The rules that the faulty variants in `xaFlaws.ts` override. */
 interface XaRules {
-  /** What the recovery job does with a branch; null if it leaves it alone. */
+  /** Returns the call that the recovery job makes for a branch, or null to skip the branch. */
   recover(branch: FoundBranch): 'commit' | 'rollback' | null
-  /** True if the manager may commit. `prepared` are the resource managers that have prepared. */
+  /** Returns true if the transaction may commit, given the resource managers that have prepared. */
   mayCommit(prepared: readonly string[], all: readonly string[]): boolean
-  /** True if the manager may delete the commit from its log. `missing` are the resource managers that have not confirmed it. */
+  /** Returns true if the commit record may be deleted while `missing` have yet to acknowledge the commit. */
   mayForget(missing: readonly string[], all: readonly string[]): boolean
-  /** The reaction to "unknown id" when a commit is sent: the branch has ended, or the call is repeated. */
+  /** Handles `XAER_NOTA` (unknown id) in response to a commit: treat the branch as complete, or retry. */
   onUnknown(): 'ended' | 'repeat'
-  /** What a manager does when it hears that somebody has settled a branch by hand, against its decision. */
+  /** Handles heuristic damage, where an operator has completed a branch contrary to the decision. */
   onDamage(report: () => void, forget: () => void): void
-  /** True if a prepared branch stays when its connection closes. */
+  /** Returns true if a prepared branch survives when its connection closes. */
   outlivesConnection(): boolean
-  /** True if this resource manager keeps its work open until the second phase. */
+  /**
+   * Returns true if the resource manager supports `prepare`. Otherwise it commits as soon as its work ends.
+   */
   canPrepare(isLast: boolean): boolean
 }
 
@@ -44,7 +49,8 @@ const rules: XaRules = {
   mayCommit: (prepared, all) => prepared.length === all.length,
   mayForget: (missing) => missing.length === 0,
   onUnknown: () => 'ended',
-  // The report comes first. Otherwise a crash between the two would leave nobody who knows of the damage.
+  // Report first. In the opposite order, a crash between the two steps would erase all evidence of the
+  // damage.
   onDamage(report, forget) {
     report()
     forget()
@@ -53,7 +59,10 @@ const rules: XaRules = {
   canPrepare: () => true,
 }
 
-/** The calls before the decision, in their order. A manager makes each of them everywhere before it makes the next. */
+/**
+ * The calls that precede the decision, in order. Each completes on all resource managers before the next
+ * starts.
+ */
 const CALLS = ['start', 'end', 'prepare'] as const
 type Call = (typeof CALLS)[number]
 
@@ -67,10 +76,11 @@ type ManagerConfig = {
 }
 
 interface Manager {
-  /** The call that is being answered, or the commit that is in the log; null if there is neither. */
+  /** The call in progress, `commit` while the log has a commit record, or null otherwise. */
   phase: Call | 'commit' | null
-  /** The resource managers that have answered the call, or have not confirmed the commit. */
+  /** The resource managers that have responded to the current call. */
   answered: readonly string[]
+  /** The resource managers that have not acknowledged the commit. */
   missing: readonly string[]
 }
 
@@ -92,16 +102,16 @@ function manager(rule: XaRules) {
     ctx.disarm('votes')
     ctx.disk.write('commit', true)
     ctx.disk.sync()
-    announceCommit(state, ctx)
+    emitCommit(state, ctx)
     ctx.broadcast({ type: 'commit', tx: ownTx(ctx) })
   }
 
-  function announceCommit(state: Manager, ctx: Context<ManagerConfig>): void {
+  function emitCommit(state: Manager, ctx: Context<ManagerConfig>): void {
     ctx.output({ type: 'decide', tx: ownTx(ctx), decision: 'commit' })
     Object.assign(state, { phase: 'commit', answered: [], missing: ctx.peers })
   }
 
-  /** Presumed rollback: the log has no record of it. */
+  /** Rolls back without writing to the log, because XA uses presumed rollback. */
   function rollBack(state: Manager, ctx: Context<ManagerConfig>): void {
     ctx.disarm('votes')
     Object.assign(state, { phase: null, answered: [] })
@@ -118,7 +128,7 @@ function manager(rule: XaRules) {
     ctx.output({ type: 'erase', tx: ownTx(ctx) })
   }
 
-  /** One pass of the recovery job: it repeats what was not confirmed, and asks which branches are left. */
+  /** Runs one recovery pass, which resends unacknowledged commits and requests the in-doubt branches. */
   function runRecovery(state: Manager, ctx: Context<ManagerConfig>): void {
     for (const name of state.missing) ctx.send(name, { type: 'commit', tx: ownTx(ctx) })
     ctx.broadcast({ type: 'recover' })
@@ -129,7 +139,7 @@ function manager(rule: XaRules) {
     start(ctx) {
       const state: Manager = { phase: null, answered: [], missing: [] }
       if (ctx.boot === 'restart') {
-        if (ctx.disk.read('commit') === true) announceCommit(state, ctx)
+        if (ctx.disk.read('commit') === true) emitCommit(state, ctx)
         else if (ctx.config.isActive) ctx.output({ type: 'erase', tx: ownTx(ctx) })
         runRecovery(state, ctx)
         return state
@@ -145,8 +155,8 @@ function manager(rule: XaRules) {
         if (outcome.endsWith('by hand')) {
           const forget = () => ctx.send(from, { type: 'forget', tx })
           const report = () => ctx.output({ type: 'report', tx, at: from, outcome })
-          const isAsDecided = outcome.startsWith('commit') === (call === 'commit')
-          return isAsDecided ? forget() : rule.onDamage(report, forget)
+          const matchesDecision = outcome.startsWith('commit') === (call === 'commit')
+          return matchesDecision ? forget() : rule.onDamage(report, forget)
         }
         if (tx !== ownTx(ctx)) return
         if (call === 'commit' || call === 'forget') {
@@ -180,7 +190,9 @@ function manager(rule: XaRules) {
 
 interface Branch {
   readonly phase: 'working' | 'prepared' | Decision
-  /** Somebody has settled it by hand, and its manager has not said `forget` yet. */
+  /**
+   * Whether the branch was completed heuristically and the transaction manager has not yet called `forget`.
+   */
   readonly isByHand: boolean
 }
 
@@ -211,16 +223,18 @@ function resource(rule: XaRules) {
   function change(state: Resource, ctx: Context, tx: string, phase: Branch['phase'], isByHand = false): void {
     save(state, ctx, tx, { phase, isByHand })
     if (phase !== 'prepared') for (const timer of ['disconnect', 'operator']) ctx.disarm(timer, tx)
-    announce(ctx, tx, { phase, isByHand })
+    emitBranch(ctx, tx, { phase, isByHand })
   }
 
-  function announce(ctx: Context, tx: string, { phase, isByHand }: Branch): void {
+  function emitBranch(ctx: Context, tx: string, { phase, isByHand }: Branch): void {
     if (phase === 'prepared') ctx.output({ type: 'vote', tx, yes: true })
     else ctx.output({ type: 'decide', tx, decision: phase, ...(isByHand && { byHand: true }) })
   }
 
-  /** The second phase. A branch that has ended is as unknown as one that never was. */
-  function settle(state: Resource, ctx: Context, tx: string, decision: Decision): Outcome {
+  /**
+   * Runs the second phase for a branch. Returns `unknown` if the branch has already ended or never existed.
+   */
+  function completeBranch(state: Resource, ctx: Context, tx: string, decision: Decision): Outcome {
     const branch = state.branches.get(tx)
     if (branch?.isByHand) return `${branch.phase as Decision} by hand`
     if (branch?.phase !== 'prepared' && !(branch?.phase === 'working' && decision === 'abort'))
@@ -242,7 +256,7 @@ function resource(rule: XaRules) {
         const branch = ctx.disk.read<Branch>(tx)
         if (branch === null) continue
         branches.set(tx, branch)
-        announce(ctx, tx, branch)
+        emitBranch(ctx, tx, branch)
       }
       return { branches }
     },
@@ -268,10 +282,10 @@ function resource(rule: XaRules) {
         answer(ctx, from, 'prepare', tx, phase === 'abort' ? 'rolled back' : 'ok')
       },
       commit: (state, { from, body: { tx } }, ctx) =>
-        answer(ctx, from, 'commit', tx, settle(state, ctx, tx, 'commit')),
+        answer(ctx, from, 'commit', tx, completeBranch(state, ctx, tx, 'commit')),
       rollback(state, { from, body: { tx } }, ctx) {
-        const outcome = settle(state, ctx, tx, 'abort')
-        // Nobody waits for any other answer.
+        const outcome = completeBranch(state, ctx, tx, 'abort')
+        // The transaction manager needs a response to a rollback only if the outcome was heuristic.
         if (outcome.endsWith('by hand')) answer(ctx, from, 'rollback', tx, outcome)
       },
       forget(state, { from, body: { tx } }, ctx) {
@@ -286,11 +300,11 @@ function resource(rule: XaRules) {
       },
     },
     timers: {
-      /** The connection closes, because its manager has crashed or nothing was sent for a long time. */
+      /** Models the connection closing after a transaction manager crash or an idle timeout. */
       disconnect(state, ctx, tx) {
         if (!rule.outlivesConnection()) change(state, ctx, String(tx), 'abort')
       },
-      /** Somebody loses patience and settles the branch by hand. */
+      /** Models an operator who stops waiting and completes the branch heuristically. */
       operator(state, ctx, tx) {
         change(state, ctx, String(tx), ctx.config.operator!, true)
       },

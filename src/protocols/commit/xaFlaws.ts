@@ -1,4 +1,4 @@
-/** Flawed rules of XA: recovery jobs that settle too much, and resource managers that promise less than the standard. */
+/** Faulty variants of XA, such as overeager recovery jobs and non-compliant resource managers. */
 
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'

@@ -1,8 +1,10 @@
-/** What must hold of XA besides atomic commitment: damage done by hand is reported, and the log of a manager ends. */
+/**
+ * The XA properties beyond atomic commitment: heuristic damage is reported, and log records can be deleted.
+ */
 import { entriesOf, type GrowingRecord, growingRecord, lookUp, withValue } from '../../base/growingRecord.ts'
 import { property } from '../../world/property.ts'
 
-/** For each transaction: the decisions by hand, those of everybody else, and where damage was reported. */
+/** A transaction's heuristic decisions, its regular decisions, and the nodes whose damage was reported. */
 interface Decisions {
   readonly [key: string]: readonly string[]
   readonly byHand: readonly string[]
@@ -12,7 +14,7 @@ interface Decisions {
 
 const NOTHING: Decisions = { byHand: [], others: [], reported: [] }
 
-/** Nobody can prevent that somebody settles a branch against the decision. But the manager must say so. */
+/** Requires heuristic damage to be reported eventually, since the protocol can't prevent it. */
 export const damageReported = property<GrowingRecord<Decisions>>({
   name: 'DamageReported',
   says: 'Damage reported: if somebody settles a branch by hand and the others decide differently, a manager reports it in the end',
@@ -20,11 +22,11 @@ export const damageReported = property<GrowingRecord<Decisions>>({
   see(fold, seen) {
     if (seen.kind !== 'output') return fold
     const { type, tx, decision, at, byHand } = seen.body
-    const own = lookUp(fold, String(tx)) ?? NOTHING
+    const entry = lookUp(fold, String(tx)) ?? NOTHING
     const add = (key: string, value: string): GrowingRecord<Decisions> =>
-      own[key]!.includes(value)
+      entry[key]!.includes(value)
         ? fold
-        : withValue(fold, String(tx), { ...own, [key]: [...own[key]!, value].sort() })
+        : withValue(fold, String(tx), { ...entry, [key]: [...entry[key]!, value].sort() })
     if (type === 'report') return add('reported', String(at))
     if (type !== 'decide') return fold
     return byHand === true
@@ -50,7 +52,7 @@ export const damageReported = property<GrowingRecord<Decisions>>({
   },
 })
 
-/** A log that keeps a commit for ever grows without end. */
+/** Requires every commit record to be deleted eventually, so that the log doesn't grow without bound. */
 export const logEnds = property<GrowingRecord<'committed' | 'forgotten'>>({
   name: 'LogEnds',
   says: 'Log ends: once all is repaired, each manager can delete its commits from its log',
