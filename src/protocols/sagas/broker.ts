@@ -1,34 +1,40 @@
 /**
- * A message broker and its consumer. The broker has one queue, and delivers the first message again until it is acknowledged
- * (at least once). The consumer has an inbox, so that several deliveries have one effect.
+ * A message broker with at-least-once delivery, and an idempotent consumer. The broker redelivers the message
+ * at the head of its single queue until it is acknowledged. The consumer deduplicates deliveries with an
+ * inbox table.
  */
 import { ownValue } from '../../base/ownValue.ts'
 import { type Context, defineNode } from '../../node/node.ts'
 
-/** A message. `tx` is the transaction that it is about, and also its id. */
-export interface Letter {
+/** A message in the broker. `tx` identifies both the message and the transaction that produced it. */
+export interface EventMessage {
   readonly tx: string
-  /** True if no consumer can ever process it. */
+  /** Whether this is a poison message, which no consumer can ever process. */
   readonly poison: boolean
 }
 
 export interface BrokerRules {
-  /** What the broker does with a message that was refused this many times. */
+  /** Returns the broker's action for a message that the consumer has rejected `times` times. */
   refused(times: number, limit: number): 'retry' | 'dead-letter' | 'drop'
 }
 
 export interface ConsumerRules {
-  /** Called for each event. Says what the consumer does, and in which order. */
-  consume(knows: { readonly database: boolean; readonly memory: boolean }, act: ConsumerActs): void
+  /**
+   * Handles one delivery. `processed` indicates whether its id is in the inbox and in the in-memory cache.
+   */
+  consume(processed: { readonly database: boolean; readonly memory: boolean }, actions: ConsumerActions): void
 }
 
-/** The actions of a consumer. `applyOnce`, `apply` and `remember` are each a transaction, which is on disk when they return. */
-interface ConsumerActs {
+/**
+ * The actions available to a consumer. `applyOnce`, `apply` and `remember` each commit one durable
+ * transaction.
+ */
+interface ConsumerActions {
   /** Applies the effect and stores the id in the inbox, in one transaction. */
   applyOnce(): void
   apply(): void
   remember(): void
-  /** Remembers the id in memory only. */
+  /** Records the id in memory only. */
   note(): void
   acknowledge(): void
 }
@@ -38,9 +44,9 @@ export const brokerRules: BrokerRules = {
 }
 
 export const consumerRules: ConsumerRules = {
-  consume(knows, act) {
-    if (!knows.database) act.applyOnce()
-    act.acknowledge()
+  consume(processed, actions) {
+    if (!processed.database) actions.applyOnce()
+    actions.acknowledge()
   },
 }
 
@@ -55,11 +61,11 @@ type ToBroker =
   | { readonly type: 'ack'; readonly tx: string }
   | { readonly type: 'nack'; readonly tx: string }
 
-/** The queue of the broker, which is on its disk. */
+/** The broker's durable queue. */
 export interface Queue {
-  readonly waiting: readonly Letter[]
+  readonly waiting: readonly EventMessage[]
   readonly dead: readonly string[]
-  /** How often the first in the queue was refused. */
+  /** The number of times that the message at the head of the queue has been rejected. */
   readonly refused: number
 }
 
@@ -69,19 +75,19 @@ function readQueue(ctx: Context): Queue {
   return ctx.disk.read<Queue>('queue') ?? EMPTY_QUEUE
 }
 
-/** Writes the queue to disk, and delivers its first message. */
-function keepQueue(ctx: Context<BrokerConfig>, queue: Queue): void {
+/** Persists the queue and delivers the message at its head. */
+function saveQueue(ctx: Context<BrokerConfig>, queue: Queue): void {
   ctx.disk.write('queue', queue)
   ctx.disk.sync()
   deliverFirst(ctx, queue)
 }
 
-/** Adds a message to the queue, unless the broker has it already. */
-export function enqueue(ctx: Context<BrokerConfig>, letter: Letter): void {
+/** Appends a message to the queue, unless it is already queued or dead-lettered. */
+export function enqueue(ctx: Context<BrokerConfig>, message: EventMessage): void {
   const queue = readQueue(ctx)
-  if (queue.waiting.some(({ tx }) => tx === letter.tx)) return
-  if (queue.dead.includes(letter.tx)) return
-  const waiting = [...queue.waiting, letter]
+  if (queue.waiting.some(({ tx }) => tx === message.tx)) return
+  if (queue.dead.includes(message.tx)) return
+  const waiting = [...queue.waiting, message]
   ctx.disk.write('queue', { ...queue, waiting })
   ctx.disk.sync()
   if (waiting.length === 1) deliverFirst(ctx, { ...queue, waiting })
@@ -95,12 +101,12 @@ function deliverFirst(ctx: Context<BrokerConfig>, { waiting }: Queue): void {
   ctx.arm('redeliver', ctx.config.redeliverMs)
 }
 
-/** The handlers of every broker. `halfMessage.ts` adds those for half messages. */
+/** Returns the handlers common to all brokers. `halfMessage.ts` adds handlers for half messages. */
 export function brokerHandlers(rule: BrokerRules) {
   return {
     publish(
       _state: object,
-      { from, body: { tx, poison } }: { from: string; body: Letter },
+      { from, body: { tx, poison } }: { from: string; body: EventMessage },
       ctx: Context<BrokerConfig>,
     ) {
       enqueue(ctx, { tx, poison })
@@ -109,18 +115,18 @@ export function brokerHandlers(rule: BrokerRules) {
     ack(_state: object, { body: { tx } }: { body: { tx: string } }, ctx: Context<BrokerConfig>) {
       const queue = readQueue(ctx)
       if (queue.waiting[0]?.tx !== tx) return
-      keepQueue(ctx, { ...queue, waiting: queue.waiting.slice(1), refused: 0 })
+      saveQueue(ctx, { ...queue, waiting: queue.waiting.slice(1), refused: 0 })
     },
     nack(_state: object, { body: { tx } }: { body: { tx: string } }, ctx: Context<BrokerConfig>) {
       const queue = readQueue(ctx)
       if (queue.waiting[0]?.tx !== tx) return
       const limit = ctx.config.attempts
       const refused = Math.min(queue.refused + 1, limit)
-      const move = rule.refused(refused, limit)
-      if (move === 'retry') return keepQueue(ctx, { ...queue, refused })
-      const dead = move === 'dead-letter' ? [...queue.dead, tx].sort() : queue.dead
-      keepQueue(ctx, { waiting: queue.waiting.slice(1), dead, refused: 0 })
-      if (move === 'dead-letter') ctx.output({ type: 'dead-letter', tx })
+      const action = rule.refused(refused, limit)
+      if (action === 'retry') return saveQueue(ctx, { ...queue, refused })
+      const dead = action === 'dead-letter' ? [...queue.dead, tx].sort() : queue.dead
+      saveQueue(ctx, { waiting: queue.waiting.slice(1), dead, refused: 0 })
+      if (action === 'dead-letter') ctx.output({ type: 'dead-letter', tx })
     },
   }
 }
@@ -129,7 +135,7 @@ export const brokerTimers = {
   redeliver: (_state: object, ctx: Context<BrokerConfig>) => deliverFirst(ctx, readQueue(ctx)),
 }
 
-/** After a restart the broker announces the dead letters again, and delivers its first message again. */
+/** Recovers the broker by emitting its dead letters again and redelivering the head of the queue. */
 export function startBroker(ctx: Context<BrokerConfig>): object {
   const queue = readQueue(ctx)
   for (const tx of queue.dead) ctx.output({ type: 'dead-letter', tx })
@@ -145,14 +151,14 @@ export function broker(rule: BrokerRules) {
   })
 }
 
-/** The database of the consumer: how often each transaction took effect, and which messages have arrived. */
+/** The consumer's database: the number of times each event was applied, and the ids in the inbox. */
 interface Database {
   readonly effects: { readonly [tx: string]: number }
   readonly inbox: readonly string[]
 }
 
 export function consumer(rule: ConsumerRules) {
-  return defineNode<{ seen: string[] }, { readonly type: 'event' } & Letter>({
+  return defineNode<{ seen: string[] }, { readonly type: 'event' } & EventMessage>({
     start(ctx) {
       for (const [tx, times] of Object.entries(readDatabase(ctx).effects))
         ctx.output({ type: 'effect', id: tx, times })
@@ -161,8 +167,8 @@ export function consumer(rule: ConsumerRules) {
     on: {
       event(state, { from, body: { tx, poison } }, ctx) {
         if (poison) return ctx.send(from, { type: 'nack', tx })
-        const knows = { database: readDatabase(ctx).inbox.includes(tx), memory: state.seen.includes(tx) }
-        rule.consume(knows, {
+        const processed = { database: readDatabase(ctx).inbox.includes(tx), memory: state.seen.includes(tx) }
+        rule.consume(processed, {
           applyOnce: () => updateDatabase(ctx, tx, { effect: true, inbox: true }),
           apply: () => updateDatabase(ctx, tx, { effect: true, inbox: false }),
           remember: () => updateDatabase(ctx, tx, { effect: false, inbox: true }),
@@ -180,18 +186,18 @@ function readDatabase(ctx: Context): Database {
   return ctx.disk.read<Database>('database') ?? { effects: {}, inbox: [] }
 }
 
-/** Runs one local transaction in the database of the consumer. */
+/** Runs one local transaction on the consumer's database. */
 function updateDatabase(
   ctx: Context,
   tx: string,
-  what: { readonly effect: boolean; readonly inbox: boolean },
+  changes: { readonly effect: boolean; readonly inbox: boolean },
 ): void {
   const before = readDatabase(ctx)
-  const times = (ownValue(before.effects, tx) ?? 0) + (what.effect ? 1 : 0)
+  const times = (ownValue(before.effects, tx) ?? 0) + (changes.effect ? 1 : 0)
   ctx.disk.write('database', {
-    effects: what.effect ? { ...before.effects, [tx]: times } : before.effects,
-    inbox: what.inbox ? [...new Set([...before.inbox, tx])].sort() : before.inbox,
+    effects: changes.effect ? { ...before.effects, [tx]: times } : before.effects,
+    inbox: changes.inbox ? [...new Set([...before.inbox, tx])].sort() : before.inbox,
   })
   ctx.disk.sync()
-  if (what.effect) ctx.output({ type: 'effect', id: tx, times })
+  if (changes.effect) ctx.output({ type: 'effect', id: tx, times })
 }

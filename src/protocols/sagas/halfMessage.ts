@@ -1,6 +1,7 @@
 /**
- * The half message with check-back (RocketMQ's transactional messages). The broker stores the message and hides it. The producer
- * runs its local transaction, and tells the broker how it ended. If the broker hears nothing, it asks.
+ * RocketMQ's transactional messages. The broker stores a half message, which consumers can't see. The
+ * producer then runs its local transaction and reports the outcome. If no outcome arrives, the broker checks
+ * back with the producer.
  */
 import { ownValue } from '../../base/ownValue.ts'
 import { type Context, defineNode } from '../../node/node.ts'
@@ -14,21 +15,21 @@ import {
   type ConsumerRules,
   consumer,
   consumerRules,
+  type EventMessage,
   enqueue,
-  type Letter,
   startBroker,
 } from './broker.ts'
 import { eventLabel, messaging, payRequests } from './messagingProperties.ts'
 
 interface HalfMessageRules extends BrokerRules, ConsumerRules {
-  /** The answer to a broker that asks how a transaction ended. */
-  checkBack(knows: { readonly database: boolean; readonly memory: boolean }): 'commit' | 'rollback'
+  /** Returns the producer's response to a check-back. `committed` indicates where the commit is recorded. */
+  checkBack(committed: { readonly database: boolean; readonly memory: boolean }): 'commit' | 'rollback'
 }
 
 const rules: HalfMessageRules = {
   ...brokerRules,
   ...consumerRules,
-  checkBack: (knows) => (knows.database ? 'commit' : 'rollback'),
+  checkBack: (committed) => (committed.database ? 'commit' : 'rollback'),
 }
 
 type Decision = 'commit' | 'abort'
@@ -38,25 +39,25 @@ type ToProducer =
   | { readonly type: 'half_ok'; readonly tx: string; readonly half: number }
   | { readonly type: 'check'; readonly tx: string; readonly half: number }
 
-/** An order in the database of the producer. */
+/** An order in the producer's database. */
 interface Order {
-  /** The number of its newest half message. Each attempt has its own number, so that late messages of an older attempt are ignored. */
+  /** The sequence number of the latest half message, used to ignore late messages from earlier attempts. */
   readonly half: number
-  /** Null until the local transaction has run. It is final. */
+  /** The final outcome of the local transaction, or null until it has run. */
   readonly decision: Decision | null
 }
 
 type ProducerConfig = { readonly broker: string; readonly commits: string }
 
 interface Producer {
-  /** Orders whose half message is not confirmed yet. Their local transaction has not begun. */
+  /** The orders that are waiting for the broker to acknowledge their half message. */
   open: {
     [tx: string]: {
       readonly from: string
       readonly op: { readonly client: string; readonly n: number } | null
     }
   }
-  /** The orders that this process has committed since its start, with the number of their half message. */
+  /** The half message number of each order committed since the last restart. */
   done: { [tx: string]: number }
 }
 
@@ -72,22 +73,22 @@ function producer(rule: HalfMessageRules) {
         const { tx, poison } = message.body
         const { half, decision } = readOrder(ctx, tx)
         if (decision !== null) return ctx.reply(message, { type: 'pay_ok', tx, decision })
-        // If the client asks again during an attempt, the same half message is sent again.
+        // If the client retries during an attempt, resend the same half message.
         const isNew = ownValue(state.open, tx) === undefined
         if (isNew) {
-          keep(ctx, tx, { half: half + 1, decision })
+          saveOrder(ctx, tx, { half: half + 1, decision })
           state.open[tx] = { from: message.from, op: message.op }
         }
         ctx.send(ctx.config.broker, { type: 'half', tx, half: isNew ? half + 1 : half, poison })
       },
-      /** The broker has stored the half message. Only now does the local transaction run. */
+      /** Runs the local transaction, now that the broker has stored the half message. */
       half_ok(state, { from, body: { tx, half } }, ctx) {
         const request = ownValue(state.open, tx)
         if (request === undefined || half !== readOrder(ctx, tx).half) return ctx.refuse()
         delete state.open[tx]
         const commits = ctx.config.commits === 'any' ? ctx.pick([true, false]) : true
         const decision = commits ? 'commit' : 'abort'
-        keep(ctx, tx, { half, decision })
+        saveOrder(ctx, tx, { half, decision })
         if (commits) state.done[tx] = half
         ctx.output({ type: 'decide', tx, decision })
         ctx.send(from, { type: commits ? 'commit' : 'rollback', tx, half })
@@ -96,13 +97,13 @@ function producer(rule: HalfMessageRules) {
       check(state, { from, body: { tx, half } }, ctx) {
         const order = readOrder(ctx, tx)
         const isNewest = half === order.half
-        // The transaction may still begin, so there is no outcome yet.
+        // The local transaction may still run, so there is no outcome to report yet.
         if (isNewest && ownValue(state.open, tx) !== undefined) return ctx.refuse()
-        const knows = {
+        const committed = {
           database: isNewest && order.decision === 'commit',
           memory: ownValue(state.done, tx) === half,
         }
-        ctx.send(from, { type: rule.checkBack(knows), tx, half })
+        ctx.send(from, { type: rule.checkBack(committed), tx, half })
       },
     },
   })
@@ -116,8 +117,8 @@ function readOrder(ctx: Context, tx: string): Order {
   return ownValue(readOrders(ctx), tx) ?? { half: 0, decision: null }
 }
 
-/** Runs one local transaction: one write, forced to disk. */
-function keep(ctx: Context, tx: string, order: Order): void {
+/** Saves the order in one local transaction, modeled as a single durable write. */
+function saveOrder(ctx: Context, tx: string, order: Order): void {
   ctx.disk.write('orders', { ...readOrders(ctx), [tx]: order })
   ctx.disk.sync()
 }
@@ -128,62 +129,63 @@ type ToBroker =
   | { readonly type: 'publish'; readonly tx: string; readonly poison: boolean }
   | { readonly type: 'ack'; readonly tx: string }
   | { readonly type: 'nack'; readonly tx: string }
-  | ({ readonly type: 'half' } & HalfLetter)
+  | ({ readonly type: 'half' } & HalfMessage)
   | { readonly type: 'commit'; readonly tx: string; readonly half: number }
   | { readonly type: 'rollback'; readonly tx: string; readonly half: number }
 
-/** An event that no consumer may see yet. The order and the number identify it. */
-type HalfLetter = Letter & { readonly half: number }
+/** A message that is still hidden from consumers, identified by its transaction and sequence number. */
+type HalfMessage = EventMessage & { readonly half: number }
 
-/** A broker that also stores half messages until it knows how their transactions ended. */
+/** Creates a broker that also holds half messages until it learns the outcome of their transactions. */
 function broker(rule: HalfMessageRules) {
-  const readHalves = (ctx: Context) => ctx.disk.read<readonly HalfLetter[]>('halves') ?? []
-  const keepHalves = (ctx: Context, letters: readonly HalfLetter[]) => {
-    ctx.disk.write('halves', letters)
+  const readHalves = (ctx: Context) => ctx.disk.read<readonly HalfMessage[]>('halves') ?? []
+  const saveHalves = (ctx: Context, messages: readonly HalfMessage[]) => {
+    ctx.disk.write('halves', messages)
     ctx.disk.sync()
   }
   const find = (ctx: Context, tx: string, half: number) =>
-    readHalves(ctx).find((letter) => letter.tx === tx && letter.half === half)
-  const forget = (ctx: Context, letter: HalfLetter) =>
-    keepHalves(
+    readHalves(ctx).find((message) => message.tx === tx && message.half === half)
+  const forget = (ctx: Context, message: HalfMessage) =>
+    saveHalves(
       ctx,
-      readHalves(ctx).filter(({ tx, half }) => tx !== letter.tx || half !== letter.half),
+      readHalves(ctx).filter(({ tx, half }) => tx !== message.tx || half !== message.half),
     )
-  const ask = (ctx: Context<HalfBrokerConfig>) => ctx.arm('check', ctx.config.checkMs)
+  const scheduleCheck = (ctx: Context<HalfBrokerConfig>) => ctx.arm('check', ctx.config.checkMs)
   return defineNode<object, ToBroker, HalfBrokerConfig>({
     start(ctx) {
-      if (readHalves(ctx).length > 0) ask(ctx)
+      if (readHalves(ctx).length > 0) scheduleCheck(ctx)
       return startBroker(ctx)
     },
     on: {
       ...brokerHandlers(rule),
       half(_state, { from, body: { tx, half, poison } }, ctx) {
         const before = readHalves(ctx)
-        if (find(ctx, tx, half) === undefined) keepHalves(ctx, [...before, { tx, half, poison }])
+        if (find(ctx, tx, half) === undefined) saveHalves(ctx, [...before, { tx, half, poison }])
         ctx.send(from, { type: 'half_ok', tx, half })
-        // With a half message stored the timer runs. To start it again each time would put the question off for ever.
-        if (before.length === 0) ask(ctx)
+        // If there were half messages already, the timer is running. Resetting it could delay the check
+        // forever.
+        if (before.length === 0) scheduleCheck(ctx)
       },
       commit(_state, { body: { tx, half } }, ctx) {
-        const letter = find(ctx, tx, half)
-        if (letter === undefined) return ctx.refuse()
-        enqueue(ctx, { tx, poison: letter.poison })
-        forget(ctx, letter)
+        const message = find(ctx, tx, half)
+        if (message === undefined) return ctx.refuse()
+        enqueue(ctx, { tx, poison: message.poison })
+        forget(ctx, message)
       },
       rollback(_state, { body: { tx, half } }, ctx) {
-        const letter = find(ctx, tx, half)
-        if (letter === undefined) return ctx.refuse()
-        forget(ctx, letter)
+        const message = find(ctx, tx, half)
+        if (message === undefined) return ctx.refuse()
+        forget(ctx, message)
       },
     },
     timers: {
       ...brokerTimers,
-      /** Asks about all half messages, because the producer may not know the outcome of the first one yet. */
+      /** Checks back on every half message, because the outcome of the oldest may not be known yet. */
       check(_state, ctx) {
         const halves = readHalves(ctx)
         if (halves.length === 0) return ctx.refuse()
         for (const { tx, half } of halves) ctx.send(ctx.config.producer, { type: 'check', tx, half })
-        ask(ctx)
+        scheduleCheck(ctx)
       },
     },
   })

@@ -1,10 +1,10 @@
 /**
- * The properties of an event that follows a local transaction: it is not lost, it has no effect if the transaction did not commit,
- * and it does not block other events.
+ * The properties of an event published by a local transaction: the event is never lost, has no effect unless
+ * the transaction commits, and doesn't block other events.
  *
- * Protocols announce `{ type: 'decide', tx, decision }` at the producer, `{ type: 'effect', id, times }` at the
- * consumer and `{ type: 'dead-letter', tx }` at the broker. After a restart they announce again what is on their
- * disks. The request that begins a transaction has the fields `tx` and `poison`.
+ * The producer emits `{ type: 'decide', tx, decision }`, the consumer `{ type: 'effect', id, times }` and the
+ * broker `{ type: 'dead-letter', tx }`. After a restart, each node emits these outputs again from its durable
+ * state. The request that starts a transaction has the fields `tx` and `poison`.
  */
 import type { Body } from '../../node/node.ts'
 import { type AnyProperty, type Cluster, type Observation, property } from '../../world/property.ts'
@@ -14,13 +14,13 @@ type EventHistory = {
   readonly committed: readonly string[]
   readonly effects: readonly string[]
   readonly dead: readonly string[]
-  /** Transactions whose event no consumer can ever process. */
+  /** The transactions whose event is a poison message. */
   readonly poison: readonly string[]
 }
 
 const NO_EVENTS: EventHistory = { committed: [], effects: [], dead: [], poison: [] }
 
-/** A queue does not have the last property, `AtOnce`. */
+/** Returns the messaging properties. Asynchronous messaging is expected to violate the last one, `AtOnce`. */
 export function messaging(): readonly AnyProperty[] {
   return [noLostEvent, noPhantomEvent, effectOnce, progress, atOnce]
 }
@@ -28,48 +28,50 @@ export function messaging(): readonly AnyProperty[] {
 export const noLostEvent = eventProperty(
   'NoLostEvent',
   'No lost event: what a committed transaction tells takes effect in the end, or lies among the dead letters',
-  (told) => told.committed.filter((tx) => !told.effects.includes(tx) && !told.dead.includes(tx)),
+  (history) => history.committed.filter((tx) => !history.effects.includes(tx) && !history.dead.includes(tx)),
   (tx) => `${tx} was committed, and its event never takes effect and is in no dead-letter queue`,
 )
 
-/** No event takes effect before its transaction has committed, because the effect could not be undone if it never commits. */
+/**
+ * Requires a transaction to commit before its event takes effect, because the effect can't be rolled back.
+ */
 const noPhantomEvent = property<EventHistory>({
   name: 'NoPhantomEvent',
   says: 'No phantom event: nobody acts on a transaction that is not committed',
   first: NO_EVENTS,
-  see: follow,
+  see: observe,
   judge: {
     kind: 'always',
-    broken(told) {
-      const tx = told.effects.find((one) => !told.committed.includes(one))
+    broken(history) {
+      const tx = history.effects.find((id) => !history.committed.includes(id))
       return tx === undefined ? null : `the consumer acted on ${tx}, which the producer has not committed`
     },
   },
 })
 
 type Order = {
-  /** Oldest first. */
+  /** The committed transactions, in commit order. */
   readonly committed: readonly string[]
   readonly effects: readonly string[]
   readonly poison: readonly string[]
   readonly swapped: string | null
 }
 
-/** For one consumer. An event that cannot be processed is left out, and that does not change the order. */
+/** Requires a single consumer to apply events in commit order. Poison messages may be skipped. */
 export const inOrder = property<Order>({
   name: 'InOrder',
   says: 'In order: events take effect in the order in which their transactions were committed',
   first: { committed: [], effects: [], poison: [], swapped: null },
   see(fold, seen) {
     const before = { ...NO_EVENTS, effects: fold.effects, poison: fold.poison }
-    const { committed, effects, poison } = follow(before, seen)
+    const { committed, effects, poison } = observe(before, seen)
     const [tx] = committed
     if (tx !== undefined)
       return fold.committed.includes(tx) ? fold : { ...fold, committed: [...fold.committed, tx] }
-    const last = effects.find((one) => !fold.effects.includes(one))
+    const last = effects.find((id) => !fold.effects.includes(id))
     if (last === undefined) return poison === fold.poison ? fold : { ...fold, poison }
     const earlier = fold.committed.slice(0, Math.max(0, fold.committed.indexOf(last)))
-    const missing = earlier.find((one) => !effects.includes(one) && !poison.includes(one))
+    const missing = earlier.find((id) => !effects.includes(id) && !poison.includes(id))
     const swapped =
       missing === undefined ? null : `${last} took effect before ${missing}, which was committed earlier`
     return { ...fold, effects, swapped: fold.swapped ?? swapped }
@@ -77,16 +79,19 @@ export const inOrder = property<Order>({
   judge: { kind: 'always', broken: ({ swapped }) => swapped },
 })
 
-/** A synchronous call has this property, and a queue does not. It breaks if a client knows of a commit before the consumer does. */
+/**
+ * Requires an event to take effect before the client learns of the commit. A synchronous call guarantees
+ * this, but a queue doesn't.
+ */
 export const atOnce = property<EventHistory & { readonly early: string | null }>({
   name: 'AtOnce',
   says: 'At once: when the client is told that a transaction is committed, its event has taken effect',
   first: { ...NO_EVENTS, early: null },
   see(fold, seen) {
-    const told = { ...follow(fold, seen), early: fold.early }
-    if (seen.kind !== 'return' || seen.body['decision'] !== 'commit' || told.early !== null) return told
+    const history = { ...observe(fold, seen), early: fold.early }
+    if (seen.kind !== 'return' || seen.body['decision'] !== 'commit' || history.early !== null) return history
     const tx = String(seen.body['tx'])
-    return told.effects.includes(tx) ? told : { ...told, early: tx }
+    return history.effects.includes(tx) ? history : { ...history, early: tx }
   },
   judge: {
     kind: 'always',
@@ -100,25 +105,26 @@ export const atOnce = property<EventHistory & { readonly early: string | null }>
 export const progress = eventProperty(
   'Progress',
   'Progress: an event that can be processed is processed in the end, whatever stands before it',
-  (told) => told.committed.filter((tx) => !told.effects.includes(tx) && !told.poison.includes(tx)),
+  (history) =>
+    history.committed.filter((tx) => !history.effects.includes(tx) && !history.poison.includes(tx)),
   (tx) => `the event of ${tx} could be processed, and is held up for ever`,
 )
 
 function eventProperty(
   name: string,
   says: string,
-  open: (told: EventHistory) => readonly string[],
+  open: (history: EventHistory) => readonly string[],
   why: (tx: string) => string,
 ): AnyProperty {
   return property<EventHistory>({
     name,
     says,
     first: NO_EVENTS,
-    see: follow,
+    see: observe,
     judge: {
       kind: 'afterRepair',
-      open: (told, cluster) =>
-        open(told).map((tx) => ({
+      open: (history, cluster) =>
+        open(history).map((tx) => ({
           node: consumerOf(cluster),
           what: `${consumerOf(cluster)} settles ${tx}`,
           why: why(tx),
@@ -128,26 +134,26 @@ function eventProperty(
   })
 }
 
-function follow(told: EventHistory, seen: Observation): EventHistory {
+function observe(history: EventHistory, seen: Observation): EventHistory {
   if (seen.kind === 'invoke')
-    return seen.body['poison'] === true ? add(told, 'poison', String(seen.body['tx'])) : told
-  if (seen.kind !== 'output') return told
+    return seen.body['poison'] === true ? add(history, 'poison', String(seen.body['tx'])) : history
+  if (seen.kind !== 'output') return history
   const { body } = seen
   if (body.type === 'decide' && body['decision'] === 'commit')
-    return add(told, 'committed', String(body['tx']))
-  if (body.type === 'effect') return add(told, 'effects', String(body['id']))
-  return body.type === 'dead-letter' ? add(told, 'dead', String(body['tx'])) : told
+    return add(history, 'committed', String(body['tx']))
+  if (body.type === 'effect') return add(history, 'effects', String(body['id']))
+  return body.type === 'dead-letter' ? add(history, 'dead', String(body['tx'])) : history
 }
 
-function add(told: EventHistory, where: keyof EventHistory, tx: string): EventHistory {
-  return told[where].includes(tx) ? told : { ...told, [where]: [...told[where], tx].sort() }
+function add(history: EventHistory, field: keyof EventHistory, tx: string): EventHistory {
+  return history[field].includes(tx) ? history : { ...history, [field]: [...history[field], tx].sort() }
 }
 
 function consumerOf(cluster: Cluster): string {
   return cluster.names.find((name) => cluster.roleOf[name] === 'consumer') ?? 'consumer'
 }
 
-/** What clients ask of a producer. */
+/** The requests that clients can send to a producer. */
 export const payRequests = {
   pay: {
     to: 'producer',
@@ -156,7 +162,7 @@ export const payRequests = {
   },
 }
 
-/** The text of a message in a picture. */
+/** Returns the diagram label of a message. */
 export function eventLabel(body: Body): string {
   switch (body.type) {
     case 'decide':

@@ -1,6 +1,7 @@
 /**
- * The transactional outbox: the producer writes the event as a row, in the same local transaction as the change. A relay sends the
- * row to the broker later, perhaps twice (Richardson, Microservices Patterns, 2018, chapter 3).
+ * The transactional outbox (Richardson, Microservices Patterns, 2018, chapter 3). The producer inserts the
+ * event into an outbox table in the same local transaction as the business change. A relay later publishes it
+ * to the broker at least once.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -11,36 +12,36 @@ import {
   type ConsumerRules,
   consumer,
   consumerRules,
-  type Letter,
+  type EventMessage,
 } from './broker.ts'
 import { eventLabel, inOrder, messaging, payRequests } from './messagingProperties.ts'
 
 interface OutboxRules extends BrokerRules, ConsumerRules {
-  /** Called when an order is paid. Says what the producer does, and in which sequence. */
-  place(act: ProducerActs): void
-  /** The rows of the outbox that the relay sends now. `rows` has the oldest first. */
-  sends(rows: readonly Letter[]): readonly Letter[]
-  /** Says how the relay sends a row. */
-  relay(act: { publish(): void; deleteRow(): void }): void
+  /** Handles the payment of an order by calling the producer's actions in sequence. */
+  place(actions: ProducerActions): void
+  /** Returns the outbox rows that the relay publishes next. `rows` is ordered oldest first. */
+  sends(rows: readonly EventMessage[]): readonly EventMessage[]
+  /** Relays one outbox row to the broker. */
+  relay(actions: { publish(): void; deleteRow(): void }): void
 }
 
-interface ProducerActs {
-  /** Writes the change and the row of the outbox in one transaction. False if the transaction was rolled back. */
+interface ProducerActions {
+  /** Writes the change and the outbox row in one transaction. Returns false if it rolled back. */
   commitWithRow(): boolean
-  /** Writes only the change. */
+  /** Writes the change without an outbox row. Returns false if it rolled back. */
   commit(): boolean
-  /** Sends the event to the broker at once. */
+  /** Publishes the event directly to the broker. */
   publish(): void
 }
 
 const rules: OutboxRules = {
   ...brokerRules,
   ...consumerRules,
-  place: (act) => void act.commitWithRow(),
-  // One at a time, because the network may swap two messages.
+  place: (actions) => void actions.commitWithRow(),
+  // Publish one row at a time, because the network may reorder messages.
   sends: (rows) => rows.slice(0, 1),
-  // The row stays until the broker has confirmed it, so it is sent again after a crash.
-  relay: (act) => act.publish(),
+  // The row is deleted only when the broker acknowledges it, so it is published again after a crash.
+  relay: (actions) => actions.publish(),
 }
 
 type ToProducer =
@@ -51,7 +52,7 @@ type ProducerConfig = { readonly broker: string; readonly commits: string; reado
 
 interface Orders {
   readonly paid: readonly string[]
-  readonly outbox: readonly Letter[]
+  readonly outbox: readonly EventMessage[]
 }
 
 function producer(rule: OutboxRules) {
@@ -71,11 +72,12 @@ function producer(rule: OutboxRules) {
         const commit = (row: boolean): boolean => {
           if (accepts) {
             const orders = readOrders(ctx)
-            keep(ctx, {
+            saveOrders(ctx, {
               paid: [...orders.paid, tx].sort(),
               outbox: row ? [...orders.outbox, { tx, poison }] : orders.outbox,
             })
-            // With rows in the outbox the timer of the relay runs. To start it again each time would put the relay off for ever.
+            // If the outbox had rows, the timer is already running. Resetting it could delay the relay
+            // forever.
             if (row && orders.outbox.length === 0) scheduleRelay(ctx)
           }
           const decision = accepts ? 'commit' : 'abort'
@@ -108,8 +110,8 @@ function readOrders(ctx: Context): Orders {
   return ctx.disk.read<Orders>('database') ?? { paid: [], outbox: [] }
 }
 
-/** Runs one local transaction: one write, forced to disk. */
-function keep(ctx: Context, orders: Orders): void {
+/** Saves the orders in one local transaction, modeled as a single durable write. */
+function saveOrders(ctx: Context, orders: Orders): void {
   ctx.disk.write('database', orders)
   ctx.disk.sync()
 }
@@ -117,11 +119,11 @@ function keep(ctx: Context, orders: Orders): void {
 function deleteRow(ctx: Context, tx: string): void {
   const orders = readOrders(ctx)
   if (orders.outbox.some((row) => row.tx === tx))
-    keep(ctx, { ...orders, outbox: orders.outbox.filter((row) => row.tx !== tx) })
+    saveOrders(ctx, { ...orders, outbox: orders.outbox.filter((row) => row.tx !== tx) })
 }
 
-function publish(ctx: Context<ProducerConfig>, letter: Letter): void {
-  ctx.send(ctx.config.broker, { type: 'publish', ...letter })
+function publish(ctx: Context<ProducerConfig>, message: EventMessage): void {
+  ctx.send(ctx.config.broker, { type: 'publish', ...message })
 }
 
 function scheduleRelay(ctx: Context<ProducerConfig>): void {

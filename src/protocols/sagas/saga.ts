@@ -1,14 +1,15 @@
 /**
- * A saga with an orchestrator: it calls one service after the other, and each step is a local transaction. If a step is refused,
- * the earlier steps are undone in reverse order (Garcia-Molina & Salem, Sagas, SIGMOD 1987; Richardson 2018, chapter 4).
+ * An orchestrated saga (Garcia-Molina & Salem, Sagas, SIGMOD 1987; Richardson 2018, chapter 4). The
+ * orchestrator calls the services in sequence, and each step is a local transaction. If a step is rejected,
+ * the earlier steps are compensated in reverse order.
  */
 import { ownValue } from '../../base/ownValue.ts'
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { completes, pivotStays, sagaEnds, sagaProperties } from './sagaProperties.ts'
 import {
-  announceSteps,
   doStep,
+  emitSteps,
   restock,
   type ServiceConfig,
   type ServiceRules,
@@ -18,11 +19,17 @@ import {
 } from './sagaService.ts'
 
 interface SagaRules extends ServiceRules {
-  /** The order of two actions: the entry in the saga log, and the call. */
-  log(note: () => void, call: () => void): void
-  /** Called when step `at` has not answered in time. Steps from `pivot` on can only be retried. */
+  /** Writes the saga log entry and calls the service, in the order that this rule chooses. */
+  log(writeLog: () => void, call: () => void): void
+  /**
+   * Chooses forward or backward recovery when step `at` times out. The pivot and later steps can only be
+   * retried.
+   */
   onSilence(at: number, pivot: number): { readonly way: 'forward' | 'backward'; readonly at: number }
-  /** Called when step `at` was refused. Returns the step from which to undo, and the order; null to stop; `retry` to ask again. */
+  /**
+   * Handles the rejection of step `at`. Returns the highest step to compensate and the order to do it in,
+   * `retry` to call the service again, or null to stop without compensating.
+   */
   onRefusal(
     at: number,
     pivot: number,
@@ -31,21 +38,24 @@ interface SagaRules extends ServiceRules {
 
 const rules: SagaRules = {
   ...serviceRules,
-  log(note, call) {
-    note()
+  log(writeLog, call) {
+    writeLog()
     call()
   },
-  // The step may have happened, or may still happen, so it is undone as well.
+  // A step that timed out may have executed, or may still execute, so it must be compensated too.
   onSilence: (at, pivot) => ({ way: at >= pivot ? 'forward' : 'backward', at }),
-  // The pivot itself may be refused. The steps after it are never undone.
+  // The pivot itself may be rejected. Later steps are retried and never compensated.
   onRefusal: (at, pivot) => (at > pivot ? 'retry' : { at: at - 1, order: 'reverse' }),
 }
 
-/** The entry of a saga in the saga log. */
+/** A saga's entry in the saga log. */
 interface Entry {
   readonly way: 'forward' | 'backward' | 'completed' | 'compensated'
   readonly at: number
-  /** Used only by the flawed rule that undoes the first step first. */
+  /**
+   * The step at which compensation stops. It is -1 except in the faulty variant that compensates in forward
+   * order.
+   */
   readonly until: number
 }
 
@@ -70,7 +80,7 @@ type ToOrchestrator =
 function orchestrator(rule: SagaRules) {
   const read = (ctx: Context, saga: string) => ctx.disk.read<Entry>(`saga ${saga}`)
 
-  /** Writes the new state of the saga to the log, and calls the next service. */
+  /** Logs the saga's new state, then calls the next service or, if the saga is over, reports the outcome. */
   function continueSaga(state: State, ctx: Context<OrchestratorConfig>, saga: string, entry: Entry): void {
     const over = isOver(entry)
     rule.log(
@@ -120,7 +130,7 @@ function orchestrator(rule: SagaRules) {
       begin(state, message, ctx) {
         const { saga } = message.body
         const entry = read(ctx, saga)
-        // A client may ask again because it got no answer, or because the orchestrator has restarted.
+        // A client may retry after a lost reply or a restart of the orchestrator.
         if (entry !== null && isOver(entry))
           return ctx.reply(message, { type: 'begin_ok', saga, outcome: entry.way })
         state.asked[saga] = { from: message.from, op: message.op }
@@ -139,12 +149,12 @@ function orchestrator(rule: SagaRules) {
       refused(state, { from, body: { saga } }, ctx) {
         const entry = read(ctx, saga)
         if (entry?.way !== 'forward' || ctx.config.services[entry.at] !== from) return ctx.refuse()
-        const move = rule.onRefusal(entry.at, ctx.config.pivot)
-        // The timer is still armed, and will call the service again.
-        if (move === 'retry') return
-        if (move === null) continueSaga(state, ctx, saga, { way: 'compensated', at: entry.at, until: -1 })
-        else if (move.order === 'reverse') compensate(state, ctx, saga, move.at)
-        else compensate(state, ctx, saga, 0, move.at + 1)
+        const action = rule.onRefusal(entry.at, ctx.config.pivot)
+        // The timer is still armed and will retry the call.
+        if (action === 'retry') return
+        if (action === null) continueSaga(state, ctx, saga, { way: 'compensated', at: entry.at, until: -1 })
+        else if (action.order === 'reverse') compensate(state, ctx, saga, action.at)
+        else compensate(state, ctx, saga, 0, action.at + 1)
       },
       undone(state, { from, body: { saga } }, ctx) {
         const entry = read(ctx, saga)
@@ -158,9 +168,9 @@ function orchestrator(rule: SagaRules) {
         const entry = read(ctx, id)
         if (entry?.way !== 'forward' && entry?.way !== 'backward') return ctx.refuse()
         if (entry.way === 'backward') return call(ctx, id, entry)
-        const move = rule.onSilence(entry.at, ctx.config.pivot)
-        if (move.way === 'forward') call(ctx, id, entry)
-        else compensate(state, ctx, id, move.at)
+        const action = rule.onSilence(entry.at, ctx.config.pivot)
+        if (action.way === 'forward') call(ctx, id, entry)
+        else compensate(state, ctx, id, action.at)
       },
     },
   })
@@ -175,7 +185,7 @@ type ToService =
 function service(rule: ServiceRules) {
   return defineNode<object, ToService, ServiceConfig>({
     start(ctx) {
-      announceSteps(ctx)
+      emitSteps(ctx)
       return {}
     },
     on: {
@@ -253,7 +263,7 @@ export const saga = defineProtocol({
   label: sagaLabel,
 })
 
-/** The text of messages and outputs in a picture. */
+/** Returns the diagram label of a message or an output. */
 export function sagaLabel(body: { readonly type: string; readonly [field: string]: unknown }): string {
   switch (body.type) {
     case 'step':

@@ -1,14 +1,14 @@
 /**
- * A saga without an orchestrator: each service does its step and tells the next one. A service that refuses tells the one before to
- * undo its step (Richardson 2018, chapter 4: choreography).
+ * A choreographed saga, which has no orchestrator (Richardson 2018, chapter 4). Each service executes its
+ * step and notifies the next service. A service that rejects its step asks the previous one to compensate.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { sagaLabel } from './saga.ts'
 import { completes, sagaEnds, sagaProperties } from './sagaProperties.ts'
 import {
-  announceSteps,
   doStep,
+  emitSteps,
   type Notification,
   pendingNotifications,
   removeNotification,
@@ -19,7 +19,7 @@ import {
 } from './sagaService.ts'
 
 interface ChoreographyRules extends ServiceRules {
-  /** True choreography repeats a message until the neighbour confirms it. The flawed rule sends it once. */
+  /** Returns whether a service resends a message until it is acknowledged, or sends it only once. */
   tell(): 'until heard' | 'once'
 }
 
@@ -41,7 +41,7 @@ type Messages =
   | { readonly type: 'heard'; readonly saga: string; readonly what: string }
 
 function service(rule: ChoreographyRules) {
-  const row = (ctx: Context<Config>, saga: string) =>
+  const pendingFor = (ctx: Context<Config>, saga: string) =>
     pendingNotifications(ctx).find(([key]) => key === saga)?.[1] ?? null
 
   function send(ctx: Context<Config>, saga: string, { to, type }: Notification): void {
@@ -49,60 +49,62 @@ function service(rule: ChoreographyRules) {
     ctx.arm('again', ctx.config.patienceMs, saga)
   }
 
-  /** The message for the next service; null if this is the last one. */
+  /** Returns the message for the next service in the given direction, or null at the end of the chain. */
   function nextOf(ctx: Context<Config>, type: 'do' | 'undo'): Notification | null {
     const to = ctx.config[type === 'do' ? 'next' : 'before']
     return to === null ? null : { to, type }
   }
 
-  const kept = (next: Notification | null) => (rule.tell() === 'once' ? null : next)
+  const toPersist = (next: Notification | null) => (rule.tell() === 'once' ? null : next)
 
-  function tell(ctx: Context<Config>, saga: string, type: 'do' | 'undo'): void {
+  function notifyNeighbor(ctx: Context<Config>, saga: string, type: 'do' | 'undo'): void {
     const next = nextOf(ctx, type)
     if (next === null)
       ctx.output({ type: 'saga', saga, outcome: type === 'do' ? 'completed' : 'compensated' })
     else send(ctx, saga, next)
   }
 
-  const typeOf = (answer: 'done' | 'refused') => (answer === 'done' ? 'do' : 'undo')
+  const typeOf = (result: 'done' | 'refused') => (result === 'done' ? 'do' : 'undo')
 
-  function take(ctx: Context<Config>, saga: string): void {
-    const answer = doStep(rule, ctx, saga, { tells: (is) => kept(nextOf(ctx, typeOf(is))) })
-    tell(ctx, saga, typeOf(answer))
+  function runStep(ctx: Context<Config>, saga: string): void {
+    const result = doStep(rule, ctx, saga, {
+      notificationFor: (outcome) => toPersist(nextOf(ctx, typeOf(outcome))),
+    })
+    notifyNeighbor(ctx, saga, typeOf(result))
   }
 
   return defineNode<object, Messages, Config>({
     start(ctx) {
-      announceSteps(ctx)
-      for (const [saga, open] of pendingNotifications(ctx)) send(ctx, saga, open)
+      emitSteps(ctx)
+      for (const [saga, pending] of pendingNotifications(ctx)) send(ctx, saga, pending)
       return {}
     },
     on: {
       begin(_state, { body: { saga } }, ctx) {
-        // Only the first service can begin a saga, because nobody would tell the services before this one.
+        // Only the first service may start a saga. Starting anywhere else would skip the earlier steps.
         if (ctx.config.before !== null) return ctx.refuse()
-        take(ctx, saga)
+        runStep(ctx, saga)
       },
       do(_state, { from, body: { saga } }, ctx) {
-        take(ctx, saga)
+        runStep(ctx, saga)
         ctx.send(from, { type: 'heard', saga, what: 'do' })
       },
       undo(_state, { from, body: { saga } }, ctx) {
-        if (undoStep(rule, ctx, saga, () => kept(nextOf(ctx, 'undo'))) === null) return ctx.refuse()
-        tell(ctx, saga, 'undo')
+        if (undoStep(rule, ctx, saga, () => toPersist(nextOf(ctx, 'undo'))) === null) return ctx.refuse()
+        notifyNeighbor(ctx, saga, 'undo')
         ctx.send(from, { type: 'heard', saga, what: 'undo' })
       },
       heard(_state, { body: { saga, what } }, ctx) {
-        if (row(ctx, saga)?.type !== what) return ctx.refuse()
+        if (pendingFor(ctx, saga)?.type !== what) return ctx.refuse()
         removeNotification(ctx, saga)
         ctx.disarm('again', saga)
       },
     },
     timers: {
       again(_state, ctx, saga) {
-        const open = row(ctx, String(saga))
-        if (open === null) return ctx.refuse()
-        send(ctx, String(saga), open)
+        const pending = pendingFor(ctx, String(saga))
+        if (pending === null) return ctx.refuse()
+        send(ctx, String(saga), pending)
       },
     },
     view: () => ({}),

@@ -1,4 +1,4 @@
-/** Flawed rules for sagas. */
+/** Faulty variants of orchestrated and choreographed sagas. */
 import type { RuleOverride } from '../../world/model.ts'
 import { type DefineOverride, overrideOf } from '../shared/overrideOf.ts'
 import { saga } from './saga.ts'
@@ -8,7 +8,7 @@ import type { ServiceRules } from './sagaService.ts'
 const ofSaga = overrideOf(saga)
 const ofChoreography = overrideOf(sagaChoreography)
 
-/** The rules of services, which both kinds of saga share. */
+/** Returns the faulty service variants, which apply to both kinds of saga. */
 const services = (of: DefineOverride<ServiceRules>): readonly RuleOverride[] => [
   of('onDo', 'every-time', 'a service does a step again if the call arrives again', (before) =>
     before === 'nothing' || before === 'done' ? 'do' : 'answer refused',
@@ -19,9 +19,9 @@ const services = (of: DefineOverride<ServiceRules>): readonly RuleOverride[] => 
 ]
 
 export const flawedSaga: readonly RuleOverride[] = [
-  ofSaga('log', 'after', 'the saga log is written after the call', (note, call) => {
+  ofSaga('log', 'after', 'the saga log is written after the call', (writeLog, call) => {
     call()
-    note()
+    writeLog()
   }),
   ofSaga(
     'onSilence',

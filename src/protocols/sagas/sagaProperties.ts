@@ -1,22 +1,22 @@
 /**
- * The properties of a saga: in the end all its steps are in effect or none is, and steps are undone in reverse order (Garcia-Molina
- * & Salem, Sagas, 1987).
+ * The properties of a saga (Garcia-Molina & Salem, Sagas, 1987). Eventually either all of its steps are in
+ * effect or none are, and compensations run in reverse order.
  *
- * Each service announces `{ type: 'step', saga, times }`, where `times` says how often its step is in effect now, and
- * `{ type: 'undone', saga }` when it has undone it.
+ * Each service emits `{ type: 'step', saga, times }`, where `times` is the number of times its step is
+ * currently applied, and `{ type: 'undone', saga }` after it compensates the step.
  */
 import { ownValue } from '../../base/ownValue.ts'
 import { type AnyProperty, type Cluster, type Observation, property } from '../../world/property.ts'
 
 type Fold = {
-  /** For each saga, how often each step is in effect now, and the undone steps, oldest first. */
+  /** For each saga, the number of times each step is applied, and the compensated steps in order. */
   readonly [saga: string]: {
     readonly now: { readonly [step: string]: number }
     readonly undone: readonly number[]
   }
 }
 
-/** The properties of a saga. `serviceRole` is the role of the nodes that do the steps. */
+/** Returns the saga properties. `serviceRole` is the role of the nodes that execute the steps. */
 export function sagaProperties(serviceRole = 'service'): readonly AnyProperty[] {
   return [allOrCompensated(serviceRole), reverseOrder, effectPerStep]
 }
@@ -26,7 +26,7 @@ function allOrCompensated(role: string): AnyProperty {
     name: 'AllOrCompensated',
     says: 'All or compensated: in the end every step of a saga is in effect, or each that was has been undone',
     first: {},
-    see: follow,
+    see: observe,
     judge: {
       kind: 'afterRepair',
       open: (fold, cluster) =>
@@ -51,12 +51,12 @@ function others(all: readonly string[], some: readonly string[]): string {
   return all.filter((name) => !some.includes(name)).join(' and ')
 }
 
-/** The course demands this order. Compensations that commute could also run at the same time. */
+/** Requires strict reverse order, although in practice compensations that commute could run concurrently. */
 const reverseOrder = property<Fold>({
   name: 'ReverseOrder',
   says: 'Reverse order: of two steps that took effect the later is undone first',
   first: {},
-  see: follow,
+  see: observe,
   judge: {
     kind: 'always',
     broken(fold) {
@@ -73,7 +73,7 @@ const effectPerStep = property<Fold>({
   name: 'EffectOnce',
   says: 'Effect once: a step of a saga is in effect at most once, however often it is asked for',
   first: {},
-  see: follow,
+  see: observe,
   judge: {
     kind: 'always',
     broken(fold) {
@@ -86,21 +86,25 @@ const effectPerStep = property<Fold>({
   },
 })
 
-function follow(fold: Fold, seen: Observation, cluster: Cluster): Fold {
+function observe(fold: Fold, seen: Observation, cluster: Cluster): Fold {
   if (seen.kind !== 'output' || (seen.body.type !== 'step' && seen.body.type !== 'undone')) return fold
   const saga = String(seen.body['saga'])
   const step = cluster.names.filter((name) => cluster.roleOf[name] === 'service').indexOf(seen.node)
-  const own = ownValue(fold, saga) ?? { now: {}, undone: [] }
+  const entry = ownValue(fold, saga) ?? { now: {}, undone: [] }
   if (seen.body.type === 'undone')
-    return own.undone.includes(step) ? fold : { ...fold, [saga]: { ...own, undone: [...own.undone, step] } }
+    return entry.undone.includes(step)
+      ? fold
+      : { ...fold, [saga]: { ...entry, undone: [...entry.undone, step] } }
   const times = Number(seen.body['times'])
-  return own.now[step] === times ? fold : { ...fold, [saga]: { ...own, now: { ...own.now, [step]: times } } }
+  return entry.now[step] === times
+    ? fold
+    : { ...fold, [saga]: { ...entry, now: { ...entry.now, [step]: times } } }
 }
 
-/** For each saga in which a step took effect: `over` if its outcome was announced. */
+/** The status of each saga that has executed a step. It is `over` once the outcome has been emitted. */
 type Ends = { readonly [saga: string]: 'open' | 'over' }
 
-/** Services that refuse every step break no other property. This one demands that a saga ends, and `completes` that some saga succeeds. */
+/** Requires every saga that has executed a step to eventually complete or be compensated. */
 export const sagaEnds = property<Ends>({
   name: 'Progress',
   says: 'Progress: a saga of which a step took effect is completed or compensated in the end',
@@ -127,7 +131,9 @@ export const sagaEnds = property<Ends>({
   },
 })
 
-/** Shows that not every saga is refused. */
+/**
+ * Requires some saga to complete, because services that reject every step satisfy all the other properties.
+ */
 export const completes = property<boolean>({
   name: 'Completes',
   says: 'in some run a saga is completed',
@@ -139,7 +145,9 @@ export const completes = property<boolean>({
 
 type Pivots = { readonly decided: readonly string[]; readonly undone: string | null }
 
-/** The service whose step is the pivot announces its steps with `isPivot`. */
+/**
+ * Forbids compensation after the pivot has committed. The pivot's service marks its outputs with `isPivot`.
+ */
 export const pivotStays = property<Pivots>({
   name: 'PivotStays',
   says: 'The pivot stays: once it is in effect, no step of its saga is undone',

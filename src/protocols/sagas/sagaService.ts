@@ -1,20 +1,24 @@
 /**
- * The service of a saga: one step and its compensation, each a local transaction. A step changes an amount, such as free seats or
- * the money in an account. It is refused if the amount would fall below zero.
+ * A saga participant with one step and its compensation, each of which is a local transaction. The step
+ * changes an amount, such as a number of free seats or an account balance, and is rejected if the amount
+ * would become negative.
  */
 import { ownValue } from '../../base/ownValue.ts'
 import type { Context } from '../../node/node.ts'
 
 export interface ServiceRules {
-  /** Called when the step is requested. `before` is its state. */
+  /** Returns the action for a request to execute the step, given the step's current state. */
   onDo(before: StepState): 'do' | 'answer done' | 'answer refused'
-  /** Called when the compensation is requested. */
+  /** Returns the action for a request to compensate the step, given the step's current state. */
   onUndo(before: StepState): 'undo' | 'note' | 'answer'
 }
 
 /**
- * The state of a step. `refused` is final: a late copy of the call must not take a seat that has become free, because nobody would
- * undo that. `fenced`: the compensation arrived before the step, so the step must not be done any more.
+ * The state of a step.
+ *
+ * `refused` is final. Otherwise a delayed duplicate of the request could take a seat that has since become
+ * free, and it would never be compensated. `fenced` means that the compensation arrived first, so the step
+ * must no longer execute.
  */
 type StepState = 'nothing' | 'done' | 'refused' | 'undone' | 'fenced'
 
@@ -23,7 +27,7 @@ export const serviceRules: ServiceRules = {
   onUndo: (before) => (before === 'done' ? 'undo' : before === 'nothing' ? 'note' : 'answer'),
 }
 
-/** A message for a neighbour. It is stored until the neighbour has confirmed it. */
+/** A message to a neighboring service, which is stored until that service acknowledges it. */
 export interface Notification {
   readonly to: string
   readonly type: 'do' | 'undo'
@@ -39,83 +43,91 @@ export type ServiceConfig = {
 interface Step {
   readonly state: StepState
   readonly times: number
-  /** An outbox with one message; undefined if there is none. */
+  /** The unacknowledged message for this step, if any. It acts as a single-entry outbox. */
   readonly tell?: Notification
 }
 
-interface Book {
+interface Ledger {
   readonly amount: number
   readonly steps: { readonly [saga: string]: Step }
 }
 
 const NOTHING: Step = { state: 'nothing', times: 0 }
 
-function readBook(ctx: Context<ServiceConfig>): Book {
-  return ctx.disk.read<Book>('book') ?? { amount: Number(ctx.config.amount), steps: {} }
+function readLedger(ctx: Context<ServiceConfig>): Ledger {
+  return ctx.disk.read<Ledger>('book') ?? { amount: Number(ctx.config.amount), steps: {} }
 }
 
-/** Announces the steps that are in effect, after a restart. */
-export function announceSteps(ctx: Context<ServiceConfig>): void {
-  for (const [saga, { times }] of Object.entries(readBook(ctx).steps)) announceStep(ctx, saga, times)
+/** Emits the stored status of every step, for use after a restart. */
+export function emitSteps(ctx: Context<ServiceConfig>): void {
+  for (const [saga, { times }] of Object.entries(readLedger(ctx).steps)) emitStep(ctx, saga, times)
 }
 
-function announceStep(ctx: Context<ServiceConfig>, saga: string, times: number): void {
+function emitStep(ctx: Context<ServiceConfig>, saga: string, times: number): void {
   ctx.output({ type: 'step', saga, times, ...(ctx.config.isPivot && { isPivot: true }) })
 }
 
 interface StepOptions {
-  /** True after the pivot. A refusal is then not final, and the call is repeated. */
+  /**
+   * Whether the step comes after the pivot, in which case a rejection is not final and the call is retried.
+   */
   readonly mustHappen?: boolean
-  /** The message for a neighbour after this answer. It is written to disk together with the step, so that a crash cannot lose it. */
-  tells?(answer: 'done' | 'refused'): Notification | null
+  /**
+   * Returns the message to send to a neighbor for this result. It is written in the same transaction as the
+   * step, so that a crash can't lose it.
+   */
+  notificationFor?(result: 'done' | 'refused'): Notification | null
 }
 
-/** Does the step, or refuses it. The answer is stored, so that a copy of the call gets the same answer. */
+/** Executes or rejects the step. The result is stored, so that a duplicate request gets the same response. */
 export function doStep(
   rule: ServiceRules,
   ctx: Context<ServiceConfig>,
   saga: string,
-  { mustHappen = false, tells = () => null }: StepOptions = {},
+  { mustHappen = false, notificationFor = () => null }: StepOptions = {},
 ): 'done' | 'refused' {
-  const book = readBook(ctx)
-  const before = ownValue(book.steps, saga) ?? NOTHING
-  const move = rule.onDo(before.state)
-  const amount = book.amount + Number(ctx.config.delta)
-  const isNew = move === 'do' && amount >= 0
-  const answer = isNew || move === 'answer done' ? 'done' : 'refused'
-  if (isNew) saveStep(ctx, saga, amount, { state: 'done', times: before.times + 1 }, tells(answer))
-  else if (move === 'do' && before.state === 'nothing' && !mustHappen)
-    saveStep(ctx, saga, book.amount, { state: 'refused', times: 0 }, tells(answer))
-  else saveNotification(ctx, saga, tells(answer))
-  return answer
+  const ledger = readLedger(ctx)
+  const before = ownValue(ledger.steps, saga) ?? NOTHING
+  const action = rule.onDo(before.state)
+  const amount = ledger.amount + Number(ctx.config.delta)
+  const isNew = action === 'do' && amount >= 0
+  const result = isNew || action === 'answer done' ? 'done' : 'refused'
+  if (isNew) saveStep(ctx, saga, amount, { state: 'done', times: before.times + 1 }, notificationFor(result))
+  else if (action === 'do' && before.state === 'nothing' && !mustHappen)
+    saveStep(ctx, saga, ledger.amount, { state: 'refused', times: 0 }, notificationFor(result))
+  else saveNotification(ctx, saga, notificationFor(result))
+  return result
 }
 
-/** Undoes the step. Null if that is not possible now, because the amount has been spent. `tells` is as in `StepOptions`. */
+/**
+ * Compensates the step. Returns null if that is currently impossible because the amount has been spent.
+ * `notificationFor` works as in `StepOptions`.
+ */
 export function undoStep(
   rule: ServiceRules,
   ctx: Context<ServiceConfig>,
   saga: string,
-  tells: () => Notification | null = () => null,
+  notificationFor: () => Notification | null = () => null,
 ): 'undone' | null {
-  const book = readBook(ctx)
-  const before = ownValue(book.steps, saga) ?? NOTHING
-  const move = rule.onUndo(before.state)
-  if (move === 'answer') {
-    saveNotification(ctx, saga, tells())
+  const ledger = readLedger(ctx)
+  const before = ownValue(ledger.steps, saga) ?? NOTHING
+  const action = rule.onUndo(before.state)
+  if (action === 'answer') {
+    saveNotification(ctx, saga, notificationFor())
     return 'undone'
   }
-  if (move === 'note') {
-    saveStep(ctx, saga, book.amount, { state: 'fenced', times: 0 }, tells())
+  if (action === 'note') {
+    saveStep(ctx, saga, ledger.amount, { state: 'fenced', times: 0 }, notificationFor())
     return 'undone'
   }
-  const amount = book.amount - Number(ctx.config.delta) * before.times
+  const amount = ledger.amount - Number(ctx.config.delta) * before.times
   if (amount < 0) return null
-  saveStep(ctx, saga, amount, { state: 'undone', times: 0 }, tells())
+  saveStep(ctx, saga, amount, { state: 'undone', times: 0 }, notificationFor())
   ctx.output({ type: 'undone', saga })
   return 'undone'
 }
 
-/** Writes the step in one local transaction. */
+/** Saves the step, the amount and the notification in one local transaction. */
 function saveStep(
   ctx: Context<ServiceConfig>,
   saga: string,
@@ -124,50 +136,50 @@ function saveStep(
   tell: Notification | null,
 ): void {
   write(ctx, amount, saga, tell === null ? step : { ...step, tell })
-  announceStep(ctx, saga, step.times)
+  emitStep(ctx, saga, step.times)
 }
 
-/** Writes only the message for the neighbour. */
+/** Saves the notification without changing the step. */
 function saveNotification(ctx: Context<ServiceConfig>, saga: string, tell: Notification | null): void {
-  const { amount, steps } = readBook(ctx)
+  const { amount, steps } = readLedger(ctx)
   if (tell !== null) write(ctx, amount, saga, { ...(ownValue(steps, saga) ?? NOTHING), tell })
 }
 
 function write(ctx: Context<ServiceConfig>, amount: number, saga: string, step: Step): void {
-  ctx.disk.write('book', { amount, steps: { ...readBook(ctx).steps, [saga]: step } })
+  ctx.disk.write('book', { amount, steps: { ...readLedger(ctx).steps, [saga]: step } })
   ctx.disk.sync()
 }
 
-/** The messages that are not confirmed yet, by saga. */
+/** Returns the unacknowledged notifications, each paired with its saga id. */
 export function pendingNotifications(
   ctx: Context<ServiceConfig>,
 ): readonly (readonly [saga: string, row: Notification])[] {
-  return Object.entries(readBook(ctx).steps).flatMap(([saga, { tell }]) =>
+  return Object.entries(readLedger(ctx).steps).flatMap(([saga, { tell }]) =>
     tell === undefined ? [] : [[saga, tell] as const],
   )
 }
 
-/** Removes a message that the neighbour has confirmed. */
+/** Deletes a notification that the neighbor has acknowledged. */
 export function removeNotification(ctx: Context<ServiceConfig>, saga: string): void {
-  const { amount, steps } = readBook(ctx)
+  const { amount, steps } = readLedger(ctx)
   const { tell: _, ...step } = steps[saga]!
   write(ctx, amount, saga, step)
 }
 
-/** Takes up to `wanted` of the amount, outside any saga. */
+/** Subtracts up to `wanted` from the amount, outside any saga, and returns the quantity taken. */
 export function spend(ctx: Context<ServiceConfig>, wanted: number): number {
-  const book = readBook(ctx)
-  const taken = Math.min(wanted, book.amount)
+  const ledger = readLedger(ctx)
+  const taken = Math.min(wanted, ledger.amount)
   if (taken > 0) {
-    ctx.disk.write('book', { ...book, amount: book.amount - taken })
+    ctx.disk.write('book', { ...ledger, amount: ledger.amount - taken })
     ctx.disk.sync()
   }
   return taken
 }
 
-/** Adds to the amount, outside any saga. */
+/** Increases the amount, outside any saga. */
 export function restock(ctx: Context<ServiceConfig>, amount: number): void {
-  const book = readBook(ctx)
-  ctx.disk.write('book', { ...book, amount: book.amount + amount })
+  const ledger = readLedger(ctx)
+  ctx.disk.write('book', { ...ledger, amount: ledger.amount + amount })
   ctx.disk.sync()
 }

@@ -1,6 +1,7 @@
 /**
- * TCC: try, confirm, cancel. It is two-phase commit whose participants are written by the business. An account does not lock its row until the
- * decision. It reserves an amount, and commits that at once (Apache Seata, TCC mode; its source, SpringFenceHandler).
+ * Try-Confirm-Cancel (TCC), a form of two-phase commit implemented in application code. Instead of holding a
+ * row lock until the decision, an account reserves an amount and commits the reservation immediately (Apache
+ * Seata, TCC mode, and its `SpringFenceHandler`).
  */
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -10,35 +11,35 @@ import { noneVisible } from '../commit/noneVisible.ts'
 import { effectOnce } from '../shared/effectOnce.ts'
 import { noHangingTry, resourceConservation } from './tccProperties.ts'
 
-/** What an account has written about a transaction. Null: it has never heard of it. */
-type Note = 'tried' | 'confirmed' | 'cancelled' | null
+/** The status of a transaction in an account's fence log, or null if the account has no record of it. */
+type FenceStatus = 'tried' | 'confirmed' | 'cancelled' | null
 
-/** The row of a transaction in the database of an account. */
+/** A transaction's row in an account's database. */
 interface Entry {
-  readonly note: Note
+  readonly note: FenceStatus
   readonly reserved: number
   readonly spent: number
 }
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `tccFlaws.ts` override. */
 interface TccRules {
-  onTry(note: Note): 'reserve' | 'answer' | 'refuse' | 'refuse and forget'
-  onConfirm(note: Note): 'spend' | 'answer' | 'refuse'
-  onCancel(note: Note): 'give back' | 'note' | 'answer'
-  /** Writes the row of a transaction. The money and the note change in the same local transaction. */
+  onTry(note: FenceStatus): 'reserve' | 'answer' | 'refuse' | 'refuse and forget'
+  onConfirm(note: FenceStatus): 'spend' | 'answer' | 'refuse'
+  onCancel(note: FenceStatus): 'give back' | 'note' | 'answer'
+  /** Writes a transaction's row. The amounts and the status must change in the same local transaction. */
   save(write: (entry: Entry) => void, before: Entry, after: Entry): void
-  /** Forces to disk that a transaction has begun, before the first Try. */
+  /** Forces the transaction's begin record to disk before the first Try is sent. */
   forceBegin(ctx: Context): void
-  /** Forces the decision to disk, before the first Confirm. */
+  /** Forces the decision to disk before the first Confirm or Cancel is sent. */
   forceDecision(ctx: Context): void
-  /** True if the coordinator repeats its decision until every account has answered. */
+  /** Returns true if the coordinator resends its decision until every account has acknowledged it. */
   repeats(): boolean
 }
 
 const rules: TccRules = {
   onTry: (note) => (note === null ? 'reserve' : note === 'cancelled' ? 'refuse' : 'answer'),
   onConfirm: (note) => (note === 'tried' ? 'spend' : note === 'confirmed' ? 'answer' : 'refuse'),
-  // The Try may still be on its way, so a Cancel that finds nothing leaves a note.
+  // Record a Cancel even if there is nothing to release, because the Try may still be in flight.
   onCancel: (note) => (note === 'tried' ? 'give back' : note === null ? 'note' : 'answer'),
   save: (write, _before, after) => write(after),
   forceBegin: (ctx) => ctx.disk.sync(),
@@ -66,57 +67,57 @@ function account(rule: TccRules) {
       ctx.disk.sync()
     }
     rule.save(write, before, { ...before, ...after })
-    announce(ctx, tx)
-    showAccount(ctx)
+    emitStatus(ctx, tx)
+    emitAccount(ctx)
   }
 
   return defineNode<object, ToAccount, AccountConfig>({
     start(ctx) {
-      for (const tx of transactions(ctx)) announce(ctx, tx)
-      if (ctx.boot === 'restart') showAccount(ctx)
+      for (const tx of transactions(ctx)) emitStatus(ctx, tx)
+      if (ctx.boot === 'restart') emitAccount(ctx)
       return {}
     },
     on: {
       try(_state, { from, body: { tx } }, ctx) {
         const takes = Number(ctx.config.takes)
         const { note, reserved } = entryOf(ctx, tx)
-        const move = rule.onTry(note)
-        const yes = move === 'answer' || (move === 'reserve' && available(ctx) >= takes)
-        if (move === 'reserve' && yes) save(ctx, tx, { note: 'tried', reserved: reserved + takes })
-        if (move === 'refuse and forget') save(ctx, tx, { note: null })
+        const action = rule.onTry(note)
+        const yes = action === 'answer' || (action === 'reserve' && available(ctx) >= takes)
+        if (action === 'reserve' && yes) save(ctx, tx, { note: 'tried', reserved: reserved + takes })
+        if (action === 'refuse and forget') save(ctx, tx, { note: null })
         if (!yes) ctx.output({ type: 'vote', tx, yes })
         ctx.send(from, { type: yes ? 'reserved' : 'refused', tx })
       },
       confirm(_state, { from, body: { tx } }, ctx) {
         const takes = Number(ctx.config.takes)
         const { note, reserved, spent } = entryOf(ctx, tx)
-        const move = rule.onConfirm(note)
-        if (move === 'refuse') return ctx.refuse()
-        if (move === 'spend')
+        const action = rule.onConfirm(note)
+        if (action === 'refuse') return ctx.refuse()
+        if (action === 'spend')
           save(ctx, tx, { note: 'confirmed', reserved: reserved - takes, spent: spent + takes })
         ctx.send(from, { type: 'done', tx })
       },
       cancel(_state, { from, body: { tx } }, ctx) {
         const takes = Number(ctx.config.takes)
         const { note, reserved } = entryOf(ctx, tx)
-        const move = rule.onCancel(note)
-        if (move === 'give back') save(ctx, tx, { note: 'cancelled', reserved: reserved - takes })
-        if (move === 'note') save(ctx, tx, { note: 'cancelled' })
+        const action = rule.onCancel(note)
+        if (action === 'give back') save(ctx, tx, { note: 'cancelled', reserved: reserved - takes })
+        if (action === 'note') save(ctx, tx, { note: 'cancelled' })
         ctx.send(from, { type: 'done', tx })
       },
-      /** The answer names a transaction that has reserved a part of the account, if there is one. */
+      /** Replies with the available amount and, if there is one, a transaction that holds a reservation. */
       read(_state, message, ctx) {
-        const tx = transactions(ctx).find((one) => entryOf(ctx, one).reserved !== 0) ?? null
+        const tx = transactions(ctx).find((id) => entryOf(ctx, id).reserved !== 0) ?? null
         ctx.reply(message, { type: 'read_ok', available: available(ctx), tx })
       },
-      /** A purchase without a coordinator. */
+      /** Makes a local purchase that doesn't involve the coordinator. */
       buy(_state, message, ctx) {
         const { amount } = message.body
         const paid = available(ctx) >= amount
         if (paid) {
           ctx.disk.write('sold', (ctx.disk.read<number>('sold') ?? 0) + amount)
           ctx.disk.sync()
-          showAccount(ctx)
+          emitAccount(ctx)
         }
         ctx.reply(message, { type: 'buy_ok', paid })
       },
@@ -136,15 +137,15 @@ function transactions(ctx: Context): readonly string[] {
     .map((key) => key.slice('tx '.length))
 }
 
-/** What is neither reserved nor spent. */
+/** Returns the amount that is neither reserved nor spent. */
 function available(ctx: Context<AccountConfig>): number {
   const entries = transactions(ctx).map((tx) => entryOf(ctx, tx))
   const sold = ctx.disk.read<number>('sold') ?? 0
   return entries.reduce((left, { reserved, spent }) => left - reserved - spent, Number(ctx.config.has) - sold)
 }
 
-/** Announces what is on disk about a transaction, in the words of two-phase commit. */
-function announce(ctx: Context<AccountConfig>, tx: string): void {
+/** Emits a transaction's stored status as the equivalent two-phase commit outputs. */
+function emitStatus(ctx: Context<AccountConfig>, tx: string): void {
   const { note, spent } = entryOf(ctx, tx)
   if (note === 'tried') ctx.output({ type: 'vote', tx, yes: true })
   if (note === 'confirmed') ctx.output({ type: 'decide', tx, decision: 'commit' })
@@ -152,7 +153,7 @@ function announce(ctx: Context<AccountConfig>, tx: string): void {
   if (spent > 0) ctx.output({ type: 'effect', id: tx, times: spent / Number(ctx.config.takes) })
 }
 
-function showAccount(ctx: Context<AccountConfig>): void {
+function emitAccount(ctx: Context<AccountConfig>): void {
   const open = transactions(ctx).map((tx) => [tx, entryOf(ctx, tx).reserved] as const)
   ctx.output({
     type: 'account',
@@ -165,12 +166,12 @@ function showAccount(ctx: Context<AccountConfig>): void {
 type CoordinatorConfig = { readonly patienceMs: number }
 
 interface Coordinator {
-  /** Who has asked for a transaction that is not decided, and the accounts that have reserved. */
+  /** For each undecided transaction, the client's request and the accounts whose Try has succeeded. */
   trying: Map<
     string,
     { readonly client: string; readonly op: OperationId | null; reserved: readonly string[] }
   >
-  /** For each decided transaction: the accounts that have not answered. */
+  /** For each decided transaction, the accounts that have not acknowledged the decision. */
   missing: Map<string, readonly string[]>
 }
 
@@ -193,13 +194,14 @@ function coordinator(rule: TccRules) {
   ): void {
     ctx.disk.write(tx, phase)
     rule.forceDecision(ctx)
-    tell(state, ctx, tx, phase)
-    const own = state.trying.get(tx)
+    broadcastDecision(state, ctx, tx, phase)
+    const pending = state.trying.get(tx)
     state.trying.delete(tx)
-    if (own !== undefined) ctx.reply({ from: own.client, op: own.op }, { type: 'begin_ok', tx, phase })
+    if (pending !== undefined)
+      ctx.reply({ from: pending.client, op: pending.op }, { type: 'begin_ok', tx, phase })
   }
 
-  function tell(
+  function broadcastDecision(
     state: Coordinator,
     ctx: Context<CoordinatorConfig>,
     tx: string,
@@ -218,7 +220,7 @@ function coordinator(rule: TccRules) {
       for (const tx of ctx.disk.keys()) {
         const phase = phaseOf(ctx, tx)!
         if (phase === 'trying') decide(state, ctx, tx, 'cancel')
-        else tell(state, ctx, tx, phase)
+        else broadcastDecision(state, ctx, tx, phase)
       }
       return state
     },
@@ -234,10 +236,10 @@ function coordinator(rule: TccRules) {
         ctx.arm('silence', ctx.config.patienceMs, tx)
       },
       reserved(state, { from, body: { tx } }, ctx) {
-        const own = state.trying.get(tx)
-        if (own === undefined) return
-        own.reserved = [...new Set([...own.reserved, from])].sort()
-        if (own.reserved.length === ctx.peers.length) decide(state, ctx, tx, 'confirm')
+        const pending = state.trying.get(tx)
+        if (pending === undefined) return
+        pending.reserved = [...new Set([...pending.reserved, from])].sort()
+        if (pending.reserved.length === ctx.peers.length) decide(state, ctx, tx, 'confirm')
       },
       refused(state, { body: { tx } }, ctx) {
         if (state.trying.has(tx)) decide(state, ctx, tx, 'cancel')
@@ -314,7 +316,7 @@ export const tcc = defineProtocol({
     effectOnce,
     ...atomicCommit(),
     someCommit,
-    // TCC breaks these two by design: they say what two-phase commit does and TCC does not.
+    // TCC violates these two properties by design. They show how it differs from two-phase commit.
     { ...noneVisible, byName: 'always' },
     { ...waitsForEverything, byName: 'always' },
   ],

@@ -1,4 +1,4 @@
-/** Flawed rules for try, confirm and cancel. */
+/** Faulty variants of Try-Confirm-Cancel (TCC). */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { tcc } from './tcc.ts'

@@ -1,10 +1,10 @@
-/** The properties of accounts that reserve: no money comes from nowhere, and no reservation stands for ever. */
+/** The properties of TCC accounts: resources are conserved, and no reservation is held forever. */
 import type { Body } from '../../node/node.ts'
 import { type Observation, property } from '../../world/property.ts'
 
 type Reserved = { readonly tx: string; readonly amount: number }
 
-/** What each account has announced last: `{ type: 'account', available, has, reserved }`. */
+/** The latest `{ type: 'account', available, has, reserved }` output of each account. */
 type Accounts = {
   readonly [node: string]: {
     readonly available: number
@@ -13,25 +13,25 @@ type Accounts = {
   }
 }
 
-function follow(fold: Accounts, seen: Observation): Accounts {
+function observe(fold: Accounts, seen: Observation): Accounts {
   if (seen.kind !== 'output' || seen.body.type !== 'account') return fold
   const { available, has, reserved } = seen.body as Body & Accounts[string]
   return { ...fold, [seen.node]: { available, has, reserved } }
 }
 
-/** Judged in every world: at the end the books can be right although they were wrong before, and somebody has bought. */
+/** Checked in every state, because a purchase could spend a wrong balance that is later corrected. */
 export const resourceConservation = property<Accounts>({
   name: 'ResourceConservation',
   says: 'Resource conservation: an account never has more available than it has, nor less than nothing, and no reservation is below zero',
   first: {},
-  see: follow,
+  see: observe,
   judge: {
     kind: 'always',
     broken(fold) {
       for (const [node, { available, has, reserved }] of Object.entries(fold)) {
-        const below = reserved.find(({ amount }) => amount < 0)
-        if (below !== undefined)
-          return `${below.tx} has ${below.amount} reserved at ${node}, so ${available} of ${has} are available`
+        const negative = reserved.find(({ amount }) => amount < 0)
+        if (negative !== undefined)
+          return `${negative.tx} has ${negative.amount} reserved at ${node}, so ${available} of ${has} are available`
         if (available < 0 || available > has) return `${node} has ${available} of ${has} available`
       }
       return null
@@ -39,12 +39,12 @@ export const resourceConservation = property<Accounts>({
   },
 })
 
-/** Judged for each transaction: in the sum, -30 and 30 would cancel out. */
+/** Checked per transaction, because reservations of -30 and 30 would cancel out in a total. */
 export const noHangingTry = property<Accounts>({
   name: 'NoHangingTry',
   says: 'No hanging Try: in the end each reservation is spent or given back',
   first: {},
-  see: follow,
+  see: observe,
   judge: {
     kind: 'afterRepair',
     open: (fold) =>
