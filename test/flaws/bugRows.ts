@@ -1,67 +1,75 @@
-/** The rows of the table of bugs: every flawed reading of every protocol, and the settings in which a protocol is out of its depth. */
+/**
+ * The rows of the bug table: one for each faulty variant, and one for each misconfiguration in `settings.ts`.
+ */
 import { alternatives, protocols } from '../../src/protocols/index.ts'
 import type { Protocol, RuleOverride } from '../../src/world/model.ts'
 import { makeModel, variant } from '../../src/world/protocol.ts'
-import { type Found, findBug, findNothing, Reference } from './findBug.ts'
+import { confirmSafe, type Found, findBug, Reference } from './findBug.ts'
 import type { FlawSearch } from './flawSearch.ts'
-import { looks, losses } from './searches.ts'
+import { losses, searches } from './searches.ts'
 import { type Setting, settings } from './settings.ts'
 
 export interface Row {
   readonly name: string
-  look(): Found
+  search(): Found
 }
 
-/** What a protocol keeps, by protocol and look: readings that are looked for in the same way share a reference. */
+/** Reference results by search and protocol, so that variants with the same search share them. */
 const references = new Map<FlawSearch, Map<string, Reference>>()
 
-const NO_LOOK: FlawSearch = {}
-/** Elections that time out soon are held often. */
-const HASTY: FlawSearch = { params: { electionMs: 50, heartbeatMs: 20 } }
+const DEFAULT_SEARCH: FlawSearch = {}
+/** Short timeouts, which make elections frequent. */
+const FAST_ELECTIONS: FlawSearch = { params: { electionMs: 50, heartbeatMs: 20 } }
 
 export const bugRows: readonly Row[] = [...alternatives.map(rowOf), ...settings.map(settingRow)]
 
-/** Looks for one reading. Of one that calls itself safe: what it loses, if there is a look for that. */
-export function rowOf(reading: RuleOverride): Row {
-  const name = `${reading.protocol}/${reading.rule}=${reading.name}`
+/**
+ * Returns the row for a faulty variant. A variant that is described as safe is checked for safety, and then
+ * for the weaker guarantee that it gives up, if `losses` has a search for it.
+ */
+export function rowOf(flaw: RuleOverride): Row {
+  const name = `${flaw.protocol}/${flaw.rule}=${flaw.name}`
   return {
     name,
-    look: () =>
-      reading.says.includes('(safe') ? foundSafe(name, reading) : found(reading, lookFor(name, reading)),
+    search: () => (flaw.says.includes('(safe') ? foundSafe(name, flaw) : found(flaw, searchFor(name, flaw))),
   }
 }
 
-function foundSafe(name: string, reading: RuleOverride): Found {
-  const look = lookFor(name, reading)
-  const safe = findNothing(pairOf(reading, look), look)
+function foundSafe(name: string, flaw: RuleOverride): Found {
+  const search = searchFor(name, flaw)
+  const safe = confirmSafe(pairOf(flaw, search), search)
   const loss = losses[name]
   if (safe.kind !== 'safe' || loss === undefined) return safe
-  const lost = found(reading, loss)
+  const lost = found(flaw, loss)
   return { ...lost, how: `${lost.how}; else safe in ${safe.how}` }
 }
 
-function found(reading: RuleOverride, look: FlawSearch): Found {
-  return findBug(pairOf(reading, look), look)
+function found(flaw: RuleOverride, search: FlawSearch): Found {
+  return findBug(pairOf(flaw, search), search)
 }
 
-function lookFor(name: string, { protocol }: RuleOverride): FlawSearch {
-  return looks[name] ?? looks[`${protocol}/`] ?? (protocol.startsWith('raft') ? HASTY : NO_LOOK)
+function searchFor(name: string, { protocol }: RuleOverride): FlawSearch {
+  return (
+    searches[name] ??
+    searches[`${protocol}/`] ??
+    (protocol.startsWith('raft') ? FAST_ELECTIONS : DEFAULT_SEARCH)
+  )
 }
 
-function pairOf({ protocol, name, rule, is }: RuleOverride, look: FlawSearch) {
+function pairOf({ protocol, name, rule, is }: RuleOverride, search: FlawSearch) {
   const base = protocolOf(protocol)
-  return { wrong: modelOf(variant(base, name, { [rule]: is }), look), right: referenceOf(base, look) }
+  return { wrong: modelOf(variant(base, name, { [rule]: is }), search), right: referenceOf(base, search) }
 }
 
-function settingRow({ protocol, says, readings = [], wrong, right }: Setting): Row {
+function settingRow({ protocol, says, flaws = [], wrong, right }: Setting): Row {
   const base = protocolOf(protocol)
   const flawed = alternatives.filter(
-    (one) => one.protocol === protocol && readings.includes(`${one.rule}=${one.name}`),
+    (one) => one.protocol === protocol && flaws.includes(`${one.rule}=${one.name}`),
   )
   const rules = Object.fromEntries(flawed.map(({ rule, is }) => [rule, is]))
   return {
     name: `${protocol}: ${says}`,
-    look: () =>
+    search: () =>
       findBug(
         { wrong: modelOf(variant(base, 'wrong', rules), wrong), right: referenceOf(base, right) },
         wrong,
@@ -69,10 +77,10 @@ function settingRow({ protocol, says, readings = [], wrong, right }: Setting): R
   }
 }
 
-function referenceOf(base: Protocol, look: FlawSearch): Reference {
-  const byName = references.get(look) ?? new Map<string, Reference>()
-  references.set(look, byName)
-  const known = byName.get(base.name) ?? new Reference(modelOf(base, look), look)
+function referenceOf(base: Protocol, search: FlawSearch): Reference {
+  const byName = references.get(search) ?? new Map<string, Reference>()
+  references.set(search, byName)
+  const known = byName.get(base.name) ?? new Reference(modelOf(base, search), search)
   byName.set(base.name, known)
   return known
 }
@@ -85,7 +93,7 @@ function modelOf(protocol: Protocol, { names, clients, options, overrides, prope
     ...(options && { options }),
     ...(overrides && { overrides }),
     ...(properties && { properties }),
-    params: { ...(isRaft && HASTY.params), ...params },
+    params: { ...(isRaft && FAST_ELECTIONS.params), ...params },
   })
 }
 

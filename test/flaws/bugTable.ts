@@ -1,20 +1,22 @@
-/** The table of bugs, a row as soon as it is known, and below it how many were not found. */
+/** Prints the bug table row by row, followed by a summary. */
 import type { Row } from './bugRows.ts'
 
-const NAME = 46
-const WHAT = 22
+const NAME_WIDTH = 46
+const RESULT_WIDTH = 22
 
-/** Prints a line for each row and one for all, times in seconds of CPU; answers how many were not found. */
+/** Runs and prints each row with its CPU time in seconds. Returns the number of bugs that were not found. */
 export function printTable(rows: readonly Row[], print: (line: string) => void): number {
   const began = seconds()
   const missing: string[] = []
   let safe = 0
   for (const row of rows) {
     const start = seconds()
-    const { kind, what, how } = row.look()
+    const { kind, what, how } = row.search()
     if (kind === 'not found') missing.push(row.name)
     if (kind === 'safe') safe++
-    print(`${row.name.padEnd(NAME)} ${what.padEnd(WHAT)} ${how}  (${(seconds() - start).toFixed(1)} s)`)
+    print(
+      `${row.name.padEnd(NAME_WIDTH)} ${what.padEnd(RESULT_WIDTH)} ${how}  (${(seconds() - start).toFixed(1)} s)`,
+    )
   }
   const found = rows.length - safe - missing.length
   print(

@@ -1,4 +1,4 @@
-/** The table of bugs can fail: a bug that is none is not found, and one that is looked for where it cannot show is not either. */
+/** Tests that the bug table finds real bugs and doesn't report correct rules as bugs. */
 import { describe, expect, test } from 'vitest'
 import { alternatives, protocols } from '../../src/protocols/index.ts'
 import type { RuleOverride } from '../../src/world/model.ts'
@@ -6,23 +6,23 @@ import { makeModel, variant } from '../../src/world/protocol.ts'
 import { bugRows, type Row, rowOf } from './bugRows.ts'
 import { printTable } from './bugTable.ts'
 import { findBug, Reference } from './findBug.ts'
-import { looks, losses } from './searches.ts'
+import { losses, searches } from './searches.ts'
 
 const nameOf = ({ protocol, rule, name }: RuleOverride) => `${protocol}/${rule}=${name}`
 
-function readingOf(name: string): RuleOverride {
-  const found = alternatives.find((reading) => nameOf(reading) === name)
+function flawNamed(name: string): RuleOverride {
+  const found = alternatives.find((flaw) => nameOf(flaw) === name)
   if (found === undefined) throw new Error(`no reading is called ${name}`)
   return found
 }
 
-/** The reference's own rule, under the name and with the look of a flawed one. */
-function corrected(reading: RuleOverride): RuleOverride {
-  const { rules } = protocols.find(({ name }) => name === reading.protocol)!
-  return { ...reading, is: rules[reading.rule]! }
+/** Returns a variant with the same name, and therefore the same search, but with the correct rule. */
+function corrected(flaw: RuleOverride): RuleOverride {
+  const { rules } = protocols.find(({ name }) => name === flaw.protocol)!
+  return { ...flaw, is: rules[flaw.rule]! }
 }
 
-/** The lines of a table without their times, and how many bugs it misses. */
+/** Returns the lines of the table without timings, and the number of bugs that were not found. */
 function tableOf(...rows: readonly Row[]): readonly [readonly string[], number] {
   const lines: string[] = []
   const missing = printTable(rows, (line) =>
@@ -31,7 +31,7 @@ function tableOf(...rows: readonly Row[]): readonly [readonly string[], number] 
   return [lines, missing]
 }
 
-/** Each is looked for in another way: seed by seed, in all worlds, with a calm in the end, by a property never shown. */
+/** One bug for each kind of search, including fuzzing, exhaustive search, liveness and reachability. */
 const FOUND: readonly (readonly [name: string, line: string])[] = [
   ['deposit/isNew=always', 'EffectOnce  seed 1, 20 steps'],
   ['two-phase-commit/forceVote=never', 'AC1  seed 9, 28 steps, from: in-doubt participant, open="t1"'],
@@ -45,47 +45,47 @@ const FOUND: readonly (readonly [name: string, line: string])[] = [
 
 describe('a bug', () => {
   test.each(FOUND)('%s is found', { tags: 'full' }, (name, line) => {
-    const [[first], missing] = tableOf(rowOf(readingOf(name)))
+    const [[first], missing] = tableOf(rowOf(flawNamed(name)))
     expect([first!.slice(name.length).trim(), missing]).toEqual([line, 0])
   })
 })
 
-describe('the right rule in its place', () => {
+describe('the correct rule in place of a bug', () => {
   test.each([
     ['leases/mayWrite=at-once'],
     ['three-phase-commit/onSilence=by-phase'],
     ['signed-messages/mayBelieve=last'],
     ['paxos-lamport/mayAccept=higher'],
     ['vector-clocks/onHear=take-over'],
-  ])('%s is not found in any world', { tags: 'full' }, (name) => {
-    const [lines, missing] = tableOf(rowOf(corrected(readingOf(name))))
+  ])('%s is not found by exhaustive search', { tags: 'full' }, (name) => {
+    const [lines, missing] = tableOf(rowOf(corrected(flawNamed(name))))
     expect(lines[0]).toMatch(/NOT FOUND {2}\d+ worlds/)
     expect(lines.at(-1)).toBe(`NOT FOUND: ${name}`)
     expect(missing).toBe(1)
   })
 
   test.each([['deposit/isNew=always'], ['two-phase-commit/inDoubt=abort']])(
-    '%s is not found on any seed',
+    '%s is not found by fuzzing',
     { tags: 'full' },
     (name) => {
-      const [lines, missing] = tableOf(rowOf(corrected(readingOf(name))))
+      const [lines, missing] = tableOf(rowOf(corrected(flawNamed(name))))
       expect(lines[0]).toMatch(/NOT FOUND {2}2000 seeds/)
       expect(missing).toBe(1)
     },
   )
 })
 
-describe('a reading that calls itself safe', () => {
-  const safe = (name: string): RuleOverride => ({ ...readingOf(name), says: 'it is fine so (safe)' })
+describe('a variant that is described as safe', () => {
+  const safe = (name: string): RuleOverride => ({ ...flawNamed(name), says: 'it is fine so (safe)' })
 
-  test('and is, is told to be', () => {
-    const [[first], missing] = tableOf(rowOf(readingOf('paxos/mayPromise=higher')))
+  test('is reported as safe if it is', () => {
+    const [[first], missing] = tableOf(rowOf(flawNamed('paxos/mayPromise=higher')))
     expect(first).toBe('paxos/mayPromise=higher  safe  100 seeds')
     expect(missing).toBe(0)
   })
 
   test.each([['deposit/isNew=always'], ['leases/mayWrite=at-once']])(
-    'and is not, as %s, counts as missed',
+    'counts as missed if it is unsafe: %s',
     { tags: 'full' },
     (name) => {
       const [lines, missing] = tableOf(rowOf(safe(name)))
@@ -95,10 +95,11 @@ describe('a reading that calls itself safe', () => {
   )
 })
 
-test('what the reference breaks as well does not count, however soon the reading breaks it', () => {
-  const { protocol, rule, is } = readingOf('lamport-clocks/onHear=ignore')
+test("a violation doesn't count if the reference protocol has it too", () => {
+  const { protocol, rule, is } = flawNamed('lamport-clocks/onHear=ignore')
   const base = protocols.find(({ name }) => name === protocol)!
-  // Stamps are in memory, and the usual fuzz has crashes: two of the five properties break in any case.
+  // Clocks are not persisted and the fuzzer injects crashes, so even the reference violates two of five
+  // properties.
   const right = new Reference(makeModel(base), {})
   const found = findBug({ wrong: makeModel(variant(base, 'wrong', { [rule]: is })), right }, {})
   expect(found).toEqual({
@@ -108,16 +109,16 @@ test('what the reference breaks as well does not count, however soon the reading
   })
 })
 
-test('every reading has one row, and every look and loss belongs to a reading that there is', () => {
+test('every variant has one row, and every search refers to an existing variant', () => {
   const names = alternatives.map(nameOf)
   expect(new Set(names).size).toBe(names.length)
   expect(bugRows.map(({ name }) => name)).toEqual(expect.arrayContaining(names))
   const ofAll = protocols.map(({ name }) => `${name}/`)
-  expect(Object.keys(looks).filter((name) => !names.includes(name) && !ofAll.includes(name))).toEqual([])
+  expect(Object.keys(searches).filter((name) => !names.includes(name) && !ofAll.includes(name))).toEqual([])
   expect(Object.keys(losses).filter((name) => !names.includes(name))).toEqual([])
 })
 
-test('a loss is looked for where the reading says that it is safe, and nowhere else', () => {
-  const unsafe = Object.keys(losses).filter((name) => !readingOf(name).says.includes('(safe'))
+test('only variants that are described as safe have an entry in losses', () => {
+  const unsafe = Object.keys(losses).filter((name) => !flawNamed(name).says.includes('(safe'))
   expect(unsafe).toEqual([])
 })

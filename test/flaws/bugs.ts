@@ -1,9 +1,11 @@
 /**
- * `npm run bench -- --bugs`: how many seeds or worlds it takes to find each bug of a reference protocol, put in one at a
- * time. Words name the rows to look for. Exit code 1 where one is not found, 2 where no row has such a name.
+ * The entry point of `npm run bench -- --bugs`, which injects each known bug into its reference protocol and
+ * reports how many seeds or states it takes to find it. Arguments filter the rows by name. The exit code is 1
+ * if a bug is not found, and 2 if no row matches.
  *
- * `seed 9` is the first of the seeds 1, 2, 3 .. whose random run breaks the property; `9 worlds` is how many a search
- * has seen when it finds a shortest story. A row names the bounds that are not those of every fuzz.
+ * In the output, `seed 9` is the first seed, counting from 1, whose random run violates the property. `9
+ * worlds` is the number of states explored before a shortest counterexample was found. Each row also lists
+ * the bounds that differ from the fuzzer's defaults.
  */
 import { bugRows } from './bugRows.ts'
 import { printTable } from './bugTable.ts'

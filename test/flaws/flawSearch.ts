@@ -1,25 +1,25 @@
-/** A look: how a bug is looked for, in a search through all worlds or in random runs. */
+/** The configuration of a search for one bug, by model checking or by fuzzing. */
 import type { FuzzOptions } from '../../src/run/fuzz/fuzz.ts'
 import type { Budgets } from '../../src/world/budgets.ts'
 import type { Model, ModelInput } from '../../src/world/model.ts'
 import type { World } from '../../src/world/world.ts'
 
 export interface FlawSearch extends ModelInput {
-  /** What clients ask before it begins, each a client of its own: whom, and what. */
-  readonly asks?: readonly (readonly [to: string, body: Ask])[]
-  /** Where it begins, in place of what clients ask; `where` says it in words. */
+  /** The requests to send before the search starts, each from a separate client. */
+  readonly asks?: readonly (readonly [to: string, body: RequestBody])[]
+  /** Returns the starting state, overriding `asks`. `where` describes that state in the bug table. */
   readonly from?: (model: Model) => World
   readonly where?: string
-  /** Budgets of a search through all worlds; without them, it is fuzzed. */
+  /** The budgets for an exhaustive search. If omitted, the protocol is fuzzed instead. */
   readonly within?: Partial<Budgets>
-  /** What has to be met in the end, to be judged in a fuzz. */
-  readonly inTheEnd?: string
-  /** Of a fuzz. */
+  /** The liveness property to check when fuzzing. */
+  readonly liveness?: string
+  /** The fault limits for fuzzing. */
   readonly limits?: FuzzOptions['limits']
   readonly faultsMs?: number
 }
 
-type Ask = { readonly type: string; readonly [field: string]: string | number | boolean }
+type RequestBody = { readonly type: string; readonly [field: string]: string | number | boolean }
 
 export const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
 export const SET = { options: { wire: 'set' } } as const

@@ -1,4 +1,4 @@
-/** Looks for readings of Paxos: with its roles apart, in Lamport's module, of its log, and of two who duel. */
+/** The searches for faulty variants of Paxos, Fast Paxos, Multi-Paxos and Paxos Commit. */
 
 import { oneRoundTrip, sameOrder } from '../../src/protocols/paxos/multiPaxosProperties.ts'
 import { agreement } from '../../src/protocols/shared/consensus.ts'
@@ -17,7 +17,7 @@ import { lead } from '../protocols/stories.ts'
 import { ANY_TIME, type FlawSearch, SET } from './flawSearch.ts'
 
 const whole: FlawSearch = { within: ANY_TIME }
-/** Lamport's module from where these messages have been sent. */
+/** Returns a search of Lamport's Paxos specification that starts after the given messages have been sent. */
 const lamport = (given: readonly string[], params: ModelInput['params'] = {}): FlawSearch => ({
   params,
   from: (model) => said(model, given),
@@ -25,13 +25,13 @@ const lamport = (given: readonly string[], params: ModelInput['params'] = {}): F
   within: ANY_TIME,
 })
 const ballots = lamport(oneVoteUnseen.slice(0, 6), { ballots: 3 })
-/** Of four acceptors the first have promised ballot 0, and the others ballot 1. */
+/** Four acceptors, of which two have promised ballot 0 and two have promised ballot 1. */
 const four = lamport(['1a 0', '1b a1 0 -1 -', '1b a2 0 -1 -', '1a 1', '1b a3 1 -1 -', '1b a4 1 -1 -'], {
   acceptors: ['a1', 'a2', 'a3', 'a4'],
 })
 const forgets = lamport(['1a 0', '1b a1 0 -1 -', '1b a2 0 -1 -', '2a 0 A', '2b a1 0 A'])
 
-/** Nothing that a module without a property for it could break: that anything is ever chosen. */
+/** Requires a value to be chosen in some run. The specification itself checks only safety. */
 const somethingChosen = property<boolean>({
   name: 'SomethingChosen',
   says: 'in some world a value is chosen',
@@ -40,7 +40,7 @@ const somethingChosen = property<boolean>({
   judge: { kind: 'sometimes', shown: (fold) => fold },
 })
 
-/** n1 leads Multi-Paxos in ballot 0, and n3 in ballot 2, of which n1 does not know; each was asked for a command. */
+/** `n1` leads ballot 0 and is unaware that `n3` leads ballot 2. Each has received a command. */
 const twoAsked = (model: Model): World => {
   const submit = (to: string, command: string) => [
     { kind: 'request', client: `client of ${command}`, to, body: { type: 'submit', command } } as const,
@@ -52,7 +52,7 @@ const twoAsked = (model: Model): World => {
   return lead(model, [...later, ...submit('n3', 'b')], asked)
 }
 
-/** n1 leads Multi-Paxos in ballot 0, and two clients have asked it. */
+/** `n1` leads ballot 0, and two clients have sent it commands. */
 const ledAndAsked = (model: Model): World => {
   const elected = lead(model, ["n1's timer election", 'n2 receives prepare', 'n1 receives promise'])
   const submit = (command: string) =>
@@ -71,13 +71,13 @@ const threeVoted = (model: Model): World => {
   const world = lead(model, ["p1's timer propose", "p2's timer propose", ...votes])
   return { ...world, wire: world.wire.filter(({ body }) => body.type === 'accepted') }
 }
-/** One of four acceptors has voted for A, and the others for B, which only p2 will hear. */
+/** One of four acceptors has voted for A and the others for B. Only `p2` will receive the votes. */
 const fourVoted = (model: Model): World => {
   const votes = ['a1 receives propose..A', ...['a2', 'a3', 'a4'].map((name) => `${name} receives propose..B`)]
   const world = lead(model, ["p1's timer propose", "p2's timer propose", ...votes])
   return { ...world, wire: world.wire.filter(({ body, to }) => body.type === 'accepted' && to === 'p2') }
 }
-/** All of three acceptors have voted for A, which only p1 will hear. p2 wants B, and begins a ballot. */
+/** All three acceptors have voted for A, but only `p1` will receive the votes. `p2` starts a ballot for B. */
 const allVoted = (model: Model): World => {
   const votes = ['a1', 'a2', 'a3'].map((name) => `${name} receives propose`)
   const world = lead(model, ["p1's timer propose", ...votes, "p2's timer propose", "p2's timer attempt"])
@@ -91,7 +91,7 @@ const split: FlawSearch = {
 }
 const oneDown: FlawSearch = { names: ['p1', 'a1', 'a2', 'a3'], params: { ballots: 2 }, within: ANY_TIME }
 
-/** Paxos Commit, where one more ballot can follow. */
+/** Paxos Commit with at most one ballot after the first. */
 const commits: FlawSearch = { params: { ballots: 2, inquireMs: 0 }, within: ANY_TIME }
 const stored: FlawSearch = { ...commits, from: halfStored, where: 'where some votes are stored' }
 const opinions: FlawSearch = {
@@ -100,7 +100,7 @@ const opinions: FlawSearch = {
   within: { timeouts: 0 },
 }
 
-export const paxosLooks: { readonly [reading: string]: FlawSearch } = {
+export const paxosSearches: { readonly [flaw: string]: FlawSearch } = {
   'paxos/quorum=half': { names: ['p1', 'p2', 'a1', 'a2', 'a3', 'a4'] },
   'paxos/quorum=flexible': { names: ['p1', 'p2', 'a1', 'a2', 'a3', 'a4'] },
   'paxos/mayAccept=higher': {
@@ -116,7 +116,7 @@ export const paxosLooks: { readonly [reading: string]: FlawSearch } = {
   },
   'paxos/tally=by-value': {
     params: { ballots: 4 },
-    // The fourth ballot is heard where the messages of the others are out of the way.
+    // Drop everything but the `accepted` messages of the first three ballots before the fourth one starts.
     from: (model) => {
       const world = lead(model, threeBallots)
       return { ...world, wire: world.wire.filter(({ body }) => body.type === 'accepted') }
@@ -184,8 +184,8 @@ export const paxosLooks: { readonly [reading: string]: FlawSearch } = {
   },
 }
 
-/** What a reading loses that calls itself safe. */
-export const paxosLosses: { readonly [reading: string]: FlawSearch } = {
+/** The searches for the guarantees that safe variants give up. */
+export const paxosLosses: { readonly [flaw: string]: FlawSearch } = {
   'paxos/mayAccept=equal': {
     params: { ballots: 1 },
     from: (model) => lead(model, promiserDied),

@@ -1,4 +1,4 @@
-/** Looks for flawed snapshots, batches and parallel writes of Raft: with the setting that they are about, in places where they show. */
+/** The searches for faulty variants of Raft's snapshots, batching, pipelining and parallel writes. */
 import { raftProgress } from '../../src/protocols/raft/raftProgress.ts'
 import { leaderCompleteness, logMatching } from '../../src/protocols/raft/raftProperties.ts'
 import { batchBehind, behind, inPipeline, lateSnapshot, ledAlone } from '../protocols/raft/raftScaleWorlds.ts'
@@ -8,7 +8,7 @@ const write = (key: string, value: number) => ({ to: 'n1', body: { type: 'write'
 const read = { to: 'n1', body: { type: 'read', key: 'x' } }
 const three = { names: ['n1', 'n2', 'n3'], properties: [leaderCompleteness] } satisfies FlawSearch
 
-export const raftScaleLooks: { readonly [reading: string]: FlawSearch } = {
+export const raftScaleSearches: { readonly [flaw: string]: FlawSearch } = {
   'raft-at-scale/savedSessions=none': {
     names: ['n1'],
     params: { snapshotEvery: 2 },
@@ -65,8 +65,8 @@ export const raftScaleLooks: { readonly [reading: string]: FlawSearch } = {
   },
 }
 
-/** What a leader loses that never sends its snapshot. */
-export const raftScaleLosses: { readonly [reading: string]: FlawSearch } = {
+/** The search that shows that a leader that never sends its snapshot can't make progress. */
+export const raftScaleLosses: { readonly [flaw: string]: FlawSearch } = {
   'raft-at-scale/sendsSnapshot=never': {
     ...three,
     properties: [raftProgress],

@@ -1,4 +1,7 @@
-/** Looks for readings of Raft that the usual random runs do not show: of more servers or one, or in places where a leader has to stay. */
+/**
+ * The searches for Raft bugs that default fuzzing misses, because they need a particular cluster size or
+ * starting state.
+ */
 
 import { changeDone } from '../../src/protocols/raft/raftMembersProperties.ts'
 import { leaderElected, raftProgress } from '../../src/protocols/raft/raftProgress.ts'
@@ -28,15 +31,15 @@ import type { FlawSearch } from './flawSearch.ts'
 
 const RAFT = ['raft-election', 'raft-election-watched', 'raft-log', 'raft-kv', 'raft-key-value']
 
-/** The same look for a reading of every protocol with Raft's election. */
-function ofEachRaft(reading: string, look: FlawSearch): { readonly [reading: string]: FlawSearch } {
-  return Object.fromEntries(RAFT.map((protocol) => [`${protocol}/${reading}`, look]))
+/** Registers the same search for a variant in every protocol that uses Raft's leader election. */
+function ofEachRaft(flaw: string, search: FlawSearch): { readonly [flaw: string]: FlawSearch } {
+  return Object.fromEntries(RAFT.map((protocol) => [`${protocol}/${flaw}`, search]))
 }
 
-/** Nothing goes wrong but what the reading does wrong. */
+/** Limits that inject no faults, so that any violation is caused by the variant itself. */
 export const QUIET = SYNCHRONOUS_LIMITS
 
-/** Three servers, at the timeouts of the paper, and nothing that disturbs them. */
+/** Three servers with the timeouts from the paper and no faults. */
 const quiet: FlawSearch = {
   names: ['n1', 'n2', 'n3'],
   params: { electionMs: 150, heartbeatMs: 50 },
@@ -46,7 +49,7 @@ const quiet: FlawSearch = {
 const leaderless: FlawSearch = {
   ...quiet,
   properties: [leaderElected],
-  inTheEnd: 'LeaderElected',
+  liveness: 'LeaderElected',
   faultsMs: 200,
 }
 const steady: FlawSearch = { ...quiet, from: (model) => led(model, []), where: 'where one leads' }
@@ -57,12 +60,14 @@ const deaf: FlawSearch = {
   where: 'where one does not hear the leader',
 }
 
-/** In the election alone a server that obeys an old leader votes no differently; but the new leader gives way to the old. */
+/**
+ * Without a log, accepting a stale leader doesn't affect votes, but it does make the new leader step down.
+ */
 const past: FlawSearch = { ...quiet, from: twoTerms, where: 'where two lead, each in a term of its own' }
 
 const write = (value: number) => ({ to: 'n1', body: { type: 'write', key: 'x', value } })
 const read = { to: 'n1', body: { type: 'read', key: 'x' } }
-/** One server, which elects itself; the network copies one message. */
+/** A single server that elects itself, on a network that duplicates one message. */
 const resent: FlawSearch = {
   names: ['n1'],
   clients: { c: [write(1), write(2), read] },
@@ -79,7 +84,7 @@ const grown: FlawSearch = {
   within: { timeouts: 1 },
 }
 
-export const raftLooks: { readonly [reading: string]: FlawSearch } = {
+export const raftSearches: { readonly [flaw: string]: FlawSearch } = {
   ...ofEachRaft('isMajority=half', { names: ['n1', 'n2', 'n3', 'n4'] }),
   'raft-members/needsBoth=never': grown,
   'raft-members/groups=together': grown,
@@ -126,11 +131,11 @@ export const raftLooks: { readonly [reading: string]: FlawSearch } = {
   },
 }
 
-/** What readings lose that call themselves safe. */
-export const raftLosses: { readonly [reading: string]: FlawSearch } = {
+/** The searches for the guarantees that safe variants give up. */
+export const raftLosses: { readonly [flaw: string]: FlawSearch } = {
   'raft-reads/asksAgain=never': {
     properties: [readsAnswered],
-    inTheEnd: 'ReadsAnswered',
+    liveness: 'ReadsAnswered',
     limits: QUIET,
     faultsMs: 200,
     from: replacedWhileRead,
@@ -151,7 +156,7 @@ export const raftLosses: { readonly [reading: string]: FlawSearch } = {
   ...Object.fromEntries(
     ['raft-log', 'raft-kv', 'raft-key-value'].map((protocol) => [
       `${protocol}/matched=nothing`,
-      { ...quiet, properties: [raftProgress], inTheEnd: 'Progress', faultsMs: 200 },
+      { ...quiet, properties: [raftProgress], liveness: 'Progress', faultsMs: 200 },
     ]),
   ),
   'raft-log/backtrack=never': {
@@ -177,7 +182,7 @@ export const raftLosses: { readonly [reading: string]: FlawSearch } = {
     names: ['n1', 'n2'],
     params: { ...quiet.params, members: 2 },
     properties: [raftProgress],
-    inTheEnd: 'Progress',
+    liveness: 'Progress',
     from: removedAlone,
     where: 'where the leader has logged its own removal, alone',
     faultsMs: 200,

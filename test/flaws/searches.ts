@@ -1,17 +1,17 @@
 /**
- * How each flawed reading is looked for: what clients ask, within which budgets, or with how many traitors. What is
- * not listed here is fuzzed from its first world and its situations, with the settings that the protocol has. Those of
- * Paxos and of Raft have files of their own.
+ * The search configuration for each faulty variant: client requests, budgets and Byzantine nodes. A variant
+ * that is not listed is fuzzed with the protocol's defaults, from its initial state and its situations.
+ * Paxos, Raft and Zab have separate files.
  */
 import { resourceConservation } from '../../src/protocols/sagas/tccProperties.ts'
 import type { Budgets } from '../../src/world/budgets.ts'
 import type { Model } from '../../src/world/model.ts'
 import { lead } from '../protocols/stories.ts'
 import { ANY_TIME, type FlawSearch, SET } from './flawSearch.ts'
-import { paxosLooks, paxosLosses } from './paxosSearches.ts'
-import { raftScaleLooks, raftScaleLosses } from './raftScaleSearches.ts'
-import { QUIET, raftLooks, raftLosses } from './raftSearches.ts'
-import { zabLooks } from './zabSearches.ts'
+import { paxosLosses, paxosSearches } from './paxosSearches.ts'
+import { raftScaleLosses, raftScaleSearches } from './raftScaleSearches.ts'
+import { QUIET, raftLosses, raftSearches } from './raftSearches.ts'
+import { zabSearches } from './zabSearches.ts'
 
 const CRASH = { ...ANY_TIME, crashes: 1 }
 
@@ -20,7 +20,7 @@ const outbox: FlawSearch = { ...SET, asks: [pay('t1')], within: CRASH }
 const poisoned: FlawSearch = { ...SET, asks: [pay('t1', true), pay('t2')], within: ANY_TIME }
 const dropped: FlawSearch = { ...SET, asks: [pay('t1', true)], within: ANY_TIME }
 
-/** The question of the client itself may be lost for good: so the search begins where the shop has it. */
+/** Starts after the shop has received the request, because clients don't retry a lost one. */
 const paid: FlawSearch = {
   ...SET,
   from: (model) =>
@@ -31,7 +31,7 @@ const paid: FlawSearch = {
   within: ANY_TIME,
 }
 
-/** Two clients raise the value of one row. */
+/** Two clients increment the same row. */
 const counting = {
   names: ['ann', 'carl', 'oracle', 'counter'],
   params: { rows: 1, job: 'count' },
@@ -85,7 +85,7 @@ const seven: FlawSearch = {
   faultsMs: 200,
 }
 
-/** The coordinator has committed, told only the first participant, and lost power. */
+/** The coordinator has committed, sent the decision to the first participant only, and crashed. */
 const oneKnows = (model: Model) => {
   const participants = model.cluster.names.slice(1)
   const last = `tm receives vote..${participants.at(-1)}, and crashes after 4 effects`
@@ -97,14 +97,14 @@ const oneKnows = (model: Model) => {
   ])
 }
 
-/** Somebody settles a branch by hand. */
-const byHand: FlawSearch = {
+/** An operator aborts a branch heuristically. */
+const heuristic: FlawSearch = {
   ...SET,
   names: ['tm', 'rm1', 'rm2'],
   params: { operator: 'abort' },
   within: CRASH,
 }
-/** One manager, and every call of the interface. */
+/** One transaction manager that makes every XA call, beginning with `xa_start`. */
 const allCalls: FlawSearch = {
   names: ['tm', 'rm1', 'rm2'],
   params: { from: 'start' },
@@ -113,10 +113,10 @@ const allCalls: FlawSearch = {
 
 const three: FlawSearch = { params: { begun: true, mayStop: ['c'] }, within: ANY_TIME }
 
-/** Two holders want to write at the same time; messages are quick beside a term. */
-const bothInTheEnd: FlawSearch = {
+/** Two clients write concurrently, and message delays are short compared with the lease term. */
+const concurrentWriters: FlawSearch = {
   clients: { ann: [putAt('a', 'A')], bob: [putAt('b', 'B')] },
-  inTheEnd: 'Progress',
+  liveness: 'Progress',
   limits: { delayMs: 10, loss: 0, duplicate: 0, crashInside: 0, crashes: 0, partitions: 0, pauses: 0 },
 }
 
@@ -127,7 +127,7 @@ const leaseOfA = [
   'a receives grant',
   'ann receives',
 ] as const
-/** A cache has its lease; then Bob saves A, and looks at it through the cache. */
+/** A cache holds a lease. Bob then writes A to the server and reads through the cache. */
 const held: FlawSearch = {
   names: ['server', 'a'],
   clients: { bob: [putAt('server', 'A'), getAt('a')] },
@@ -138,7 +138,9 @@ const asked: FlawSearch = {
   ...held,
   from: (model) => lead(model, [{ kind: 'request', client: 'ann', ...getAt('a') }]),
 }
-/** Two clocks as far from true time as is allowed for, in opposite directions; Ann writes at s1, and then at s2. */
+/**
+ * Two clocks are skewed in opposite directions by the full error bound. Ann writes to `s1` and then to `s2`.
+ */
 const apart: FlawSearch = {
   clients: { ann: [putAt('s1', 'A'), putAt('s2', 'B')] },
   from: (model) =>
@@ -155,8 +157,8 @@ const acts: FlawSearch = {
 }
 const readAtA = { ann: [getAt('a')], bob: [putAt('b', 'B'), getAt('a')] }
 
-/** Two members lose sight of each other for a while. */
-const trusted: FlawSearch = { inTheEnd: 'LiveIsTrusted', limits: { ...QUIET, partitions: 2, delayMs: 10 } }
+/** Members are temporarily partitioned from each other. */
+const trusted: FlawSearch = { liveness: 'LiveIsTrusted', limits: { ...QUIET, partitions: 2, delayMs: 10 } }
 
 const twice = <T>(one: T): T[] => [one, one]
 
@@ -167,7 +169,7 @@ const pages = (count: number): FlawSearch => ({
 })
 const calls = [...twice({ to: 'api', body: { type: 'call' } }), { to: 'api', body: { type: 'call' } }]
 
-/** A slot with two keys moves, while both are read. */
+/** A slot with two keys is migrated while both keys are being read. */
 export const slots: FlawSearch = {
   clients: {
     operator: [{ to: 'a', body: { type: 'move', key: '{ann}name', to: 'b' } }],
@@ -177,7 +179,7 @@ export const slots: FlawSearch = {
   within: {},
 }
 
-/** In any order: one tells the other, who does something twice; and both record themselves. */
+/** In any order, Ann sends Bob a message, Bob performs two local events, and both take a snapshot. */
 const clocks: FlawSearch = {
   asks: [
     at('ann', 'record'),
@@ -188,7 +190,7 @@ const clocks: FlawSearch = {
   within: {},
 }
 
-/** Three workers want a lock in one server; time passes once, for as long as a lock lasts. */
+/** Three workers compete for a lock on one server. Time advances once, by the lock's TTL. */
 const oneServer: FlawSearch = {
   names: ['ann', 'bob', 'carl', 'redis'],
   params: { workers: 3 },
@@ -196,11 +198,11 @@ const oneServer: FlawSearch = {
 }
 const threeServers: FlawSearch = { names: ['ann', 'bob', 's1', 's2', 's3'] }
 
-/** By `protocol/rule=reading`, or by `protocol/` for all of its readings that have no line of their own. */
-export const looks: { readonly [reading: string]: FlawSearch } = {
+/** The searches, keyed by `protocol/rule=variant`. The key `protocol/` sets the default for a protocol. */
+export const searches: { readonly [flaw: string]: FlawSearch } = {
   'lamport-clocks/': clocks,
   'vector-clocks/': clocks,
-  // A cut is complete only where everybody has a record.
+  // `CompleteCut` applies only after every node has taken a snapshot.
   'vector-clocks/wasOnItsWay=never': { ...clocks, names: ['ann', 'bob'] },
   'causal-broadcast/': {
     asks: [at('ann', 'write', { text: 'who comes?' }), at('bob', 'write', { text: 'I do' })],
@@ -229,8 +231,8 @@ export const looks: { readonly [reading: string]: FlawSearch } = {
   'xa/': { ...SET, within: CRASH },
   'xa/mayCommit=without-votes': allCalls,
   'xa/canPrepare=not-the-last': allCalls,
-  'xa/onDamage=says-nothing': byHand,
-  'xa/onDamage=forget-first': byHand,
+  'xa/onDamage=says-nothing': heuristic,
+  'xa/onDamage=forget-first': heuristic,
 
   'three-phase-commit/': three,
   'three-phase-commit/terminate=commit-at-once': {
@@ -272,10 +274,10 @@ export const looks: { readonly [reading: string]: FlawSearch } = {
     within: {},
   },
 
-  ...paxosLooks,
-  ...raftLooks,
-  ...raftScaleLooks,
-  ...zabLooks,
+  ...paxosSearches,
+  ...raftSearches,
+  ...raftScaleSearches,
+  ...zabSearches,
 
   'outbox/': outbox,
   'outbox/place=send-then-commit': {
@@ -284,20 +286,20 @@ export const looks: { readonly [reading: string]: FlawSearch } = {
     options: { wire: 'bag' },
     within: {},
   },
-  'outbox/consume=ack-first': { inTheEnd: 'NoLostEvent' },
+  'outbox/consume=ack-first': { liveness: 'NoLostEvent' },
   'outbox/sends=all': { ...SET, asks: [pay('t1'), pay('t2')], within: ANY_TIME },
   'outbox/refused=for-ever': poisoned,
   'outbox/refused=drop': dropped,
   'half-message/': outbox,
-  'half-message/consume=ack-first': { inTheEnd: 'NoLostEvent' },
+  'half-message/consume=ack-first': { liveness: 'NoLostEvent' },
   'half-message/refused=for-ever': poisoned,
   'half-message/refused=drop': dropped,
 
   'tcc/': purchase,
-  // These two change an account without end, so only this property is looked at.
+  // These two variants change the balance without bound, so check only this property.
   'tcc/onConfirm=always': { ...purchase, properties: [resourceConservation] },
   'tcc/onCancel=always': { ...purchase, properties: [resourceConservation] },
-  'tcc/repeats=never': { inTheEnd: 'NoHangingTry' },
+  'tcc/repeats=never': { liveness: 'NoHangingTry' },
 
   'saga/': saga,
   'saga/log=after': short,
@@ -314,7 +316,7 @@ export const looks: { readonly [reading: string]: FlawSearch } = {
   'saga-choreography/': { ...saga, asks: [at('flight', 'begin', { saga: 's1' })] },
   'saga-choreography/tell=once': {
     clients: { c: [{ to: 'flight', body: { type: 'begin', saga: 's1' } }] },
-    inTheEnd: 'AllOrCompensated',
+    liveness: 'AllOrCompensated',
     limits: { crashes: 0, crashInside: 0 },
   },
   'saga-choreography/onDo=every-time': {
@@ -327,7 +329,8 @@ export const looks: { readonly [reading: string]: FlawSearch } = {
   'leases/until=whole-term': { ...held, within: { ...ANY_TIME, ticks: 3, drift: [1, 10] } },
   'leases/until=one-clock': { ...held, within: { ...ANY_TIME, ticks: 2, tickMs: 18, drift: [1, 10] } },
   'leases/until=from-arrival': asked,
-  // Clocks run true, and nothing is allowed for: the end of the holder's time is that of the server's.
+  // With perfect clocks and no drift margin, the lease expires at the same instant on the holder and the
+  // server.
   'leases/mayRead=to-the-end': { ...asked, params: { maxDrift: 0 } },
   'leases/answered=everyone': asked,
   'leases/mayRead=never': {
@@ -363,14 +366,14 @@ export const looks: { readonly [reading: string]: FlawSearch } = {
     clients: { ann: [putAt('a', 'A')], bob: [putAt('b', 'B')] },
     within: { ...ANY_TIME, ticks: 3 },
   },
-  'write-lease/keepsQuestions=always': bothInTheEnd,
+  'write-lease/keepsQuestions=always': concurrentWriters,
   'fencing-token/accepts=always': {
     asks: [at('a', 'put', { value: 'A' }), at('b', 'put', { value: 'B' })],
     within: { ...ANY_TIME, ticks: 3 },
   },
-  'fencing-token/keepsQuestions=always': bothInTheEnd,
+  'fencing-token/keepsQuestions=always': concurrentWriters,
   'lock-store/': { within: { timeouts: 1 } },
-  'lock-store/accepts=never': { inTheEnd: 'Progress' },
+  'lock-store/accepts=never': { liveness: 'Progress' },
   'lock-store/forceMark=never': { within: { timeouts: 1, crashes: 1, mayCrash: ['store'] } },
   'redlock/': oneServer,
   'redlock/recoverMs=at-once': {
@@ -417,17 +420,18 @@ export const looks: { readonly [reading: string]: FlawSearch } = {
   'tombstones/': { asks: [at('a', 'remove', { element: 'milk' })], within: { timeouts: 5, crashes: 1 } },
   'tombstones/again=never': {
     clients: { ann: [{ to: 'a', body: { type: 'remove', element: 'milk' } }] },
-    inTheEnd: 'Convergence',
+    liveness: 'Convergence',
   },
   'heartbeats/patienceMs=fixed': {
     params: { beatMs: 100, patienceMs: 150 },
     limits: { ...QUIET, delayMs: 120 },
   },
-  'heartbeats/patienceMs=for-ever': { inTheEnd: 'DeadIsFound', limits: QUIET },
-  'swim/': { inTheEnd: 'DeadIsFound', limits: { ...QUIET, delayMs: 10 } },
+  'heartbeats/patienceMs=for-ever': { liveness: 'DeadIsFound', limits: QUIET },
+  'swim/': { liveness: 'DeadIsFound', limits: { ...QUIET, delayMs: 10 } },
   'swim/wins=no-incarnations': trusted,
   'swim/wins=dead-is-final': trusted,
-  // With more time the suspect hears of it by way of the others, and answers. One of them may stop.
+  // With a longer timeout, the suspect would hear of the suspicion from other members and refute it. One
+  // member may stop.
   'swim/relays=nobody': {
     names: ['a', 'b', 'c', 'd'],
     params: { suspicionMs: 50 },
@@ -454,9 +458,9 @@ export const looks: { readonly [reading: string]: FlawSearch } = {
     },
     within: {},
   },
-  'rumor/': { inTheEnd: 'Convergence' },
+  'rumor/': { liveness: 'Convergence' },
   'read-repair/': {
-    // One replica has missed the write, and a client reads.
+    // A client reads after one replica has missed the write.
     from: (model) =>
       lead(model, [
         { kind: 'request', client: 'w', to: 'a', body: { type: 'put', value: 'A' } },
@@ -503,8 +507,8 @@ export const looks: { readonly [reading: string]: FlawSearch } = {
   'pbft/checksNewView=never': { limits: { traitors: ['r1'], lies: 1 } },
 }
 
-/** What readings lose that call themselves safe, where a property says so. */
-export const losses: { readonly [reading: string]: FlawSearch } = {
+/** The searches for the guarantees that safe variants give up, where a property expresses them. */
+export const losses: { readonly [flaw: string]: FlawSearch } = {
   ...paxosLosses,
   ...raftLosses,
   ...raftScaleLosses,

@@ -1,4 +1,7 @@
-/** Mistakes that are not one rule: the reference where it is out of its depth, or two readings that are safe one by one. */
+/**
+ * Bugs that don't come from a single rule: a correct protocol used outside its assumptions, or two variants
+ * that are safe only in isolation.
+ */
 import { electionSafety, steadyLeader } from '../../src/protocols/raft/raftProperties.ts'
 import type { FlawSearch } from './flawSearch.ts'
 import { QUIET } from './raftSearches.ts'
@@ -7,10 +10,10 @@ import { slots } from './searches.ts'
 export interface Setting {
   readonly protocol: string
   readonly says: string
-  /** Readings in force in the wrong setting, as a lesson names them: `mayVote=any-log`. */
-  readonly readings?: readonly string[]
+  /** The variants enabled in the faulty configuration, in scenario syntax such as `mayVote=any-log`. */
+  readonly flaws?: readonly string[]
   readonly wrong: FlawSearch
-  /** The nearest setting in which the reference keeps what the wrong one breaks. */
+  /** The closest configuration in which the reference satisfies the property that `wrong` violates. */
   readonly right: FlawSearch
 }
 
@@ -26,12 +29,12 @@ const watched = (heartbeatMs: number): FlawSearch => ({
   properties: [electionSafety, steadyLeader],
   limits: QUIET,
 })
-/** A hundred sites, five epidemics, each site told by push. */
+/** Five push epidemics among 100 sites. */
 const crowd = (stops: string, backstop: number): FlawSearch => ({
   params: { n: 100, runs: 5, stops, backstop },
   limits: QUIET,
 })
-/** A minute and a half: a stall, and what the retries make of it. */
+/** A 90-second run with a stall and the retries that follow it. */
 const storm = (budget: number | 'none'): FlawSearch => ({
   params: { budget },
   limits: QUIET,
@@ -79,7 +82,7 @@ export const settings: readonly Setting[] = [
   {
     protocol: 'hash-slots',
     says: 'ASK noted and served',
-    readings: ['askIsMoved=always', 'servesImporting=always'],
+    flaws: ['askIsMoved=always', 'servesImporting=always'],
     wrong: slots,
     right: slots,
   },

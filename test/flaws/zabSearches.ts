@@ -1,4 +1,4 @@
-/** Looks for readings of Zab that random runs do not show: they need several leaders, each at the right moment. */
+/** The searches for Zab bugs that fuzzing misses, because they need precisely timed leader changes. */
 
 import { fencedMonotonic } from '../../src/protocols/locks/leaseProperties.ts'
 import { linearizableMap, monotonicMap } from '../../src/protocols/shared/clients.ts'
@@ -15,7 +15,7 @@ const cut = (...groups: readonly (readonly string[])[]): Choice => ({
   links: linksBetween(groups),
 })
 
-export const zabLooks: { readonly [reading: string]: FlawSearch } = {
+export const zabSearches: { readonly [flaw: string]: FlawSearch } = {
   'zab/isNewer=zxid-only': {
     params: { epochs: 4 },
     from: (model) => twoAlone(model),
@@ -90,11 +90,11 @@ export const zabLooks: { readonly [reading: string]: FlawSearch } = {
     where: 'where a write is committed, and the followers do not know it',
     within: { timeouts: 0 },
   },
-  'zookeeper-lock/': { inTheEnd: 'Progress', limits: { delayMs: 10 } },
+  'zookeeper-lock/': { liveness: 'Progress', limits: { delayMs: 10 } },
   'zookeeper-lock/accepts=always': { properties: [fencedMonotonic], within: { timeouts: 3 } },
 }
 
-/** n1 leads all three. ann knows that x=1, and neither n2 nor n3 has applied it. */
+/** `n1` leads all three servers and has acknowledged Ann's write of x=1. Neither follower has applied it. */
 function written(model: Model) {
   return lead(
     model,

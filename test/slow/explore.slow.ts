@@ -1,4 +1,4 @@
-/** explore against the plain-object world on models that take it minutes, and on Lamport's two-phase commit at its sizes. */
+/** Compares `explore` with a naive search over plain objects on large models, and with TLC's state counts. */
 import { expect, test } from 'vitest'
 import { threePhaseCommit } from '../../src/protocols/commit/threePhaseCommit.ts'
 import { twoPhaseLamport } from '../../src/protocols/commit/twoPhaseLamport.ts'
@@ -13,13 +13,13 @@ import { sameOnRandomProtocols, sameSearch, sameTwoPhaseCommit } from '../run/ex
 const MINUTE = 60_000
 
 test.each([{}, { inDoubt: () => 'abort' }])(
-  'two-phase commit with a crash and a timeout is the same in plain objects',
+  'matches the naive search on two-phase commit with a crash and a timeout',
   { timeout: 30 * MINUTE },
   (rules) => sameTwoPhaseCommit(rules, { crashes: 1, timeouts: 1 }),
 )
 
 test.each([undefined, 'fifo' as const])(
-  'a thousand random protocols are the same in plain objects (wire %s)',
+  'matches the naive search on 1,000 random protocols (wire %s)',
   { timeout: 60 * MINUTE },
   (wire) => {
     const { broken, worlds } = sameOnRandomProtocols(1000, wire)
@@ -34,10 +34,10 @@ const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
 const SKEEN = { begun: true, votes: 'yes', mayStop: ['c', 'p1', 'p2'] }
 const APART = { params: { ballots: 2 }, options: { wire: 'set', refusals: 'stay' } } as const
 
-/** The larger counts that the tests of protocols pin, in exact mode and in plain objects: the same worlds. */
+/** Confirms the larger state counts in the protocol tests, both in exact mode and with the naive search. */
 test.each<[string, Model, readonly string[], number]>([
   ["Lamport's Paxos, two ballots", makeModel(paxosLamport), ['Agreement'], 3921],
-  ['Paxos, roles apart, two ballots', makeModel(paxos, APART), ['Agreement'], 80_425],
+  ['Paxos with separate roles, two ballots', makeModel(paxos, APART), ['Agreement'], 80_425],
   [
     'three-phase commit under a perfect detector',
     makeModel(threePhaseCommit, { params: SKEEN }),
@@ -59,7 +59,10 @@ test.each<[string, Model, readonly string[], number]>([
   sameSearch(judged, ANY_TIME, undefined, 2 * distinct)
 })
 
-/** TLC's counts of TwoPhase with so many resource managers, without symmetry. `LARGEST` in the environment asks for more. */
+/**
+ * TLC's state counts for TwoPhase by number of resource managers, without symmetry reduction. The `LARGEST`
+ * environment variable sets the largest one to run.
+ */
 const DISTINCT = new Map([
   [3, 288],
   [7, 296_448],
@@ -70,7 +73,7 @@ const DISTINCT = new Map([
 const largest = Number(process.env['LARGEST'] ?? 9)
 
 test.each([...DISTINCT].filter(([n]) => n <= largest))(
-  'TwoPhase with %d resource managers has %d worlds',
+  'TwoPhase with %d resource managers has %d states',
   { timeout: 120 * MINUTE },
   (n, distinct) => {
     const names = ['tm', ...Array.from({ length: n }, (_, i) => `rm${i + 1}`)]

@@ -1,4 +1,7 @@
-/** Lamport's module of Paxos with three ballots, searched from its first world: what the tests of protocols lead to by hand. */
+/**
+ * Explores Lamport's Paxos specification with three ballots from its initial state. The faster protocol tests
+ * start from prepared states instead.
+ */
 import { expect, test } from 'vitest'
 import { paxosLamport } from '../../src/protocols/paxos/paxosLamport.ts'
 import { explore } from '../../src/run/explore/explore.ts'
@@ -8,17 +11,17 @@ const MINUTE = 60_000
 const budgets = { timeouts: Number.POSITIVE_INFINITY }
 const params = { ballots: 3 }
 
-// The count is our own.
-test('Agreement in all 185,369 worlds', { timeout: 30 * MINUTE }, () => {
+// This count comes from this implementation, not from an outside source.
+test('Agreement holds in all 185,369 states', { timeout: 30 * MINUTE }, () => {
   const seen = explore(reading(paxosLamport, [], { params }), { budgets })
   expect(seen).toMatchObject({ distinct: 185_369, depth: 25, verdicts: [{ kind: 'held' }] })
 })
 
-// Steps of the course's own ledger, from an independent model of the same cut.
+// The step counts come from an independent model at the same level of abstraction.
 test.each([
   ['chooseValue=largest', 17],
   ['report=promised', 18],
-])('%s breaks it in %i steps', { timeout: 30 * MINUTE }, (flaw, steps) => {
+])('%s violates Agreement in %i steps', { timeout: 30 * MINUTE }, (flaw, steps) => {
   const model = reading(paxosLamport, [flaw], { params })
   expect(searched(model, 'Agreement', { budgets })).toBe(`broken in ${steps}`)
 })

@@ -1,12 +1,14 @@
 /**
- * The reference protocols under 10,000 seeds of swarm faults each: crashes, partitions, loss, copies, disk loss, clock
- * drift and pauses; of the generals, traitors. What a protocol takes for granted its runs leave out, and a suite says so.
+ * Fuzzes each reference protocol with 10,000 seeds of swarm faults: crashes, partitions, message loss,
+ * duplicates, lost disk writes, clock drift, pauses and, where applicable, Byzantine nodes. Each suite
+ * disables the faults that its protocol doesn't claim to tolerate.
  *
- * Not here: what the course shows to be impossible or wrong (two-generals, dual-write, inquiry-commit, hot-row, fallback,
- * cart, read-repair, single-copy-register), what is measured and not attacked (key-placement, epidemic, swim-crowd, retry-storm), what is
- * about a search alone (rolling-upgrade), and
- * specifications in which a crash would take everything at once (tcommit, two-phase-lamport, paxos-lamport,
- * paxos-duel): these are explored.
+ * The following protocols are not fuzzed here:
+ * - Those that the course shows to be impossible or incorrect: two-generals, dual-write, inquiry-commit,
+ *   hot-row, fallback, cart, read-repair and single-copy-register.
+ * - Those used only for measurements: key-placement, epidemic, swim-crowd and retry-storm.
+ * - Those meant only for exhaustive search: rolling-upgrade, and the specifications tcommit,
+ *   two-phase-lamport, paxos-lamport and paxos-duel, in which one crash would erase all state.
  */
 import { expect, test } from 'vitest'
 import { protocols } from '../../src/protocols/index.ts'
@@ -15,13 +17,13 @@ import type { RunOptions } from '../../src/run/fuzz/fuzzRuns.ts'
 import type { ModelInput } from '../../src/world/model.ts'
 import { makeModel } from '../../src/world/protocol.ts'
 
-/** `SEEDS` in the environment asks for fewer or more. */
+/** The number of seeds, which the `SEEDS` environment variable overrides. */
 const seeds = Number(process.env['SEEDS'] ?? 10_000)
 
 const SAFE = ['always', 'atRest']
-const IN_THE_END = [...SAFE, 'afterRepair']
+const SAFE_AND_LIVE = [...SAFE, 'afterRepair']
 
-/** A protocol, how it is set up, which kinds of properties it is asked for, which not, and what its runs are. */
+/** A protocol with its configuration, the kinds of property to check, exceptions by name, and run options. */
 interface Suite {
   readonly protocol: string
   readonly input?: ModelInput
@@ -31,7 +33,7 @@ interface Suite {
 }
 
 const quick = { params: { electionMs: 50, heartbeatMs: 20 } }
-/** Each worker takes a lock again and again. */
+/** Each worker acquires the lock repeatedly. */
 const again = { params: { times: 10 } }
 const goHome = (way: string): ModelInput => ({ params: { job: 'go-home', way } })
 const generals = (count: number, m: number): ModelInput => ({
@@ -39,10 +41,10 @@ const generals = (count: number, m: number): ModelInput => ({
   params: { m, order: 'attack' },
 })
 const traitors = (count: number): RunOptions => ({ limits: { traitors: count, lies: 1 } })
-/** For nodes without a disk. */
+/** Disables crashes, for nodes that don't persist their state. */
 const noCrash = { crashes: 0, crashInside: 0 }
 
-/** Texts that are all different, from everybody. */
+/** Distinct texts, posted from every node. */
 const posts = ['ann', 'bob', 'carl', 'ann', 'bob'].map((to, i) => ({
   atMs: 40 * i,
   client: `c${i}`,
@@ -52,96 +54,101 @@ const posts = ['ann', 'bob', 'carl', 'ann', 'bob'].map((to, i) => ({
 
 const suites: readonly Suite[] = [
   { protocol: 'deposit' },
-  { protocol: 'two-phase-commit', input: { params: { votes: 'any' } }, kinds: IN_THE_END },
-  { protocol: 'commit-recovery', input: { params: { votes: 'any' } }, kinds: IN_THE_END },
+  { protocol: 'two-phase-commit', input: { params: { votes: 'any' } }, kinds: SAFE_AND_LIVE },
+  { protocol: 'commit-recovery', input: { params: { votes: 'any' } }, kinds: SAFE_AND_LIVE },
   {
     protocol: 'commit-recovery',
     input: { params: { votes: 'any', presumes: 'commit' } },
-    kinds: IN_THE_END,
+    kinds: SAFE_AND_LIVE,
   },
-  { protocol: 'standby-commit', input: { params: { votes: 'any' } }, kinds: IN_THE_END },
+  { protocol: 'standby-commit', input: { params: { votes: 'any' } }, kinds: SAFE_AND_LIVE },
   {
     protocol: 'paxos-commit',
     input: { params: { votes: 'any' } },
-    kinds: IN_THE_END,
+    kinds: SAFE_AND_LIVE,
     without: ['StaysOpen'],
   },
   { protocol: 'three-phase-commit', input: { params: { begun: true, votes: 'any' } } },
-  { protocol: 'xa', input: { params: { active: 2, votes: 'any', from: 'start' } }, kinds: IN_THE_END },
+  { protocol: 'xa', input: { params: { active: 2, votes: 'any', from: 'start' } }, kinds: SAFE_AND_LIVE },
   { protocol: 'lamport-clocks', without: ['StrongClockCondition'], run: { limits: noCrash } },
   { protocol: 'vector-clocks', run: { limits: noCrash } },
   { protocol: 'causal-broadcast', run: { limits: noCrash, requests: posts } },
-  { protocol: 'outbox', kinds: IN_THE_END, without: ['AtOnce'] },
-  { protocol: 'half-message', kinds: IN_THE_END, without: ['AtOnce'] },
-  // These two say what two-phase commit does, and TCC does not.
-  { protocol: 'tcc', kinds: IN_THE_END, without: ['NoneVisible', 'WaitsForEverything'] },
-  { protocol: 'saga', kinds: IN_THE_END },
-  { protocol: 'saga-choreography', kinds: IN_THE_END },
-  // Two clocks, each up to 1 % off, are further apart than 6 ms after a second.
+  { protocol: 'outbox', kinds: SAFE_AND_LIVE, without: ['AtOnce'] },
+  { protocol: 'half-message', kinds: SAFE_AND_LIVE, without: ['AtOnce'] },
+  // TCC violates these two properties of two-phase commit by design.
+  { protocol: 'tcc', kinds: SAFE_AND_LIVE, without: ['NoneVisible', 'WaitsForEverything'] },
+  { protocol: 'saga', kinds: SAFE_AND_LIVE },
+  { protocol: 'saga-choreography', kinds: SAFE_AND_LIVE },
+  // Two clocks that each drift by up to 1% can be more than the default 6 ms apart within a second.
   {
     protocol: 'hybrid-clocks',
     input: { params: { apartMs: 200 } },
     without: ['StrongClockCondition'],
     run: { limits: noCrash },
   },
-  // No detector can promise that it never gives a false alarm.
+  // No failure detector can rule out false positives.
   {
     protocol: 'heartbeats',
-    kinds: IN_THE_END,
+    kinds: SAFE_AND_LIVE,
     without: ['NoFalseAlarm'],
     run: { limits: { delayMs: 100 } },
   },
-  { protocol: 'swim', kinds: IN_THE_END, without: ['NoFalseAlarm'], run: { limits: { delayMs: 10 } } },
-  // Clocks are up to 1 % off; the holders reckon with a tenth. What a lease costs and saves is no promise.
-  { protocol: 'leases', kinds: IN_THE_END, without: ['ReadsLocally', 'NeverWaits'] },
-  // A lease is of use only where a question and its answer take less than its term.
-  { protocol: 'write-lease', kinds: IN_THE_END, run: { limits: { delayMs: 10 } } },
-  { protocol: 'fencing-token', kinds: IN_THE_END, run: { limits: { delayMs: 10 } } },
-  { protocol: 'lock-store', input: again, kinds: IN_THE_END, run: { limits: { delayMs: 10 } } },
-  // The workers of these two compare times, so their clocks have to be right.
-  { protocol: 'redlock', input: again, kinds: IN_THE_END, run: { limits: { delayMs: 10, driftPpm: 0 } } },
+  { protocol: 'swim', kinds: SAFE_AND_LIVE, without: ['NoFalseAlarm'], run: { limits: { delayMs: 10 } } },
+  // Clocks drift by up to 1%, and holders allow for 10%. The excluded properties describe performance only.
+  { protocol: 'leases', kinds: SAFE_AND_LIVE, without: ['ReadsLocally', 'NeverWaits'] },
+  // A lease is useful only if a round trip is shorter than its term.
+  { protocol: 'write-lease', kinds: SAFE_AND_LIVE, run: { limits: { delayMs: 10 } } },
+  { protocol: 'fencing-token', kinds: SAFE_AND_LIVE, run: { limits: { delayMs: 10 } } },
+  { protocol: 'lock-store', input: again, kinds: SAFE_AND_LIVE, run: { limits: { delayMs: 10 } } },
+  // The workers in these two protocols compare clock readings, so their clocks must not drift.
+  { protocol: 'redlock', input: again, kinds: SAFE_AND_LIVE, run: { limits: { delayMs: 10, driftPpm: 0 } } },
   {
     protocol: 'lock-failover',
     input: again,
-    kinds: IN_THE_END,
+    kinds: SAFE_AND_LIVE,
     run: { limits: { delayMs: 10, driftPpm: 0 } },
   },
-  { protocol: 'row-locks', input: again, kinds: IN_THE_END, run: { limits: { delayMs: 10 } } },
+  { protocol: 'row-locks', input: again, kinds: SAFE_AND_LIVE, run: { limits: { delayMs: 10 } } },
   {
     protocol: 'row-locks',
     input: goHome('pessimistic'),
-    kinds: IN_THE_END,
+    kinds: SAFE_AND_LIVE,
     run: { limits: { delayMs: 10 } },
   },
-  { protocol: 'row-locks', input: goHome('optimistic'), kinds: IN_THE_END, run: { limits: { delayMs: 10 } } },
-  { protocol: 'percolator', kinds: IN_THE_END },
-  { protocol: 'percolator', input: { params: { job: 'count', tries: 3 } }, kinds: IN_THE_END },
-  { protocol: 'percolator', input: { params: { job: 'go-home', forUpdate: true } }, kinds: IN_THE_END },
+  {
+    protocol: 'row-locks',
+    input: goHome('optimistic'),
+    kinds: SAFE_AND_LIVE,
+    run: { limits: { delayMs: 10 } },
+  },
+  { protocol: 'percolator', kinds: SAFE_AND_LIVE },
+  { protocol: 'percolator', input: { params: { job: 'count', tries: 3 } }, kinds: SAFE_AND_LIVE },
+  { protocol: 'percolator', input: { params: { job: 'go-home', forUpdate: true } }, kinds: SAFE_AND_LIVE },
   { protocol: 'commit-wait' },
-  // The shop waits for 50 ms: a slow network is as good as none.
+  // The shop times out after 50 ms, so a slower network would look like an outage.
   {
     protocol: 'circuit-breaker',
     input: { params: { pages: 2 } },
-    kinds: IN_THE_END,
+    kinds: SAFE_AND_LIVE,
     run: { limits: { delayMs: 10 } },
   },
-  // The bucket is in memory, and full after a restart.
+  // The bucket is held in memory, so a restart refills it.
   { protocol: 'token-bucket', run: { limits: noCrash } },
-  { protocol: 'sessions', kinds: IN_THE_END },
-  { protocol: 'reconciliation', kinds: IN_THE_END },
-  { protocol: 'last-writer-wins', kinds: IN_THE_END, without: ['NoLostUpdate'] },
-  { protocol: 'g-counter', kinds: IN_THE_END },
-  { protocol: 'pn-counter', kinds: IN_THE_END },
-  { protocol: 'or-set', kinds: IN_THE_END },
-  { protocol: 'tombstones', kinds: IN_THE_END },
-  { protocol: 'gossip', kinds: IN_THE_END },
-  { protocol: 'rumor', kinds: IN_THE_END },
+  { protocol: 'sessions', kinds: SAFE_AND_LIVE },
+  { protocol: 'reconciliation', kinds: SAFE_AND_LIVE },
+  { protocol: 'last-writer-wins', kinds: SAFE_AND_LIVE, without: ['NoLostUpdate'] },
+  { protocol: 'g-counter', kinds: SAFE_AND_LIVE },
+  { protocol: 'pn-counter', kinds: SAFE_AND_LIVE },
+  { protocol: 'or-set', kinds: SAFE_AND_LIVE },
+  { protocol: 'tombstones', kinds: SAFE_AND_LIVE },
+  { protocol: 'gossip', kinds: SAFE_AND_LIVE },
+  { protocol: 'rumor', kinds: SAFE_AND_LIVE },
   { protocol: 'hash-slots', run: { limits: noCrash } },
   { protocol: 'oral-messages', input: generals(4, 1), run: traitors(1) },
   { protocol: 'oral-messages', input: generals(7, 2), run: traitors(2) },
   { protocol: 'signed-messages', input: generals(3, 1), run: traitors(1) },
   { protocol: 'signed-messages', input: generals(4, 2), run: traitors(2) },
-  // Who is asked while too few are up answers never: nobody asks again.
+  // A request that arrives while no quorum is up never completes, because there are no retries.
   { protocol: 'abd', without: ['Available'] },
   { protocol: 'paxos' },
   { protocol: 'paxos-register', run: { limits: noCrash } },
@@ -151,15 +158,15 @@ const suites: readonly Suite[] = [
   { protocol: 'raft-log', input: quick },
   { protocol: 'raft-kv', input: quick },
   { protocol: 'raft-key-value', input: quick },
-  // Messages may take 100 ms here. Raft makes progress only where they are quicker than its elections.
-  { protocol: 'raft-reads', input: quick, kinds: IN_THE_END, without: ['MonotonicReads', 'Progress'] },
+  // Messages may take 100 ms here, and Raft makes progress only if they are faster than its election timeout.
+  { protocol: 'raft-reads', input: quick, kinds: SAFE_AND_LIVE, without: ['MonotonicReads', 'Progress'] },
   {
     protocol: 'raft-reads',
     input: quick,
     kinds: ['afterRepair'],
     run: { limits: { delayMs: 10 } },
   },
-  // Clocks are up to 1 % off; the leader reckons with that.
+  // Clocks drift by up to 1%, which the leader's lease allows for.
   { protocol: 'raft-reads', input: { params: { ...quick.params, reads: 'lease', checkQuorum: true } } },
   { protocol: 'raft-at-scale', input: { params: { ...quick.params, snapshotEvery: 2 } } },
   { protocol: 'raft-groups', input: quick },
@@ -172,30 +179,30 @@ const suites: readonly Suite[] = [
   { protocol: 'raft-members', input: quick },
   { protocol: 'raft-complete', input: { params: { ...quick.params, snapshotEvery: 3 } } },
   { protocol: 'zab', input: { params: { electionMs: 50, pingMs: 20 } }, without: ['NothingLost'] },
-  // These clients read without `sync`, and do not say what they have seen.
+  // These clients read without `sync` and don't send the last zxid they have seen.
   {
     protocol: 'zookeeper',
     input: { params: { electionMs: 50, pingMs: 20 } },
     without: ['Linearizable', 'MonotonicReads'],
   },
-  // A holder that was paused still believes that it has the lock. The token protects what it writes.
+  // A paused holder still believes that it has the lock, but the fencing token protects its writes.
   {
     protocol: 'zookeeper-lock',
-    kinds: IN_THE_END,
+    kinds: SAFE_AND_LIVE,
     without: ['OneHolder'],
     run: { limits: { delayMs: 10 } },
   },
   {
     protocol: 'pbft',
-    kinds: IN_THE_END,
+    kinds: SAFE_AND_LIVE,
     without: ['AnswersInTheEnd'],
     run: { limits: { traitors: 1, lies: 0.5 } },
   },
-  // Here every request reaches its replica, which does not forget it: one liar keeps no answer back. Each view waits twice as
-  // long as the one before, so that the last answer may take a while.
+  // Without loss or crashes, one Byzantine replica can't prevent a reply. The timeout doubles with each view,
+  // so the last reply may take a long time.
   {
     protocol: 'pbft',
-    kinds: IN_THE_END,
+    kinds: SAFE_AND_LIVE,
     run: { calmMs: 60_000, limits: { ...noCrash, loss: 0, traitors: 1, lies: 0.5 } },
   },
 ]
@@ -212,8 +219,8 @@ test.each(suites)('$protocol', { timeout: 7_200_000 }, (suite) => {
   const { user, system } = process.cpuUsage(before)
   const peakMb = process.resourceUsage().maxRSS / 1024
   const cost = `${((user + system) / 1e6).toFixed(0)} s, peak ${peakMb.toFixed(0)} MB`
-  const told = verdicts.map(({ property, kind }) => `${property} ${kind}`).join(', ')
-  console.log(`${protocol.padEnd(20)}${runs} seeds (${cost}): ${told}`)
+  const summary = verdicts.map(({ property, kind }) => `${property} ${kind}`).join(', ')
+  console.log(`${protocol.padEnd(20)}${runs} seeds (${cost}): ${summary}`)
   expect(verdicts.map(({ property, kind }) => [property, kind])).toEqual(
     properties.map((name) => [name, 'held']),
   )

@@ -1,4 +1,6 @@
-/** Every answer of the course, judged in a fork that others have used and in a fork of its own: the same report. */
+/**
+ * Tests that every known answer gets the same report from a shared checker process as from a dedicated one.
+ */
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { startFiles } from '../../src/exercise/answerFiles.ts'
@@ -8,13 +10,16 @@ import type { CheckReport } from '../../src/exercise/exercise.ts'
 import { loadExercises } from '../../src/exercise/loadExercise.ts'
 import { AnswerFolder, answerThat } from '../exercise/answers.ts'
 
-/** What came after the first failure is there or not, as a fork was stopped sooner or later. */
-function upToTheFirst({ verdict, problem, checks }: CheckReport) {
+/**
+ * Drops the checks after the first failure, because their presence depends on how soon the process was
+ * stopped.
+ */
+function upToFirstFailure({ verdict, problem, checks }: CheckReport) {
   const last = checks.findIndex((check) => check.verdict !== 'passed')
   return { verdict, problem, checks: last < 0 ? checks : checks.slice(0, last + 1) }
 }
 
-const HARM: { readonly [file: string]: string } = {
+const RUNAWAY_ANSWERS: { readonly [file: string]: string } = {
   'hung.ts': answerThat('let n = 3n; for (let i = 0; i < 40; i++) n = n * n'),
   'memory.ts': answerThat(
     'const all = []; for (let i = 0; i < 90000; i++) all.push(new Array(10000).fill(i))',
@@ -23,11 +28,11 @@ const HARM: { readonly [file: string]: string } = {
 }
 
 describe.each(loadExercises())('$number-$id', (exercise) => {
-  test('shared and alone', { timeout: 3_600_000 }, async () => {
+  test('shared and dedicated checkers produce the same reports', { timeout: 3_600_000 }, async () => {
     const hidden = (...names: string[]) => join(exercise.folder, 'hidden', ...names)
     const answers = new AnswerFolder()
     const files = [
-      ...Object.entries(HARM).map(([name, text]) => answers.write(name, text)),
+      ...Object.entries(RUNAWAY_ANSWERS).map(([name, text]) => answers.write(name, text)),
       startFiles(exercise)[0]!.path,
       hidden('solution.ts'),
       ...(await Promise.all(
@@ -37,17 +42,17 @@ describe.each(loadExercises())('$number-$id', (exercise) => {
       )),
     ]
     const shared = new SharedChecker(exercise)
-    const alone = new Checker(exercise)
-    const how = { types: false, stopAtFirst: true }
+    const dedicated = new Checker(exercise)
+    const options = { types: false, stopAtFirst: true }
     try {
       for (const file of files)
-        expect(upToTheFirst(await shared.check(file, how)), file).toEqual(
-          upToTheFirst(await alone.check(file, how)),
+        expect(upToFirstFailure(await shared.check(file, options)), file).toEqual(
+          upToFirstFailure(await dedicated.check(file, options)),
         )
     } finally {
       answers.remove()
       await shared.close()
-      await alone.close()
+      await dedicated.close()
     }
   })
 })

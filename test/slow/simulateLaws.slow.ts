@@ -1,10 +1,13 @@
-/** The laws of simulate on every protocol and every flawed reading, many seeds each. */
+/** Checks the invariants of `simulate` on every protocol and every faulty variant, with many seeds each. */
 import { test } from 'vitest'
 import { alternatives, protocols } from '../../src/protocols/index.ts'
 import { variant } from '../../src/world/protocol.ts'
 import { expectLawfulChoices, expectLawfulRun } from '../run/lawful.ts'
 
-/** Of each protocol; a twentieth of them of each flawed reading. `LAW_SEEDS` in the environment asks for others. */
+/**
+ * The number of seeds per protocol, which `LAW_SEEDS` overrides. Each faulty variant gets a twentieth as
+ * many.
+ */
 const seeds = Number(process.env['LAW_SEEDS'] ?? 100)
 
 const flawed = alternatives.map(({ protocol, rule, name, is }) =>

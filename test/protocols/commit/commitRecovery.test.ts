@@ -1,4 +1,4 @@
-/** Commit recovery: what a transaction costs by what is presumed, and what each missing rule breaks. */
+/** Tests the cost of a transaction under each presumption, and the faulty variants of commit recovery. */
 import { describe, expect, test } from 'vitest'
 import { commitRecovery } from '../../../src/protocols/commit/commitRecovery.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
@@ -8,12 +8,12 @@ import type { ModelInput } from '../../../src/world/model.ts'
 import { makeModel } from '../../../src/world/protocol.ts'
 import { reading, searched } from '../stories.ts'
 
-// Mohan, Lindsay & Obermarck 1986, for n participants that change data and r that only read.
+// The costs from Mohan, Lindsay & Obermarck 1986, for `n` updating and `r` read-only participants.
 test.each([
   ['nothing', (n: number, r: number) => [4 * n + 4 * r, 2 * n + 2 * r + 1]],
   ['abort', (n: number, r: number) => [4 * n + 2 * r, 2 * n + 1]],
   ['commit', (n: number, r: number) => [3 * n + 2 * r, n + 2]],
-] as const)('messages and forced writes where the coordinator presumes %s', (presumes, costs) => {
+] as const)('presumed %s needs as many messages and forced writes as in the paper', (presumes, costs) => {
   for (const [n, r] of [
     [2, 1],
     [3, 0],
@@ -21,14 +21,14 @@ test.each([
   ] as const) {
     const names = ['tm', ...Array.from({ length: n + r }, (_, i) => `rm${i + 1}`)]
     const model = makeModel(commitRecovery, { names, params: { presumes, readers: r } })
-    const moments = [...begin(model).moments, ...simulate(model, { seed: 1, untilMs: 50 }).moments]
-    const sent = moments.flatMap((moment) => moment.sent)
-    const forced = moments.flatMap(({ wrote }) => wrote.filter(({ effect }) => effect.kind === 'sync'))
+    const steps = [...begin(model).moments, ...simulate(model, { seed: 1, untilMs: 50 }).moments]
+    const sent = steps.flatMap((step) => step.sent)
+    const forced = steps.flatMap(({ wrote }) => wrote.filter(({ effect }) => effect.kind === 'sync'))
     expect([sent.length, forced.length]).toEqual(costs(n, r))
   }
 })
 
-describe('a flaw', () => {
+describe('faulty variants', () => {
   const crash = { timeouts: Number.POSITIVE_INFINITY, crashes: 1 }
   test.each<[string, string, number, ModelInput['params'] & object, Partial<Budgets>]>([
     ['mayForget=first-answer', 'AC1', 8, {}, crash],
@@ -38,7 +38,7 @@ describe('a flaw', () => {
     ['allInDoubt=commit', 'AC1', 6, {}, crash],
     ['forceBegin=never', 'AC1', 5, { presumes: 'commit' }, crash],
     ['asks=nobody', 'AC5', 6, {}, crash],
-  ])('%s breaks %s in %i steps', (flaw, property, steps, params, budgets) => {
+  ])('%s violates %s in %i steps', (flaw, property, steps, params, budgets) => {
     const found = (flaws: string[]) =>
       searched(reading(commitRecovery, flaws, { params, options: { wire: 'set' } }), property, { budgets })
     expect(found([flaw])).toBe(`broken in ${steps}`)
@@ -46,7 +46,7 @@ describe('a flaw', () => {
   })
 })
 
-test('participants that help each other still block, if all of them are in doubt', () => {
+test('cooperative termination still blocks when all participants are in doubt', () => {
   const model = reading(commitRecovery, [], { options: { wire: 'set' } })
   const budgets = { timeouts: Number.POSITIVE_INFINITY, crashes: 1 }
   expect(searched(model, 'NonBlocking', { budgets })).toBe('broken in 3')

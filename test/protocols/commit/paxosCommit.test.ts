@@ -1,4 +1,7 @@
-/** Two cures for the single coordinator: a standby, which has to guess or to wait, and Paxos Commit, which needs neither. */
+/**
+ * Tests two ways to tolerate coordinator failure: a standby, which must either guess or block, and Paxos
+ * Commit, which does neither.
+ */
 import { describe, expect, test } from 'vitest'
 import { paxosCommit } from '../../../src/protocols/commit/paxosCommit.ts'
 import { standbyCommit } from '../../../src/protocols/commit/standbyCommit.ts'
@@ -12,16 +15,16 @@ import { reading, searched } from '../stories.ts'
 
 const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
 
-describe('a standby', () => {
+describe('a standby coordinator', () => {
   test.each([
     ['onSilence=abort', { timeouts: 2 }],
     ['onSilence=first-aborts', { timeouts: 2 }],
-  ])('%s breaks AC1 in 6 steps', (flaw, budgets) => {
+  ])('%s violates AC1 in 6 steps', (flaw, budgets) => {
     expect(searched(reading(standbyCommit, [flaw]), 'AC1', { budgets })).toBe('broken in 6')
     expect(searched(reading(standbyCommit, []), 'AC1', { budgets })).toBe('held')
   })
 
-  test('that waits is stopped by one participant that is down', () => {
+  test('blocks on one crashed participant if it waits instead of guessing', () => {
     const model = reading(standbyCommit, [], { options: { wire: 'set' } })
     expect(searched(model, 'NonBlocking', { budgets: { ...ANY_TIME, crashes: 1 } })).toBe('broken in 2')
   })
@@ -35,7 +38,7 @@ describe('Paxos Commit', () => {
     ['findVote=always-no', 'AC1', 7, ANY_TIME],
     ['mayStore=always', 'AC1', 7, ANY_TIME],
     ['quorum=all', 'NonBlocking', 1, { ...ANY_TIME, crashes: 1, mayCrash: ['tm1'] }],
-  ])('%s breaks %s in %i steps, where some votes are stored', (flaw, property, steps, budgets) => {
+  ])('%s violates %s in %i steps once some votes are accepted', (flaw, property, steps, budgets) => {
     const found = (flaws: readonly string[]) => {
       const model = reading(paxosCommit, flaws, { params: small })
       return searched(model, property, { budgets, from: halfStored(model) })
@@ -53,25 +56,28 @@ describe('Paxos Commit', () => {
       { names: ['tm1', 'rm1', 'rm2', 'rm3'], params: { ...small, votes: 'any' } },
       { timeouts: 0 },
     ],
-  ])('%s breaks AC3 in %i steps', (flaw, steps, input, budgets) => {
+  ])('%s violates AC3 in %i steps', (flaw, steps, input, budgets) => {
     expect(searched(reading(paxosCommit, [flaw], input), 'AC3', { budgets })).toBe(`broken in ${steps}`)
   })
 
-  // Each participant tells each coordinator, and the leader tells all.
+  // Every participant sends its vote to every coordinator, and the leader sends the decision to all nodes.
   test.each([
     [1, 2],
     [3, 2],
     [5, 3],
-  ])('messages with %i coordinators and %i participants', (coordinators, participants) => {
-    const names = [
-      ...Array.from({ length: coordinators }, (_, i) => `tm${i + 1}`),
-      ...Array.from({ length: participants }, (_, i) => `rm${i + 1}`),
-    ]
-    const model = makeModel(paxosCommit, { names })
-    const moments = [...begin(model).moments, ...simulate(model, { seed: 1, untilMs: 50 }).moments]
-    const others = coordinators - 1
-    expect(moments.flatMap(({ sent }) => sent)).toHaveLength(
-      2 * participants + coordinators * participants + 2 * others,
-    )
-  })
+  ])(
+    'sends the expected number of messages with %i coordinators and %i participants',
+    (coordinators, participants) => {
+      const names = [
+        ...Array.from({ length: coordinators }, (_, i) => `tm${i + 1}`),
+        ...Array.from({ length: participants }, (_, i) => `rm${i + 1}`),
+      ]
+      const model = makeModel(paxosCommit, { names })
+      const steps = [...begin(model).moments, ...simulate(model, { seed: 1, untilMs: 50 }).moments]
+      const others = coordinators - 1
+      expect(steps.flatMap(({ sent }) => sent)).toHaveLength(
+        2 * participants + coordinators * participants + 2 * others,
+      )
+    },
+  )
 })

@@ -1,4 +1,4 @@
-/** Two-phase commit: what a participant in doubt, and a coordinator without a record, must not guess. */
+/** Tests that neither an in-doubt participant nor a coordinator without a record may assume a commit. */
 import { expect, test } from 'vitest'
 import { twoPhaseCommit } from '../../../src/protocols/commit/twoPhaseCommit.ts'
 import { lead, reading, searched } from '../stories.ts'
@@ -10,14 +10,20 @@ const begin = {
   body: { type: 'begin', tx: 't1', row: 'a' },
 } as const
 
-/** Cut: two participants, any votes, one timeout, a bag wire, refused messages are consumed. Steps are our own. */
+/**
+ * The model has two participants with arbitrary votes, one timeout, and a network that may reorder messages
+ * and discards refused ones. The step counts come from this implementation, not from an outside source.
+ */
 test.each([
   ['inDoubt=commit', 4, 0],
   ['unknown=commit', 4, 1],
-])('%s breaks AC1 in %i steps with %i crashes', (flaw, steps, crashes) => {
-  const found = (flaws: string[], most: number) => {
+])('%s violates AC1 in %i steps with %i crashes', (flaw, steps, crashes) => {
+  const found = (flaws: string[], maxCrashes: number) => {
     const model = reading(twoPhaseCommit, flaws, { params: { votes: 'any' } })
-    return searched(model, 'AC1', { from: lead(model, [begin]), budgets: { timeouts: 1, crashes: most } })
+    return searched(model, 'AC1', {
+      from: lead(model, [begin]),
+      budgets: { timeouts: 1, crashes: maxCrashes },
+    })
   }
   expect(found([flaw], crashes)).toBe(`broken in ${steps}`)
   expect(found([], crashes)).toBe('held')

@@ -1,4 +1,4 @@
-/** Outbox, broker, inbox and half message: what they promise, and what each missing piece breaks. */
+/** Tests the guarantees and the faulty variants of the outbox, the broker, the inbox and half messages. */
 import { describe, expect, test } from 'vitest'
 import { alternatives, protocols } from '../../../src/protocols/index.ts'
 import { halfMessage } from '../../../src/protocols/sagas/halfMessage.ts'
@@ -14,16 +14,19 @@ import { lead, reading, searched } from '../stories.ts'
 const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
 const SAFE = ['NoLostEvent', 'NoPhantomEvent', 'EffectOnce']
 
-interface Paid {
+interface Setup {
   readonly flaws?: readonly string[]
   readonly wire?: 'bag' | 'set'
   readonly commits?: string
-  /** Orders to pay, each by a client of its own; the poison ones end in `!`. */
+  /** The orders to pay, one per client. A trailing `!` marks a poison message. */
   readonly orders?: readonly string[]
 }
 
-/** A model whose clients have asked, and the world in which they have. */
-function asked(protocol: Protocol, { flaws = [], wire = 'set', commits = 'yes', orders = ['t1'] }: Paid) {
+/** Returns a model, and its state after the clients have sent their requests. */
+function afterRequests(
+  protocol: Protocol,
+  { flaws = [], wire = 'set', commits = 'yes', orders = ['t1'] }: Setup,
+) {
   const model = reading(protocol, flaws, { params: { commits }, options: { wire } })
   let from = begin(model).world
   orders.forEach((order, i) => {
@@ -35,15 +38,15 @@ function asked(protocol: Protocol, { flaws = [], wire = 'set', commits = 'yes', 
   return { model, from }
 }
 
-/** Verdicts of all three promises, as one word each. */
-function promises(protocol: Protocol, paid: Paid, budgets: object): string[] {
-  const { model, from } = asked(protocol, paid)
+/** Returns the kind of verdict for each property in `SAFE`. */
+function verdictKinds(protocol: Protocol, setup: Setup, budgets: object): string[] {
+  const { model, from } = afterRequests(protocol, setup)
   return explore(model, { from, properties: SAFE, budgets }).verdicts.map((verdict) => verdict.kind)
 }
 
 const HELD = ['held', 'held', 'held']
 
-/** Runs the commands, and then an order every 10 ms for as long as this. Gives the orders that took effect. */
+/** Runs the commands, then submits an order every 10 ms for `forMs`. Returns the orders that took effect. */
 function shippedUnderLoad(forMs: number, ...lines: readonly string[]): string[] {
   const session = new Session({ protocols, alternatives, commands })
   for (const line of lines) session.execute(line)
@@ -57,23 +60,23 @@ function shippedUnderLoad(forMs: number, ...lines: readonly string[]): string[] 
 }
 
 describe('the outbox', () => {
-  test.each<[string, Paid, object]>([
+  test.each<[string, Setup, object]>([
     ['one crash, at any point', {}, { ...ANY_TIME, crashes: 1 }],
     ['two crashes', {}, { ...ANY_TIME, crashes: 2 }],
-    ['a transaction that may be refused', { commits: 'any' }, { ...ANY_TIME, crashes: 1 }],
-    ['two orders, one of which cannot be processed', { orders: ['t1!', 't2'] }, { ...ANY_TIME, crashes: 1 }],
-  ])('keeps its promises: %s', (_, paid, budgets) => {
-    expect(promises(outbox, paid, budgets)).toEqual(HELD)
+    ['a transaction that may roll back', { commits: 'any' }, { ...ANY_TIME, crashes: 1 }],
+    ['two orders, one of them a poison message', { orders: ['t1!', 't2'] }, { ...ANY_TIME, crashes: 1 }],
+  ])('no event is lost, phantom or applied twice: %s', (_, setup, budgets) => {
+    expect(verdictKinds(outbox, setup, budgets)).toEqual(HELD)
   })
 
-  test('acts on nothing that is not committed, and once, under loss, copies and a crash on a bag wire', () => {
-    const { model, from } = asked(outbox, { wire: 'bag' })
+  test('applies only committed events, at most once, despite loss, duplicates and a crash', () => {
+    const { model, from } = afterRequests(outbox, { wire: 'bag' })
     const budgets = { crashes: 1, drops: 1, duplicates: 1, timeouts: 3 }
     const seen = explore(model, { from, properties: ['NoPhantomEvent', 'EffectOnce'], budgets })
     expect(seen.verdicts.map((verdict) => verdict.kind)).toEqual(['held', 'held'])
   })
 
-  test.each<[string, string, string, Paid, object]>([
+  test.each<[string, string, string, Setup, object]>([
     ['place=commit-then-send', 'NoLostEvent', 'broken in 2', {}, { ...ANY_TIME, crashes: 1 }],
     ['place=send-then-commit', 'NoPhantomEvent', 'broken in 3', { wire: 'bag' }, { crashes: 1 }],
     ['place=send-then-commit', 'NoPhantomEvent', 'broken in 3', { wire: 'bag', commits: 'any' }, {}],
@@ -85,37 +88,37 @@ describe('the outbox', () => {
     ['refused=for-ever', 'Progress', 'broken in 3', { orders: ['t1!', 't2'] }, ANY_TIME],
     ['sends=all', 'InOrder', 'broken in 5', { orders: ['t1', 't2'] }, ANY_TIME],
     ['refused=drop', 'NoLostEvent', 'broken in 2', { orders: ['t1!'] }, ANY_TIME],
-  ])('%s breaks %s: %s', (flaw, property, verdict, paid, budgets) => {
-    const broken = asked(outbox, { ...paid, flaws: [flaw] })
-    expect(searched(broken.model, property, { from: broken.from, budgets })).toBe(verdict)
-    const right = asked(outbox, paid)
-    expect(searched(right.model, property, { from: right.from, budgets })).toBe('held')
+  ])('%s violates %s: %s', (flaw, property, verdict, setup, budgets) => {
+    const faulty = afterRequests(outbox, { ...setup, flaws: [flaw] })
+    expect(searched(faulty.model, property, { from: faulty.from, budgets })).toBe(verdict)
+    const reference = afterRequests(outbox, setup)
+    expect(searched(reference.model, property, { from: reference.from, budgets })).toBe('held')
   })
 
-  test('under load no order waits for the orders after it', () => {
+  test('later orders do not starve earlier ones under load', () => {
     const shipped = shippedUnderLoad(300, 'cluster outbox orders broker stock')
     expect(shipped.length).toBeGreaterThan(20)
     expect(shipped[0]).toBe('new1')
   })
 
-  test('is not there at once: that is what it costs', () => {
-    const { model, from } = asked(outbox, { wire: 'bag' })
+  test('violates AtOnce, because delivery is asynchronous', () => {
+    const { model, from } = afterRequests(outbox, { wire: 'bag' })
     expect(searched(model, 'AtOnce', { from })).toBe('broken in 2')
   })
 })
 
 describe('the half message', () => {
-  test.each<[string, Paid, object]>([
-    ['one crash, and a transaction that may be refused', { commits: 'any' }, { ...ANY_TIME, crashes: 1 }],
+  test.each<[string, Setup, object]>([
+    ['one crash, and a transaction that may roll back', { commits: 'any' }, { ...ANY_TIME, crashes: 1 }],
     ['two crashes', {}, { ...ANY_TIME, crashes: 2 }],
-    ['a client that asks twice', { orders: ['t1', 't1'] }, { ...ANY_TIME, crashes: 1 }],
-    ['two orders, of which one may be without an answer for ever', { orders: ['t1', 't2'] }, ANY_TIME],
-  ])('keeps its promises: %s', (_, paid, budgets) => {
-    expect(promises(halfMessage, paid, budgets)).toEqual(HELD)
+    ['a client that retries', { orders: ['t1', 't1'] }, { ...ANY_TIME, crashes: 1 }],
+    ['two orders, one of which may never get a reply', { orders: ['t1', 't2'] }, ANY_TIME],
+  ])('no event is lost, phantom or applied twice: %s', (_, setup, budgets) => {
+    expect(verdictKinds(halfMessage, setup, budgets)).toEqual(HELD)
   })
 
-  test('what comes late of a try that a crash has ended does not decide the next one', () => {
-    const { model, from } = asked(halfMessage, { wire: 'bag' })
+  test('a late rollback from a crashed attempt does not affect the next attempt', () => {
+    const { model, from } = afterRequests(halfMessage, { wire: 'bag' })
     const afterCrash = lead(
       model,
       [
@@ -143,7 +146,7 @@ describe('the half message', () => {
     expect(brokenNow(model, again, noLostEvent)).toBe(null)
   })
 
-  test('asks what has become of a half message while others keep coming', () => {
+  test('the broker checks back on a half message even while new ones keep arriving', () => {
     const lines = [
       'cluster half-message orders broker stock',
       'request ann orders pay tx=t1',
@@ -155,8 +158,8 @@ describe('the half message', () => {
     expect(shippedUnderLoad(300, ...lines)).toContain('t1')
   })
 
-  test('loses an event where the check-back is answered from memory: 4 steps', () => {
-    const { model, from } = asked(halfMessage, { flaws: ['checkBack=from-memory'] })
+  test('a check-back answered from memory loses an event in 4 steps', () => {
+    const { model, from } = afterRequests(halfMessage, { flaws: ['checkBack=from-memory'] })
     expect(searched(model, 'NoLostEvent', { from, budgets: { ...ANY_TIME, crashes: 1 } })).toBe('broken in 4')
   })
 })

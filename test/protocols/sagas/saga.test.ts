@@ -1,4 +1,4 @@
-/** Sagas: whole or undone under crashes and messages that come any number of times; what each missing piece breaks. */
+/** Tests that sagas complete or compensate despite crashes and duplicates, and that faulty variants don't. */
 import { describe, expect, test } from 'vitest'
 import { saga } from '../../../src/protocols/sagas/saga.ts'
 import { sagaChoreography } from '../../../src/protocols/sagas/sagaChoreography.ts'
@@ -17,9 +17,9 @@ interface Trip {
   readonly flaws?: readonly string[]
   readonly params?: { readonly [name: string]: number | readonly number[] }
   readonly wire?: 'bag' | 'set'
-  /** Whom the client asks; the first node by default. */
+  /** The node that receives `begin`. Defaults to the first node. */
   readonly beginsAt?: string
-  /** Who takes what is there, outside the saga. */
+  /** A service whose amount another client spends outside the saga. */
   readonly spendAt?: string
 }
 
@@ -28,13 +28,13 @@ function begun(
   { names, flaws = [], params = {}, wire = 'set', beginsAt, spendAt }: Trip,
 ) {
   const model = reading(protocol, flaws, { params, options: { wire }, ...(names !== undefined && { names }) })
-  const asks = [
+  const requests = [
     { client: 'client', to: beginsAt ?? model.cluster.names[0]!, body: { type: 'begin', saga: 's1' } },
     ...(spendAt === undefined ? [] : [{ client: 'thief', to: spendAt, body: { type: 'spend', amount: 10 } }]),
   ]
   let from = begin(model).world
-  for (const ask of asks) {
-    const applied = apply(model, from, { kind: 'request', ...ask })
+  for (const request of requests) {
+    const applied = apply(model, from, { kind: 'request', ...request })
     if (applied.kind === 'refused') throw new Error(applied.why)
     from = applied.world
   }
@@ -49,18 +49,18 @@ describe.each<[string, Protocol]>([
 ])('%s', (_, protocol) => {
   test.each<[string, Trip, object]>([
     ['all steps succeed, one crash', {}, { crashes: 1 }],
-    ['the last step is refused, one crash', { params: FULL }, { crashes: 1 }],
-    ['the last step is refused, two crashes', { params: FULL }, { crashes: 2 }],
-    ['the second step is refused', { params: { amounts: [1, 0, 1] } }, { crashes: 1 }],
-  ])('is whole or undone: %s', (_, trip, budgets) => {
+    ['the last step is rejected, one crash', { params: FULL }, { crashes: 1 }],
+    ['the last step is rejected, two crashes', { params: FULL }, { crashes: 2 }],
+    ['the second step is rejected', { params: { amounts: [1, 0, 1] } }, { crashes: 1 }],
+  ])('completes or compensates: %s', (_, trip, budgets) => {
     const { model, from } = begun(protocol, trip)
     const seen = explore(model, { from, properties: ALL, budgets: { ...ANY_TIME, ...budgets } })
     expect(seen.verdicts.map((verdict) => verdict.kind)).toEqual(['held', 'held', 'held'])
   })
 })
 
-// One trip has no room. While its refusal is being dealt with, the other trip gives its own room back.
-describe('two trips, and one room', () => {
+// One saga is rejected for lack of a room. While it compensates, the other saga releases the room.
+describe('two sagas that compete for one room', () => {
   const twoTrips = (protocol: Protocol, flaws: readonly string[]) => {
     const names = protocol === saga ? ['trip', 'flight', 'hotel'] : ['flight', 'hotel']
     const model = reading(protocol, flaws, { names, params: { amounts: [2, 1] }, options: { wire: 'set' } })
@@ -73,13 +73,13 @@ describe('two trips, and one room', () => {
     return { model, from }
   }
 
-  test('each is whole or undone, comes to an end, and one can be completed', () => {
+  test('both end completed or compensated, and one can complete', () => {
     const { model, from } = twoTrips(saga, [])
     for (const property of ['AllOrCompensated', 'EffectOnce', 'Progress', 'Completes'])
       expect([property, searched(model, property, { from, budgets: ANY_TIME })]).toEqual([property, 'held'])
   })
 
-  test('a refusal that is not final leaves a room booked for a trip that was called off', () => {
+  test('a rejection that is not final leaves a room booked for a canceled trip', () => {
     const { model, from } = twoTrips(saga, ['onDo=refused-once'])
     expect(searched(model, 'AllOrCompensated', { from, budgets: ANY_TIME })).toBe('broken in 14')
   })
@@ -92,12 +92,12 @@ describe('after the pivot', () => {
     return searched(model, 'PivotStays', { from, budgets: { ...ANY_TIME, crashes: 1 } })
   }
 
-  test('nothing is undone, though the last step is refused', () => {
+  test('nothing is compensated, even if the last step is rejected', () => {
     expect(judge([])).toBe('held')
     expect(judge(['onRefusal=undo-the-pivot'])).toBe('broken in 8')
   })
 
-  test('the last step is asked for until it can be done', () => {
+  test('the last step is retried until it succeeds', () => {
     const { model, from } = begun(saga, { ...full, wire: 'bag' })
     const restock: Choice = {
       kind: 'request',
@@ -107,22 +107,27 @@ describe('after the pivot', () => {
     }
     const refused = lead(model, ['trip receives', 'flight', 'trip', 'hotel', 'trip', 'car', 'trip'], from)
     const done = lead(model, [restock, 'car', "trip's timer silence", 'car', 'trip'], refused)
-    const told = done.wire.filter(({ to }) => to === 'client').map(({ body }) => body['outcome'])
-    expect(told).toEqual(['completed'])
+    const outcomes = done.wire.filter(({ to }) => to === 'client').map(({ body }) => body['outcome'])
+    expect(outcomes).toEqual(['completed'])
   })
 })
 
-test('a client that asks again after the end is told how it ended', () => {
+test('a client that retries after the saga has ended gets its outcome', () => {
   const { model, from } = begun(saga, { names: ['trip', 'flight'], wire: 'bag' })
   const over = lead(model, ['trip receives', 'flight', 'trip', 'the network loses'], from)
-  const ask = { kind: 'request', client: 'client', to: 'trip', body: { type: 'begin', saga: 's1' } } as const
-  const again = lead(model, [ask, 'trip receives'], over)
+  const request = {
+    kind: 'request',
+    client: 'client',
+    to: 'trip',
+    body: { type: 'begin', saga: 's1' },
+  } as const
+  const again = lead(model, [request, 'trip receives'], over)
   expect(again.wire.map(({ to, body }) => [to, body.type, body['outcome']])).toEqual([
     ['client', 'begin_ok', 'completed'],
   ])
 })
 
-test('a choreography remembers whom to tell with the step itself, where nobody asks twice', () => {
+test('a choreography survives faults without client retries, because it saves each message with its step', () => {
   const requests = [{ atMs: 5, client: 'ann', to: 'flight', body: { type: 'begin', saga: 's1' } }]
   const seen = fuzz(reading(sagaChoreography, []), { seeds: 400, properties: ALL, requests, shrink: false })
   expect(seen.verdicts.map(({ property, kind }) => [property, kind])).toEqual(
@@ -130,7 +135,7 @@ test('a choreography remembers whom to tell with the step itself, where nobody a
   )
 })
 
-test('a choreography begins at its first service only', () => {
+test('a choreography can start only at its first service', () => {
   const { model, from } = begun(sagaChoreography, { beginsAt: 'car' })
   expect(searched(model, 'AllOrCompensated', { from, budgets: ANY_TIME })).toBe('held')
 })
@@ -157,12 +162,12 @@ test.each<[string, Protocol, string, string, Trip, object]>([
   ['onUndo=nothing-to-undo', saga, 'ReverseOrder', 'broken in 9', { params: FULL }, {}],
   ['onDo=every-time', saga, 'EffectOnce', 'broken in 3', { params: { amounts: [5] } }, {}],
   ['tell=once', sagaChoreography, 'AllOrCompensated', 'broken in 2', { wire: 'bag' }, { crashes: 1 }],
-])('%s', (flaw, protocol, property, verdict, trip, budgets) => {
+])('%s violates a saga property', (flaw, protocol, property, verdict, trip, budgets) => {
   const { model, from } = begun(protocol, { ...trip, flaws: [flaw] })
   expect(searched(model, property, { from, budgets: { ...ANY_TIME, ...budgets } })).toBe(verdict)
 })
 
-test('credit first cannot be undone once it is spent (4 steps); debit first can', () => {
+test("a credit can't be compensated once it is spent, so a transfer must debit first", () => {
   const transfer = (names: string[], deltas: number[]) => {
     const { model, from } = begun(saga, { names, params: { amounts: [0], deltas }, spendAt: 'alice' })
     return searched(model, 'AllOrCompensated', { from, budgets: ANY_TIME })

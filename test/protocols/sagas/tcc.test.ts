@@ -1,4 +1,4 @@
-/** TCC: what each missing note breaks, which promises need more than one transaction, and what a transaction costs. */
+/** Tests the faulty variants of TCC, concurrent transactions, and the cost of a transaction. */
 import { describe, expect, test } from 'vitest'
 import { tcc } from '../../../src/protocols/sagas/tcc.ts'
 import { explore } from '../../../src/run/explore/explore.ts'
@@ -12,8 +12,8 @@ import { brokenIn, lead, reading, searched } from '../stories.ts'
 const SET = { options: { wire: 'set' } } as const
 const budgets = { timeouts: Number.POSITIVE_INFINITY, crashes: 1 }
 
-/** The world in which a client has asked for each of these transactions. */
-function asked(model: Model, ...transactions: string[]) {
+/** Returns the state after a client has requested each of the given transactions. */
+function afterRequests(model: Model, ...transactions: string[]) {
   return transactions.reduce((world, tx) => {
     const request = { kind: 'request', client: `of ${tx}`, to: 'app', body: { type: 'begin', tx } } as const
     const applied = apply(model, world, request)
@@ -22,7 +22,7 @@ function asked(model: Model, ...transactions: string[]) {
   }, begin(model).world)
 }
 
-describe('a flaw', () => {
+describe('faulty variants', () => {
   test.each<[string, string, number]>([
     ['onCancel=always', 'ResourceConservation', 3],
     ['onCancel=no-note', 'NoHangingTry', 7],
@@ -33,10 +33,10 @@ describe('a flaw', () => {
     ['save=note-first', 'NoHangingTry', 5],
     ['forceBegin=never', 'NoHangingTry', 4],
     ['forceDecision=never', 'AC1', 6],
-  ])('%s breaks %s in %i steps', { tags: 'full' }, (flaw, property, steps) => {
+  ])('%s violates %s in %i steps', { tags: 'full' }, (flaw, property, steps) => {
     const found = (flaws: string[]) => {
       const model = reading(tcc, flaws, { params: { has: [2, 60] }, ...SET })
-      return searched(model, property, { budgets, from: asked(model, 't1') })
+      return searched(model, property, { budgets, from: afterRequests(model, 't1') })
     }
     expect(found([flaw])).toBe(`broken in ${steps}`)
     expect(found([])).toBe('held')
@@ -46,15 +46,15 @@ describe('a flaw', () => {
 test.each<[string, ModelInput['params'] & object]>([
   ['enough for one', { has: 100, takes: 60 }],
   ['enough for both', { has: 100, takes: 30 }],
-  ['not enough', { has: 100, takes: 101 }],
-])('two transactions want the same account, and there is %s', { tags: 'full' }, (_case, params) => {
+  ['too little for either', { has: 100, takes: 101 }],
+])('two transactions compete for an account that has %s', { tags: 'full' }, (_case, params) => {
   const model = makeModel(tcc, { names: ['app', 'bank'], params, ...SET })
   const properties = ['ResourceConservation', 'NoHangingTry', 'EffectOnce', 'AC1', 'AC2', 'AC5']
-  const { verdicts } = explore(model, { budgets, properties, from: asked(model, 't1', 't2') })
+  const { verdicts } = explore(model, { budgets, properties, from: afterRequests(model, 't1', 't2') })
   expect(verdicts.map(({ kind }) => kind)).toEqual(properties.map(() => 'held'))
 })
 
-test('minus 30 of one transaction and 30 of another one are noticed, although the sum is right', () => {
+test('a negative reservation is detected even if another one cancels it out', () => {
   const model = reading(tcc, ['onCancel=always'], {
     names: ['app', 'bank'],
     params: { has: 100, takes: 30 },
@@ -69,21 +69,21 @@ test('minus 30 of one transaction and 30 of another one are noticed, although th
       'bank receives try tx=t2',
       'bank receives cancel',
     ],
-    asked(model, 't1', 't2'),
+    afterRequests(model, 't1', 't2'),
   )
   expect(brokenIn(model, world, 'ResourceConservation')).toContain('t1 has -30 reserved at bank')
 })
 
-test('messages and forced writes for two accounts', () => {
+test('a transaction over two accounts takes 8 messages and 6 forced writes', () => {
   const model = makeModel(tcc)
   const requests = [{ atMs: 0, client: 'ann', to: 'app', body: { type: 'begin', tx: 't1' } }]
   const { moments } = simulate(model, { seed: 1, untilMs: 50, requests })
-  const sent = moments.flatMap((moment) => moment.sent).filter(({ from, to }) => ![from, to].includes('ann'))
+  const sent = moments.flatMap((step) => step.sent).filter(({ from, to }) => ![from, to].includes('ann'))
   const forced = moments.flatMap(({ wrote }) => wrote.filter(({ effect }) => effect.kind === 'sync'))
   expect([sent.length, forced.length]).toEqual([8, 6])
 })
 
-test('a Confirm that is lost is sent again, until the account has answered', () => {
+test('a lost Confirm is resent until the account acknowledges it', () => {
   const model = makeModel(tcc)
   const lost = lead(
     model,
@@ -96,14 +96,14 @@ test('a Confirm that is lost is sent again, until the account has answered', () 
       'shop receives confirm',
       'the network loses confirm..bank',
     ],
-    asked(model, 't1'),
+    afterRequests(model, 't1'),
   )
   const atBank = { node: 'bank', why: expect.stringContaining('t1 has 30 reserved') }
   expect(hangingIn(model, lost)).toEqual([expect.objectContaining(atBank)])
   expect(hangingIn(model, lead(model, ["app's timer silence", 'bank receives confirm'], lost))).toEqual([])
 })
 
-/** The reservations that are still open in this world. */
+/** Returns the reservations that are still open in the given state. */
 function hangingIn(model: Model, world: World) {
   const i = model.properties.findIndex(({ name }) => name === 'NoHangingTry')
   const judge = model.properties[i]?.judge

@@ -1,4 +1,4 @@
-/** Percolator: what a transaction costs, what others see of it, and what each missing rule breaks. */
+/** Tests the cost and isolation of Percolator transactions, and the protocol's faulty variants. */
 import { describe, expect, test } from 'vitest'
 import { percolator } from '../../../src/protocols/timestamps/percolator.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
@@ -14,23 +14,23 @@ const counter: ModelInput = { names: ['ann', 'carl', 'oracle', 'counter'], param
 const doctors: ModelInput = { names: ['ann', 'carl', 'oracle', 'x', 'y'], params: { job: 'go-home' } }
 const [annDies, oracleDies] = [['ann'], ['oracle']].map((mayCrash) => ({ ...ANY, crashes: 1, mayCrash }))
 
-// Two times from the oracle, and each of k rows is read, locked and committed. Each question has an answer.
-test.each([2, 3])('a transaction over %i rows', (rows) => {
+// The client fetches two timestamps, then reads, prewrites and commits each row. Every request has one reply.
+test.each([2, 3])('a transaction over %i rows sends three requests per row and two to the oracle', (rows) => {
   const names = ['ann', 'oracle', ...['x', 'y', 'z'].slice(0, rows)]
   const model = makeModel(percolator, { names, params: { rows, job: 'go-home', forUpdate: true } })
-  const moments = [...begin(model).moments, ...simulate(model, { seed: 1, untilMs: 50 }).moments]
-  const sent = moments.flatMap((moment) => moment.sent.map(({ body }) => body.type))
+  const steps = [...begin(model).moments, ...simulate(model, { seed: 1, untilMs: 50 }).moments]
+  const sent = steps.flatMap((step) => step.sent.map(({ body }) => body.type))
   const count = (type: string) => sent.filter((one) => one === type).length
   expect([count('get'), count('prewrite'), count('commit')]).toEqual([rows, rows, rows])
   expect(sent.length).toBe(2 * (2 + 3 * rows))
 })
 
-// The numbers of the example in Deep Dive TiKV: Bob has 10 and Joe 2, and 7 go from one to the other.
-test('a reader sees the state before the transfer or after it, and never a mixture', () => {
+// The example from Deep Dive TiKV: Bob has 10, Joe has 2, and Bob transfers 7 to Joe.
+test('a reader sees the state before or after a transfer, never a mix of both', () => {
   const seen = Array.from({ length: 20 }, (_, i) => {
     const model = makeModel(percolator, { params: { laterMs: i + 1 } })
     const { moments } = simulate(model, { seed: 1, untilMs: 500 })
-    const outputs = moments.flatMap((moment) => moment.outputs)
+    const outputs = moments.flatMap((step) => step.outputs)
     return outputs.find(({ node, body }) => node === 'carl' && body.type === 'transaction')?.body['reads']
   })
   expect(seen).toContainEqual({ bob: 10, joe: 2 })
@@ -38,7 +38,7 @@ test('a reader sees the state before the transfer or after it, and never a mixtu
   expect(new Set(seen.map((reads) => JSON.stringify(reads))).size).toBe(2)
 })
 
-describe('a flaw', () => {
+describe('faulty variants', () => {
   test.each<[string, string, number, ModelInput, Partial<Budgets>]>([
     ['blocks=nobody', 'SnapshotIsolated', 19, {}, { timeouts: 0 }],
     ['mayTakeCommitTime=at-once', 'SnapshotIsolated', 21, {}, { timeouts: 0 }],
@@ -49,13 +49,13 @@ describe('a flaw', () => {
     ['remembersRollback=never', 'AC1', 20, SET, ANY],
     ['forceTime=never', 'SnapshotIsolated', 21, SET, oracleDies!],
     ['mayEndOthers=never', 'NonBlocking', 8, SET, annDies!],
-  ])('%s breaks %s in %i steps', (flaw, property, steps, input, budgets) => {
+  ])('%s violates %s in %i steps', (flaw, property, steps, input, budgets) => {
     const found = (flaws: string[]) => searched(reading(percolator, flaws, input), property, { budgets })
     expect(found([flaw])).toBe(`broken in ${steps}`)
     expect(found([])).toBe('held')
   })
 
-  test('keepsReads=always loses an update, if a client is refused and begins again', () => {
+  test('keepsReads=always loses an update when an aborted transaction is retried', () => {
     const again = { ...counter, params: { ...counter.params, tries: 2 } }
     const found = (flaws: string[]) =>
       searched(reading(percolator, flaws, again), 'NoLostUpdate', { budgets: { timeouts: 0 } })
@@ -64,7 +64,7 @@ describe('a flaw', () => {
   })
 })
 
-test('one snapshot for each transaction is not serializable, unless they lock what they read', () => {
+test('snapshot isolation allows write skew unless transactions lock the rows they read', () => {
   const found = (input: ModelInput, property: string) =>
     searched(reading(percolator, [], input), property, { budgets: { timeouts: 0 } })
   const forUpdate = { ...doctors, params: { ...doctors.params, forUpdate: true } }

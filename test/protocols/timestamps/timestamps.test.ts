@@ -1,4 +1,4 @@
-/** Dates: commit wait and hybrid clocks, in every schedule with clocks that are off; and what each missing piece breaks. */
+/** Model-checks commit wait, hybrid logical clocks and their faulty variants under clock skew. */
 import { describe, expect, test } from 'vitest'
 import { commitWait } from '../../../src/protocols/timestamps/commitWait.ts'
 import { hybridClocks, isBefore } from '../../../src/protocols/timestamps/hybridClocks.ts'
@@ -15,14 +15,17 @@ const get = (to: string) => ({ to, body: { type: 'get' } })
 const put = (to: string, value: string) => ({ to, body: { type: 'put', value } })
 const jump = (node: string, ms: number): Choice => ({ kind: 'clock', node, stepUs: ms * 1000, rate: null })
 
-/** One client writes here and then there; or it reads here what another one writes, and writes there. */
+/**
+ * In `WRITES`, one client writes to `s1` and then to `s2`. In `READS`, a second client reads the first one's
+ * write from `s1` and then writes to `s2`.
+ */
 const WRITES: ModelInput = { clients: { ann: [put('s1', 'A'), put('s2', 'B')] } }
 const READS: ModelInput = { clients: { ann: [put('s1', 'A')], bob: [get('s1'), put('s2', 'B')] } }
 
-/** Both clocks as far from true time as a bound of 4 ms lets them, in opposite directions. */
-const APART = [jump('s1', 4), jump('s2', -4)]
+/** Skews the two clocks in opposite directions by the full error bound of 4 ms. */
+const SKEWED = [jump('s1', 4), jump('s2', -4)]
 
-function judged(
+function verdictFor(
   protocol: Protocol,
   flaws: readonly string[],
   property: string,
@@ -33,7 +36,7 @@ function judged(
   return searched(model, property, { budgets, from: lead(model, steps) })
 }
 
-test.each([-3, 'abc', Number.NaN])('a bound on clocks is a time, not %s', (bound) => {
+test.each([-3, 'abc', Number.NaN])('rejects %s as a bound on clock error', (bound) => {
   expect(() => makeModel(commitWait, { params: { epsilonMs: bound } })).toThrow(
     `epsilonMs is a number of milliseconds, 0 or more, such as 4, not ${bound}`,
   )
@@ -44,15 +47,15 @@ describe('commit wait', () => {
   test.each<[string, ModelInput & { steps?: readonly Choice[] }, ExploreOptions['budgets'] & object]>([
     ['with clocks that drift within the bound', WRITES, DRIFT],
     ['with clocks that jump within the bound', WRITES, { ...TIME, clockSteps: 2, clockStepMs: 2 }],
-    ['with clocks as far apart as the bound lets them', { ...WRITES, steps: APART }, { ...TIME, tickMs: 5 }],
-    ['where somebody else reads what was written', { ...READS, steps: APART }, { ...TIME, tickMs: 5 }],
-    ['with a crash', { ...WRITES, steps: APART }, { ...TIME, tickMs: 5, crashes: 1 }],
-  ])('dates are in the order of what clients were told: %s', (_, at, budgets) => {
+    ['with the maximum clock skew', { ...WRITES, steps: SKEWED }, { ...TIME, tickMs: 5 }],
+    ['with a second client that reads the first write', { ...READS, steps: SKEWED }, { ...TIME, tickMs: 5 }],
+    ['with a crash', { ...WRITES, steps: SKEWED }, { ...TIME, tickMs: 5, crashes: 1 }],
+  ])('timestamps follow the order that clients observed: %s', (_, at, budgets) => {
     for (const property of ['ExternalConsistency', 'NoInversion'])
-      expect([property, judged(commitWait, [], property, at, budgets)]).toEqual([property, 'held'])
+      expect([property, verdictFor(commitWait, [], property, at, budgets)]).toEqual([property, 'held'])
   })
 
-  test('the bound is a promise: a clock that is further off breaks it', () => {
+  test('a clock that exceeds the error bound violates NoInversion', () => {
     const model = makeModel(commitWait, WRITES)
     expect(
       storyOf(model, 'NoInversion', { budgets: { ...TIME, drift: [4, 10], badClocks: ['s2'] } }),
@@ -70,61 +73,62 @@ describe('commit wait', () => {
     ])
   })
 
-  // By hand: s1, 4 ms fast, dates 0 + 4 + 4 = 8, and its clock shows 12 at 8 ms. s2, 4 ms slow, dates 8 - 4 + 4 = 8.
-  test('a date that is only reached is not past', () => {
+  // `s1` is 4 ms fast and assigns 0 + 4 + 4 = 8. Its clock reaches the deadline of 12 at 8 ms of true time.
+  // `s2` is 4 ms slow and then assigns 8 - 4 + 4 = 8, the same timestamp.
+  test('the wait must last until the timestamp is strictly in the past', () => {
     const reached = variant(commitWait, 'reached', {
       shownAfterMs: (dateMs: number, epsilonMs: number) => dateMs + epsilonMs - 1,
     })
-    const at = { ...WRITES, steps: APART }
+    const at = { ...WRITES, steps: SKEWED }
     const budgets = { ...TIME, tickMs: 8 }
-    expect(judged(reached, [], 'ExternalConsistency', at, budgets)).toMatch(/^broken/)
-    expect(judged(reached, [], 'NoInversion', at, budgets)).toBe('held')
-    expect(judged(commitWait, [], 'ExternalConsistency', at, budgets)).toBe('held')
+    expect(verdictFor(reached, [], 'ExternalConsistency', at, budgets)).toMatch(/^broken/)
+    expect(verdictFor(reached, [], 'NoInversion', at, budgets)).toBe('held')
+    expect(verdictFor(commitWait, [], 'ExternalConsistency', at, budgets)).toBe('held')
   })
 
-  test('with clocks that are right nothing has to be waited for', () => {
-    expect(judged(commitWait, ['shownAfterMs=at-once'], 'NoInversion', WRITES, TIME)).toBe('held')
+  test('no wait is needed with perfect clocks', () => {
+    expect(verdictFor(commitWait, ['shownAfterMs=at-once'], 'NoInversion', WRITES, TIME)).toBe('held')
   })
 
   test.each<[string, string, ModelInput & { steps?: readonly Choice[] }, ExploreOptions['budgets'] & object]>(
     [
       ['shownAfterMs=at-once', 'broken in 5', WRITES, DRIFT],
-      ['shownAfterMs=own-clock', 'broken in 8', { ...WRITES, steps: APART }, { ...TIME, tickMs: 5 }],
-      ['date=reading', 'broken in 8', { ...WRITES, steps: APART }, { ...TIME, tickMs: 5 }],
-      ['mayRead=at-once', 'broken in 8', { ...READS, steps: APART }, { ...TIME, tickMs: 5 }],
+      ['shownAfterMs=own-clock', 'broken in 8', { ...WRITES, steps: SKEWED }, { ...TIME, tickMs: 5 }],
+      ['date=reading', 'broken in 8', { ...WRITES, steps: SKEWED }, { ...TIME, tickMs: 5 }],
+      ['mayRead=at-once', 'broken in 8', { ...READS, steps: SKEWED }, { ...TIME, tickMs: 5 }],
     ],
-  )('%s', (flaw, verdict, at, budgets) => {
-    expect(judged(commitWait, [flaw], 'NoInversion', at, budgets)).toBe(verdict)
+  )('%s violates NoInversion', (flaw, verdict, at, budgets) => {
+    expect(verdictFor(commitWait, [flaw], 'NoInversion', at, budgets)).toBe(verdict)
   })
 })
 
 describe('hybrid clocks', () => {
   const tell = (to: string) => ({ type: 'tell', to })
-  const asks = (to: string, body: { readonly type: string }): Choice => ({
+  const request = (to: string, body: { readonly type: string }): Choice => ({
     kind: 'request',
     client: 'user',
     to,
     body,
   })
   const TWO: ModelInput = { names: ['ann', 'bob'], params: { apartMs: 4 } }
-  const talk = { ...TWO, steps: [asks('ann', tell('bob')), asks('bob', tell('ann'))] }
-  const acts = { ...TWO, steps: Array.from({ length: 5 }, () => asks('ann', { type: 'act' })) }
-  // Two ticks of 10 ms with clocks a tenth fast and slow: 22 and 18, which are 4 apart.
+  const talk = { ...TWO, steps: [request('ann', tell('bob')), request('bob', tell('ann'))] }
+  const acts = { ...TWO, steps: Array.from({ length: 5 }, () => request('ann', { type: 'act' })) }
+  // After two 10 ms ticks, clocks that run 10% fast and 10% slow read 22 and 18, a skew of 4 ms.
   const budgets = { ...DRIFT, ticks: 2 }
 
-  test.each(['ClockCondition', 'LargestReading', 'NearTheClock'])('%s', (property) => {
-    expect(judged(hybridClocks, [], property, talk, budgets)).toBe('held')
-    expect(judged(hybridClocks, [], property, acts, budgets)).toBe('held')
+  test.each(['ClockCondition', 'LargestReading', 'NearTheClock'])('%s holds', (property) => {
+    expect(verdictFor(hybridClocks, [], property, talk, budgets)).toBe('held')
+    expect(verdictFor(hybridClocks, [], property, acts, budgets)).toBe('held')
   })
 
-  test('the bound is how far clocks are apart, and no less', () => {
-    expect(judged(hybridClocks, [], 'NearTheClock', { ...talk, params: { apartMs: 3 } }, budgets)).toBe(
+  test('NearTheClock is violated if the skew exceeds apartMs', () => {
+    expect(verdictFor(hybridClocks, [], 'NearTheClock', { ...talk, params: { apartMs: 3 } }, budgets)).toBe(
       'broken in 4',
     )
   })
 
-  test('stamps say nothing of events that know nothing of each other', () => {
-    expect(judged(hybridClocks, [], 'StrongClockCondition', talk, budgets)).toMatch(/^broken/)
+  test("timestamps can't show that two events are concurrent", () => {
+    expect(verdictFor(hybridClocks, [], 'StrongClockCondition', talk, budgets)).toMatch(/^broken/)
   })
 
   test.each<[string, string, string, typeof talk]>([
@@ -134,12 +138,12 @@ describe('hybrid clocks', () => {
     ['tick=count-in-time', 'ClockCondition', 'held', acts],
     ['tick=count-in-time', 'LargestReading', 'broken in 1', acts],
     ['tick=count-in-time', 'NearTheClock', 'broken in 5', acts],
-  ])('%s: %s', (flaw, property, verdict, at) => {
-    expect(judged(hybridClocks, [flaw], property, at, budgets)).toBe(verdict)
+  ])('%s gets the expected verdict for %s', (flaw, property, verdict, at) => {
+    expect(verdictFor(hybridClocks, [flaw], property, at, budgets)).toBe(verdict)
   })
 
-  // The two cases of the paper's algorithm, by hand: whose time is larger, and for equal times the larger count.
-  test('stamps are ordered by their time, then by their count', () => {
+  // Covers both cases of the paper's comparison: different physical times, and equal ones.
+  test('timestamps are ordered by physical time, then by counter', () => {
     expect(isBefore({ ms: 10, count: 7 }, { ms: 11, count: 0 })).toBe(true)
     expect(isBefore({ ms: 10, count: 1 }, { ms: 10, count: 2 })).toBe(true)
     expect(isBefore({ ms: 10, count: 1 }, { ms: 10, count: 1 })).toBe(false)
