@@ -1,28 +1,37 @@
 /**
- * Commit recovery: two-phase commit whose nodes write and remember as little as they can. What a missing record means is agreed before:
- * presumed abort or presumed commit (Mohan, Lindsay & Obermarck, Transaction Management in the R* Distributed Database Management System,
- * 1986). Participants in doubt also ask each other (Bernstein, Hadzilacos & Goodman 1987, section 7.4). There is one transaction, t1.
+ * Two-phase commit with the presumed abort and presumed commit optimizations, which save log writes by giving
+ * a missing record a default meaning (Mohan, Lindsay & Obermarck, Transaction Management in the R*
+ * Distributed Database Management System, 1986).
+ *
+ * In-doubt participants also run the cooperative termination protocol (Bernstein, Hadzilacos & Goodman 1987,
+ * section 7.4). The model has a single transaction, `t1`.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCommit.ts'
 
-/** What a coordinator without a record means. With "nothing" it has a record of every decision, until all have confirmed it. */
+/**
+ * The outcome to presume when the coordinator has no record. With `nothing`, it logs every decision and
+ * retains the record until all participants have acknowledged it.
+ */
 type Presumption = 'nothing' | Decision
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `commitRecoveryFlaws.ts` override. */
 interface CommitRecoveryRules {
-  /** True if the coordinator may delete its record. `missing` are the participants that have not confirmed the decision. */
+  /**
+   * Returns true if the coordinator may delete its record while `missing` have yet to acknowledge the
+   * decision.
+   */
   mayForget(missing: readonly string[], all: readonly string[]): boolean
-  /** Presumed commit: forces to disk that votes are being collected, before the first question. */
+  /** Forces the collecting record to disk before `prepare` is sent. Used only under presumed commit. */
   forceBegin(ctx: Context): void
-  /** The nodes that a participant in doubt asks. */
+  /** Returns the nodes that an in-doubt participant asks for the decision. */
   asks(coordinator: string, peers: readonly string[]): readonly string[]
-  /** What a participant does before it tells another one that it has not voted. */
+  /** Runs before a participant that has not voted responds to a peer's inquiry. */
   beforeItSaysNoVote(abort: () => void): void
-  /** True if a participant deletes its record of a commit, once it has confirmed it. */
+  /** Returns true if a participant deletes its commit record after acknowledging the commit. */
   forgetsCommit(): boolean
-  /** The reaction of a participant in doubt when all others are in doubt as well. */
+  /** Returns the action that an in-doubt participant takes when all its peers are also in doubt. */
   allInDoubt(): 'wait' | Decision
 }
 
@@ -30,22 +39,34 @@ const rules: CommitRecoveryRules = {
   mayForget: (missing) => missing.length === 0,
   forceBegin: (ctx) => ctx.disk.sync(),
   asks: (coordinator, peers) => [coordinator, ...peers],
-  // Otherwise it could vote yes later, after the other one has aborted.
+  // Abort first, or this participant could still vote Yes after the peer has aborted.
   beforeItSaysNoVote: (abort) => abort(),
   forgetsCommit: () => false,
   allInDoubt: () => 'wait',
 }
 
-const presumptionOf = (ctx: Context) => ctx.config['presumes'] as Presumption
+type Config = { readonly presumes: Presumption; readonly inquireMs: number }
+type CoordinatorConfig = Config & {
+  /** The participants in the second phase. Under either presumption, read-only ones are excluded. */
+  readonly writers: readonly string[]
+  readonly patienceMs: number
+}
+type ParticipantConfig = Config & {
+  readonly coordinator: string
+  readonly votes: string
+  readonly isReader: boolean
+}
 
-/** True if this decision is forced to disk and confirmed by the participants. The presumed one needs neither. */
-const isConfirmed = (ctx: Context, decision: Decision) => decision !== presumptionOf(ctx)
+/**
+ * Returns true if participants must force and acknowledge the decision. The presumed outcome needs neither.
+ */
+const needsAck = (ctx: Context<Config>, decision: Decision) => decision !== ctx.config.presumes
 
 interface Coordinator {
-  /** Null if it has no record. */
+  /** Null if the coordinator has no record of the transaction. */
   phase: 'collecting' | Decision | null
   yes: readonly string[]
-  /** The participants that have not confirmed the decision. */
+  /** The participants that have not acknowledged the decision. */
   missing: readonly string[]
 }
 
@@ -55,86 +76,84 @@ type ToCoordinator =
   | { readonly type: 'acknowledge' }
 
 function coordinator(rule: CommitRecoveryRules) {
-  /** The participants that take part in the second phase: all that have changed something. */
-  const writers = (ctx: Context) => ctx.config['writers'] as readonly string[]
-
-  function decide(state: Coordinator, ctx: Context, decision: Decision): void {
+  function decide(state: Coordinator, ctx: Context<CoordinatorConfig>, decision: Decision): void {
     ctx.disarm('votes')
-    // An abort needs no record where a missing one, or that of the beginning, means the same.
-    if (decision === 'commit' || presumptionOf(ctx) === 'nothing') {
+    // Under either presumption an abort needs no record: recovery infers it from a missing record (presumed
+    // abort) or from the collecting record (presumed commit).
+    if (decision === 'commit' || ctx.config.presumes === 'nothing') {
       ctx.disk.write('record', decision)
       ctx.disk.sync()
     }
-    tell(state, ctx, decision)
+    broadcastDecision(state, ctx, decision)
   }
 
-  function tell(state: Coordinator, ctx: Context, decision: Decision): void {
+  function broadcastDecision(state: Coordinator, ctx: Context<CoordinatorConfig>, decision: Decision): void {
     ctx.output({ type: 'decide', tx: 't1', decision })
-    for (const name of writers(ctx)) ctx.send(name, { type: 'decision', decision })
-    Object.assign(state, { phase: decision, yes: [], missing: writers(ctx) })
-    if (isConfirmed(ctx, decision)) ctx.arm('repeat', Number(ctx.config['inquireMs']))
+    for (const name of ctx.config.writers) ctx.send(name, { type: 'decision', decision })
+    Object.assign(state, { phase: decision, yes: [], missing: ctx.config.writers })
+    if (needsAck(ctx, decision)) ctx.arm('repeat', ctx.config.inquireMs)
     else forget(state, ctx)
   }
 
-  function forget(state: Coordinator, ctx: Context): void {
+  function forget(state: Coordinator, ctx: Context<CoordinatorConfig>): void {
     Object.assign(state, { phase: null, missing: [] })
     ctx.disarm('repeat')
     ctx.disk.write('record', null)
     ctx.output({ type: 'forget' })
   }
 
-  /** Answers with the decision, or with what is presumed where there is no record. */
-  function answer({ phase }: Coordinator, ctx: Context, to: string): void {
+  /** Replies with the decision, or with the presumed outcome if there is no record. */
+  function sendDecision({ phase }: Coordinator, ctx: Context<CoordinatorConfig>, to: string): void {
     if (phase === 'collecting') return
-    const presumed = presumptionOf(ctx) === 'commit' ? 'commit' : 'abort'
+    const presumed = ctx.config.presumes === 'commit' ? 'commit' : 'abort'
     ctx.send(to, { type: 'decision', decision: phase ?? presumed })
   }
 
-  return defineNode<Coordinator, ToCoordinator>({
+  return defineNode<Coordinator, ToCoordinator, CoordinatorConfig>({
     start(ctx) {
       const state: Coordinator = { phase: null, yes: [], missing: [] }
       if (ctx.boot === 'first') {
-        if (presumptionOf(ctx) === 'commit') {
+        if (ctx.config.presumes === 'commit') {
           ctx.disk.write('record', 'collecting')
           rule.forceBegin(ctx)
         }
         ctx.broadcast({ type: 'prepare' })
-        ctx.arm('votes', Number(ctx.config['patienceMs']))
+        ctx.arm('votes', ctx.config.patienceMs)
         return { ...state, phase: 'collecting' }
       }
       const record = ctx.disk.read<'collecting' | Decision>('record')
-      // Nothing was decided before the crash, and some votes are lost.
-      if (record !== null) tell(state, ctx, record === 'collecting' ? 'abort' : record)
+      // A collecting record means that the crash came before the decision. The votes are lost, so abort.
+      if (record !== null) broadcastDecision(state, ctx, record === 'collecting' ? 'abort' : record)
       return state
     },
     on: {
       vote(state, { from, body: { yes } }, ctx) {
-        if (state.phase !== 'collecting') return answer(state, ctx, from)
+        if (state.phase !== 'collecting') return sendDecision(state, ctx, from)
         if (!yes) return decide(state, ctx, 'abort')
         state.yes = [...new Set([...state.yes, from])].sort()
         if (state.yes.length === ctx.peers.length) decide(state, ctx, 'commit')
       },
-      inquire: (state, { from }, ctx) => answer(state, ctx, from),
+      inquire: (state, { from }, ctx) => sendDecision(state, ctx, from),
       acknowledge(state, { from }, ctx) {
         if (!state.missing.includes(from)) return
         state.missing = state.missing.filter((name) => name !== from)
-        if (rule.mayForget(state.missing, writers(ctx))) forget(state, ctx)
+        if (rule.mayForget(state.missing, ctx.config.writers)) forget(state, ctx)
       },
     },
     timers: {
       votes: (state, ctx) => decide(state, ctx, 'abort'),
       repeat(state, ctx) {
         for (const name of state.missing) ctx.send(name, { type: 'decision', decision: state.phase })
-        ctx.arm('repeat', Number(ctx.config['inquireMs']))
+        ctx.arm('repeat', ctx.config.inquireMs)
       },
     },
   })
 }
 
 interface Participant {
-  /** Null if it has no record. A reader has nothing to commit or to undo, so the decision does not matter to it. */
+  /** Null if there is no record. A `reader` is read-only, so the decision doesn't affect it. */
   phase: 'prepared' | 'reader' | Decision | null
-  /** The others that have said that they are in doubt. */
+  /** The peers that have reported that they are in doubt. */
   inDoubt: readonly string[]
 }
 
@@ -145,7 +164,12 @@ type ToParticipant =
   | { readonly type: 'in doubt' }
 
 function participant(rule: CommitRecoveryRules) {
-  function decide(state: Participant, ctx: Context, decision: Decision, force: boolean): void {
+  function decide(
+    state: Participant,
+    ctx: Context<ParticipantConfig>,
+    decision: Decision,
+    force: boolean,
+  ): void {
     Object.assign(state, { phase: decision, inDoubt: [] })
     ctx.disarm('inquire')
     ctx.disk.write('record', decision)
@@ -153,30 +177,30 @@ function participant(rule: CommitRecoveryRules) {
     ctx.output({ type: 'decide', tx: 't1', decision })
   }
 
-  function vote(state: Participant, ctx: Context, to: string): void {
-    const choice = ctx.config['votes']
+  function vote(state: Participant, ctx: Context<ParticipantConfig>, to: string): void {
+    const choice = ctx.config.votes
     const yes = choice === 'any' ? ctx.pick([true, false]) : choice === 'yes'
     if (!yes) decide(state, ctx, 'abort', true)
-    else if (ctx.config['isReader'] === true && presumptionOf(ctx) !== 'nothing') {
+    else if (ctx.config.isReader && ctx.config.presumes !== 'nothing') {
       state.phase = 'reader'
     } else {
       state.phase = 'prepared'
       ctx.disk.write('record', 'prepared')
       ctx.disk.sync()
-      ctx.arm('inquire', Number(ctx.config['inquireMs']))
+      ctx.arm('inquire', ctx.config.inquireMs)
     }
     sendVote(ctx, to, yes)
     if (state.phase === 'reader') ctx.output({ type: 'stop' })
   }
 
-  return defineNode<Participant, ToParticipant>({
+  return defineNode<Participant, ToParticipant, ParticipantConfig>({
     start(ctx) {
       const phase = ctx.disk.read<'prepared' | Decision>('record')
       if (phase === 'prepared') {
         ctx.output({ type: 'vote', tx: 't1', yes: true })
-        ctx.arm('inquire', Number(ctx.config['inquireMs']))
+        ctx.arm('inquire', ctx.config.inquireMs)
       } else if (phase !== null) ctx.output({ type: 'decide', tx: 't1', decision: phase })
-      else if (ctx.boot === 'restart' && ctx.config['isReader'] === true) ctx.output({ type: 'stop' })
+      else if (ctx.boot === 'restart' && ctx.config.isReader) ctx.output({ type: 'stop' })
       return { phase, inDoubt: [] }
     },
     on: {
@@ -186,9 +210,9 @@ function participant(rule: CommitRecoveryRules) {
       },
       decision(state, { from, body: { decision } }, ctx) {
         if (state.phase === 'prepared' || (state.phase === null && decision === 'abort'))
-          decide(state, ctx, decision, isConfirmed(ctx, decision))
-        // A peer that has answered needs no confirmation.
-        if (!isConfirmed(ctx, decision) || from !== ctx.config['coordinator']) return
+          decide(state, ctx, decision, needsAck(ctx, decision))
+        // Only the coordinator needs an acknowledgment, not a peer that responded to an inquiry.
+        if (!needsAck(ctx, decision) || from !== ctx.config.coordinator) return
         ctx.send(from, { type: 'acknowledge' })
         if (decision !== 'commit' || !rule.forgetsCommit()) return
         state.phase = null
@@ -196,7 +220,7 @@ function participant(rule: CommitRecoveryRules) {
       },
       inquire(state, { from }, ctx) {
         if (state.phase === 'prepared') {
-          // Who waits in any case needs no answer.
+          // If the rule is to wait, the peer blocks either way, so there is no need to reply.
           if (rule.allInDoubt() !== 'wait') ctx.send(from, { type: 'in doubt' })
           return
         }
@@ -204,17 +228,16 @@ function participant(rule: CommitRecoveryRules) {
         if (state.phase !== 'reader') ctx.send(from, { type: 'decision', decision: state.phase ?? 'abort' })
       },
       'in doubt'(state, { from }, ctx) {
-        const move = rule.allInDoubt()
-        if (state.phase !== 'prepared' || move === 'wait') return
+        const action = rule.allInDoubt()
+        if (state.phase !== 'prepared' || action === 'wait') return
         state.inDoubt = [...new Set([...state.inDoubt, from])].sort()
-        if (state.inDoubt.length === ctx.peers.length) decide(state, ctx, move, true)
+        if (state.inDoubt.length === ctx.peers.length) decide(state, ctx, action, true)
       },
     },
     timers: {
       inquire(_state, ctx) {
-        for (const name of rule.asks(String(ctx.config['coordinator']), ctx.peers))
-          ctx.send(name, { type: 'inquire' })
-        ctx.arm('inquire', Number(ctx.config['inquireMs']))
+        for (const name of rule.asks(ctx.config.coordinator, ctx.peers)) ctx.send(name, { type: 'inquire' })
+        ctx.arm('inquire', ctx.config.inquireMs)
       },
     },
   })
@@ -253,7 +276,7 @@ export const commitRecovery = defineProtocol({
       throw new RangeError(`presumes is "abort", "commit" or "nothing", not "${String(presumes)}"`)
     const changed = participants.slice(0, participants.length - Number(readers))
     const writers = presumes === 'nothing' ? participants : changed
-    const own = (name: string) => ({
+    const assignParticipant = (name: string) => ({
       role: 'participant',
       peers: writers.filter((other) => other !== name),
       config: { coordinator: tm, presumes, votes, isReader: !changed.includes(name), inquireMs },
@@ -264,7 +287,7 @@ export const commitRecovery = defineProtocol({
         peers: participants,
         config: { presumes, writers, patienceMs, inquireMs },
       },
-      ...Object.fromEntries(participants.map((name) => [name, own(name)])),
+      ...Object.fromEntries(participants.map((name) => [name, assignParticipant(name)])),
     }
   },
   properties: [...atomicCommit(), someCommit],

@@ -1,22 +1,24 @@
-/** TCommit: the specification of transaction commit, without messages. Every commit protocol implements it (Gray & Lamport 2006). */
+/** TCommit, the abstract specification that every commit protocol implements (Gray & Lamport 2006). */
 import { defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { agreement, someCommit } from './atomicCommit.ts'
 
 type ManagerState = 'working' | 'prepared' | 'committed' | 'aborted'
+type Config = { readonly managers: readonly string[] }
+
 interface State {
   rm: Record<string, ManagerState>
 }
 
 /**
- * One node has all resource managers. Its timer picks a manager and an action, and refuses what the guards of TCommit do not
- * allow.
+ * A single node that holds the state of all resource managers. Its timer picks a manager and an action
+ * nondeterministically, and refuses the step if TCommit doesn't enable that action.
  */
-const tCommitNode = defineNode<State, never>({
+const tCommitNode = defineNode<State, never, Config>({
   start(ctx) {
     ctx.arm('next', 1)
     return {
-      rm: Object.fromEntries((ctx.config['managers'] as string[]).map((rm) => [rm, 'working' as const])),
+      rm: Object.fromEntries(ctx.config.managers.map((rm) => [rm, 'working' as const])),
     }
   },
   on: {},
@@ -25,14 +27,14 @@ const tCommitNode = defineNode<State, never>({
       const managers = Object.keys(state.rm)
       const rm = ctx.pick(managers)
       const action = ctx.pick(['prepare', 'commit', 'abort'])
-      const own = state.rm[rm]
+      const current = state.rm[rm]
       const all = Object.values(state.rm)
       const canCommit = all.every((s) => s === 'prepared' || s === 'committed')
       const notCommitted = all.every((s) => s !== 'committed')
       ctx.arm('next', 1)
-      if (action === 'prepare' && own === 'working') state.rm[rm] = 'prepared'
-      else if (action === 'commit' && own === 'prepared' && canCommit) state.rm[rm] = 'committed'
-      else if (action === 'abort' && (own === 'working' || own === 'prepared') && notCommitted)
+      if (action === 'prepare' && current === 'working') state.rm[rm] = 'prepared'
+      else if (action === 'commit' && current === 'prepared' && canCommit) state.rm[rm] = 'committed'
+      else if (action === 'abort' && (current === 'working' || current === 'prepared') && notCommitted)
         state.rm[rm] = 'aborted'
       else return ctx.refuse()
       if (action !== 'prepare') ctx.output({ type: 'decide', tx: 't1', decision: action })

@@ -1,9 +1,9 @@
 /**
- * Two-phase commit with disks, crashes, timeouts and clients (Gray, Notes on Data
- * Base Operating Systems, 1978; Bernstein, Hadzilacos & Goodman, Concurrency Control and Recovery, 7.4).
+ * Two-phase commit with durable logs, crashes, timeouts and clients (Gray, Notes on Data Base Operating
+ * Systems, 1978; Bernstein, Hadzilacos & Goodman, Concurrency Control and Recovery, section 7.4).
  *
- * A decision exists once the coordinator has forced it to disk. A Yes vote is a promise, so it is forced to disk before it is sent.
- * Everything in memory can be lost at any time.
+ * A crash can erase a node's memory at any time. A decision therefore takes effect only when the coordinator
+ * has forced it to disk, and a participant forces its Yes vote before sending it.
  */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type NodeDisk, type OperationId } from '../../node/node.ts'
@@ -29,23 +29,23 @@ export type ToParticipant =
 
 type Phase = 'working' | 'prepared' | Decision
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `twoPhaseCommitFlaws.ts` override. */
 interface TwoPhaseCommitRules {
   /** Forces the Yes vote to disk before it is sent. */
   forceVote(disk: NodeDisk): void
   /** Forces the decision to disk before it is sent. */
   forceDecision(disk: NodeDisk): void
-  /** True if these Yes votes are enough to commit. */
+  /** Returns true if Yes votes from the participants in `yes` are enough to commit. */
   mayCommit(yes: readonly string[], participants: readonly string[]): boolean
-  /** The reaction of a participant that has voted Yes and has heard no decision for a while. */
+  /** Returns the action that an in-doubt participant takes when it times out waiting for the decision. */
   inDoubt(): 'ask' | 'wait' | Decision
-  /** True if a participant in this phase must carry out the decision. False for a copy. */
+  /** Returns true if a participant in `phase` must apply the decision, and false if it is a duplicate. */
   isNew(phase: Phase, decision: Decision): boolean
-  /** True if a transaction on `row` must wait for a transaction that has locked `locked`. */
+  /** Returns true if a transaction on `row` must wait for one that holds the lock on `locked`. */
   conflicts(row: string, locked: string): boolean
-  /** The decision on a transaction of which the coordinator has no record. */
+  /** Returns the presumed outcome of a transaction that the coordinator has no record of. */
   unknown(): Decision
-  /** True if the coordinator may delete its record. `unacknowledged` are the participants that have not confirmed the decision. */
+  /** Returns true if the coordinator may delete its record, given the participants yet to acknowledge. */
   mayForget(unacknowledged: readonly string[]): boolean
 }
 
@@ -60,6 +60,9 @@ const rules: TwoPhaseCommitRules = {
   mayForget: (unacknowledged) => unacknowledged.length === 0,
 }
 
+type CoordinatorConfig = { readonly patienceMs: number; readonly inquireMs: number; readonly acks: string }
+type ParticipantConfig = CoordinatorConfig & { readonly votes: string; readonly open: string | null }
+
 interface Collecting {
   readonly yes: readonly string[]
   readonly client: string
@@ -67,51 +70,67 @@ interface Collecting {
 }
 
 interface CoordinatorState {
-  /** Transactions whose votes are not complete. A crash may lose them, because nothing has been decided yet. */
+  /**
+   * The transactions that are still collecting votes. They are undecided, so it is safe to lose them in a
+   * crash.
+   */
   collecting: Map<string, Collecting>
-  /** With `acks=yes`: for each decided transaction, the participants that have not acknowledged the decision. */
+  /** The participants that have not acknowledged each decision. Used only with `acks=yes`. */
   unacknowledged: Map<string, readonly string[]>
 }
 
 function coordinator(rule: TwoPhaseCommitRules) {
-  const decided = (ctx: Context, tx: string) => ctx.disk.read<Decision>(`decision ${tx}`)
+  const decided = (ctx: Context<CoordinatorConfig>, tx: string) => ctx.disk.read<Decision>(`decision ${tx}`)
 
-  /** Forces the decision to disk and then sends it. After the force it cannot change any more. */
-  function decide(state: CoordinatorState, ctx: Context, tx: string, decision: Decision): void {
-    const own = state.collecting.get(tx)
+  /** Forces the decision to disk, which makes it final, and then sends it to the participants. */
+  function decide(
+    state: CoordinatorState,
+    ctx: Context<CoordinatorConfig>,
+    tx: string,
+    decision: Decision,
+  ): void {
+    const pending = state.collecting.get(tx)
     state.collecting.delete(tx)
     ctx.disarm('votes', tx)
     ctx.disk.write(`decision ${tx}`, decision)
     rule.forceDecision(ctx.disk)
     ctx.output({ type: 'decide', tx, decision })
     ctx.broadcast({ type: 'decision', tx, decision })
-    if (own?.op) ctx.reply({ from: own.client, op: own.op }, { type: 'begin_ok', tx, decision })
-    keepOrForget(state, ctx, tx, ctx.peers)
+    if (pending?.op) ctx.reply({ from: pending.client, op: pending.op }, { type: 'begin_ok', tx, decision })
+    retainOrForget(state, ctx, tx, ctx.peers)
   }
 
-  /** Keeps the record of a decision while a participant may still ask for it, and sends the decision again. */
-  function keepOrForget(state: CoordinatorState, ctx: Context, tx: string, missing: readonly string[]): void {
+  /**
+   * Deletes the decision record if no participant can still need it. Otherwise, with `acks=yes`, schedules a
+   * resend to the participants in `missing`.
+   */
+  function retainOrForget(
+    state: CoordinatorState,
+    ctx: Context<CoordinatorConfig>,
+    tx: string,
+    missing: readonly string[],
+  ): void {
     if (rule.mayForget(missing)) {
       state.unacknowledged.delete(tx)
       ctx.disarm('repeat', tx)
       ctx.disk.write(`decision ${tx}`, null)
       ctx.output({ type: 'forget', tx })
-    } else if (ctx.config['acks'] === 'yes') {
+    } else if (ctx.config.acks === 'yes') {
       state.unacknowledged.set(tx, missing)
-      ctx.arm('repeat', inquireMs(ctx), tx)
+      ctx.arm('repeat', ctx.config.inquireMs, tx)
     }
   }
 
-  return defineNode<CoordinatorState, ToCoordinator>({
+  return defineNode<CoordinatorState, ToCoordinator, CoordinatorConfig>({
     start(ctx) {
       const state: CoordinatorState = { collecting: new Map(), unacknowledged: new Map() }
-      // The crash may have come before the decision was announced, so announce it again.
+      // The node may have crashed after logging a decision but before emitting it, so emit each one again.
       for (const key of ctx.disk.keys()) {
         const tx = key.slice('decision '.length)
         const decision = decided(ctx, tx)
         if (decision === null) continue
         ctx.output({ type: 'decide', tx, decision })
-        keepOrForget(state, ctx, tx, ctx.peers)
+        retainOrForget(state, ctx, tx, ctx.peers)
       }
       return state
     },
@@ -122,16 +141,16 @@ function coordinator(rule: TwoPhaseCommitRules) {
         if (state.collecting.has(tx)) return
         state.collecting.set(tx, { yes: [], client: from, op })
         ctx.broadcast({ type: 'prepare', tx, row })
-        ctx.arm('votes', Number(ctx.config['patienceMs']), tx)
+        ctx.arm('votes', ctx.config.patienceMs, tx)
       },
       vote(state, { from, body: { tx, yes } }, ctx) {
         const decision = decided(ctx, tx)
         if (decision !== null) return ctx.send(from, { type: 'decision', tx, decision })
-        const own = state.collecting.get(tx)
-        if (own === undefined) return decide(state, ctx, tx, rule.unknown())
+        const pending = state.collecting.get(tx)
+        if (pending === undefined) return decide(state, ctx, tx, rule.unknown())
         if (!yes) return decide(state, ctx, tx, 'abort')
-        const votes = own.yes.includes(from) ? own.yes : [...own.yes, from].sort()
-        state.collecting.set(tx, { ...own, yes: votes })
+        const votes = pending.yes.includes(from) ? pending.yes : [...pending.yes, from].sort()
+        state.collecting.set(tx, { ...pending, yes: votes })
         if (rule.mayCommit(votes, ctx.peers)) decide(state, ctx, tx, 'commit')
       },
       inquire(state, { from, body: { tx } }, ctx) {
@@ -142,7 +161,7 @@ function coordinator(rule: TwoPhaseCommitRules) {
       acknowledge(state, { from, body: { tx } }, ctx) {
         const missing = state.unacknowledged.get(tx)
         if (missing === undefined) return
-        keepOrForget(
+        retainOrForget(
           state,
           ctx,
           tx,
@@ -151,32 +170,43 @@ function coordinator(rule: TwoPhaseCommitRules) {
       },
     },
     timers: {
-      /** The coordinator does not wait for ever. Until it has decided, it can abort. */
+      /**
+       * Aborts if the votes don't arrive in time, which is safe as long as the coordinator has not decided.
+       */
       votes: (state, ctx, tx) => decide(state, ctx, String(tx), 'abort'),
       repeat(state, ctx, arg) {
         const tx = String(arg)
         const decision = decided(ctx, tx)
         for (const name of state.unacknowledged.get(tx) ?? [])
           ctx.send(name, { type: 'decision', tx, decision })
-        ctx.arm('repeat', inquireMs(ctx), tx)
+        ctx.arm('repeat', ctx.config.inquireMs, tx)
       },
     },
+    view: ({ collecting }) => ({
+      collecting: Object.fromEntries([...collecting].map(([tx, { yes }]) => [tx, yes])),
+    }),
   })
 }
 
 interface ParticipantState {
   phase: Map<string, Phase>
-  /** The transaction that has locked each row. */
+  /** The transaction that holds the lock on each row. */
   locks: Map<string, string>
-  /** The coordinator to ask about each transaction in doubt. */
+  /** The coordinator of each in-doubt transaction. */
   coordinators: Map<string, string>
-  /** Messages `prepare` that wait for a locked row. */
+  /** The `prepare` requests that are waiting for a row lock. */
   waiting: { from: string; tx: string; row: string }[]
 }
 
 function participant(rule: TwoPhaseCommitRules) {
-  function vote(state: ParticipantState, ctx: Context, to: string, tx: string, row: string): void {
-    const choice = ctx.config['votes']
+  function vote(
+    state: ParticipantState,
+    ctx: Context<ParticipantConfig>,
+    to: string,
+    tx: string,
+    row: string,
+  ): void {
+    const choice = ctx.config.votes
     const yes = choice === 'any' ? ctx.pick([true, false]) : choice === 'yes'
     ctx.disarm('patience', tx)
     if (yes) {
@@ -186,13 +216,18 @@ function participant(rule: TwoPhaseCommitRules) {
       state.coordinators.set(tx, to)
       rule.forceVote(ctx.disk)
     }
-    // A No means abort. It is on disk before it is sent, so a crash cannot lose it.
+    // Voting No is a unilateral abort. Log it before sending the vote, so that it survives a crash.
     if (!yes) decide(state, ctx, tx, 'abort')
     sendVote(ctx, to, tx, yes)
-    if (yes) ctx.arm('inquire', inquireMs(ctx), tx)
+    if (yes) ctx.arm('inquire', ctx.config.inquireMs, tx)
   }
 
-  function decide(state: ParticipantState, ctx: Context, tx: string, decision: Decision): void {
+  function decide(
+    state: ParticipantState,
+    ctx: Context<ParticipantConfig>,
+    tx: string,
+    decision: Decision,
+  ): void {
     const locked = [...state.locks].find(([, holder]) => holder === tx)?.[0]
     const row = locked ?? ctx.disk.read<TransactionRecord>(`phase ${tx}`)?.row ?? null
     state.phase.set(tx, decision)
@@ -204,7 +239,7 @@ function participant(rule: TwoPhaseCommitRules) {
       ctx.disk.write(`row ${row}`, { tx, times: last?.tx === tx ? last.times + 1 : 1 })
     }
     ctx.disk.sync()
-    announce(ctx, tx, decision, row)
+    emitDecision(ctx, tx, decision, row)
     state.waiting = state.waiting.filter((w) => w.tx !== tx)
     if (locked === undefined) return
     state.locks.delete(locked)
@@ -214,20 +249,23 @@ function participant(rule: TwoPhaseCommitRules) {
     if (first !== undefined) vote(state, ctx, first.from, first.tx, first.row)
   }
 
-  /** The participant has worked on `tx` before the run began. That work is only in memory, so a crash before the vote loses it. */
-  function work(state: ParticipantState, ctx: Context, tx: string): void {
+  /**
+   * Models work done on `tx` before the run started. The work is only in memory, so a crash before the vote
+   * forces an abort.
+   */
+  function work(state: ParticipantState, ctx: Context<ParticipantConfig>, tx: string): void {
     state.phase.set(tx, 'working')
-    if (ctx.boot === 'first') ctx.arm('patience', Number(ctx.config['patienceMs']), tx)
-    else giveUp(state, ctx, tx)
+    if (ctx.boot === 'first') ctx.arm('patience', ctx.config.patienceMs, tx)
+    else abortUnilaterally(state, ctx, tx)
   }
 
-  /** A participant that has not voted has promised nothing, so it may abort alone. */
-  function giveUp(state: ParticipantState, ctx: Context, tx: string): void {
+  /** Aborts unilaterally, which a participant may do at any time before it votes. */
+  function abortUnilaterally(state: ParticipantState, ctx: Context<ParticipantConfig>, tx: string): void {
     decide(state, ctx, tx, 'abort')
     ctx.output({ type: 'vote', tx, yes: false })
   }
 
-  return defineNode<ParticipantState, ToParticipant>({
+  return defineNode<ParticipantState, ToParticipant, ParticipantConfig>({
     start(ctx) {
       const state: ParticipantState = {
         phase: new Map(),
@@ -237,14 +275,14 @@ function participant(rule: TwoPhaseCommitRules) {
       }
       for (const [tx, { phase, row, coordinator }] of readRecords(ctx)) {
         state.phase.set(tx, phase)
-        if (phase === 'commit' || phase === 'abort') announce(ctx, tx, phase, row)
+        if (phase === 'commit' || phase === 'abort') emitDecision(ctx, tx, phase, row)
         if (phase !== 'prepared' || row === null || coordinator === null) continue
         state.locks.set(row, tx)
         state.coordinators.set(tx, coordinator)
         ctx.output({ type: 'vote', tx, yes: true })
-        ctx.arm('inquire', inquireMs(ctx), tx)
+        ctx.arm('inquire', ctx.config.inquireMs, tx)
       }
-      const open = ctx.config['open']
+      const { open } = ctx.config
       if (typeof open === 'string' && !state.phase.has(open)) work(state, ctx, open)
       return state
     },
@@ -260,7 +298,7 @@ function participant(rule: TwoPhaseCommitRules) {
       },
       decision(state, { from, body: { tx, decision } }, ctx) {
         if (rule.isNew(state.phase.get(tx) ?? 'working', decision)) decide(state, ctx, tx, decision)
-        if (ctx.config['acks'] === 'yes') ctx.send(from, { type: 'acknowledge', tx })
+        if (ctx.config.acks === 'yes') ctx.send(from, { type: 'acknowledge', tx })
       },
       read(_state, message, ctx) {
         const { row } = message.body
@@ -270,14 +308,21 @@ function participant(rule: TwoPhaseCommitRules) {
     timers: {
       inquire(state, ctx, arg) {
         const tx = String(arg)
-        const move = rule.inDoubt()
-        if (move === 'wait') return
-        if (move !== 'ask') return decide(state, ctx, tx, move)
+        const action = rule.inDoubt()
+        if (action === 'wait') return
+        if (action !== 'ask') return decide(state, ctx, tx, action)
         ctx.send(state.coordinators.get(tx)!, { type: 'inquire', tx })
-        ctx.arm('inquire', inquireMs(ctx), tx)
+        ctx.arm('inquire', ctx.config.inquireMs, tx)
       },
-      patience: (state, ctx, tx) => giveUp(state, ctx, String(tx)),
+      patience: (state, ctx, tx) => abortUnilaterally(state, ctx, String(tx)),
     },
+    view: ({ phase, locks, waiting }) => ({
+      ...Object.fromEntries(
+        [...phase].map(([tx, current]) => [tx, current === 'prepared' ? 'prepared (in doubt)' : current]),
+      ),
+      ...(locks.size > 0 && { locked: [...locks].map(([row, tx]) => `row ${row} by ${tx}`) }),
+      ...(waiting.length > 0 && { waiting: waiting.map((w) => w.tx) }),
+    }),
   })
 }
 
@@ -287,7 +332,7 @@ type TransactionRecord = {
   readonly coordinator: string | null
 }
 
-/** The transaction that wrote a row last, and how often it was applied. */
+/** The last transaction that wrote a row, and the number of times it was applied. */
 type RowRecord = { readonly tx: string; readonly times: number }
 
 function sendVote(ctx: Context, to: string, tx: string, yes: boolean): void {
@@ -295,23 +340,19 @@ function sendVote(ctx: Context, to: string, tx: string, yes: boolean): void {
   ctx.send(to, { type: 'vote', tx, yes })
 }
 
-/** Announces the decision that is on disk. After a restart it is announced again, because the crash may have come before that. */
-function announce(ctx: Context, tx: string, decision: Decision, row: string | null): void {
+/** Emits a logged decision. Also called on restart, in case the node crashed before emitting it. */
+function emitDecision(ctx: Context, tx: string, decision: Decision, row: string | null): void {
   ctx.output({ type: 'decide', tx, decision })
   const times = ctx.disk.read<RowRecord>(`row ${row}`)?.times
   if (decision === 'commit' && times !== undefined) ctx.output({ type: 'effect', id: tx, times })
 }
 
-/** Reads the record of each transaction from disk. */
+/** Reads all transaction records from disk. */
 function readRecords(ctx: Context): [string, TransactionRecord][] {
   return ctx.disk
     .keys()
     .filter((key) => key.startsWith('phase '))
     .map((key) => [key.slice('phase '.length), ctx.disk.read<TransactionRecord>(key)!])
-}
-
-function inquireMs(ctx: Context): number {
-  return Number(ctx.config['inquireMs'])
 }
 
 export const twoPhaseCommit = defineProtocol({
@@ -389,19 +430,5 @@ export const twoPhaseCommit = defineProtocol({
     if (body.type === 'decision' || body.type === 'begin_ok') return String(body['decision'])
     if (body.type === 'read_ok') return body['tx'] === null ? EMPTY_TEXT : String(body['tx'])
     return commitLabel(body) ?? body.type
-  },
-  view(state, role) {
-    if (role === 'coordinator') {
-      const { collecting } = state as unknown as CoordinatorState
-      return { collecting: Object.fromEntries([...collecting].map(([tx, { yes }]) => [tx, yes])) }
-    }
-    const { phase, locks, waiting } = state as unknown as ParticipantState
-    return {
-      ...Object.fromEntries(
-        [...phase].map(([tx, now]) => [tx, now === 'prepared' ? 'prepared (in doubt)' : now]),
-      ),
-      ...(locks.size > 0 && { locked: [...locks].map(([row, tx]) => `row ${row} by ${tx}`) }),
-      ...(waiting.length > 0 && { waiting: waiting.map((w) => w.tx) }),
-    }
   },
 })
