@@ -1,14 +1,17 @@
-/** Budget: how many configurations and how much memory the searches of one check may use together. */
+/** Limits the configurations and memory that all searches of one check may use in total. */
 import { grouped } from '../base/verdict.ts'
 
 export interface SearchLimits {
-  /** Configurations looked at: which operations have been ordered, and the state they leave. Default: 2,000,000. */
+  /**
+   * The maximum number of configurations to visit. A configuration is a set of linearized operations and the
+   * state they produce. Default: 2,000,000.
+   */
   readonly maxConfigurations?: number
-  /** Memory for the configurations and states of all unfinished searches together. Default: 256. */
+  /** The maximum memory for the configurations and states of all unfinished searches. Default: 256. */
   readonly maxMegabytes?: number
 }
 
-/** Counts what is used. None of its methods throws. */
+/** Tracks resource usage against the limits. No method throws. */
 export class Budget {
   configurations = 0
   bytes = 0
@@ -23,19 +26,19 @@ export class Budget {
     return new Budget(maxConfigurations, maxMegabytes * 1_048_576)
   }
 
-  /** Reserves memory. Returns false if there is not enough, and then stays spent. */
+  /** Reserves memory. Returns false if there is not enough, after which the budget stays exhausted. */
   take(bytes: number): boolean {
     if (this.bytes + bytes > this.maxBytes) this.outOfMemory = true
     else this.bytes += bytes
     return !this.outOfMemory
   }
 
-  /** True while configurations and memory are left. */
+  /** Whether neither limit has been reached. */
   get left(): boolean {
     return !this.outOfMemory && this.configurations < this.maxConfigurations
   }
 
-  /** Which budget ran out: `2,000,000 configurations`. */
+  /** The limit that was reached, such as `2,000,000 configurations`. */
   get text(): string {
     return this.outOfMemory
       ? `${grouped(Math.round(this.maxBytes / 1_048_576))} MB of memory`

@@ -1,20 +1,23 @@
-/** Configurations: the configurations that a search has seen (Lowe's memo). One that used fewer loose operations covers others. */
+/** The visited set of a linearizability search (Lowe's memoization), extended with subsumption. */
 import { avalanche } from '../base/random.ts'
 import type { Budget } from './budget.ts'
 
-const FIRST_ROWS = 64
+const INITIAL_ROWS = 64
 
 /**
- * A configuration is how far each lane is, which loose operations are used, and the state. Loose operations
- * need never be used, so whatever can follow a configuration can also follow one with the same lanes and
- * state that used a subset: the former is covered and need not be looked at (Lowe 2017 memoises equal ones).
+ * A hash set of configurations. A configuration consists of the position in each lane, the set of optional
+ * operations (those of unknown outcome) used so far, and the model's state.
+ *
+ * Optional operations never have to be used, so a configuration subsumes any other that has the same
+ * positions and state but has used a superset of them. Subsumed configurations need not be explored. Lowe
+ * (2017) memoizes only equal ones.
  */
 export class Configurations {
-  /** Rows: next in the bucket, state, lanes, words of loose bits. */
+  /** Fixed-width rows: next row in the bucket, state, lane positions, bit set of used optional operations. */
   private rows: Int32Array
   private heads: Int32Array
   private count = 0
-  private held = 0
+  private reservedBytes = 0
   private readonly width: number
 
   constructor(
@@ -27,41 +30,41 @@ export class Configurations {
     this.heads = new Int32Array(0)
   }
 
-  /** Adds a configuration. Returns false if an earlier one covers it, and null if no memory is left. */
-  add(state: number, done: Int32Array, loose: Int32Array): boolean | null {
+  /** Adds a configuration. Returns false if an earlier one subsumes it, or null if memory has run out. */
+  add(state: number, done: Int32Array, optional: Int32Array): boolean | null {
     if (this.count * this.width >= this.rows.length && !this.grow()) return null
     const { rows, width, lanes, words } = this
     const bucket = this.bucket(state, done, 0)
     let walked = 0
     for (let row = this.heads[bucket]!; row >= 0; row = rows[row * width]!) {
       if ((++walked & 63) === 0) this.budget.configurations++
-      if (this.covers(row, state, done, loose)) return false
+      if (this.subsumes(row, state, done, optional)) return false
     }
     const row = this.count++
     const at = row * width
     rows[at] = this.heads[bucket]!
     rows[at + 1] = state
     for (let i = 0; i < lanes; i++) rows[at + 2 + i] = done[i]!
-    for (let i = 0; i < words; i++) rows[at + 2 + lanes + i] = loose[i]!
+    for (let i = 0; i < words; i++) rows[at + 2 + lanes + i] = optional[i]!
     this.heads[bucket] = row
     return true
   }
 
   /** Releases all memory. */
   release(): void {
-    this.budget.bytes -= this.held
-    this.held = 0
+    this.budget.bytes -= this.reservedBytes
+    this.reservedBytes = 0
     this.count = 0
     this.rows = new Int32Array(0)
     this.heads = new Int32Array(0)
   }
 
-  private covers(row: number, state: number, done: Int32Array, loose: Int32Array): boolean {
+  private subsumes(row: number, state: number, done: Int32Array, optional: Int32Array): boolean {
     const { rows, lanes, words } = this
     let at = row * this.width + 1
     if (rows[at++] !== state) return false
     for (let i = 0; i < lanes; i++) if (rows[at++] !== done[i]) return false
-    for (let i = 0; i < words; i++) if ((rows[at++]! & ~loose[i]!) !== 0) return false
+    for (let i = 0; i < words; i++) if ((rows[at++]! & ~optional[i]!) !== 0) return false
     return true
   }
 
@@ -71,13 +74,13 @@ export class Configurations {
     return avalanche(hash) & (this.heads.length - 1)
   }
 
-  /** Doubles the table. Old and new rows exist at the same time, so both count. */
+  /** Doubles the table. The old and new rows coexist during the copy, so both count against the budget. */
   private grow(): boolean {
-    const capacity = Math.max(FIRST_ROWS, this.count * 2)
+    const capacity = Math.max(INITIAL_ROWS, this.count * 2)
     const bytes = capacity * (this.width + 1) * 4
     if (!this.budget.take(bytes)) return false
-    this.budget.bytes -= this.held
-    this.held = bytes
+    this.budget.bytes -= this.reservedBytes
+    this.reservedBytes = bytes
     const rows = new Int32Array(capacity * this.width)
     rows.set(this.rows)
     this.rows = rows

@@ -1,59 +1,64 @@
-/** firstOutFirst: the order in which a search tries the operations of a queue, so that correct histories are explained quickly. */
+/** A search heuristic for queues, which orders operations so that a valid linearization is found quickly. */
 import { canonicalText } from '../base/canonical.ts'
 import type { HistoryOperation } from './history.ts'
 
 interface Item {
-  readonly asked: number
-  readonly answered: number
-  readonly outAsked: number
-  readonly outAnswered: number
+  readonly enqueueInvoked: number
+  readonly enqueueReturned: number
+  readonly dequeueInvoked: number
+  readonly dequeueReturned: number
 }
 
 /**
- * An enqueue is as urgent as the first dequeue that must not come before its own: of it, or of any item that
- * has to be behind it. An item is behind another if it was enqueued, or dequeued, later in real time. Exact for
- * items that are all different; otherwise a guess, which costs time only.
+ * Returns the priority of each operation; lower values are tried first. An enqueue's priority is the earliest
+ * dequeue response among its own item and all items that must be behind it in the queue. One item is behind
+ * another if it was enqueued or dequeued later in real time. This is exact if all items are distinct.
+ * Otherwise it is a guess, and a wrong guess only costs time.
  */
-export function firstOutFirst(history: readonly HistoryOperation[]): (operation: HistoryOperation) => number {
-  const outs = new Map<string, HistoryOperation>()
-  for (const o of history) if (o.f === 'dequeue' && o.outcome === 'ok') outs.set(canonicalText(o.result), o)
+export function queuePriority(history: readonly HistoryOperation[]): (operation: HistoryOperation) => number {
+  const dequeues = new Map<string, HistoryOperation>()
+  for (const o of history)
+    if (o.f === 'dequeue' && o.outcome === 'ok') dequeues.set(canonicalText(o.result), o)
   const enqueues = history.filter((o) => o.f === 'enqueue')
-  const line = inLine(enqueues.map((o) => itemOf(o, outs.get(canonicalText(o.value)))))
+  const queue = queueOrder(enqueues.map((o) => itemOf(o, dequeues.get(canonicalText(o.value)))))
   const urgency = new Map<HistoryOperation, number>()
-  let soonest = Number.POSITIVE_INFINITY
-  for (const [behind, { index, item }] of [...line].reverse().entries()) {
-    soonest = Math.min(soonest, item.outAnswered)
-    // Equal ones in their order in line, and all of them just before the dequeue.
-    urgency.set(enqueues[index]!, soonest - (behind + 1) / (line.length + 2))
+  let earliest = Number.POSITIVE_INFINITY
+  for (const [behind, { index, item }] of [...queue].reverse().entries()) {
+    earliest = Math.min(earliest, item.dequeueReturned)
+    // Schedule the enqueue just before that dequeue, breaking ties by queue order.
+    urgency.set(enqueues[index]!, earliest - (behind + 1) / (queue.length + 2))
   }
   return (o) => urgency.get(o) ?? o.return ?? Number.POSITIVE_INFINITY
 }
 
-function itemOf(enqueue: HistoryOperation, out: HistoryOperation | undefined): Item {
+function itemOf(enqueue: HistoryOperation, dequeue: HistoryOperation | undefined): Item {
   const never = Number.POSITIVE_INFINITY
   return {
-    asked: enqueue.invoke,
-    answered: enqueue.return ?? never,
-    outAsked: out?.invoke ?? never,
-    outAnswered: out?.return ?? never,
+    enqueueInvoked: enqueue.invoke,
+    enqueueReturned: enqueue.return ?? never,
+    dequeueInvoked: dequeue?.invoke ?? never,
+    dequeueReturned: dequeue?.return ?? never,
   }
 }
 
-/** Puts the items in a line that neither enqueues nor dequeues contradict, if there is one. */
-function inLine(items: readonly Item[]): readonly { readonly index: number; readonly item: Item }[] {
-  let left = items
+/** Returns the items in an order consistent with both the enqueues and the dequeues, if one exists. */
+function queueOrder(items: readonly Item[]): readonly { readonly index: number; readonly item: Item }[] {
+  let remaining = items
     .map((item, index) => ({ index, item }))
-    .sort((a, b) => a.item.outAnswered - b.item.outAnswered)
-  const line: typeof left = []
-  while (left.length > 0) {
-    const answered = left.reduce(
-      (least, { item }) => Math.min(least, item.answered),
+    .sort((a, b) => a.item.dequeueReturned - b.item.dequeueReturned)
+  const queue: typeof remaining = []
+  while (remaining.length > 0) {
+    const enqueueReturned = remaining.reduce(
+      (min, { item }) => Math.min(min, item.enqueueReturned),
       Number.POSITIVE_INFINITY,
     )
-    const outAnswered = left[0]!.item.outAnswered
-    const next = left.find(({ item }) => item.asked <= answered && !(item.outAsked > outAnswered)) ?? left[0]!
-    line.push(next)
-    left = left.filter((each) => each !== next)
+    const dequeueReturned = remaining[0]!.item.dequeueReturned
+    const next =
+      remaining.find(
+        ({ item }) => item.enqueueInvoked <= enqueueReturned && !(item.dequeueInvoked > dequeueReturned),
+      ) ?? remaining[0]!
+    queue.push(next)
+    remaining = remaining.filter((each) => each !== next)
   }
-  return line
+  return queue
 }

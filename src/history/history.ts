@@ -1,38 +1,40 @@
-/** History: the requests of clients, their answers, and which answers came before which requests. */
+/** Defines histories, which record the invocations and responses of client operations in real-time order. */
 
 import { byText, canonicalText, type Json } from '../base/canonical.ts'
 import { EMPTY_TEXT } from '../base/emptyText.ts'
 import { grouped } from '../base/verdict.ts'
 
 /**
- * One operation. `invoke` and `return` are places in one sequence of events, so that `a` came before `b` in
- * real time exactly when `a.return < b.invoke`; only their order counts.
+ * A client operation. `invoke` and `return` are positions in a single sequence of events, so `a` precedes `b`
+ * in real time if and only if `a.return < b.invoke`. Only their relative order matters.
  *
- * - `ok`: it took effect once, between `invoke` and `return`.
- * - `fail`: it definitely did not take effect. Checkers drop it.
- * - `info`: unknown. It takes effect once at some time after `invoke`, or never; `return` is null and `result` means nothing.
+ * The outcomes are:
+ * - `ok`: the operation took effect exactly once, between `invoke` and `return`.
+ * - `fail`: it definitely did not take effect. Checkers ignore it.
+ * - `info`: the outcome is unknown. It may take effect once at any time after `invoke`, or never. `return` is
+ *   null and `result` is meaningless.
  */
 export interface HistoryOperation {
   readonly process: string
-  /** The process's own count, from 1. `process` and `n` together name the operation. */
+  /** The sequence number within the process, starting at 1. `process` and `n` identify the operation. */
   readonly n: number
   readonly invoke: number
   readonly return: number | null
   readonly outcome: 'ok' | 'fail' | 'info'
   /** The kind of operation: `read`, `write`, `cas`, `enqueue`, `dequeue`, `add`. */
   readonly f: string
-  /** The register of a map. Null if there is only one object. */
+  /** The key, if the object is a map of registers. Null if there is only one object. */
   readonly key: string | null
-  /** The argument: the value, `[from, to]` for `cas`, null for `read` and `dequeue`. */
+  /** The argument: a value, `[from, to]` for `cas`, or null for `read` and `dequeue`. */
   readonly value: Json
-  /** The result of `read` and `dequeue`. Null for all others. */
+  /** The result of a `read` or `dequeue`. Null for other operations. */
   readonly result: Json
 }
 
-/** All that clients asked and were told, in any order. */
+/** The operations of all clients, in any order. */
 export type History = readonly HistoryOperation[]
 
-/** Thrown for an impossible history. Says which operation is wrong, and what would be right. */
+/** Thrown for a malformed history. The message names the offending operation and what was expected. */
 export class HistoryProblem extends Error {
   override readonly name = 'HistoryProblem'
   constructor(
@@ -43,7 +45,7 @@ export class HistoryProblem extends Error {
   }
 }
 
-/** `c1.3`, as operations are called in messages about histories. */
+/** Returns the name that messages use for an operation, such as `c1.3`. */
 export function operationName(operation: Pick<HistoryOperation, 'process' | 'n'>): string {
   return `${operation.process}.${operation.n}`
 }
@@ -59,56 +61,57 @@ const VERBS: { readonly [f: string]: string } = {
   poll: 'polls',
 }
 
-/** Operations that have no value. */
-const BARE: { readonly [f: string]: string } = {
+/** Phrases for operations that take no argument. */
+const NULLARY: { readonly [f: string]: string } = {
   acquire: 'acquires the lock',
   release: 'releases the lock',
 }
 
-/** Operations of which the answer tells more than the question. */
-const ANSWERS = ['read', 'dequeue', 'poll', 'list_committed_offsets']
+/** Operations that are described by their result rather than their argument. */
+const QUERIES = ['read', 'dequeue', 'poll', 'list_committed_offsets']
 
-/** The operation in words: `c1 writes x=1`, `c2 reads 1`, `c3 changes 1 to 2`. */
+/** Describes an operation, for example `c1 writes x=1`, `c2 reads 1` or `c3 changes 1 to 2`. */
 export function operationText(operation: HistoryOperation): string {
   const { process: who, f, key, value, result, outcome } = operation
   const of = key === null ? '' : `${key}=`
-  const doubt = outcome === 'info' ? ' (outcome unknown)' : ''
+  const uncertainty = outcome === 'info' ? ' (outcome unknown)' : ''
   if (f === 'cas' && Array.isArray(value)) {
     const [from, to] = [valueText(value[0]), valueText(value[1])]
-    return `${who} changes ${key === null ? '' : `${key} from `}${from} to ${to}${doubt}`
+    return `${who} changes ${key === null ? '' : `${key} from `}${from} to ${to}${uncertainty}`
   }
-  if (value === null && Object.hasOwn(BARE, f))
-    return `${who} ${BARE[f]}${key === null ? '' : ` ${key}`}${doubt}`
+  if (value === null && Object.hasOwn(NULLARY, f))
+    return `${who} ${NULLARY[f]}${key === null ? '' : ` ${key}`}${uncertainty}`
   const verb = VERBS[f] ?? f
-  if (!ANSWERS.includes(f)) return `${who} ${verb} ${of}${valueText(value)}${doubt}`
+  if (!QUERIES.includes(f)) return `${who} ${verb} ${of}${valueText(value)}${uncertainty}`
   return outcome === 'info'
-    ? `${who} ${verb} ${key ?? ''}`.trim() + doubt
+    ? `${who} ${verb} ${key ?? ''}`.trim() + uncertainty
     : `${who} ${verb} ${of}${valueText(result)}`
 }
 
-/** A value as sentences show it: `1`, `"a"`, `nothing` for null. Of a long value, only the two ends. */
+/** Formats a value for a message: `1`, `"a"`, or `EMPTY_TEXT` for null. Long values are abbreviated. */
 export function valueText(value: Json | undefined): string {
   if (value === null || value === undefined) return EMPTY_TEXT
   const text = canonicalText(value)
-  if (text.length <= LONGEST || !Array.isArray(value) || value.length <= 2 * ENDS) return shortText(text)
+  if (text.length <= MAX_LENGTH || !Array.isArray(value) || value.length <= 2 * ITEMS_PER_END)
+    return shortText(text)
   const some = (items: readonly Json[]) => items.map((item) => shortText(canonicalText(item))).join(',')
-  return `[${some(value.slice(0, ENDS))},… ${value.length - 2 * ENDS} more …,${some(value.slice(-ENDS))}]`
+  return `[${some(value.slice(0, ITEMS_PER_END))},… ${value.length - 2 * ITEMS_PER_END} more …,${some(value.slice(-ITEMS_PER_END))}]`
 }
 
-/** How many letters of a text a sentence shows, and how many items from each end of a long list. */
-const LONGEST = 80
-const ENDS = 3
+/** The maximum length of a value in a message, and the number of items shown at each end of a long list. */
+const MAX_LENGTH = 80
+const ITEMS_PER_END = 3
 
-/** One half of a surrogate pair. */
-const HALF = /[\ud800-\udbff]$/
+/** Matches a trailing high surrogate, left behind when truncation splits a surrogate pair. */
+const TRAILING_SURROGATE = /[\ud800-\udbff]$/
 
-/** Of a long text the beginning, and how long it is. */
+/** Truncates a long string and appends its original length. */
 export function shortText(text: string): string {
-  if (text.length <= LONGEST) return text
-  return `${text.slice(0, LONGEST / 2).replace(HALF, '')}… (${grouped(text.length)} letters)`
+  if (text.length <= MAX_LENGTH) return text
+  return `${text.slice(0, MAX_LENGTH / 2).replace(TRAILING_SURROGATE, '')}… (${grouped(text.length)} letters)`
 }
 
-/** Sorts by the time of the request, and then by name. */
+/** Compares operations by invocation time, then by process and sequence number. */
 export function byInvoke(a: HistoryOperation, b: HistoryOperation): number {
   return a.invoke - b.invoke || byText(a.process, b.process) || a.n - b.n
 }

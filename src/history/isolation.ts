@@ -1,4 +1,4 @@
-/** Isolation: judges a few concurrent transactions by trying every order. Its reasons are easier to read than cycles. */
+/** Checks small transaction histories by brute force, which gives clearer explanations than cycles do. */
 import { canonicalText, type Json } from '../base/canonical.ts'
 import {
   byInvoke,
@@ -10,17 +10,18 @@ import {
 } from './history.ts'
 import type { HistoryVerdict } from './verdict.ts'
 
-/*
- * A transaction is one operation `txn` whose value lists its steps in order: `['read', key, what it found]` or
- * `['write', key, value]`. A key that nobody has written holds null. Of unknown outcome: it may have happened.
+/**
+ * A transaction is a `txn` operation whose value lists its steps in order: `['read', key, result]` or
+ * `['write', key, value]`. Every key is initially null. A transaction of unknown outcome may have committed.
  *
- * All orders are tried, so these are for histories that fit on a page (for others see `transactions/isolated.ts`): with
- * more transactions than MOST, or where two transactions write the same value to a key, the answer is `gaveUp`. `held` says that the answers can be
- * explained, not that the database never went wrong.
+ * These checkers try every order, so they only suit short histories; `transactions/isolated.ts` handles long
+ * ones. The verdict is `gaveUp` if there are more than `MAX_TRANSACTIONS` transactions, or if two of them
+ * write the same value to a key. `held` means that the responses can be explained, not that the database
+ * behaved correctly internally.
  */
 
-/** The most transactions for which all orders are tried. */
-export const MOST = 10
+/** The maximum number of transactions for which every order is tried. */
+export const MAX_TRANSACTIONS = 10
 const MAX_STATES = 200_000
 
 interface Step {
@@ -33,39 +34,39 @@ interface Transaction {
   readonly operation: HistoryOperation
   readonly name: string
   readonly steps: readonly Step[]
-  /** The keys that it writes, with the last value of each. */
+  /** The final value written to each key. */
   readonly writes: ReadonlyMap<string, string>
-  /** Its reads, without those of its own writes. */
+  /** The external reads, which exclude reads of the transaction's own writes. */
   readonly reads: readonly Step[]
 }
 
 type Store = ReadonlyMap<string, string>
 
-/** Some order of the transactions, one at a time, explains all that they read (Papadimitriou 1979). */
+/** Checks that some serial order of the transactions explains all their reads (Papadimitriou 1979). */
 export function serializable(history: History): HistoryVerdict {
-  return judged('Serializable', history, (all) => inSomeOrder(all, false))
+  return runCheck('Serializable', history, (all) => inSomeOrder(all, false))
 }
 
-/** Serializable in an order that keeps real time: what had ended comes before what began later. */
+/** Checks that the transactions are serializable in an order consistent with real time. */
 export function strictSerializable(history: History): HistoryVerdict {
-  return judged('StrictSerializable', history, (all) => inSomeOrder(all, true))
+  return runCheck('StrictSerializable', history, (all) => inSomeOrder(all, true))
 }
 
 /**
- * Each transaction reads from the state at one moment before it commits, and no two that overlap write the same
- * key (Berenson and others 1995). Snapshots may be old: real time does not count.
+ * Checks that each transaction reads from a snapshot taken before it commits, and that no two concurrent
+ * transactions write the same key (Berenson et al. 1995). Real time is ignored, so snapshots may be stale.
  */
 export function snapshotIsolated(history: History): HistoryVerdict {
-  return judged('SnapshotIsolated', history, fromSnapshots)
+  return runCheck('SnapshotIsolated', history, fromSnapshots)
 }
 
-/** No transaction reads a value that was never committed: one that was rolled back, or overwritten by its own transaction. */
+/** Checks that no transaction reads an aborted write or an intermediate write of another transaction. */
 export function readCommitted(history: History): HistoryVerdict {
-  return judged('ReadCommitted', history, (all, aborted) => {
+  return runCheck('ReadCommitted', history, (all, aborted) => {
     for (const { name, reads } of all)
       for (const { key, value } of reads) {
-        const found = `${name} reads ${shown(key, value)}`
-        if (value === NOTHING || all.some((other) => other.writes.get(key) === value)) continue
+        const found = `${name} reads ${entryText(key, value)}`
+        if (value === NULL_TEXT || all.some((other) => other.writes.get(key) === value)) continue
         const writer = [...all, ...aborted].find((other) => writesEver(other, key, value))
         if (writer === undefined) return `${found}, which nobody wrote`
         return aborted.includes(writer)
@@ -76,24 +77,28 @@ export function readCommitted(history: History): HistoryVerdict {
   })
 }
 
-/** No transaction sees one write of another transaction and misses a second write of it. */
+/** Checks that no transaction observes one write of another transaction but misses a second one. */
 export function noFracturedRead(history: History): HistoryVerdict {
-  return judged('NoFracturedRead', history, (all) => {
+  return runCheck('NoFracturedRead', history, (all) => {
     for (const reader of all)
       for (const { key, value } of reader.reads) {
         const seen = all.find((other) => other !== reader && other.writes.get(key) === value)
-        const old = seen && reader.reads.find((read) => isBehind(read, seen, all))
+        const old = seen && reader.reads.find((read) => isOlderThan(read, seen, all))
         if (old !== undefined)
-          return `${reader.name} sees ${shown(key, value)} of ${seen!.name}, but ${shown(old.key, old.value)}, which is older than ${seen!.name}'s ${shown(old.key, seen!.writes.get(old.key)!)}`
+          return `${reader.name} sees ${entryText(key, value)} of ${seen!.name}, but ${entryText(old.key, old.value)}, which is older than ${seen!.name}'s ${entryText(old.key, seen!.writes.get(old.key)!)}`
       }
     return null
   })
 }
 
-/** True if a read found of `writer`'s key what was certainly there before: the first value, what `writer` itself found, or what was committed when it began. */
-function isBehind({ key, value }: Step, writer: Transaction, all: readonly Transaction[]): boolean {
+/**
+ * Returns whether a read saw a version that is definitely older than the one `writer` wrote: the initial
+ * value, a value that `writer` itself read, or a value committed before `writer` began.
+ */
+function isOlderThan({ key, value }: Step, writer: Transaction, all: readonly Transaction[]): boolean {
   if (!writer.writes.has(key) || writer.writes.get(key) === value) return false
-  if (value === NOTHING || writer.reads.some((read) => read.key === key && read.value === value)) return true
+  if (value === NULL_TEXT || writer.reads.some((read) => read.key === key && read.value === value))
+    return true
   const other = all.find(({ writes }) => writes.get(key) === value)
   return other !== undefined && isBefore(other, writer)
 }
@@ -102,32 +107,36 @@ function isBefore(a: Transaction, b: Transaction): boolean {
   return a.operation.return !== null && a.operation.return < b.operation.invoke
 }
 
-const NOTHING = canonicalText(null)
+const NULL_TEXT = canonicalText(null)
 
-/** `x=on`, `x=(empty)` */
-function shown(key: string, text: string): string {
-  return `${key}=${bare(text)}`
+/** Formats a key and its value, such as `x=on` or `x=(empty)`. */
+function entryText(key: string, text: string): string {
+  return `${key}=${unquoted(text)}`
 }
 
-function bare(text: string): string {
-  return text === NOTHING ? valueText(null) : text.startsWith('"') ? String(JSON.parse(text)) : text
+function unquoted(text: string): string {
+  return text === NULL_TEXT ? valueText(null) : text.startsWith('"') ? String(JSON.parse(text)) : text
 }
 
 function writesEver({ steps }: Transaction, key: string, value: string): boolean {
   return steps.some((step) => step.verb === 'write' && step.key === key && step.value === value)
 }
 
-type Judge = (all: readonly Transaction[], aborted: readonly Transaction[]) => string | null | undefined
+type Check = (all: readonly Transaction[], aborted: readonly Transaction[]) => string | null | undefined
 
-function judged(property: string, history: History, judge: Judge): HistoryVerdict {
+function runCheck(property: string, history: History, check: Check): HistoryVerdict {
   const all = [...history].sort(byInvoke).map(transactionOf)
-  const twice = sameValue(all)
+  const duplicate = duplicateWrite(all)
   const happened = all.filter(({ operation }) => operation.outcome !== 'fail')
-  if (twice !== null) return { kind: 'gaveUp', property, why: twice }
-  if (happened.length > MOST)
-    return { kind: 'gaveUp', property, why: `all orders are tried, and that of at most ${MOST} transactions` }
+  if (duplicate !== null) return { kind: 'gaveUp', property, why: duplicate }
+  if (happened.length > MAX_TRANSACTIONS)
+    return {
+      kind: 'gaveUp',
+      property,
+      why: `all orders are tried, and that of at most ${MAX_TRANSACTIONS} transactions`,
+    }
   const aborted = all.filter(({ operation }) => operation.outcome === 'fail')
-  const why = judge(happened, aborted)
+  const why = check(happened, aborted)
   if (why === undefined) return { kind: 'gaveUp', property, why: `${MAX_STATES} situations were not enough` }
   if (why === null) return { kind: 'held', property, operations: history.length }
   return { kind: 'broken', property, why, witness: all.map(({ operation }) => operation) }
@@ -156,53 +165,54 @@ function transactionOf(operation: HistoryOperation): Transaction {
   return { operation, name: operation.process, steps, writes, reads }
 }
 
-function sameValue(all: readonly Transaction[]): string | null {
+function duplicateWrite(all: readonly Transaction[]): string | null {
   const seen = new Map<string, Transaction>()
   for (const transaction of all)
     for (const { verb, key, value } of transaction.steps) {
       if (verb === 'read') continue
       const other = seen.get(`${key}=${value}`)
       if (other !== undefined && other !== transaction)
-        return `${other.name} and ${transaction.name} both write ${shown(key, value)}: a read of it would say nothing`
+        return `${other.name} and ${transaction.name} both write ${entryText(key, value)}: a read of it would say nothing`
       seen.set(`${key}=${value}`, transaction)
     }
   return null
 }
 
-/** The first step whose read matches neither the store nor its own writes, or null. */
-function misfit({ name, steps }: Transaction, store: Store): string | null {
+/** Describes the first read that matches neither the store nor the transaction's own writes, if any. */
+function invalidRead({ name, steps }: Transaction, store: Store): string | null {
   const own = new Map(store)
   for (const { verb, key, value } of steps) {
-    const holds = own.get(key) ?? NOTHING
+    const current = own.get(key) ?? NULL_TEXT
     if (verb === 'write') own.set(key, value)
-    else if (holds !== value) return `${name} reads ${shown(key, value)}, and ${key} is ${bare(holds)}`
+    else if (current !== value)
+      return `${name} reads ${entryText(key, value)}, and ${key} is ${unquoted(current)}`
   }
   return null
 }
 
-function after({ writes }: Transaction, store: Store): Store {
+function commit({ writes }: Transaction, store: Store): Store {
   return new Map([...store, ...writes])
 }
 
-/** Null if some order fits; otherwise why not, with the orders that came furthest. */
+/** Returns null if some serial order is valid. Otherwise explains why the longest prefixes failed. */
 function inSomeOrder(all: readonly Transaction[], realTime: boolean): string | null {
   const deadEnds: { readonly path: readonly Transaction[]; readonly why: string }[] = []
   const seen = new Set<string>()
-  const search = (path: readonly Transaction[], left: readonly Transaction[], store: Store): boolean => {
-    if (left.every(({ operation }) => operation.outcome === 'info')) return true
-    const place = canonicalText([left.map((t) => operationName(t.operation)), [...store]])
-    if (seen.has(place)) return false
-    seen.add(place)
-    for (const next of left) {
-      const early = realTime && left.find((other) => other !== next && isBefore(other, next))
+  const search = (path: readonly Transaction[], remaining: readonly Transaction[], store: Store): boolean => {
+    if (remaining.every(({ operation }) => operation.outcome === 'info')) return true
+    const stateKey = canonicalText([remaining.map((t) => operationName(t.operation)), [...store]])
+    if (seen.has(stateKey)) return false
+    seen.add(stateKey)
+    for (const next of remaining) {
+      const early = realTime && remaining.find((other) => other !== next && isBefore(other, next))
       if (early) continue
-      const why = misfit(next, store)
+      const why = invalidRead(next, store)
       if (why !== null) deadEnds.push({ path, why })
       else if (
         search(
           [...path, next],
-          left.filter((other) => other !== next),
-          after(next, store),
+          remaining.filter((other) => other !== next),
+          commit(next, store),
         )
       )
         return true
@@ -212,25 +222,25 @@ function inSomeOrder(all: readonly Transaction[], realTime: boolean): string | n
   return search([], all, new Map()) ? null : deadEndsText(deadEnds)
 }
 
-const SHOWN = 2
+const MAX_SHOWN = 2
 
 function deadEndsText(
   ends: readonly { readonly path: readonly Transaction[]; readonly why: string }[],
 ): string {
   const furthest = Math.max(...ends.map(({ path }) => path.length))
-  const told = ends
+  const reasons = ends
     .filter(({ path }) => path.length === furthest)
     .map(({ path, why }) => (path.length === 0 ? why : `after ${path.map((t) => t.name).join(', ')}, ${why}`))
-  return `no order fits: ${told.slice(0, SHOWN).join('; ')}${told.length > SHOWN ? '; ...' : ''}`
+  return `no order fits: ${reasons.slice(0, MAX_SHOWN).join('; ')}${reasons.length > MAX_SHOWN ? '; ...' : ''}`
 }
 
 interface Running {
   readonly transaction: Transaction
-  /** How many transactions had committed when its snapshot was taken. */
+  /** The number of transactions that had committed when the snapshot was taken. */
   readonly at: number
 }
 
-/** Undefined if the search was too long. */
+/** Returns null if snapshot isolation holds, the reason if not, or undefined if the search gave up. */
 function fromSnapshots(all: readonly Transaction[]): string | null | undefined {
   const seen = new Set<string>()
   let reason: { readonly depth: number; readonly why: string } = { depth: -1, why: 'no snapshots fit' }
@@ -244,13 +254,13 @@ function fromSnapshots(all: readonly Transaction[]): string | null | undefined {
   ): boolean | undefined => {
     const open = all.filter((t) => !committed.includes(t) && !running.some((r) => r.transaction === t))
     if (running.length === 0 && open.every(({ operation }) => operation.outcome === 'info')) return true
-    const place = canonicalText([
+    const stateKey = canonicalText([
       committed.map((t) => operationName(t.operation)),
       running.map(({ transaction, at }) => [operationName(transaction.operation), at]),
     ])
-    if (seen.has(place)) return false
+    if (seen.has(stateKey)) return false
     if (seen.size >= MAX_STATES) return undefined
-    seen.add(place)
+    seen.add(stateKey)
     for (const each of running) {
       const { transaction, at } = each
       const first = committed
@@ -267,12 +277,12 @@ function fromSnapshots(all: readonly Transaction[]): string | null | undefined {
       const found = search(
         [...committed, transaction],
         running.filter((r) => r !== each),
-        after(transaction, store),
+        commit(transaction, store),
       )
       if (found !== false) return found
     }
     for (const transaction of open) {
-      const why = misfit(transaction, store)
+      const why = invalidRead(transaction, store)
       if (why !== null) {
         blame(
           committed.length - 1,

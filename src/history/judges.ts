@@ -1,7 +1,7 @@
-/** JUDGES: everything that a history can be judged by, by the names of the properties. One line each. */
+/** The registry of history checkers, keyed by property name. */
 import type { History } from './history.ts'
 import {
-  MOST,
+  MAX_TRANSACTIONS,
   noFracturedRead,
   readCommitted,
   serializable,
@@ -16,10 +16,10 @@ import { isolated } from './transactions/isolated.ts'
 import type { LevelName } from './transactions/levels.ts'
 import type { HistoryVerdict } from './verdict.ts'
 
-/** One register, or one a key. */
+/** Returns the key-value model if any operation has a key, and a single register otherwise. */
 const modelOf = (history: History) => (history.some(({ key }) => key !== null) ? keyValue() : register())
 
-/** Of registers: operations `read` and `write`. */
+/** Checkers for register histories (`read` and `write` operations). */
 export const registerJudges: { readonly [property: string]: (history: History) => HistoryVerdict } = {
   Linearizable: (history) => linearizable(history, modelOf(history)),
   SequentiallyConsistent: (history) => sequential(history, modelOf(history)),
@@ -29,13 +29,17 @@ export const registerJudges: { readonly [property: string]: (history: History) =
   WritesFollowReads: (history) => writesFollowReads(history),
 }
 
-/** Tries every order, because that explains a violation best. With more transactions it looks for cycles. */
+/**
+ * Uses brute force on short histories, because it explains violations best, and cycle detection otherwise.
+ */
 const byLength =
-  (judge: (history: History) => HistoryVerdict, level: LevelName) =>
+  (bruteForce: (history: History) => HistoryVerdict, level: LevelName) =>
   (history: History): HistoryVerdict =>
-    history.length > MOST ? isolated(history, { model: 'rw-register', level }) : judge(history)
+    history.length > MAX_TRANSACTIONS
+      ? isolated(history, { model: 'rw-register', level })
+      : bruteForce(history)
 
-/** Of transactions: operations `txn`. */
+/** Checkers for transaction histories (`txn` operations). */
 export const transactionJudges: typeof registerJudges = {
   ReadCommitted: byLength(readCommitted, 'read-committed'),
   NoFracturedRead: noFracturedRead,

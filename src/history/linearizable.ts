@@ -1,20 +1,21 @@
-/** linearizable: whether every operation can have taken effect at one moment between its request and its answer. */
+/** Checks whether every operation can have taken effect atomically between its invocation and response. */
 import { count } from '../base/verdict.ts'
 import { Budget, type SearchLimits } from './budget.ts'
 import { type History, type HistoryOperation, operationText } from './history.ts'
-import { mustFit, type SequentialModel } from './models.ts'
+import { assertSupported, type SequentialModel } from './models.ts'
 import { type Order, realTime } from './order.ts'
-import { relevant, unwritten } from './relevant.ts'
+import { findGarbageRead, relevant } from './relevant.ts'
 import { Search } from './search.ts'
 import type { HistoryVerdict } from './verdict.ts'
 import { type Explanation, explain, type Shortcut } from './witness.ts'
 import { checkByZones } from './zones.ts'
 
-/** How many configurations each search visits in the first round. Every round doubles it. */
-const FIRST_TURN = 1_000
+/** The number of configurations that each search may visit in the first round. It doubles every round. */
+const INITIAL_QUANTUM = 1_000
 
 /**
- * Judges what the clients of any system saw: does each operation take effect at one moment between question and answer?
+ * Checks whether a history is linearizable, that is, whether each operation appears to take effect atomically
+ * at some point between its invocation and its response.
  *
  * ```ts
  * import { historyOfEvents, linearizable, register } from 'splitbrain'
@@ -23,18 +24,18 @@ const FIRST_TURN = 1_000
  *   { process: 'ann', type: 'invoke', f: 'write', value: 1 },
  *   { process: 'ann', type: 'ok', f: 'write', value: 1 },
  *   { process: 'bob', type: 'invoke', f: 'read', value: null },
- *   { process: 'bob', type: 'ok', f: 'read', value: null }, // after ann was told that it is 1
+ *   { process: 'bob', type: 'ok', f: 'read', value: null }, // stale: ann's write has completed
  * ])
  * console.log(linearizable(history, register()).kind) // broken
  * ```
  *
- * Judges `Linearizable` (Herlihy & Wing 1990) by the search of Wing & Gong (1993) with the memo of Lowe
- * ("Testing for linearizability", 2017). An object made of independent ones is linearizable exactly when each
- * of them is, so each key is judged alone (P-compositionality: Horn & Kroening 2015). Keys take turns with
- * growing budgets: one that no search can decide does not keep the others from being refuted.
+ * Linearizability (Herlihy and Wing 1990) is checked with the search of Wing and Gong (1993) and Lowe's
+ * memoization ("Testing for linearizability", 2017). A collection of independent objects is linearizable if
+ * and only if each object is, so every key is checked separately (P-compositionality, Horn and Kroening
+ * 2015). The keys take turns with growing budgets, so one hard key cannot hide a violation in another.
  *
- * The problem is NP-complete; a history that is too hard ends as `gaveUp` within its limits.
- * Throws `HistoryProblem` for operations that the model does not know.
+ * The problem is NP-complete. The verdict is `gaveUp` if the search exceeds `limits`. Throws `HistoryProblem`
+ * for operations that the model does not support.
  */
 export function linearizable(
   history: History,
@@ -42,8 +43,8 @@ export function linearizable(
   limits: SearchLimits = {},
 ): HistoryVerdict {
   const property = 'Linearizable'
-  mustFit(history, model)
-  const found = judgeParts(history, model, realTime, Budget.of(limits), checkByZones)
+  assertSupported(history, model)
+  const found = checkParts(history, model, realTime, Budget.of(limits), checkByZones)
   switch (found.kind) {
     case 'held':
       return { kind: 'held', property, operations: history.length }
@@ -59,8 +60,8 @@ type Parts =
   | { readonly kind: 'gaveUp'; readonly why: string }
   | { readonly kind: 'broken'; readonly reason: Explanation }
 
-/** Judges each independent object alone, all of them in turns. Broken as soon as one is. */
-export function judgeParts(
+/** Checks each independent object separately, round-robin, and stops at the first violation. */
+export function checkParts(
   history: readonly HistoryOperation[],
   model: SequentialModel,
   orderOf: (history: readonly HistoryOperation[]) => Order,
@@ -70,8 +71,8 @@ export function judgeParts(
   const single = model.part ?? model
   const parts = model.part === undefined ? [history] : [...byKey(history).values()]
   for (const part of parts) {
-    const odd = unwritten(part, single)
-    if (odd !== null) return { kind: 'broken', reason: unheardOf(odd) }
+    const garbageRead = findGarbageRead(part, single)
+    if (garbageRead !== null) return { kind: 'broken', reason: explainGarbageRead(garbageRead) }
   }
   let open: { readonly part: readonly HistoryOperation[]; readonly search: Search }[] = []
   for (const part of parts) {
@@ -80,10 +81,10 @@ export function judgeParts(
     if (held === null) open.push({ part, search: new Search(orderOf(left), single, budget) })
     else if (!held) return { kind: 'broken', reason: explain(part, single, orderOf, shortcut) }
   }
-  for (let turn = FIRST_TURN; open.length > 0 && budget.left; turn *= 2) {
+  for (let quantum = INITIAL_QUANTUM; open.length > 0 && budget.left; quantum *= 2) {
     const undecided: typeof open = []
     for (const each of open) {
-      const result = each.search.run(turn)
+      const result = each.search.run(quantum)
       if (result === 'broken')
         return { kind: 'broken', reason: explain(each.part, single, orderOf, shortcut) }
       if (result === null) undecided.push(each)
@@ -96,7 +97,7 @@ export function judgeParts(
   return { kind: 'gaveUp', why: `${budget.text} were not enough${which}` }
 }
 
-function unheardOf(operation: HistoryOperation): Explanation {
+function explainGarbageRead(operation: HistoryOperation): Explanation {
   return { why: `${operationText(operation)}, but nobody wrote what it found`, witness: [operation] }
 }
 

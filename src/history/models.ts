@@ -1,11 +1,11 @@
-/** Sequential models: what each operation does to an object that handles one operation at a time. */
+/** Sequential specifications, which define how an object behaves when operations run one at a time. */
 
 import { byText, canonicalText, type Json, type Value } from '../base/canonical.ts'
 import { EMPTY_TEXT } from '../base/emptyText.ts'
-import { firstOutFirst } from './firstOutFirst.ts'
+import { queuePriority } from './firstOutFirst.ts'
 import { type HistoryOperation, HistoryProblem, operationName, valueText } from './history.ts'
 
-/** An operation as a model sees it. `known` is false if the outcome is unknown, so that any result fits. */
+/** An operation as passed to a model. If `known` is false, the outcome is unknown and any result is valid. */
 export interface ModelCall {
   readonly f: string
   readonly key: string | null
@@ -14,38 +14,38 @@ export interface ModelCall {
   readonly known: boolean
 }
 
-/** The state after an operation, or a refusal: in this state the answer would have been different. */
+/** The state after an operation, or `ok: false` if the operation's result is impossible in this state. */
 export type Applied<S> = { readonly ok: true; readonly state: S } | { readonly ok: false }
 
-/** A sequential data type. States are values and are never changed; equal states have equal texts. */
+/** A sequential data type. States are immutable values, and equal states must have the same `text`. */
 export interface SequentialModel<S extends Value = Value> {
   readonly name: string
-  /** The names of its operations; `reads` are those that change nothing. */
+  /** The names of all operations. `reads` lists the read-only ones. */
   readonly operations: readonly string[]
   readonly reads: readonly string[]
   readonly init: S
   apply(state: S, call: ModelCall): Applied<S>
   text(state: S): string
-  /** `the register holds 2` */
+  /** Describes a state, for example `the register holds 2`. */
   says(state: S): string
-  /** True if operations on which no answer depends can be left out. A register forgets what is overwritten. */
+  /** Set if unobserved operations can be dropped, as for a register, where a write erases earlier values. */
   readonly forgets?: true
   /**
-   * Which operations to try first, the lowest number first; without it, those answered first. Any order is
-   * right; a good one finds an explanation sooner.
+   * Returns a function that ranks operations for the search, lowest first. By default, operations are tried
+   * in response order. The ranking affects only how quickly a linearization is found.
    */
   urgency?(history: readonly HistoryOperation[]): (operation: HistoryOperation) => number
-  /** Set if the object consists of independent ones, one for each `key`. Each can then be judged alone. */
+  /** The model of a single key, if the keys are independent objects that can be checked separately. */
   readonly part?: SequentialModel
 }
 
-const REFUSED = { ok: false } as const
+const REJECTED = { ok: false } as const
 
-function done<S>(state: S): Applied<S> {
+function accept<S>(state: S): Applied<S> {
   return { ok: true, state }
 }
 
-/** `read` and `write`. The state is the canonical text of the value. */
+/** Returns a register with `read` and `write`. Its state is the canonical text of the value. */
 export function register(init: Json = null): SequentialModel<string> {
   return {
     name: 'register',
@@ -54,15 +54,18 @@ export function register(init: Json = null): SequentialModel<string> {
     init: canonicalText(init),
     forgets: true,
     apply(state, { f, value, result, known }) {
-      if (f === 'write') return done(canonicalText(value))
-      return !known || canonicalText(result) === state ? done(state) : REFUSED
+      if (f === 'write') return accept(canonicalText(value))
+      return !known || canonicalText(result) === state ? accept(state) : REJECTED
     },
     text: (state) => state,
     says: (state) => `the register holds ${state === 'null' ? EMPTY_TEXT : state}`,
   }
 }
 
-/** A register with `cas`: from one value to another. A `cas` that found another value did not happen: `fail`. */
+/**
+ * Returns a register that also supports compare-and-set. A `cas` whose comparison fails must be recorded with
+ * the outcome `fail`.
+ */
 export function casRegister(init: Json = null): SequentialModel<string> {
   const plain = register(init)
   return {
@@ -72,13 +75,14 @@ export function casRegister(init: Json = null): SequentialModel<string> {
     apply(state, call) {
       if (call.f !== 'cas') return plain.apply(state, call)
       const [from, to] = pair(call.value)
-      return canonicalText(from) === state ? done(canonicalText(to)) : REFUSED
+      return canonicalText(from) === state ? accept(canonicalText(to)) : REJECTED
     },
   }
 }
 
 /**
- * A text with `append` to its end, as stores of labs have it. What is no text is written as JSON, and nothing is the empty text.
+ * Returns a string register with `append`, as used by the key-value stores of course labs. Null counts as the
+ * empty string, and other non-string values are converted to JSON.
  */
 function textRegister(): SequentialModel<string> {
   const textOf = (value: Json) =>
@@ -89,26 +93,26 @@ function textRegister(): SequentialModel<string> {
     reads: ['read'],
     init: '',
     apply(state, { f, value, result, known }) {
-      if (f === 'write') return done(textOf(value))
-      if (f === 'append') return done(state + textOf(value))
-      return !known || textOf(result) === state ? done(state) : REFUSED
+      if (f === 'write') return accept(textOf(value))
+      if (f === 'append') return accept(state + textOf(value))
+      return !known || textOf(result) === state ? accept(state) : REJECTED
     },
     text: (state) => state,
     says: (state) => `the register holds ${state === '' ? EMPTY_TEXT : valueText(state)}`,
   }
 }
 
-/** A map from keys to compare-and-set registers, all holding null at first. */
+/** Returns a map from keys to compare-and-set registers, each initially null. */
 export function keyValue(): SequentialModel<ReadonlyMap<string, string>> {
   return { ...perKey(casRegister()), forgets: true }
 }
 
-/** A map from keys to texts. */
+/** Returns a map from keys to string registers. */
 export function textKeyValue(): SequentialModel<ReadonlyMap<string, string>> {
   return perKey(textRegister())
 }
 
-/** A map from keys to objects of one kind. */
+/** Returns a map from keys to independent instances of `part`. */
 export function perKey<S extends Value>(part: SequentialModel<S>): SequentialModel<ReadonlyMap<string, S>> {
   return {
     name: 'key-value',
@@ -120,9 +124,9 @@ export function perKey<S extends Value>(part: SequentialModel<S>): SequentialMod
       const key = call.key ?? ''
       const before = state.get(key) ?? part.init
       const applied = part.apply(before, call)
-      if (!applied.ok) return REFUSED
-      if (applied.state === before) return done(state)
-      return done(new Map(state).set(key, applied.state))
+      if (!applied.ok) return REJECTED
+      if (applied.state === before) return accept(state)
+      return accept(new Map(state).set(key, applied.state))
     },
     text: canonicalText,
     says: (state) =>
@@ -135,7 +139,10 @@ export function perKey<S extends Value>(part: SequentialModel<S>): SequentialMod
   }
 }
 
-/** First in, first out: `enqueue`, `dequeue`. A dequeue that finds it empty answers null; do not enqueue null. */
+/**
+ * Returns a FIFO queue with `enqueue` and `dequeue`. Dequeuing from an empty queue returns null, so null must
+ * not be enqueued.
+ */
 export function queue(): SequentialModel<readonly Json[]> {
   return {
     name: 'queue',
@@ -143,12 +150,12 @@ export function queue(): SequentialModel<readonly Json[]> {
     reads: [],
     init: [],
     apply(state, { f, value, result, known }) {
-      if (f === 'enqueue') return done([...state, value])
+      if (f === 'enqueue') return accept([...state, value])
       const first = state[0] ?? null
-      if (known && canonicalText(first) !== canonicalText(result)) return REFUSED
-      return done(state.length === 0 ? state : state.slice(1))
+      if (known && canonicalText(first) !== canonicalText(result)) return REJECTED
+      return accept(state.length === 0 ? state : state.slice(1))
     },
-    urgency: firstOutFirst,
+    urgency: queuePriority,
     text: canonicalText,
     says: (state) =>
       state.length === 0 ? 'the queue is empty' : `the queue holds ${state.map(valueText).join(', ')}`,
@@ -156,20 +163,21 @@ export function queue(): SequentialModel<readonly Json[]> {
 }
 
 /**
- * A set that grows: `add`, and `read` of all members, in any order. The state has one bit a value, in the
- * order in which this model met the values, so that a set of thousands stays small.
+ * Returns a grow-only set with `add` and `read`, which returns all members in any order. The state is a bit
+ * set, indexed by the order in which the model first saw each value, so that it stays small even with
+ * thousands of members.
  */
 export function growSet(): SequentialModel<string> {
-  const places = new Map<string, number>()
+  const bitIndexes = new Map<string, number>()
   const packed = new WeakMap<object, string | null>()
-  const place = (value: Json): number => {
+  const bitIndex = (value: Json): number => {
     const text = canonicalText(value)
-    const known = places.get(text) ?? places.size
-    places.set(text, known)
+    const known = bitIndexes.get(text) ?? bitIndexes.size
+    bitIndexes.set(text, known)
     return known
   }
   const pack = (members: readonly Json[]): string | null => {
-    const all = new Set(members.map(place))
+    const all = new Set(members.map(bitIndex))
     return all.size < members.length ? null : [...all].sort((a, b) => b - a).reduce(withBit, '')
   }
   return {
@@ -178,15 +186,15 @@ export function growSet(): SequentialModel<string> {
     reads: ['read'],
     init: '',
     apply(state, { f, value, result, known }) {
-      if (f === 'add') return done(withBit(state, place(value)))
-      if (!known) return done(state)
-      if (!Array.isArray(result)) return REFUSED
+      if (f === 'add') return accept(withBit(state, bitIndex(value)))
+      if (!known) return accept(state)
+      if (!Array.isArray(result)) return REJECTED
       if (!packed.has(result)) packed.set(result, pack(result))
-      return packed.get(result) === state ? done(state) : REFUSED
+      return packed.get(result) === state ? accept(state) : REJECTED
     },
     text: (state) => state,
     says(state) {
-      const members = [...places].flatMap(([text, at]) => (hasBit(state, at) ? [text] : [])).sort(byText)
+      const members = [...bitIndexes].flatMap(([text, at]) => (hasBit(state, at) ? [text] : [])).sort(byText)
       return members.length === 0 ? 'the set is empty' : `the set holds ${members.join(', ')}`
     },
   }
@@ -194,21 +202,21 @@ export function growSet(): SequentialModel<string> {
 
 const BITS = 16
 
-function hasBit(bits: string, place: number): boolean {
-  return (((bits.charCodeAt(Math.floor(place / BITS)) || 0) >> (place % BITS)) & 1) === 1
+function hasBit(bits: string, bitIndex: number): boolean {
+  return (((bits.charCodeAt(Math.floor(bitIndex / BITS)) || 0) >> (bitIndex % BITS)) & 1) === 1
 }
 
-function withBit(bits: string, place: number): string {
-  const at = Math.floor(place / BITS)
+function withBit(bits: string, bitIndex: number): string {
+  const at = Math.floor(bitIndex / BITS)
   const padded = bits.padEnd(at + 1, '\0')
   return (
     padded.slice(0, at) +
-    String.fromCharCode(padded.charCodeAt(at) | (1 << (place % BITS))) +
+    String.fromCharCode(padded.charCodeAt(at) | (1 << (bitIndex % BITS))) +
     padded.slice(at + 1)
   )
 }
 
-/** `add` of a number, which may be negative, and `read` of the sum. */
+/** Returns a counter with `add`, whose argument may be negative, and `read`. */
 export function counter(init = 0): SequentialModel<number> {
   return {
     name: 'counter',
@@ -216,15 +224,18 @@ export function counter(init = 0): SequentialModel<number> {
     reads: ['read'],
     init,
     apply(state, { f, value, result, known }) {
-      if (f === 'add') return done(state + Number(value))
-      return !known || result === state ? done(state) : REFUSED
+      if (f === 'add') return accept(state + Number(value))
+      return !known || result === state ? accept(state) : REJECTED
     },
     text: String,
     says: (state) => `the counter stands at ${state}`,
   }
 }
 
-/** A lock: `acquire` and `release`. Whoever is refused has failed. It does not know who holds it. */
+/**
+ * Returns a lock with `acquire` and `release`. A rejected request must be recorded with the outcome `fail`.
+ * The model does not track which process holds the lock.
+ */
 export function mutex(): SequentialModel<'free' | 'held'> {
   return {
     name: 'mutex',
@@ -233,15 +244,15 @@ export function mutex(): SequentialModel<'free' | 'held'> {
     init: 'free',
     apply(state, { f }) {
       const after = f === 'acquire' ? 'held' : 'free'
-      return after === state ? REFUSED : done(after)
+      return after === state ? REJECTED : accept(after)
     },
     text: (state) => state,
     says: (state) => `the lock is ${state}`,
   }
 }
 
-/** Throws `HistoryProblem` at the first operation that the model does not know. */
-export function mustFit(history: readonly HistoryOperation[], model: SequentialModel): void {
+/** Throws `HistoryProblem` for the first operation that is not valid for the model. */
+export function assertSupported(history: readonly HistoryOperation[], model: SequentialModel): void {
   for (const operation of history) {
     const { f, key, value } = operation
     const problem = !model.operations.includes(f)

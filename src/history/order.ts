@@ -1,16 +1,21 @@
-/** The order that a linearization must keep: real time, or each process's own program. */
+/** The partial orders that a linearization must respect: real-time order and program order. */
 import { byInvoke, type HistoryOperation } from './history.ts'
 
 /**
- * Operations that took effect lie in lanes, each in its order; those of unknown outcome are loose. Operation
- * `i` may come next when it is the first of its lane not yet taken, no operation not yet taken ended before
- * it began (`until >= from[i]`), and `need[i]` operations of lane `needLane[i]` are taken. A loose one with an
- * end may not come after what began later than that; a `strict` one may not follow more of its lane.
+ * A partial order on operations. Successful operations are partitioned into chains called lanes. Operations
+ * of unknown outcome are optional and belong to no lane.
+ *
+ * Operation `i` may be linearized next if all of the following hold:
+ * - It is optional, or it is the first remaining operation of its lane.
+ * - No remaining operation of any lane returned before it was invoked (`until >= from[i]`).
+ * - At least `need[i]` operations of lane `needLane[i]` are linearized, or exactly that many if `strict[i]`.
+ *
+ * An optional operation with a finite `until` cannot follow an operation that was invoked after that time.
  */
 export interface Order {
   readonly operations: readonly HistoryOperation[]
   readonly lanes: readonly (readonly number[])[]
-  readonly loose: readonly number[]
+  readonly optional: readonly number[]
   readonly from: Float64Array
   readonly until: Float64Array
   readonly needLane: Int32Array
@@ -19,8 +24,8 @@ export interface Order {
 }
 
 /**
- * Real time (Herlihy & Wing 1990): what was answered comes before what was asked later. A lane is any chain
- * of operations that do not overlap, so there are as many as were ever open at once.
+ * Returns the real-time order (Herlihy and Wing 1990), in which `a` precedes `b` if `a` returned before `b`
+ * was invoked. The number of lanes is the maximum number of concurrent operations.
  */
 export function realTime(history: readonly HistoryOperation[]): Order {
   const order = emptyOrder(history)
@@ -30,7 +35,7 @@ export function realTime(history: readonly HistoryOperation[]): Order {
     const end = operation.return ?? Number.POSITIVE_INFINITY
     order.until[i] = end
     if (operation.outcome !== 'ok') {
-      order.loose.push(i)
+      order.optional.push(i)
       continue
     }
     const free = ends.findIndex((last) => last < operation.invoke)
@@ -43,8 +48,8 @@ export function realTime(history: readonly HistoryOperation[]): Order {
 }
 
 /**
- * Program order (Lamport 1979): each process's operations in the order it asked. One of unknown outcome
- * comes after what its process had finished by then, and holds up nothing.
+ * Returns the program order (Lamport 1979), with one lane per process. An operation of unknown outcome
+ * follows the operations that its process had already completed, but does not block later ones.
  */
 export function programOrder(history: readonly HistoryOperation[]): Order {
   const order = emptyOrder(history)
@@ -57,7 +62,7 @@ export function programOrder(history: readonly HistoryOperation[]): Order {
   for (const [i, operation] of order.operations.entries()) {
     const lane = laneOf.get(operation.process)
     if (operation.outcome !== 'ok') {
-      order.loose.push(i)
+      order.optional.push(i)
       if (lane === undefined) continue
       order.needLane[i] = lane
       order.need[i] = order.lanes[lane]!.length
@@ -74,7 +79,7 @@ function emptyOrder(history: readonly HistoryOperation[]) {
   return {
     operations,
     lanes: [] as number[][],
-    loose: [] as number[],
+    optional: [] as number[],
     from: new Float64Array(operations.length).fill(Number.NEGATIVE_INFINITY),
     until: new Float64Array(operations.length).fill(Number.POSITIVE_INFINITY),
     needLane: new Int32Array(operations.length).fill(-1),

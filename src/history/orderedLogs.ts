@@ -1,4 +1,4 @@
-/** orderedLogs: judges logs as Kafka has them: each message has one place, and who reads on misses none. */
+/** Checks Kafka-style logs, in which each message has one offset and consumers never skip a message. */
 import { canonicalText, type Json } from '../base/canonical.ts'
 import { type History, type HistoryOperation, operationText, valueText } from './history.ts'
 import type { HistoryVerdict } from './verdict.ts'
@@ -6,7 +6,7 @@ import type { HistoryVerdict } from './verdict.ts'
 type Offsets = { readonly [key: string]: number }
 type Messages = { readonly [key: string]: readonly (readonly [offset: number, message: Json])[] }
 
-/** A message at its offset, and the operation that showed it there first. */
+/** A log entry and the first operation that observed it. */
 interface Entry {
   readonly key: string
   readonly offset: number
@@ -14,10 +14,10 @@ interface Entry {
   readonly by: HistoryOperation
 }
 
-/** The entries of each key by their offsets. */
+/** The entries of each log, indexed by key and then by offset. */
 type Logs = ReadonlyMap<string, ReadonlyMap<number, Entry>>
 
-/** Thrown where a judge has found a violation. */
+/** Thrown to abort the check at the first violation. */
 class Violation extends Error {
   readonly witness: readonly HistoryOperation[]
   constructor(why: string, ...witness: readonly HistoryOperation[]) {
@@ -27,20 +27,23 @@ class Violation extends Error {
 }
 
 /**
- * Of `send` of a message to a key, answered with its offset; `poll` from some offsets on, answered with `[offset, message]` of
- * each key; `commit_offsets` and `list_committed_offsets`.
+ * Checks a history of `send`, `poll`, `commit_offsets` and `list_committed_offsets`. A `send` appends a
+ * message to a key and returns its offset. A `poll` takes a starting offset per key and returns `[offset,
+ * message]` pairs for each.
  *
- * Every offset holds one message, and every message has one offset. A client that sends twice to a key gets a later offset for
- * the second. A poll answers in order, from where it was asked to begin, and leaves out nothing that lies between. In the end
- * every acknowledged message was in some poll. A listed offset is not beyond what clients have committed. How soon a message
- * can be read is not judged (Maelstrom, doc/workloads.md).
+ * The requirements are (see Maelstrom's doc/workloads.md):
+ * - Each offset holds one message, and each message has one offset.
+ * - Successive sends by one client to one key get increasing offsets.
+ * - A poll returns messages in order from the requested offset, without skipping any.
+ * - Every acknowledged message eventually appears in a poll. There is no deadline for this.
+ * - A listed offset does not exceed what clients have committed.
  */
 export function orderedLogs(history: History): HistoryVerdict {
   const property = 'OrderedLogs'
   try {
     const logs = logsOf(history)
     checkSends(history)
-    for (const poll of answered(history, 'poll')) checkPoll(poll, logs)
+    for (const poll of succeeded(history, 'poll')) checkPoll(poll, logs)
     checkCommits(history)
     const [lost] = unreadMessages(history)
     if (lost !== undefined) {
@@ -57,21 +60,21 @@ export function orderedLogs(history: History): HistoryVerdict {
   }
 }
 
-/** The acknowledged messages that no poll has shown. */
+/** Returns the acknowledged sends whose message never appeared in a poll. */
 export function unreadMessages(history: History): History {
   const read = new Set(
-    answered(history, 'poll')
+    succeeded(history, 'poll')
       .flatMap(entriesOf)
       .map(({ key, offset }) => `${offset} ${key}`),
   )
-  return answered(history, 'send').filter(({ key, result }) => !read.has(`${result} ${key}`))
+  return succeeded(history, 'send').filter(({ key, result }) => !read.has(`${result} ${key}`))
 }
 
-function answered(history: History, f: string): History {
+function succeeded(history: History, f: string): History {
   return history.filter((operation) => operation.f === f && operation.outcome === 'ok')
 }
 
-/** What an answered `send` or `poll` says of logs. */
+/** Returns the log entries observed by a successful `send` or `poll`. */
 function entriesOf(by: HistoryOperation): readonly Entry[] {
   if (by.f === 'send') return [{ key: by.key!, offset: by.result as number, message: by.value, by }]
   return Object.entries(by.result as Messages).flatMap(([key, all]) =>
@@ -87,11 +90,11 @@ function logsOf(history: History): Logs {
       .map((send) => [nameOf(send.key!, send.value), send]),
   )
   const logs = new Map<string, Map<number, Entry>>()
-  const places = new Map<string, Entry>()
-  for (const entry of [...answered(history, 'send'), ...answered(history, 'poll')].flatMap(entriesOf)) {
+  const entryByMessage = new Map<string, Entry>()
+  for (const entry of [...succeeded(history, 'send'), ...succeeded(history, 'poll')].flatMap(entriesOf)) {
     const { key, offset, message, by } = entry
     const known = logs.get(key)?.get(offset)
-    // Most entries were seen before, and texts of all of them would take long.
+    // Fast path: most entries have been seen before, and serializing each one again would be slow.
     if (known?.message === message && by.return! > known.by.return!) continue
     const name = nameOf(key, message)
     const send = sent.get(name)
@@ -102,25 +105,25 @@ function logsOf(history: History): Logs {
       )
     const log = logs.get(key) ?? new Map<number, Entry>()
     logs.set(key, log)
-    const there = log.get(offset) ?? entry
-    if (nameOf(key, there.message) !== name) {
-      const both = `${valueText(there.message)} and ${valueText(message)}`
-      throw new Violation(`offset ${offset} of key ${key} holds both ${both}`, there.by, by)
+    const existing = log.get(offset) ?? entry
+    if (nameOf(key, existing.message) !== name) {
+      const both = `${valueText(existing.message)} and ${valueText(message)}`
+      throw new Violation(`offset ${offset} of key ${key} holds both ${both}`, existing.by, by)
     }
-    const before = places.get(name) ?? entry
+    const before = entryByMessage.get(name) ?? entry
     if (before.offset !== offset) {
       const both = `${before.offset} and ${offset}`
       throw new Violation(`${valueText(message)} is at both offsets ${both} of key ${key}`, before.by, by)
     }
-    log.set(offset, there)
-    places.set(name, before)
+    log.set(offset, existing)
+    entryByMessage.set(name, before)
   }
   return logs
 }
 
 function checkSends(history: History): void {
   const last = new Map<string, HistoryOperation>()
-  for (const send of answered(history, 'send')) {
+  for (const send of succeeded(history, 'send')) {
     const name = canonicalText([send.process, send.key])
     const before = last.get(name)
     last.set(name, send)
@@ -135,18 +138,18 @@ function checkPoll(poll: HistoryOperation, logs: Logs): void {
     const from = (poll.value as Offsets)[key]
     if (from === undefined)
       throw new Violation(`${poll.process} is told of key ${key}, and did not ask for it`, poll)
-    const says = `${poll.process} polls key ${key} from offset ${from} on`
+    const description = `${poll.process} polls key ${key} from offset ${from} on`
     let last = from - 1
     for (const [offset] of all) {
       if (offset <= last)
-        throw new Violation(`${says} and finds ${offset}${last < from ? '' : ` after ${last}`}`, poll)
+        throw new Violation(`${description} and finds ${offset}${last < from ? '' : ` after ${last}`}`, poll)
       last = offset
     }
     const found = new Set(all.map(([offset]) => offset))
     for (const { offset, message, by } of logs.get(key)?.values() ?? [])
       if (offset >= from && offset < last && !found.has(offset))
         throw new Violation(
-          `${says}, finds ${last}, and misses ${valueText(message)} at offset ${offset}`,
+          `${description}, finds ${last}, and misses ${valueText(message)} at offset ${offset}`,
           by,
           poll,
         )
@@ -155,16 +158,16 @@ function checkPoll(poll: HistoryOperation, logs: Logs): void {
 
 function checkCommits(history: History): void {
   const commits = history.filter(({ f, outcome }) => f === 'commit_offsets' && outcome !== 'fail')
-  for (const list of answered(history, 'list_committed_offsets'))
+  for (const list of succeeded(history, 'list_committed_offsets'))
     for (const [key, offset] of Object.entries(list.result as Offsets)) {
-      const most = commits.reduce(
-        (most, { invoke, value }) =>
-          invoke < list.return! ? Math.max(most, (value as Offsets)[key] ?? -1) : most,
+      const max = commits.reduce(
+        (max, { invoke, value }) =>
+          invoke < list.return! ? Math.max(max, (value as Offsets)[key] ?? -1) : max,
         -1,
       )
-      // Some nodes keep the offset at which to go on.
-      if (offset <= most + 1) continue
-      const known = most < 0 ? 'no client had committed any' : `no client had committed more than ${most}`
+      // Allow one more, because some implementations store the next offset to read.
+      if (offset <= max + 1) continue
+      const known = max < 0 ? 'no client had committed any' : `no client had committed more than ${max}`
       throw new Violation(
         `${list.process} is told that offset ${offset} of key ${key} is committed, but ${known}`,
         list,

@@ -1,4 +1,4 @@
-/** Reads histories: from clients of a world, and from lists of events such as other tools write. */
+/** Builds histories from the clients of a simulated cluster and from event lists recorded by other tools. */
 import type { Json } from '../base/canonical.ts'
 import type { Operation } from '../base/operation.ts'
 import {
@@ -10,10 +10,10 @@ import {
   shortText,
 } from './history.ts'
 
-/** The content of an operation, without its process and its times. */
+/** An operation without its process and timing. */
 export type Call = Pick<HistoryOperation, 'f' | 'key' | 'value' | 'result'>
 
-/** One line of a history file in the form of Jepsen. `value` of a keyed operation is `[key, value]`. */
+/** An event in a Jepsen-style history. For a keyed operation, `value` is `[key, value]`. */
 export interface HistoryEvent {
   readonly type: 'invoke' | 'ok' | 'fail' | 'info'
   readonly process: string | number
@@ -22,37 +22,38 @@ export interface HistoryEvent {
 }
 
 /**
- * The history of a world's clients. The vectors `after` say which answers came before each question; events
- * are laid out in one sequence with the same order in real time. Throws `HistoryProblem` if no time can
- * have produced them. An operation that is open counts as `info`: it may still take effect.
+ * Builds a history from the operations of simulated clients. Each operation's `after` vector counts the
+ * responses that preceded its invocation, and the events are laid out in a sequence consistent with those
+ * vectors. Throws `HistoryProblem` if no such sequence exists. A pending operation gets the outcome `info`,
+ * because it may still take effect.
  *
- * `call` says what a request means; by default requests are Maelstrom's.
+ * `call` translates a request and its response into an operation. The default expects Maelstrom's format.
  */
 export function historyOfClients(
   clients: { readonly [client: string]: readonly Operation[] },
   call: (request: Json, answer: Json) => Call = maelstromCall,
 ): History {
   const names = Object.keys(clients)
-  const answered = new Map(
+  const completed = new Map(
     names.map((name) => [name, clients[name]!.filter((o) => o.outcome === 'ok' || o.outcome === 'fail')]),
   )
-  const asked = names.flatMap((client) =>
+  const invoked = names.flatMap((client) =>
     clients[client]!.map((operation) => {
-      const own = answered.get(client)!.filter((o) => o.n < operation.n).length
+      const own = completed.get(client)!.filter((o) => o.n < operation.n).length
       const before = names.map((name) => (name === client ? own : (operation.after[name] ?? 0)))
       return { operation, before, total: before.reduce((a, b) => a + b, 0) }
     }),
   )
-  asked.sort((a, b) => a.total - b.total)
+  invoked.sort((a, b) => a.total - b.total)
 
-  // Answers that a client had seen before a request go between this request and those made with fewer answers.
+  // Before each invocation, place all responses that preceded it and have not been placed yet.
   let time = 0
   const invoke = new Map<Operation, number>()
   const returned = new Map<Operation, number>()
   const known = names.map(() => 0)
-  for (const { operation, before } of asked) {
+  for (const { operation, before } of invoked) {
     for (const [i, name] of names.entries()) {
-      const list = answered.get(name)!
+      const list = completed.get(name)!
       if (before[i]! < known[i]! || before[i]! > list.length)
         throw new HistoryProblem(
           `${operation.client}.${operation.n}`,
@@ -67,10 +68,10 @@ export function historyOfClients(
     }
     invoke.set(operation, time++)
   }
-  for (const list of answered.values())
+  for (const list of completed.values())
     for (const operation of list) if (!returned.has(operation)) returned.set(operation, time++)
 
-  return asked
+  return invoked
     .map(({ operation }): HistoryOperation => {
       const outcome = operation.outcome === 'open' ? 'info' : operation.outcome
       return {
@@ -86,53 +87,53 @@ export function historyOfClients(
 }
 
 /**
- * The history in a list of events, in the order they happened. With `keyed`, values are `[key, value]`.
- * Throws `HistoryProblem` if a process asks twice at once or is answered without having asked; `whereOf` names
- * the place of an event.
+ * Builds a history from events in chronological order. If `keyed` is set, values are `[key, value]` pairs.
+ * Throws `HistoryProblem` if a process has two operations pending at once or gets a response without an
+ * invocation. `whereOf` describes an event's location for error messages.
  */
 export function historyOfEvents(
   events: readonly HistoryEvent[],
   keyed = false,
-  whereOf: (place: number) => string = (place) => `event ${place}`,
+  whereOf: (index: number) => string = (index) => `event ${index}`,
 ): History {
   const open = new Map<string, number>()
   const counts = new Map<string, number>()
   const operations: HistoryOperation[] = []
-  for (const [place, event] of events.entries()) {
+  for (const [index, event] of events.entries()) {
     const process = String(event.process)
     const at = open.get(process)
     if (event.type === 'invoke') {
       if (at !== undefined)
         throw new HistoryProblem(
-          whereOf(place),
+          whereOf(index),
           `${process} asks before it was told of ${operationName(operations[at]!)}; who asks several things at once needs a name for each`,
         )
       const n = (counts.get(process) ?? 0) + 1
       counts.set(process, n)
       open.set(process, operations.length)
-      const { key, value } = keyedValue(event, keyed, whereOf(place))
-      const asked = event.f === 'read' || event.f === 'dequeue' ? null : value
+      const { key, value } = keyedValue(event, keyed, whereOf(index))
+      const invoked = event.f === 'read' || event.f === 'dequeue' ? null : value
       operations.push({
         process,
         n,
-        invoke: place,
+        invoke: index,
         return: null,
         outcome: 'info',
         f: event.f,
         key,
-        value: asked,
+        value: invoked,
         result: null,
       })
       continue
     }
     if (at === undefined)
-      throw new HistoryProblem(whereOf(place), `${process} is told ${event.type}, but has asked nothing`)
+      throw new HistoryProblem(whereOf(index), `${process} is told ${event.type}, but has asked nothing`)
     open.delete(process)
     if (event.type === 'info') continue
-    const asked = operations[at]!
-    const tells = event.type === 'ok' && (asked.f === 'read' || asked.f === 'dequeue')
-    const result = tells ? keyedValue(event, keyed, whereOf(place)).value : null
-    operations[at] = { ...asked, return: place, outcome: event.type, result }
+    const invoked = operations[at]!
+    const hasResult = event.type === 'ok' && (invoked.f === 'read' || invoked.f === 'dequeue')
+    const result = hasResult ? keyedValue(event, keyed, whereOf(index)).value : null
+    operations[at] = { ...invoked, return: index, outcome: event.type, result }
   }
   return operations
 }
@@ -148,12 +149,13 @@ function keyedValue(
   return { key: typeof value[0] === 'string' ? value[0] : JSON.stringify(value[0]), value: value[1] ?? null }
 }
 
-/** The words of key-value stores for the same. */
-const SAME: { readonly [type: string]: string } = { put: 'write', get: 'read' }
+/** Synonyms used by key-value stores. */
+const SYNONYMS: { readonly [type: string]: string } = { put: 'write', get: 'read' }
 
 /**
- * A request in Maelstrom's words: `type` (`put` and `get` are `write` and `read`), `key`, and `value`, `element` or `delta`, or `from` and `to`; the
- * answer's `value` is what came back.
+ * Translates a Maelstrom request and response into an operation. The request has a `type` (`put` and `get`
+ * mean `write` and `read`), an optional `key`, and its argument in `value`, `element`, `delta`, or `from` and
+ * `to`. The result is the response's `value`.
  */
 export function maelstromCall(request: Json, answer: Json): Call {
   const body = record(request)
@@ -163,7 +165,7 @@ export function maelstromCall(request: Json, answer: Json): Call {
       ? [body['from'] ?? null, body['to'] ?? null]
       : (body['value'] ?? body['element'] ?? body['delta'] ?? null)
   return {
-    f: SAME[String(body['type'])] ?? String(body['type']),
+    f: SYNONYMS[String(body['type'])] ?? String(body['type']),
     key: key === null || typeof key === 'string' ? key : JSON.stringify(key),
     value,
     result: record(answer)['value'] ?? null,

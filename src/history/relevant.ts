@@ -1,63 +1,64 @@
-/** relevant: the operations that can change a verdict. */
+/** Reduces a history to the operations that can affect the verdict. */
 import { canonicalText, type Json } from '../base/canonical.ts'
 import type { HistoryOperation } from './history.ts'
 import type { SequentialModel } from './models.ts'
 
 /**
- * Leaves out what cannot change a verdict: operations that failed; reads of unknown outcome; and, on
- * registers, writes of unknown outcome whose value no certain operation finds, directly or through the `cas`
- * of others (if one took effect, it was overwritten unseen, so it may as well not have).
+ * Drops failed operations and reads of unknown outcome. For registers, it also drops writes of unknown
+ * outcome that no successful operation observed, either directly or through a chain of `cas` operations. If
+ * such a write took effect, it was overwritten unobserved, which is equivalent to never taking effect.
  */
 export function relevant(
   history: readonly HistoryOperation[],
   model: SequentialModel,
 ): readonly HistoryOperation[] {
-  const left = history.filter(
+  const candidates = history.filter(
     (o) => o.outcome === 'ok' || (o.outcome === 'info' && !model.reads.includes(o.f)),
   )
-  let loose = left.filter((o) => o.outcome === 'info')
-  if (model.forgets === undefined || loose.length === 0) return left
-  const wanted = new Set(left.map((o) => (o.outcome === 'ok' ? found(o) : null)))
-  for (let before = -1; before !== loose.length; ) {
-    before = loose.length
-    loose = loose.filter((o) => {
-      if (!wanted.has(leaves(o))) return true
-      wanted.add(found(o))
+  let optional = candidates.filter((o) => o.outcome === 'info')
+  if (model.forgets === undefined || optional.length === 0) return candidates
+  const observed = new Set(candidates.map((o) => (o.outcome === 'ok' ? observedValue(o) : null)))
+  for (let before = -1; before !== optional.length; ) {
+    before = optional.length
+    optional = optional.filter((o) => {
+      if (!observed.has(writtenValue(o))) return true
+      observed.add(observedValue(o))
       return false
     })
   }
-  const idle = new Set(loose)
-  return left.filter((o) => !idle.has(o))
+  const unobserved = new Set(optional)
+  return candidates.filter((o) => !unobserved.has(o))
 }
 
 /**
- * An operation that found a value that nobody ever wrote: reason enough for a register to be
- * broken, and cheap to see. Null if there is none, and for other models.
+ * Returns an operation that observed a value that was never written. This is a cheap way to detect a
+ * violation on a register. Returns null if there is no such operation or the model is not a register.
  */
-export function unwritten(
+export function findGarbageRead(
   history: readonly HistoryOperation[],
   model: SequentialModel,
 ): HistoryOperation | null {
   if (model.forgets === undefined) return null
-  const there = new Set<string>()
-  for (const o of history) if (o.outcome !== 'fail' && !model.reads.includes(o.f)) there.add(leaves(o))
-  const first = model.text(model.init)
+  const written = new Set<string>()
+  for (const o of history)
+    if (o.outcome !== 'fail' && !model.reads.includes(o.f)) written.add(writtenValue(o))
+  const initial = model.text(model.init)
   for (const o of history) {
     if (o.outcome !== 'ok') continue
-    const text = found(o)
-    if (text !== null && !there.has(text) && text !== `${o.key ?? ''} ${first}`) return o
+    const text = observedValue(o)
+    if (text !== null && !written.has(text) && text !== `${o.key ?? ''} ${initial}`) return o
   }
   return null
 }
 
-/** The value that an operation must have found: the answer of a read, or what a `cas` expects. Null if there is none. */
-function found(operation: HistoryOperation): string | null {
+/** Returns the value an operation observed (a read's result or the expected value of a `cas`), or null. */
+function observedValue(operation: HistoryOperation): string | null {
   if (operation.f === 'cas') return slot(operation, part(operation.value, 0))
   return operation.f === 'read' ? slot(operation, operation.result) : null
 }
 
-/** The value an operation leaves behind. */
-function leaves(operation: HistoryOperation): string {
+/** Returns the value that an operation writes. */
+function writtenValue(operation: HistoryOperation): string {
   return slot(operation, operation.f === 'cas' ? part(operation.value, 1) : operation.value)
 }
 

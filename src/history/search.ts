@@ -1,4 +1,4 @@
-/** Search: looks for an order that explains a history. It can be paused and resumed. */
+/** A resumable depth-first search for a linearization of a history. */
 import type { Value } from '../base/canonical.ts'
 import type { Budget } from './budget.ts'
 import { Configurations } from './configurations.ts'
@@ -6,51 +6,54 @@ import type { ModelCall, SequentialModel } from './models.ts'
 import type { Order } from './order.ts'
 import { States } from './states.ts'
 
-/** A configuration with loose operations used since its frame was reached. */
+/** A configuration derived from a frame's own by applying zero or more optional operations. */
 interface Item {
   readonly state: number
-  readonly loose: Int32Array
-  /** When the last of the operations ordered so far began. */
+  readonly optional: Int32Array
+  /** The latest invocation time among the operations linearized so far. */
   readonly latest: number
-  /** The item before, and the loose operation that leads here from it; null at the frame itself. */
+  /** The previous item and the optional operation applied to it. Null for the frame's first item. */
   readonly via: { readonly item: Item; readonly operation: number } | null
 }
 
 const NO_LANES: readonly number[] = []
 
-/** One configuration on the current path, and how far its successors have been tried. */
+/** A stack frame: a configuration on the current path, and the progress made through its successors. */
 interface Frame {
   readonly items: Item[]
-  /** Which item is being tried, and its lanes that can go on, the most urgent first. */
+  /** The index of the current item. `lanes` lists the lanes that can advance from it, in priority order. */
   item: number
   lanes: readonly number[]
   states: readonly number[]
   next: number
-  /** True if the item needs no other successor than the one in `lanes`. */
-  sure: boolean
-  /** The lane taken from here. */
+  /** Whether the single successor in `lanes` is the only one that needs to be explored. */
+  forced: boolean
+  /** The lane that was advanced to reach the next frame. */
   taken: number
   stuck: boolean
 }
 
-/** A configuration from which no operation that took effect can come next. */
+/** A configuration from which no successful operation can be linearized. */
 export interface DeadEnd {
-  /** The operations ordered so far, as indexes into `order.operations`. */
+  /** The operations linearized so far, as indexes into `order.operations`. */
   readonly path: readonly number[]
-  /** The states that may be left here, and the loose operations that lead to some of them. */
+  /** The states possible at this point. `tried` lists the optional operations that produce some of them. */
   readonly states: readonly Value[]
   readonly tried: readonly number[]
-  /** The operations that could come next by their order, but whose answer does not fit. */
-  readonly refused: readonly number[]
+  /** The operations that the order allows next but whose results the model rejects. */
+  readonly rejected: readonly number[]
 }
 
 /**
- * Wing & Gong (1993) with Lowe's memo (2017): depth first over what may come next, never twice through one
- * configuration. Two shortcuts change no answer: a read that fits may always come first, and of equal loose
- * operations that have both been asked, the earlier is used first. Loose ones are tried last, fewest first.
+ * The algorithm of Wing and Gong (1993) with Lowe's memoization (2017): a depth-first search that visits each
+ * configuration at most once. Optional operations (those of unknown outcome) are tried last, and as few of
+ * them as possible.
+ *
+ * Two reductions prune the search without affecting the result. A read that matches the current state is
+ * linearized immediately, and identical optional operations are used in invocation order.
  */
 export class Search {
-  /** The longest orders that could not go on. Recorded only on request. */
+  /** The deepest dead ends found. Recorded only if `maxDeadEnds` is positive. */
   readonly deadEnds: DeadEnd[] = []
   private readonly states: States
   private readonly seen: Configurations
@@ -59,18 +62,18 @@ export class Search {
   private readonly frames: Frame[] = []
   private readonly twins: Int32Array
   private readonly urgency: Float64Array
-  /** The rough memory of an item on the path. */
+  /** The approximate size of an item on the stack. */
   private readonly itemBytes: number
-  private left: number
+  private remaining: number
   private result: 'held' | 'broken' | null = null
 
   constructor(
     private readonly order: Order,
     model: SequentialModel,
     private readonly budget: Budget,
-    private readonly keepDeadEnds = 0,
+    private readonly maxDeadEnds = 0,
   ) {
-    const words = Math.ceil(order.loose.length / 32)
+    const words = Math.ceil(order.optional.length / 32)
     this.states = new States(model, budget)
     this.seen = new Configurations(order.lanes.length, words, budget)
     this.calls = order.operations.map(({ f, key, value, result, outcome }) => ({
@@ -82,25 +85,25 @@ export class Search {
       reads: model.reads.includes(f),
     }))
     this.done = new Int32Array(order.lanes.length)
-    this.left = order.lanes.reduce((sum, lane) => sum + lane.length, 0)
+    this.remaining = order.lanes.reduce((sum, lane) => sum + lane.length, 0)
     this.twins = twinsOf(order, model)
     const urgency = model.urgency?.(order.operations)
     this.urgency = urgency === undefined ? order.until : Float64Array.from(order.operations, urgency)
     this.itemBytes = 160 + 4 * words
     const item: Item = {
       state: this.states.id(model.init),
-      loose: new Int32Array(words),
+      optional: new Int32Array(words),
       latest: Number.NEGATIVE_INFINITY,
       via: null,
     }
     this.visit(item)
     this.frames.push(this.frame(item))
-    if (this.left === 0) this.finish('held')
+    if (this.remaining === 0) this.finish('held')
   }
 
-  /** Goes on for about `turns` configurations, or until the budget is spent. `null`: not decided yet. */
-  run(turns: number): 'held' | 'broken' | null {
-    const until = this.budget.configurations + turns
+  /** Runs for about `quantum` configurations or until the budget is exhausted. Returns null if undecided. */
+  run(quantum: number): 'held' | 'broken' | null {
+    const until = this.budget.configurations + quantum
     while (this.result === null && this.budget.left && this.budget.configurations < until) this.step()
     return this.result
   }
@@ -109,25 +112,25 @@ export class Search {
     const frame = this.frames.at(-1)
     if (frame === undefined) return this.finish('broken')
     if (frame.next < frame.lanes.length) return this.descend(frame)
-    if (!frame.sure) this.addItems(frame)
+    if (!frame.forced) this.addItems(frame)
     if (frame.item + 1 < frame.items.length) return this.open(frame, frame.item + 1)
-    if (frame.stuck) this.noteDeadEnd(frame)
+    if (frame.stuck) this.recordDeadEnd(frame)
     this.frames.pop()
     this.budget.bytes -= this.itemBytes * (frame.items.length - 1)
-    const above = this.frames.at(-1)
-    if (above === undefined) return
-    this.done[above.taken]!--
-    this.left++
+    const parent = this.frames.at(-1)
+    if (parent === undefined) return
+    this.done[parent.taken]!--
+    this.remaining++
   }
 
-  /** Takes the next lane that can go on, unless that leads to a configuration seen before. */
+  /** Advances the next candidate lane, unless that leads to a visited configuration. */
   private descend(frame: Frame): void {
     const lane = frame.lanes[frame.next]!
-    const { loose, latest } = frame.items[frame.item]!
+    const { optional, latest } = frame.items[frame.item]!
     const from = this.order.from[this.head(lane)]!
     const item: Item = {
       state: frame.states[frame.next]!,
-      loose,
+      optional,
       latest: from > latest ? from : latest,
       via: null,
     }
@@ -139,8 +142,8 @@ export class Search {
       return
     }
     frame.taken = lane
-    this.left--
-    if (this.left === 0) this.finish('held')
+    this.remaining--
+    if (this.remaining === 0) this.finish('held')
     else this.frames.push(this.frame(item))
   }
 
@@ -151,7 +154,7 @@ export class Search {
       lanes: NO_LANES,
       states: NO_LANES,
       next: 0,
-      sure: false,
+      forced: false,
       taken: -1,
       stuck: true,
     }
@@ -159,7 +162,7 @@ export class Search {
     return frame
   }
 
-  /** Turns to another item of the frame: finds the lanes that can go on from there. */
+  /** Makes item `index` the frame's current item and computes the lanes that can advance from it. */
   private open(frame: Frame, index: number): void {
     const { state } = frame.items[index]!
     const { urgency, calls, done, states } = this
@@ -169,7 +172,7 @@ export class Search {
     const after: number[] = []
     frame.item = index
     frame.next = 0
-    frame.sure = false
+    frame.forced = false
     for (let lane = 0; lane < lanes.length; lane++) {
       const operation = lanes[lane]![done[lane]!]
       if (operation === undefined || from[operation]! >= limit) continue
@@ -179,7 +182,7 @@ export class Search {
       if (call.reads) {
         frame.lanes = [lane]
         frame.states = [next]
-        frame.sure = true
+        frame.forced = true
         return
       }
       let at = open.length
@@ -194,41 +197,41 @@ export class Search {
     frame.states = after
   }
 
-  /** Adds the items that use one more loose operation than this one and lead to something new. */
+  /** Adds an item for each optional operation that leads from the current item to a new configuration. */
   private addItems(frame: Frame): void {
     const item = frame.items[frame.item]!
-    const { loose, from, until, needLane, need, strict } = this.order
+    const { optional, from, until, needLane, need, strict } = this.order
     const limit = this.limit()
-    for (let bit = 0; bit < loose.length; bit++) {
-      const operation = loose[bit]!
+    for (let bit = 0; bit < optional.length; bit++) {
+      const operation = optional[bit]!
       if (from[operation]! >= limit) break
-      if (hasBit(item.loose, bit) || until[operation]! < item.latest) continue
+      if (hasBit(item.optional, bit) || until[operation]! < item.latest) continue
       const lane = needLane[operation]!
       const ahead = lane < 0 ? 0 : this.done[lane]! - need[operation]!
       if (ahead < 0 || (ahead > 0 && strict[operation] === 1)) continue
       const twin = this.twins[bit]!
-      if (twin >= 0 && !hasBit(item.loose, twin)) continue
+      if (twin >= 0 && !hasBit(item.optional, twin)) continue
       const state = this.states.after(item.state, this.calls[operation]!)
       if (state < 0 || state === item.state) continue
-      const used = item.loose.slice()
+      const used = item.optional.slice()
       used[bit >> 5]! |= 1 << (bit & 31)
       const latest = Math.max(item.latest, from[operation]!)
-      const next: Item = { state, loose: used, latest, via: { item, operation } }
+      const next: Item = { state, optional: used, latest, via: { item, operation } }
       if (this.visit(next) && this.budget.take(this.itemBytes)) frame.items.push(next)
     }
   }
 
   private visit(item: Item): boolean {
     this.budget.configurations++
-    return this.seen.add(item.state, this.done, item.loose) === true
+    return this.seen.add(item.state, this.done, item.optional) === true
   }
 
-  /** The first operation of a lane that is not taken; every lane here has one. */
+  /** Returns the first remaining operation of a lane, which must not be exhausted. */
   private head(lane: number): number {
     return this.order.lanes[lane]![this.done[lane]!]!
   }
 
-  /** Nothing that was asked at or after this place may come next: something not taken had ended by then. */
+  /** Returns the earliest response among the remaining operations. Nothing invoked later may come next. */
   private limit(): number {
     const { lanes, until } = this.order
     let limit = Number.POSITIVE_INFINITY
@@ -239,7 +242,7 @@ export class Search {
     return limit
   }
 
-  /** The operations that may come next by their order. */
+  /** Returns the operations that the order allows next. */
   private heads(): number[] {
     const { lanes, from } = this.order
     const limit = this.limit()
@@ -248,7 +251,7 @@ export class Search {
       .filter((operation): operation is number => operation !== undefined && from[operation]! < limit)
   }
 
-  /** After memory has run out, the last step failed and decides nothing. */
+  /** Records the result and frees memory. If memory ran out, the last step was incomplete and is ignored. */
   private finish(result: 'held' | 'broken'): void {
     if (this.budget.outOfMemory) return
     this.result = result
@@ -258,21 +261,21 @@ export class Search {
     this.frames.length = 0
   }
 
-  private noteDeadEnd(frame: Frame): void {
-    if (this.keepDeadEnds === 0) return
+  private recordDeadEnd(frame: Frame): void {
+    if (this.maxDeadEnds === 0) return
     const path: number[] = []
     const cursor = new Int32Array(this.done.length)
     for (const { items, item, taken } of this.frames.slice(0, -1)) {
-      const loose: number[] = []
-      for (let at = items[item]!.via; at !== null; at = at.item.via) loose.unshift(at.operation)
-      path.push(...loose, this.order.lanes[taken]![cursor[taken]!++]!)
+      const optional: number[] = []
+      for (let at = items[item]!.via; at !== null; at = at.item.via) optional.unshift(at.operation)
+      path.push(...optional, this.order.lanes[taken]![cursor[taken]!++]!)
     }
-    const most = this.deadEnds[0]?.path.length ?? 0
-    if (path.length > most) this.deadEnds.length = 0
-    if (path.length < most || this.deadEnds.length >= this.keepDeadEnds) return
+    const maxDepth = this.deadEnds[0]?.path.length ?? 0
+    if (path.length > maxDepth) this.deadEnds.length = 0
+    if (path.length < maxDepth || this.deadEnds.length >= this.maxDeadEnds) return
     const states = frame.items.map((item) => this.states.value(item.state))
     const tried = frame.items.flatMap(({ via }) => (via === null ? [] : [via.operation]))
-    this.deadEnds.push({ path, states, tried, refused: this.heads() })
+    this.deadEnds.push({ path, states, tried, rejected: this.heads() })
   }
 }
 
@@ -280,13 +283,16 @@ function hasBit(words: Int32Array, bit: number): boolean {
   return (words[bit >> 5]! & (1 << (bit & 31))) !== 0
 }
 
-/** For each loose operation the one before it that does the same and may be used whenever it may; -1 if none. */
+/**
+ * Returns, for each optional operation, the index of the previous one that has the same effect and is enabled
+ * whenever it is, or -1 if there is none.
+ */
 function twinsOf(
-  { operations, loose, until, needLane, need, strict }: Order,
+  { operations, optional, until, needLane, need, strict }: Order,
   model: SequentialModel,
 ): Int32Array {
   const last = new Map<string, number>()
-  return Int32Array.from(loose, (i, bit) => {
+  return Int32Array.from(optional, (i, bit) => {
     const { f, key, value } = operations[i]!
     const text = JSON.stringify([f, key, value, until[i], needLane[i], need[i], strict[i], model.name])
     const twin = last.get(text) ?? -1

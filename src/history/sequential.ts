@@ -1,8 +1,8 @@
-/** sequential: whether one order explains all answers and keeps the order of each process. Real time does not count. */
+/** Checks whether some total order that respects program order, but not real time, explains all responses. */
 import { Budget, type SearchLimits } from './budget.ts'
 import type { History } from './history.ts'
-import { judgeParts } from './linearizable.ts'
-import { mustFit, type SequentialModel } from './models.ts'
+import { checkParts } from './linearizable.ts'
+import { assertSupported, type SequentialModel } from './models.ts'
 import { programOrder, realTime } from './order.ts'
 import { relevant } from './relevant.ts'
 import { Search } from './search.ts'
@@ -10,12 +10,13 @@ import type { HistoryVerdict } from './verdict.ts'
 import { explain } from './witness.ts'
 
 /**
- * Judges `SequentiallyConsistent` (Lamport 1979). Unlike linearizability it is not local: each key alone may
- * be sequentially consistent and the map not. So three searches share the limits: a linearizable history is
- * sequentially consistent; one with a key that is not, is not; else one search runs over everything.
+ * Checks sequential consistency (Lamport 1979). Unlike linearizability, it is not a local property: every key
+ * may be sequentially consistent while the map is not. Up to three searches therefore share the limits. The
+ * first accepts a history that is linearizable, the second rejects one in which a single key is not
+ * sequentially consistent, and the third searches the whole history.
  *
- * An operation of unknown outcome comes after what its process had finished before, and holds up nothing.
- * Throws `HistoryProblem` for operations that the model does not know.
+ * An operation of unknown outcome follows the operations that its process had already completed, but does not
+ * block later ones. Throws `HistoryProblem` for operations that the model does not support.
  */
 export function sequential(
   history: History,
@@ -23,13 +24,13 @@ export function sequential(
   limits: SearchLimits = {},
 ): HistoryVerdict {
   const property = 'SequentiallyConsistent'
-  mustFit(history, model)
+  assertSupported(history, model)
   const held: HistoryVerdict = { kind: 'held', property, operations: history.length }
   const all = Budget.of(limits)
   const quick = () => new Budget(all.maxConfigurations / 4, all.maxBytes)
 
-  if (judgeParts(history, model, realTime, quick()).kind === 'held') return held
-  const keys = judgeParts(history, model, programOrder, quick())
+  if (checkParts(history, model, realTime, quick()).kind === 'held') return held
+  const keys = checkParts(history, model, programOrder, quick())
   if (keys.kind === 'broken') return { kind: 'broken', property, ...keys.reason }
   if (keys.kind === 'held' && model.part === undefined) return held
 

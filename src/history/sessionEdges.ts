@@ -1,4 +1,4 @@
-/** Session edges: the order of versions that answers and session guarantees require, with the reasons. */
+/** Derives the version-order constraints that responses and session guarantees imply, each with a reason. */
 import { byInvoke, type HistoryOperation, valueText } from './history.ts'
 import { type Access, type Edge, push, type Version } from './versions.ts'
 
@@ -6,13 +6,16 @@ export type Guarantee = 'ReadYourWrites' | 'MonotonicReads' | 'MonotonicWrites' 
 
 type Sessions = ReadonlyMap<string, readonly Access[]>
 
-/** What is known whatever is judged: the first version, what a `cas` found, and perhaps real time. */
+/**
+ * Returns the edges that hold for every guarantee: the initial version comes first, a `cas` follows the
+ * version it read and, if `realTime` is set, writes respect real-time order.
+ */
 export function knownOrder(sessions: Sessions, realTime: boolean): readonly Edge[] {
   const edges: Edge[] = []
   const writes = new Map<string, Version[]>()
-  const firsts = new Map<string, Version>()
+  const initials = new Map<string, Version>()
   for (const { operation, read, write } of [...sessions.values()].flat()) {
-    if (read !== null && read.writer === null) firsts.set(read.key, read)
+    if (read !== null && read.writer === null) initials.set(read.key, read)
     if (write === null) continue
     push(writes, write.key, write)
     if (read !== null && operation.outcome === 'ok')
@@ -21,7 +24,7 @@ export function knownOrder(sessions: Sessions, realTime: boolean): readonly Edge
       )
   }
   for (const [key, versions] of writes) {
-    const first = firsts.get(key)
+    const first = initials.get(key)
     if (first !== undefined)
       for (const version of versions)
         edges.push(
@@ -32,20 +35,20 @@ export function knownOrder(sessions: Sessions, realTime: boolean): readonly Edge
   return edges
 }
 
-/** Each write after the latest of those answered before it was asked; the others follow from these. */
+/** Returns the real-time edges between writes, omitting those implied by transitivity. */
 function inRealTime(versions: readonly Version[]): readonly Edge[] {
-  const asked = [...versions].sort((a, b) => byInvoke(a.writer!, b.writer!))
-  const answered = asked
+  const byInvocation = [...versions].sort((a, b) => byInvoke(a.writer!, b.writer!))
+  const byResponse = byInvocation
     .filter(({ writer }) => writer!.return !== null)
     .sort((a, b) => a.writer!.return! - b.writer!.return!)
   let count = 0
   let latest = Number.NEGATIVE_INFINITY
-  return asked.flatMap((later) => {
-    for (; count < answered.length && answered[count]!.writer!.return! < later.writer!.invoke; count++)
-      latest = Math.max(latest, answered[count]!.writer!.invoke)
+  return byInvocation.flatMap((later) => {
+    for (; count < byResponse.length && byResponse[count]!.writer!.return! < later.writer!.invoke; count++)
+      latest = Math.max(latest, byResponse[count]!.writer!.invoke)
     const edges: Edge[] = []
-    for (let i = count - 1; i >= 0 && answered[i]!.writer!.return! >= latest; i--) {
-      const earlier = answered[i]!
+    for (let i = count - 1; i >= 0 && byResponse[i]!.writer!.return! >= latest; i--) {
+      const earlier = byResponse[i]!
       const why = `${earlier.writer!.process}'s write of ${name(earlier)} had been answered when ${later.writer!.process} asked to write ${name(later)}`
       edges.push(edge(earlier, later, false, [earlier.writer!, later.writer!], why))
     }
@@ -53,8 +56,10 @@ function inRealTime(versions: readonly Version[]): readonly Edge[] {
   })
 }
 
-/** A session's writes to one register, in its order. One of unknown outcome may come late. */
-export function ownWrites(sessions: Sessions, demanded: boolean): readonly Edge[] {
+/**
+ * Orders each session's writes to a register. A write of unknown outcome may take effect after later ones.
+ */
+export function ownWrites(sessions: Sessions, fromGuarantee: boolean): readonly Edge[] {
   return eachSession(sessions, (accesses, edges) => {
     const last = new Map<string, Version>()
     for (const { operation, write } of accesses) {
@@ -62,24 +67,24 @@ export function ownWrites(sessions: Sessions, demanded: boolean): readonly Edge[
       const before = last.get(write.key)
       if (before !== undefined) {
         const why = `${operation.process} wrote ${name(before)} before ${name(write)}`
-        edges.push(edge(before, write, demanded, [before.writer!, operation], why))
+        edges.push(edge(before, write, fromGuarantee, [before.writer!, operation], why))
       }
       if (operation.outcome === 'ok') last.set(write.key, write)
     }
   })
 }
 
-/** What a session found after what it had found or written before. */
+/** Orders the version that a session reads after the versions it previously read or wrote. */
 export function observations(sessions: Sessions, guarantee: Guarantee): readonly Edge[] {
   const writesShow = guarantee === 'MonotonicWrites' || guarantee === 'WritesFollowReads'
   return eachSession(sessions, (accesses, edges) => {
     const wrote = new Map<string, Access>()
-    const found = new Map<string, Access>()
+    const reads = new Map<string, Access>()
     for (const access of accesses) {
       const { operation, read, write } = access
       if (read !== null) {
         const own = wrote.get(read.key)
-        const earlier = found.get(read.key)
+        const earlier = reads.get(read.key)
         const after = `${operation.process} read ${name(read)} after it had`
         if (own !== undefined && (writesShow || guarantee === 'ReadYourWrites'))
           edges.push(
@@ -101,46 +106,47 @@ export function observations(sessions: Sessions, guarantee: Guarantee): readonly
               `${after} read ${name(earlier.read!)}`,
             ),
           )
-        found.set(read.key, access)
+        reads.set(read.key, access)
       }
       if (write !== null && operation.outcome === 'ok') wrote.set(write.key, access)
     }
   })
 }
 
-/** A session's write comes after all it had read of the register. */
+/** Orders each write after every version of that register that the session had read. */
 export function readsThenWrites(sessions: Sessions): readonly Edge[] {
   return eachSession(sessions, (accesses, edges) => {
-    const found = new Map<string, Access[]>()
+    const reads = new Map<string, Access[]>()
     for (const access of accesses) {
       const { operation, read, write } = access
       if (write !== null) {
-        for (const earlier of found.get(write.key) ?? []) {
+        for (const earlier of reads.get(write.key) ?? []) {
           const why = `${operation.process} wrote ${name(write)} after it had read ${name(earlier.read!)}`
           edges.push(edge(earlier.read!, write, true, [earlier.operation, operation], why))
         }
-        if (operation.outcome === 'ok') found.delete(write.key)
+        if (operation.outcome === 'ok') reads.delete(write.key)
       }
-      if (read !== null) push(found, read.key, access)
+      if (read !== null) push(reads, read.key, access)
     }
   })
 }
 
 /**
- * Across registers: who has found a session's write then finds every register at least as that session had
- * written it (`MonotonicWrites`) or read it (`WritesFollowReads`) before.
+ * Returns the edges that span registers. Once a client has observed a session's write, its later reads must
+ * be at least as recent as what that session had written (`MonotonicWrites`) or read (`WritesFollowReads`)
+ * before the write.
  */
-export function seenThrough(sessions: Sessions, guarantee: Guarantee): readonly Edge[] {
+export function crossKeyEdges(sessions: Sessions, guarantee: Guarantee): readonly Edge[] {
   if (guarantee !== 'MonotonicWrites' && guarantee !== 'WritesFollowReads') return []
   const field = guarantee === 'MonotonicWrites' ? 'write' : 'read'
   const verb = guarantee === 'MonotonicWrites' ? 'written' : 'read'
-  const places = new Map<HistoryOperation, number>()
+  const positions = new Map<HistoryOperation, number>()
   const before = new Map<string, Map<string, Access[]>>()
   for (const [session, accesses] of sessions) {
     const byKey = new Map<string, Access[]>()
     before.set(session, byKey)
-    for (const [place, access] of accesses.entries()) {
-      places.set(access.operation, place)
+    for (const [position, access] of accesses.entries()) {
+      positions.set(access.operation, position)
       const version = access[field]
       if (version !== null && access.operation.outcome === 'ok') push(byKey, version.key, access)
     }
@@ -153,7 +159,7 @@ export function seenThrough(sessions: Sessions, guarantee: Guarantee): readonly 
       for (const [session, via] of seen) {
         const writer = via.read!.writer!
         const known = before.get(session)!.get(read.key) ?? []
-        const earlier = known.findLast((a) => places.get(a.operation)! < places.get(writer)!)
+        const earlier = known.findLast((a) => positions.get(a.operation)! < positions.get(writer)!)
         if (earlier === undefined) continue
         const why = `${operation.process} read ${name(read)} after it had read ${name(via.read!)}, which ${session} wrote after it had ${verb} ${name(earlier[field]!)}`
         edges.push(
@@ -163,7 +169,7 @@ export function seenThrough(sessions: Sessions, guarantee: Guarantee): readonly 
       const { writer } = read
       if (writer === null || writer.process === operation.process) continue
       const last = seen.get(writer.process)
-      if (last === undefined || places.get(last.read!.writer!)! < places.get(writer)!)
+      if (last === undefined || positions.get(last.read!.writer!)! < positions.get(writer)!)
         seen.set(writer.process, access)
     }
   })
@@ -181,14 +187,14 @@ function eachSession(
 function edge(
   earlier: Version,
   later: Version,
-  demanded: boolean,
+  fromGuarantee: boolean,
   operations: readonly HistoryOperation[],
   why: string,
 ): Edge {
-  return { earlier, later, demanded, operations, why }
+  return { earlier, later, fromGuarantee, operations, why }
 }
 
-/** `x=1`, `1`, `nothing` */
+/** Formats a version, such as `x=1` or `1`. */
 function name({ key, text }: Version): string {
   const value = text === 'null' ? valueText(null) : text
   return key === '' ? value : `${key}=${value}`

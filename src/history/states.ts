@@ -1,31 +1,31 @@
-/** States: gives each distinct state of a search a number. */
+/** Interns the model states of a search as small integers. */
 import type { Value } from '../base/canonical.ts'
 import type { Budget } from './budget.ts'
 import type { ModelCall, SequentialModel } from './models.ts'
 
-/** What a state costs besides its text: an entry in a map, one in a list, and the value. */
-const BYTES = 160
-/** A little below what a Map can hold. */
-const MOST = 16_000_000
+/** The overhead of a state beyond its text: a map entry, an array slot and the value itself. */
+const OVERHEAD_BYTES = 160
+/** Slightly below the maximum size of a `Map`. */
+const MAX_STATES = 16_000_000
 
 export class States {
   private readonly ids = new Map<string, number>()
   private readonly values: Value[] = []
-  private held = 0
+  private reservedBytes = 0
 
   constructor(
     private readonly model: SequentialModel,
     private readonly budget: Budget,
   ) {}
 
-  /** The number of a state; new states cost memory. */
+  /** Returns the id of a state. New states are charged to the memory budget. */
   id(state: Value): number {
     const text = this.model.text(state)
     const known = this.ids.get(text)
     if (known !== undefined) return known
-    const bytes = BYTES + 2 * text.length
-    if (!this.budget.take(this.values.length < MOST ? bytes : Number.POSITIVE_INFINITY)) return 0
-    this.held += bytes
+    const bytes = OVERHEAD_BYTES + 2 * text.length
+    if (!this.budget.take(this.values.length < MAX_STATES ? bytes : Number.POSITIVE_INFINITY)) return 0
+    this.reservedBytes += bytes
     this.ids.set(text, this.values.length)
     return this.values.push(state) - 1
   }
@@ -34,7 +34,7 @@ export class States {
     return this.values[id]!
   }
 
-  /** The state after an operation, or -1 if its answer does not fit. */
+  /** Returns the id of the state after `call`, or -1 if the model rejects its result. */
   after(id: number, call: ModelCall): number {
     const state = this.values[id]!
     const applied = this.model.apply(state, call)
@@ -44,8 +44,8 @@ export class States {
 
   /** Releases all memory. */
   release(): void {
-    this.budget.bytes -= this.held
-    this.held = 0
+    this.budget.bytes -= this.reservedBytes
+    this.reservedBytes = 0
     this.ids.clear()
     this.values.length = 0
   }

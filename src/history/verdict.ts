@@ -1,10 +1,14 @@
-/** HistoryVerdict: the result of a check of a history. */
+/** Defines the result of checking a history. */
 import type { HistoryOperation } from './history.ts'
 
 /**
- * `held`: some order explains all of it. `broken`: none does; `witness` holds the few operations that show
- * it, in the order in which they were asked, and `why` is a sentence about them. `gaveUp`: `why` names the
- * budget that ran out, or what about the history cannot be judged. A check that gave up has not passed.
+ * The verdict on a history.
+ *
+ * - `held`: some order explains the whole history.
+ * - `broken`: no order does. `witness` is a small set of operations that demonstrates the violation, in
+ *   invocation order, and `why` explains it in a sentence.
+ * - `gaveUp`: `why` names the exhausted budget or the reason the history cannot be checked. This is not a
+ *   pass.
  */
 export type HistoryVerdict =
   | { readonly kind: 'held'; readonly property: string; readonly operations: number }

@@ -1,25 +1,28 @@
-/** Versions: the order of the values of a register, as far as the answers of clients show it. */
+/** Models the version order of registers as a graph and finds cycles in it. */
 import { canonicalText, type Json } from '../base/canonical.ts'
 import { byInvoke, type HistoryOperation } from './history.ts'
 
-/** One version of one register: the value before any write, or what one operation wrote. */
+/** A version of a register: either its initial value or the value written by one operation. */
 export interface Version {
   readonly key: string
   readonly text: string
-  /** Null for the first. */
+  /** The operation that wrote the version, or null for the initial version. */
   readonly writer: HistoryOperation | null
 }
 
-/** `earlier` comes before `later`, because of `operations`, in words. `demanded`: the guarantee itself says so. */
+/**
+ * A constraint that `earlier` precedes `later`. `operations` are the evidence and `why` describes it.
+ * `fromGuarantee` is true if the constraint comes from the guarantee being checked.
+ */
 export interface Edge {
   readonly earlier: Version
   readonly later: Version
-  readonly demanded: boolean
+  readonly fromGuarantee: boolean
   readonly operations: readonly HistoryOperation[]
   readonly why: string
 }
 
-/** What an operation reads and writes; a `cas` that took effect does both. */
+/** The versions that an operation reads and writes. A successful `cas` does both. */
 export interface Access {
   readonly operation: HistoryOperation
   readonly read: Version | null
@@ -27,15 +30,15 @@ export interface Access {
 }
 
 /**
- * What each session read and wrote, in its order, or a sentence saying why that cannot be told: a value
- * written twice, or read and never written.
+ * Returns the accesses of each session in program order. Returns an error message instead if the versions
+ * cannot be identified, because a value was written twice or was read but never written.
  */
 export function accesses(
   history: readonly HistoryOperation[],
   init: Json,
 ): ReadonlyMap<string, readonly Access[]> | string {
   const versions = new Map<string, Version>()
-  const first = (key: string): void => {
+  const addInitial = (key: string): void => {
     const name = `${key} ${canonicalText(init)}`
     if (!versions.has(name)) versions.set(name, { key, text: canonicalText(init), writer: null })
   }
@@ -43,38 +46,38 @@ export function accesses(
   for (const operation of happened) {
     if (operation.f === 'read') continue
     const key = operation.key ?? ''
-    first(key)
+    addInitial(key)
     const text = canonicalText(operation.f === 'cas' ? part(operation.value, 1) : operation.value)
-    const twin = versions.get(`${key} ${text}`)
-    if (twin !== undefined)
-      return `${text} is written ${twin.writer === null ? 'where it was at first' : 'twice'}, so reads of it say too little`
+    const duplicate = versions.get(`${key} ${text}`)
+    if (duplicate !== undefined)
+      return `${text} is written ${duplicate.writer === null ? 'where it was at first' : 'twice'}, so reads of it say too little`
     versions.set(`${key} ${text}`, { key, text, writer: operation })
   }
   const sessions = new Map<string, Access[]>()
   for (const operation of [...happened].sort(byInvoke)) {
     const key = operation.key ?? ''
-    first(key)
+    addInitial(key)
     const { f, value, outcome } = operation
-    const found = f === 'read' ? operation.result : f === 'cas' ? part(value, 0) : undefined
+    const observed = f === 'read' ? operation.result : f === 'cas' ? part(value, 0) : undefined
     const left = f === 'read' ? undefined : f === 'cas' ? part(value, 1) : value
     const read =
-      outcome !== 'ok' || found === undefined ? null : versions.get(`${key} ${canonicalText(found)}`)
+      outcome !== 'ok' || observed === undefined ? null : versions.get(`${key} ${canonicalText(observed)}`)
     if (read === undefined)
-      return `${operation.process} found ${canonicalText(found)}, which no operation wrote`
+      return `${operation.process} found ${canonicalText(observed)}, which no operation wrote`
     const write = left === undefined ? null : versions.get(`${key} ${canonicalText(left)}`)!
     push(sessions, operation.process, { operation, read, write })
   }
   return sessions
 }
 
-/** A shortest cycle through a demanded edge, or null if some order of the versions satisfies all. */
+/** Returns a shortest cycle that contains a `fromGuarantee` edge, or null if there is none. */
 export function cycle(edges: readonly Edge[]): readonly Edge[] | null {
   const left = withoutSources(edges)
   const from = new Map<Version, Edge[]>()
   for (const edge of left) push(from, edge.earlier, edge)
   let best: readonly Edge[] | null = null
   for (const edge of left) {
-    if (!edge.demanded) continue
+    if (!edge.fromGuarantee) continue
     const rest = path(from, edge.later, edge.earlier)
     if (rest !== null && (best === null || rest.length + 1 < best.length)) best = [edge, ...rest]
     if (best !== null && best.length <= 2) break
@@ -82,27 +85,27 @@ export function cycle(edges: readonly Edge[]): readonly Edge[] | null {
   return best
 }
 
-/** Leaves out edges from versions that nothing comes before, again and again: they are on no cycle. */
+/** Repeatedly removes the edges out of versions that have no predecessor, since they cannot be on a cycle. */
 function withoutSources(edges: readonly Edge[]): readonly Edge[] {
   const from = new Map<Version, Edge[]>()
-  const before = new Map<Version, number>()
+  const inDegree = new Map<Version, number>()
   for (const edge of edges) {
     push(from, edge.earlier, edge)
-    before.set(edge.later, (before.get(edge.later) ?? 0) + 1)
+    inDegree.set(edge.later, (inDegree.get(edge.later) ?? 0) + 1)
   }
-  const sources = [...from.keys()].filter((version) => !before.has(version))
-  const gone = new Set<Version>(sources)
+  const sources = [...from.keys()].filter((version) => !inDegree.has(version))
+  const removed = new Set<Version>(sources)
   for (const source of sources)
     for (const { later } of from.get(source) ?? []) {
-      before.set(later, before.get(later)! - 1)
-      if (before.get(later) !== 0) continue
-      gone.add(later)
+      inDegree.set(later, inDegree.get(later)! - 1)
+      if (inDegree.get(later) !== 0) continue
+      removed.add(later)
       sources.push(later)
     }
-  return edges.filter((edge) => !gone.has(edge.earlier))
+  return edges.filter((edge) => !removed.has(edge.earlier))
 }
 
-/** A shortest way from one version to another; empty if they are one. */
+/** Returns a shortest path from `start` to `end` (empty if they are equal), or null if there is none. */
 function path(
   from: ReadonlyMap<Version, readonly Edge[]>,
   start: Version,
@@ -119,7 +122,7 @@ function path(
   return edges
 }
 
-/** Adds to the list under a key. */
+/** Appends `item` to the list stored under `key`, creating the list if necessary. */
 export function push<K, V>(lists: Map<K, V[]>, key: K, item: V): void {
   const list = lists.get(key)
   if (list === undefined) lists.set(key, [item])

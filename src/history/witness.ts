@@ -1,4 +1,4 @@
-/** explain: finds a few operations that show why a history is broken, and describes them in a sentence. */
+/** Shrinks an invalid history to a small witness and describes the violation in a sentence. */
 import { Budget } from './budget.ts'
 import { type HistoryOperation, operationName, operationText, shortText } from './history.ts'
 import type { SequentialModel } from './models.ts'
@@ -8,33 +8,38 @@ import { type DeadEnd, Search } from './search.ts'
 
 type Operations = readonly HistoryOperation[]
 
-/** Why a history is broken: one sentence, and the operations it is about. */
+/** A one-sentence explanation of a violation, and the operations involved. */
 export interface Explanation {
   readonly why: string
   readonly witness: Operations
 }
 
-/** What a witness is worth in all, in configurations and operations looked at, and what one question is worth. */
-const PATIENCE = 300_000
-const PATIENCE_PER_LENGTH = 300
-const PATIENCE_EACH = 60_000
-const PATIENCE_PER_OPERATION = 40
-/** To set up a search costs about this many configurations for each operation. */
-const COST_OF_OPERATION = 4
-/** A sentence shows this many of the operations that come before; the witness has all. */
-const SHOWN = 4
-/** Above this number, old operations are dropped in groups. */
-const MANY = 300
+/**
+ * Budgets for shrinking, counted in configurations and operations visited. The total and the budget for a
+ * single probe both grow with the length of the history.
+ */
+const TOTAL_BUDGET = 300_000
+const TOTAL_BUDGET_PER_OPERATION = 300
+const PROBE_BUDGET = 60_000
+const PROBE_BUDGET_PER_OPERATION = 40
+/** The approximate cost of setting up a search, in configurations per operation. */
+const SETUP_COST = 4
+/**
+ * The maximum number of preceding operations that the sentence mentions. The witness contains all of them.
+ */
+const MAX_SHOWN = 4
+/** The history length above which old operations are dropped in bulk. */
+const BULK_THRESHOLD = 300
 const MAX_BYTES = 64 * 1_048_576
-const DEAD_ENDS = 3
+const MAX_DEAD_ENDS = 3
 
-/** True if an order exists. Null if only a search can tell. */
+/** Decides without a search whether a valid order exists. Returns null if a search is needed. */
 export type Shortcut = (history: Operations, model: SequentialModel) => boolean | null
 
 /**
- * Shrinks a history that is known to be broken. Each change only makes it easier to explain (what was
- * answered last goes first; then reads are dropped, and others may or may not have happened), so what remains
- * is broken by itself. Small, but not always the smallest.
+ * Shrinks a history that is known to be invalid. It first truncates the history, then drops reads, then makes
+ * other operations optional. Each change only relaxes the constraints, so the remaining operations are
+ * sufficient evidence of the violation. The result is small but not necessarily minimal.
  */
 export function explain(
   history: Operations,
@@ -42,162 +47,171 @@ export function explain(
   orderOf: (history: Operations) => Order,
   shortcut: Shortcut = () => null,
 ): Explanation {
-  const purse = new Budget(PATIENCE + PATIENCE_PER_LENGTH * history.length, MAX_BYTES)
-  const broken = (operations: Operations): boolean => {
-    if (!purse.left) return false
+  const total = new Budget(TOTAL_BUDGET + TOTAL_BUDGET_PER_OPERATION * history.length, MAX_BYTES)
+  const isInvalid = (operations: Operations): boolean => {
+    if (!total.left) return false
     const held = shortcut(operations, model)
     if (held !== null) {
-      purse.configurations += operations.length
+      total.configurations += operations.length
       return !held
     }
-    const patience = Math.max(PATIENCE_EACH, operations.length * PATIENCE_PER_OPERATION)
-    const budget = new Budget(patience, MAX_BYTES)
-    const result = new Search(orderOf(operations), model, budget).run(patience)
-    purse.configurations += budget.configurations + operations.length * COST_OF_OPERATION
+    const limit = Math.max(PROBE_BUDGET, operations.length * PROBE_BUDGET_PER_OPERATION)
+    const budget = new Budget(limit, MAX_BYTES)
+    const result = new Search(orderOf(operations), model, budget).run(limit)
+    total.configurations += budget.configurations + operations.length * SETUP_COST
     return result === 'broken'
   }
-  const start = orderOf === realTime ? firstBroken(history, model, broken) : relevant(history, model)
-  const late = loosenOldest(start, model, broken) ?? start
-  const order = orderOf(doubtMost(late, model, broken, () => purse.left))
-  const search = new Search(order, model, new Budget(PATIENCE, MAX_BYTES), DEAD_ENDS)
+  const start =
+    orderOf === realTime ? shortestInvalidPrefix(history, model, isInvalid) : relevant(history, model)
+  const late = relaxOldest(start, model, isInvalid) ?? start
+  const order = orderOf(minimize(late, model, isInvalid, () => total.left))
+  const search = new Search(order, model, new Budget(TOTAL_BUDGET, MAX_BYTES), MAX_DEAD_ENDS)
   const { operations } = order
-  const ends = search.run(PATIENCE) === 'broken' ? search.deadEnds : []
-  const used = new Set(ends.flatMap(({ path, tried }) => (tried.length > SHOWN ? path : [...path, ...tried])))
+  const ends = search.run(TOTAL_BUDGET) === 'broken' ? search.deadEnds : []
+  const used = new Set(
+    ends.flatMap(({ path, tried }) => (tried.length > MAX_SHOWN ? path : [...path, ...tried])),
+  )
   const known = new Map(history.map((o) => [operationName(o), o]))
-  const asTold = operations.map((o) => known.get(operationName(o)) ?? o)
-  const witness = asTold.filter((_, i) => operations[i]!.outcome === 'ok' || used.has(i))
-  return { why: sentence(ends, asTold, order, model), witness }
+  const originals = operations.map((o) => known.get(operationName(o)) ?? o)
+  const witness = originals.filter((_, i) => operations[i]!.outcome === 'ok' || used.has(i))
+  return { why: describeDeadEnds(ends, originals, order, model), witness }
 }
 
 /**
- * The history up to the first answer that breaks it; what is not answered by then is open. What has an
- * explanation also has one up to any earlier answer, so halving finds the place.
+ * Returns the shortest invalid prefix of the history, treating operations that return later as pending.
+ * Linearizability is prefix-closed, so a binary search finds it.
  */
-function firstBroken(
+function shortestInvalidPrefix(
   history: Operations,
   model: SequentialModel,
-  broken: (operations: Operations) => boolean,
+  isInvalid: (operations: Operations) => boolean,
 ): Operations {
-  const answers = history.flatMap((o) => (o.outcome === 'ok' ? [o.return!] : [])).sort((a, b) => a - b)
+  const responses = history.flatMap((o) => (o.outcome === 'ok' ? [o.return!] : [])).sort((a, b) => a - b)
   const until = (end: number): Operations =>
     relevant(
       history
         .filter((o) => o.invoke < end)
-        .map((o) => (o.return !== null && o.return > end ? doubted(o, null) : o)),
+        .map((o) => (o.return !== null && o.return > end ? asOptional(o, null) : o)),
       model,
     )
-  // The last few answers before a place show soonest that it is too late; that it is not, only a search of all.
-  const isLate = (operations: Operations) =>
-    (operations.length > MANY && loosenOldest(operations, model, broken, MANY) !== null) || broken(operations)
+  // The last few responses are often enough to show that a prefix is invalid. Showing that it is valid takes
+  // a full search.
+  const isInvalidPrefix = (operations: Operations) =>
+    (operations.length > BULK_THRESHOLD &&
+      relaxOldest(operations, model, isInvalid, BULK_THRESHOLD) !== null) ||
+    isInvalid(operations)
   let low = 0
-  let high = answers.length - 1
+  let high = responses.length - 1
   while (low < high) {
     const middle = (low + high) >> 1
-    if (isLate(until(answers[middle]!))) high = middle
+    if (isInvalidPrefix(until(responses[middle]!))) high = middle
     else low = middle + 1
   }
-  return until(answers[high]!)
+  return until(responses[high]!)
 }
 
-/** Takes the certainty from all operations but the last few answered, `most` at most; null if that is not broken. */
-function loosenOldest(
+/**
+ * Makes all but the last few completed operations optional, leaving fewer than `maxRequired` required.
+ * Returns null if no such relaxation is still invalid.
+ */
+function relaxOldest(
   start: Operations,
   model: SequentialModel,
-  broken: (operations: Operations) => boolean,
-  most = Number.POSITIVE_INFINITY,
+  isInvalid: (operations: Operations) => boolean,
+  maxRequired = Number.POSITIVE_INFINITY,
 ): Operations | null {
-  const answers = start.flatMap((o) => (o.outcome === 'ok' ? [o.return!] : [])).sort((a, b) => b - a)
-  for (let kept = 1; kept < Math.min(answers.length, most); kept *= 4) {
-    const since = answers[kept - 1]!
+  const responses = start.flatMap((o) => (o.outcome === 'ok' ? [o.return!] : [])).sort((a, b) => b - a)
+  for (let kept = 1; kept < Math.min(responses.length, maxRequired); kept *= 4) {
+    const since = responses[kept - 1]!
     const next = relevant(
-      start.map((o) => (o.outcome === 'ok' && o.return! >= since ? o : doubted(o))),
+      start.map((o) => (o.outcome === 'ok' && o.return! >= since ? o : asOptional(o))),
       model,
     )
-    const few = model.forgets === undefined || next.length <= MANY ? next : oneForAll(next)
-    if (broken(few)) return few
+    const few = model.forgets === undefined || next.length <= BULK_THRESHOLD ? next : mergeIdentical(next)
+    if (isInvalid(few)) return few
   }
   return null
 }
 
 /**
- * Of doubted operations that all ended before the first certain one was asked, and do the same, one that may happen
- * whenever any of them may: a register only shows what it held when the certain ones began. That is easier to explain.
+ * Merges identical optional operations that returned before the first required one was invoked into a single
+ * operation that spans them all. Only the register's value at that point is observable, so this only relaxes
+ * the history.
  */
-function oneForAll(operations: Operations): Operations {
-  const first = operations.reduce(
-    (least, o) => (o.outcome === 'ok' ? Math.min(least, o.invoke) : least),
-    Infinity,
-  )
-  const alike = new Map<string, HistoryOperation>()
+function mergeIdentical(operations: Operations): Operations {
+  const first = operations.reduce((min, o) => (o.outcome === 'ok' ? Math.min(min, o.invoke) : min), Infinity)
+  const merged = new Map<string, HistoryOperation>()
   const others = operations.filter((o) => {
     if (o.outcome === 'ok' || o.return === null || o.return >= first) return true
     const name = JSON.stringify([o.f, o.key, o.value])
-    const one = alike.get(name) ?? o
+    const one = merged.get(name) ?? o
     const later = o.return > one.return! ? o : one
-    alike.set(name, {
+    merged.set(name, {
       ...later,
       invoke: Math.min(one.invoke, o.invoke),
     })
     return false
   })
-  return [...alike.values(), ...others]
+  return [...merged.values(), ...others]
 }
 
-/** Takes the certainty from as many operations as possible, many at a time at first; reads go before others. */
-function doubtMost(
+/** Makes as many operations optional as possible, reads first, in shrinking chunks as in delta debugging. */
+function minimize(
   start: Operations,
   model: SequentialModel,
-  broken: (operations: Operations) => boolean,
-  patient: () => boolean,
+  isInvalid: (operations: Operations) => boolean,
+  hasBudget: () => boolean,
 ): Operations {
   const isRead = (o: HistoryOperation): boolean => model.reads.includes(o.f)
   let best = start
-  for (const may of [isRead, (o: HistoryOperation) => !isRead(o)])
+  for (const isCandidate of [isRead, (o: HistoryOperation) => !isRead(o)])
     for (let size = best.length; size >= 1; size >>= 1) {
-      let certain = best.filter((o) => o.outcome === 'ok' && may(o))
-      for (let from = 0; from < certain.length && patient(); ) {
-        const chosen = new Set(certain.slice(from, from + size))
+      let required = best.filter((o) => o.outcome === 'ok' && isCandidate(o))
+      for (let from = 0; from < required.length && hasBudget(); ) {
+        const chosen = new Set(required.slice(from, from + size))
         const next = relevant(
-          best.map((o) => (chosen.has(o) ? doubted(o) : o)),
+          best.map((o) => (chosen.has(o) ? asOptional(o) : o)),
           model,
         )
-        if (broken(next)) {
+        if (isInvalid(next)) {
           best = next
-          certain = certain.filter((o) => !chosen.has(o))
+          required = required.filter((o) => !chosen.has(o))
         } else from += size
       }
     }
   return best
 }
 
-/** The same operation, which may not have happened; if it did, then before its answer. */
-function doubted(operation: HistoryOperation, end = operation.return): HistoryOperation {
+/** Returns an optional copy of the operation, which takes effect either before `end` or not at all. */
+function asOptional(operation: HistoryOperation, end = operation.return): HistoryOperation {
   return operation.outcome === 'ok' ? { ...operation, outcome: 'info', return: end, result: null } : operation
 }
 
-/** `c2 reads 1 fits nowhere: after c1 writes 1, c1 writes 2 the register holds 2. ...` */
-function sentence(
+/**
+ * Describes the dead ends: `c2 reads 1 fits nowhere: after c1 writes 1, c1 writes 2 the register holds 2`.
+ */
+function describeDeadEnds(
   ends: readonly DeadEnd[],
   operations: Operations,
   order: Order,
   model: SequentialModel,
 ): string {
   const text = (i: number) => operationText(operations[i]!)
-  const refused = [...new Set(ends.flatMap((end) => end.refused))]
+  const rejected = [...new Set(ends.flatMap((end) => end.rejected))]
   const first = ends[0]
   if (first === undefined) return 'no order of the operations explains their answers'
   const reasons = ends.map(({ path, states }) => {
     const holds = [...new Set(states.map((state) => shortText(model.says(state))))]
     const shown = holds.length > 4 ? [...holds.slice(0, 4), '...'] : holds
-    const before = [...(path.length > SHOWN ? ['...'] : []), ...path.slice(-SHOWN).map(text)]
+    const before = [...(path.length > MAX_SHOWN ? ['...'] : []), ...path.slice(-MAX_SHOWN).map(text)]
     return `${path.length === 0 ? 'at first' : `after ${before.join(', ')}`} ${shown.join(', or ')}`
   })
-  const late = orderReason(refused[0]!, first, operations, order)
-  const subject = refused.map(text).join(' and ')
-  return `${subject} ${refused.length === 1 ? 'fits' : 'fit'} nowhere: ${reasons.join('; ')}${late}`
+  const late = orderReason(rejected[0]!, first, operations, order)
+  const subject = rejected.map(text).join(' and ')
+  return `${subject} ${rejected.length === 1 ? 'fits' : 'fit'} nowhere: ${reasons.join('; ')}${late}`
 }
 
-/** Says which answer had come before the question, where that is why another order is not allowed. */
+/** Names the response that preceded the operation's invocation, if real time rules out another order. */
 function orderReason(
   operation: number,
   { path }: DeadEnd,

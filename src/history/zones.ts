@@ -1,124 +1,137 @@
-/** checkByZones: whether a register whose values were all written once is linearizable, without a search. */
+/** Checks the linearizability of a register with unique writes in O(n log n) time, without a search. */
 import { canonicalText, type Json } from '../base/canonical.ts'
 import type { HistoryOperation } from './history.ts'
 import type { SequentialModel } from './models.ts'
 
-/** One value with its write and its reads. */
+/** A value together with the operations that wrote and read it. */
 interface Value {
-  /** The write. Null for the first value. */
+  /** The write, or null for the initial value. */
   readonly write: HistoryOperation | null
-  /** What a `cas` found there before. */
-  readonly found: string | null
+  /** The expected value if the write is a `cas`, and null otherwise. */
+  readonly expected: string | null
   readonly reads: HistoryOperation[]
 }
 
-/** Operations that follow each other without any other write between them. */
-interface Block {
-  /** Of their answers the first, and of their questions the last. */
-  readonly answered: number
-  readonly asked: number
+/** A group of operations that must be linearized consecutively, with no other write between them. */
+interface Cluster {
+  /** The earliest response in the cluster. `lastInvocation` is the latest invocation. */
+  readonly firstResponse: number
+  readonly lastInvocation: number
 }
 
 /**
- * Gibbons and Korach ("Testing Shared Memories", 1997): where each read says which write it saw, that takes sorting only.
- * A write, its reads, a `cas` that found it, the reads of that and so on are one block: nobody else writes within. From the
- * first answer to the last question of a block no other one has room. So two such spans must not overlap; and where all
- * operations of a block overlap in one span of their own, that must not lie within the span of another block.
+ * Implements the zone test of Gibbons and Korach ("Testing Shared Memories", 1997). When every read
+ * identifies the write it saw, sorting is enough to decide linearizability.
  *
- * Null if this cannot be said: there is another operation than `read`, `write` and `cas`, or a value was written twice,
- * or was there at first. `history` has what is `relevant`: of unknown outcome only what somebody saw.
+ * A cluster consists of a write, its reads, the `cas` that replaced its value, the reads of that `cas`, and
+ * so on. Its zone is the interval between its first response and its last invocation. The zone is forward if
+ * the response comes first, and backward if all the operations overlap. A history is linearizable if no two
+ * forward zones overlap and no backward zone is contained in a forward one.
+ *
+ * Returns null if the test does not apply: the model has operations other than `read`, `write` and `cas`, or
+ * a written value is not unique or equals the initial value. `history` must have been filtered by `relevant`,
+ * which removes unobserved operations of unknown outcome.
  */
 export function checkByZones(history: readonly HistoryOperation[], model: SequentialModel): boolean | null {
   if (!model.operations.every((f) => f === 'read' || f === 'write' || f === 'cas')) return null
   const values = valuesOf(history, model.text(model.init))
   if (values === null) return null
-  const blocks = values === 'odd' ? 'odd' : blocksOf(values)
-  if (blocks === 'odd') return false
-  const spans = blocks.filter(isSpan).sort((a, b) => a.answered - b.answered)
-  for (const [i, { asked }] of spans.entries()) {
-    const next = spans[i + 1]
-    if (next !== undefined && next.answered < Math.min(asked, next.asked)) return false
+  const clusters = values === 'invalid' ? 'invalid' : clustersOf(values)
+  if (clusters === 'invalid') return false
+  const forward = clusters.filter(isForward).sort((a, b) => a.firstResponse - b.firstResponse)
+  for (const [i, { lastInvocation }] of forward.entries()) {
+    const next = forward[i + 1]
+    if (next !== undefined && next.firstResponse < Math.min(lastInvocation, next.lastInvocation)) return false
   }
-  return blocks.every((block) => {
-    const around = isSpan(block) ? undefined : lastBefore(spans, block.asked)
-    return around === undefined || block.answered >= around.asked
+  return clusters.every((cluster) => {
+    const enclosing = isForward(cluster) ? undefined : lastBefore(forward, cluster.lastInvocation)
+    return enclosing === undefined || cluster.firstResponse >= enclosing.lastInvocation
   })
 }
 
-/** `odd`: somebody found what nobody wrote. */
+/**
+ * Groups operations by value. Returns `invalid` if a read saw a value that was never written, or null if a
+ * value is not unique.
+ */
 function valuesOf(
   history: readonly HistoryOperation[],
-  first: string,
-): ReadonlyMap<string, Value> | 'odd' | null {
-  const values = new Map<string, Value>([[first, { write: null, found: null, reads: [] }]])
+  initial: string,
+): ReadonlyMap<string, Value> | 'invalid' | null {
+  const values = new Map<string, Value>([[initial, { write: null, expected: null, reads: [] }]])
   for (const operation of history) {
     const { f, value } = operation
     if (f === 'read') continue
     const [from, to] = f === 'cas' ? (value as readonly Json[]) : [null, value]
     const text = canonicalText(to)
     if (values.has(text)) return null
-    values.set(text, { write: operation, found: f === 'cas' ? canonicalText(from) : null, reads: [] })
+    values.set(text, { write: operation, expected: f === 'cas' ? canonicalText(from) : null, reads: [] })
   }
   for (const operation of history) {
     if (operation.f !== 'read') continue
     const value = values.get(canonicalText(operation.result))
-    if (value === undefined) return 'odd'
+    if (value === undefined) return 'invalid'
     value.reads.push(operation)
   }
   return values
 }
 
-/** `odd`: a value was overwritten twice, or by itself, or something was asked only after what comes behind it had been answered. */
-function blocksOf(values: ReadonlyMap<string, Value>): readonly Block[] | 'odd' {
+/**
+ * Chains values into clusters. Returns `invalid` if a `cas` replaced a value that was never written, two
+ * replaced the same value, the chain is cyclic, or its order contradicts real time.
+ */
+function clustersOf(values: ReadonlyMap<string, Value>): readonly Cluster[] | 'invalid' {
   const next = new Map<string, string>()
-  for (const [text, { found }] of values) {
-    if (found === null) continue
-    if (!values.has(found)) return 'odd'
-    // Of two that overwrote one value only one is reached from the beginning.
-    next.set(found, text)
+  for (const [text, { expected }] of values) {
+    if (expected === null) continue
+    if (!values.has(expected)) return 'invalid'
+    // If two operations replaced the same value, one becomes unreachable and is detected below.
+    next.set(expected, text)
   }
-  const blocks: Block[] = []
-  let left = values.size
-  for (const [text, { found }] of values) {
-    if (found !== null) continue
+  const clusters: Cluster[] = []
+  let unreached = values.size
+  for (const [text, { expected }] of values) {
+    if (expected !== null) continue
     const chain: Value[] = []
     for (let at: string | undefined = text; at !== undefined; at = next.get(at)) chain.push(values.get(at)!)
-    left -= chain.length
-    const block = blockOf(chain)
-    if (block === null) return 'odd'
-    blocks.push(block)
+    unreached -= chain.length
+    const cluster = clusterOf(chain)
+    if (cluster === null) return 'invalid'
+    clusters.push(cluster)
   }
-  return left > 0 ? 'odd' : blocks
+  return unreached > 0 ? 'invalid' : clusters
 }
 
-/** Null if an operation was answered before one was asked that comes earlier. */
-function blockOf(chain: readonly Value[]): Block | null {
-  let answered = Number.POSITIVE_INFINITY
-  let asked = Number.NEGATIVE_INFINITY
+/** Returns the cluster for a chain of values, or null if the chain's order contradicts real time. */
+function clusterOf(chain: readonly Value[]): Cluster | null {
+  let firstResponse = Number.POSITIVE_INFINITY
+  let lastInvocation = Number.NEGATIVE_INFINITY
   for (const { write, reads } of chain)
-    for (const together of [write === null ? [] : [write], reads]) {
-      const before = asked
-      for (const { invoke, return: end } of together) {
+    for (const group of [write === null ? [] : [write], reads]) {
+      const before = lastInvocation
+      for (const { invoke, return: end } of group) {
         if (end !== null && end < before) return null
-        answered = Math.min(answered, end ?? Number.POSITIVE_INFINITY)
-        asked = Math.max(asked, invoke)
+        firstResponse = Math.min(firstResponse, end ?? Number.POSITIVE_INFINITY)
+        lastInvocation = Math.max(lastInvocation, invoke)
       }
     }
-  // What was there at first has been there for ever.
-  return { answered: chain[0]!.write === null ? Number.NEGATIVE_INFINITY : answered, asked }
+  // The initial value counts as written at minus infinity.
+  return {
+    firstResponse: chain[0]!.write === null ? Number.NEGATIVE_INFINITY : firstResponse,
+    lastInvocation,
+  }
 }
 
-function isSpan({ answered, asked }: Block): boolean {
-  return answered < asked
+function isForward({ firstResponse, lastInvocation }: Cluster): boolean {
+  return firstResponse < lastInvocation
 }
 
-/** Of spans in order, the last that began before a place. */
-function lastBefore(spans: readonly Block[], place: number): Block | undefined {
-  let [low, high] = [0, spans.length]
+/** Returns the last of the sorted forward zones that starts before `position`. */
+function lastBefore(forward: readonly Cluster[], position: number): Cluster | undefined {
+  let [low, high] = [0, forward.length]
   while (low < high) {
     const middle = (low + high) >> 1
-    if (spans[middle]!.answered < place) low = middle + 1
+    if (forward[middle]!.firstResponse < position) low = middle + 1
     else high = middle
   }
-  return spans[low - 1]
+  return forward[low - 1]
 }

@@ -1,9 +1,9 @@
-/** A strict reader for EDN, the notation of Jepsen's histories. It names the place of each error. */
+/** A strict parser for EDN, the format of Jepsen's histories, which reports the position of each error. */
 import { byText, canonicalText, type Json } from '../../base/canonical.ts'
 import { exactNumber } from './number.ts'
 
-/** The deepest nesting of forms that is read. */
-export const DEEPEST = 200
+/** The maximum nesting depth of forms. */
+export const MAX_DEPTH = 200
 
 /** Thrown for invalid EDN. `at` is the offset in the text. */
 export class EdnProblem extends Error {
@@ -17,9 +17,9 @@ export class EdnProblem extends Error {
 }
 
 /**
- * Reads forms one after the other. Keywords, symbols, characters and ratios become text without their marks, lists arrays,
- * sets arrays in one order; tags and what is said about a form are left out; keys of maps that are not text become their
- * text. A number that a double cannot hold stays text.
+ * Reads successive EDN forms as JSON values. Keywords, symbols, characters and ratios become strings without
+ * their prefix, lists become arrays, and sets become sorted arrays. Tags and metadata are dropped, and map
+ * keys are converted to strings. A number that a double cannot represent exactly is returned as a string.
  */
 export class EdnReader {
   #at: number
@@ -32,7 +32,7 @@ export class EdnReader {
     this.#at = from
   }
 
-  /** Where the next form begins, or the end of the text. */
+  /** The offset of the next form, or the length of the text if there is none. */
   get at(): number {
     this.#skip()
     return this.#at
@@ -42,9 +42,10 @@ export class EdnReader {
     return this.at >= this.text.length
   }
 
-  /** The next form. Throws `EdnProblem`. */
+  /** Reads the next form. Throws `EdnProblem` if it is invalid. */
   next(): Json {
-    if (this.#depth >= DEEPEST) throw new EdnProblem(this.#at, `forms lie more than ${DEEPEST} deep in forms`)
+    if (this.#depth >= MAX_DEPTH)
+      throw new EdnProblem(this.#at, `forms lie more than ${MAX_DEPTH} deep in forms`)
     this.#depth++
     const form = this.#form()
     this.#depth--
@@ -82,20 +83,20 @@ export class EdnReader {
     }
   }
 
-  /** Blanks, commas, comments, and forms that are to be ignored. */
+  /** Skips whitespace, commas, comments and discarded (`#_`) forms. */
   #skip(): void {
     for (;;) {
-      BLANKS.lastIndex = this.#at
-      this.#at += BLANKS.exec(this.text)![0].length
+      WHITESPACE.lastIndex = this.#at
+      this.#at += WHITESPACE.exec(this.text)![0].length
       if (!this.text.startsWith('#_', this.#at)) return
       this.#at += 2
       this.next()
     }
   }
 
-  #many(marks: number, end: string): Json[] {
+  #many(openerLength: number, end: string): Json[] {
     const from = this.#at
-    this.#at += marks
+    this.#at += openerLength
     const items: Json[] = []
     while (!this.done && this.text[this.#at] !== end) items.push(this.next())
     if (this.done) throw new EdnProblem(from, `"${this.text[from]}" is never closed`)
@@ -118,9 +119,9 @@ export class EdnReader {
     const from = this.#at
     let text = ''
     for (this.#at++; this.text[this.#at] !== '"'; this.#at++) {
-      const letter = this.text[this.#at]
-      if (letter === undefined) throw new EdnProblem(from, 'a text that is never closed')
-      if (letter !== '\\') text += letter
+      const char = this.text[this.#at]
+      if (char === undefined) throw new EdnProblem(from, 'a text that is never closed')
+      if (char !== '\\') text += char
       else text += this.#escape()
     }
     this.#at++
@@ -135,9 +136,9 @@ export class EdnReader {
       this.#at += 4
       return String.fromCharCode(Number.parseInt(digits, 16))
     }
-    const letter = ESCAPES[escaped]
-    if (letter === undefined) throw new EdnProblem(this.#at, `"\\${escaped}" stands for nothing`)
-    return letter
+    const char = ESCAPES[escaped]
+    if (char === undefined) throw new EdnProblem(this.#at, `"\\${escaped}" stands for nothing`)
+    return char
   }
 
   #character(): string {
@@ -147,7 +148,7 @@ export class EdnReader {
     return CHARACTERS[name] ?? name
   }
 
-  /** A set, or a tag before a form. */
+  /** Reads a form that starts with `#`: a set, a symbolic value or a tagged form. */
   #dispatch(): Json {
     if (this.text[this.#at + 1] === '{')
       return this.#many(2, '}').sort((a, b) => byText(canonicalText(a), canonicalText(b)))
@@ -171,7 +172,7 @@ export class EdnReader {
     return number
   }
 
-  /** `##Inf` and similar values stay text, because no JSON number equals them. */
+  /** Reads a symbolic value such as `##Inf` as a string, because JSON has no such numbers. */
   #symbolic(): string {
     this.#at++
     return `##${this.#word()}`
@@ -185,10 +186,10 @@ export class EdnReader {
   }
 }
 
-const BLANKS = /(?:[\s,]|;.*)*/y
-/** A name may have `#` inside, not at its beginning. */
+const WHITESPACE = /(?:[\s,]|;.*)*/y
+/** A token, which may contain `#` but not start with it. */
 const WORD = /(?:[^\s,;"()[\]{}\\#^][^\s,;"()[\]{}\\^]*)?/y
-const ESCAPES: { readonly [letter: string]: string } = {
+const ESCAPES: { readonly [char: string]: string } = {
   t: '\t',
   r: '\r',
   n: '\n',

@@ -1,10 +1,10 @@
-/** withNames: finds the fields of an operation under the names that other programs give them. */
+/** Maps the field names used by other tools to Jepsen's. */
 import type { Json } from '../../base/canonical.ts'
 
 export type Fields = { readonly [name: string]: Json }
 
-/** What other programs call a field, without capital letters, blanks and underscores. */
-const NAMES = {
+/** The aliases of each field, in lowercase and without spaces, hyphens or underscores. */
+const ALIASES = {
   type: ['type'],
   process: ['process', 'processid', 'client', 'clientid', 'thread', 'threadid', 'worker', 'session'],
   f: ['f', 'op', 'operation', 'action', 'method', 'function'],
@@ -16,29 +16,31 @@ const NAMES = {
   result: ['result', 'output', 'response'],
   outcome: ['outcome', 'status'],
 } as const
-const FIELDS = Object.keys(NAMES) as (keyof typeof NAMES)[]
+const FIELDS = Object.keys(ALIASES) as (keyof typeof ALIASES)[]
 
-/** True for the name of a column that only a table of operations has: who asked, or when an operation began. */
+/**
+ * Returns whether a column name denotes a process or a start time, which identifies a table of operations.
+ */
 export function isColumn(name: string): boolean {
-  return [...NAMES.process, ...NAMES.start].some((one) => one === simple(name))
+  return [...ALIASES.process, ...ALIASES.start].some((one) => one === normalizeName(name))
 }
 
-function simple(name: string): string {
+function normalizeName(name: string): string {
   return name.toLowerCase().replace(/[\s_-]/g, '')
 }
 
-/** The same record, and what it has under another name also under that of Jepsen. Of several such names the first counts. */
+/** Returns the record with each aliased field copied to its standard name. The first matching alias wins. */
 export function withNames(record: Fields): Fields {
   if ('type' in record && 'process' in record && 'f' in record) return record
-  const given = new Map(Object.entries(record).map(([name, value]) => [simple(name), value]))
+  const given = new Map(Object.entries(record).map(([name, value]) => [normalizeName(name), value]))
   const others = FIELDS.flatMap((field) => {
-    const name = field in record ? undefined : NAMES[field].find((one) => given.has(one))
+    const name = field in record ? undefined : ALIASES[field].find((one) => given.has(one))
     return name === undefined ? [] : [[field, given.get(name)!] as const]
   })
   return { ...record, ...Object.fromEntries(others) }
 }
 
-/** Some tools write a keyword of EDN as the text ":invoke", and others begin with a capital letter. */
-export function plainWord(given: Json | undefined): Json | undefined {
+/** Normalizes a keyword, which some tools write as `":invoke"` and others capitalize. */
+export function normalizeKeyword(given: Json | undefined): Json | undefined {
   return typeof given === 'string' ? given.trim().replace(/^:/, '').toLowerCase() : given
 }

@@ -1,71 +1,75 @@
-/** inTurn: brings the operations of a file into the order in which they happened, or says why that is not known. */
+/** Puts the records of a file in chronological order, or reports why that order cannot be determined. */
 import type { Json } from '../../base/canonical.ts'
-import { type Placed, problemAt } from './problem.ts'
+import { type Located, problemAt } from './problem.ts'
 
-/** A step back in time is a small one, as machines and threads make them, up to this part of all the time in the file. */
-const SMALL = 0.1
+/** The largest backward jump in time attributed to clock skew, as a fraction of the file's time span. */
+const MAX_SKEW = 0.1
 
 /**
- * Operations stand in the order in which they happened. Where files of several clients were joined one after the other, the
- * time jumps back and others go on: then `time` decides. Throws `ForeignProblem`.
+ * Returns the records in chronological order, which is normally the order of the file. If the time jumps back
+ * and different processes continue, the file is a concatenation of per-client files and is sorted by `time`.
+ * Throws `ForeignProblem` if the order is inconsistent.
  */
-export function inTurn(maps: readonly Placed[]): readonly Placed[] {
-  const problem = indexProblem(maps)
-  const times = problem === null && hasIndex(maps) ? null : timesOf(maps)
+export function chronological(records: readonly Located[]): readonly Located[] {
+  const problem = indexProblem(records)
+  const times = problem === null && hasIndex(records) ? null : timesOf(records)
   const parts = times === null ? [] : partsOf(times)
   if (times === null || parts.length < 2) {
     if (problem !== null) throw problem
-    return maps
+    return records
   }
   const partOf = new Map<string, number>()
   for (const [part, [from, to]] of parts.entries())
-    for (const { place, form } of maps.slice(from, to)) {
+    for (const { location, form } of records.slice(from, to)) {
       const name = processOf(form)
       const before = partOf.get(name) ?? part
       partOf.set(name, before)
       if (before === part) continue
       throw problemAt(
-        maps[from]!.place,
-        `the time goes back from ${times[from - 1]} to ${times[from]}, as where files are joined, and process ${name} is on both sides (${place}); judge each run alone, or sort by time`,
+        records[from]!.location,
+        `the time goes back from ${times[from - 1]} to ${times[from]}, as where files are joined, and process ${name} is on both sides (${location}); judge each run alone, or sort by time`,
       )
     }
-  return byTime(maps, times)
+  return byTime(records, times)
 }
 
-/** An index below 0 says nothing. */
-function indexOf({ form }: Placed): number | null {
+/** Returns a record's index, or null if it is missing or negative. */
+function indexOf({ form }: Located): number | null {
   const { index } = form as { readonly index?: Json }
   return typeof index === 'number' && index >= 0 ? index : null
 }
 
-function hasIndex(maps: readonly Placed[]): boolean {
-  return maps.every((map) => indexOf(map) !== null)
+function hasIndex(records: readonly Located[]): boolean {
+  return records.every((map) => indexOf(map) !== null)
 }
 
-/** The first index that is not larger than the one before it. */
-function indexProblem(maps: readonly Placed[]): Error | null {
-  let before: { readonly index: number; readonly place: string } | null = null
-  for (const map of maps) {
-    const [index, { place }] = [indexOf(map), map]
+/** Returns an error for the first index that is not greater than its predecessor, or null. */
+function indexProblem(records: readonly Located[]): Error | null {
+  let before: { readonly index: number; readonly location: string } | null = null
+  for (const map of records) {
+    const [index, { location }] = [indexOf(map), map]
     if (index === null) continue
     if (before !== null && index === before.index)
       return problemAt(
-        place,
-        `the index ${index} again, as at ${before.place}; one history has each index once`,
+        location,
+        `the index ${index} again, as at ${before.location}; one history has each index once`,
       )
     if (before !== null && index < before.index)
       return problemAt(
-        place,
-        `the index ${index} after ${before.index} at ${before.place}; sort by index: operations stand in the order in which they happened`,
+        location,
+        `the index ${index} after ${before.index} at ${before.location}; sort by index: operations stand in the order in which they happened`,
       )
-    before = { index, place }
+    before = { index, location }
   }
   return null
 }
 
-/** Null if an operation has no time. Nanoseconds since 1970 have more digits than a number holds, and were read as text. */
-export function timesOf(maps: readonly Placed[]): readonly number[] | null {
-  const times = maps.map(({ form }) => {
+/**
+ * Returns the time of each record, or null if any is missing. Nanosecond timestamps exceed the precision of a
+ * double, so they arrive as strings.
+ */
+export function timesOf(records: readonly Located[]): readonly number[] | null {
+  const times = records.map(({ form }) => {
     const { time } = form as { readonly time?: Json }
     if (typeof time === 'number') return time
     if (typeof time !== 'string') return Number.NaN
@@ -76,7 +80,9 @@ export function timesOf(maps: readonly Placed[]): readonly number[] | null {
 
 const DATE = /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d):(\d\d(?:[.,]\d+)?)/
 
-/** Seconds that grow with the date, as if every month had 31 days; not a number for any other text. */
+/**
+ * Converts a date to seconds, for ordering only: every month counts as 31 days. Returns NaN if it is invalid.
+ */
 function secondsOf(text: string): number {
   const [year, month, day, hour, minute, second] = (DATE.exec(text) ?? [])
     .slice(1)
@@ -84,32 +90,34 @@ function secondsOf(text: string): number {
   return ((((year! * 12 + month!) * 31 + day!) * 24 + hour!) * 60 + minute!) * 60 + second!
 }
 
-/** Where each of several joined files begins and ends. */
+/** Returns the index range of each concatenated file. */
 function partsOf(times: readonly number[]): readonly (readonly [from: number, to: number])[] {
-  const [least, most] = times.reduce(([a, b], time) => [Math.min(a, time), Math.max(b, time)], [
+  const [earliest, latest] = times.reduce(([a, b], time) => [Math.min(a, time), Math.max(b, time)], [
     Number.POSITIVE_INFINITY,
     Number.NEGATIVE_INFINITY,
   ] as [number, number])
-  const jump = (most - least) * SMALL
+  const jump = (latest - earliest) * MAX_SKEW
   const begins = times.flatMap((time, i) => (i === 0 || time < times[i - 1]! - jump ? [i] : []))
   return begins.map((from, i) => [from, begins[i + 1] ?? times.length])
 }
 
-/** Of two at one moment the question comes first, since nothing says that the answer came before it. */
-export function byTime(maps: readonly Placed[], times: readonly number[]): readonly Placed[] {
-  const last = new Map<string, { time: number; turn: number }>()
-  const turns = maps.map((map, i) => {
+/** Sorts records by time. On a tie, invocations precede responses, so the operations count as concurrent. */
+export function byTime(records: readonly Located[], times: readonly number[]): readonly Located[] {
+  const last = new Map<string, { time: number; tieBreak: number }>()
+  const entries = records.map((map, i) => {
     const name = processOf(map.form)
     const before = last.get(name)
-    // A client's own order holds, whatever its clock says.
+    // Preserve each client's program order even if its clock goes backward.
     const time = Math.max(times[i]!, before?.time ?? times[i]!)
-    const asks = (map.form as { readonly type?: Json }).type === 'invoke'
-    const turn = (before?.time === time ? before.turn : 0) + (asks ? 1 : 2)
-    last.set(name, { time, turn })
-    return { map, time, turn, asks }
+    const isInvocation = (map.form as { readonly type?: Json }).type === 'invoke'
+    const tieBreak = (before?.time === time ? before.tieBreak : 0) + (isInvocation ? 1 : 2)
+    last.set(name, { time, tieBreak })
+    return { map, time, tieBreak, isInvocation }
   })
-  return turns
-    .sort((a, b) => a.time - b.time || a.turn - b.turn || Number(b.asks) - Number(a.asks))
+  return entries
+    .sort(
+      (a, b) => a.time - b.time || a.tieBreak - b.tieBreak || Number(b.isInvocation) - Number(a.isInvocation),
+    )
     .map(({ map }) => map)
 }
 

@@ -1,4 +1,4 @@
-/** judgeForeign: judges a history of another tool by the object that it is about. */
+/** Parses a history recorded by another tool and checks it against a model. */
 import { type History, HistoryProblem, operationName } from '../history.ts'
 import { linearizable } from '../linearizable.ts'
 import {
@@ -20,18 +20,18 @@ import type { TransactionModel } from '../transactions/transaction.ts'
 import type { HistoryVerdict } from '../verdict.ts'
 import { withoutDrains } from './drain.ts'
 import { type ForeignEvent, type Format, readForeign } from './foreign.ts'
-import { hasKeys, holdsTexts, withKeys } from './keys.ts'
+import { hasKeys, holdsStrings, withKeys } from './keys.ts'
 import { problemAt } from './problem.ts'
 import { withSteps } from './transactions.ts'
 
 interface Model {
   readonly says: string
   make(): SequentialModel
-  /** Values are `[key, value]`. */
+  /** Set if values are `[key, value]` pairs. */
   readonly keyed?: true
 }
 
-/** The objects that a history of single operations can be about. */
+/** The models available for non-transactional histories. */
 export const FOREIGN_MODELS: { readonly [name: string]: Model } = {
   register: { says: 'read and write', make: register },
   'cas-register': { says: 'read, write, and cas of [from to]', make: casRegister },
@@ -49,7 +49,7 @@ export const FOREIGN_MODELS: { readonly [name: string]: Model } = {
 export interface ForeignJudgement {
   readonly history: History
   readonly verdict: HistoryVerdict
-  /** True if nothing says in which order the clients acted, as where files of several clients were joined. */
+  /** Whether the file looks like concatenated per-client logs, with no times to show how they interleave. */
   readonly mayBeJoined: boolean
 }
 
@@ -59,8 +59,8 @@ export interface TransactionJudgement {
 }
 
 /**
- * Reads and judges. `model` is a name of `FOREIGN_MODELS`. Throws `ForeignProblem` if the text holds no history
- * of such an object.
+ * Parses a history and checks that it is linearizable. `model` is a key of `FOREIGN_MODELS`. Throws
+ * `ForeignProblem` if the text is not a valid history for that model.
  */
 export function judgeForeign(
   text: string,
@@ -73,17 +73,19 @@ export function judgeForeign(
   const events = withKeys(read, model, keyed)
   const { maxMegabytes = 256 } = options
   const limits = { maxMegabytes, maxConfigurations: Number.POSITIVE_INFINITY }
-  const judgement = judged(events, keyed, (history) =>
+  const judgement = checkEvents(events, keyed, (history) =>
     linearizable(
       history,
-      isMap && holdsTexts(read) ? textKeyValue() : keyed && !isMap ? perKey(make()) : make(),
+      isMap && holdsStrings(read) ? textKeyValue() : keyed && !isMap ? perKey(make()) : make(),
       limits,
     ),
   )
   return { ...judgement, mayBeJoined: mayBeJoined(read) }
 }
 
-/** The records of each client stand together, some client has several operations, and none has a time. */
+/**
+ * Returns whether the records are grouped by client, have no times, and some client has several operations.
+ */
 function mayBeJoined(events: readonly ForeignEvent[]): boolean {
   const clients = new Set(events.map((event) => event.process)).size
   const parts = events.filter((event, i) => event.process !== events[i - 1]?.process).length
@@ -92,7 +94,7 @@ function mayBeJoined(events: readonly ForeignEvent[]): boolean {
   )
 }
 
-/** The same for transactions, by an isolation level. Throws `ForeignProblem`. */
+/** Parses a transaction history and checks an isolation level. Throws `ForeignProblem` for invalid input. */
 export function judgeTransactions(
   text: string,
   model: TransactionModel,
@@ -100,21 +102,21 @@ export function judgeTransactions(
 ): TransactionJudgement {
   const { format, ...limits } = options
   const events = withSteps(readForeign(text, format), model)
-  return judged(events, false, (history) => isolated(history, { model, ...limits }))
+  return checkEvents(events, false, (history) => isolated(history, { model, ...limits }))
 }
 
-function judged<Verdict>(
+function checkEvents<Verdict>(
   events: readonly ForeignEvent[],
   keyed: boolean,
-  judge: (history: History) => Verdict,
+  check: (history: History) => Verdict,
 ): { readonly history: History; readonly verdict: Verdict } {
   let history: History = []
   try {
-    history = historyOfEvents(events, keyed, (place) => events[place]!.place)
-    return { history, verdict: judge(history) }
+    history = historyOfEvents(events, keyed, (location) => events[location]!.location)
+    return { history, verdict: check(history) }
   } catch (error) {
     if (!(error instanceof HistoryProblem)) throw error
     const operation = history.find((one) => operationName(one) === error.where)
-    throw problemAt(operation === undefined ? error.where : events[operation.invoke]!.place, error.problem)
+    throw problemAt(operation === undefined ? error.where : events[operation.invoke]!.location, error.problem)
   }
 }

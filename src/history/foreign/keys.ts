@@ -1,34 +1,36 @@
-/** withKeys: brings keys and values into the form that a model reads, or says that the model has no keys. */
+/** Normalizes keys and values for a model, and rejects keyed histories if the model has no keys. */
 import type { Json } from '../../base/canonical.ts'
 import { shortText } from '../history.ts'
-import { type ForeignEvent, NOBODY } from './foreign.ts'
+import { ANONYMOUS, type ForeignEvent } from './foreign.ts'
 import { problemAt } from './problem.ts'
 
-/** The words of key-value stores for the same. */
-const SAME: { readonly [f: string]: string } = { put: 'write', get: 'read' }
+/** Synonyms used by key-value stores. */
+const SYNONYMS: { readonly [f: string]: string } = { put: 'write', get: 'read' }
 
 /**
- * The same events with `write` and `read` for `put` and `get`. With `keyed` each value is `[key, value]`, also where the file has a
- * field `key`. Throws `ForeignProblem` where a model of one object meets several.
+ * Renames `put` and `get` to `write` and `read`. If `keyed` is set, every value becomes `[key, value]`, even
+ * if the file has a separate `key` field. Otherwise throws `ForeignProblem` if the history has several keys.
  */
 export function withKeys(
   events: readonly ForeignEvent[],
   model: string,
   keyed: boolean,
 ): readonly ForeignEvent[] {
-  const nobody = events.find((event) => event.process === NOBODY)
-  if (nobody !== undefined) throw problemAt(nobody.place, `"process" is missing, and a ${model} needs it`)
-  if (!keyed) mustBeOne(events, model)
+  const anonymous = events.find((event) => event.process === ANONYMOUS)
+  if (anonymous !== undefined)
+    throw problemAt(anonymous.location, `"process" is missing, and a ${model} needs it`)
+  if (!keyed) assertSingleKey(events, model)
   return events.map((event) => {
     const { f, value } = event
-    return { ...event, f: SAME[f] ?? f, value: keyed ? keyedValue(event) : value }
+    return { ...event, f: SYNONYMS[f] ?? f, value: keyed ? keyedValue(event) : value }
   })
 }
 
 /**
- * True if the values are texts that begin empty: somebody appends to one, or a `get` finds an empty text that nobody `put` there.
+ * Returns whether the values are strings that start out empty. This is inferred from an `append`, or from a
+ * `get` that returns an empty string that no `put` wrote.
  */
-export function holdsTexts(events: readonly ForeignEvent[]): boolean {
+export function holdsStrings(events: readonly ForeignEvent[]): boolean {
   const isEmpty = ({ value }: ForeignEvent) => value === '' || (isPair(value) && value[1] === '')
   return (
     events.some(({ f }) => f === 'append') ||
@@ -37,38 +39,41 @@ export function holdsTexts(events: readonly ForeignEvent[]): boolean {
   )
 }
 
-/** A register alone is one object; of many there is a model of its own. Throws `ForeignProblem`. */
-function mustBeOne(events: readonly ForeignEvent[], model: string): void {
-  const next = `a ${model} has no keys: --model kv judges each key`
+/** Throws `ForeignProblem` if the history has several keys, which requires the `kv` model. */
+function assertSingleKey(events: readonly ForeignEvent[], model: string): void {
+  const hint = `a ${model} has no keys: --model kv judges each key`
   const first = events.find(({ key }) => key !== undefined)
   const other = events.find(({ key }) => key !== undefined && !isSame(key, first?.key))
   if (other !== undefined)
     throw problemAt(
-      other.place,
-      `the key ${JSON.stringify(other.key)} after ${JSON.stringify(first!.key)}, and ${next}`,
+      other.location,
+      `the key ${JSON.stringify(other.key)} after ${JSON.stringify(first!.key)}, and ${hint}`,
     )
-  const asked = keyedQuestion(events)
-  if (asked !== undefined) throw problemAt(asked.place, `values are [key value], and ${next}`)
+  const invoked = keyedInvocation(events)
+  if (invoked !== undefined) throw problemAt(invoked.location, `values are [key value], and ${hint}`)
 }
 
 export function hasKeys(events: readonly ForeignEvent[]): boolean {
-  return events.some(({ key }) => key !== undefined) || keyedQuestion(events) !== undefined
+  return events.some(({ key }) => key !== undefined) || keyedInvocation(events) !== undefined
 }
 
-/** A question that has only a key, `[key nil]`, where all questions are such pairs. Who reads one object asks without a value. */
-function keyedQuestion(events: readonly ForeignEvent[]): ForeignEvent | undefined {
-  const asked = events.filter(({ type }) => type === 'invoke')
-  if (!asked.every(({ value }) => isPair(value))) return undefined
-  return asked.find(({ f, value }) => ASKING.includes(f) && isPair(value) && value[1] === null)
+/**
+ * Returns an invocation with the value `[key nil]`, provided that every invocation has a pair as its value.
+ * This indicates a keyed history, because a read of a single object has no argument.
+ */
+function keyedInvocation(events: readonly ForeignEvent[]): ForeignEvent | undefined {
+  const invoked = events.filter(({ type }) => type === 'invoke')
+  if (!invoked.every(({ value }) => isPair(value))) return undefined
+  return invoked.find(({ f, value }) => WITHOUT_ARGUMENT.includes(f) && isPair(value) && value[1] === null)
 }
 
-const ASKING = ['read', 'dequeue', 'acquire']
+const WITHOUT_ARGUMENT = ['read', 'dequeue', 'acquire']
 
-function keyedValue({ type, f, key, value, place }: ForeignEvent): Json {
+function keyedValue({ type, f, key, value, location }: ForeignEvent): Json {
   if (key === undefined) {
     if (type !== 'invoke' || isPair(value)) return value
     throw problemAt(
-      place,
+      location,
       `expected [key, value], found ${shortText(JSON.stringify(value))}; --model cas-register judges a single register`,
     )
   }

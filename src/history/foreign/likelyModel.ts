@@ -1,9 +1,9 @@
-/** likelyModel: which object a history is about, by the names of its operations. */
+/** Guesses the model of a history from the names of its operations. */
 import type { Json } from '../../base/canonical.ts'
 import type { ForeignEvent } from './foreign.ts'
 import { hasKeys } from './keys.ts'
 
-/** A name of `FOREIGN_MODELS` or a model of transactions; null if no model has these operations. */
+/** Returns a key of `FOREIGN_MODELS` or a transaction model, or null if no model has these operations. */
 export function likelyModel(events: readonly ForeignEvent[]): string | null {
   const names = new Set(events.map(({ f }) => f))
   const has = (...some: readonly string[]) => some.some((name) => names.has(name))

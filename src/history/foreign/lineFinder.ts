@@ -1,4 +1,4 @@
-/** lineFinder: which line of a text a place lies in. Quick where places come in ascending order. */
+/** Returns a function that maps an offset in `text` to its line number, fastest for ascending offsets. */
 export function lineFinder(text: string): (at: number) => number {
   let [line, begin, end] = [1, 0, text.indexOf('\n')]
   return (at) => {

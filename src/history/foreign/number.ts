@@ -1,9 +1,12 @@
-/** exactNumber: reads a number so that two different numbers are never equal. */
+/** Parses numbers without losing precision, so that distinct numbers never compare equal. */
 
-/** A double holds any number with this many digits. */
+/** The number of significant decimal digits that a double always preserves. */
 const MAX_DIGITS = 15
 
-/** Returns text if a double cannot hold the number exactly: whole numbers without leading zeros and plus sign, others unchanged. Null if it is not a number. */
+/**
+ * Parses a number, or returns null if the text is not one. A number that a double cannot represent is
+ * returned as a string: integers without leading zeros or a plus sign, and other numbers unchanged.
+ */
 export function exactNumber(text: string): number | string | null {
   if (/^[+-]?\d+$/.test(text)) {
     const whole = Number(text)

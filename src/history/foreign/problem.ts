@@ -1,18 +1,18 @@
-/** ForeignProblem: thrown for a file that is not a valid history. Names the place. */
+/** Defines the error thrown for an invalid history file. */
 import type { Json } from '../../base/canonical.ts'
 
-/** A value of a file, and where it stands: `line 12`. */
-export interface Placed {
-  readonly place: string
+/** A parsed value and its location in the file, such as `line 12`. */
+export interface Located {
+  readonly location: string
   readonly form: Json
 }
 
-/** One sentence that begins with the place. */
+/** An error in a history file. The message is one sentence that starts with the location. */
 export class ForeignProblem extends Error {
   override readonly name = 'ForeignProblem'
 }
 
-/** Replaces line breaks in parts that come from the file. */
-export function problemAt(place: string, message: string): ForeignProblem {
-  return new ForeignProblem(`${place}: ${message}`.replace(/\s+/g, ' '))
+/** Creates a `ForeignProblem`, collapsing any line breaks in text quoted from the file. */
+export function problemAt(location: string, message: string): ForeignProblem {
+  return new ForeignProblem(`${location}: ${message}`.replace(/\s+/g, ' '))
 }

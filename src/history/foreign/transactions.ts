@@ -1,8 +1,8 @@
-/** Reads transactions of other tools: Jepsen's steps `[:r key value]`, `[:append key value]` and `[:w key value]`, or our own. */
+/** Converts transaction steps in Jepsen's notation, such as `[:r key value]`, to the internal format. */
 import type { Json } from '../../base/canonical.ts'
 import { shortText } from '../history.ts'
 import type { TransactionModel } from '../transactions/transaction.ts'
-import { type ForeignEvent, NOBODY } from './foreign.ts'
+import { ANONYMOUS, type ForeignEvent } from './foreign.ts'
 import { problemAt } from './problem.ts'
 
 const VERBS: { readonly [model in TransactionModel]: { readonly [word: string]: string } } = {
@@ -16,54 +16,59 @@ const EXPECTED: { readonly [model in TransactionModel]: string } = {
 }
 
 /**
- * The same events with the steps at the question: those of the answer where the transaction committed, otherwise those
- * that were asked for, and what they read left out. Throws `ForeignProblem`.
+ * Stores each transaction's steps in its invocation event. A committed transaction takes them from its
+ * response. Any other keeps the requested steps, without read results. Throws `ForeignProblem` if they are
+ * invalid.
  */
 export function withSteps(given: readonly ForeignEvent[], model: TransactionModel): readonly ForeignEvent[] {
-  const events = withQuestions(withClients(given, model))
-  const answers = new Map<number, ForeignEvent>()
+  const events = withInvocations(withClients(given, model))
+  const responses = new Map<number, ForeignEvent>()
   const open = new Map<ForeignEvent['process'], number>()
   for (const [i, event] of events.entries()) {
-    const asked = open.get(event.process)
-    // Nobody knows which answer is whose. The reader of events says so.
-    if (event.type === 'invoke' && asked !== undefined) return events
+    const requested = open.get(event.process)
+    // Overlapping invocations make the responses ambiguous. `historyOfEvents` reports the error.
+    if (event.type === 'invoke' && requested !== undefined) return events
     if (event.type === 'invoke') open.set(event.process, i)
-    else if (asked !== undefined) {
-      answers.set(asked, event)
+    else if (requested !== undefined) {
+      responses.set(requested, event)
       open.delete(event.process)
     }
   }
   return events.map((event, i) => {
     if (event.f !== 'txn')
-      throw problemAt(event.place, `"f" is txn in a history of ${model}, not "${event.f}"`)
+      throw problemAt(event.location, `"f" is txn in a history of ${model}, not "${event.f}"`)
     if (event.type !== 'invoke') return event
-    const asked = stepsOf(event, model, false)
-    const answer = answers.get(i)
-    if (answer?.type !== 'ok') return { ...event, value: asked }
-    const told = stepsOf(answer, model, true)
-    const changed = told.findIndex((step, at) => !isAnswerTo(step, asked[at]))
-    if (changed >= 0 || told.length !== asked.length)
-      throw problemAt(answer.place, `the answer has other steps than were asked for at ${event.place}`)
-    return { ...event, value: told }
+    const requested = stepsOf(event, model, false)
+    const response = responses.get(i)
+    if (response?.type !== 'ok') return { ...event, value: requested }
+    const returned = stepsOf(response, model, true)
+    const changed = returned.findIndex((step, at) => !matchesRequest(step, requested[at]))
+    if (changed >= 0 || returned.length !== requested.length)
+      throw problemAt(
+        response.location,
+        `the answer has other steps than were asked for at ${event.location}`,
+      )
+    return { ...event, value: returned }
   })
 }
 
 /**
- * Transactions that do not say who asked get a client each. An answer belongs to the first open question with its steps; if
- * there is none, the file has answers only.
+ * Assigns a new client to each anonymous transaction. A response is matched with the first pending invocation
+ * that has the same steps. If there is none, the file is assumed to contain only responses.
  */
 function withClients(events: readonly ForeignEvent[], model: TransactionModel): readonly ForeignEvent[] {
   const open: { readonly process: string; readonly steps: readonly Step[] }[] = []
   let clients = 0
   return events.map((event) => {
-    if (event.process !== NOBODY) return event
+    if (event.process !== ANONYMOUS) return event
     const steps = stepsOf(event, model, event.type === 'ok')
     const at =
       event.type === 'invoke'
         ? -1
         : open.findIndex(
-            ({ steps: asked }) =>
-              asked.length === steps.length && steps.every((step, i) => isAnswerTo(step, asked[i])),
+            ({ steps: requested }) =>
+              requested.length === steps.length &&
+              steps.every((step, i) => matchesRequest(step, requested[i])),
           )
     const process = open[at]?.process ?? `t${++clients}`
     if (at >= 0) open.splice(at, 1)
@@ -73,12 +78,12 @@ function withClients(events: readonly ForeignEvent[], model: TransactionModel): 
 }
 
 /**
- * Where a file has answers only, each question comes as early as it can: behind the answer before it to the same client. So no
- * order is taken for known that is not.
+ * Synthesizes invocations for a file that contains only responses. Each one is placed as early as possible,
+ * right after the client's previous response, so that no unobserved real-time order is assumed.
  */
-function withQuestions(events: readonly ForeignEvent[]): readonly ForeignEvent[] {
+function withInvocations(events: readonly ForeignEvent[]): readonly ForeignEvent[] {
   if (events.some(({ type }) => type === 'invoke')) return events
-  const question = (event: ForeignEvent): ForeignEvent => ({ ...event, type: 'invoke' })
+  const invocation = (event: ForeignEvent): ForeignEvent => ({ ...event, type: 'invoke' })
   const next = new Map<ForeignEvent, ForeignEvent>()
   const last = new Map<ForeignEvent['process'], ForeignEvent>()
   for (const event of events) {
@@ -88,21 +93,21 @@ function withQuestions(events: readonly ForeignEvent[]): readonly ForeignEvent[]
   }
   const later = new Set(next.values())
   return [
-    ...events.filter((event) => !later.has(event)).map(question),
+    ...events.filter((event) => !later.has(event)).map(invocation),
     ...events.flatMap((event) => {
       const after = next.get(event)
-      return after === undefined ? [event] : [event, question(after)]
+      return after === undefined ? [event] : [event, invocation(after)]
     }),
   ]
 }
 
 type Step = readonly [verb: string, key: string, value?: Json]
 
-function stepsOf(event: ForeignEvent, model: TransactionModel, answered: boolean): readonly Step[] & Json {
-  const { value, place } = event
+function stepsOf(event: ForeignEvent, model: TransactionModel, hasResults: boolean): readonly Step[] & Json {
+  const { value, location } = event
   if (!Array.isArray(value))
     throw problemAt(
-      place,
+      location,
       `the value of a txn is the list of its steps, not ${shortText(JSON.stringify(value))}`,
     )
   return (value as readonly Json[]).map((step) => {
@@ -110,22 +115,22 @@ function stepsOf(event: ForeignEvent, model: TransactionModel, answered: boolean
     const verb = typeof word === 'string' ? VERBS[model][word.replace(/^:/, '')] : undefined
     if (verb === undefined || key === undefined || key === null || (step as readonly Json[]).length > 3)
       throw problemAt(
-        place,
+        location,
         `a step of ${model} is ${EXPECTED[model]}, not ${shortText(JSON.stringify(step))}`,
       )
     const name = typeof key === 'string' ? key : JSON.stringify(key)
     if (verb !== 'read') return [verb, name, given]
-    if (!answered) return [verb, name]
+    if (!hasResults) return [verb, name]
     if (model === 'list-append' && given !== null && !Array.isArray(given))
       throw problemAt(
-        place,
+        location,
         `a read of list-append finds a list or nil, not ${shortText(JSON.stringify(given))}`,
       )
     return [verb, name, given]
   }) as readonly Step[] & Json
 }
 
-function isAnswerTo([verb, key, value]: Step, asked: Step | undefined): boolean {
-  if (asked?.[0] !== verb || asked[1] !== key) return false
-  return verb === 'read' || JSON.stringify(value) === JSON.stringify(asked[2])
+function matchesRequest([verb, key, value]: Step, requested: Step | undefined): boolean {
+  if (requested?.[0] !== verb || requested[1] !== key) return false
+  return verb === 'read' || JSON.stringify(value) === JSON.stringify(requested[2])
 }

@@ -1,32 +1,35 @@
-/** Anomaly: the name of a cycle, and a sentence for each of its steps. */
+/** Names the anomaly that a dependency cycle represents and explains each of its edges. */
 import { CLASSES, type CycleClass, FORBIDDEN } from './cycles.ts'
 import type { Fault, Order, Version } from './evidence.ts'
-import { type Edge, outsideOf } from './graph.ts'
+import { type Edge, externalOrderOf } from './graph.ts'
 import type { Kind, Level } from './levels.ts'
 import { bareText, keyed, type Transaction, type TransactionModel } from './transaction.ts'
 
-/** One step of a cycle, in words. */
+/** An edge of a cycle, with an explanation. */
 export interface CycleStep {
   readonly from: Transaction
   readonly to: Transaction
   readonly kind: Kind
-  /** Null if the order comes from sessions or real time. */
+  /** The key involved, or null for a process or real-time edge. */
   readonly key: string | null
-  /** Why the first comes before the second. */
+  /** The reason that `from` precedes `to`. */
   readonly why: string
 }
 
 export interface NamedCycle {
-  /** As in Adya's thesis and Elle: `G-single`, `G2-item-realtime`. */
+  /** The anomaly's code in Adya's thesis and Elle, such as `G-single` or `G2-item-realtime`. */
   readonly code: string
-  /** `read skew`, `write skew`, `long fork`. */
+  /** The common name, such as `read skew`, `write skew` or `long fork`. */
   readonly called: string
   readonly steps: readonly CycleStep[]
-  /** True if it has an order of two writes that nobody saw, and that is taken since the other one closes a cycle of whatever class. */
+  /**
+   * Whether the cycle relies on a write order that was not observed but inferred, because the opposite order
+   * also creates a cycle (possibly of another class).
+   */
   readonly forced: boolean
 }
 
-/** The names of faults that need no cycle. */
+/** The common names of the anomalies that involve no cycle. */
 export const FAULT_NAMES: { readonly [code in Fault['code']]: string } = {
   G1a: 'aborted read',
   G1b: 'intermediate read',
@@ -36,57 +39,58 @@ export const FAULT_NAMES: { readonly [code in Fault['code']]: string } = {
   'incompatible-order': 'reads that fit no one order of appends',
 }
 
-/** A cycle with its name; `transactions` are those of the evidence. */
-export function named(
+/** Names and explains a cycle. `transactions` is the list that the edges index into. */
+export function nameCycle(
   edges: readonly Edge[],
   code: CycleClass['code'],
   transactions: readonly Transaction[],
   model: TransactionModel,
 ): NamedCycle {
-  const outside = OUTSIDE.find((suffix) => edges.some((edge) => `-${outsideOf(edge)}` === suffix)) ?? ''
+  const external =
+    SUFFIXES.find((suffix) => edges.some((edge) => `-${externalOrderOf(edge)}` === suffix)) ?? ''
   return {
-    code: `${code}${outside}`,
-    called: outside === '' ? calledPlain(edges, code) : calledOutside(edges, code),
+    code: `${code}${external}`,
+    called: external === '' ? commonName(edges, code) : commonNameWithExternal(edges, code),
     steps: edges.map((edge) => ({
       from: transactions[edge.from]!,
       to: transactions[edge.to]!,
       kind: edge.kind,
       key: edge.order?.later.key ?? edge.version?.key ?? null,
-      why: whyText(edge, transactions, model),
+      why: explainEdge(edge, transactions, model),
     })),
     forced: edges.some(({ order }) => order?.known === 'forced'),
   }
 }
 
-/** The endings of codes for cycles that need real time or sessions, strongest first. */
-const OUTSIDE = ['-realtime', '-process']
+/** The code suffixes for cycles that depend on real-time or process order, strongest first. */
+const SUFFIXES = ['-realtime', '-process']
 
 /**
- * A name that claims no more than is true, where one of several cycles is there and nobody knows which: the mildest of
- * their classes, with all that they need from outside; and the mildest that the level forbids where one of them is
- * forced, or only `likely`.
+ * Returns the strongest name that is justified when at least one of `cycles` exists but it is unknown which.
+ * That is the least severe of their classes, with the strongest suffix that any of them needs. If a cycle is
+ * `forced`, or the write order is only `likely`, it is the least severe class that the level forbids.
  */
 export function nameOfAny(
   cycles: readonly NamedCycle[],
   { rw, order }: Level,
   likely: boolean,
 ): Pick<NamedCycle, 'code' | 'called'> {
-  const place = ({ code }: NamedCycle) => CLASSES.findIndex((one) => code.startsWith(one.code))
-  const mildest = cycles.reduce((a, b) => (place(b) > place(a) ? b : a))
-  const unsure = likely || cycles.some(({ forced }) => forced)
-  const plain = unsure ? FORBIDDEN[rw].code : CLASSES[place(mildest)]!.code
-  const needed = OUTSIDE.find((suffix) => cycles.some(({ code }) => code.endsWith(suffix))) ?? ''
-  const code = `${plain}${unsure && order !== null ? `-${order}` : needed}`
-  const alike = cycles.every((cycle) => cycle.code === code && cycle.called === mildest.called)
-  return { code, called: alike ? mildest.called : calledAtLeast(plain) }
+  const classIndex = ({ code }: NamedCycle) => CLASSES.findIndex((one) => code.startsWith(one.code))
+  const mildest = cycles.reduce((a, b) => (classIndex(b) > classIndex(a) ? b : a))
+  const uncertain = likely || cycles.some(({ forced }) => forced)
+  const baseCode = uncertain ? FORBIDDEN[rw].code : CLASSES[classIndex(mildest)]!.code
+  const needed = SUFFIXES.find((suffix) => cycles.some(({ code }) => code.endsWith(suffix))) ?? ''
+  const code = `${baseCode}${uncertain && order !== null ? `-${order}` : needed}`
+  const allSame = cycles.every((cycle) => cycle.code === code && cycle.called === mildest.called)
+  return { code, called: allSame ? mildest.called : genericName(baseCode) }
 }
 
-function calledAtLeast(code: CycleClass['code']): string {
+function genericName(code: CycleClass['code']): string {
   if (code === 'G-single') return 'single anti-dependency cycle'
   return code === 'G-nonadjacent' ? 'non-adjacent anti-dependency cycle' : 'anti-dependency cycle'
 }
 
-function calledPlain(edges: readonly Edge[], code: CycleClass['code']): string {
+function commonName(edges: readonly Edge[], code: CycleClass['code']): string {
   const rw = edges.filter(({ kind }) => kind === 'rw')
   const keys = new Set(rw.map(({ order }) => order!.later.key))
   switch (code) {
@@ -107,38 +111,38 @@ function calledPlain(edges: readonly Edge[], code: CycleClass['code']): string {
   }
 }
 
-/** Two that wrote one key, and at least one of them after a read that the other has overtaken. */
+/** Returns whether two transactions wrote the same key and at least one missed the other's write. */
 function isLostUpdate(edges: readonly Edge[]): boolean {
   const keys = new Set(edges.map(({ order, version }) => (order?.later ?? version)!.key))
   return edges.length === 2 && keys.size === 1 && edges.every(({ kind }) => kind !== 'wr')
 }
 
-/** Each of the two that read what the other side overwrote has seen what its own side wrote. */
+/** Returns whether every `rw` edge directly follows a `wr` edge, as in a long fork. */
 function isFork(edges: readonly Edge[]): boolean {
   return edges.every(({ kind }, i) => kind !== 'rw' || edges.at(i - 1)!.kind === 'wr')
 }
 
-function calledOutside(edges: readonly Edge[], code: CycleClass['code']): string {
+function commonNameWithExternal(edges: readonly Edge[], code: CycleClass['code']): string {
   if (code === 'G-single' && edges.length === 2)
     return edges.some(({ kind }) => kind === 'wr') ? 'read skew' : 'stale read'
   return { G0: 'write cycle', G1c: 'circular information flow' }[code as string] ?? 'anti-dependency cycle'
 }
 
-function whyText(edge: Edge, transactions: readonly Transaction[], model: TransactionModel): string {
+function explainEdge(edge: Edge, transactions: readonly Transaction[], model: TransactionModel): string {
   const [from, to] = [transactions[edge.from]!.name, transactions[edge.to]!.name]
   switch (edge.kind) {
     case 'wr':
       return model === 'list-append'
         ? `${to} read key ${edge.version!.key} with ${bareText(edge.version!.value)}, which ${from} appended`
-        : `${to} read ${shown(edge.version!)}, which ${from} wrote`
+        : `${to} read ${versionText(edge.version!)}, which ${from} wrote`
     case 'rw':
       return model === 'list-append'
         ? `${from} read key ${edge.order!.later.key} without ${bareText(edge.order!.later.value)}, which ${to} appended`
-        : `${from} read ${shown(edge.order!.earlier)}, and ${to} wrote ${shown(edge.order!.later)} after that${knownText(edge.order!)}`
+        : `${from} read ${versionText(edge.order!.earlier)}, and ${to} wrote ${versionText(edge.order!.later)} after that${knownText(edge.order!)}`
     case 'ww':
       return model === 'list-append'
         ? `${from} appended ${bareText(edge.order!.earlier.value)} to key ${edge.order!.later.key} before ${to} appended ${bareText(edge.order!.later.value)}${knownText(edge.order!)}`
-        : `${from} wrote ${shown(edge.order!.earlier)} before ${to} wrote ${shown(edge.order!.later)}${knownText(edge.order!)}`
+        : `${from} wrote ${versionText(edge.order!.earlier)} before ${to} wrote ${versionText(edge.order!.later)}${knownText(edge.order!)}`
     case 'process':
       return `${from} was answered before the same client asked for ${to}`
     case 'realtime':
@@ -146,11 +150,11 @@ function whyText(edge: Edge, transactions: readonly Transaction[], model: Transa
   }
 }
 
-function shown({ key, value }: Version): string {
+function versionText({ key, value }: Version): string {
   return keyed(key, value)
 }
 
-/** Says how the order of two writes is known, if that is not obvious. */
+/** Explains how the order of two writes was established, unless it is obvious. */
 function knownText({ known, earlier }: Order): string {
   if (earlier.writer < 0) return ''
   switch (known) {

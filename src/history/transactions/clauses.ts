@@ -1,229 +1,241 @@
-/** Clauses: choices between two ways, and the clauses learned from conflicts between them. */
+/** A small CDCL SAT solver that delegates the meaning of its literals to a theory solver. */
 
-/** A way is `2 * choice` or `2 * choice + 1`; the other way of the same choice is `way ^ 1`. */
-export type Way = number
+/** A literal of variable `v`, encoded as `2 * v` or `2 * v + 1`. Its negation is `literal ^ 1`. */
+export type Literal = number
 
-/** At least one of `ways` is taken. */
+/** A disjunction of literals. */
 export interface Clause {
-  /** The first two are watched. */
-  readonly ways: Way[]
-  /** What it follows from: other clauses, and what the theory said. */
-  readonly from: readonly Clause[]
-  readonly said: readonly number[]
+  /** The first two literals are the watched ones. */
+  readonly literals: Literal[]
+  /** The clauses that this one was resolved from. `facts` lists the theory facts that it relies on. */
+  readonly antecedents: readonly Clause[]
+  readonly facts: readonly number[]
 }
 
-const CHOICE_BYTES = 300
+const VARIABLE_BYTES = 300
 const CLAUSE_BYTES = 400
-const WAY_BYTES = 16
+const LITERAL_BYTES = 16
 
-/** Ways that conflict, with the reason. */
-export interface Clash {
-  readonly ways: readonly Way[]
-  readonly said: readonly number[]
-}
-
-/** What ways mean, told from outside. Ways are taken and given back last in, first out. */
-export interface Theory {
-  /** What `take` would say, without taking anything. */
-  test(way: Way): Clash | null
-  /** Null if the way goes with all that were taken before; otherwise which do not go together, this one among them. */
-  take(way: Way): Clash | null
-  /** Undoes all but the first `count` ways. */
-  keep(count: number): void
+/** A set of literals that cannot all be true, and the theory facts that show it. */
+export interface Conflict {
+  readonly literals: readonly Literal[]
+  readonly facts: readonly number[]
 }
 
 /**
- * Conflict-driven clause learning (Marques-Silva and Sakallah, "GRASP", 1999) with two watched ways a clause (Moskewicz
- * and others, "Chaff", 2001). What is chosen, and in which order, is up to the caller.
+ * A theory solver, which gives literals their meaning. Literals are assigned and retracted in stack order.
  */
-export class Clauses {
-  /** The number of conflicts. */
-  clashes = 0
-  /** The memory for choices and clauses, rounded up. */
+export interface Theory {
+  /** Returns the conflict that `assign` would report, without assigning the literal. */
+  test(literal: Literal): Conflict | null
+  /** Assigns a literal. Returns a conflict that includes it if it is inconsistent with earlier ones. */
+  assign(literal: Literal): Conflict | null
+  /** Retracts all but the first `count` assignments. */
+  backtrack(count: number): void
+}
+
+/**
+ * Conflict-driven clause learning (Marques-Silva and Sakallah, "GRASP", 1999) with two watched literals per
+ * clause (Moskewicz et al., "Chaff", 2001). The caller makes the decisions.
+ */
+export class Solver {
+  /** The number of conflicts so far. */
+  conflicts = 0
+  /** An upper estimate of the memory used by variables and clauses. */
   bytes = 0
-  /** Of each choice: the way taken, or -1. */
-  private readonly taken: Way[] = []
-  private readonly depth: number[] = []
+  /** The true literal of each variable, or -1 if the variable is unassigned. */
+  private readonly assignment: Literal[] = []
+  private readonly level: number[] = []
   private readonly reason: (Clause | null)[] = []
-  private readonly watching: Clause[][] = []
-  /** Ways in the order in which they were taken, and where each depth begins. */
-  private readonly trail: Way[] = []
-  private readonly starts: number[] = []
-  private done = 0
+  private readonly watches: Clause[][] = []
+  /** The assigned literals in order. `levelStarts` holds the index at which each decision level begins. */
+  private readonly trail: Literal[] = []
+  private readonly levelStarts: number[] = []
+  private propagated = 0
 
   constructor(private readonly theory: Theory) {}
 
-  /** A new choice; its first way is `2 *` what comes back. */
-  choice(): number {
-    this.bytes += CHOICE_BYTES
-    this.depth.push(0)
+  /** Creates a variable and returns its index. */
+  addVariable(): number {
+    this.bytes += VARIABLE_BYTES
+    this.level.push(0)
     this.reason.push(null)
-    this.watching.push([], [])
-    return this.taken.push(-1) - 1
+    this.watches.push([], [])
+    return this.assignment.push(-1) - 1
   }
 
-  isTaken(way: Way): boolean {
-    return this.taken[way >> 1] === way
+  isTrue(literal: Literal): boolean {
+    return this.assignment[literal >> 1] === literal
   }
 
-  isOpen(choice: number): boolean {
-    return this.taken[choice] === -1
+  isUnassigned(variable: number): boolean {
+    return this.assignment[variable] === -1
   }
 
-  /** Takes a way, and all that follows; null if that is possible, after some of what was taken before was given back. Otherwise why nothing is. */
-  decide(way: Way): Clause | null {
-    const not = this.theory.test(way)
-    if (not === null) {
-      this.starts.push(this.trail.length)
-      this.enter(way, null)
+  /**
+   * Assigns a literal and propagates, learning and backjumping on conflicts. Returns the final conflict
+   * clause if the problem is unsatisfiable, and null otherwise.
+   */
+  decide(literal: Literal): Clause | null {
+    const theoryConflict = this.theory.test(literal)
+    if (theoryConflict === null) {
+      this.levelStarts.push(this.trail.length)
+      this.enqueue(literal, null)
     } else {
-      const { ways, ...why } = this.excluding(not)
-      const clause = { ...why, ways: [way ^ 1, ...ways.filter((one) => one !== (way ^ 1))] }
-      this.keep(clause)
-      this.enter(way ^ 1, clause)
+      const { literals, ...rest } = this.conflictClause(theoryConflict)
+      const clause = { ...rest, literals: [literal ^ 1, ...literals.filter((one) => one !== (literal ^ 1))] }
+      this.addClause(clause)
+      this.enqueue(literal ^ 1, clause)
     }
     for (;;) {
-      const clash = this.follow()
-      if (clash === null) return null
-      this.clashes++
-      if (this.starts.length === 0) return clash
-      const { clause, depth } = this.learn(clash)
-      this.backTo(depth)
-      this.keep(clause)
-      this.enter(clause.ways[0]!, clause)
+      const conflict = this.propagate()
+      if (conflict === null) return null
+      this.conflicts++
+      if (this.levelStarts.length === 0) return conflict
+      const { clause, level } = this.analyze(conflict)
+      this.backjump(level)
+      this.addClause(clause)
+      this.enqueue(clause.literals[0]!, clause)
     }
   }
 
-  /** The clause that says so of a clash; what was taken last comes first. */
-  private excluding({ ways, said }: Clash): Clause {
-    const depthOf = (way: Way) => this.depth[way >> 1]!
-    const excluded = ways.map((way) => way ^ 1)
-    return { ways: excluded.sort((a, b) => depthOf(b) - depthOf(a) || a - b), from: [], said }
+  /** Converts a theory conflict into a clause, with literals sorted by descending decision level. */
+  private conflictClause({ literals, facts }: Conflict): Clause {
+    const levelOf = (literal: Literal) => this.level[literal >> 1]!
+    const falsified = literals.map((literal) => literal ^ 1)
+    return { literals: falsified.sort((a, b) => levelOf(b) - levelOf(a) || a - b), antecedents: [], facts }
   }
 
-  private keep(clause: Clause): void {
-    this.bytes += CLAUSE_BYTES + clause.ways.length * WAY_BYTES
-    if (clause.ways.length > 1) for (const one of clause.ways.slice(0, 2)) this.watching[one]!.push(clause)
+  private addClause(clause: Clause): void {
+    this.bytes += CLAUSE_BYTES + clause.literals.length * LITERAL_BYTES
+    if (clause.literals.length > 1)
+      for (const one of clause.literals.slice(0, 2)) this.watches[one]!.push(clause)
   }
 
-  /** All statements of the theory on which a clause is based. */
-  groundsOf(clause: Clause): ReadonlySet<number> {
-    const said = new Set<number>()
+  /** Returns all theory facts that a clause transitively depends on. */
+  supportOf(clause: Clause): ReadonlySet<number> {
+    const facts = new Set<number>()
     const seen = new Set<Clause>()
     const open = [clause]
     for (let one = open.pop(); one !== undefined; one = open.pop()) {
       if (seen.has(one)) continue
       seen.add(one)
-      for (const each of one.said) said.add(each)
-      open.push(...one.from)
-      for (const way of one.ways) {
-        const reason = this.reason[way >> 1]
-        if (this.isTaken(way ^ 1) && this.depth[way >> 1] === 0 && reason) open.push(reason)
+      for (const each of one.facts) facts.add(each)
+      open.push(...one.antecedents)
+      for (const literal of one.literals) {
+        const reason = this.reason[literal >> 1]
+        if (this.isTrue(literal ^ 1) && this.level[literal >> 1] === 0 && reason) open.push(reason)
       }
     }
-    return said
+    return facts
   }
 
-  private enter(way: Way, reason: Clause | null): void {
-    const choice = way >> 1
-    this.taken[choice] = way
-    this.depth[choice] = this.starts.length
-    this.reason[choice] = reason
-    this.trail.push(way)
+  private enqueue(literal: Literal, reason: Clause | null): void {
+    const variable = literal >> 1
+    this.assignment[variable] = literal
+    this.level[variable] = this.levelStarts.length
+    this.reason[variable] = reason
+    this.trail.push(literal)
   }
 
-  /** Informs the theory, and takes the ways that follow from clauses. Ends at a clause whose ways are all excluded. */
-  private follow(): Clause | null {
-    while (this.done < this.trail.length) {
-      const way = this.trail[this.done++]!
-      const clash = this.theory.take(way)
-      if (clash !== null) return this.excluding(clash)
-      const excluded = this.exclude(way ^ 1)
-      if (excluded !== null) return excluded
+  /** Passes new assignments to the theory and runs unit propagation. Returns the conflict clause, if any. */
+  private propagate(): Clause | null {
+    while (this.propagated < this.trail.length) {
+      const literal = this.trail[this.propagated++]!
+      const conflict = this.theory.assign(literal)
+      if (conflict !== null) return this.conflictClause(conflict)
+      const falsified = this.updateWatches(literal ^ 1)
+      if (falsified !== null) return falsified
     }
     return null
   }
 
-  /** Each clause that watches this way watches another one, or its last way is taken. */
-  private exclude(way: Way): Clause | null {
-    const watching = this.watching[way]!
+  /**
+   * Visits the clauses that watch a literal that has become false. Each one either moves its watch or
+   * propagates its other watched literal. Returns the first clause whose literals are all false, if any.
+   */
+  private updateWatches(literal: Literal): Clause | null {
+    const watches = this.watches[literal]!
     let kept = 0
-    for (let i = 0; i < watching.length; i++) {
-      const clause = watching[i]!
-      const { ways } = clause
-      if (ways[0] === way) {
-        ways[0] = ways[1]!
-        ways[1] = way
+    for (let i = 0; i < watches.length; i++) {
+      const clause = watches[i]!
+      const { literals } = clause
+      if (literals[0] === literal) {
+        literals[0] = literals[1]!
+        literals[1] = literal
       }
-      const other = ways[0]!
-      if (this.isTaken(other) || !this.moveWatch(clause)) {
-        watching[kept++] = clause
-        if (this.isTaken(other)) continue
-        if (this.isTaken(other ^ 1)) {
-          while (++i < watching.length) watching[kept++] = watching[i]!
-          watching.length = kept
+      const other = literals[0]!
+      if (this.isTrue(other) || !this.moveWatch(clause)) {
+        watches[kept++] = clause
+        if (this.isTrue(other)) continue
+        if (this.isTrue(other ^ 1)) {
+          while (++i < watches.length) watches[kept++] = watches[i]!
+          watches.length = kept
           return clause
         }
-        this.enter(other, clause)
+        this.enqueue(other, clause)
       }
     }
-    watching.length = kept
+    watches.length = kept
     return null
   }
 
   private moveWatch(clause: Clause): boolean {
-    const { ways } = clause
-    for (let i = 2; i < ways.length; i++) {
-      if (this.isTaken(ways[i]! ^ 1)) continue
-      const free = ways[i]!
-      ways[i] = ways[1]!
-      ways[1] = free
-      this.watching[free]!.push(clause)
+    const { literals } = clause
+    for (let i = 2; i < literals.length; i++) {
+      if (this.isTrue(literals[i]! ^ 1)) continue
+      const free = literals[i]!
+      literals[i] = literals[1]!
+      literals[1] = free
+      this.watches[free]!.push(clause)
       return true
     }
     return false
   }
 
-  /** The first way at this depth from which the clash follows ("first unique implication point"), and what else it needs. */
-  private learn(clash: Clause): { readonly clause: Clause; readonly depth: number } {
-    const now = this.starts.length
-    const from: Clause[] = [clash]
-    const met = new Set<number>()
-    const earlier: Way[] = []
+  /**
+   * Learns the first-UIP (unique implication point) clause of a conflict and returns it with the backjump
+   * level.
+   */
+  private analyze(conflict: Clause): { readonly clause: Clause; readonly level: number } {
+    const currentLevel = this.levelStarts.length
+    const antecedents: Clause[] = [conflict]
+    const visited = new Set<number>()
+    const earlier: Literal[] = []
     let open = 0
     let at = this.trail.length
-    let ways: readonly Way[] = clash.ways
+    let literals: readonly Literal[] = conflict.literals
     for (;;) {
-      for (const way of ways) {
-        const choice = way >> 1
-        if (met.has(choice) || this.isTaken(way)) continue
-        met.add(choice)
-        if (this.depth[choice] === now) open++
-        else if (this.depth[choice]! > 0) earlier.push(way)
+      for (const literal of literals) {
+        const variable = literal >> 1
+        if (visited.has(variable) || this.isTrue(literal)) continue
+        visited.add(variable)
+        if (this.level[variable] === currentLevel) open++
+        else if (this.level[variable]! > 0) earlier.push(literal)
       }
       do at--
-      while (!met.has(this.trail[at]! >> 1) || this.depth[this.trail[at]! >> 1] !== now)
+      while (!visited.has(this.trail[at]! >> 1) || this.level[this.trail[at]! >> 1] !== currentLevel)
       open--
       if (open === 0) break
       const reason = this.reason[this.trail[at]! >> 1]!
-      from.push(reason)
-      ways = reason.ways
+      antecedents.push(reason)
+      literals = reason.literals
     }
-    const depthOf = (way: Way) => this.depth[way >> 1]!
-    earlier.sort((a, b) => depthOf(b) - depthOf(a) || a - b)
+    const levelOf = (literal: Literal) => this.level[literal >> 1]!
+    earlier.sort((a, b) => levelOf(b) - levelOf(a) || a - b)
     return {
-      clause: { ways: [this.trail[at]! ^ 1, ...earlier], from, said: [] },
-      depth: earlier.length === 0 ? 0 : depthOf(earlier[0]!),
+      clause: { literals: [this.trail[at]! ^ 1, ...earlier], antecedents, facts: [] },
+      level: earlier.length === 0 ? 0 : levelOf(earlier[0]!),
     }
   }
 
-  private backTo(depth: number): void {
-    const length = this.starts[depth]
+  private backjump(level: number): void {
+    const length = this.levelStarts[level]
     if (length === undefined) return
-    for (const way of this.trail.slice(length)) this.taken[way >> 1] = -1
+    for (const literal of this.trail.slice(length)) this.assignment[literal >> 1] = -1
     this.trail.length = length
-    this.starts.length = depth
-    this.done = Math.min(this.done, length)
-    this.theory.keep(this.done)
+    this.levelStarts.length = level
+    this.propagated = Math.min(this.propagated, length)
+    this.theory.backtrack(this.propagated)
   }
 }

@@ -1,18 +1,19 @@
-/** Cycles in a graph of dependencies: finds out whether a class of them exists, and returns a smallest one. */
+/** Detects cycles of a given class in a dependency graph and finds a shortest one. */
 import type { Edge, Graph } from './graph.ts'
 import type { Kind, Level } from './levels.ts'
 
 /**
- * What a walk may take. `step` says what the walk remembers after an edge, 0 or 1, or null if it must not take it;
- * it begins with 0 and is a cycle of this class when it is back with `goal`.
+ * A class of cycles, defined by a two-state automaton over edge kinds. The automaton starts in state 0, and
+ * `step` returns the next state, or null if the edge is not allowed. A closed walk belongs to the class if it
+ * ends in state `goal`.
  */
 export interface CycleClass {
   readonly code: 'G0' | 'G1c' | 'G-single' | 'G-nonadjacent' | 'G2-item'
   readonly goal: 0 | 1
-  step(memory: 0 | 1, kind: Kind): 0 | 1 | null
+  step(phase: 0 | 1, kind: Kind): 0 | 1 | null
 }
 
-/** The classes, worst first. */
+/** The cycle classes, most severe first. */
 export const CLASSES: readonly CycleClass[] = [
   { code: 'G0', goal: 0, step: (_, kind) => (kind === 'rw' || kind === 'wr' ? null : 0) },
   { code: 'G1c', goal: 0, step: (_, kind) => (kind === 'rw' ? null : 0) },
@@ -21,7 +22,7 @@ export const CLASSES: readonly CycleClass[] = [
   { code: 'G2-item', goal: 0, step: () => 0 },
 ]
 
-/** The weakest class that is forbidden: a graph without it has none of the others. */
+/** The broadest forbidden class for each `rw` setting. It includes all the more severe classes. */
 export const FORBIDDEN = { never: CLASSES[1]!, apart: CLASSES[3]!, all: CLASSES[4]! } as const
 
 export function weakestOf({ rw, dirtyReads = false }: Level): CycleClass {
@@ -29,20 +30,21 @@ export function weakestOf({ rw, dirtyReads = false }: Level): CycleClass {
 }
 
 /**
- * The transactions that lie on a closed walk of the class, in groups that reach each other. None: there is no such
- * cycle. For the classes of `FORBIDDEN` only, whose walks are closed wherever they meet themselves.
+ * Returns the strongly connected groups of transactions that lie on a closed walk of the class. The result is
+ * empty if there is no such cycle. Valid only for the classes in `FORBIDDEN`, for which any cycle in the
+ * product of the graph and the automaton is a member of the class.
  */
-export function knots(graph: Graph, { step }: CycleClass): readonly (readonly number[])[] {
+export function cyclicComponents(graph: Graph, { step }: CycleClass): readonly (readonly number[])[] {
   const groups = components(graph.length * 2, (state, visit) => {
     for (const { to, kind } of graph[state >> 1]!) {
-      const memory = step((state & 1) as 0 | 1, kind)
-      if (memory !== null) visit(to * 2 + memory)
+      const phase = step((state & 1) as 0 | 1, kind)
+      if (phase !== null) visit(to * 2 + phase)
     }
   })
   return groups.map((states) => [...new Set(states.map((state) => state >> 1))].sort((a, b) => a - b))
 }
 
-/** Strongly connected components of more than one state (Tarjan 1972), without recursion. */
+/** Returns the strongly connected components with more than one state (Tarjan 1972, without recursion). */
 function components(
   size: number,
   each: (state: number, visit: (next: number) => void) => void,
@@ -74,8 +76,8 @@ function components(
         continue
       }
       open.pop()
-      const below = open.at(-1)
-      if (below !== undefined) low[below.state] = Math.min(low[below.state]!, low[top.state]!)
+      const parent = open.at(-1)
+      if (parent !== undefined) low[parent.state] = Math.min(low[parent.state]!, low[top.state]!)
       if (low[top.state] !== index[top.state]) continue
       const group = stack.splice(stack.lastIndexOf(top.state))
       for (const state of group) onStack[state] = 0
@@ -85,10 +87,13 @@ function components(
   return found
 }
 
-/** How many edges a search for a smallest cycle looks at; then it is content with the smallest so far. */
+/** The number of edges after which the search settles for the shortest cycle found so far. */
 const MAX_EDGES = 20_000_000
 
-/** A smallest cycle of a class among some transactions, or null. `edgesFrom` lists what leaves one. Of equal ones the first in the order of the history. */
+/**
+ * Returns a shortest cycle of the class within the transactions `among`, or null. `edgesFrom` returns a
+ * transaction's outgoing edges. Ties go to the cycle that starts earliest in the history.
+ */
 export function smallestCycle(
   edgesFrom: (transaction: number) => readonly Edge[],
   among: readonly number[],
@@ -96,26 +101,26 @@ export function smallestCycle(
 ): readonly Edge[] | null {
   const inside = new Set(among)
   let best: readonly Edge[] | null = null
-  let looked = 0
+  let edgesVisited = 0
   for (const start of among) {
-    if (best !== null && (best.length === 2 || looked > MAX_EDGES)) break
-    const came = new Map<number, { readonly edge: Edge; readonly state: number }>()
+    if (best !== null && (best.length === 2 || edgesVisited > MAX_EDGES)) break
+    const parents = new Map<number, { readonly edge: Edge; readonly state: number }>()
     let layer = [start * 2]
     let found: readonly Edge[] | null = null
     for (let depth = 1; layer.length > 0 && found === null && depth < (best?.length ?? Infinity); depth++) {
       const next: number[] = []
       for (const state of layer) {
         for (const edge of edgesFrom(state >> 1)) {
-          looked++
-          const memory = inside.has(edge.to) ? step((state & 1) as 0 | 1, edge.kind) : null
-          if (memory === null) continue
-          const to = edge.to * 2 + memory
-          if (came.has(to)) continue
-          came.set(to, { edge, state })
+          edgesVisited++
+          const phase = inside.has(edge.to) ? step((state & 1) as 0 | 1, edge.kind) : null
+          if (phase === null) continue
+          const to = edge.to * 2 + phase
+          if (parents.has(to)) continue
+          parents.set(to, { edge, state })
           next.push(to)
         }
       }
-      if (came.has(start * 2 + goal)) found = walkBack(came, start * 2, start * 2 + goal)
+      if (parents.has(start * 2 + goal)) found = walkBack(parents, start * 2, start * 2 + goal)
       layer = next
     }
     best = found ?? best
@@ -124,14 +129,14 @@ export function smallestCycle(
 }
 
 function walkBack(
-  came: ReadonlyMap<number, { readonly edge: Edge; readonly state: number }>,
+  parents: ReadonlyMap<number, { readonly edge: Edge; readonly state: number }>,
   start: number,
   end: number,
 ): readonly Edge[] {
   const edges: Edge[] = []
   let at = end
   do {
-    const { edge, state } = came.get(at)!
+    const { edge, state } = parents.get(at)!
     edges.unshift(edge)
     at = state
   } while (at !== start)

@@ -1,58 +1,59 @@
-/** eitherWay: two writes of which neither can have come before the other, among few transactions. */
+/** Explains an unsatisfiable core by finding two writes that create a cycle in either order. */
 import { type Ends, Precedence } from './precedence.ts'
 
-/** What counts of a version: `of` is handed back. Transactions are places in the graph. */
+/** A version's writer and readers, as indexes into the graph. `source` identifies it in the result. */
 export interface OpenVersion<T> {
-  readonly of: T
+  readonly source: T
   readonly writer: number
   readonly readers: readonly number[]
 }
 
 /**
- * `forced` follows from the graph alone, one after the other: the other way round would close a cycle. With these, of the
- * two writes of `either` neither can be first.
+ * A proof that no write order exists. Each pair in `forced` follows from the graph and the preceding pairs,
+ * because the opposite order would create a cycle. Given those, the two writes in `either` cannot be ordered
+ * either way.
  */
-interface EitherWay<T> {
+interface Contradiction<T> {
   readonly forced: readonly (readonly [T, T])[]
   readonly either: readonly [T, T]
 }
 
 type Pair<T> = readonly [earlier: OpenVersion<T>, later: OpenVersion<T>]
 
-/** Null if that needs an assumption. */
-export function eitherWay<T>(
+/** Derives a contradiction by propagation alone. Returns null if that would require a case split. */
+export function findContradiction<T>(
   graph: readonly (readonly Ends[])[],
   groups: readonly (readonly OpenVersion<T>[])[],
   apart: boolean,
-): EitherWay<T> | null {
+): Contradiction<T> | null {
   const edges = graph.map((all) => [...all])
-  const plain = ([a, b]: Pair<T>) => [a.of, b.of] as const
+  const sources = ([a, b]: Pair<T>) => [a.source, b.source] as const
   const forced: Pair<T>[] = []
-  const there = new Set(edges.flatMap((all) => all.map(nameOf)))
-  const isKnown = (pair: Pair<T>) => endsOf(pair).every((edge) => there.has(nameOf(edge)))
+  const existing = new Set(edges.flatMap((all) => all.map(nameOf)))
+  const isKnown = (pair: Pair<T>) => endsOf(pair).every((edge) => existing.has(nameOf(edge)))
   let open = groups
     .flatMap((group) => group.flatMap((a, i) => group.slice(i + 1).map((b): Pair<T> => [a, b])))
     .filter(([a, b]) => !isKnown([a, b]) && !isKnown([b, a]))
   for (;;) {
     const precedence = new Precedence(edges, apart)
     const comesBefore = precedence.closure()!
-    const closes = (pair: Pair<T>) => precedence.forbids(endsOf(pair), comesBefore)
-    const ways = open.map((pair) => {
+    const createsCycle = (pair: Pair<T>) => precedence.forbids(endsOf(pair), comesBefore)
+    const candidates = open.map((pair) => {
       const other: Pair<T> = [pair[1], pair[0]]
-      return { pair, other, not: closes(pair), neither: closes(other) }
+      return { pair, other, forwardCycle: createsCycle(pair), reverseCycle: createsCycle(other) }
     })
-    const clash = ways.find(({ not, neither }) => not && neither)
-    if (clash !== undefined) return { forced: forced.map(plain), either: plain(clash.pair) }
-    const next = ways.find(({ not, neither }) => not || neither)
+    const conflict = candidates.find(({ forwardCycle, reverseCycle }) => forwardCycle && reverseCycle)
+    if (conflict !== undefined) return { forced: forced.map(sources), either: sources(conflict.pair) }
+    const next = candidates.find(({ forwardCycle, reverseCycle }) => forwardCycle || reverseCycle)
     if (next === undefined) return null
-    const taken = next.not ? next.other : next.pair
-    forced.push(taken)
+    const implied = next.forwardCycle ? next.other : next.pair
+    forced.push(implied)
     open = open.filter((pair) => pair !== next.pair)
-    for (const edge of endsOf(taken)) edges[edge.from]!.push(edge)
+    for (const edge of endsOf(implied)) edges[edge.from]!.push(edge)
   }
 }
 
-/** What the order of two versions says of their writers and readers; see `edgesOf`. */
+/** Returns the edges implied by ordering two versions, like `edgesOf` in `graph.ts`. */
 function endsOf([earlier, later]: Pair<unknown>): readonly Ends[] {
   const ends = (from: number, kind: 'ww' | 'rw'): Ends => ({ from, to: later.writer, kind })
   return [

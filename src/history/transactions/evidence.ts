@@ -1,8 +1,12 @@
-/** Evidence: who wrote and who read which version of each key, and what is known of the order of versions. */
+/**
+ * Defines the evidence extracted from a history: each version's writer and readers, and the version order.
+ */
 import type { Json } from '../../base/canonical.ts'
 import type { Transaction } from './transaction.ts'
 
-/** The value of a key after one transaction. Transactions are indexes of a list. -1 stands for the first state. */
+/**
+ * A version of a key. Transactions are indexes into `Evidence.transactions`; writer -1 is the initial state.
+ */
 export interface Version {
   readonly key: string
   readonly value: Json
@@ -10,11 +14,14 @@ export interface Version {
   readonly readers: number[]
 }
 
-/** One version came before another. */
+/** A constraint that one version precedes another. */
 export interface Order {
   readonly earlier: Version
   readonly later: Version
-  /** How that is known: one list shows both, the writer of the later version had read the earlier one, or from sessions and real time. */
+  /**
+   * The source of the constraint: a list that contains both versions, a read of the earlier version by the
+   * writer of the later one, process order, real time, an assumption, or an inference from other constraints.
+   */
   readonly known: 'list' | 'read' | 'process' | 'realtime' | 'assumed' | 'forced'
 }
 
@@ -22,26 +29,29 @@ export interface KeyEvidence {
   readonly key: string
   readonly first: Version
   readonly versions: readonly Version[]
-  /** Enough of what is known of the order: the rest follows. Of versions without an entry only `first` is known to be earlier. */
+  /**
+   * The known version order, without the pairs implied by transitivity. A version that never appears as
+   * `later` is only known to follow `first`.
+   */
   readonly order: readonly Order[]
-  /** Groups of versions that nothing puts in an order, by what is here alone. */
+  /** The versions whose relative order the reads do not fully determine. */
   readonly unordered: readonly Version[]
 }
 
 export interface Evidence {
-  /** Those that took effect: all that were told so, and those of unknown outcome whose writes were seen. */
+  /** All acknowledged transactions, plus those of unknown outcome whose writes were observed. */
   readonly transactions: readonly Transaction[]
   readonly keys: readonly KeyEvidence[]
 }
 
-/** A fault that shows without any order of transactions. Names are those of Adya's thesis and of Elle. */
+/** An anomaly that can be detected without ordering transactions. The codes follow Adya's thesis and Elle. */
 export interface Fault {
   readonly code: 'G1a' | 'G1b' | 'internal' | 'unwritten' | 'duplicate-elements' | 'incompatible-order'
   readonly why: string
   readonly witness: readonly Transaction[]
 }
 
-/** Thrown while evidence is collected, if no more can be found. The caller of the collector catches it. */
+/** Thrown to stop collecting evidence when a fault is found or the history turns out to be ambiguous. */
 export class Stop extends Error {
   constructor(readonly reason: { readonly fault: Fault } | { readonly unclear: string }) {
     super('fault' in reason ? reason.fault.why : reason.unclear)

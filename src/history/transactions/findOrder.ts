@@ -1,66 +1,71 @@
-/** findOrder: whether writes that nothing puts in an order have one that a level allows, for as many as there are. */
+/** Searches for an order of the unordered writes that satisfies an isolation level. */
 import type { Budget } from '../budget.ts'
-import { type Clash, type Clause, Clauses, type Theory, type Way } from './clauses.ts'
+import { type Clause, type Conflict, type Literal, Solver, type Theory } from './clauses.ts'
 import type { Version } from './evidence.ts'
 import { edgesOf, type Graph } from './graph.ts'
-import { type Circle, LiveOrder } from './liveOrder.ts'
+import { type Cycle, TopologicalOrder } from './liveOrder.ts'
 import { Precedence } from './precedence.ts'
 
 /**
- * `some`: there is one. `none`: there is none, and that shows among the transactions `among` alone. `unknown`: patience or
- * memory ran out, after so many pairs of writes.
+ * The result of the search.
+ *
+ * - `some`: a valid order exists.
+ * - `none`: no valid order exists, and the transactions in `among` are enough to prove it.
+ * - `unknown`: a limit or the memory budget was exceeded after trying `pairs` pairs of writes.
  */
-export type Found =
+export type OrderResult =
   | { readonly kind: 'some' }
   | { readonly kind: 'none'; readonly among: readonly number[] }
   | { readonly kind: 'unknown'; readonly pairs: number }
 
-/** How often choices may not go together, and how many edges may be looked at. */
-export interface Patience {
-  readonly clashes: number
+/** The maximum numbers of solver conflicts and edge visits. */
+export interface SolverLimits {
+  readonly conflicts: number
   readonly edges: number
 }
 
 /**
- * `graph` has no forbidden cycle; `groups` are the versions of each key that it leaves open; `rank` is where to begin.
+ * Searches for a version order that creates no forbidden cycle. `graph` must not contain one already.
+ * `groups` holds the unordered versions of each key, and `rank` seeds the initial transaction order.
  *
- * Of two versions of a key one came first, and so did all who read it: a choice with two ways, as in Cobra (Tan and others,
- * 2020) and PolySI (Huang and others, 2023). Here a choice is made where it matters only: transactions stand in one order
- * that keeps all that is known, and where a read in it does not find what was written last before it, one of the two
- * writes is put before the other, and the order follows. When no such read is left, the order explains them all.
+ * Of any two versions of a key, one precedes the other together with all its readers. Each pair is thus a
+ * Boolean variable, as in Cobra (Tan et al. 2020) and PolySI (Huang et al. 2023), but here the variables are
+ * created lazily. The search maintains a topological order of the transactions. Whenever a read does not see
+ * the latest preceding write in that order, it decides the order of the two writes and updates the
+ * topological order. Once no such read remains, the order explains every read.
  */
 export function findOrder(
   graph: Graph,
   groups: readonly (readonly Version[])[],
   apart: boolean,
   rank: (transaction: number) => number,
-  patience: Patience,
+  limits: SolverLimits,
   budget: Budget,
-): Found {
+): OrderResult {
   const precedence = new Precedence(graph, apart)
   const sorted = precedence.sorted(rank)
   if (sorted === null) throw new Error('findOrder takes a graph without cycles')
-  return new Finding(graph.length, precedence, sorted, groups, apart).run(patience, budget)
+  return new OrderSearch(graph.length, precedence, sorted, groups, apart).run(limits, budget)
 }
 
-/** Two versions of a key: by their numbers. */
+/** Two versions of a key, as indexes into `versions`. */
 type Pair = readonly [number, number]
 
-class Finding implements Theory {
+class OrderSearch implements Theory {
   private readonly versions: readonly Version[]
   private readonly keyOf: Int32Array
-  /** Of each transaction: the versions that it wrote, and those that it read. */
+  /** The versions that each transaction wrote. `read` holds the versions that it read. */
   private readonly wrote: number[][]
   private readonly read: number[][]
-  private readonly order: LiveOrder
+  private readonly order: TopologicalOrder
   private readonly ofKey: readonly number[][]
-  /** Keys that are to be looked at, and which these are. */
+  /** The worklist of keys to check. `queued` marks its members. */
   private readonly keys: number[]
-  private readonly waits: Uint8Array
-  private readonly clauses = new Clauses(this)
+  private readonly queued: Uint8Array
+  private readonly solver = new Solver(this)
   private readonly pairs: Pair[] = []
-  private readonly choices = new Map<number, number>()
-  /** How many edges there were before each way that is taken. */
+  private readonly variables = new Map<number, number>()
+  /** The number of added edges before each assignment, used for backtracking. */
   private readonly lengths: number[] = []
 
   constructor(
@@ -70,9 +75,9 @@ class Finding implements Theory {
     groups: readonly (readonly Version[])[],
     private readonly apart: boolean,
   ) {
-    this.order = new LiveOrder(precedence.edges, sorted, (node) => this.look(node % count))
+    this.order = new TopologicalOrder(precedence.edges, sorted, (node) => this.requeue(node % count))
     this.keys = groups.map((_, key) => key)
-    this.waits = new Uint8Array(groups.length).fill(1)
+    this.queued = new Uint8Array(groups.length).fill(1)
     this.versions = groups.flat()
     let next = 0
     this.ofKey = groups.map((group) => group.map(() => next++))
@@ -85,46 +90,49 @@ class Finding implements Theory {
     }
   }
 
-  run({ clashes, edges }: Patience, budget: Budget): Found {
+  run({ conflicts, edges }: SolverLimits, budget: Budget): OrderResult {
     let bytes = this.order.bytes
-    let left = budget.take(bytes)
-    for (let key = this.keys.shift(); key !== undefined && left; key = this.keys.shift()) {
-      this.waits[key] = 0
-      for (const pair of this.wrongPairs(key)) {
-        const choice = this.choiceOf(pair)
-        if (!this.clauses.isOpen(choice) || !this.isWrong(pair)) continue
-        const why = this.clauses.decide(this.nearer(choice))
-        if (why !== null) return { kind: 'none', among: this.amongOf(why) }
-        left &&= budget.take(this.order.bytes + this.clauses.bytes - bytes)
-        bytes = this.order.bytes + this.clauses.bytes
-        if (!left || this.clauses.clashes > clashes || this.order.looked > edges)
+    let withinBudget = budget.take(bytes)
+    for (let key = this.keys.shift(); key !== undefined && withinBudget; key = this.keys.shift()) {
+      this.queued[key] = 0
+      for (const pair of this.violatedPairs(key)) {
+        const variable = this.variableOf(pair)
+        if (!this.solver.isUnassigned(variable) || !this.isViolated(pair)) continue
+        const refutation = this.solver.decide(this.preferredLiteral(variable))
+        if (refutation !== null) return { kind: 'none', among: this.coreOf(refutation) }
+        withinBudget &&= budget.take(this.order.bytes + this.solver.bytes - bytes)
+        bytes = this.order.bytes + this.solver.bytes
+        if (!withinBudget || this.solver.conflicts > conflicts || this.order.edgesVisited > edges)
           return { kind: 'unknown', pairs: this.pairs.length }
       }
     }
-    return left ? { kind: 'some' } : { kind: 'unknown', pairs: this.pairs.length }
+    return withinBudget ? { kind: 'some' } : { kind: 'unknown', pairs: this.pairs.length }
   }
 
-  /** A transaction has another place: what was right of its keys is looked at again. */
-  private look(transaction: number): void {
+  /** Queues the keys of a transaction that has moved in the order, so that they are checked again. */
+  private requeue(transaction: number): void {
     for (const list of [this.wrote[transaction]!, this.read[transaction]!])
       for (const version of list) {
         const key = this.keyOf[version]!
-        if (this.waits[key] === 1) continue
-        this.waits[key] = 1
+        if (this.queued[key] === 1) continue
+        this.queued[key] = 1
         this.keys.push(key)
       }
   }
 
-  /** Versions of a key next to each other, where somebody reads the earlier after the later was written, or both writers overlap. */
-  private wrongPairs(key: number): readonly Pair[] {
-    const { place } = this.order
-    const ends = (version: number) => place[this.versions[version]!.writer]!
-    const inTurn = this.ofKey[key]!.sort((a, b) => ends(a) - ends(b))
+  /**
+   * Returns the adjacent versions of a key for which the current order is invalid: the earlier version is
+   * read after the later one is written or, under snapshot isolation, their writers overlap.
+   */
+  private violatedPairs(key: number): readonly Pair[] {
+    const { position } = this.order
+    const ends = (version: number) => position[this.versions[version]!.writer]!
+    const ordered = this.ofKey[key]!.sort((a, b) => ends(a) - ends(b))
     const pairs: Pair[] = []
-    for (let i = 1; i < inTurn.length; i++) {
-      const [earlier, later] = [inTurn[i - 1]!, inTurn[i]!]
+    for (let i = 1; i < ordered.length; i++) {
+      const [earlier, later] = [ordered[i - 1]!, ordered[i]!]
       const end = ends(later)
-      const begins = (transaction: number) => place[this.begin(transaction)]!
+      const begins = (transaction: number) => position[this.begin(transaction)]!
       if (
         (this.apart && begins(this.versions[later]!.writer) < ends(earlier)) ||
         this.versions[earlier]!.readers.some((reader) => begins(reader) > end)
@@ -134,20 +142,20 @@ class Finding implements Theory {
     return pairs
   }
 
-  /** The node at which a transaction reads. */
+  /** Returns the node at which a transaction performs its reads. */
   private begin(transaction: number): number {
     return this.apart ? transaction + this.count : transaction
   }
 
-  /** True if the order still has another write between a write and one who read it, or writers that overlap. */
-  private isWrong([a, b]: Pair): boolean {
-    return !this.keeps(a, b) && !this.keeps(b, a)
+  /** Returns whether the current order is inconsistent with both orderings of the pair. */
+  private isViolated([a, b]: Pair): boolean {
+    return !this.respects(a, b) && !this.respects(b, a)
   }
 
-  /** True if the order has one version, and all who read it, before another. */
-  private keeps(earlier: number, later: number): boolean {
-    const { place } = this.order
-    return this.edgesOf(earlier, later).every(([from, to]) => place[from]! < place[to]!)
+  /** Returns whether the current order puts `earlier` and all its readers before `later`. */
+  private respects(earlier: number, later: number): boolean {
+    const { position } = this.order
+    return this.edgesOf(earlier, later).every(([from, to]) => position[from]! < position[to]!)
   }
 
   private edgesOf(earlier: number, later: number): readonly (readonly [number, number])[] {
@@ -159,70 +167,70 @@ class Finding implements Theory {
     return edgesOf(order).map((edge) => this.precedence.pairOf(edge))
   }
 
-  /** The way of a choice that moves less. */
-  private nearer(choice: number): Way {
-    const [a, b] = this.pairs[choice]!
-    return this.distance(a, b) <= this.distance(b, a) ? 2 * choice : 2 * choice + 1
+  /** Returns the literal of `variable` that disturbs the current order least. */
+  private preferredLiteral(variable: number): Literal {
+    const [a, b] = this.pairs[variable]!
+    return this.distance(a, b) <= this.distance(b, a) ? 2 * variable : 2 * variable + 1
   }
 
   private distance(earlier: number, later: number): number {
-    const { place } = this.order
+    const { position } = this.order
     return this.edgesOf(earlier, later).reduce(
-      (sum, [from, to]) => Math.max(sum, place[from]! - place[to]!),
+      (sum, [from, to]) => Math.max(sum, position[from]! - position[to]!),
       0,
     )
   }
 
-  private choiceOf([a, b]: Pair): number {
+  private variableOf([a, b]: Pair): number {
     const [low, high] = a < b ? [a, b] : [b, a]
     const name = low * this.versions.length + high
-    const known = this.choices.get(name)
+    const known = this.variables.get(name)
     if (known !== undefined) return known
-    const choice = this.clauses.choice()
-    this.choices.set(name, choice)
+    const variable = this.solver.addVariable()
+    this.variables.set(name, variable)
     this.pairs.push([low, high])
-    return choice
+    return variable
   }
 
-  private versionsOf(way: Way): Pair {
-    const [low, high] = this.pairs[way >> 1]!
-    return (way & 1) === 0 ? [low, high] : [high, low]
+  private versionsOf(literal: Literal): Pair {
+    const [low, high] = this.pairs[literal >> 1]!
+    return (literal & 1) === 0 ? [low, high] : [high, low]
   }
 
-  test(way: Way): Clash | null {
-    return this.clashOf(way, (from, to) => this.order.test(from, to, way))
+  test(literal: Literal): Conflict | null {
+    return this.conflictOf(literal, (from, to) => this.order.test(from, to, literal))
   }
 
-  take(way: Way): Clash | null {
+  assign(literal: Literal): Conflict | null {
     this.lengths.push(this.order.length)
-    return this.clashOf(way, (from, to) => this.order.add(from, to, way))
+    return this.conflictOf(literal, (from, to) => this.order.add(from, to, literal))
   }
 
-  /** The first circle that an edge of a way closes. */
-  private clashOf(way: Way, circleOf: (from: number, to: number) => Circle | null): Clash | null {
-    for (const [from, to] of this.edgesOf(...this.versionsOf(way))) {
-      const circle = circleOf(from, to)
-      if (circle !== null) return { ways: circle.whose, said: this.saidBy(circle) }
+  /** Returns the conflict for the first edge of `literal` that creates a cycle, or null. */
+  private conflictOf(literal: Literal, cycleOf: (from: number, to: number) => Cycle | null): Conflict | null {
+    for (const [from, to] of this.edgesOf(...this.versionsOf(literal))) {
+      const cycle = cycleOf(from, to)
+      if (cycle !== null) return { literals: cycle.labels, facts: this.factsOf(cycle) }
     }
     return null
   }
 
-  keep(count: number): void {
+  backtrack(count: number): void {
     const length = this.lengths[count]
     if (length === undefined) return
-    this.order.backTo(length)
+    this.order.truncate(length)
     this.lengths.length = count
   }
 
-  /** The transactions of a circle, and those whose writes are in a choice. */
-  private saidBy({ whose, nodes }: Circle): readonly number[] {
-    const writers = whose.flatMap((way) =>
-      this.versionsOf(way).map((version) => this.versions[version]!.writer),
+  /** Returns the transactions on a cycle and the writers of the versions that its literals order. */
+  private factsOf({ labels, nodes }: Cycle): readonly number[] {
+    const writers = labels.flatMap((literal) =>
+      this.versionsOf(literal).map((version) => this.versions[version]!.writer),
     )
     return [...nodes.map((node) => node % this.count), ...writers]
   }
 
-  private amongOf(why: Clause): readonly number[] {
-    return [...this.clauses.groundsOf(why)].sort((a, b) => a - b)
+  private coreOf(refutation: Clause): readonly number[] {
+    return [...this.solver.supportOf(refutation)].sort((a, b) => a - b)
   }
 }

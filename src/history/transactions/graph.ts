@@ -1,35 +1,35 @@
-/** The graph of dependencies between transactions, from evidence. */
+/** Builds the transaction dependency graph from the evidence. */
 import type { Budget } from '../budget.ts'
 import type { Evidence, KeyEvidence, Order, Version } from './evidence.ts'
 import type { Kind, Level } from './levels.ts'
 import { inProcessOrder, inRealTime } from './outside.ts'
 import type { Transaction } from './transaction.ts'
 
-/** `to` comes after `from`: places in `Evidence.transactions`. */
+/** A dependency of `to` on `from`. Both are indexes into `Evidence.transactions`. */
 export interface Edge {
   readonly from: number
   readonly to: number
   readonly kind: Kind
-  /** `ww`, `rw`: the version that was overwritten or read, and the later one. `wr`: `earlier` was read. */
+  /** For `ww` and `rw` edges, the version that was overwritten or read, and its successor. */
   readonly order: Order | null
-  /** What was read, for `wr`. */
+  /** For `wr` edges, the version that was read. */
   readonly version: Version | null
 }
 
-/** The order in real time or in a session that is needed to know this edge. Null if reads alone show it. */
-export function outsideOf({ kind, order }: Edge): 'process' | 'realtime' | null {
+/** Returns the external order that an edge depends on, or null if the edge follows from reads alone. */
+export function externalOrderOf({ kind, order }: Edge): 'process' | 'realtime' | null {
   const known = order?.known
   if (kind === 'process' || kind === 'realtime') return kind
   return known === 'process' || known === 'realtime' ? known : null
 }
 
-/** Edges by the place they leave. */
+/** The outgoing edges of each transaction. */
 export type Graph = readonly (readonly Edge[])[]
 
-/** Bytes that one edge takes, rounded up: an object of five fields and its place in a list. */
+/** An upper estimate of the size of an edge: an object with five fields and its array slot. */
 export const EDGE_BYTES = 80
 
-/** Null if the budget is too small. */
+/** Builds the graph, or returns null if it exceeds the memory budget. */
 export function graphOf(evidence: Evidence, level: Level, budget: Budget): Graph | null {
   const { transactions, keys } = evidence
   const graph: Edge[][] = transactions.map(() => [])
@@ -40,18 +40,18 @@ export function graphOf(evidence: Evidence, level: Level, budget: Budget): Graph
   }
   const fits = keys.every((key) => edgesOfKey(key, ordersOf(key, transactions, level), add))
   if (!fits) return null
-  const outside =
+  const external =
     level.order === 'process'
       ? inProcessOrder(transactions)
       : level.order === 'realtime'
         ? inRealTime(transactions)
         : []
-  for (const [from, to] of outside)
+  for (const [from, to] of external)
     if (!add({ from, to, kind: level.order!, order: null, version: null })) return null
   return graph
 }
 
-/** What is known of the order of versions, and of registers also what follows from outside. */
+/** Returns the known version order, extended by process or real-time order if the level requires it. */
 function ordersOf(
   { order, unordered }: KeyEvidence,
   transactions: readonly Transaction[],
@@ -66,7 +66,7 @@ function ordersOf(
   ]
 }
 
-/** False if the budget is too small. */
+/** Adds the edges of one key. Returns false if the memory budget is exceeded. */
 function edgesOfKey(
   { first, versions }: KeyEvidence,
   orders: readonly Order[],
@@ -76,14 +76,14 @@ function edgesOfKey(
     for (const reader of version.readers)
       if (!add({ from: version.writer, to: reader, kind: 'wr', order: null, version })) return false
   for (const order of orders) for (const edge of edgesOf(order)) if (!add(edge)) return false
-  const late = new Set(orders.map(({ later }) => later))
+  const hasPredecessor = new Set(orders.map(({ later }) => later))
   for (const later of versions)
-    if (!late.has(later))
+    if (!hasPredecessor.has(later))
       for (const edge of edgesOf({ earlier: first, later, known: 'list' })) if (!add(edge)) return false
   return true
 }
 
-/** What follows from the order of two versions. */
+/** Returns the `ww` and `rw` edges implied by the order of two versions. */
 export function edgesOf(order: Order): readonly Edge[] {
   const { earlier, later } = order
   const edge = (from: number, kind: Kind): Edge => ({ from, to: later.writer, kind, order, version: null })

@@ -1,13 +1,14 @@
 /**
- * isolated: whether transactions kept an isolation level, by the cycles of their dependencies.
+ * Checks a history against an isolation level by searching for cycles in its dependency graph.
  *
- * Reads show who wrote what, which version came before which, and so which transaction came before which (`evidence.ts`,
- * `listAppend.ts`, `rwRegister.ts`, `graph.ts`). A level forbids some cycles of these dependencies (`levels.ts`, `cycles.ts`),
- * and `anomaly.ts` names them. A list shows the order of all values that were read from it. The order of two writes to a
- * register is mostly unknown: then `findOrder.ts` keeps all transactions in one order that fits what is known
- * (`liveOrder.ts`), and where a read in that order does not find the last write before it, it puts one of two writes first and
- * learns from conflicts (`clauses.ts`). Once every read fits, that order is the proof. If there is none, `eitherWay.ts` names
- * two writes of which neither can be first.
+ * Reads reveal which transaction wrote each value and part of the version order, from which the dependencies
+ * follow (`evidence.ts`, `listAppend.ts`, `rwRegister.ts`, `graph.ts`). Each level forbids certain cycles
+ * (`levels.ts`, `cycles.ts`), which `anomaly.ts` names.
+ *
+ * Reading a list reveals the order of all its elements, but the order of writes to a register is mostly
+ * unknown. In that case `findOrder.ts` searches for a valid order, using an incremental topological sort
+ * (`topologicalOrder.ts`) and a CDCL solver (`solver.ts`). An order that explains every read proves that the
+ * level holds. If none exists, `contradiction.ts` looks for two writes that create a cycle in either order.
  */
 import { count } from '../../base/verdict.ts'
 import { Budget } from '../budget.ts'
@@ -18,20 +19,23 @@ import { type Evidence, type Order, Stop } from './evidence.ts'
 import { type Graph, graphOf } from './graph.ts'
 import { LEVELS, type Level, type LevelName } from './levels.ts'
 import { evidenceOfLists } from './listAppend.ts'
-import { openOrders, withOrders } from './open.ts'
+import { orderWrites, withOrders } from './open.ts'
 import { evidenceOfRegisters } from './rwRegister.ts'
 import { keyed, type Transaction, type TransactionModel, transactionsOf } from './transaction.ts'
 import { worstCycle } from './worstCycle.ts'
 
 interface IsolatedOptions {
   readonly model: TransactionModel
-  /** Default: `serializable`. */
+  /** The isolation level to check. Default: `serializable`. */
   readonly level?: LevelName
-  /** Memory for the graph. Default: 256. */
+  /** The memory limit for the graph. Default: 256. */
   readonly maxMegabytes?: number
 }
 
-/** A violation: its name and its cycles. A fault may need no cycle. There are two cycles if each order of two writes closes one. */
+/**
+ * An isolation anomaly. `cycles` is empty if the anomaly involves no cycle, and has two entries if both
+ * orders of a pair of writes create one.
+ */
 export interface Anomaly {
   readonly code: string
   readonly called: string
@@ -43,14 +47,18 @@ export type IsolationVerdict =
   | (Extract<HistoryVerdict, { readonly kind: 'broken' }> & { readonly anomaly: Anomaly })
 
 /**
- * Judges as Elle does (Kingsbury and Alvaro, "Elle: Inferring Isolation Anomalies from Experimental Observations", 2020):
- * from what was read follows who came before whom, and some cycles a level forbids.
+ * Checks an isolation level in the style of Elle (Kingsbury and Alvaro, "Elle: Inferring Isolation Anomalies
+ * from Experimental Observations", 2020), by inferring dependencies from reads and looking for forbidden
+ * cycles.
  *
- * `held`: there is an order of the versions of every key, and with it no forbidden cycle; so the level explains all reads.
- * `broken`: there is none. The cycle is a smallest of the worst kind that is there; among very many transactions, a small
- * one. `gaveUp`: the memory did not suffice, the order of some writes was left open by all that is known and too many
- * were possible, or one value was written twice. What was told to have failed did not happen; of unknown outcome
- * counts if somebody saw it. Throws `HistoryProblem` if an operation is no transaction of the model.
+ * - `held`: some version order produces no forbidden cycle, so the level explains every read.
+ * - `broken`: no such order exists. The reported cycle is a shortest one of the most severe class present,
+ *   though in very large histories it may not be minimal.
+ * - `gaveUp`: memory ran out, too many write orders were possible, or a value was written twice.
+ *
+ * Failed transactions are assumed to have had no effect. A transaction of unknown outcome counts as committed
+ * if one of its writes was observed. Throws `HistoryProblem` if an operation is not a valid transaction for
+ * the model.
  */
 export function isolated(history: History, options: IsolatedOptions): IsolationVerdict {
   const { model, level: name = 'serializable', maxMegabytes = 256 } = options
@@ -70,7 +78,7 @@ export function isolated(history: History, options: IsolatedOptions): IsolationV
 
   const known = worstCycle(graph, evidence, level, model)
   if (known !== null) return broken(property, [known], known)
-  const open = openOrders(evidence, level, graph, budget)
+  const open = orderWrites(evidence, level, graph, budget)
   switch (open.kind) {
     case 'some':
       return { kind: 'held', property, operations: history.length }
@@ -79,12 +87,14 @@ export function isolated(history: History, options: IsolatedOptions): IsolationV
         `what is known has no cycle, but the order of many writes is open${budget.outOfMemory ? `, and ${budget.text} were not enough` : ''}: ${count(open.pairs, 'pair')} of them were tried either way`,
       )
     case 'none': {
-      const { either, graph: shown } = open
+      const { either, graph: forcedGraph } = open
       const cycleOf = (one: Graph) => worstCycle(one, evidence, level, model)!
       const cycles =
-        either === null ? [cycleOf(shown)] : either.map((order) => cycleOf(withOrders(shown, [order])))
-      const before = either === null ? EVERY_ORDER : eitherText(either[0])
-      return broken(property, cycles, nameOfAny(cycles, level, either === null), before)
+        either === null
+          ? [cycleOf(forcedGraph)]
+          : either.map((order) => cycleOf(withOrders(forcedGraph, [order])))
+      const prefix = either === null ? EVERY_ORDER : eitherText(either[0])
+      return broken(property, cycles, nameOfAny(cycles, level, either === null), prefix)
     }
   }
 }
@@ -93,10 +103,10 @@ function broken(
   property: string,
   cycles: readonly NamedCycle[],
   { code, called }: Pick<NamedCycle, 'code' | 'called'>,
-  before = '',
+  prefix = '',
 ): IsolationVerdict {
-  const told = cycles.find((cycle) => cycle.code === code) ?? cycles.at(-1)!
-  const why = `${before}${called} (${code}): ${told.steps.map((step) => step.why).join('; ')}`
+  const reported = cycles.find((cycle) => cycle.code === code) ?? cycles.at(-1)!
+  const why = `${prefix}${called} (${code}): ${reported.steps.map((step) => step.why).join('; ')}`
   const witness = inOrder(cycles.flatMap(({ steps }) => steps.map(({ from }) => from)))
   return { kind: 'broken', property, why, witness, anomaly: { code, called, cycles } }
 }

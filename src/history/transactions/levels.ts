@@ -1,24 +1,26 @@
-/** LEVELS: the isolation levels, each as the cycles of dependencies that it forbids. */
+/** Defines each isolation level by the dependency cycles that it forbids. */
 
 /**
- * Dependencies between transactions, as Adya names them ("Weak Consistency", 1999): `ww` overwrote, `wr` was read, `rw` read
- * what the other overwrote; and two that come from outside: `process`, the same client asked later, and `realtime`,
- * asked when the other had been answered.
+ * The kinds of dependency between transactions. Three are from Adya ("Weak Consistency", 1999): `ww` (write
+ * dependency), `wr` (read dependency) and `rw` (anti-dependency). The other two are external orders:
+ * `process` links successive transactions of one client, and `realtime` links a transaction to those invoked
+ * after it returned.
  */
 export type Kind = 'ww' | 'wr' | 'rw' | 'process' | 'realtime'
 
 export interface Level {
   readonly property: string
-  /** The sentence for a history that keeps the level. */
+  /** The message for a history that satisfies the level. */
   readonly says: string
   /**
-   * Which cycles with `rw` are forbidden: none; those in which no two `rw` are neighbours (Fekete and others,
-   * "Making Snapshot Isolation Serializable", 2005; Cerone and Gotsman, "Analysing Snapshot Isolation", 2016); all.
+   * The forbidden cycles among those with an `rw` edge: none (`never`), `all`, or those with no two adjacent
+   * `rw` edges (`apart`). See Fekete et al., "Making Snapshot Isolation Serializable", 2005, and Cerone and
+   * Gotsman, "Analysing Snapshot Isolation", 2016.
    */
   readonly rw: 'never' | 'apart' | 'all'
-  /** Which other orders count. */
+  /** The external order that the level must also respect, if any. */
   readonly order: 'process' | 'realtime' | null
-  /** True if reads may find what was not committed. Then only writes that overwrite each other in a cycle are forbidden. */
+  /** Whether reads may see uncommitted data. If so, only write cycles (G0) are forbidden. */
   readonly dirtyReads?: boolean
 }
 

@@ -1,45 +1,51 @@
-/** evidenceOfLists: the longest list that was read shows the order of all its values. */
+/**
+ * Extracts evidence from list-append histories, where the longest read of a key reveals its version order.
+ */
 import type { Json } from '../../base/canonical.ts'
 import { type Evidence, type KeyEvidence, type Order, stopAt, type Version } from './evidence.ts'
 import type { Level } from './levels.ts'
 import { bareText, type Transaction, type ValueKey, valueKey } from './transaction.ts'
 import { intermediate, type Writer, Writers } from './writers.ts'
 
-interface Found {
+interface Read {
   readonly reader: Transaction
-  /** Without what the reader had appended itself. */
+  /** The list that was read, without the reader's own appends. */
   readonly list: readonly Json[]
 }
 
-/** Values that were appended and never read come after those that were, in an order that nobody saw. Throws `Stop`. */
+/**
+ * Collects the evidence. Appends that were never read follow all those that were, in an unknown order. Throws
+ * `Stop` on a fault or an ambiguous history.
+ */
 export function evidenceOfLists(all: readonly Transaction[], { dirtyReads = false }: Level): Evidence {
   const writers = new Writers(all, true)
   if (dirtyReads) return evidenceOfDirtyLists(all, writers)
-  const foundIn = new Map<string, Found[]>()
-  for (const { steps } of all) for (const { key } of steps) if (!foundIn.has(key)) foundIn.set(key, [])
+  const readsByKey = new Map<string, Read[]>()
+  for (const { steps } of all) for (const { key } of steps) if (!readsByKey.has(key)) readsByKey.set(key, [])
   for (const reader of all)
     if (reader.operation.outcome === 'ok')
-      for (const [key, list] of readsOf(reader)) foundIn.get(key)!.push({ reader, list })
-  const chains = [...foundIn].map(([key, found]) => ({ key, found, chain: chainOf(key, found, writers) }))
+      for (const [key, list] of readsOf(reader)) readsByKey.get(key)!.push({ reader, list })
+  const chains = [...readsByKey].map(([key, reads]) => ({ key, reads, chain: chainOf(key, reads, writers) }))
   const seen = new Set(chains.flatMap(({ chain }) => chain.map(({ transaction }) => transaction)))
   const transactions = all.filter(
     (one) => one.operation.outcome === 'ok' || (one.operation.outcome === 'info' && seen.has(one)),
   )
-  const place = new Map(transactions.map((one, i) => [one, i]))
-  const keys = chains.map(({ key, found, chain }) =>
-    keyEvidence(key, found, chain, new Set(chain), writers, place),
+  const indexes = new Map(transactions.map((one, i) => [one, i]))
+  const keys = chains.map(({ key, reads, chain }) =>
+    keyEvidence(key, reads, chain, new Set(chain), writers, indexes),
   )
   return { transactions, keys }
 }
 
 /**
- * Where reads may find what was not committed, a list still shows which append came after which. An append counts if it
- * is known to be committed. Of reads that fit no one order the longest counts, as in Elle: the others may have found what was
- * taken back. The evidence names no readers, since a read cannot break such a level.
+ * Collects the evidence for a level that allows dirty reads. A list still reveals the order of its appends,
+ * but only appends known to have committed count. If reads are incompatible, the longest one wins, as in
+ * Elle, because the others may have seen writes that were rolled back. Readers are omitted, since no read can
+ * violate such a level.
  */
 function evidenceOfDirtyLists(all: readonly Transaction[], writers: Writers): Evidence {
   const transactions = all.filter(({ operation }) => operation.outcome === 'ok')
-  const place = new Map(transactions.map((one, i) => [one, i]))
+  const indexes = new Map(transactions.map((one, i) => [one, i]))
   const longest = new Map<string, readonly Writer[]>()
   const seen = new Set<Writer>()
   for (const reader of transactions)
@@ -50,18 +56,21 @@ function evidenceOfDirtyLists(all: readonly Transaction[], writers: Writers): Ev
         continue
       }
       const list = ((value ?? []) as readonly Json[]).filter((one) => !writers.isAborted(key, one))
-      const shown = writersOf(key, { reader, list }, writers)
-      // What the reader appended last it may know from itself, before anybody else could see it.
-      const others = shown.slice(0, shown.findLastIndex(({ transaction }) => transaction !== reader) + 1)
-      const found = others.filter(({ transaction }) => place.has(transaction))
-      for (const writer of found) seen.add(writer)
-      longest.set(key, found.length > before.length ? found : before)
+      const observed = writersOf(key, { reader, list }, writers)
+      // Ignore the reader's own trailing appends, which it can see before any other transaction does.
+      const others = observed.slice(
+        0,
+        observed.findLastIndex(({ transaction }) => transaction !== reader) + 1,
+      )
+      const reads = others.filter(({ transaction }) => indexes.has(transaction))
+      for (const writer of reads) seen.add(writer)
+      longest.set(key, reads.length > before.length ? reads : before)
     }
-  const keys = [...longest].map(([key, chain]) => keyEvidence(key, [], chain, seen, writers, place))
+  const keys = [...longest].map(([key, chain]) => keyEvidence(key, [], chain, seen, writers, indexes))
   return { transactions, keys }
 }
 
-/** What a transaction read of others. */
+/** Returns a transaction's reads with its own appends removed. */
 function readsOf(reader: Transaction): readonly (readonly [string, readonly Json[]])[] {
   const own = new Map<string, Json[]>()
   return reader.steps.flatMap(({ verb, key, value = null }): (readonly [string, readonly Json[]])[] => {
@@ -90,12 +99,14 @@ function isPrefix(short: readonly Json[], long: readonly Json[]): boolean {
   return short.every((value, i) => value === long[i] || valueKey(value) === valueKey(long[i] ?? null))
 }
 
-/** The writers of the longest list, in its order; all others are the beginning of it. */
-function chainOf(key: string, found: readonly Found[], writers: Writers): readonly Writer[] {
-  if (found.length === 0) return []
-  const longest = found.reduce((a, b) => (b.list.length > a.list.length ? b : a))
+/**
+ * Returns the writers of the longest list, in order. Throws `Stop` unless every read is a valid prefix of it.
+ */
+function chainOf(key: string, reads: readonly Read[], writers: Writers): readonly Writer[] {
+  if (reads.length === 0) return []
+  const longest = reads.reduce((a, b) => (b.list.length > a.list.length ? b : a))
   const chain = writersOf(key, longest, writers)
-  for (const one of found) {
+  for (const one of reads) {
     if (isPrefix(one.list, longest.list)) continue
     writersOf(key, one, writers)
     throw stopAt(
@@ -106,16 +117,16 @@ function chainOf(key: string, found: readonly Found[], writers: Writers): readon
   }
   const firstOf = new Map<Transaction, number>()
   chain.forEach(({ transaction }, i) => firstOf.set(transaction, Math.min(i, firstOf.get(transaction) ?? i)))
-  for (const { reader, list } of found) {
+  for (const { reader, list } of reads) {
     const own = firstOf.get(reader)
-    if (own !== undefined && own < list.length) throw tooEarly(key, list[own]!, reader)
+    if (own !== undefined && own < list.length) throw futureRead(key, list[own]!, reader)
     const last = chain[list.length - 1]
     if (last?.last === false) throw intermediate(key, last, reader)
   }
   return chain
 }
 
-function writersOf(key: string, { reader, list }: Found, writers: Writers): readonly Writer[] {
+function writersOf(key: string, { reader, list }: Read, writers: Writers): readonly Writer[] {
   const seen = new Set<ValueKey>()
   return list.map((value) => {
     const writer = writers.of(key, value, reader)
@@ -131,32 +142,32 @@ function writersOf(key: string, { reader, list }: Found, writers: Writers): read
   })
 }
 
-function tooEarly(key: string, value: Json, reader: Transaction) {
+function futureRead(key: string, value: Json, reader: Transaction) {
   const why = `${reader.name} finds ${bareText(value)} in key ${key} before it appends that itself`
   return stopAt('internal', why, reader)
 }
 
-/** `seen`: all writers whose values were read. */
+/** Builds the evidence for one key. `seen` holds every writer whose value was read. */
 function keyEvidence(
   key: string,
-  found: readonly Found[],
+  reads: readonly Read[],
   chain: readonly Writer[],
   seen: ReadonlySet<Writer>,
   writers: Writers,
-  place: ReadonlyMap<Transaction, number>,
+  indexes: ReadonlyMap<Transaction, number>,
 ): KeyEvidence {
   const versionOf = ({ transaction, value }: Writer): Version => ({
     key,
     value,
-    writer: place.get(transaction)!,
+    writer: indexes.get(transaction)!,
     readers: [],
   })
   const first: Version = { key, value: null, writer: -1, readers: [] }
   const read = chain.map(versionOf)
-  for (const { reader, list } of found) (read[list.length - 1] ?? first).readers.push(place.get(reader)!)
+  for (const { reader, list } of reads) (read[list.length - 1] ?? first).readers.push(indexes.get(reader)!)
   const unread = writers
     .lastOf(key)
-    .filter((writer) => !seen.has(writer) && place.has(writer.transaction))
+    .filter((writer) => !seen.has(writer) && indexes.has(writer.transaction))
     .map(versionOf)
   const last = read.at(-1)
   const order: Order[] = [

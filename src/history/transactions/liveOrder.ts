@@ -1,136 +1,145 @@
-/** LiveOrder: keeps nodes in one order that fits all edges, while edges are added and removed. Says why an edge cannot be added. */
+/** Maintains a topological order of a graph as edges are added and removed, and detects cycles. */
 
-/** An edge that is always there and belongs to no choice. */
-const ALWAYS = -1
+/** The label of a permanent edge. */
+const PERMANENT = -1
 
-/** Two lists of each node, and places in both and in `added` of each edge. */
+/** Estimated sizes. A node has two adjacency lists, and an edge has entries in both and in `added`. */
 const NODE_BYTES = 150
 const EDGE_BYTES = 60
 
-/** A circle that an edge would close: whose edges are in it, each once, and the nodes on it. */
-export interface Circle {
-  readonly whose: readonly number[]
+/** A cycle that a new edge would create: the distinct labels of its removable edges, and its nodes. */
+export interface Cycle {
+  readonly labels: readonly number[]
   readonly nodes: readonly number[]
 }
 
 /**
- * Pearce and Kelly ("A Dynamic Topological Sort Algorithm for Directed Acyclic Graphs", 2006): an edge that the order
- * already keeps costs nothing, any other moves the nodes between its two ends only. What is taken back needs no move.
+ * The algorithm of Pearce and Kelly ("A Dynamic Topological Sort Algorithm for Directed Acyclic Graphs",
+ * 2006). Adding an edge that agrees with the current order is free, and any other edge reorders only the
+ * nodes between its endpoints. Removing an edge never requires reordering.
  */
-export class LiveOrder {
-  /** Where each node stands. */
-  readonly place: Int32Array
-  /** Edges looked at so far. */
-  looked = 0
-  /** Of each node: whither, whose, whither, whose, ... */
-  private readonly next: number[][]
-  private readonly before: number[][]
-  /** Edges that may be taken back: from, to, from, to, ... */
+export class TopologicalOrder {
+  /** The position of each node in the order. */
+  readonly position: Int32Array
+  /** The number of edges visited so far. */
+  edgesVisited = 0
+  /** The outgoing edges of each node, as flat pairs of target and label. */
+  private readonly successors: number[][]
+  private readonly predecessors: number[][]
+  /** The stack of removable edges, as flat pairs of source and target. */
   private readonly added: number[] = []
   private readonly seen: Int32Array
-  private readonly cameFrom: Int32Array
-  private readonly cameBy: Int32Array
-  private readonly always: number
-  private round = 0
+  private readonly parent: Int32Array
+  private readonly parentLabel: Int32Array
+  private readonly permanentCount: number
+  private epoch = 0
 
-  /** `order` keeps all edges of `edges`, which are there always; `moved` is told of each node that gets another place. */
+  /**
+   * `edges` are permanent, and `order` must be a topological order of them. `onMove` is called for each node
+   * that is repositioned.
+   */
   constructor(
     edges: readonly (readonly number[])[],
     order: readonly number[],
-    private readonly moved: (node: number) => void,
+    private readonly onMove: (node: number) => void,
   ) {
     const size = order.length
-    this.place = new Int32Array(size)
-    for (const [i, node] of order.entries()) this.place[node] = i
-    this.next = edges.map((all) => all.flatMap((to) => [to, ALWAYS]))
-    this.before = Array.from({ length: size }, () => [])
-    for (const [from, all] of edges.entries()) for (const to of all) this.before[to]!.push(from)
-    this.always = edges.reduce((sum, all) => sum + all.length, 0)
+    this.position = new Int32Array(size)
+    for (const [i, node] of order.entries()) this.position[node] = i
+    this.successors = edges.map((all) => all.flatMap((to) => [to, PERMANENT]))
+    this.predecessors = Array.from({ length: size }, () => [])
+    for (const [from, all] of edges.entries()) for (const to of all) this.predecessors[to]!.push(from)
+    this.permanentCount = edges.reduce((sum, all) => sum + all.length, 0)
     this.seen = new Int32Array(size)
-    this.cameFrom = new Int32Array(size)
-    this.cameBy = new Int32Array(size)
+    this.parent = new Int32Array(size)
+    this.parentLabel = new Int32Array(size)
   }
 
-  /** The memory for all of it, rounded up. */
+  /** An upper estimate of the memory in use. */
   get bytes(): number {
-    return this.place.length * NODE_BYTES + (this.always + this.length) * EDGE_BYTES
+    return this.position.length * NODE_BYTES + (this.permanentCount + this.length) * EDGE_BYTES
   }
 
-  /** How many edges may be taken back. */
+  /** The number of removable edges. */
   get length(): number {
     return this.added.length / 2
   }
 
-  /** Adds an edge of `whose`; or says which circle it would close, and leaves it out. */
-  add(from: number, to: number, whose: number): Circle | null {
-    if (this.place[from]! > this.place[to]!) {
-      const circle = this.move(from, to, whose)
-      if (circle !== null) return circle
+  /**
+   * Adds a labeled edge. If the edge would create a cycle, returns the cycle and leaves the graph unchanged.
+   */
+  add(from: number, to: number, label: number): Cycle | null {
+    if (this.position[from]! > this.position[to]!) {
+      const cycle = this.move(from, to, label)
+      if (cycle !== null) return cycle
     }
-    this.next[from]!.push(to, whose)
-    this.before[to]!.push(from)
+    this.successors[from]!.push(to, label)
+    this.predecessors[to]!.push(from)
     this.added.push(from, to)
     return null
   }
 
-  /** The result of `add`, without adding the edge. */
-  test(from: number, to: number, whose: number): Circle | null {
-    if (this.place[from]! < this.place[to]!) return null
-    return this.reachedFrom(to, from) === null ? this.circle(from, to, whose) : null
+  /** Returns what `add` would return, without adding the edge. */
+  test(from: number, to: number, label: number): Cycle | null {
+    if (this.position[from]! < this.position[to]!) return null
+    return this.reachedFrom(to, from) === null ? this.cycle(from, to, label) : null
   }
 
-  /** Takes back all but the first `length` of the edges added. */
-  backTo(length: number): void {
+  /** Removes all but the first `length` added edges. */
+  truncate(length: number): void {
     while (this.length > length) {
-      this.before[this.added.pop()!]!.pop()
-      this.next[this.added.pop()!]!.length -= 2
+      this.predecessors[this.added.pop()!]!.pop()
+      this.successors[this.added.pop()!]!.length -= 2
     }
   }
 
-  /** Brings `from` before `to`, which stands before it now. */
-  private move(from: number, to: number, whose: number): Circle | null {
+  /** Reorders the nodes so that `from` precedes `to`, or returns the cycle that prevents it. */
+  private move(from: number, to: number, label: number): Cycle | null {
     const after = this.reachedFrom(to, from)
-    if (after === null) return this.circle(from, to, whose)
-    const { place } = this
-    const first = this.reaching(from, place[to]!)
-    const byPlace = (a: number, b: number) => place[a]! - place[b]!
-    const moved = [...first.sort(byPlace), ...after.sort(byPlace)]
-    const places = moved.map((node) => place[node]!).sort((a, b) => a - b)
+    if (after === null) return this.cycle(from, to, label)
+    const { position } = this
+    const first = this.reaching(from, position[to]!)
+    const byPosition = (a: number, b: number) => position[a]! - position[b]!
+    const moved = [...first.sort(byPosition), ...after.sort(byPosition)]
+    const positions = moved.map((node) => position[node]!).sort((a, b) => a - b)
     for (const [i, node] of moved.entries()) {
-      place[node] = places[i]!
-      this.moved(node)
+      position[node] = positions[i]!
+      this.onMove(node)
     }
     return null
   }
 
-  /** What comes after `start`, not later than `end`; null if `end` does. Over as few edges that somebody added as possible. */
+  /**
+   * Returns the nodes reachable from `start` that are positioned before `end`, or null if `end` is reachable.
+   * Permanent edges are followed first, so the recorded path uses as few removable edges as possible.
+   */
   private reachedFrom(start: number, end: number): number[] | null {
-    const { place, next, seen, cameFrom, cameBy } = this
-    const last = place[end]!
-    const round = ++this.round
+    const { position, successors, seen, parent, parentLabel } = this
+    const last = position[end]!
+    const epoch = ++this.epoch
     const reached: number[] = []
-    let later: number[] = [start, start, ALWAYS]
-    while (later.length > 0) {
-      const now = later
-      later = []
-      for (let i = 0; i < now.length; i += 3) {
-        if (seen[now[i]!] === round) continue
-        const stack = [now[i]!]
-        this.note(now[i]!, now[i + 1]!, now[i + 2]!)
+    let nextFrontier: number[] = [start, start, PERMANENT]
+    while (nextFrontier.length > 0) {
+      const frontier = nextFrontier
+      nextFrontier = []
+      for (let i = 0; i < frontier.length; i += 3) {
+        if (seen[frontier[i]!] === epoch) continue
+        const stack = [frontier[i]!]
+        this.visit(frontier[i]!, frontier[i + 1]!, frontier[i + 2]!)
         while (stack.length > 0) {
           const node = stack.pop()!
           if (node === end) return null
           reached.push(node)
-          const edges = next[node]!
-          this.looked += edges.length / 2
+          const edges = successors[node]!
+          this.edgesVisited += edges.length / 2
           for (let e = 0; e < edges.length; e += 2) {
             const to = edges[e]!
-            if (place[to]! > last || seen[to] === round) continue
-            if (edges[e + 1] !== ALWAYS) later.push(to, node, edges[e + 1]!)
+            if (position[to]! > last || seen[to] === epoch) continue
+            if (edges[e + 1] !== PERMANENT) nextFrontier.push(to, node, edges[e + 1]!)
             else {
-              seen[to] = round
-              cameFrom[to] = node
-              cameBy[to] = ALWAYS
+              seen[to] = epoch
+              parent[to] = node
+              parentLabel[to] = PERMANENT
               stack.push(to)
             }
           }
@@ -140,37 +149,37 @@ export class LiveOrder {
     return reached
   }
 
-  private note(node: number, from: number, whose: number): void {
-    this.seen[node] = this.round
-    this.cameFrom[node] = from
-    this.cameBy[node] = whose
+  private visit(node: number, from: number, label: number): void {
+    this.seen[node] = this.epoch
+    this.parent[node] = from
+    this.parentLabel[node] = label
   }
 
-  /** What comes before `end`, not earlier than `first`. */
+  /** Returns the nodes at position `first` or later from which `end` is reachable. */
   private reaching(end: number, first: number): number[] {
-    const { place, before, seen } = this
-    const round = ++this.round
+    const { position, predecessors, seen } = this
+    const epoch = ++this.epoch
     const reached = [end]
-    seen[end] = round
+    seen[end] = epoch
     for (let i = 0; i < reached.length; i++) {
-      const edges = before[reached[i]!]!
-      this.looked += edges.length
+      const edges = predecessors[reached[i]!]!
+      this.edgesVisited += edges.length
       for (const from of edges) {
-        if (place[from]! < first || seen[from] === round) continue
-        seen[from] = round
+        if (position[from]! < first || seen[from] === epoch) continue
+        seen[from] = epoch
         reached.push(from)
       }
     }
     return reached
   }
 
-  private circle(from: number, to: number, whose: number): Circle {
+  private cycle(from: number, to: number, label: number): Cycle {
     const nodes = [from]
-    const all = new Set(whose === ALWAYS ? [] : [whose])
-    for (let node = from; node !== to; node = this.cameFrom[node]!) {
-      if (this.cameBy[node] !== ALWAYS) all.add(this.cameBy[node]!)
-      nodes.push(this.cameFrom[node]!)
+    const all = new Set(label === PERMANENT ? [] : [label])
+    for (let node = from; node !== to; node = this.parent[node]!) {
+      if (this.parentLabel[node] !== PERMANENT) all.add(this.parentLabel[node]!)
+      nodes.push(this.parent[node]!)
     }
-    return { whose: [...all], nodes }
+    return { labels: [...all], nodes }
   }
 }

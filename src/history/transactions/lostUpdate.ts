@@ -1,10 +1,10 @@
-/** lostUpdate: two transactions that read one version of a key and both wrote the key, whatever the order of the two. */
+/** Detects lost updates, in which two transactions read the same version of a key and both write that key. */
 import type { Evidence } from './evidence.ts'
 import type { Edge } from './graph.ts'
 
 /**
- * Each of the two read what the other has overwritten: Elle names this apart, because it shows where the order of the
- * writes does not. Null if there is none.
+ * Returns the two `rw` edges of a lost update, or null if there is none. Like Elle, this treats lost updates
+ * separately, because they can be detected without knowing the order of the two writes.
  */
 export function lostUpdate({ keys }: Evidence): readonly [Edge, Edge] | null {
   for (const { first, versions } of keys) {

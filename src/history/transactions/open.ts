@@ -1,74 +1,83 @@
-/** Open orders: writes that nothing puts in an order. Is there one without a forbidden cycle? */
+/** Decides whether the unordered writes can be ordered without creating a forbidden cycle. */
 import type { Budget } from '../budget.ts'
-import { eitherWay, type OpenVersion } from './eitherWay.ts'
+import { findContradiction, type OpenVersion } from './eitherWay.ts'
 import type { Evidence, Order, Version } from './evidence.ts'
-import { findOrder, type Patience } from './findOrder.ts'
+import { findOrder, type SolverLimits } from './findOrder.ts'
 import { type Edge, edgesOf, type Graph } from './graph.ts'
 import type { Level } from './levels.ts'
 import { type Ends, Precedence } from './precedence.ts'
 
 /**
- * `some`: there is an order without a cycle. `none`: every order has one; `graph` shows it once either of two orders is
- * added, or, where `either` is null, in one order that is likely. `unknown`: so many pairs of writes were tried.
+ * The result of ordering the writes.
+ *
+ * - `some`: an order without a forbidden cycle exists.
+ * - `none`: every order has one. Adding either element of `either` to `graph` creates a cycle. If `either` is
+ *   null, `graph` already contains a cycle, based on a likely order.
+ * - `unknown`: the search gave up after trying `pairs` pairs of writes.
  */
-type Openness =
+type WriteOrderResult =
   | { readonly kind: 'some' }
   | { readonly kind: 'none'; readonly graph: Graph; readonly either: readonly [Order, Order] | null }
   | { readonly kind: 'unknown'; readonly pairs: number }
 
-/** Enough for about one minute. */
-const PATIENCE: Patience = { clashes: 50_000, edges: 400_000_000 }
-/** Among so many transactions two writes are looked for of which neither can be first. */
-const FEW = 60
+/** Limits that allow about one minute of search. */
+const DEFAULT_LIMITS: SolverLimits = { conflicts: 50_000, edges: 400_000_000 }
+/** The largest unsatisfiable core, in transactions, that is searched for a contradictory pair of writes. */
+const MAX_CORE_SIZE = 60
 
-/** `graph` has no cycle that `level` forbids, and all that is known is in it. Depends on its arguments only. */
-export function openOrders(
+/**
+ * Searches for a valid order of the unordered writes. `graph` must contain all known dependencies and no
+ * cycle that `level` forbids. The result is deterministic.
+ */
+export function orderWrites(
   { keys, transactions }: Evidence,
   level: Level,
   graph: Graph,
   budget: Budget,
-  patience = PATIENCE,
-): Openness {
+  limits = DEFAULT_LIMITS,
+): WriteOrderResult {
   const groups = keys.map(({ unordered }) => unordered).filter((group) => group.length > 1)
   if (level.rw === 'never' || groups.length === 0) return { kind: 'some' }
   const apart = level.rw === 'apart'
-  // The middle between request and answer is a guess that is mostly right.
+  // The midpoint between invocation and response is usually a good guess at the commit order.
   const middle = transactions.map(({ operation: { invoke, return: end } }) => invoke + (end ?? invoke))
   const rank = (transaction: number) => middle[transaction]!
-  const found = findOrder(graph, groups, apart, rank, patience, budget)
+  const found = findOrder(graph, groups, apart, rank, limits, budget)
   switch (found.kind) {
     case 'some':
       return found
     case 'unknown':
       return { kind: 'unknown', pairs: found.pairs }
     case 'none': {
-      const why = found.among.length > FEW ? null : whyNone(graph, found.among, groups, apart)
-      return why ?? { kind: 'none', graph: likely(graph, groups, apart, rank), either: null }
+      const why = found.among.length > MAX_CORE_SIZE ? null : explainCore(graph, found.among, groups, apart)
+      return why ?? { kind: 'none', graph: withLikelyOrder(graph, groups, apart, rank), either: null }
     }
   }
 }
 
-/** Two writes of which neither can be first, by what some transactions alone did. */
-function whyNone(
+/** Looks for two writes that cannot be ordered either way, considering only the transactions in `members`. */
+function explainCore(
   graph: Graph,
   members: readonly number[],
   groups: readonly (readonly Version[])[],
   apart: boolean,
-): Openness | null {
-  const place = new Map(members.map((transaction, i) => [transaction, i]))
-  const among = (transaction: number) => place.get(transaction) ?? -1
+): WriteOrderResult | null {
+  const indexes = new Map(members.map((transaction, i) => [transaction, i]))
+  const among = (transaction: number) => indexes.get(transaction) ?? -1
   const ends = members.map((from, i) =>
-    graph[from]!.flatMap(({ to, kind }): Ends[] => (place.has(to) ? [{ from: i, to: among(to), kind }] : [])),
+    graph[from]!.flatMap(({ to, kind }): Ends[] =>
+      indexes.has(to) ? [{ from: i, to: among(to), kind }] : [],
+    ),
   )
   const open = groups.map((group) =>
     group
-      .filter(({ writer }) => place.has(writer))
-      .map((of): OpenVersion<Version> => {
-        const readers = of.readers.map(among).filter((reader) => reader >= 0)
-        return { of, writer: among(of.writer), readers }
+      .filter(({ writer }) => indexes.has(writer))
+      .map((source): OpenVersion<Version> => {
+        const readers = source.readers.map(among).filter((reader) => reader >= 0)
+        return { source, writer: among(source.writer), readers }
       }),
   )
-  const found = eitherWay(ends, open, apart)
+  const found = findContradiction(ends, open, apart)
   if (found === null) return null
   const order = (known: Order['known'], earlier: Version, later: Version): Order => ({
     earlier,
@@ -93,18 +102,18 @@ export function withOrders(graph: Graph, orders: readonly Order[]): Edge[][] {
   return copy
 }
 
-/** The graph with, of each key, the order of some order of all transactions that keeps what is known. */
-function likely(
+/** Returns the graph with each key's versions ordered by a topological sort of the known dependencies. */
+function withLikelyOrder(
   graph: Graph,
   groups: readonly (readonly Version[])[],
   apart: boolean,
   rank: (transaction: number) => number,
 ): Graph {
-  const place = new Map(new Precedence(graph, apart).sorted(rank)!.map((node, i) => [node, i]))
-  const inTurn = (group: readonly Version[]) =>
-    [...group].sort((a, b) => place.get(a.writer)! - place.get(b.writer)!)
+  const indexes = new Map(new Precedence(graph, apart).sorted(rank)!.map((node, i) => [node, i]))
+  const sortVersions = (group: readonly Version[]) =>
+    [...group].sort((a, b) => indexes.get(a.writer)! - indexes.get(b.writer)!)
   const orders = groups
-    .map(inTurn)
+    .map(sortVersions)
     .flatMap((group) =>
       group.slice(1).map((later, i): Order => ({ earlier: group[i]!, later, known: 'assumed' })),
     )

@@ -1,15 +1,17 @@
-/** Precedence: which transactions must commit before which, because a level forbids the other order. */
+/** Reduces the cycles that a level forbids to ordinary cycles in a precedence graph. */
 import type { Edge } from './graph.ts'
 
 /**
- * Where all cycles are forbidden, every edge says that one comes first. Where `rw` edges may be neighbours, an edge other than `rw` does, and such
- * an edge followed by one `rw`. For this each transaction has a second node, "reached by an edge other than `rw`",
- * which comes before itself and before whatever overwrote what it read: no cycle among these nodes means that no
- * cycle without neighbouring `rw` is in the graph, and the other way round.
+ * A graph that is acyclic if and only if the dependency graph has no forbidden cycle.
+ *
+ * If all cycles are forbidden, it is the dependency graph itself. If cycles with two adjacent `rw` edges are
+ * allowed (`apart`), each transaction gets a second node that means "reached by an edge other than `rw`".
+ * That node precedes the transaction's main node and is the source of its `rw` edges, so no path can take two
+ * `rw` edges in a row.
  */
 export class Precedence {
   readonly size: number
-  /** Of each node what comes after it. */
+  /** The successors of each node. */
   readonly edges: number[][]
 
   constructor(
@@ -22,12 +24,12 @@ export class Precedence {
     for (const edges of graph) for (const edge of edges) this.add(edge)
   }
 
-  /** The node of a transaction that was reached by an edge other than `rw`. */
+  /** Returns the node at which edges other than `rw` enter a transaction. */
   private reached(transaction: number): number {
     return this.apart ? transaction + this.size / 2 : transaction
   }
 
-  /** The pair of nodes that an edge puts in an order. */
+  /** Returns the source and target nodes of a dependency. */
   pairOf({ from, to, kind }: Ends): readonly [number, number] {
     return kind === 'rw' ? [this.reached(from), to] : [from, this.reached(to)]
   }
@@ -37,22 +39,22 @@ export class Precedence {
     this.edges[from]!.push(to)
   }
 
-  /** All nodes so that what comes first is first, of those that could be next the one of least `rank`; null if there is a cycle. */
+  /** Returns a topological order that prefers nodes of lower `rank`, or null if there is a cycle. */
   sorted(rank: (transaction: number) => number): readonly number[] | null {
-    const missing = new Int32Array(this.size)
-    for (const all of this.edges) for (const to of all) missing[to]!++
+    const inDegree = new Int32Array(this.size)
+    for (const all of this.edges) for (const to of all) inDegree[to]!++
     const count = this.apart ? this.size / 2 : this.size
     const ready = new Heap((node) => rank(node % count))
-    for (let node = 0; node < this.size; node++) if (missing[node] === 0) ready.push(node)
+    for (let node = 0; node < this.size; node++) if (inDegree[node] === 0) ready.push(node)
     const order: number[] = []
     for (let node = ready.pop(); node !== null; node = ready.pop()) {
       order.push(node)
-      for (const to of this.edges[node]!) if (--missing[to]! === 0) ready.push(to)
+      for (const to of this.edges[node]!) if (--inDegree[to]! === 0) ready.push(to)
     }
     return order.length === this.size ? order : null
   }
 
-  /** Which nodes come before which; null if there is a cycle. Takes the square of their number in bits. */
+  /** Returns the transitive closure, or null if there is a cycle. Uses one bit per pair of nodes. */
   closure(): ComesBefore | null {
     const order = this.sorted((transaction) => transaction)
     if (order === null) return null
@@ -66,7 +68,7 @@ export class Precedence {
     return (from, to) => from === to || (rows[from * width + (to >> 5)]! & (1 << (to & 31))) !== 0
   }
 
-  /** True if one of some edges would close a cycle. */
+  /** Returns whether any one of `edges` would create a cycle. */
   forbids(edges: readonly Ends[], comesBefore: ComesBefore): boolean {
     return edges.some((edge) => {
       if (edge.from === edge.to) return false
@@ -76,13 +78,13 @@ export class Precedence {
   }
 }
 
-/** What counts of an edge here. */
+/** The fields of an edge that determine precedence. */
 export type Ends = Pick<Edge, 'from' | 'to' | 'kind'>
 
-/** True if a node comes before another, or is the same. */
+/** Returns whether `from` precedes or equals `to`. */
 type ComesBefore = (from: number, to: number) => boolean
 
-/** The least first; of equals the one of the least number. */
+/** A binary min-heap ordered by rank, with ties broken by the lower number. */
 class Heap {
   private readonly items: number[] = []
 
@@ -96,10 +98,10 @@ class Heap {
   push(item: number): void {
     let at = this.items.push(item) - 1
     while (at > 0) {
-      const above = (at - 1) >> 1
-      if (!this.less(item, this.items[above]!)) break
-      this.items[at] = this.items[above]!
-      at = above
+      const parent = (at - 1) >> 1
+      if (!this.less(item, this.items[parent]!)) break
+      this.items[at] = this.items[parent]!
+      at = parent
     }
     this.items[at] = item
   }
@@ -111,12 +113,12 @@ class Heap {
     if (this.items.length === 0) return top
     let at = 0
     for (;;) {
-      let below = 2 * at + 1
-      if (below >= this.items.length) break
-      if (below + 1 < this.items.length && this.less(this.items[below + 1]!, this.items[below]!)) below++
-      if (!this.less(this.items[below]!, last)) break
-      this.items[at] = this.items[below]!
-      at = below
+      let child = 2 * at + 1
+      if (child >= this.items.length) break
+      if (child + 1 < this.items.length && this.less(this.items[child + 1]!, this.items[child]!)) child++
+      if (!this.less(this.items[child]!, last)) break
+      this.items[at] = this.items[child]!
+      at = child
     }
     this.items[at] = last
     return top

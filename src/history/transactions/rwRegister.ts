@@ -1,42 +1,48 @@
-/** Evidence of registers: each read names one version, and little is known of the order of versions. */
+/**
+ * Extracts evidence from register histories, where reads identify versions but reveal little of their order.
+ */
 import type { Json } from '../../base/canonical.ts'
 import { type Evidence, type KeyEvidence, type Order, stopAt, type Version } from './evidence.ts'
 import type { Level } from './levels.ts'
 import { keyed, type Transaction, valueKey } from './transaction.ts'
 import { intermediate, type Writer, Writers } from './writers.ts'
 
-interface Found {
+interface Read {
   readonly reader: Transaction
   readonly key: string
-  /** Null: what was there at first. */
+  /** The write that was read, or null for the initial value. */
   readonly writer: Writer | null
 }
 
 /**
- * A version is later than the one that its own transaction read before; nothing else is taken for granted. Where
- * a level has an order for reads, a transaction that finds two values in a key, and wrote none, is a fault. Throws `Stop`.
+ * Collects the evidence. The only version order inferred is that a transaction's write follows the version it
+ * read. Above read committed, it is a fault for a transaction to read two different values of a key that it
+ * has not written. Throws `Stop` on a fault or an ambiguous history.
  */
 export function evidenceOfRegisters(all: readonly Transaction[], level: Level): Evidence {
   const writers = new Writers(all, false)
-  const found = all
+  const reads = all
     .filter(({ operation }) => operation.outcome === 'ok')
     .flatMap((reader) => readsOf(reader, writers, level))
-  const seen = new Set(found.map(({ writer }) => writer?.transaction))
+  const seen = new Set(reads.map(({ writer }) => writer?.transaction))
   const transactions = all.filter(
     (one) => one.operation.outcome === 'ok' || (one.operation.outcome === 'info' && seen.has(one)),
   )
-  const place = new Map(transactions.map((one, i) => [one, i]))
+  const indexes = new Map(transactions.map((one, i) => [one, i]))
   const keys = new Set(all.flatMap(({ steps }) => steps.map(({ key }) => key)))
-  const foundIn = new Map<string, Found[]>([...keys].map((key) => [key, []]))
-  for (const one of found) foundIn.get(one.key)!.push(one)
-  return { transactions, keys: [...keys].map((key) => keyEvidence(key, foundIn.get(key)!, writers, place)) }
+  const readsByKey = new Map<string, Read[]>([...keys].map((key) => [key, []]))
+  for (const one of reads) readsByKey.get(one.key)!.push(one)
+  return {
+    transactions,
+    keys: [...keys].map((key) => keyEvidence(key, readsByKey.get(key)!, writers, indexes)),
+  }
 }
 
-/** What a transaction read of others. */
-function readsOf(reader: Transaction, writers: Writers, { rw, dirtyReads = false }: Level): readonly Found[] {
+/** Returns a transaction's external reads, which exclude reads of its own writes. */
+function readsOf(reader: Transaction, writers: Writers, { rw, dirtyReads = false }: Level): readonly Read[] {
   const own = new Map<string, Json>()
   const before = new Map<string, Json>()
-  return reader.steps.flatMap(({ verb, key, value = null }): readonly Found[] => {
+  return reader.steps.flatMap(({ verb, key, value = null }): readonly Read[] => {
     if (verb !== 'read') {
       own.set(key, value)
       return []
@@ -71,24 +77,24 @@ function readsOf(reader: Transaction, writers: Writers, { rw, dirtyReads = false
 
 function keyEvidence(
   key: string,
-  found: readonly Found[],
+  reads: readonly Read[],
   writers: Writers,
-  place: ReadonlyMap<Transaction, number>,
+  indexes: ReadonlyMap<Transaction, number>,
 ): KeyEvidence {
   const first: Version = { key, value: null, writer: -1, readers: [] }
   const versionOf = new Map<Writer, Version>()
   const written = new Map<Transaction, Version>()
   for (const writer of writers.lastOf(key)) {
-    const at = place.get(writer.transaction)
+    const at = indexes.get(writer.transaction)
     if (at === undefined) continue
     const version: Version = { key, value: writer.value, writer: at, readers: [] }
     versionOf.set(writer, version)
     written.set(writer.transaction, version)
   }
   const order: Order[] = []
-  for (const { reader, writer } of found) {
+  for (const { reader, writer } of reads) {
     const version = writer === null ? first : versionOf.get(writer)!
-    version.readers.push(place.get(reader)!)
+    version.readers.push(indexes.get(reader)!)
     const later = written.get(reader)
     if (later !== undefined && version !== first) order.push({ earlier: version, later, known: 'read' })
   }

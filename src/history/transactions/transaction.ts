@@ -1,4 +1,4 @@
-/** Transaction: the steps that a client saw, and the outcome as far as it is known. */
+/** Parses `txn` operations into transactions and their steps. */
 import { canonicalText, type Json } from '../../base/canonical.ts'
 import {
   type History,
@@ -10,13 +10,14 @@ import {
 } from '../history.ts'
 
 /**
- * Of an operation `txn` the value lists the steps in order: `['read', key, what it found]`, and `['write', key, value]`
- * (`rw-register`) or `['append', key, value]` (`list-append`). Of unknown outcome: what it read is not known, and left out.
+ * A step of a transaction. The value of a `txn` operation lists its steps in order: `['read', key, result]`,
+ * and either `['write', key, value]` (`rw-register`) or `['append', key, value]` (`list-append`). If the
+ * outcome is unknown, the results of reads are omitted.
  */
 export interface Step {
   readonly verb: 'read' | 'write' | 'append'
   readonly key: string
-  /** Undefined for a read without a known answer. */
+  /** Undefined for a read whose result is unknown. */
   readonly value: Json | undefined
 }
 
@@ -26,18 +27,18 @@ export interface Transaction {
   readonly steps: readonly Step[]
 }
 
-/** What keys hold: one value, null at first; or a list, empty at first, to which values are appended. */
+/** The supported data models: append-only lists, initially empty, and registers, initially null. */
 export const TRANSACTION_MODELS = ['list-append', 'rw-register'] as const
 export type TransactionModel = (typeof TRANSACTION_MODELS)[number]
 
 const WRITES = { 'list-append': 'append', 'rw-register': 'write' } as const
 
-/** Throws `HistoryProblem` if an operation is no transaction on such keys. */
+/** Parses a history. Throws `HistoryProblem` if an operation is not a valid transaction for the model. */
 export function transactionsOf(history: History, model: TransactionModel): readonly Transaction[] {
   const counts = new Map<string, number>()
   for (const { process: client } of history) counts.set(client, (counts.get(client) ?? 0) + 1)
   return history.map((operation) => ({
-    // Where each client has one transaction, its name is that of the client.
+    // A client's only transaction is named after the client.
     name: counts.get(operation.process) === 1 ? operation.process : operationName(operation),
     operation,
     steps: stepsOf(operation, model),
@@ -71,18 +72,18 @@ function isList(value: Json): boolean {
   return value === null || Array.isArray(value)
 }
 
-/** Equal exactly for equal values; cheap where they are numbers or short texts. */
+/** A map key that is equal only for equal values. It is cheap to compute for numbers and short strings. */
 export type ValueKey = string | number
 export function valueKey(value: Json): ValueKey {
   return typeof value === 'number' ? value : canonicalText(value)
 }
 
-/** `x=1`, `x=(empty)` */
+/** Formats a key and its value, such as `x=1` or `x=(empty)`. */
 export function keyed(key: string, value: Json | undefined): string {
   return `${key}=${bareText(value)}`
 }
 
-/** Words without quotation marks. */
+/** Formats a value, leaving strings unquoted. */
 export function bareText(value: Json | undefined): string {
   return typeof value === 'string' ? shortText(value) : valueText(value)
 }

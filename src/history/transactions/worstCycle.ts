@@ -1,17 +1,20 @@
-/** worstCycle: of the cycles that a level forbids, a smallest of the worst class. */
-import { type NamedCycle, named } from './anomaly.ts'
-import { CLASSES, type CycleClass, knots, smallestCycle, weakestOf } from './cycles.ts'
+/** Finds a shortest cycle of the most severe class that an isolation level forbids. */
+import { type NamedCycle, nameCycle } from './anomaly.ts'
+import { CLASSES, type CycleClass, cyclicComponents, smallestCycle, weakestOf } from './cycles.ts'
 import type { Evidence } from './evidence.ts'
-import { type Edge, type Graph, outsideOf } from './graph.ts'
+import { type Edge, externalOrderOf, type Graph } from './graph.ts'
 import type { Level } from './levels.ts'
 import { lostUpdate } from './lostUpdate.ts'
 import { isBefore } from './outside.ts'
 import type { TransactionModel } from './transaction.ts'
 
-/** Among more transactions than this a chain of real time is not made one step. */
+/** The largest component in which chains of process or real-time edges are collapsed into single edges. */
 const MAX_DIRECT = 1000
 
-/** Null if the level forbids nothing in the graph. What needs no session and no real time is named first. */
+/**
+ * Returns the cycle to report, or null if there is none. Cycles that depend on neither process order nor real
+ * time take priority.
+ */
 export function worstCycle(
   graph: Graph,
   evidence: Evidence,
@@ -21,23 +24,25 @@ export function worstCycle(
   const weakest = weakestOf(level)
   const classes = CLASSES.slice(0, CLASSES.indexOf(weakest) + 1)
   const name = (edges: readonly Edge[], code: CycleClass['code']) =>
-    named(edges, code, evidence.transactions, model)
-  const groups = knots(graph, weakest)
-  for (const plain of [true, false])
+    nameCycle(edges, code, evidence.transactions, model)
+  const groups = cyclicComponents(graph, weakest)
+  for (const dataOnly of [true, false])
     for (const one of classes) {
       const edges = smallestOf(
-        groups.map((group) => smallestCycle(nearby(graph, evidence, group, level, plain), group, one)),
+        groups.map((group) =>
+          smallestCycle(edgesWithin(graph, evidence, group, level, dataOnly), group, one),
+        ),
       )
-      if (edges !== null) return name(fromFirst(edges), one.code)
-      const lost = plain && one.code === 'G-single' ? lostUpdate(evidence) : null
+      if (edges !== null) return name(rotateToFirst(edges), one.code)
+      const lost = dataOnly && one.code === 'G-single' ? lostUpdate(evidence) : null
       if (lost !== null) return name(lost, 'G-single')
     }
   return null
 }
 
-/** The same cycle, told from the first in the history on. */
-function fromFirst(edges: readonly Edge[]): readonly Edge[] {
-  const first = edges.reduce((least, { from }, i) => (from < edges[least]!.from ? i : least), 0)
+/** Rotates a cycle so that it starts at its earliest transaction. */
+function rotateToFirst(edges: readonly Edge[]): readonly Edge[] {
+  const first = edges.reduce((earliest, { from }, i) => (from < edges[earliest]!.from ? i : earliest), 0)
   return [...edges.slice(first), ...edges.slice(0, first)]
 }
 
@@ -45,20 +50,23 @@ function smallestOf(cycles: readonly (readonly Edge[] | null)[]): readonly Edge[
   return cycles.reduce((a, b) => (a === null || (b !== null && b.length < a.length) ? b : a), null)
 }
 
-/** The edges of a group; `plain` without what comes from outside, otherwise with the steps that follow from several. */
-function nearby(
+/**
+ * Returns the edge function for a component. If `dataOnly` is set, it omits edges that depend on an external
+ * order. Otherwise it includes the transitive edges of that order, which shorten cycles.
+ */
+function edgesWithin(
   graph: Graph,
   { transactions }: Evidence,
   group: readonly number[],
   { order }: Level,
-  plain: boolean,
+  dataOnly: boolean,
 ): (from: number) => readonly Edge[] {
-  if (plain) return (from) => graph[from]!.filter((edge) => outsideOf(edge) === null)
+  if (dataOnly) return (from) => graph[from]!.filter((edge) => externalOrderOf(edge) === null)
   if (order === null || group.length > MAX_DIRECT) return (from) => graph[from]!
-  const known = new Map<number, readonly Edge[]>()
+  const cache = new Map<number, readonly Edge[]>()
   return (from) => {
-    const before = known.get(from)
-    if (before !== undefined) return before
+    const cached = cache.get(from)
+    if (cached !== undefined) return cached
     const one = transactions[from]!
     const later = group.filter((to) => {
       const other = transactions[to]!
@@ -70,7 +78,7 @@ function nearby(
       ...graph[from]!.filter(({ kind }) => kind !== order),
       ...later.map((to): Edge => ({ from, to, kind: order, order: null, version: null })),
     ]
-    known.set(from, edges)
+    cache.set(from, edges)
     return edges
   }
 }

@@ -1,4 +1,4 @@
-/** Writers: which transaction wrote a value to a key, and whether it committed. */
+/** Indexes the writes of a history by key and value, separating aborted writes from the rest. */
 import type { Json } from '../../base/canonical.ts'
 import { Stop, stopAt } from './evidence.ts'
 import { keyed, type Transaction, type ValueKey, valueKey } from './transaction.ts'
@@ -6,7 +6,7 @@ import { keyed, type Transaction, type ValueKey, valueKey } from './transaction.
 export interface Writer {
   readonly transaction: Transaction
   readonly value: Json
-  /** True if it is the last that the transaction wrote to the key. */
+  /** Whether this is the transaction's final write to the key. */
   last: boolean
 }
 
@@ -14,15 +14,18 @@ export class Writers {
   private readonly byKey = new Map<string, Map<ValueKey, Writer>>()
   private readonly aborted = new Map<string, Map<ValueKey, Writer>>()
 
-  /** Throws `Stop` if two transactions wrote the same: a read of it would say nothing. `lists`: nor may one write it twice. */
+  /**
+   * Throws `Stop` if two transactions wrote the same value to a key, because reads of it would be ambiguous.
+   * If `lists` is set, a single transaction may not write a value twice either.
+   */
   constructor(
     all: readonly Transaction[],
     private readonly lists: boolean,
   ) {
-    for (const transaction of all) this.take(transaction)
+    for (const transaction of all) this.addWrites(transaction)
   }
 
-  private take(transaction: Transaction): void {
+  private addWrites(transaction: Transaction): void {
     const failed = transaction.operation.outcome === 'fail'
     const before = new Map<string, Writer>()
     for (const { verb, key, value = null } of transaction.steps) {
@@ -33,8 +36,8 @@ export class Writers {
         })
       const values = valuesOf(failed ? this.aborted : this.byKey, key)
       const known = values.get(valueKey(value))
-      const twice = known !== undefined && (known.transaction !== transaction || this.lists)
-      if (twice && !failed)
+      const duplicate = known !== undefined && (known.transaction !== transaction || this.lists)
+      if (duplicate && !failed)
         throw new Stop({
           unclear: `${known.transaction.name} and ${transaction.name} both write ${keyed(key, value)}: a read of it would not tell whose it is`,
         })
@@ -46,7 +49,10 @@ export class Writers {
     }
   }
 
-  /** The writer of a value that `reader` found. Throws `Stop` if no transaction wrote it, or none that committed. */
+  /**
+   * Returns the writer of a value that `reader` observed. Throws `Stop` if the value was never written, or
+   * was written only by an aborted transaction.
+   */
   of(key: string, value: Json, reader: Transaction): Writer {
     const writer = this.byKey.get(key)?.get(valueKey(value))
     if (writer !== undefined) return writer
@@ -63,13 +69,13 @@ export class Writers {
     )
   }
 
-  /** True if only a transaction that failed wrote the value. */
+  /** Returns whether the value was written only by an aborted transaction. */
   isAborted(key: string, value: Json): boolean {
     const name = valueKey(value)
     return this.byKey.get(key)?.has(name) !== true && this.aborted.get(key)?.has(name) === true
   }
 
-  /** The last writes of a key, in the order of the history. */
+  /** Returns each transaction's final write to a key, in history order. */
   lastOf(key: string): readonly Writer[] {
     return [...(this.byKey.get(key)?.values() ?? [])].filter(({ last }) => last)
   }
@@ -88,7 +94,7 @@ function valuesOf(of: Map<string, Map<ValueKey, Writer>>, key: string): Map<Valu
   return values
 }
 
-/** The error of a read that saw what its writer wrote over before it committed. */
+/** Returns the G1b fault for a read of a value that its writer overwrote before committing. */
 export function intermediate(key: string, { transaction, value }: Writer, reader: Transaction): Stop {
   const why = `${reader.name} reads key ${key} with ${bare(value)}, after which ${transaction.name} wrote it again before it committed`
   return stopAt('G1b', why, transaction, reader)

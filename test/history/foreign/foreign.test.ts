@@ -106,7 +106,7 @@ test("Jepsen's nemesis asks nothing, and numbers of processes become names", () 
   const text = `{:type :info, :f :start, :process :nemesis, :value nil}
 {:type :invoke, :f :read, :process 3, :value nil}`
   expect(readForeign(text)).toEqual([
-    { type: 'invoke', f: 'read', process: 'p3', value: null, place: 'line 2' },
+    { type: 'invoke', f: 'read', process: 'p3', value: null, location: 'line 2' },
   ])
 })
 

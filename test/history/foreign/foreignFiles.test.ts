@@ -1,7 +1,7 @@
 /** Files from elsewhere that are no history, or an odd one: understood, or told at the line where that shows. */
 import { describe, expect, test } from 'vitest'
 import type { Json } from '../../../src/base/canonical.ts'
-import { DEEPEST, EdnReader } from '../../../src/history/foreign/edn.ts'
+import { EdnReader, MAX_DEPTH } from '../../../src/history/foreign/edn.ts'
 import { readForeign } from '../../../src/history/foreign/foreign.ts'
 import { judgeForeign, judgeTransactions } from '../../../src/history/foreign/judgeForeign.ts'
 import { exactNumber } from '../../../src/history/foreign/number.ts'
@@ -57,7 +57,7 @@ describe('is told, with its line', () => {
       op('info', ':nemesis', 'start', 'nil'),
       'line 1: only the nemesis does anything here; a history has',
     ],
-    ['100,000 brackets', nested(100_000), `line 1: forms lie more than ${DEEPEST} deep in forms`],
+    ['100,000 brackets', nested(100_000), `line 1: forms lie more than ${MAX_DEPTH} deep in forms`],
     ['a value of 100,000 brackets', good + wrote(nested(100_000)), 'line 5: forms lie more than 200 deep'],
     ['100,000 tags', '#a '.repeat(100_000), 'line 1: forms lie more than 200 deep'],
     ['100,000 forms left out', '#_'.repeat(100_000), 'line 1: forms lie more than 200 deep'],
@@ -220,5 +220,5 @@ describe('what is long is cut in sentences', () => {
 test('only the questions are asked: readForeign leaves the nemesis out', () => {
   const text =
     op('info', ':nemesis', 'start', 'nil', ', :index 0') + op('invoke', '3', 'read', 'nil', ', :index 1')
-  expect(readForeign(text)).toMatchObject([{ process: 'p3', place: 'line 2' }])
+  expect(readForeign(text)).toMatchObject([{ process: 'p3', location: 'line 2' }])
 })

@@ -2,12 +2,17 @@
 import { describe, expect, test } from 'vitest'
 import { type RandomStream, randomStream } from '../../../src/base/random.ts'
 import { Budget } from '../../../src/history/budget.ts'
-import { type Clash, Clauses, type Theory, type Way } from '../../../src/history/transactions/clauses.ts'
+import {
+  type Conflict,
+  type Literal,
+  Solver,
+  type Theory,
+} from '../../../src/history/transactions/clauses.ts'
 import { graphOf } from '../../../src/history/transactions/graph.ts'
 import { isolated } from '../../../src/history/transactions/isolated.ts'
 import { LEVELS, type LevelName } from '../../../src/history/transactions/levels.ts'
-import { LiveOrder } from '../../../src/history/transactions/liveOrder.ts'
-import { openOrders } from '../../../src/history/transactions/open.ts'
+import { TopologicalOrder } from '../../../src/history/transactions/liveOrder.ts'
+import { orderWrites } from '../../../src/history/transactions/open.ts'
 import { evidenceOfRegisters } from '../../../src/history/transactions/rwRegister.ts'
 import { transactionsOf } from '../../../src/history/transactions/transaction.ts'
 import { type Contention, contendedTransactions } from './contendedTransactions.ts'
@@ -16,7 +21,7 @@ describe('an order that keeps its edges', () => {
   interface Added {
     readonly from: number
     readonly to: number
-    readonly whose: number
+    readonly label: number
   }
 
   function reaches(edges: readonly Added[], from: number, to: number): boolean {
@@ -26,45 +31,46 @@ describe('an order that keeps its edges', () => {
   }
 
   /** Nodes `0` to `5`; the first edges are there always, the others come and go. */
-  function walked(dice: RandomStream): { refused: number; moved: number } {
+  function walked(rng: RandomStream): { refused: number; moved: number } {
     const nodes = [0, 1, 2, 3, 4, 5]
-    const always = nodes.map((from) => nodes.filter((to) => to > from && dice.chance(0.15)))
-    const kept = always.flatMap((all, from) => all.map((to): Added => ({ from, to, whose: -1 })))
+    const always = nodes.map((from) => nodes.filter((to) => to > from && rng.chance(0.15)))
+    const kept = always.flatMap((all, from) => all.map((to): Added => ({ from, to, label: -1 })))
     let moves = 0
-    const order = new LiveOrder(always, nodes, () => moves++)
+    const order = new TopologicalOrder(always, nodes, () => moves++)
     const added: Added[] = []
     let refused = 0
-    for (let whose = 0; whose < 25; whose++) {
-      if (dice.chance(0.2)) {
-        const length = dice.integer(0, added.length)
-        order.backTo(length)
+    for (let label = 0; label < 25; label++) {
+      if (rng.chance(0.2)) {
+        const length = rng.integer(0, added.length)
+        order.truncate(length)
         added.length = length
       }
-      const [from, to] = [dice.integer(0, 5), dice.integer(0, 5)]
+      const [from, to] = [rng.integer(0, 5), rng.integer(0, 5)]
       if (from === to) continue
-      const edge = { from, to, whose }
+      const edge = { from, to, label }
       const all = [...kept, ...added]
       const closes = reaches(all, to, from)
-      expect(order.test(from, to, whose) !== null).toBe(closes)
-      const circle = order.add(from, to, whose)
-      expect(circle !== null).toBe(closes)
-      if (circle === null) added.push(edge)
+      expect(order.test(from, to, label) !== null).toBe(closes)
+      const cycle = order.add(from, to, label)
+      expect(cycle !== null).toBe(closes)
+      if (cycle === null) added.push(edge)
       else {
         refused++
         // Those who are blamed close it without the others, and so do the nodes.
-        const blamed = [...kept, ...added].filter((one) => one.whose < 0 || circle.whose.includes(one.whose))
-        expect(circle.whose).toContain(whose)
+        const blamed = [...kept, ...added].filter((one) => one.label < 0 || cycle.labels.includes(one.label))
+        expect(cycle.labels).toContain(label)
         expect(reaches(blamed, to, from)).toBe(true)
         expect(
           reaches(
-            all.filter((one) => circle.nodes.includes(one.from)),
+            all.filter((one) => cycle.nodes.includes(one.from)),
             to,
             from,
           ),
         ).toBe(true)
       }
       expect(order.length).toBe(added.length)
-      for (const one of [...kept, ...added]) expect(order.place[one.from]).toBeLessThan(order.place[one.to]!)
+      for (const one of [...kept, ...added])
+        expect(order.position[one.from]).toBeLessThan(order.position[one.to]!)
     }
     return { refused, moved: moves }
   }
@@ -81,79 +87,79 @@ describe('an order that keeps its edges', () => {
 
   test('blames as few as possible', () => {
     // From 3 back to 0 leads one edge of 7, or a way over two of 8 and 9.
-    const order = new LiveOrder([[], [], [], []], [0, 1, 2, 3], () => {})
-    for (const [from, to, whose] of [
+    const order = new TopologicalOrder([[], [], [], []], [0, 1, 2, 3], () => {})
+    for (const [from, to, label] of [
       [0, 1, 8],
       [1, 3, 9],
       [0, 3, 7],
     ] as const)
-      expect(order.add(from, to, whose)).toBeNull()
-    expect(order.add(3, 0, 6)?.whose.toSorted()).toEqual([6, 7])
+      expect(order.add(from, to, label)).toBeNull()
+    expect(order.add(3, 0, 6)?.labels.toSorted()).toEqual([6, 7])
   })
 })
 
 describe('choices between two ways', () => {
   /** Sets of ways that do not go together; what is taken is only noted. */
   class Sets implements Theory {
-    readonly taken: Way[] = []
-    constructor(readonly sets: readonly (readonly Way[])[]) {}
-    test(way: Way): Clash | null {
-      const said = this.sets.findIndex(
-        (set) => set.includes(way) && set.every((one) => one === way || this.taken.includes(one)),
+    readonly assigned: Literal[] = []
+    constructor(readonly sets: readonly (readonly Literal[])[]) {}
+    test(literal: Literal): Conflict | null {
+      const facts = this.sets.findIndex(
+        (set) => set.includes(literal) && set.every((one) => one === literal || this.assigned.includes(one)),
       )
-      return said < 0 ? null : { ways: this.sets[said]!, said: [said] }
+      return facts < 0 ? null : { literals: this.sets[facts]!, facts: [facts] }
     }
-    take(way: Way): Clash | null {
-      const clash = this.test(way)
-      this.taken.push(way)
-      return clash
+    assign(literal: Literal): Conflict | null {
+      const conflict = this.test(literal)
+      this.assigned.push(literal)
+      return conflict
     }
-    keep(count: number): void {
-      this.taken.length = Math.min(this.taken.length, count)
+    backtrack(count: number): void {
+      this.assigned.length = Math.min(this.assigned.length, count)
     }
   }
 
-  const goTogether = (choices: number, sets: readonly (readonly Way[])[]) =>
-    Array.from({ length: 2 ** choices }, (_, bits) => bits).some((bits) =>
-      sets.every((set) => set.some((way) => ((bits >> (way >> 1)) & 1) !== (way & 1))),
+  const isSatisfiable = (variables: number, sets: readonly (readonly Literal[])[]) =>
+    Array.from({ length: 2 ** variables }, (_, bits) => bits).some((bits) =>
+      sets.every((set) => set.some((literal) => ((bits >> (literal >> 1)) & 1) !== (literal & 1))),
     )
 
   test('are all made where that is possible; otherwise what is blamed is reason enough', () => {
-    const seen = { some: 0, none: 0, clashes: 0 }
+    const seen = { some: 0, none: 0, conflicts: 0 }
     for (let seed = 1; seed <= 400; seed++) {
-      const dice = randomStream(seed, 'ways')
-      const choices = dice.integer(3, 8)
-      const sets = Array.from({ length: dice.integer(choices, choices * 5) }, () => {
-        const all = Array.from({ length: choices }, (_, i) => i).sort(() => dice.integer(-1, 1))
-        return all.slice(0, dice.integer(2, 3)).map((choice) => 2 * choice + dice.integer(0, 1))
+      const rng = randomStream(seed, 'ways')
+      const variables = rng.integer(3, 8)
+      const sets = Array.from({ length: rng.integer(variables, variables * 5) }, () => {
+        const all = Array.from({ length: variables }, (_, i) => i).sort(() => rng.integer(-1, 1))
+        return all.slice(0, rng.integer(2, 3)).map((variable) => 2 * variable + rng.integer(0, 1))
       })
       const theory = new Sets(sets)
-      const clauses = new Clauses(theory)
-      for (let i = 0; i < choices; i++) clauses.choice()
+      const solver = new Solver(theory)
+      for (let i = 0; i < variables; i++) solver.addVariable()
       let why = null
-      for (let open = 0; why === null && open < choices; ) {
+      for (let open = 0; why === null && open < variables; ) {
         open = 0
-        for (let i = 0; why === null && i < choices; i++)
-          if (!clauses.isOpen(i)) open++
-          else why = clauses.decide(2 * i + dice.integer(0, 1))
+        for (let i = 0; why === null && i < variables; i++)
+          if (!solver.isUnassigned(i)) open++
+          else why = solver.decide(2 * i + rng.integer(0, 1))
       }
-      expect([seed, why === null]).toEqual([seed, goTogether(choices, sets)])
+      expect([seed, why === null]).toEqual([seed, isSatisfiable(variables, sets)])
       if (why === null) {
-        expect(theory.taken).toHaveLength(choices)
-        for (const way of theory.taken) expect(clauses.isTaken(way)).toBe(true)
-        for (const set of sets) expect(set.every((way) => clauses.isTaken(way))).toBe(false)
+        expect(theory.assigned).toHaveLength(variables)
+        for (const literal of theory.assigned) expect(solver.isTrue(literal)).toBe(true)
+        for (const set of sets) expect(set.every((literal) => solver.isTrue(literal))).toBe(false)
       } else
         expect(
-          goTogether(
-            choices,
-            [...clauses.groundsOf(why)].map((i) => sets[i]!),
+          isSatisfiable(
+            variables,
+            [...solver.supportOf(why)].map((i) => sets[i]!),
           ),
         ).toBe(false)
       seen[why === null ? 'some' : 'none']++
-      seen.clashes += clauses.clashes
+      seen.conflicts += solver.conflicts
     }
     expect(Math.min(seen.some, seen.none)).toBeGreaterThan(50)
-    expect(seen.clashes).toBeGreaterThan(200)
+    expect(seen.conflicts).toBeGreaterThan(200)
   })
 })
 
@@ -226,11 +232,11 @@ describe('limits', () => {
     const evidence = evidenceOfRegisters(transactionsOf(history, 'rw-register'), level)
     const budget = () => new Budget(Number.POSITIVE_INFINITY, 1e9)
     const graph = graphOf(evidence, level, budget())!
-    const tried = (patience: { clashes: number; edges: number }) =>
-      openOrders(evidence, level, graph, budget(), patience).kind
-    expect(tried({ clashes: 0, edges: 1e9 })).toBe('unknown')
-    expect(tried({ clashes: 1e9, edges: 0 })).toBe('unknown')
-    expect(tried({ clashes: 1e9, edges: 1e9 })).toBe('some')
+    const tried = (limits: { conflicts: number; edges: number }) =>
+      orderWrites(evidence, level, graph, budget(), limits).kind
+    expect(tried({ conflicts: 0, edges: 1e9 })).toBe('unknown')
+    expect(tried({ conflicts: 1e9, edges: 0 })).toBe('unknown')
+    expect(tried({ conflicts: 1e9, edges: 1e9 })).toBe('some')
   })
 
   test('memory that runs out is told, at every size without a wrong verdict', () => {
