@@ -1,10 +1,10 @@
-/** due: what happens next if no fault comes and each thing happens at its time. */
+/** Determines the next event of a fault-free run, in which everything happens at its deadline. */
 import { type Applied, apply } from '../world/apply.ts'
 import { type Choice, parcelOf } from '../world/choice.ts'
 import type { Model } from '../world/model.ts'
 import { type Envelope, linkText, type World } from '../world/world.ts'
 
-/** Something with a deadline: a message on its way or an armed timer. */
+/** A pending event: a message in flight or an armed timer. */
 export interface Due {
   readonly dueUs: number
   readonly choice: Choice
@@ -13,8 +13,9 @@ export interface Due {
 type Candidate = Due & { readonly order: number }
 
 /**
- * Carries out the earliest thing that can happen, or returns null. A message to a node that is down, or over a cut
- * link, is lost. What a handler refuses waits until something else has happened. `due` can leave something out.
+ * Applies the earliest event that is possible by `untilUs`, or returns null. A message to a crashed node or
+ * across a partition is lost. An event that its handler refuses is deferred until something else has
+ * happened. Pass `due` to restrict the candidates.
  */
 export function applyNextDue(
   model: Model,
@@ -30,7 +31,7 @@ export function applyNextDue(
   return null
 }
 
-/** Everything with a deadline, earliest first; ties by sequence number. */
+/** Returns all pending events, ordered by deadline and then by sequence number. */
 export function dueInOrder(world: Pick<World, 'wire' | 'nodes' | 'cut'>): readonly Due[] {
   const candidates: Candidate[] = world.wire.map((envelope) => ({
     ...lossOrArrival(world, envelope),
@@ -42,7 +43,7 @@ export function dueInOrder(world: Pick<World, 'wire' | 'nodes' | 'cut'>): readon
   return candidates.sort((a, b) => a.dueUs - b.dueUs || a.order - b.order)
 }
 
-/** A message arrives, or is lost on the way to a node that is down or over a cut link. */
+/** Returns the delivery of a message, or its loss if the receiver is down or the link is partitioned. */
 export function lossOrArrival({ nodes, cut }: Pick<World, 'nodes' | 'cut'>, envelope: Envelope): Due {
   const parcel = parcelOf(envelope)
   const { from, to } = parcel

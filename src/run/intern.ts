@@ -1,6 +1,6 @@
-/** Interning: one small integer per distinct value, by its canonical text. */
+/** Interns values, assigning a small integer id to each distinct canonical text. */
 
-/** An interner of values of any kind, as threads share it. */
+/** The type-erased view of an interner that is used to share its ids between threads. */
 export interface SharedIds {
   readonly size: number
   readonly packing: Packing<unknown>
@@ -11,33 +11,33 @@ export interface SharedIds {
   shareIds(add: ((text: string, value: unknown) => number) | null): void
 }
 
-/** How a value is written for other threads, and read there. */
+/** Converts values to and from the form in which they are sent to other threads. */
 export interface Packing<T> {
-  /** Undefined if the text says all. */
+  /** Returns the data to send, or undefined if the value can be rebuilt from its text. */
   pack(value: T): unknown
   unpack(packed: unknown, text: string): T
 }
 
-const AS_IT_IS: Packing<unknown> = { pack: (value) => value, unpack: (packed) => packed }
+const IDENTITY: Packing<unknown> = { pack: (value) => value, unpack: (packed) => packed }
 
-/** Values of one kind. Ids count from 0 in the order of first sight. */
+/** An intern table for values of one type. Ids count from 0 in order of first use. */
 export class Interner<T> implements SharedIds {
   private readonly ids = new Map<string, number>()
   private readonly values: T[] = []
   private readonly texts: string[] = []
-  /** Gives a new value its id where several threads use the same ids. */
-  private addForAll: ((text: string, value: T) => number) | null = null
+  /** Assigns the id of a new value while ids are shared between threads. */
+  private addShared: ((text: string, value: T) => number) | null = null
 
   constructor(
     private readonly textOf: (value: T) => string,
-    readonly packing: Packing<T> = AS_IT_IS as Packing<T>,
+    readonly packing: Packing<T> = IDENTITY as Packing<T>,
   ) {}
 
   id(value: T): number {
     const text = this.textOf(value)
     const known = this.ids.get(text)
     if (known !== undefined) return known
-    return this.addForAll === null ? this.append(text, value) : this.addForAll(text, value)
+    return this.addShared === null ? this.append(text, value) : this.addShared(text, value)
   }
 
   value(id: number): T {
@@ -52,17 +52,20 @@ export class Interner<T> implements SharedIds {
     return this.values.length
   }
 
-  /** From now on `add` gives new values their ids, until it is null. It calls `append` for each value that any thread has added, in order. */
+  /**
+   * Delegates id assignment to `add`, or stops doing so if it is null. `add` must call `append`, in order,
+   * for every value that any thread has added.
+   */
   shareIds(add: ((text: string, value: T) => number) | null): void {
-    this.addForAll = add
+    this.addShared = add
   }
 
-  /** The id of the value with this text, or -1. */
+  /** Returns the id of the value with this text, or -1. */
   idOf(text: string): number {
     return this.ids.get(text) ?? -1
   }
 
-  /** Adds a value that is not there yet. */
+  /** Adds a value that is not present yet and returns its id. */
   append(text: string, value: T): number {
     const id = this.values.length
     this.ids.set(text, id)

@@ -1,4 +1,4 @@
-/** judge: how a recorded run breaks a property, by the same rules as simulate. */
+/** Checks a property along a recorded run, using the same rules as `simulate`. */
 
 import { apply, begin } from '../world/apply.ts'
 import type { Choice } from '../world/choice.ts'
@@ -8,37 +8,42 @@ import type { AnyProperty } from '../world/property.ts'
 import type { World } from '../world/world.ts'
 import { applyNextDue, dueInOrder } from './due.ts'
 
-/** The property that every model has: no handler throws. */
+/** The implicit property of every model that no handler throws. */
 export const NO_THROW = 'NoThrow'
 
-/** The error of a node that threw at its first start, or null. */
-export function threwAtFirst(model: Model): string | null {
+/** Returns the error message if a node throws during its first boot, and null otherwise. */
+export function firstBootError(model: Model): string | null {
   return begin(model).moments.find(({ threw }) => threw !== null)?.threw?.message ?? null
 }
 
-/** How long a run must be free of faults before an open obligation counts as never met. */
+/** The fault-free period after which an open obligation counts as violated. */
 export const CALM_MS = 5000
 
-/** The most steps a calm ending may have. */
-const CALM_STEPS = 10_000
+/** The maximum number of steps in a fault-free ending. */
+const MAX_ENDING_STEPS = 10_000
 
-/** Judges one property, world by world, along a run. */
+/** Checks one property in each state of a run. */
 export interface Judge {
-  /** Why this world breaks the property, or null. `moment` led here; null for the world the run began in. */
-  here(world: World, moment: StepRecord | null): string | null
   /**
-   * Why the run breaks the property if it ends here, or null. An `afterRepair` or `eventually` property is broken if
-   * everything is repaired and an obligation is still open after `calmMs` without faults.
+   * Returns the reason that this state violates the property, or null. `step` is the step that led to the
+   * state, or null for the initial state.
+   */
+  here(world: World, step: StepRecord | null): string | null
+  /**
+   * Returns the reason that the run violates the property if it ends in this state, or null. An `afterRepair`
+   * or `eventually` property is violated if everything has been repaired and an obligation is still open
+   * after `calmMs` without faults.
    */
   atEnd(world: World, disturbedUs: number): string | null
-  /** True if only `atEnd` can tell, so that the run needs an end without faults. */
+  /** Whether only `atEnd` can detect a violation, so that the run needs a fault-free ending. */
   readonly needsEnding: boolean
 }
 
 /**
- * A judge of one property. `NoThrow` counts throws with the message `thrown` only, if it is given: another
- * error is another story. Throws `RangeError` for a name the model does not have. `nonBlocking` properties
- * are never found broken: no single run can show that something is out of reach.
+ * Returns a checker for one property. If `thrown` is given, `NoThrow` counts only errors with that message,
+ * since a different error is a different bug. Throws `RangeError` if the model has no such property.
+ * `nonBlocking` properties are never reported as violated, because a single run cannot show that a state is
+ * unreachable.
  */
 export function judgeOf(
   model: Model,
@@ -48,8 +53,8 @@ export function judgeOf(
   const { calmMs = CALM_MS, thrown } = options
   if (name === NO_THROW)
     return {
-      here: (_world, moment) => {
-        const message = moment?.threw?.message ?? null
+      here: (_world, step) => {
+        const message = step?.threw?.message ?? null
         return thrown === undefined || message === thrown ? message : null
       },
       atEnd: () => null,
@@ -62,7 +67,7 @@ export function judgeOf(
       `${model.protocol.name} has no property "${name}"; it has ${model.properties.map((p) => p.name).join(', ') || 'none'}`,
     )
   return {
-    here: (world) => brokenIn(model, property, index, world),
+    here: (world) => violationIn(model, property, index, world),
     atEnd(world, disturbedUs) {
       const { judge } = property
       if ((judge.kind !== 'afterRepair' && judge.kind !== 'eventually') || needsRepair(world)) return null
@@ -75,7 +80,7 @@ export function judgeOf(
   }
 }
 
-function brokenIn(model: Model, property: AnyProperty, index: number, world: World): string | null {
+function violationIn(model: Model, property: AnyProperty, index: number, world: World): string | null {
   switch (property.judge.kind) {
     case 'always':
       return property.judge.broken(world.folds[index]!, model.cluster)
@@ -91,10 +96,10 @@ function brokenIn(model: Model, property: AnyProperty, index: number, world: Wor
 }
 
 /**
- * The choices that end a run calmly: a repair if something is broken, and then everything that is due within `calmMs` of
- * the last disturbance. Null if that never ends.
+ * Returns a fault-free ending for a run: a repair if one is needed, followed by every event that is due
+ * within `calmMs` of the last disturbance. Returns null if that takes too many steps.
  */
-export function calmEnding(
+export function faultFreeEnding(
   model: Model,
   world: World,
   disturbedUs: number,
@@ -110,7 +115,7 @@ export function calmEnding(
     now = repaired.world
     sinceUs = now.timeUs
   }
-  for (let step = 0; step < CALM_STEPS; step++) {
+  for (let step = 0; step < MAX_ENDING_STEPS; step++) {
     const next = applyNextDue(model, now, sinceUs + calmMs * 1000)
     if (next === null) return { choices, worlds }
     choices.push(next.moment.choice)
@@ -120,20 +125,26 @@ export function calmEnding(
   return null
 }
 
-/** Deliveries, timers and the passing of time are no disturbance, unless a node dies meanwhile or a clock is wrong. */
+/**
+ * Returns whether a choice is a disturbance. Deliveries, timers and waits are not, unless they involve a
+ * crash or clock drift.
+ */
 export function disturbs(choice: Choice): boolean {
   if (choice.kind === 'deliver' || choice.kind === 'fire') return choice.crash !== undefined
   return choice.kind !== 'wait' || choice.rates !== undefined
 }
 
-/** The most that something may wait in a run that is judged at its end. Stories of a run have other delays, and each pause is as short. */
+/**
+ * The maximum time that an event may be overdue in a run that is checked at its end. Traces derived from a
+ * run may have different delays, and pauses have the same limit.
+ */
 const MAX_LATE_MS = 500
 
 /**
- * True if a step to this time leaves out what was due long before it. The clock would then say that the nodes had time, and
- * they had none.
+ * Returns whether advancing to `timeUs` would skip an event that is long overdue. Time would then pass
+ * without the nodes having had a chance to act.
  */
-export function leavesNodesBehind(model: Model, world: World, timeUs: number): boolean {
+export function skipsOverdueEvent(model: Model, world: World, timeUs: number): boolean {
   if (timeUs === world.timeUs) return false
   return applyNextDue(model, world, timeUs - MAX_LATE_MS * 1000) !== null
 }

@@ -1,20 +1,20 @@
-/** replay: walks a trace, as far as its choices are possible. */
+/** Replays a trace on a model for as long as its choices are possible. */
 import { apply } from '../world/apply.ts'
 import type { Choice } from '../world/choice.ts'
 import type { StepRecord } from '../world/draft.ts'
 import type { Model } from '../world/model.ts'
 import type { World } from '../world/world.ts'
 
-/** The result of `replay`: every world and every step, as far as the trace could be replayed. */
+/** The result of `replay`: the states and steps of the part of the trace that could be replayed. */
 export interface Replayed {
-  /** `worlds[0]` is the first world. `worlds[i]` is the world after the step `moments[i - 1]`. */
+  /** The states in order. `worlds[0]` is the initial state, and `worlds[i]` follows step `moments[i - 1]`. */
   readonly worlds: readonly World[]
   readonly moments: readonly StepRecord[]
-  /** Set if the program has changed and a choice is no longer possible. Says which one, and why. */
+  /** The first choice that is no longer possible and the reason, or null if the whole trace was replayed. */
   readonly stopped: { readonly step: number; readonly choice: Choice; readonly why: string } | null
 }
 
-/** Plays a trace again, as far as it is possible on this model. */
+/** Replays a trace from the state `from`, stopping at the first choice that the model does not allow. */
 export function replay(model: Model, from: World, trace: readonly Choice[]): Replayed {
   const worlds: World[] = [from]
   const moments: StepRecord[] = []

@@ -56,7 +56,7 @@ export function expectLawfulChoices(protocol: Protocol, seed: number): void {
     const taken = live.take(choice)
     if (applied.kind === 'refused') expect(taken).toBe(null)
     else {
-      expect(told([taken!.moment()])).toBe(told([applied.moment]))
+      expect(told([taken!.toRecord()])).toBe(told([applied.moment]))
       world = applied.world
     }
     expect(canonicalText(live.finish())).toBe(canonicalText(world))

@@ -1,4 +1,4 @@
-/** checkObligations: whether every open obligation can still be met, by reachability over the stored worlds. */
+/** Checks by reachability analysis that every open obligation can still be met. */
 
 import { byText } from '../../base/canonical.ts'
 import type { Model } from '../../world/model.ts'
@@ -10,77 +10,88 @@ export interface Region {
   readonly model: Model
   readonly space: Space
   readonly rows: RowSet
-  /** The worlds `first..end - 1`, closed under calm successors. */
+  /** The region consists of the states `first` to `end - 1` and is closed under fault-free steps. */
   readonly first: number
   readonly end: number
-  /** Index of the property whose obligations are looked at. */
+  /** The index of the property being checked. */
   readonly property: number
-  /** Called for every world that is looked at; throws to leave the search. */
-  look(): void
+  /** Called for every state visited. Throws to abort the search. */
+  checkStop(): void
 }
 
-export type Met =
+export type RegionResult =
   | { readonly kind: 'held' }
   | { readonly kind: 'broken'; readonly index: number; readonly why: string }
-  /** The answer depends on a world that a budget cut short. */
+  /** The result depends on a state whose successors were truncated by a budget. */
   | { readonly kind: 'unknown' }
 
 /**
- * Finds the first world in which a running node owes something that it can deliver in no later world without faults. Without strongly connected components: a debt that is met is never owed again, so a
- * bottom component without the meeting is a world that cannot reach it.
+ * Finds the first state in which a running node has an obligation that no fault-free continuation meets. An
+ * obligation never reopens once it is met, so reachability is enough and strongly connected components are
+ * not needed.
  */
-export function checkObligations(region: Region): Met {
-  const debts = new Debts(region)
+export function checkObligations(region: Region): RegionResult {
+  const obligations = new ObligationBits(region)
   const met = new Int32Array(region.end - region.first)
-  const perhaps = new Int32Array(region.end - region.first)
-  while (spread(region, debts, met, perhaps)) {
-    // Backwards over breadth-first order: a pass carries a meeting all the way up most paths.
+  const maybeMet = new Int32Array(region.end - region.first)
+  while (propagate(region, obligations, met, maybeMet)) {
+    // Iterate to a fixed point. In reverse breadth-first order, one pass covers most paths completely.
   }
-  return firstUnmet(region, debts, met, perhaps)
+  return firstUnmet(region, obligations, met, maybeMet)
 }
 
-function spread(region: Region, debts: Debts, met: Int32Array, perhaps: Int32Array): boolean {
+function propagate(
+  region: Region,
+  obligations: ObligationBits,
+  met: Int32Array,
+  maybeMet: Int32Array,
+): boolean {
   const { space, rows, first, end } = region
   const row = new Row(space.fixed)
   let changed = false
   for (let index = end - 1; index >= first; index--) {
-    region.look()
+    region.checkStop()
     const at = index - first
     rows.read(index, row)
-    const open = debts.openIn(row)
+    const open = obligations.openIn(row)
     let metHere = met[at]! | ~open
-    let perhapsHere = perhaps[at]! | metHere | (space.isCut(row) ? -1 : 0)
-    space.calmSuccessors(row, (next) => {
+    let maybeMetHere = maybeMet[at]! | metHere | (space.isTruncated(row) ? -1 : 0)
+    space.faultFreeSuccessors(row, (next) => {
       const after = rows.add(next, index) - first
       if (after < 0 || after >= met.length) return
       metHere |= met[after]!
-      perhapsHere |= perhaps[after]!
+      maybeMetHere |= maybeMet[after]!
     })
-    if (metHere !== met[at] || perhapsHere !== perhaps[at]) changed = true
+    if (metHere !== met[at] || maybeMetHere !== maybeMet[at]) changed = true
     met[at] = metHere
-    perhaps[at] = perhapsHere
+    maybeMet[at] = maybeMetHere
   }
   return changed
 }
 
-function firstUnmet(region: Region, debts: Debts, met: Int32Array, perhaps: Int32Array): Met {
+function firstUnmet(
+  region: Region,
+  obligations: ObligationBits,
+  met: Int32Array,
+  maybeMet: Int32Array,
+): RegionResult {
   const { space, rows, first, end } = region
   const row = new Row(space.fixed)
   let unknown = false
   for (let index = first; index < end; index++) {
-    region.look()
+    region.checkStop()
     rows.read(index, row)
-    for (const { bit, obligation } of debts.owedIn(row)) {
+    for (const { bit, obligation } of obligations.owedIn(row)) {
       if (!space.isUp(row, obligation.node) || (met[index - first]! & bit) !== 0) continue
-      if ((perhaps[index - first]! & bit) === 0) return { kind: 'broken', index, why: obligation.why }
+      if ((maybeMet[index - first]! & bit) === 0) return { kind: 'broken', index, why: obligation.why }
       unknown = true
     }
   }
   return unknown ? { kind: 'unknown' } : { kind: 'held' }
 }
 
-/** Obligations as bits of an integer. */
-class Debts {
+/** Represents the open obligations of a state as a bit mask. */
+class ObligationBits {
   private readonly bits = new Map<string, number>()
   private readonly byFold: {
     readonly open: number

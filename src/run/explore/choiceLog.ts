@@ -1,4 +1,4 @@
-/** ChoiceLog: the choice that a search visits, kept in parts. A search makes millions of choices and needs few of them whole. */
+/** Records the current choice without allocating, since a search makes millions and materializes few. */
 import type { Body, Event } from '../../node/node.ts'
 import type { HandlerError } from '../../node/step.ts'
 import type { Choice, HandlerPath, Rates, Timed } from '../../world/choice.ts'
@@ -6,8 +6,8 @@ import { WITHHELD } from './packedLies.ts'
 import type { PackedWorlds } from './packedWorlds.ts'
 import type { Row } from './rows.ts'
 
-/** The choices that a search makes. */
-type TriedKind =
+/** The kinds of choice that a search makes. */
+type ChoiceKind =
   | 'deliver'
   | 'fire'
   | 'restart'
@@ -23,29 +23,31 @@ type TriedKind =
   | 'wait'
   | 'corrupt'
 
-/** Called once for every choice; `Space.choice` then tells which. `row` is reused: copy what you keep. */
+/**
+ * Called for each successor. `Space.choice` returns the choice taken. `row` is reused, so copy it to keep it.
+ */
 export type Visit = (row: Row, threw: HandlerError | null) => void
 
 export const PLAIN_PATH: HandlerPath = {}
 const NO_BODY: Body = { type: '' }
 
-export class Tried {
-  private kind: TriedKind = 'deliver'
-  private what = 0
+export class ChoiceLog {
+  private kind: ChoiceKind = 'deliver'
+  private subject = 0
   private detail = 0
   private handlerPath = PLAIN_PATH
 
   private links: readonly string[] = []
   private rates: Rates = {}
   private into: Body = NO_BODY
-  /** The time now, if time passes. */
+  /** The current time, if the search models time. */
   private timed: Timed = {}
 
   constructor(private readonly worlds: PackedWorlds) {}
 
-  note(kind: TriedKind, what: number, detail: number, handlerPath: HandlerPath): void {
+  note(kind: ChoiceKind, subject: number, detail: number, handlerPath: HandlerPath): void {
     this.kind = kind
-    this.what = what
+    this.subject = subject
     this.detail = detail
     this.handlerPath = handlerPath
   }
@@ -65,51 +67,54 @@ export class Tried {
     this.into = into
   }
 
-  /** Sets the time of the choices that follow. */
+  /** Sets the time for subsequent choices. */
   at(timeUs: number): void {
     if (this.timed.atUs !== timeUs) this.timed = { atUs: timeUs }
   }
 
-  /** The whole choice. */
+  /** Builds the `Choice` object for the most recently recorded choice. */
   choice(): Choice {
-    const { kind, what, detail, handlerPath, worlds } = this
+    const { kind, subject, detail, handlerPath, worlds } = this
     switch (kind) {
       case 'deliver':
-        return { kind, parcel: worlds.parcels.value(what), ...handlerPath, ...this.timed }
+        return { kind, parcel: worlds.parcels.value(subject), ...handlerPath, ...this.timed }
       case 'fire': {
         const { timer, arg } = worlds.events.value(detail) as Event & { kind: 'timer' }
-        return { kind, node: worlds.names[what]!, timer, arg, ...handlerPath, ...this.timed }
+        return { kind, node: worlds.names[subject]!, timer, arg, ...handlerPath, ...this.timed }
       }
       case 'restart':
-        return { kind, node: worlds.names[what]!, ...handlerPath }
+        return { kind, node: worlds.names[subject]!, ...handlerPath }
       case 'crash':
-        return { kind, node: worlds.names[what]!, disk: detail < 0 ? 'cache' : detail }
+        return { kind, node: worlds.names[subject]!, disk: detail < 0 ? 'cache' : detail }
       case 'pause':
       case 'resume':
-        return { kind, node: worlds.names[what]! }
+        return { kind, node: worlds.names[subject]! }
       case 'cut':
         return { kind, links: this.links }
       case 'heal':
         return { kind }
       case 'lie':
-        return this.lie(what, detail)
+        return this.lie(subject, detail)
       case 'clock':
-        return { kind, node: worlds.names[what]!, stepUs: detail, rate: null }
+        return { kind, node: worlds.names[subject]!, stepUs: detail, rate: null }
       case 'wait':
-        return { kind, untilUs: what, ...(Object.keys(this.rates).length > 0 && { rates: this.rates }) }
+        return { kind, untilUs: subject, ...(Object.keys(this.rates).length > 0 && { rates: this.rates }) }
       case 'corrupt':
-        return { kind, parcel: worlds.parcels.value(what), into: this.into }
+        return { kind, parcel: worlds.parcels.value(subject), into: this.into }
       case 'drop':
       case 'duplicate':
-        return { kind, parcel: worlds.parcels.value(what) }
+        return { kind, parcel: worlds.parcels.value(subject) }
     }
   }
 
-  /** A traitor sent `told` instead of `meant`. If `meant` is below zero, it made the message up. */
-  private lie(told: number, meant: number): Choice {
+  /**
+   * Builds the choice in which a Byzantine node sends `sent` instead of `original`. A negative `original`
+   * means that the message was fabricated.
+   */
+  private lie(sent: number, original: number): Choice {
     const { parcels } = this.worlds
-    const { from: node, to, body } = parcels.value(told === WITHHELD ? meant : told)
-    const instead = meant < 0 ? null : parcels.value(meant)
-    return { kind: 'lie', node, to, instead, body: told === WITHHELD ? null : body }
+    const { from: node, to, body } = parcels.value(sent === WITHHELD ? original : sent)
+    const instead = original < 0 ? null : parcels.value(original)
+    return { kind: 'lie', node, to, instead, body: sent === WITHHELD ? null : body }
   }
 }

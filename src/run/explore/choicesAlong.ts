@@ -1,9 +1,9 @@
-/** choicesAlong: the steps between stored worlds. Rows keep only their parents, so each step is taken again to find it. */
+/** Reconstructs the choices along a path by re-expanding each state, since rows store only their parent. */
 import type { Choice } from '../../world/choice.ts'
 import { Row, type RowSet } from './rows.ts'
 import type { Space } from './space.ts'
 
-/** The choices that lead from each row of the path to the next one. */
+/** Returns the choices that lead from each row of the path to the next. */
 export function choicesAlong(space: Space, rows: RowSet, path: readonly number[]): Choice[] {
   const row = new Row(space.fixed)
   return path.slice(1).map((child, i) => {
@@ -16,7 +16,7 @@ export function choicesAlong(space: Space, rows: RowSet, path: readonly number[]
   })
 }
 
-/** The rows that lead to this one, from the first world of the search on. */
+/** Returns the indexes of the rows on the path from the initial state to row `index`. */
 export function pathTo(rows: RowSet, index: number): number[] {
   const path: number[] = []
   for (let at = index; at >= 0; at = rows.parent(at)) path.push(at)

@@ -1,4 +1,4 @@
-/** evaluateProperties: what a single world says about each property. Properties about the future are searched from there. */
+/** Evaluates properties in a single state, searching ahead for those that depend on the future. */
 import { canonicalText } from '../../base/canonical.ts'
 import type { Model } from '../../world/model.ts'
 import type { AnyProperty } from '../../world/property.ts'
@@ -7,40 +7,40 @@ import { roundsIn, turnOf } from '../../world/rounds.ts'
 import type { World } from '../../world/world.ts'
 import { explore } from './explore.ts'
 
-/** A property in one world. `open`: not decided yet, or not decided within the budget. */
+/** The status of a property in one state. `open` means undecided, either so far or within the budget. */
 export interface Now {
   readonly property: string
   readonly kind: 'holds' | 'broken' | 'open'
-  /** What is wrong or still owed, or null. */
+  /** A description of the violation or of what is still pending, or null. */
   readonly why: string | null
 }
 
-/** The result. `undecided` if a search reached its budget. */
-interface Found {
+/** The result of a lookahead search. `undecided` is set if the search exhausted its budget. */
+interface Lookahead {
   readonly why: string | null
   readonly undecided: boolean
 }
 
-/** Why this world breaks the property, or null. */
+/** Returns the reason that this state violates the property, or null if it does not. */
 export function brokenNow(model: Model, world: World, property: AnyProperty): string | null {
-  const seen = seenNow(model, world, property)
+  const seen = violationNow(model, world, property)
   return seen === 'ahead' ? lookAhead(model, world, [property])(property).why : seen
 }
 
-/** Judges the default properties of a model in one world. Those about the future share one search. */
+/** Evaluates a model's default properties in one state. Properties about the future share a single search. */
 export function evaluateProperties(model: Model, world: World, maxWorlds: number): Now[] {
   const properties = defaultProperties(model)
-  const owed = new Map(properties.map((property) => [property, owedNow(model, world, property)]))
-  // One story cannot show that something is never seen.
+  const pending = new Map(properties.map((property) => [property, pendingNow(model, world, property)]))
+  // A single trace cannot refute a `sometimes` property, so those are not searched.
   const ahead = properties.filter(
     (property) =>
-      seenNow(model, world, property) === 'ahead' &&
+      violationNow(model, world, property) === 'ahead' &&
       property.judge.kind !== 'sometimes' &&
-      owed.get(property) !== null,
+      pending.get(property) !== null,
   )
   const found = ahead.length === 0 ? null : lookAhead(model, world, ahead, maxWorlds)
   return properties.map((property): Now => {
-    const seen = seenNow(model, world, property)
+    const seen = violationNow(model, world, property)
     const { why, undecided } =
       seen !== 'ahead'
         ? { why: seen, undecided: false }
@@ -48,15 +48,18 @@ export function evaluateProperties(model: Model, world: World, maxWorlds: number
           ? found(property)
           : { why: null, undecided: false }
     if (why !== null) return { property: property.name, kind: 'broken', why }
-    const debt = owed.get(property) ?? null
-    if (debt === null) return { property: property.name, kind: 'holds', why: null }
+    const obligation = pending.get(property) ?? null
+    if (obligation === null) return { property: property.name, kind: 'holds', why: null }
     const more = undecided ? `; whether it can still come was not decided within ${maxWorlds} worlds` : ''
-    return { property: property.name, kind: 'open', why: debt + more }
+    return { property: property.name, kind: 'open', why: obligation + more }
   })
 }
 
-/** Why this world breaks a property, or null. `ahead` if only the future can tell. */
-function seenNow(model: Model, world: World, { name, judge }: AnyProperty): string | null | 'ahead' {
+/**
+ * Returns the reason that this state violates a property, null if it does not, or `ahead` if that depends on
+ * future states.
+ */
+function violationNow(model: Model, world: World, { name, judge }: AnyProperty): string | null | 'ahead' {
   const fold = world.folds[model.properties.findIndex((one) => one.name === name)]!
   switch (judge.kind) {
     case 'always':
@@ -71,8 +74,8 @@ function seenNow(model: Model, world: World, { name, judge }: AnyProperty): stri
   }
 }
 
-/** What still has to happen for the property to hold, or null. */
-function owedNow(model: Model, world: World, property: AnyProperty): string | null {
+/** Describes what still has to happen for the property to hold, or returns null. */
+function pendingNow(model: Model, world: World, property: AnyProperty): string | null {
   const fold = world.folds[model.properties.indexOf(property)]!
   const { judge } = property
   switch (judge.kind) {
@@ -82,8 +85,8 @@ function owedNow(model: Model, world: World, property: AnyProperty): string | nu
       return isUnderWay(model, world) ? 'it is judged when nothing is in flight any more' : null
     case 'nonBlocking':
     case 'afterRepair': {
-      const debts = judge.open(fold, model.cluster).map((debt) => debt.what)
-      return debts.length === 0 ? null : `still to come: ${[...new Set(debts)].join(', ')}`
+      const obligations = judge.open(fold, model.cluster).map((obligation) => obligation.what)
+      return obligations.length === 0 ? null : `still to come: ${[...new Set(obligations)].join(', ')}`
     }
     case 'eventually':
       return judge.met(fold, model.cluster) ? null : 'it has not come about yet'
@@ -92,24 +95,27 @@ function owedNow(model: Model, world: World, property: AnyProperty): string | nu
   }
 }
 
-/** True if messages are in flight, or rounds go on. */
+/** Returns whether messages are in flight or a round is in progress. */
 function isUnderWay(model: Model, world: World): boolean {
   return world.wire.length > 0 || turnOf(roundsIn(model, world)) !== null
 }
 
-/** Retries close into a loop on a set wire, so that the future of this world is finite. */
+/**
+ * Explores the fault-free futures of a state. Messages in flight are treated as a set, so that retries form a
+ * cycle and the state space stays finite.
+ */
 function lookAhead(
   given: Model,
   world: World,
   properties: readonly AnyProperty[],
   maxWorlds?: number,
-): (property: AnyProperty) => Found {
+): (property: AnyProperty) => Lookahead {
   const model = { ...given, options: { ...given.options, wire: 'set' as const } }
   const budgets = { crashes: 0, drops: 0, duplicates: 0, timeouts: Number.POSITIVE_INFINITY }
   const texts = world.wire.map((e) => canonicalText([e.from, e.to, e.body, e.op]))
-  const calm = { ...world, wire: world.wire.filter((_, i) => texts.indexOf(texts[i]!) === i) }
+  const deduplicated = { ...world, wire: world.wire.filter((_, i) => texts.indexOf(texts[i]!) === i) }
   const limit = maxWorlds === undefined ? {} : { maxWorlds }
-  const options = { from: calm, properties: properties.map(({ name }) => name), budgets, ...limit }
+  const options = { from: deduplicated, properties: properties.map(({ name }) => name), budgets, ...limit }
   const { verdicts } = explore(model, options)
   return ({ name, judge }) => {
     const verdict = verdicts.find((one) => one.property === name)

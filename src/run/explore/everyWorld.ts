@@ -1,4 +1,4 @@
-/** everyWorld: visits each world that a model can get into, without judging it. */
+/** Enumerates the reachable states of a model without checking any property. */
 import { begin } from '../../world/apply.ts'
 import { type Budgets, budgetsOf } from '../../world/budgets.ts'
 import type { Model } from '../../world/model.ts'
@@ -8,21 +8,21 @@ import { Row, RowSet } from './rows.ts'
 import { Space } from './space.ts'
 
 export interface EveryWorldOptions {
-  /** Where to begin; the first world of the model by default. */
+  /** The state to start from. Default: the model's initial state. */
   readonly from?: World
   readonly budgets?: Partial<Budgets>
-  /** Stops beyond this many. Default: 200,000. */
+  /** The maximum number of states. Default: 200,000. */
   readonly maxWorlds?: number
 }
 
-/** Calls back once for each world, breadth first. `whole` is false if the limit stopped the search. */
+/** Calls `visit` once per state, in breadth-first order. `whole` is false if the limit ended the search. */
 export function everyWorld(
   model: Model,
   options: EveryWorldOptions,
   visit: (world: World) => void,
 ): { readonly worlds: number; readonly whole: boolean } {
   const { maxWorlds = 200_000 } = options
-  // Without properties, worlds that differ only in past outputs are the same world.
+  // Dropping the properties merges states that differ only in past outputs.
   const bare = { ...model, properties: [] }
   const from = { ...(options.from ?? begin(bare).world), folds: [] }
   const budgets = budgetsOf(bare, options.budgets)

@@ -1,14 +1,17 @@
 /**
- * explore: tries every schedule of a model within budgets, breadth first, so that the first story is a shortest one.
+ * An explicit-state model checker that tries every schedule within the budgets. The search is breadth-first,
+ * so the first counterexample it finds is a shortest one.
  *
- * A world is a row of integers: one interned id for each node's state, timers, disk and fold, then the sorted ids of the
- * messages in flight. A handler runs once for each pair of state and event, and not once for each world. Rows lie in typed
- * arrays (`rows.ts`) and are compared by fingerprint; in exact mode by their contents as well. `test/run/explore/naive.ts` is the same search
- * over plain objects: slow, obvious, and the oracle of this one.
+ * A global state is a row of integers: interned ids for each node (its state, timers and disk) and each
+ * property's fold, followed by the sorted ids of the messages in flight. Handlers are memoized, so each runs
+ * once per pair of node state and event rather than once per global state. Rows are stored in typed arrays
+ * (`rows.ts`) and compared by fingerprint, and in exact mode also by content. `test/run/explore/naive.ts`
+ * implements the same search over plain objects and serves as the test oracle.
  *
- * There is no symmetry reduction: worlds that differ only by a swap of similar nodes are counted one by one. A sound one
- * would have to rename nodes inside states and messages, which hold names wherever their author put them, and it would cost
- * more than rows of ids save. Ballots, priorities and ties also depend on names, so that few protocols are symmetric.
+ * There is no symmetry reduction, so states that differ only by a permutation of similar nodes are counted
+ * separately. A sound reduction would have to rename nodes inside arbitrary user-defined states and messages,
+ * which would cost more than the row encoding saves. Few protocols are symmetric anyway, because ballots,
+ * priorities and tie-breaking depend on node names.
  */
 import type { Bound, Verdict } from '../../base/verdict.ts'
 import { begin } from '../../world/apply.ts'
@@ -18,57 +21,60 @@ import type { Model } from '../../world/model.ts'
 import type { AnyProperty } from '../../world/property.ts'
 import { defaultProperties } from '../../world/protocol.ts'
 import type { World } from '../../world/world.ts'
-import { NO_THROW, threwAtFirst } from '../judgeRun.ts'
+import { firstBootError, NO_THROW } from '../judgeRun.ts'
 import { replay } from '../replay.ts'
 import { type FinishedSearch, isFutureJudge, judgeFutures, SearchStopped } from './judgeFutures.ts'
 import { rootsOf } from './roots.ts'
 import { expectedCollisions, Row, RowSet } from './rows.ts'
-import { type Finding, type Helpers, searchTogether } from './searchTogether.ts'
+import { type Finding, type Helpers, searchInParallel } from './searchTogether.ts'
 import { Space } from './space.ts'
-import { storyOf } from './storyOf.ts'
+import { counterexampleOf } from './storyOf.ts'
 
-/** Where a search begins, what it judges, and when it gives up. */
+/** The starting state, properties and limits of a search. */
 export interface ExploreOptions {
-  /** Where to begin; the first world of the model by default. What was spent before does not count. */
+  /** The state to start from. Earlier faults do not count against the budgets. Default: the initial state. */
   readonly from?: World
-  /** Names of the properties to judge; all of the model's by default, but for those that must be named. */
+  /** The names of the properties to check. Default: all of the model's properties except the opt-in ones. */
   readonly properties?: readonly string[]
   readonly budgets?: Partial<Budgets>
-  /** Gives up beyond this many distinct worlds. Default: two million. */
+  /** The maximum number of distinct states before the search gives up. Default: 2,000,000. */
   readonly maxWorlds?: number
-  /** Gives up on `afterRepair` properties beyond this many worlds after a repair. Default: 200,000. */
+  /** The maximum number of states explored after a repair, for `afterRepair` properties. Default: 200,000. */
   readonly maxRepaired?: number
-  /** Gives up before the rows of worlds take more bytes than this, without the values behind their ids. Default: no limit. */
+  /** The maximum memory for stored states, excluding the interned values they refer to. Default: no limit. */
   readonly maxBytes?: number
-  /** The deepest level that is searched. Default: no limit. */
+  /** The maximum search depth. Default: no limit. */
   readonly maxDepth?: number
-  /** Compares rows and not only their fingerprints. */
+  /** Whether to compare states by content as well as by fingerprint. */
   readonly exact?: boolean
-  /** Threads that join a search when it turns out to be long. They change how fast it is, and nothing else. */
+  /** Worker threads that join the search if it turns out to be long. They affect only its speed. */
   readonly helpers?: Helpers
-  /** Called now and then. `false` stops the search, and its verdicts are `gaveUp`. */
+  /** Called periodically. Returning `false` stops the search, and undecided properties get `gaveUp`. */
   onProgress?(seen: { readonly worlds: number; readonly depth: number }): boolean
 }
 
-/** What a search has found, and how much it has looked at. */
+/** The verdicts and statistics of a search. */
 export interface Exploration {
-  /** One verdict for each property, in the order asked for. `NoThrow` is added if a handler threw. */
+  /** One verdict per property, in the order requested. `NoThrow` is added if a handler threw. */
   readonly verdicts: readonly Verdict<Choice>[]
-  /** Different worlds. */
+  /** The number of distinct states. */
   readonly distinct: number
-  /** The first world, once a set of traitors, and every (world, choice), self-loops included. */
+  /**
+   * The number of states generated: one initial state per set of Byzantine nodes, plus one for every
+   * transition, including self-loops.
+   */
   readonly generated: number
-  /** Levels as TLC prints them. */
+  /** The number of breadth-first levels, counted as TLC does. */
   readonly depth: number
-  /** How often handlers were called on this thread. All other steps were remembered. */
+  /** The number of handler calls on this thread. All other steps were served from the cache. */
   readonly handlerCalls: number
-  /** Pairs of worlds that fingerprints alone would have merged: seen in exact mode, expected otherwise. */
+  /** The number of fingerprint collisions: the observed count in exact mode, otherwise the expected count. */
   readonly collisions: number
 }
 
 /**
- * Tries every schedule within the budgets, so that the story of what breaks is a shortest one. A search that was stopped
- * or reached a limit answers `gaveUp`.
+ * Explores every schedule within the budgets and reports a shortest counterexample for each violated
+ * property. If the search is stopped or reaches a limit, undecided properties get the verdict `gaveUp`.
  *
  * ```ts
  * import { explore, makeModel, protocols, requestBody } from 'splitbrain'
@@ -84,12 +90,12 @@ export function explore(model: Model, options: ExploreOptions = {}): Exploration
   return new Search(model, options).run()
 }
 
-/** A level with a smaller part of all rows is not worth waiting for others. */
-const NARROW = 0.01
+/** The smallest level worth parallelizing, as a fraction of all rows. */
+const MIN_PARALLEL_FRACTION = 0.01
 
-/** How many worlds are visited before the search asks whether to stop. */
-const PROGRESS_EVERY = 64
-const BY_HAND = 'stopped by hand'
+/** The number of states visited between calls to `onProgress`. */
+const PROGRESS_INTERVAL = 64
+const INTERRUPTED = 'stopped by hand'
 const DEPTH = 'depth '
 const MAX_WORLDS = 2_000_000
 const NEVER_SHOWN =
@@ -104,23 +110,23 @@ class Search {
   private readonly found = new Map<string, Finding>()
   private readonly unknown = new Map<string, string>()
   private readonly shown = new Set<string>()
-  private readonly judged: (string | null | undefined)[][]
+  private readonly foldResults: (string | null | undefined)[][]
   private readonly wanted: ReadonlySet<string>
-  /** Indexes of the properties that are judged on every new world. */
+  /** The indexes of the invariants, which are checked in every new state. */
   private readonly always: readonly number[]
   private readonly sometimes: readonly number[]
-  private readonly judgesRest: boolean
-  /** The traitors, by first world. */
-  private readonly betrayals = new Map<number, readonly Choice[]>()
+  private readonly checksAtRest: boolean
+  /** The choices that select the Byzantine nodes, keyed by initial state. */
+  private readonly traitorChoices = new Map<number, readonly Choice[]>()
   private generated = 0
   private depth = 1
   private stopped: string | null = null
   private cut = false
   private visits = 0
-  /** Rows below this number are reached by the model's own choices; those above follow an `Aftermath`. */
+  /** The number of rows reached by ordinary choices. Later rows follow an `Aftermath`. */
   private mainRows = 0
-  /** How many worlds several threads have found; null if one thread has searched alone. */
-  private foundTogether: number | null = null
+  /** The number of states found by a parallel search, or null if the search stayed on one thread. */
+  private parallelCount: number | null = null
 
   constructor(
     model: Model,
@@ -135,19 +141,20 @@ class Search {
       options.from === undefined ? begin(this.model).world : withFolds(model, this.model, options.from)
     this.space = new Space(this.model, this.budgets, this.root)
     this.rows = new RowSet(options.exact ?? false)
-    this.judged = this.model.properties.map(() => [])
+    this.foldResults = this.model.properties.map(() => [])
     this.wanted = new Set(this.model.properties.map((p) => p.name))
     const kinds = this.model.properties.map((p) => p.judge.kind)
     this.always = kinds.flatMap((kind, p) => (kind === 'always' ? [p] : []))
     this.sometimes = kinds.flatMap((kind, p) => (kind === 'sometimes' ? [p] : []))
-    this.judgesRest = kinds.includes('atRest')
+    this.checksAtRest = kinds.includes('atRest')
   }
 
   run(): Exploration {
     const roots = rootsOf(this.model, this.root, this.budgets)
-    for (const { world, trace } of roots) this.betrayals.set(this.add(this.space.rowOf(world), -1), trace)
+    for (const { world, trace } of roots)
+      this.traitorChoices.set(this.add(this.space.rowOf(world), -1), trace)
     this.generated = roots.length
-    this.judgeFirstBoot()
+    this.checkFirstBoot()
     this.search()
     const names = this.found.has(NO_THROW) ? [NO_THROW, ...this.wanted] : [...this.wanted]
     return {
@@ -160,12 +167,12 @@ class Search {
     }
   }
 
-  /** If the machine has no more memory, what was found until then counts. */
+  /** Runs the search. If an allocation fails, the results found so far are still reported. */
   private search(): void {
     try {
       this.breadthFirst()
-      this.mainRows = this.foundTogether ?? this.rows.size
-      if (this.stopped === null && !this.allBroken()) this.judgeFutures()
+      this.mainRows = this.parallelCount ?? this.rows.size
+      if (this.stopped === null && !this.allDecided()) this.judgeFutures()
     } catch (error) {
       if (!(error instanceof RangeError && /allocation failed/.test(error.message))) throw error
       this.stopped = 'all the memory that this machine gives'
@@ -187,37 +194,40 @@ class Search {
         }
         this.depth++
         levelEnd = this.rows.size
-        if (this.searchTogether(index)) return
+        if (this.searchInParallel(index)) return
       }
-      if (this.allBroken()) return
+      if (this.allDecided()) return
       if (this.rows.size > maxWorlds) {
         this.stopped = `${maxWorlds} worlds`
         return
       }
-      this.stopped = this.whatIsFull()
+      this.stopped = this.exceededLimit()
       if (this.stopped !== null) return
       if (this.isStopped()) {
-        this.stopped = BY_HAND
+        this.stopped = INTERRUPTED
         return
       }
       this.expand(index, this.rows.read(index, row))
     }
   }
 
-  /** Leaves the rest to several threads, if they are there. `first` is the first row of a level. */
-  private searchTogether(first: number): boolean {
+  /**
+   * Hands the rest of the search to the worker threads if that is possible and worthwhile, and returns
+   * whether it did. `first` is the first row of the current level.
+   */
+  private searchInParallel(first: number): boolean {
     const { model, space, rows, depth, options } = this
     const { helpers, maxWorlds = MAX_WORLDS, maxDepth = Number.POSITIVE_INFINITY } = options
     if (helpers === undefined || options.exact || rows.size < helpers.joinAfter) return false
-    if (rows.size - first < NARROW * rows.size || !helpers.areReady()) return false
+    if (rows.size - first < MIN_PARALLEL_FRACTION * rows.size || !helpers.areReady()) return false
     const settled = new Set([...this.found.keys(), ...this.shown])
     const whyStop = (seen: { readonly worlds: number; readonly depth: number; readonly bytes: number }) => {
-      if (options.onProgress?.(seen) === false) return BY_HAND
+      if (options.onProgress?.(seen) === false) return INTERRUPTED
       return seen.bytes > (options.maxBytes ?? Number.POSITIVE_INFINITY)
         ? `${options.maxBytes} bytes of memory`
         : null
     }
-    const levels = searchTogether(
+    const levels = searchInParallel(
       { model, space, rows, first, depth, settled, maxWorlds, maxDepth, whyStop },
       helpers,
     )
@@ -230,36 +240,39 @@ class Search {
     for (const [name, finding] of levels.found)
       this.found.set(name, looksAhead ? finding : { ...finding, index: levels.addPath(finding.index) })
     for (const name of levels.shown) this.shown.add(name)
-    this.foundTogether = levels.distinct
-    // A story needs the rows that lead there, and the future all of them.
+    this.parallelCount = levels.distinct
+    // A counterexample needs only the rows on its path, but liveness checks need all of them.
     if (looksAhead) this.rows = levels.rows()
     return true
   }
 
-  /** The limit that keeps the search from storing more worlds, or null. `otherBytes` are held outside its rows. */
-  private whatIsFull(otherBytes = 0): string | null {
+  /**
+   * Describes the limit that prevents storing more states, or returns null. `otherBytes` is memory in use
+   * outside the rows.
+   */
+  private exceededLimit(otherBytes = 0): string | null {
     const { maxBytes } = this.options
     if (this.rows.isFull) return `${this.rows.size} worlds, the most a search can hold`
-    return maxBytes !== undefined && this.rows.bytes(PROGRESS_EVERY) + otherBytes > maxBytes
+    return maxBytes !== undefined && this.rows.bytes(PROGRESS_INTERVAL) + otherBytes > maxBytes
       ? `${Math.ceil(maxBytes / 1024 ** 2)} MB of memory`
       : null
   }
 
-  /** Called for every world that is visited, in each pass. */
+  /** Returns whether the caller has asked to stop. Called for every state visited, in every pass. */
   private isStopped(): boolean {
-    if (++this.visits % PROGRESS_EVERY !== 0) return false
+    if (++this.visits % PROGRESS_INTERVAL !== 0) return false
     return this.options.onProgress?.({ worlds: this.rows.size, depth: this.depth }) === false
   }
 
   private expand(index: number, row: Row): void {
-    this.cut ||= this.space.isCut(row)
+    this.cut ||= this.space.isTruncated(row)
     this.space.successors(row, (next, threw) => {
       this.generated++
       this.add(next, index)
       if (threw !== null && !this.found.has(NO_THROW))
         this.found.set(NO_THROW, { index, last: this.space.choice(), why: threw.message })
     })
-    if (this.judgesRest) this.judgeAtRest(index, row)
+    if (this.checksAtRest) this.checkAtRest(index, row)
   }
 
   private add(row: Row, parent: number): number {
@@ -276,23 +289,23 @@ class Search {
     if (property.judge.shown(fold, this.model.cluster)) this.shown.add(property.name)
   }
 
-  /** Judges each distinct fold once, and keeps the first world in which it fails. */
+  /** Checks a property once per distinct fold, and records the first state that violates it. */
   private judge(property: AnyProperty, p: number, row: Row, index: number): void {
     const id = this.space.foldId(row, p)
-    let why = this.judged[p]![id]
+    let why = this.foldResults[p]![id]
     if (why === null || this.found.has(property.name)) return
     if (why === undefined) {
       if (property.judge.kind !== 'always' && property.judge.kind !== 'atRest') return
       why = property.judge.broken(this.space.fold(p, id), this.model.cluster)
-      this.judged[p]![id] = why
+      this.foldResults[p]![id] = why
     }
     if (why !== null) this.found.set(property.name, { index, why })
   }
 
-  private judgeAtRest(index: number, row: Row): void {
-    if (this.space.isCut(row)) return
+  private checkAtRest(index: number, row: Row): void {
+    if (this.space.isTruncated(row)) return
     let moves = false
-    this.space.calmSuccessors(row, (next) => {
+    this.space.faultFreeSuccessors(row, (next) => {
       moves ||= !this.rows.equals(index, next)
     })
     if (moves) return
@@ -318,10 +331,10 @@ class Search {
       maxRepaired: options.maxRepaired ?? 200_000,
       add: (row, parent) => void this.add(row, parent),
       checkStop: () => {
-        if (this.isStopped()) throw new SearchStopped(BY_HAND)
+        if (this.isStopped()) throw new SearchStopped(INTERRUPTED)
       },
       checkMemory: (otherBytes) => {
-        const full = this.whatIsFull(otherBytes)
+        const full = this.exceededLimit(otherBytes)
         if (full !== null) throw new SearchStopped(full)
       },
     }
@@ -331,13 +344,18 @@ class Search {
     const bound = this.bound()
     const finding = this.found.get(property)
     if (finding !== undefined) {
-      const { betrayals, mainRows } = this
-      const story = storyOf(this.finished(), { betrayals, mainRows }, property, finding)
+      const { traitorChoices, mainRows } = this
+      const counterexample = counterexampleOf(
+        this.finished(),
+        { traitorChoices, mainRows },
+        property,
+        finding,
+      )
       return {
         kind: 'broken',
         property,
-        ...story,
-        why: this.whyAfter(story.trace, property) ?? story.why,
+        ...counterexample,
+        why: this.reasonAfter(counterexample.trace, property) ?? counterexample.why,
         bound,
       }
     }
@@ -350,10 +368,10 @@ class Search {
   }
 
   /**
-   * What a property says at the end of a story. Equal worlds may remember the same things in another order, and `why` may name
-   * them in that order.
+   * Recomputes the violation message by replaying the trace. Equal states can hold the same items in a
+   * different order, and the message may list them in that order.
    */
-  private whyAfter(trace: readonly Choice[], property: string): string | null {
+  private reasonAfter(trace: readonly Choice[], property: string): string | null {
     const p = this.model.properties.findIndex(({ name }) => name === property)
     const judge = this.model.properties[p]?.judge
     if (judge?.kind !== 'always' && judge?.kind !== 'atRest') return null
@@ -368,18 +386,18 @@ class Search {
       depth: this.depth,
       budgets: budgetWords(this.model, this.budgets),
       cut: this.cut,
-      // At the deepest level all worlds of that level are there; any other limit ends the search within one.
+      // The depth limit stops the search between levels. Any other limit leaves a level incomplete.
       ...(this.stopped !== null && !this.stopped.startsWith(DEPTH) && { partial: true }),
     }
   }
 
-  private judgeFirstBoot(): void {
+  private checkFirstBoot(): void {
     if (this.options.from !== undefined) return
-    const why = threwAtFirst(this.model)
+    const why = firstBootError(this.model)
     if (why !== null) this.found.set(NO_THROW, { index: 0, why })
   }
 
-  private allBroken(): boolean {
+  private allDecided(): boolean {
     if (this.found.size + this.shown.size === 0) return false
     return (
       this.found.has(NO_THROW) ||
@@ -388,7 +406,7 @@ class Search {
   }
 }
 
-/** The same model, keeping track of some properties only. Throws `RangeError` for an unknown name. */
+/** Returns a copy of the model with only the named properties. Throws `RangeError` for an unknown name. */
 export function onlyProperties(model: Model, names: readonly string[]): Model {
   const known = model.properties.map((property) => property.name)
   const chosen = names.map((name) => {

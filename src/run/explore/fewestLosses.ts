@@ -1,30 +1,30 @@
-/** fewestLosses: of the messages that were lost in a story, only those without whose loss it would have ended well. */
+/** Minimizes the set of lost messages in a counterexample to those that the violation depends on. */
 import type { Choice } from '../../world/choice.ts'
 import { choicesAlong, pathTo } from './choicesAlong.ts'
 import { type FinishedSearch, judgeRegion, SearchStopped } from './judgeFutures.ts'
 import { Row, RowSet } from './rows.ts'
 import type { Aftermath, Space } from './space.ts'
 
-/** How a story ends that breaks a property: the last faults, and what happened after them. */
+/** The end of a counterexample: the final faults and the steps that follow them. */
 export interface Ending {
   readonly aftermath: Aftermath
   readonly rest: readonly Choice[]
 }
 
-/** A larger search for one message says less than it costs. */
+/** The maximum number of states searched per message. A larger search is not worth its cost. */
 const MAX_WORLDS = 20_000
 
 /**
- * Puts each lost message back in turn, and leaves out the loss if the property is broken all the same. `world` is the one
- * before the losses. If the search is stopped meanwhile, the losses that were not tried yet stay in the story.
+ * Restores each lost message in turn, and drops the loss if the property is still violated. `world` is the
+ * state before the losses. If the search is interrupted, the untested losses remain in the counterexample.
  */
-export function fewestLosses(search: FinishedSearch, property: string, world: Row, ending: Ending): Ending {
+export function minimizeLosses(search: FinishedSearch, property: string, world: Row, ending: Ending): Ending {
   let fewest = ending
   try {
     for (const message of ending.aftermath.lost) {
       const { lost, repaired } = fewest.aftermath
       const aftermath = { lost: lost.filter((other) => other !== message), repaired }
-      const rest = brokenAfter(search, property, world, aftermath)
+      const rest = violationAfter(search, property, world, aftermath)
       if (rest !== null) fewest = { aftermath, rest }
     }
   } catch (error) {
@@ -33,8 +33,10 @@ export function fewestLosses(search: FinishedSearch, property: string, world: Ro
   return fewest
 }
 
-/** The steps from the last faults on to a world in which the property is broken; null if there is none. */
-function brokenAfter(
+/**
+ * Returns the steps from the final faults to a state that violates the property, or null if none is found.
+ */
+function violationAfter(
   search: FinishedSearch,
   name: string,
   world: Row,
@@ -48,10 +50,10 @@ function brokenAfter(
     search.checkStop()
     search.checkMemory(rows.bytes())
     if (rows.size > MAX_WORLDS) return null
-    space.calmSuccessors(rows.read(index, row), (next) => void rows.add(next, index))
+    space.faultFreeSuccessors(rows.read(index, row), (next) => void rows.add(next, index))
   }
   const property = model.properties.findIndex((one) => one.name === name)
-  const look = () => search.checkStop()
+  const checkStop = () => search.checkStop()
   const met = judgeRegion(model.properties[property]!, {
     model,
     space,
@@ -59,12 +61,15 @@ function brokenAfter(
     first: 0,
     end: rows.size,
     property,
-    look,
+    checkStop,
   })
   return met.kind === 'broken' ? choicesAlong(space, rows, pathTo(rows, met.index)) : null
 }
 
-/** `lost for good: publish to broker`. A message that had arrived before is missing a second time: `no second copy of ...`. */
+/**
+ * Describes the losses, for example `lost for good: publish to broker`. A message that had already been
+ * delivered once is reported as `no second copy of ...`.
+ */
 export function lossText(space: Space, lost: readonly number[], before: readonly Choice[]): string {
   const arrived = new Set(
     before.flatMap((choice) => (choice.kind === 'deliver' ? [space.parcels.id(choice.parcel)] : [])),

@@ -1,37 +1,37 @@
-/** judgeFutures: what can still happen from every world that a search has found, if no more faults come. */
+/** Checks liveness properties by examining the fault-free futures of every state that a search has found. */
 import type { Budgets } from '../../world/budgets.ts'
 import type { Model } from '../../world/model.ts'
 import type { AnyProperty, Judge } from '../../world/property.ts'
-import { checkObligations, type Met, type Region } from './checkObligations.ts'
+import { checkObligations, type Region, type RegionResult } from './checkObligations.ts'
 import { judgeEventually } from './judgeEventually.ts'
 import { Row, type RowSet } from './rows.ts'
 import type { Space } from './space.ts'
 
-/** A search that has found every world within its budgets. */
+/** A search that has found every state within its budgets. */
 export interface FinishedSearch {
   readonly model: Model
   readonly budgets: Budgets
   readonly space: Space
   readonly rows: RowSet
-  /** The most worlds that may be added at a time. */
+  /** The maximum number of states that one pass may add. */
   readonly maxRepaired: number
-  /** Adds a world to `rows`, and judges what must never happen in any. */
+  /** Adds a state to `rows` and checks the invariants in it. */
   add(row: Row, parent: number): void
-  /** Called for every world that is visited. Throws `SearchStopped` if the user wants to stop. */
+  /** Called for every state visited. Throws `SearchStopped` if the user has asked to stop. */
   checkStop(): void
-  /** Throws `SearchStopped` if the search cannot hold more worlds. `otherBytes` are held outside `rows`. */
+  /** Throws `SearchStopped` if no more states can be stored. `otherBytes` is memory in use outside `rows`. */
   checkMemory(otherBytes?: number): void
 }
 
-/** Thrown to leave a pass over worlds. */
+/** Thrown to abort a pass over the states. */
 export class SearchStopped extends Error {
-  /** `budget` says what ran out, as a verdict prints it. */
+  /** `budget` describes the exhausted limit as it appears in the verdict. */
   constructor(readonly budget: string) {
     super(budget)
   }
 }
 
-/** What was found out about a property. `index` is the row of the world in which it is broken. */
+/** The result for a liveness property. `index` is the row of the state that violates it. */
 export type Future =
   | { readonly kind: 'held' }
   | { readonly kind: 'broken'; readonly index: number; readonly why: string }
@@ -39,7 +39,7 @@ export type Future =
 
 type FutureJudge = Extract<Judge<never>['kind'], 'nonBlocking' | 'eventually' | 'afterRepair'>
 
-const JUDGES: { readonly [kind in FutureJudge]: (region: Region) => Met } = {
+const JUDGES: { readonly [kind in FutureJudge]: (region: Region) => RegionResult } = {
   nonBlocking: checkObligations,
   eventually: judgeEventually,
   afterRepair: checkObligations,
@@ -49,17 +49,19 @@ export function isFutureJudge(kind: string): kind is FutureJudge {
   return Object.hasOwn(JUDGES, kind)
 }
 
-/** Judges one property over a region, if it is one of those that look ahead. */
-export function judgeRegion({ judge }: AnyProperty, region: Region): Met {
+/** Checks one liveness property over a region. Throws for any other kind of property. */
+export function judgeRegion({ judge }: AnyProperty, region: Region): RegionResult {
   if (!isFutureJudge(judge.kind)) throw new Error(`${judge.kind} does not look ahead`)
   return JUDGES[judge.kind](region)
 }
 
 /**
- * Judges every property that looks ahead. Where messages can be lost for good, what must happen in the end is judged
- * twice: first with every message still to come, then with all of them lost. To lose only some is not tried, because more
- * messages only allow more. That needs timers that may fire at any time: with few `timeouts`, a message may do harm only
- * after the repair, and another one, if it is not lost, undo it.
+ * Checks all liveness properties. If messages can be lost permanently, `eventually` and `afterRepair` are
+ * checked twice: first with all messages still in flight, then with all of them lost.
+ *
+ * Losing only a subset is not tried, because additional messages only enable more behavior. That argument
+ * assumes that timers can fire at any time. With a small `timeouts` budget, one message may do harm only
+ * after the repair, and a second one may undo that harm unless it is lost.
  */
 export function judgeFutures(search: FinishedSearch): ReadonlyMap<string, Future> {
   const { model, space, rows } = search
@@ -67,12 +69,20 @@ export function judgeFutures(search: FinishedSearch): ReadonlyMap<string, Future
   const futures = new Map<string, Future>()
   const open = (kind: FutureJudge) =>
     model.properties.filter(({ name, judge }) => judge.kind === kind && !futures.has(name))
-  // A property that is not broken in the first of two passes has not held yet.
+  // A property that survives the first of two passes is still undecided.
   const judge = (kind: FutureJudge, first: number, isLastPass: boolean) => {
     for (const property of open(kind)) {
       const index = model.properties.indexOf(property)
-      const look = () => search.checkStop()
-      const met = judgeRegion(property, { model, space, rows, first, end: rows.size, property: index, look })
+      const checkStop = () => search.checkStop()
+      const met = judgeRegion(property, {
+        model,
+        space,
+        rows,
+        first,
+        end: rows.size,
+        property: index,
+        checkStop,
+      })
       if (met.kind === 'broken' || isLastPass) futures.set(property.name, futureOf(met, kind, search.budgets))
     }
   }
@@ -83,7 +93,7 @@ export function judgeFutures(search: FinishedSearch): ReadonlyMap<string, Future
       const repaired = kind === 'afterRepair'
       const first = repaired ? rows.size : 0
       if (repaired) addAftermaths(search, found, { repaired, loses: false })
-      judge(kind, first, !space.losesForGood)
+      judge(kind, first, !space.losesPermanently)
       if (open(kind).length === 0) continue
       addAftermaths(search, found, { repaired, loses: true })
       judge(kind, first, true)
@@ -97,24 +107,24 @@ export function judgeFutures(search: FinishedSearch): ReadonlyMap<string, Future
   return futures
 }
 
-function futureOf(met: Met, kind: FutureJudge, budgets: Budgets): Future {
-  return met.kind === 'unknown' ? { kind: 'gaveUp', budget: budgetsThatCut(kind, budgets) } : met
+function futureOf(met: RegionResult, kind: FutureJudge, budgets: Budgets): Future {
+  return met.kind === 'unknown' ? { kind: 'gaveUp', budget: truncatingBudgets(kind, budgets) } : met
 }
 
-/** The budgets that cut worlds short; after a repair timers fire as often as they like. */
-function budgetsThatCut(kind: FutureJudge, { ticks, timeouts }: Budgets): string {
+/** Names the budgets that can truncate states. After a repair, timeouts are unlimited. */
+function truncatingBudgets(kind: FutureJudge, { ticks, timeouts }: Budgets): string {
   const counted = Number.isFinite(timeouts) && kind !== 'afterRepair'
   return [...(counted ? [`timeouts ${timeouts}`] : []), ...(ticks > 0 ? [`ticks ${ticks}`] : [])].join(' or ')
 }
 
-/** Adds what follows each of the first `found` worlds if its messages are lost, or all is repaired, or both. */
+/** Adds the states reachable from the first `found` states after losing their messages, a repair, or both. */
 function addAftermaths(
   search: FinishedSearch,
   found: number,
   { repaired, loses }: { readonly repaired: boolean; readonly loses: boolean },
 ): void {
   const { space, rows, maxRepaired } = search
-  // What must never happen was judged with every message still to come: a loss adds nothing to it.
+  // Invariants were checked with all messages still in flight, so a loss cannot add a violation.
   const add = (next: Row, parent: number) => (loses ? void rows.add(next, parent) : search.add(next, parent))
   const row = new Row(space.fixed)
   const first = rows.size
@@ -128,7 +138,7 @@ function addAftermaths(
     search.checkStop()
     search.checkMemory()
     if (rows.size - first > maxRepaired) throw new SearchStopped(tooMany(search, repaired))
-    space.calmSuccessors(rows.read(index, row), (next) => add(next, index))
+    space.faultFreeSuccessors(rows.read(index, row), (next) => add(next, index))
   }
 }
 

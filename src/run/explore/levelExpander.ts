@@ -1,4 +1,4 @@
-/** LevelExpander: one thread of a search that several make together. All find the successors of a level of rows at a time. */
+/** Implements one thread's share of a parallel breadth-first search, which expands one level at a time. */
 
 import type { Model } from '../../world/model.ts'
 import type { AnyProperty } from '../../world/property.ts'
@@ -7,43 +7,46 @@ import { type RowMemory, rowMemory, SharedRows } from './sharedRows.ts'
 import { SharedValues, SharingFailed, type ValueMemory, valueMemory } from './sharedValues.ts'
 import type { Space } from './space.ts'
 
-/** What all threads see of the level at work. */
+/** The memory shared by all threads of a search. */
 export interface SearchMemory {
   readonly values: ValueMemory
   readonly rows: RowMemory
-  /** See the places below. */
+  /** Control words for the current level, indexed by `LENGTH` and the constants that follow it. */
   readonly level: Int32Array<SharedArrayBuffer>
-  /** The rows of the level, in the order in which one thread would have found them. */
+  /** The rows of the level, in the order in which a sequential search would have found them. */
   readonly parents: Int32Array<SharedArrayBuffer>
-  /** How many successors each of them has. */
+  /** The number of successors of each row in `parents`. */
   readonly successors: Int32Array<SharedArrayBuffer>
-  /** By property and fold: `DULL` or `OF_INTEREST` once a thread has judged it. */
+  /** Cached results by property and fold id: `NO_FINDING` or `FINDING` once a thread has checked the fold. */
   readonly judged: readonly Uint8Array<SharedArrayBuffer>[]
 }
 
-/** The number of rows of the level, how many are taken, and whether no more should be taken. */
+/** Indexes into `level`: the number of rows, the number claimed so far, and the stop flag. */
 export const [LENGTH, TAKEN, STOP] = [0, 1, 2]
-/** The first row of the level that could go on but for a budget, and the first one with a successor in which a node threw. */
+/** Indexes into `level`: the first row truncated by a budget, and the first in which a handler throws. */
 export const [FIRST_CUT, FIRST_THROW] = [3, 4]
-/** From here on, one place a property: the first row at rest that breaks it; or, for others, 1 if a successor is of interest. */
+/**
+ * The index of the first per-property word in `level`. For an `atRest` property, the word holds the first
+ * quiescent row that violates it. For any other, it is 1 once a successor has produced a finding.
+ */
 export const BY_PROPERTY = 5
-/** Whether a world with this fold is of interest. 0 is not known yet. */
-const [DULL, OF_INTEREST] = [1, 2]
-/** No row. */
+/** Values in `judged`. Zero means that the fold has not been checked yet. */
+const [NO_FINDING, FINDING] = [1, 2]
+/** The sentinel for "no row". */
 export const NONE = 2 ** 31 - 1
 
-/** The most rows that a thread takes at a time. */
+/** The maximum number of rows that a thread claims at once. */
 const CHUNK = 32
-/** Far more than searches need; the system gives what is written to. */
-const VALUE_BYTES_A_ROW = 512
-const CELLS_A_ROW = 128
+/** Generous reservations per row. The OS only commits the pages that are written. */
+const VALUE_BYTES_PER_ROW = 512
+const CELLS_PER_ROW = 128
 
-/** Memory for a search of so many rows. Throws `RangeError` if the system does not give it. */
+/** Allocates shared memory for up to `rows` states. Throws `RangeError` if the allocation fails. */
 export function searchMemory(rows: number, properties: number): SearchMemory {
   const integers = (length: number) => new Int32Array(new SharedArrayBuffer(4 * length))
   return {
-    values: valueMemory(VALUE_BYTES_A_ROW * rows),
-    rows: rowMemory(rows, CELLS_A_ROW * rows),
+    values: valueMemory(VALUE_BYTES_PER_ROW * rows),
+    rows: rowMemory(rows, CELLS_PER_ROW * rows),
     level: integers(BY_PROPERTY + properties),
     parents: integers(rows),
     successors: integers(rows),
@@ -51,13 +54,16 @@ export function searchMemory(rows: number, properties: number): SearchMemory {
   }
 }
 
-/** Rows of the level, by their places in it. */
+/** A range of positions within the current level. */
 export interface RowRange {
   readonly first: number
   readonly end: number
 }
 
-/** Keys tell rows of a level apart by their parent and their place among its successors. */
+/**
+ * Returns the number of keys available per parent. A row's key encodes its parent and its position among that
+ * parent's successors.
+ */
 export function strideOf(parents: number): number {
   return Math.floor((2 ** 32 - 2) / parents)
 }
@@ -65,7 +71,7 @@ export function strideOf(parents: number): number {
 export class LevelExpander {
   readonly rows: SharedRows
   readonly values: SharedValues
-  private readonly judgesRest: boolean
+  private readonly checksAtRest: boolean
   private readonly row: Row
 
   constructor(
@@ -75,24 +81,24 @@ export class LevelExpander {
   ) {
     this.rows = new SharedRows(memory.rows)
     this.values = new SharedValues(memory.values, space.idsInRows)
-    this.judgesRest = model.properties.some(({ judge }) => judge.kind === 'atRest')
+    this.checksAtRest = model.properties.some(({ judge }) => judge.kind === 'atRest')
     this.row = new Row(space.fixed)
   }
 
-  /** To be called when a level begins: its rows were found by other threads too. */
+  /** Loads the values that other threads have interned. Must be called before expanding a new level. */
   catchUp(): void {
     this.values.catchUp()
     this.space.describeNew()
   }
 
-  /** Takes some rows and adds their successors. Returns false if no row is left. */
+  /** Claims a batch of rows and adds their successors. Returns false if no rows are left. */
   expandNext(): boolean {
     const taken = this.take()
     if (taken !== null) this.expandAll(taken)
     return taken !== null
   }
 
-  /** Takes some rows that no other thread has taken; null if none is left. */
+  /** Claims a batch of rows for this thread, or returns null if none are left. */
   take(): RowRange | null {
     const { level } = this.memory
     const length = level[LENGTH]!
@@ -102,30 +108,30 @@ export class LevelExpander {
     return first < length ? { first, end: Math.min(first + size, length) } : null
   }
 
-  /** Adds the successors of rows that this thread has taken. */
+  /** Adds the successors of a batch that this thread has claimed. */
   expandAll({ first, end }: RowRange): void {
     const stride = strideOf(this.memory.level[LENGTH]!)
-    for (let place = first; place < end; place++) this.expand(place, stride)
+    for (let position = first; position < end; position++) this.expand(position, stride)
   }
 
-  private expand(place: number, stride: number): void {
+  private expand(position: number, stride: number): void {
     const { space, rows, memory, row } = this
-    const index = memory.parents[place]!
+    const index = memory.parents[position]!
     rows.read(index, row)
-    const isCut = space.isCut(row)
-    if (isCut) lower(memory.level, FIRST_CUT, place)
+    const isTruncated = space.isTruncated(row)
+    if (isTruncated) atomicMin(memory.level, FIRST_CUT, position)
     let found = 0
     space.successors(row, (next, threw) => {
       if (found >= stride) throw new SharingFailed('a row has too many successors')
-      if (rows.add(next, place * stride + ++found)) this.look(next)
-      if (threw !== null) lower(memory.level, FIRST_THROW, place)
+      if (rows.add(next, position * stride + ++found)) this.check(next)
+      if (threw !== null) atomicMin(memory.level, FIRST_THROW, position)
     })
-    memory.successors[place] = found
-    if (this.judgesRest && !isCut) this.lookAtRest(index, place)
+    memory.successors[position] = found
+    if (this.checksAtRest && !isTruncated) this.checkAtRest(index, position)
   }
 
-  /** Notes which properties have something to say of a new row. */
-  private look(row: Row): void {
+  /** Flags the properties for which a new row produces a finding. */
+  private check(row: Row): void {
     const { level, judged } = this.memory
     this.model.properties.forEach((property, p) => {
       const { kind } = property.judge
@@ -133,35 +139,38 @@ export class LevelExpander {
       const fold = this.space.foldId(row, p)
       let found = judged[p]![fold]
       if (!found) {
-        found = this.says(property, p, fold) === null ? DULL : OF_INTEREST
+        found = this.findingOf(property, p, fold) === null ? NO_FINDING : FINDING
         judged[p]![fold] = found
       }
-      if (found === OF_INTEREST) Atomics.store(level, BY_PROPERTY + p, 1)
+      if (found === FINDING) Atomics.store(level, BY_PROPERTY + p, 1)
     })
   }
 
-  /** Why a fold breaks a property, or that it shows one that has to be seen once. */
-  says({ judge }: AnyProperty, p: number, fold: number): string | null {
+  /**
+   * Returns the reason that a fold violates a property, `shown` if it witnesses a `sometimes` one, or null.
+   */
+  findingOf({ judge }: AnyProperty, p: number, fold: number): string | null {
     const value = this.space.fold(p, fold)
     if (judge.kind === 'sometimes') return judge.shown(value, this.model.cluster) ? 'shown' : null
     return judge.kind === 'always' || judge.kind === 'atRest' ? judge.broken(value, this.model.cluster) : null
   }
 
-  private lookAtRest(index: number, place: number): void {
+  private checkAtRest(index: number, position: number): void {
     const { space, rows, memory, row } = this
     let moves = false
-    space.calmSuccessors(row, (next) => {
+    space.faultFreeSuccessors(row, (next) => {
       moves ||= !rows.equals(index, next)
     })
     if (moves) return
     this.model.properties.forEach((property, p) => {
       if (property.judge.kind !== 'atRest') return
-      if (this.says(property, p, space.foldId(row, p)) !== null) lower(memory.level, BY_PROPERTY + p, place)
+      if (this.findingOf(property, p, space.foldId(row, p)) !== null)
+        atomicMin(memory.level, BY_PROPERTY + p, position)
     })
   }
 }
 
-function lower(level: Int32Array, at: number, value: number): void {
+function atomicMin(level: Int32Array, at: number, value: number): void {
   for (let known = level[at]!; value < known; ) {
     const seen = Atomics.compareExchange(level, at, known, value)
     if (seen === known) return

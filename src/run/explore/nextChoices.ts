@@ -1,11 +1,11 @@
-/** nextChoices: lists every possible next choice for manual stepping, and allows one more of each fault. */
+/** Lists the choices available for manual stepping, allowing one more fault of each kind. */
 import { type Budgets, CALM } from '../../world/budgets.ts'
 import type { Choice } from '../../world/choice.ts'
 import { choices } from '../../world/choices.ts'
 import type { Model } from '../../world/model.ts'
 import type { World } from '../../world/world.ts'
 
-/** In canonical order: deliveries and timers first, then the faults. */
+/** Returns the choices in canonical order: deliveries and timers first, then faults. */
 export function nextChoices(model: Model, world: World): Choice[] {
   const { spent } = world
   const budgets: Budgets = {

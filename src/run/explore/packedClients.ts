@@ -1,4 +1,4 @@
-/** PackedClients: the clients of a search as integers, with their histories and how a reply changes them. */
+/** Interns the client histories of a search and caches the effect of each reply on them. */
 import { canonicalText } from '../../base/canonical.ts'
 import type { Operation } from '../../base/operation.ts'
 import type { Parcel } from '../../world/choice.ts'
@@ -10,8 +10,8 @@ import type { PackedParcels } from './packedParcels.ts'
 import { Numbering, Pairs } from './pairs.ts'
 import type { Row } from './rows.ts'
 
-/** A client after a reply: its history, the observations, and its next request. */
-export interface Answer {
+/** The effect of a reply on a client: its new history, the resulting observations and its next request. */
+export interface ReplyEffect {
   readonly history: number
   readonly seen: readonly number[]
   readonly sent: number | null
@@ -19,13 +19,13 @@ export interface Answer {
 
 export class PackedClients {
   readonly histories = new Interner<readonly Operation[]>(canonicalText)
-  private readonly answers: Answer[] = []
-  private readonly answersAt = new Pairs()
+  private readonly effects: ReplyEffect[] = []
+  private readonly effectIndex = new Pairs()
   private readonly replies = new Numbering()
-  private readonly othersAnswered = new Numbering()
-  private readonly historyAnswered: number[] = []
+  private readonly responseVectors = new Numbering()
+  private readonly responseCounts: number[] = []
 
-  /** Histories lie in a row from position `first` on, one a client. */
+  /** A row holds one history id per client, starting at position `first`. */
   constructor(
     private readonly model: Model,
     private readonly clients: readonly string[],
@@ -34,36 +34,36 @@ export class PackedClients {
     private readonly seen: Interner<Observation>,
   ) {}
 
-  /** A history after a reply and the client's next request. A reply that the client does not expect changes nothing. */
-  answered(row: Row, position: number, parcelId: number): Answer {
+  /** Returns the effect of a reply on the client at `position`. An unexpected reply changes nothing. */
+  answered(row: Row, position: number, parcelId: number): ReplyEffect {
     const before = row.cells[position]!
     const others = this.othersOf(row, position)
     const reply = this.replies.of(before, parcelId)
-    const known = this.answersAt.get(reply, others)
-    if (known >= 0) return this.answers[known]!
+    const known = this.effectIndex.get(reply, others)
+    if (known >= 0) return this.effects[known]!
     const after = this.answeredByOthers(row, position)
-    const answer = this.takeAnswer(this.histories.value(before), this.parcels.value(parcelId), after) ?? {
+    const effect = this.applyReply(this.histories.value(before), this.parcels.value(parcelId), after) ?? {
       history: before,
       seen: [],
       sent: null,
     }
-    this.answersAt.add(reply, others, this.answers.push(answer) - 1)
-    return answer
+    this.effectIndex.add(reply, others, this.effects.push(effect) - 1)
+    return effect
   }
 
-  /** A number for how much has been answered to each of the other clients. */
+  /** Returns an id for the vector of response counts of the other clients. */
   private othersOf(row: Row, position: number): number {
     let number = 0
     for (let at = this.first; at < this.first + this.clients.length; at++)
-      number = this.othersAnswered.of(number, at === position ? 0 : this.answersIn(row.cells[at]!))
+      number = this.responseVectors.of(number, at === position ? 0 : this.responseCount(row.cells[at]!))
     return number
   }
 
-  private answersIn(history: number): number {
-    this.historyAnswered[history] ??= this.histories
+  private responseCount(history: number): number {
+    this.responseCounts[history] ??= this.histories
       .value(history)
       .filter(({ outcome }) => outcome === 'ok' || outcome === 'fail').length
-    return this.historyAnswered[history]
+    return this.responseCounts[history]
   }
 
   private answeredByOthers(row: Row, position: number): Operation['after'] {
@@ -74,11 +74,11 @@ export class PackedClients {
     return answeredBy(Object.fromEntries(all), this.clients[position - this.first]!)
   }
 
-  private takeAnswer(
+  private applyReply(
     operations: readonly Operation[],
     { to: client, op, body }: Parcel,
     after: Operation['after'],
-  ): Answer | null {
+  ): ReplyEffect | null {
     if (op === null || !operations.some((o) => o.n === op.n && o.outcome === 'open')) return null
     const settled = operations.map((o) =>
       o.n === op.n ? { ...o, outcome: outcomeOf(body), answer: body } : o,
@@ -87,7 +87,7 @@ export class PackedClients {
     const request = nextRequest(this.model, client, settled)
     if (request === null) return { history: this.histories.id(settled), seen, sent: null }
     const next = { client, n: settled.length + 1 }
-    const asked: Operation = {
+    const invoked: Operation = {
       ...next,
       to: request.to,
       request: request.body,
@@ -97,7 +97,7 @@ export class PackedClients {
     }
     seen.push(this.seen.id({ kind: 'invoke', op: next, to: request.to, body: request.body }))
     return {
-      history: this.histories.id([...settled, asked]),
+      history: this.histories.id([...settled, invoked]),
       seen,
       sent: this.parcels.id({ from: client, to: request.to, body: request.body, op: next }),
     }

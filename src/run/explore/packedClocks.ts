@@ -1,54 +1,54 @@
-/** PackedClocks: time in a search. Ticks with true or drifting clocks, and clocks that jump. */
+/** Generates the time-related transitions of a search: ticks, clock drift and clock jumps. */
 import { clockStepsUs, tickRates } from '../../world/budgets.ts'
 import type { Rates } from '../../world/choice.ts'
 import { localUs, TRUE_CLOCK, type World } from '../../world/world.ts'
-import { PLAIN_PATH, type Tried, type Visit } from './choiceLog.ts'
+import { type ChoiceLog, PLAIN_PATH, type Visit } from './choiceLog.ts'
 import type { PackedWorlds } from './packedWorlds.ts'
 import { Pairs } from './pairs.ts'
 import type { Row } from './rows.ts'
 
-/** How each clock runs during one tick. */
-interface Way {
+/** An assignment of rates to the clocks for one tick. */
+interface Drift {
   readonly rates: Rates
-  /** By node: how far its clock goes, as an index into `spansUs`. */
+  /** The amount by which each node's clock advances, as an index into `spansUs`. */
   readonly spans: readonly number[]
-  /** True if a clock runs at a rate that is not its own. */
-  readonly isOff: boolean
+  /** Whether any clock deviates from its normal rate. */
+  readonly deviates: boolean
 }
 
 export class PackedClocks {
   private readonly tickUs: number
-  private readonly ways: readonly Way[]
+  private readonly drifts: readonly Drift[]
   private readonly spansUs: number[] = []
-  /** By slot and span: the slot after it. */
+  /** A cache from a slot and a span to the resulting slot. */
   private readonly moved = new Pairs()
 
   constructor(
     private readonly worlds: PackedWorlds,
-    private readonly tried: Tried,
+    private readonly choiceLog: ChoiceLog,
     root: World,
   ) {
     const { names, budgets } = worlds
     this.tickUs = budgets.tickMs * 1000
     const own = names.map((name) => root.nodes[name]!.clock.rate)
-    this.ways = tickRates(names, own, budgets).map((rates, i) => ({
+    this.drifts = tickRates(names, own, budgets).map((rates, i) => ({
       rates,
       spans: names.map((name) => this.spanOf(rates[name] ?? [1, 1])),
-      isOff: i > 0,
+      deviates: i > 0,
     }))
   }
 
-  /** A tick, with every clock at its own rate. */
-  calmSuccessors(row: Row, visit: Visit): void {
-    if (this.mayTick(row)) this.tick(row, this.ways[0]!, visit)
+  /** Visits the tick in which every clock runs at its normal rate. */
+  faultFreeSuccessors(row: Row, visit: Visit): void {
+    if (this.mayTick(row)) this.tick(row, this.drifts[0]!, visit)
   }
 
-  /** A tick, with every drift that the budgets allow. */
+  /** Visits one tick for each combination of drifts that the budgets allow. */
   ticks(row: Row, visit: Visit): void {
-    if (this.mayTick(row)) for (const way of this.ways) this.tick(row, way, visit)
+    if (this.mayTick(row)) for (const drift of this.drifts) this.tick(row, drift, visit)
   }
 
-  /** Clocks that jump. */
+  /** Visits each clock jump that the budgets allow. */
   jumps(row: Row, visit: Visit): void {
     const { worlds } = this
     const { budgets, names, nodes } = worlds
@@ -59,7 +59,7 @@ export class PackedClocks {
         const next = worlds.copy(row)
         next.set(node, nodes.clockMoved(row.cells[node]!, stepUs, true))
         worlds.spend(next, worlds.costs.clockSteps)
-        this.tried.note('clock', node, stepUs, PLAIN_PATH)
+        this.choiceLog.note('clock', node, stepUs, PLAIN_PATH)
         visit(next, null)
       }
     }
@@ -69,16 +69,16 @@ export class PackedClocks {
     return this.worlds.phaseOf(row).spent.ticks < this.worlds.budgets.ticks
   }
 
-  private tick(row: Row, way: Way, visit: Visit): void {
+  private tick(row: Row, drift: Drift, visit: Visit): void {
     const { worlds } = this
     const next = worlds.copy(row)
     for (let node = 0; node < worlds.names.length; node++)
-      next.set(node, this.after(row.cells[node]!, way.spans[node]!))
+      next.set(node, this.after(row.cells[node]!, drift.spans[node]!))
     const phase = worlds.phaseOf(row)
     worlds.setPhase(next, { ...phase, timeUs: phase.timeUs + this.tickUs })
     worlds.spend(next, worlds.costs.ticks)
-    if (way.isOff) worlds.see(next, worlds.clockDisturbance)
-    this.tried.noteWait(phase.timeUs + this.tickUs, way.rates)
+    if (drift.deviates) worlds.see(next, worlds.clockDisturbance)
+    this.choiceLog.noteWait(phase.timeUs + this.tickUs, drift.rates)
     visit(next, null)
   }
 
@@ -90,7 +90,7 @@ export class PackedClocks {
     return after
   }
 
-  /** How far a clock goes in a tick. */
+  /** Returns the index in `spansUs` of the time by which a clock with this rate advances in one tick. */
   private spanOf(rate: readonly [number, number]): number {
     const spanUs = localUs({ ...TRUE_CLOCK, rate }, this.tickUs)
     const known = this.spansUs.indexOf(spanUs)

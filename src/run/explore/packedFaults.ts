@@ -1,25 +1,27 @@
-/** PackedFaults: crashes, restarts, losses, copies, pauses and partitions in a search, each within its budget. */
+/**
+ * Generates the fault transitions of a search: crashes, restarts, losses, duplicates, pauses and partitions.
+ */
 import type { Body } from '../../node/node.ts'
 import { corruptionsOf } from '../../world/budgets.ts'
 import { splitsOf } from '../../world/choices.ts'
-import { PLAIN_PATH, type Tried, type Visit } from './choiceLog.ts'
+import { type ChoiceLog, PLAIN_PATH, type Visit } from './choiceLog.ts'
 import type { PackedWorlds } from './packedWorlds.ts'
 import type { Row } from './rows.ts'
 
 export class PackedFaults {
   private readonly splits: readonly (readonly string[])[]
-  /** By message: what it may turn into. */
+  /** The possible corruptions of each message, cached by id. */
   private readonly corruptedTo: (readonly { readonly body: Body; readonly id: number }[])[] = []
 
   constructor(
     private readonly worlds: PackedWorlds,
-    private readonly tried: Tried,
+    private readonly choiceLog: ChoiceLog,
   ) {
     const { budgets, names } = worlds
     this.splits = budgets.partitions > 0 ? splitsOf(names) : []
   }
 
-  /** Every fault that the budgets still allow, in canonical order. */
+  /** Visits every fault that the budgets still allow, in canonical order. */
   successors(row: Row, visit: Visit): void {
     const { budgets, consumes, ordered } = this.worlds
     const { spent } = this.worlds.phaseOf(row)
@@ -27,7 +29,7 @@ export class PackedFaults {
     if (crashes) this.crashes(row, visit)
     this.restarts(row, crashes, visit)
     if (consumes && spent.drops < budgets.drops) this.losses(row, visit)
-    if (consumes && !ordered && spent.duplicates < budgets.duplicates) this.copies(row, visit)
+    if (consumes && !ordered && spent.duplicates < budgets.duplicates) this.duplications(row, visit)
     if (spent.processCrashes < budgets.processCrashes) this.processCrashes(row, visit)
     if (spent.pauses < budgets.pauses) this.pauses(row, visit)
     if (budgets.partitions > 0) this.partitions(row, visit)
@@ -43,7 +45,7 @@ export class PackedFaults {
         const next = worlds.copy(row)
         next.set(node, after[disk]!)
         worlds.spend(next, worlds.costs.crashes)
-        this.tried.note('crash', node, disk, PLAIN_PATH)
+        this.choiceLog.note('crash', node, disk, PLAIN_PATH)
         visit(next, null)
       }
     }
@@ -59,7 +61,7 @@ export class PackedFaults {
       for (const outcome of outcomes) {
         const next = worlds.copy(row)
         worlds.settle(next, node, outcome)
-        this.tried.note('restart', node, 0, outcome.handlerPath)
+        this.choiceLog.note('restart', node, 0, outcome.handlerPath)
         visit(next, outcome.threw)
       }
     }
@@ -68,40 +70,40 @@ export class PackedFaults {
   private losses(row: Row, visit: Visit): void {
     const { worlds } = this
     for (let at = worlds.fixed; at < row.length; at++) {
-      if (worlds.isCopy(row, at)) continue
+      if (worlds.isDuplicate(row, at)) continue
       const next = worlds.copy(row)
-      worlds.takeOut(next, at)
+      worlds.removeMessage(next, at)
       worlds.spend(next, worlds.costs.drops)
-      this.tried.note('drop', row.cells[at]!, 0, PLAIN_PATH)
+      this.choiceLog.note('drop', row.cells[at]!, 0, PLAIN_PATH)
       visit(next, null)
     }
   }
 
-  private copies(row: Row, visit: Visit): void {
+  private duplications(row: Row, visit: Visit): void {
     const { worlds } = this
     for (let at = worlds.fixed; at < row.length; at++) {
-      if (worlds.isCopy(row, at)) continue
+      if (worlds.isDuplicate(row, at)) continue
       const next = worlds.copy(row)
       next.insert(at, row.cells[at]!)
       worlds.spend(next, worlds.costs.duplicates)
-      this.tried.note('duplicate', row.cells[at]!, 0, PLAIN_PATH)
+      this.choiceLog.note('duplicate', row.cells[at]!, 0, PLAIN_PATH)
       visit(next, null)
     }
   }
 
-  /** Messages that turn into others on the way. */
+  /** Visits every corruption of a message in flight that the budget allows. */
   corruptions(row: Row, visit: Visit): void {
     const { worlds } = this
     if (worlds.phaseOf(row).spent.corruptions >= worlds.budgets.corruptions) return
     for (let at = worlds.fixed; at < row.length; at++) {
-      if (worlds.isCopy(row, at)) continue
+      if (worlds.isDuplicate(row, at)) continue
       const parcel = row.cells[at]!
       for (const { body, id } of this.corrupted(parcel)) {
         const next = worlds.copy(row)
         next.remove(at)
         worlds.insert(next, id)
         worlds.spend(next, worlds.costs.corruptions)
-        this.tried.noteCorrupt(parcel, body)
+        this.choiceLog.noteCorrupt(parcel, body)
         visit(next, null)
       }
     }
@@ -128,7 +130,7 @@ export class PackedFaults {
       const next = worlds.copy(row)
       next.set(node, nodes.id({ ...slot, up: false, paused: false, state: null, timers: [] }))
       worlds.spend(next, worlds.costs.processCrashes)
-      this.tried.note('crash', node, -1, PLAIN_PATH)
+      this.choiceLog.note('crash', node, -1, PLAIN_PATH)
       visit(next, null)
     }
   }
@@ -142,7 +144,7 @@ export class PackedFaults {
       const next = worlds.copy(row)
       next.set(node, nodes.id({ ...slot, paused: true }))
       worlds.spend(next, worlds.costs.pauses)
-      this.tried.note('pause', node, 0, PLAIN_PATH)
+      this.choiceLog.note('pause', node, 0, PLAIN_PATH)
       visit(next, null)
     }
   }
@@ -153,14 +155,14 @@ export class PackedFaults {
     if (phase.cut.length > 0) {
       const next = worlds.copy(row)
       worlds.setPhase(next, { ...phase, cut: [] })
-      this.tried.note('heal', 0, 0, PLAIN_PATH)
+      this.choiceLog.note('heal', 0, 0, PLAIN_PATH)
       visit(next, null)
     } else if (phase.spent.partitions < worlds.budgets.partitions)
       for (const links of this.splits) {
         const next = worlds.copy(row)
         worlds.setPhase(next, { ...phase, cut: links })
         worlds.spend(next, worlds.costs.partitions)
-        this.tried.noteCut(links)
+        this.choiceLog.noteCut(links)
         visit(next, null)
       }
   }

@@ -1,4 +1,4 @@
-/** PackedFolds: what properties remember, as integers. Remembers what each observation makes of it. */
+/** Interns the state that each property accumulates (its fold) and caches its transitions. */
 import { canonicalText, type Value } from '../../base/canonical.ts'
 import { isGrowing } from '../../base/growingRecord.ts'
 import type { Model } from '../../world/model.ts'
@@ -10,10 +10,10 @@ import type { Row } from './rows.ts'
 export class PackedFolds {
   private readonly parts = new FoldParts()
   private readonly folds: readonly Interner<Value>[]
-  /** Per property, by fold and observation. */
+  /** The transition cache of each property, keyed by fold and observation. */
   private readonly steps: readonly Pairs[]
 
-  /** Folds lie in a row from position `first` on, one a property. */
+  /** A row holds one fold id per property, starting at position `first`. */
   constructor(
     private readonly model: Model,
     private readonly first: number,
@@ -24,7 +24,7 @@ export class PackedFolds {
     this.steps = model.properties.map(() => new Pairs())
   }
 
-  /** Those that threads share. */
+  /** The interners whose ids are shared between threads. */
   get shared(): readonly SharedIds[] {
     return [this.parts.interned, ...this.folds]
   }
@@ -37,7 +37,7 @@ export class PackedFolds {
     return this.folds[property]!.id(fold)
   }
 
-  /** Puts into a row what its properties remember after an observation. */
+  /** Updates every fold in a row with an observation. */
   see(row: Row, seen: number): void {
     const { steps, first } = this
     for (let property = 0; property < steps.length; property++) {
@@ -59,14 +59,16 @@ export class PackedFolds {
 }
 
 /**
- * Folds that are records, by their parts. A step mostly changes one part, such as the requests of one client, and keeps the
- * others as they are: their texts, which may be long, are not written again.
+ * Interns record-valued folds field by field. A step usually changes a single field, such as one client's
+ * requests, so the other fields, which may be large, need not be serialized again.
  */
 class FoldParts implements Packing<Value> {
   readonly interned = new Interner<Value>(canonicalText)
   private readonly known = new WeakMap<object, number>()
 
-  /** One text for each value: `#` and the numbers of its parts, or all of it. */
+  /**
+   * Returns a fold's key: `#` followed by the ids of its fields for a record, otherwise its canonical text.
+   */
   textOf(fold: Value): string {
     if (!isRecord(fold)) return canonicalText(fold)
     let text = '#{'

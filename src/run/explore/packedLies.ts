@@ -1,4 +1,4 @@
-/** PackedLies: the lies of a search as integers, sent instead of a message or made up. */
+/** Computes and caches the messages that Byzantine nodes can substitute or fabricate. */
 import { canonicalText } from '../../base/canonical.ts'
 import type { Body } from '../../node/node.ts'
 import { liesInstead, liesUnasked } from '../../world/lies.ts'
@@ -7,18 +7,18 @@ import { Interner } from '../intern.ts'
 import type { PackedParcels } from './packedParcels.ts'
 import { Pairs } from './pairs.ts'
 
-/** What traitors know of the world. */
+/** The Byzantine nodes and the messages that they have received. */
 export interface Traitors {
   readonly traitors: readonly string[]
   readonly heard: readonly Body[]
 }
 
-/** A message that is withheld. */
+/** The pseudo-id for withholding a message. */
 export const WITHHELD = -1
 
 export class PackedLies {
   private readonly known = new Interner<Traitors>(canonicalText)
-  /** By what the traitors know, and by the message that is replaced or the node that makes one up. */
+  /** Caches keyed by the Byzantine nodes' knowledge and by the replaced message or the fabricating node. */
   private readonly insteadAt = new Pairs()
   private readonly unaskedAt = new Pairs()
   private readonly lists: (readonly number[])[] = []
@@ -28,27 +28,27 @@ export class PackedLies {
     private readonly parcels: PackedParcels,
   ) {}
 
-  /** Messages that may take the place of one, at the same place in its link; `WITHHELD` for none. */
-  instead(treason: Traitors, parcel: number): readonly number[] {
-    return this.remembered(this.insteadAt, treason, parcel, () => {
-      const said = this.parcels.value(parcel)
+  /** Returns the messages that may replace `parcel` at the same position in its link, possibly `WITHHELD`. */
+  instead(knowledge: Traitors, parcel: number): readonly number[] {
+    return this.memoize(this.insteadAt, knowledge, parcel, () => {
+      const original = this.parcels.value(parcel)
       const place = this.parcels.places[parcel]!
-      return liesInstead(this.model, treason, said).map((body) =>
-        body === null ? WITHHELD : this.parcels.id({ ...said, body }, place),
+      return liesInstead(this.model, knowledge, original).map((body) =>
+        body === null ? WITHHELD : this.parcels.id({ ...original, body }, place),
       )
     })
   }
 
-  unasked(treason: Traitors, node: number): readonly number[] {
+  unasked(knowledge: Traitors, node: number): readonly number[] {
     const from = this.model.cluster.names[node]!
-    return this.remembered(this.unaskedAt, treason, node, () =>
-      liesUnasked(this.model, treason, from).map(({ to, body }) =>
+    return this.memoize(this.unaskedAt, knowledge, node, () =>
+      liesUnasked(this.model, knowledge, from).map(({ to, body }) =>
         this.parcels.id({ from, to, body, op: null }),
       ),
     )
   }
 
-  private remembered(
+  private memoize(
     at: Pairs,
     { traitors, heard }: Traitors,
     what: number,

@@ -1,4 +1,4 @@
-/** PackedNodes: the nodes of a search as integers. Remembers every outcome of each event at each slot. */
+/** Interns the node slots of a search and caches the outcomes of each event in each slot. */
 import { canonicalText } from '../../base/canonical.ts'
 import type { Event } from '../../node/node.ts'
 import type { HandlerError } from '../../node/step.ts'
@@ -13,7 +13,7 @@ import { Interner, type Packing } from '../intern.ts'
 import type { PackedParcels } from './packedParcels.ts'
 import { Pairs } from './pairs.ts'
 
-/** How one event at one node goes, in ids. */
+/** One outcome of an event at a node, expressed in interned ids. */
 export interface PackedOutcome {
   readonly handlerPath: HandlerPath
   readonly slot: number
@@ -23,27 +23,30 @@ export interface PackedOutcome {
 }
 
 export class PackedNodes {
-  /** By slot: whether the node takes steps. */
+  /** Whether the node can take steps, by slot id. */
   readonly runs: boolean[] = []
-  /** By slot: whether a timer is armed that may time out. */
+  /** Whether any timer other than the round timer is armed, by slot id. */
   readonly timesOut: boolean[] = []
-  /** By slot: the round that its node is in. */
+  /** The node's current round, by slot id. */
   readonly rounds: (number | null)[] = []
-  /** By slot: the events of those of its armed timers that may fire. */
+  /** The event ids of the timers that may fire, by slot id. */
   readonly timers: (readonly number[])[] = []
-  /** By slot: whether a timer is armed that may not fire yet. */
+  /** Whether a timer is armed but not yet due, by slot id. */
   readonly waits: boolean[] = []
-  /** How often handlers were called. All other outcomes were remembered. */
+  /** The number of handler calls. All other outcomes were served from the cache. */
   handlerCalls = 0
   readonly slots: Interner<NodeSlot>
-  /** By everything that a handler can see of its node except the clock. */
-  private readonly insides = new Interner<Pick<NodeSlot, 'state' | 'disk'>>(insideText)
-  private readonly insideOf: number[] = []
-  /** Per node, by inside and event: what its handler did, or, where it read the clock, what it did by what it read. */
-  private readonly ranAt: readonly Pairs[]
-  private readonly ran: (readonly Picked[] | Map<number, readonly Picked[]>)[] = []
+  /** Interns the part of a slot that a handler can see, apart from the clock. */
+  private readonly visibleStates = new Interner<Pick<NodeSlot, 'state' | 'disk'>>(visibleStateText)
+  private readonly visibleStateOf: number[] = []
+  /**
+   * Each node's index into `results`, keyed by visible state and event. If the handler read the clock, the
+   * entry is a map keyed by the time.
+   */
+  private readonly resultIndex: readonly Pairs[]
+  private readonly results: (readonly Picked[] | Map<number, readonly Picked[]>)[] = []
   private readonly afterCrash: (readonly number[] | undefined)[] = []
-  /** Per node, by slot and event: where its outcomes lie in `outcomes`. */
+  /** Each node's index into `outcomes`, keyed by slot and event. */
   private readonly outcomesAt: readonly Pairs[]
   private readonly outcomes: (readonly PackedOutcome[])[] = []
 
@@ -52,11 +55,11 @@ export class PackedNodes {
     private readonly events: Interner<Event>,
     private readonly parcels: PackedParcels,
     private readonly seen: Interner<Observation>,
-    /** True if time passes: slots are then kept as at time 0, and their clocks show what they show. */
+    /** Whether the search models time. If so, slots are rebased to time 0 and keep their clock readings. */
     private readonly timed: boolean,
   ) {
     this.slots = new Interner<NodeSlot>(timed ? (slot) => timedSlotText(slot, 0) : slotText, slotPacking)
-    this.ranAt = model.cluster.names.map(() => new Pairs())
+    this.resultIndex = model.cluster.names.map(() => new Pairs())
     this.outcomesAt = model.cluster.names.map(() => new Pairs())
   }
 
@@ -70,7 +73,7 @@ export class PackedNodes {
     return id
   }
 
-  /** Looks at all slots that are new here. Other threads may have added some before the one that was asked for. */
+  /** Fills in the lookup tables for all new slots, including any that other threads have interned. */
   describeNew(): void {
     for (let id = this.runs.length; id < this.slots.size; id++) {
       const slot = this.slots.value(id)
@@ -81,11 +84,11 @@ export class PackedNodes {
       const due = slot.timers.filter((t) => !this.timed || t.fromUs <= nowUs)
       this.timers.push(due.map(({ timer, arg }) => this.events.id({ kind: 'timer', timer, arg })))
       this.waits.push(due.length < slot.timers.length)
-      this.insideOf.push(this.insides.id(slot))
+      this.visibleStateOf.push(this.visibleStates.id(slot))
     }
   }
 
-  /** True if a timer is the one that ends rounds. */
+  /** Returns whether an event is the timer that ends a round. */
   endsRound(event: number): boolean {
     const { rounds } = this.model.protocol
     if (rounds === undefined) return false
@@ -93,7 +96,7 @@ export class PackedNodes {
     return what.kind === 'timer' && what.timer === rounds
   }
 
-  /** The slots after a loss of power: one for each state in which the disk may be left. */
+  /** Returns the possible slots after a power failure, one for each state in which the disk may be left. */
   crashesOf(slot: number): readonly number[] {
     const known = this.afterCrash[slot]
     if (known !== undefined) return known
@@ -113,10 +116,12 @@ export class PackedNodes {
     return after
   }
 
-  /** Every outcome of the event at the node, with its crash points if `mayCrash`. */
+  /**
+   * Returns every outcome of an event at a node, including crashes within the handler if `mayCrash` is set.
+   */
   outcomesOf(node: number, slot: number, event: number, mayCrash: boolean): readonly PackedOutcome[] {
-    const way = event * 2 + (mayCrash ? 1 : 0)
-    const known = this.outcomesAt[node]!.get(slot, way)
+    const eventKey = event * 2 + (mayCrash ? 1 : 0)
+    const known = this.outcomesAt[node]!.get(slot, eventKey)
     if (known >= 0) return this.outcomes[known]!
     const name = this.model.cluster.names[node]!
     const value = this.slots.value(slot)
@@ -130,11 +135,11 @@ export class PackedNodes {
       seen: outcome.outputs.map((body) => this.seen.id({ kind: 'output', node: name, body })),
       threw: outcome.threw,
     }))
-    this.outcomesAt[node]!.add(slot, way, this.outcomes.push(packed) - 1)
+    this.outcomesAt[node]!.add(slot, eventKey, this.outcomes.push(packed) - 1)
     return packed
   }
 
-  /** The slot when its clock has gone on, or jumped: a jump takes the timers along. */
+  /** Returns the slot after its clock advances or jumps. A jump shifts the timers by the same amount. */
   clockMoved(slot: number, byUs: number, jumps: boolean): number {
     const before = this.slots.value(slot)
     const { clock } = before
@@ -142,25 +147,33 @@ export class PackedNodes {
     return this.id({ ...before, clock: { ...clock, localUs: clock.localUs + byUs }, timers })
   }
 
-  /** What the handler does: the same whatever the clock shows, unless it reads it. */
+  /**
+   * Returns the handler's results, from the cache if possible. They depend on time only if it reads the
+   * clock.
+   */
   private picksOf(node: number, slot: number, event: number, nowUs: number | null): readonly Picked[] {
-    const inside = this.insideOf[slot]!
-    const at = this.ranAt[node]!.get(inside, event)
-    const known = at < 0 ? undefined : this.ran[at]
-    const ran = known instanceof Map ? known.get(nowUs!) : known
-    if (ran !== undefined) return ran
+    const visibleState = this.visibleStateOf[slot]!
+    const at = this.resultIndex[node]!.get(visibleState, event)
+    const known = at < 0 ? undefined : this.results[at]
+    const cached = known instanceof Map ? known.get(nowUs!) : known
+    if (cached !== undefined) return cached
     this.handlerCalls++
     const { model } = this
     const name = model.cluster.names[node]!
     const all = allPicks(model, name, this.slots.value(slot), this.events.value(event), nowUs)
     const reads = nowUs !== null && all.some(({ result }) => result.readClock)
     if (known instanceof Map) known.set(nowUs!, all)
-    else this.ranAt[node]!.add(inside, event, this.ran.push(reads ? new Map([[nowUs, all]]) : all) - 1)
+    else
+      this.resultIndex[node]!.add(
+        visibleState,
+        event,
+        this.results.push(reads ? new Map([[nowUs, all]]) : all) - 1,
+      )
     return all
   }
 }
 
-/** The true clock is known by its identity, which no copy has: it is packed as null. */
+/** Packs `TRUE_CLOCK` as null, because it is compared by identity, which serialization does not preserve. */
 const slotPacking: Packing<NodeSlot> = {
   pack: (slot) => ({ ...slot, clock: slot.clock === TRUE_CLOCK ? null : slot.clock }),
   unpack(packed) {
@@ -169,22 +182,22 @@ const slotPacking: Packing<NodeSlot> = {
   },
 }
 
-function insideText({ state, disk }: Pick<NodeSlot, 'state' | 'disk'>): string {
+function visibleStateText({ state, disk }: Pick<NodeSlot, 'state' | 'disk'>): string {
   return `${canonicalText(state)} ${canonicalText(disk.current)}`
 }
 
-/** The slot in a search in which no time passes. */
+/** Zeroes the timer deadlines of a slot, for a search that does not model time. */
 export function withoutTimes(slot: NodeSlot): NodeSlot {
   return { ...slot, timers: slot.timers.map((timer) => ({ ...timer, dueUs: 0, fromUs: 0, order: 0 })) }
 }
 
-/** The slot as it is at a time, as if that were time 0. */
+/** Rebases a slot so that `timeUs` becomes time 0. */
 export function atZero(slot: NodeSlot, timeUs: number): NodeSlot {
   const clock = { ...slot.clock, sinceUs: 0, localUs: localUs(slot.clock, timeUs) }
   return { ...slot, clock, timers: slot.timers.map((timer) => ({ ...timer, dueUs: 0, order: 0 })) }
 }
 
-/** The slot of which `slot` is `atZero`. */
+/** Inverts `atZero`. */
 export function fromZero(slot: NodeSlot, timeUs: number): NodeSlot {
   const { clock } = slot
   const timers = slot.timers.map((timer) => ({

@@ -1,4 +1,4 @@
-/** PackedParcels: the messages of a search as integers, with their receivers and their canonical order. */
+/** Interns the messages of a search and tracks their receivers and canonical order. */
 import type { Event } from '../../node/node.ts'
 import type { Parcel } from '../../world/choice.ts'
 import { linkText, placedText } from '../../world/world.ts'
@@ -11,15 +11,15 @@ interface Placed {
 }
 
 export class PackedParcels {
-  /** By id: the number of the node it goes to, or -1 for a client. */
+  /** The index of the receiving node, or -1 for a client, by message id. */
   readonly receivers: number[] = []
-  /** By id: whether a client sent it. */
-  readonly asked: boolean[] = []
-  /** By id: the event that its receiver sees. */
+  /** Whether the sender is a client, by message id. */
+  readonly fromClient: boolean[] = []
+  /** The event that the receiver handles, by message id. */
   readonly events: number[] = []
-  /** The rank of each message in the order of the texts, because numbers compare faster than texts. */
+  /** The rank of each message in text order, which is faster to compare than the texts. */
   readonly ranks: number[] = []
-  /** By id, on a fifo wire: a number for its link, and how many messages come before it there. */
+  /** The link id of each message on a FIFO network. `places` holds its position in that link's queue. */
   readonly links: number[] = []
   readonly places: number[] = []
   readonly interned = new Interner<Placed>(({ parcel, place }) => placedText(parcel, place))
@@ -36,7 +36,7 @@ export class PackedParcels {
     return this.interned.value(id).parcel
   }
 
-  /** The same message with so many before it. */
+  /** Returns the id of the same message at another position in its link's queue. */
   at(id: number, place: number): number {
     if (this.places[id] === place) return id
     const known = this.elsewhere.get(id, place)
@@ -52,13 +52,13 @@ export class PackedParcels {
     return id
   }
 
-  /** Looks at all messages that are new here. Other threads may have added some before the one that was asked for. */
+  /** Fills in the lookup tables for all new messages, including any that other threads have interned. */
   describeNew(): void {
     for (let id = this.receivers.length; id < this.interned.size; id++) {
       const { parcel, place } = this.interned.value(id)
       const { from, to, body, op } = parcel
       this.receivers.push(this.names.indexOf(to))
-      this.asked.push(!this.names.includes(from))
+      this.fromClient.push(!this.names.includes(from))
       this.events.push(this.eventIds.id({ kind: 'receive', from, body, op }))
       this.links.push(this.linkIds.id(linkText(from, to)))
       this.places.push(place)
@@ -66,7 +66,7 @@ export class PackedParcels {
     }
   }
 
-  /** Gives a new message its place among the others; different messages are few. */
+  /** Inserts a new message into the ranking. This takes linear time, but there are few distinct messages. */
   private rank(id: number): void {
     const text = this.interned.text(id)
     let low = 0

@@ -1,30 +1,32 @@
-/** PackedTraitors: how traitors in a search change their messages, make up others, and repeat what they received. */
+/** Generates the Byzantine transitions of a search: altering, fabricating and replaying messages. */
 import { addHeard } from '../../world/lies.ts'
-import { PLAIN_PATH, type Tried, type Visit } from './choiceLog.ts'
+import { type ChoiceLog, PLAIN_PATH, type Visit } from './choiceLog.ts'
 import { PackedLies, WITHHELD } from './packedLies.ts'
 import type { PackedWorlds } from './packedWorlds.ts'
 import type { Row } from './rows.ts'
 
 export class PackedTraitors {
   private readonly lies: PackedLies
-  private readonly most: number
+  private readonly maxLies: number
 
   constructor(
     private readonly worlds: PackedWorlds,
-    private readonly tried: Tried,
+    private readonly choiceLog: ChoiceLog,
   ) {
     this.lies = new PackedLies(worlds.model, worlds.parcels)
-    this.most = worlds.budgets.lies
+    this.maxLies = worlds.budgets.lies
   }
 
-  /** Every lie that the budget still allows, in canonical order. */
+  /** Visits every lie that the budget still allows, in canonical order. */
   successors(row: Row, visit: Visit): void {
     if (!this.mayLie(row)) return
     this.instead(row, visit)
     this.unasked(row, visit)
   }
 
-  /** What a traitor receives can be repeated, as long as there are lies left. */
+  /**
+   * Records a message received by a Byzantine node, which can replay it as long as the budget allows lies.
+   */
   hear(row: Row, node: number, parcel: number): void {
     if (!this.mayLie(row)) return
     const phase = this.worlds.phaseOf(row)
@@ -34,26 +36,27 @@ export class PackedTraitors {
   }
 
   private mayLie(row: Row): boolean {
-    if (this.most === 0) return false
+    if (this.maxLies === 0) return false
     const { traitors, spent, calm } = this.worlds.phaseOf(row)
-    return !calm && traitors.length > 0 && spent.lies < this.most
+    return !calm && traitors.length > 0 && spent.lies < this.maxLies
   }
 
   private instead(row: Row, visit: Visit): void {
     const { worlds } = this
     const phase = worlds.phaseOf(row)
     for (let at = worlds.fixed; at < row.length; at++) {
-      const meant = row.cells[at]!
-      if (worlds.isCopy(row, at) || !phase.traitors.includes(worlds.parcels.value(meant).from)) continue
-      for (const told of this.lies.instead(phase, meant)) {
+      const original = row.cells[at]!
+      if (worlds.isDuplicate(row, at) || !phase.traitors.includes(worlds.parcels.value(original).from))
+        continue
+      for (const sent of this.lies.instead(phase, original)) {
         const next = worlds.copy(row)
-        if (told === WITHHELD) worlds.takeOut(next, at)
+        if (sent === WITHHELD) worlds.removeMessage(next, at)
         else {
-          // At the same place of its link.
+          // Keep the original's position in its link.
           next.remove(at)
-          worlds.insert(next, told)
+          worlds.insert(next, sent)
         }
-        this.lied(next, told, meant, visit)
+        this.finishLie(next, sent, original, visit)
       }
     }
   }
@@ -64,21 +67,25 @@ export class PackedTraitors {
     for (const name of phase.traitors) {
       const node = worlds.names.indexOf(name)
       if (!worlds.nodes.runs[row.cells[node]!]) continue
-      for (const told of this.lies.unasked(phase, node)) {
+      for (const sent of this.lies.unasked(phase, node)) {
         const next = worlds.copy(row)
-        worlds.put(next, told)
-        this.lied(next, told, -1, visit)
+        worlds.put(next, sent)
+        this.finishLie(next, sent, -1, visit)
       }
     }
   }
 
-  /** After the last lie no message is repeated, so the known messages are dropped. */
-  private lied(row: Row, told: number, meant: number, visit: Visit): void {
+  /**
+   * Charges a lie to the budget and visits the result. After the last lie nothing can be replayed, so the
+   * recorded messages are discarded.
+   */
+  private finishLie(row: Row, sent: number, original: number, visit: Visit): void {
     const { worlds } = this
     worlds.spend(row, worlds.costs.lies)
     const phase = worlds.phaseOf(row)
-    if (phase.spent.lies >= this.most && phase.heard.length > 0) worlds.setPhase(row, { ...phase, heard: [] })
-    this.tried.note('lie', told, meant, PLAIN_PATH)
+    if (phase.spent.lies >= this.maxLies && phase.heard.length > 0)
+      worlds.setPhase(row, { ...phase, heard: [] })
+    this.choiceLog.note('lie', sent, original, PLAIN_PATH)
     visit(row, null)
   }
 }

@@ -1,4 +1,4 @@
-/** PackedWorlds: turns worlds into rows of interned ids and back, and changes rows as steps do. */
+/** Converts global states to and from rows of interned ids, and provides the row updates that steps need. */
 import { canonicalText, type Value } from '../../base/canonical.ts'
 import type { Event } from '../../node/node.ts'
 import type { Budgets } from '../../world/budgets.ts'
@@ -22,27 +22,27 @@ import { atZero, fromZero, PackedNodes, type PackedOutcome, withoutTimes } from 
 import { PackedParcels } from './packedParcels.ts'
 import { Row } from './rows.ts'
 
-/** What was used of the budgets, what is cut, and whether everything has been repaired for good. */
+/** The global part of a state: budget usage, network partitions, time, and whether faults have ended. */
 export interface Phase extends Traitors {
   readonly spent: Spent
   readonly calm: boolean
-  /** Cut links, sorted. */
+  /** The partitioned links, sorted. */
   readonly cut: readonly string[]
-  /** True time. It stands still but for ticks. */
+  /** The true time, which advances only on ticks. */
   readonly timeUs: number
 }
 
-/** What it takes to spend one of a budget. */
+/** The data needed to charge one unit to a budget. */
 interface Cost {
   readonly what: keyof Spent
   readonly limit: number
-  /** By phase: the phase after one more. */
+  /** A cache from a phase id to the phase id after the charge. */
   readonly phases: number[]
-  /** What properties see of it. */
+  /** The observation that properties receive, if any. */
   readonly seen: number | null
 }
 
-/** The observation that each counted thing makes. */
+/** The disturbance that properties observe for each kind of budget. */
 const DISTURBANCES: { readonly [what in keyof Spent]: Disturbance | null } = {
   crashes: 'crash',
   drops: 'loss',
@@ -58,8 +58,8 @@ const DISTURBANCES: { readonly [what in keyof Spent]: Disturbance | null } = {
 }
 
 /**
- * Rows are: one slot id per node, one history id per client, one fold id per property, one phase id, then
- * the ids of the messages in flight in the order of their texts.
+ * A row consists of one slot id per node, one history id per client, one fold id per property and one phase
+ * id, followed by the ids of the messages in flight in text order.
  */
 export class PackedWorlds {
   readonly fixed: number
@@ -69,27 +69,27 @@ export class PackedWorlds {
   readonly parcels: PackedParcels
   readonly nodes: PackedNodes
   readonly answers: PackedClients
-  /** The event of a restart. */
+  /** The id of the restart event. */
   readonly restart: number
-  /** By node: whether it is one of those that may crash. */
+  /** Whether each node is allowed to crash. */
   readonly mayCrash: readonly boolean[]
-  /** True if a message is gone once it was received. */
+  /** Whether delivery removes a message from the network. */
   readonly consumes: boolean
-  /** True if what one node sends to another keeps its order. */
+  /** Whether links are FIFO. */
   readonly ordered: boolean
-  /** True if time passes, by ticks. */
+  /** Whether the search models time, in ticks. */
   readonly timed: boolean
   private readonly phases = new Interner<Phase>(canonicalText)
   private readonly seen = new Interner<Observation>(canonicalText)
   private readonly folds: PackedFolds
-  /** Where the folds begin in a row. */
+  /** The position of the first fold in a row. */
   private readonly first: number
-  /** By what is spent: all that `spend` needs. */
+  /** The `Cost` to pass to `spend` for each budget. */
   readonly costs: { readonly [what in keyof Spent]: Cost }
-  /** What a clock at another rate looks like. */
+  /** The id of the observation for a drifting clock. */
   readonly clockDisturbance: number
-  /** By phase and message. */
-  private readonly overCut: boolean[][] = []
+  /** The cache for `isPartitioned`, by phase and message. */
+  private readonly partitioned: boolean[][] = []
   private readonly scratch: Row
 
   constructor(
@@ -124,7 +124,7 @@ export class PackedWorlds {
     })
   }
 
-  /** The row of a world, as if nothing had been spent yet. */
+  /** Encodes a state as a row, with all budgets unspent. */
   rowOf(world: World): Row {
     const places = this.ordered ? placesOf(world.wire) : []
     const wire = world.wire.map((envelope, i) => this.parcels.id(parcelOf(envelope), places[i]))
@@ -150,7 +150,7 @@ export class PackedWorlds {
     return this.timed ? atZero(slot, timeUs) : withoutTimes(slot)
   }
 
-  /** The world of a row; where time does not pass, times are zero. */
+  /** Decodes a row. If the search does not model time, all times are zero. */
   worldOf(row: Row): World {
     const phase = this.phaseOf(row)
     const timeUs = this.timed ? phase.timeUs : 0
@@ -179,13 +179,13 @@ export class PackedWorlds {
     }
   }
 
-  /** Those whose ids stand in rows. Threads that search together use the same ids. */
+  /** The interners whose ids appear in rows. The threads of a parallel search must agree on these ids. */
   get idsInRows(): readonly SharedIds[] {
     const { nodes, answers, phases, parcels, folds } = this
     return [nodes.slots, answers.histories, phases, parcels.interned, ...folds.shared]
   }
 
-  /** To be called after other threads have added values. */
+  /** Updates the lookup tables. Must be called after other threads have interned values. */
   describeNew(): void {
     this.parcels.describeNew()
     this.nodes.describeNew()
@@ -211,10 +211,10 @@ export class PackedWorlds {
     row.set(this.fixed - 1, this.phases.id(phase))
   }
 
-  /** True if the link of a message is cut. Asked for every message: most worlds have no cut at all. */
-  isOverCut(phaseId: number, parcel: number): boolean {
-    this.overCut[phaseId] ??= []
-    const known = this.overCut[phaseId]
+  /** Returns whether a message's link is partitioned. Cached, because it is called for every message. */
+  isPartitioned(phaseId: number, parcel: number): boolean {
+    this.partitioned[phaseId] ??= []
+    const known = this.partitioned[phaseId]
     if (known[parcel] === undefined) {
       const { from, to } = this.parcels.value(parcel)
       known[parcel] = this.phases.value(phaseId).cut.includes(linkText(from, to))
@@ -222,13 +222,13 @@ export class PackedWorlds {
     return known[parcel]
   }
 
-  /** The one row for changes. It starts as a copy of this one. */
+  /** Copies `row` into the single scratch row and returns that for modification. */
   copy(row: Row): Row {
     this.scratch.copy(row)
     return this.scratch
   }
 
-  /** Puts an outcome of a node into a row: its slot, what it sent, what was seen of it. */
+  /** Applies a node's outcome to a row: the new slot, the observations and the messages sent. */
   settle(row: Row, node: number, outcome: PackedOutcome): void {
     row.set(node, outcome.slot)
     const { seen, sent } = outcome
@@ -237,8 +237,8 @@ export class PackedWorlds {
     if (outcome.handlerPath.crash !== undefined) this.spend(row, this.costs.crashes)
   }
 
-  /** True for a message that equals one before it: equal copies are one choice. */
-  isCopy(row: Row, at: number): boolean {
+  /** Returns whether the message at `at` equals an earlier one. Identical messages count as one choice. */
+  isDuplicate(row: Row, at: number): boolean {
     const { parcels, fixed, ordered } = this
     if (!ordered) return at > fixed && row.cells[at - 1] === row.cells[at]
     const first = parcels.at(row.cells[at]!, 0)
@@ -246,8 +246,8 @@ export class PackedWorlds {
     return false
   }
 
-  /** Takes a message off the wire; on a fifo wire those behind it move up. */
-  takeOut(row: Row, at: number): void {
+  /** Removes a message from the network. On a FIFO link, the messages behind it move up. */
+  removeMessage(row: Row, at: number): void {
     const taken = row.cells[at]!
     row.remove(at)
     if (!this.ordered) return
@@ -262,7 +262,7 @@ export class PackedWorlds {
     for (const id of behind) this.insert(row, id)
   }
 
-  /** Sends a message; on a fifo wire behind all others of its link. */
+  /** Sends a message. On a FIFO link, it joins the end of the queue. */
   put(row: Row, parcel: number): void {
     if (!this.ordered) return this.insert(row, parcel)
     const { links } = this.parcels
@@ -271,24 +271,28 @@ export class PackedWorlds {
     this.insert(row, this.parcels.at(parcel, before))
   }
 
-  /** True on a set wire unless `drops` is 0: any message may never arrive, or never again, and no step says so. */
-  get losesForGood(): boolean {
+  /**
+   * Whether messages can be lost permanently without an explicit step. This is the case if the network is a
+   * set and `drops` is positive: any message may never arrive, or never arrive again.
+   */
+  get losesPermanently(): boolean {
     return !this.consumes && this.budgets.drops > 0
   }
 
   /**
-   * The messages that may be lost for good, by their ids. Without a repair the requests of clients are not among them:
-   * nobody can promise an answer to a request that never comes. With one they are, since only a request that has come
-   * makes a node owe something, and a second copy of it would hide that the node forgot the first.
+   * Returns the ids of the messages that may be lost permanently. Without a repair, client requests are
+   * excluded, because no protocol can respond to a request that never arrives. With a repair they are
+   * included: only a delivered request creates an obligation, and a duplicate would mask a node that had
+   * forgotten the original.
    */
   losable(row: Row, repaired: boolean): number[] {
     const lost: number[] = []
     for (let at = this.fixed; at < row.length; at++)
-      if (repaired || !this.parcels.asked[row.cells[at]!]) lost.push(row.cells[at]!)
+      if (repaired || !this.parcels.fromClient[row.cells[at]!]) lost.push(row.cells[at]!)
     return lost
   }
 
-  /** The same world without these messages; properties see one loss. The row is that of `copy`. */
+  /** Returns the scratch row with the given messages removed. Properties observe a single loss. */
   without(row: Row, lost: readonly number[]): Row {
     const next = this.copy(row)
     for (let at = next.length - 1; at >= this.fixed; at--) if (lost.includes(next.cells[at]!)) next.remove(at)
@@ -296,7 +300,7 @@ export class PackedWorlds {
     return next
   }
 
-  /** Inserts a message where its text belongs; on a set wire a message that is there already stays one. */
+  /** Inserts a message in canonical order. If the network is a set, inserting a duplicate has no effect. */
   insert(row: Row, parcel: number): void {
     const { ranks } = this.parcels
     const rank = ranks[parcel]!
@@ -310,7 +314,7 @@ export class PackedWorlds {
     this.folds.see(row, seen)
   }
 
-  /** Counts towards a budget. Without a limit nothing is counted, so that retries form a loop. */
+  /** Charges one unit to a budget. Unlimited budgets are not counted, so that retries form a cycle. */
   spend(row: Row, { what, limit: usual, phases, seen }: Cost, limit = usual): void {
     if (Number.isFinite(limit)) {
       const before = row.cells[this.fixed - 1]!

@@ -1,26 +1,27 @@
-/** A map from pairs of small integers to integers. */
+/** A hash map from pairs of small integers to integers. */
 
-/** Odd constants with well-spread bits: one for each half of the key. */
+/** Odd multipliers with well-distributed bits, one for each half of the key. */
 const FIRST = 0x9e3779b1 | 0
 const SECOND = 0x85ebca77 | 0
 
-/** Four cells an entry (one is spare), so that an entry lies in one line of the cache. */
+/** An entry takes four cells, one of them padding, so that it does not straddle a cache line. */
 const ENTRY_BITS = 2
 
 /**
- * Keys and values count from 0. One typed array and no garbage: a `Map` keyed by `a * 2^26 + b` makes a
- * heap number of nearly every key, which took a third of the time of a search.
+ * An open-addressing table of non-negative integers in a single typed array, which creates no garbage. A
+ * `Map` keyed by `a * 2^26 + b` allocates a heap number for almost every key, which costs a third of the
+ * search time.
  */
 export class Pairs {
   private cells = new Int32Array(64 << ENTRY_BITS)
   private capacity = 64
   private size = 0
 
-  /** The value of a pair, or -1. */
+  /** Returns the value for a pair, or -1. */
   get(a: number, b: number): number {
     const { cells } = this
     const mask = this.capacity - 1
-    for (let place = spread(a, b) & mask; ; place = (place + 1) & mask) {
+    for (let place = hash(a, b) & mask; ; place = (place + 1) & mask) {
       const cell = place << ENTRY_BITS
       const value = cells[cell]!
       if (value === 0) return -1
@@ -28,7 +29,7 @@ export class Pairs {
     }
   }
 
-  /** Adds a pair that is not there yet. */
+  /** Adds a pair, which must not be present yet. */
   add(a: number, b: number, value: number): void {
     if (++this.size * 2 > this.capacity) this.grow()
     this.place(a, b, value + 1)
@@ -37,7 +38,7 @@ export class Pairs {
   private place(a: number, b: number, stored: number): void {
     const { cells } = this
     const mask = this.capacity - 1
-    let place = spread(a, b) & mask
+    let place = hash(a, b) & mask
     while (cells[place << ENTRY_BITS] !== 0) place = (place + 1) & mask
     const cell = place << ENTRY_BITS
     cells[cell] = stored
@@ -54,12 +55,12 @@ export class Pairs {
   }
 }
 
-function spread(a: number, b: number): number {
+function hash(a: number, b: number): number {
   const mixed = Math.imul(a, FIRST) ^ Math.imul(b, SECOND)
   return mixed ^ (mixed >>> 15)
 }
 
-/** Numbers for pairs of numbers, from 1 in the order of first sight; two pairs never share one. */
+/** Assigns a unique id to each pair of integers, counting from 1 in order of first use. */
 export class Numbering {
   private readonly pairs = new Pairs()
   private last = 0

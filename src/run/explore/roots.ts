@@ -1,4 +1,4 @@
-/** rootsOf: the worlds in which a search begins, one for every set of nodes that may be traitors. */
+/** Computes the initial states of a search, one for each possible set of Byzantine nodes. */
 import { apply } from '../../world/apply.ts'
 import type { Budgets } from '../../world/budgets.ts'
 import type { Choice } from '../../world/choice.ts'
@@ -6,13 +6,15 @@ import { traitorSets } from '../../world/lies.ts'
 import type { Model } from '../../world/model.ts'
 import type { World } from '../../world/world.ts'
 
-/** `trace` leads there from the world given. */
+/** An initial state and the choices that lead to it from the given state. */
 export interface Root {
   readonly world: World
   readonly trace: readonly Choice[]
 }
 
-/** The traitors are chosen before the first step. A traitor may behave well for as long as it likes. */
+/**
+ * Chooses the Byzantine nodes up front. This loses no generality, since they may behave correctly at first.
+ */
 export function rootsOf(model: Model, first: World, { traitors }: Pick<Budgets, 'traitors'>): Root[] {
   return traitorSets(model.cluster.names, traitors, first.traitors).map((set) => {
     let world = first

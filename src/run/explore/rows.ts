@@ -1,15 +1,15 @@
-/** Row and RowSet: millions of rows of integers, in chunks of typed arrays and a table of fingerprints. Only the first chunk is ever copied. */
+/** Stores millions of integer rows in chunked typed arrays, indexed by a hash table of fingerprints. */
 import { laneSalts, laneShare } from '../../base/fingerprint.ts'
 
-/** Spreads the second lane over the table's places. */
+/** The multiplier that mixes a fingerprint's second lane into the table index. */
 const MIX = 0x27d4eb2f
 
 const CHUNK_BITS = 20
 const CHUNK = 1 << CHUNK_BITS
-/** Most searches are small: the first chunk begins with so many places, and grows until it is a whole one. */
+/** The initial size of the first chunk. Most searches are small, so it grows to full size only on demand. */
 const FIRST_CHUNK = 1 << 10
 
-/** A list of 32-bit integers that grows without copying what it holds, once it is large. */
+/** A growable list of 32-bit integers. Only the first chunk is ever copied. */
 export class Integers {
   private readonly chunks: Int32Array[] = []
   length = 0
@@ -32,7 +32,7 @@ export class Integers {
   }
 }
 
-/** Makes room for one more where there is none: `small`, the first chunk, is grown, or another chunk is added. */
+/** Makes room for more elements by enlarging `small` (the first chunk) if given, or by adding a chunk. */
 function grown<T extends Int32Array | Uint16Array>(
   chunks: T[],
   kind: new (length: number) => T,
@@ -55,14 +55,16 @@ function bytesOf(chunks: readonly (Int32Array | Uint16Array)[]): number {
   return first === undefined ? 0 : chunks.length * first.byteLength
 }
 
-/** An integer from here on is kept as this mark and two halves. */
+/** The escape marker. Values this large are stored as the marker followed by two 16-bit halves. */
 const WIDE = 0xffff
 
-/** A list of numbers of 32 bits, nearly all of which fit into 16: ids are small, and half the memory is a lot of worlds. */
-class Halves {
+/**
+ * A list of 32-bit integers that stores small values in 16 bits. Most ids are small, so this halves memory.
+ */
+class CompactIntegers {
   private readonly chunks: Uint16Array[] = []
   length = 0
-  /** Where the next `read` reads. */
+  /** The position of the next `read`. */
   at = 0
 
   push(value: number): void {
@@ -100,12 +102,12 @@ class Halves {
 }
 
 /**
- * One row, to be changed. Its first `fixed` integers count by position; the rest are a multiset (the wire),
- * kept in an order that equal multisets share. It keeps its fingerprint in step: a fingerprint is a sum of
- * shares, so a change costs the shares of what went and what came, however long the row is.
+ * A mutable row. The first `fixed` integers are positional, and the rest form a multiset (the messages in
+ * flight) in canonical order. The fingerprint is a sum of per-element hashes, so it is updated incrementally,
+ * in time independent of the row's length.
  */
 export class Row {
-  /** The integers of the row are the first `length` of these. To be read only: changes go through the methods. */
+  /** The backing array, of which the first `length` cells are in use. Modify it only through the methods. */
   cells = new Int32Array(64)
   length = 0
   lane0 = 0
@@ -118,7 +120,7 @@ export class Row {
     this.salts1 = laneSalts(1, fixed + 1)
   }
 
-  /** Replaces an integer of the fixed part. */
+  /** Replaces an element of the fixed part. */
   set(position: number, id: number): void {
     const old = this.cells[position]!
     if (old === id) return
@@ -129,7 +131,7 @@ export class Row {
     this.lane1 = (this.lane1 - laneShare(1, old, salt1) + laneShare(1, id, salt1)) | 0
   }
 
-  /** Puts an integer into the rest, before place `at`. */
+  /** Inserts an element into the multiset part, before position `at`. */
   insert(at: number, id: number): void {
     this.makeRoom(this.length + 1)
     const { cells } = this
@@ -139,7 +141,7 @@ export class Row {
     this.lane1 = (this.lane1 + laneShare(1, id, this.salts1[this.fixed]!)) | 0
   }
 
-  /** Takes the integer at place `at` out of the rest. */
+  /** Removes the element at position `at` from the multiset part. */
   remove(at: number): void {
     const { cells } = this
     const id = cells[at]!
@@ -149,20 +151,20 @@ export class Row {
     this.lane1 = (this.lane1 - laneShare(1, id, this.salts1[this.fixed]!)) | 0
   }
 
-  /** Becomes a copy of another row. */
+  /** Overwrites this row with a copy of `other`. */
   copy(other: Row): void {
     const { length } = other
     this.makeRoom(length)
     const to = this.cells
     const from = other.cells
-    // Rows are short: a loop beats `TypedArray.set`.
+    // Rows are short, so a loop is faster than `TypedArray.set`.
     for (let i = 0; i < length; i++) to[i] = from[i]!
     this.length = length
     this.lane0 = other.lane0
     this.lane1 = other.lane1
   }
 
-  /** Becomes this list. */
+  /** Overwrites this row with `ids`. */
   fill(ids: readonly number[]): void {
     this.makeRoom(ids.length)
     this.length = ids.length
@@ -184,49 +186,51 @@ export class Row {
   }
 }
 
-/** What is kept of every row beside its cells, in one line of the cache: two lanes, where its cells begin, its parent. */
-const HEAD = 4
+/** The size of a row's header, which fits in a cache line: two fingerprint lanes, cell offset and parent. */
+const HEADER_SIZE = 4
 
-/** Where cells begin is kept in 32 bits. */
+/** Cell offsets must fit in 32 bits. */
 const MAX_CELLS = 2 ** 32 - CHUNK
-/** Numbers of rows, and where their heads lie, are 32 bits as well. */
+/** Row indexes and header offsets must also fit in 32 bits. */
 const MAX_ROWS = 2 ** 29
 
 /**
- * A set of rows. Two rows count as equal if their 64-bit fingerprints are equal. In exact mode their contents are
- * compared as well.
+ * A set of rows. Two rows count as equal if their 64-bit fingerprints are equal. In exact mode, their
+ * contents are compared as well.
  */
 export class RowSet {
-  private readonly cells = new Halves()
-  private readonly heads = new Integers()
+  private readonly cells = new CompactIntegers()
+  private readonly headers = new Integers()
   private table = new Int32Array(1 << 12)
   size = 0
-  /** True if the last `add` was of a row that was not there. */
+  /** Whether the last `add` inserted a new row. */
   isNew = false
-  /** Different rows with one fingerprint, seen in exact mode. */
+  /** The number of distinct rows found to share a fingerprint. Counted only in exact mode. */
   collisions = 0
 
   constructor(private readonly exact: boolean) {}
 
-  /** The number of the row, which keeps the parent of its first sight; `isNew` then says whether that was now. */
+  /**
+   * Adds a row unless it is present, sets `isNew`, and returns its index. An existing row keeps its parent.
+   */
   add(row: Row, parent: number): number {
-    const { heads, table } = this
+    const { headers, table } = this
     const { lane0, lane1 } = row
     const mask = table.length - 1
-    let place = (lane0 ^ Math.imul(lane1, MIX)) & mask
-    for (let entry = table[place]!; entry !== 0; entry = table[place]!) {
-      const head = (entry - 1) * HEAD
-      if (heads.get(head) === lane0 && heads.get(head + 1) === lane1) {
+    let bucket = (lane0 ^ Math.imul(lane1, MIX)) & mask
+    for (let entry = table[bucket]!; entry !== 0; entry = table[bucket]!) {
+      const header = (entry - 1) * HEADER_SIZE
+      if (headers.get(header) === lane0 && headers.get(header + 1) === lane1) {
         if (!this.exact || this.equals(entry - 1, row)) {
           this.isNew = false
           return entry - 1
         }
         this.collisions++
       }
-      place = (place + 1) & mask
+      bucket = (bucket + 1) & mask
     }
     const index = this.append(row, parent)
-    table[place] = index + 1
+    table[bucket] = index + 1
     if (this.size * 2 > table.length) this.grow()
     this.isNew = true
     return index
@@ -239,15 +243,15 @@ export class RowSet {
     const length = cells.read()
     into.makeRoom(length)
     into.length = length
-    into.lane0 = this.heads.get(index * HEAD)
-    into.lane1 = this.heads.get(index * HEAD + 1)
+    into.lane0 = this.headers.get(index * HEADER_SIZE)
+    into.lane1 = this.headers.get(index * HEADER_SIZE + 1)
     for (let i = 0; i < length; i++) into.cells[i] = cells.read()
     return into
   }
 
-  /** The row that `index` was first reached from; -1 for the first. */
+  /** Returns the row from which `index` was first reached, or -1 for an initial state. */
   parent(index: number): number {
-    return this.heads.get(index * HEAD + 3)
+    return this.headers.get(index * HEADER_SIZE + 3)
   }
 
   equals(index: number, row: Row): boolean {
@@ -258,28 +262,30 @@ export class RowSet {
     return true
   }
 
-  /** True if the table is nearly full, however much memory there is. */
+  /** Whether the set is close to its addressing limits, regardless of available memory. */
   get isFull(): boolean {
     return this.size >= MAX_ROWS - CHUNK || this.cells.length >= MAX_CELLS
   }
 
-  /** Bytes held now; with those it takes to double the table if that comes within the next `soon` rows. */
+  /**
+   * Returns the bytes in use, plus those needed to double the table if that is due within `soon` more rows.
+   */
   bytes(soon = 0): number {
     const table = this.table.byteLength
     const growing = (this.size + soon) * 2 > this.table.length ? 2 * table : 0
-    return this.cells.bytes + this.heads.bytes + table + growing
+    return this.cells.bytes + this.headers.bytes + table + growing
   }
 
   private offset(index: number): number {
-    return this.heads.get(index * HEAD + 2) >>> 0
+    return this.headers.get(index * HEADER_SIZE + 2) >>> 0
   }
 
   private append(row: Row, parent: number): number {
-    const { cells, heads } = this
-    heads.push(row.lane0)
-    heads.push(row.lane1)
-    heads.push(cells.length | 0)
-    heads.push(parent)
+    const { cells, headers } = this
+    headers.push(row.lane0)
+    headers.push(row.lane1)
+    headers.push(cells.length | 0)
+    headers.push(parent)
     cells.push(row.length)
     for (let i = 0; i < row.length; i++) cells.push(row.cells[i]!)
     return this.size++
@@ -288,18 +294,18 @@ export class RowSet {
   private grow(): void {
     const table = new Int32Array(this.table.length * 2)
     const mask = table.length - 1
-    const { heads } = this
+    const { headers } = this
     for (let index = 0; index < this.size; index++) {
-      const head = index * HEAD
-      let place = (heads.get(head) ^ Math.imul(heads.get(head + 1), MIX)) & mask
-      while (table[place] !== 0) place = (place + 1) & mask
-      table[place] = index + 1
+      const header = index * HEADER_SIZE
+      let bucket = (headers.get(header) ^ Math.imul(headers.get(header + 1), MIX)) & mask
+      while (table[bucket] !== 0) bucket = (bucket + 1) & mask
+      table[bucket] = index + 1
     }
     this.table = table
   }
 }
 
-/** Expected number of wrongly merged pairs among this many rows, if fingerprints were random. */
+/** Returns the expected number of fingerprint collisions among `rows` rows, assuming random fingerprints. */
 export function expectedCollisions(rows: number): number {
   return (rows * (rows - 1)) / 2 / 2 ** 64
 }

@@ -1,10 +1,10 @@
 /**
- * searchTogether: the levels of a long search, expanded by several threads. It finds what one thread finds: the same worlds
- * in the same order, the same first violation, the same counts.
+ * Continues a long breadth-first search on several threads. The result is identical to that of a sequential
+ * search: the same states in the same order, the same first violation and the same counts.
  *
- * All threads add rows to the same set at the same time. Each row keeps the earliest place at which it was found, and after
- * each level the new ones are put in the order of these places. Where a violation or a limit ends the search, what one
- * thread would not have reached is left out.
+ * All threads add rows to one shared set concurrently. Each row records the earliest position at which it was
+ * generated, and after each level the new rows are sorted by that position. If a violation or a limit ends
+ * the search, the rows that a sequential search would not have reached are discarded.
  */
 import type { Choice } from '../../world/choice.ts'
 import type { Model } from '../../world/model.ts'
@@ -24,45 +24,45 @@ import { Row, type RowSet } from './rows.ts'
 import { SharingFailed } from './sharedValues.ts'
 import type { Space } from './space.ts'
 
-/** Threads that search the same model. */
+/** Worker threads that search the same model. */
 export interface Helpers {
-  /** The number of worlds after which they are of use: most searches are over before a thread has started. */
+  /** The number of states after which workers are used. Most searches finish before a thread could start. */
   readonly joinAfter: number
-  /** True once they wait for work. The first call starts them. */
+  /** Returns whether the workers are ready. The first call starts them. */
   areReady(): boolean
-  /** Gives them the memory of the search. */
+  /** Passes the search's shared memory to the workers. */
   join(memory: SearchMemory): void
-  /** Lets them take rows of the level. */
+  /** Lets the workers start claiming rows of the current level. */
   beginLevel(): void
-  /** Waits until they have expanded all that they took. Returns false if one of them has failed. */
+  /** Waits until the workers have expanded all the rows they claimed. Returns false if one has failed. */
   endLevel(): boolean
   end(): void
 }
 
-/** A search by one thread at the beginning of a level. */
+/** The state of a sequential search at the start of a level. */
 export interface SearchSoFar {
   readonly model: Model
   readonly space: Space
   readonly rows: RowSet
-  /** The first row of the level; it ends with the last row. */
+  /** The first row of the current level, which extends to the last row. */
   readonly first: number
   readonly depth: number
-  /** Properties that are broken or shown already. */
+  /** The properties that are already decided. */
   readonly settled: ReadonlySet<string>
   readonly maxWorlds: number
   readonly maxDepth: number
-  /** Called now and then. Returns why the search has to stop, or null. */
+  /** Called periodically. Returns the reason to stop the search, or null to continue. */
   whyStop(seen: { readonly worlds: number; readonly depth: number; readonly bytes: number }): string | null
 }
 
 export interface Finding {
   readonly index: number
-  /** The step out of this world that breaks the property by itself, such as a throw. */
+  /** The step from this state that itself violates the property, such as one in which a handler throws. */
   readonly last?: Choice
   readonly why: string
 }
 
-/** What the levels add to a search. */
+/** The results of the parallel part of a search. */
 export interface LevelsFound {
   readonly distinct: number
   readonly generated: number
@@ -71,31 +71,31 @@ export interface LevelsFound {
   readonly stopped: string | null
   readonly found: ReadonlyMap<string, Finding>
   readonly shown: ReadonlySet<string>
-  /** All rows of the search, in the order of one thread. To make them takes as long as a third of the search. */
+  /** Returns all rows in sequential order. Building them takes about a third as long as the search. */
   rows(): RowSet
-  /** Adds the rows that lead to row `index` to those of the one thread, and returns its number there. */
+  /** Copies the path to row `index` into the sequential search's rows and returns the row's index there. */
   addPath(index: number): number
 }
 
-/** More rows than threads add between two looks at the limit. */
+/** Extra capacity, more than the threads can add between two checks of the limit. */
 const SPARE_ROWS = 2 ** 18
 
-/** Returns null if the threads cannot go on together. Then nothing has changed, and one thread can. */
-export function searchTogether(search: SearchSoFar, helpers: Helpers): LevelsFound | null {
-  let together: Together | null = null
+/** Runs the parallel search. Returns null if it fails, in which case the sequential search can continue. */
+export function searchInParallel(search: SearchSoFar, helpers: Helpers): LevelsFound | null {
+  let parallel: ParallelSearch | null = null
   try {
-    together = new Together(search, helpers)
-    return together.run()
+    parallel = new ParallelSearch(search, helpers)
+    return parallel.run()
   } catch (error) {
     if (error instanceof SharingFailed || error instanceof RangeError) return null
     throw error
   } finally {
     helpers.end()
-    together?.end()
+    parallel?.end()
   }
 }
 
-class Together {
+class ParallelSearch {
   private readonly memory: SearchMemory
   private readonly expander: LevelExpander
   private readonly found = new Map<string, Finding>()
@@ -152,11 +152,11 @@ class Together {
 
   private addPath(index: number): number {
     const { search, expander } = this
-    let [at, place] = [0, index]
-    while (place >= this.levels[at]!.length) place -= this.levels[at++]!.length
-    let shared = this.levels[at]![place]!
+    let [at, position] = [0, index]
+    while (position >= this.levels[at]!.length) position -= this.levels[at++]!.length
+    let shared = this.levels[at]![position]!
     const path: number[] = []
-    // The rows that one thread found alone have the same numbers here and there.
+    // Rows found before the search went parallel have the same indexes in both sets.
     for (; shared >= this.levels[0]!.length; shared = expander.rows.parent(shared)) path.push(shared)
     const row = new Row(search.space.fixed)
     return path.reduceRight((parent, one) => search.rows.add(expander.rows.read(one, row), parent), shared)
@@ -166,7 +166,7 @@ class Together {
     this.expander.values.end()
   }
 
-  /** Adds the next level. Returns false if the search ends within this one. */
+  /** Expands one level. Returns false if the search ends within it. */
   private expand(parents: Int32Array): boolean {
     const { expander, helpers, memory } = this
     const { level } = memory
@@ -178,15 +178,15 @@ class Together {
     })
     const before = expander.rows.beginLevel()
     helpers.beginLevel()
-    while (expander.expandNext()) this.mayStop()
+    while (expander.expandNext()) this.checkLimits()
     const hasAll = helpers.endLevel()
     expander.rows.dropSpare()
     if (!hasAll) throw new SharingFailed('a thread has ended')
     expander.catchUp()
-    return this.take(parents, before)
+    return this.commitLevel(parents, before)
   }
 
-  private mayStop(): void {
+  private checkLimits(): void {
     const { level } = this.memory
     const { rows } = this.expander
     if (this.stopped === null)
@@ -196,14 +196,14 @@ class Together {
     const allSeen =
       properties.length > 0 &&
       properties.every((_, p) => level[BY_PROPERTY + p] !== 0 && level[BY_PROPERTY + p] !== NONE)
-    // Some rows are written and not used, at most one a thread.
+    // Allow for rows that were written but never used, at most one per thread.
     const isFull = rows.size > this.search.maxWorlds + 1024
     if (this.stopped !== null || allSeen || isFull || level[FIRST_THROW] !== NONE)
       Atomics.store(level, STOP, 1)
   }
 
-  /** Puts the new rows in order, and leaves out what one thread would not have reached. */
-  private take(parents: Int32Array, before: number): boolean {
+  /** Sorts the new rows into sequential order and discards those that a sequential search would not reach. */
+  private commitLevel(parents: Int32Array, before: number): boolean {
     const { expander, memory, search } = this
     const stride = strideOf(parents.length)
     const ordered = expander.rows.inOrder(before, parents.length, stride)
@@ -221,7 +221,7 @@ class Together {
         else this.found.set(property, finding)
       }
     this.cut ||= memory.level[FIRST_CUT]! < end
-    for (let place = 0; place < end; place++) this.generated += memory.successors[place]!
+    for (let position = 0; position < end; position++) this.generated += memory.successors[position]!
     let reached = ordered.length
     while (reached > 0 && parentAt(reached - 1) >= end) reached--
     ordered.forEach((index, at) => {
@@ -233,7 +233,10 @@ class Together {
     return this.stopped === null && end === parents.length
   }
 
-  /** What the level says of each property that was open, with the place of the row that leads there; null if it is shown. */
+  /**
+   * Returns the level's findings for undecided properties, each with the position of the row whose expansion
+   * produced it. `finding` is null if a `sometimes` property was witnessed.
+   */
   private findingsIn(
     ordered: Int32Array,
     parents: Int32Array,
@@ -250,13 +253,14 @@ class Together {
       const seen = level[BY_PROPERTY + p]!
       if (this.has(name) || seen === 0 || seen === NONE) continue
       if (judge.kind === 'atRest') {
-        const why = expander.says(property, p, space.foldId(expander.rows.read(parents[seen]!, row), p))!
+        const why = expander.findingOf(property, p, space.foldId(expander.rows.read(parents[seen]!, row), p))!
         findings.push({ property: name, parent: seen, finding: { index: firstParent + seen, why } })
       } else if (judge.kind === 'always' || judge.kind === 'sometimes') {
-        const says = (index: number) =>
-          expander.says(property, p, space.foldId(expander.rows.read(index, row), p))
-        const at = ordered.findIndex((index) => says(index) !== null)
-        const finding = judge.kind === 'sometimes' ? null : { index: distinct + at, why: says(ordered[at]!)! }
+        const findingOf = (index: number) =>
+          expander.findingOf(property, p, space.foldId(expander.rows.read(index, row), p))
+        const at = ordered.findIndex((index) => findingOf(index) !== null)
+        const finding =
+          judge.kind === 'sometimes' ? null : { index: distinct + at, why: findingOf(ordered[at]!)! }
         findings.push({ property: name, parent: parentAt(at), finding })
       }
     }
@@ -277,7 +281,7 @@ class Together {
     return thrown!
   }
 
-  /** After which place of the level every property is settled; `NONE` if some stay open. */
+  /** Returns the number of rows of the level after which every property is decided, or `NONE`. */
   private settledAfter(findings: readonly { readonly property: string; readonly parent: number }[]): number {
     const parentOf = (name: string) => findings.find(({ property }) => property === name)?.parent ?? NONE
     const { properties } = this.search.model

@@ -1,21 +1,21 @@
-/** SharedRows: a set of rows in memory that several threads use at the same time, without locks. */
+/** A lock-free set of rows in shared memory, for concurrent use by several threads. */
 import { type Row, RowSet } from './rows.ts'
 
 /**
- * What is kept of each row beside its cells. `FROM` says where it was found. For rows of the level at work it is a key: by which
- * row of the level before, and as which of its successors. For rows of finished levels it is the parent. With one integer
- * more a search misses the cache more often.
+ * The size of a row's header. For a row of the current level, `FROM` holds a key that encodes the parent's
+ * position in the previous level and the row's position among its successors. Once the level is finished, it
+ * holds the parent's index. The two share a field because a fifth integer would cause more cache misses.
  */
-const HEAD = 4
+const HEADER_SIZE = 4
 const [LANE0, LANE1, CELLS, FROM] = [0, 1, 2, 3]
 
-/** Where the shared counters lie in `control`. */
+/** The indexes of the shared counters in `control`. */
 const [ROWS, BLOCKS, FIRST] = [0, 1, 2]
-/** Each thread takes blocks of cells for itself. */
+/** The number of cells that a thread reserves at a time. */
 const BLOCK = 1 << 16
-/** An integer from here on is kept as this mark and two halves. */
+/** The escape marker. Values this large are stored as the marker followed by two 16-bit halves. */
 const WIDE = 0xffff
-/** Spreads the second lane over the table's places. */
+/** The multiplier that mixes a fingerprint's second lane into the table index. */
 const MIX = 0x27d4eb2f
 
 export interface RowMemory {
@@ -25,69 +25,73 @@ export interface RowMemory {
   readonly table: Int32Array<SharedArrayBuffer>
 }
 
-/** Memory for so many rows and cells. The system gives it when it is written to. */
+/** Allocates shared memory for the given numbers of rows and cells. The OS commits pages on first write. */
 export function rowMemory(rows: number, cells: number): RowMemory {
   const integers = (length: number) => new Int32Array(new SharedArrayBuffer(4 * length))
   return {
     control: integers(3),
-    heads: integers(HEAD * rows),
+    heads: integers(HEADER_SIZE * rows),
     cells: new Uint16Array(new SharedArrayBuffer(2 * cells)),
     table: integers(2 ** Math.ceil(Math.log2(2 * rows))),
   }
 }
 
 export class SharedRows {
-  /** Where this thread writes the next cell, and the end of its block. */
+  /** This thread's write position. `end` is the end of its current block. */
   private at = 0
   private end = 0
-  /** A row that this thread has written and that turned out to be there already; -1 if there is none. */
+  /** A row that this thread wrote but that turned out to be a duplicate, or -1. It is reused. */
   private spare = -1
 
   constructor(private readonly memory: RowMemory) {}
 
-  /** The number of rows, a few of which may not be in use. */
+  /** The number of allocated rows, a few of which may be unused. */
   get size(): number {
     return Atomics.load(this.memory.control, ROWS)
   }
 
   get bytes(): number {
     const { control, table } = this.memory
-    return table.byteLength + this.size * HEAD * 4 + Atomics.load(control, BLOCKS) * BLOCK * 2
+    return table.byteLength + this.size * HEADER_SIZE * 4 + Atomics.load(control, BLOCKS) * BLOCK * 2
   }
 
-  /** True if threads that are at work may not find room for all they add. */
+  /** Whether the running threads might run out of space. */
   get isNearlyFull(): boolean {
     const { control, heads, cells } = this.memory
     return (
-      this.size > heads.length / HEAD - BLOCK || (Atomics.load(control, BLOCKS) + 64) * BLOCK > cells.length
+      this.size > heads.length / HEADER_SIZE - BLOCK ||
+      (Atomics.load(control, BLOCKS) + 64) * BLOCK > cells.length
     )
   }
 
-  /** To be called before any thread adds rows of a new level. Returns the number of the first one. */
+  /**
+   * Starts a level and returns the index of its first row. Must be called before any thread adds rows to it.
+   */
   beginLevel(): number {
     const first = this.size
     this.memory.control[FIRST] = first
     return first
   }
 
-  /** Adds a row, or notes that it was found earlier than it seemed. Returns true if it was not there. */
+  /** Adds a row and returns true. If it is already present, keeps the lower key and returns false. */
   add(row: Row, key: number): boolean {
     const { control, heads, table } = this.memory
     const { lane0, lane1 } = row
     const mask = table.length - 1
-    for (let place = (lane0 ^ Math.imul(lane1, MIX)) & mask; ; place = (place + 1) & mask) {
-      // Not `Atomics.load`, which takes longer than all the rest: an old 0 is found out below, and other entries never change.
-      let entry = table[place]!
+    for (let bucket = (lane0 ^ Math.imul(lane1, MIX)) & mask; ; bucket = (bucket + 1) & mask) {
+      // A plain read, because `Atomics.load` would dominate the cost. `compareExchange` below detects a stale
+      // 0, and nonzero entries never change.
+      let entry = table[bucket]!
       if (entry === 0) {
-        const mine = this.write(row, key)
-        // What was written before is seen by whoever finds the entry, because they read it where the entry says.
-        entry = Atomics.compareExchange(table, place, 0, mine + 1)
+        const written = this.write(row, key)
+        // The row is written before its entry is published, and readers reach it only through the entry.
+        entry = Atomics.compareExchange(table, bucket, 0, written + 1)
         if (entry === 0) {
           this.spare = -1
           return true
         }
       }
-      const head = (entry - 1) * HEAD
+      const head = (entry - 1) * HEADER_SIZE
       if (heads[head + LANE0] === lane0 && heads[head + LANE1] === lane1) {
         if (entry > control[FIRST]!) this.lowerKey(head + FROM, key)
         return false
@@ -97,7 +101,7 @@ export class SharedRows {
 
   read(index: number, into: Row): Row {
     const { heads, cells } = this.memory
-    const head = index * HEAD
+    const head = index * HEADER_SIZE
     let at = heads[head + CELLS]! >>> 0
     const next = (): number => {
       const half = cells[at++]!
@@ -114,17 +118,20 @@ export class SharedRows {
     return into
   }
 
-  /** True if a row has this fingerprint. */
+  /** Returns whether row `index` has the same fingerprint as `row`. */
   equals(index: number, row: Row): boolean {
-    const head = index * HEAD
+    const head = index * HEADER_SIZE
     const { heads } = this.memory
     return heads[head + LANE0] === row.lane0 && heads[head + LANE1] === row.lane1
   }
 
-  /** The rows from number `first` on, in the order in which one thread would have found them. Their keys count by `stride`. */
+  /**
+   * Returns the rows from index `first` on, in the order in which a sequential search would find them.
+   * `stride` is the number of keys per parent.
+   */
   inOrder(first: number, parents: number, stride: number): Int32Array {
     const { heads } = this.memory
-    const keyOf = (index: number): number => heads[index * HEAD + FROM]! >>> 0
+    const keyOf = (index: number): number => heads[index * HEADER_SIZE + FROM]! >>> 0
     const starts = new Int32Array(parents + 1)
     const end = this.size
     for (let index = first; index < end; index++) {
@@ -139,50 +146,50 @@ export class SharedRows {
       if (key === 0) continue
       const parent = Math.floor((key - 1) / stride)
       let at = filled[parent]!++
-      // A row has few successors.
+      // Insertion sort is enough, because a row has few successors.
       while (at > starts[parent]! && keyOf(ordered[at - 1]!) > key) ordered[at] = ordered[--at]!
       ordered[at] = index
     }
     return ordered
   }
 
-  /** Which of the level before has found this row. */
+  /** Returns the position of a row's parent in the previous level. */
   parentOf(index: number, stride: number): number {
-    return Math.floor(((this.memory.heads[index * HEAD + FROM]! >>> 0) - 1) / stride)
+    return Math.floor(((this.memory.heads[index * HEADER_SIZE + FROM]! >>> 0) - 1) / stride)
   }
 
-  /** The row that a row of a finished level was first reached from; -1 for the first. */
+  /** Returns the parent of a row in a finished level, or -1 for an initial state. */
   parent(index: number): number {
-    return this.memory.heads[index * HEAD + FROM]!
+    return this.memory.heads[index * HEADER_SIZE + FROM]!
   }
 
-  /** Ends a level for this row: it is not found any earlier. */
+  /** Replaces a row's key with its parent's index once its level is complete. */
   finish(index: number, parent: number): void {
-    this.memory.heads[index * HEAD + FROM] = parent
+    this.memory.heads[index * HEADER_SIZE + FROM] = parent
   }
 
-  /** A row that was written and not used is not one of the next level. */
+  /** Marks this thread's unused row so that it is excluded from the next level. */
   dropSpare(): void {
-    if (this.spare >= 0) this.memory.heads[this.spare * HEAD + FROM] = 0
+    if (this.spare >= 0) this.memory.heads[this.spare * HEADER_SIZE + FROM] = 0
     this.spare = -1
   }
 
-  /** These rows as one thread holds them, in this order, each with the place of its parent. */
+  /** Copies the rows into a `RowSet` in the given order, translating their parent indexes. */
   toRowSet(ordered: readonly Int32Array[], row: Row): RowSet {
     const { heads } = this.memory
-    const places = new Int32Array(this.size)
+    const newIndexes = new Int32Array(this.size)
     const rows = new RowSet(false)
     for (const level of ordered)
       for (const index of level) {
-        const parent = heads[index * HEAD + FROM]!
-        places[index] = rows.add(this.read(index, row), parent < 0 ? parent : places[parent]!)
+        const parent = heads[index * HEADER_SIZE + FROM]!
+        newIndexes[index] = rows.add(this.read(index, row), parent < 0 ? parent : newIndexes[parent]!)
       }
     return rows
   }
 
   private lowerKey(at: number, key: number): void {
     const { heads } = this.memory
-    // It only gets lower, so an old one is at worst too high, and found out by the exchange.
+    // The key only decreases, so a stale read is at worst too high, which `compareExchange` detects.
     for (let known = heads[at]!; key < known >>> 0; ) {
       const seen = Atomics.compareExchange(heads, at, known, key | 0)
       if (seen === known) return
@@ -193,8 +200,8 @@ export class SharedRows {
   private write(row: Row, key: number): number {
     const { control, heads, cells } = this.memory
     if (this.spare >= 0) {
-      // The same row is still written there: `add` writes once.
-      const head = this.spare * HEAD
+      // The spare already holds this row, so only the key needs updating.
+      const head = this.spare * HEADER_SIZE
       if (heads[head + LANE0] === row.lane0 && heads[head + LANE1] === row.lane1) {
         heads[head + FROM] = key
         return this.spare
@@ -205,7 +212,7 @@ export class SharedRows {
       this.at = Atomics.add(control, BLOCKS, 1) * BLOCK
       this.end = this.at + BLOCK
     }
-    const head = this.spare * HEAD
+    const head = this.spare * HEADER_SIZE
     heads[head + LANE0] = row.lane0
     heads[head + LANE1] = row.lane1
     heads[head + CELLS] = this.at | 0

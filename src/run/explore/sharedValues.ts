@@ -1,14 +1,14 @@
-/** SharedValues: the values behind the ids in rows, for threads that search together. Each value gets one id for all. */
+/** Shares interned values between the threads of a parallel search, so that each value has a single id. */
 import { deserialize, serialize } from 'node:v8'
 import type { SharedIds } from '../intern.ts'
 
-/** Where the lock and the number of written bytes lie in `control`. */
+/** The indexes in `control` of the lock and of the number of bytes written. */
 const [LOCK, WRITTEN] = [0, 1]
-/** Each value is written behind its kind and the numbers of bytes of its text and of its content. */
-const HEAD = 12
-/** Who holds the lock writes one value. If it is not free by then, its thread has died. */
+/** The size of an entry's header: its kind, and the byte lengths of its text and its content. */
+const HEADER_BYTES = 12
+/** The lock is held only to write one value. After this many 1 ms waits, its holder is presumed dead. */
 const MAX_WAITS = 10_000
-const QUICK_TRIES = 1_000
+const MAX_SPINS = 1_000
 
 export interface ValueMemory {
   readonly control: Int32Array<SharedArrayBuffer>
@@ -22,15 +22,18 @@ export function valueMemory(size: number): ValueMemory {
   }
 }
 
-/** Thrown if the memory for values is full, or the lock is never freed. Then no thread can go on. */
+/** Thrown if the shared memory is full or the lock is never released. The parallel search cannot continue. */
 export class SharingFailed extends Error {}
 
 export class SharedValues {
-  /** How many bytes this thread has read or written. */
+  /** The number of bytes that this thread has read or written. */
   private at = 0
   private readonly bytes: Buffer
 
-  /** `kinds` are the interners in an order that all threads share. A value is packed with the ids of earlier kinds only. */
+  /**
+   * `kinds` lists the interners in the same order on every thread. A packed value may refer only to ids of
+   * earlier kinds.
+   */
   constructor(
     private readonly memory: ValueMemory,
     private readonly kinds: readonly SharedIds[],
@@ -41,7 +44,7 @@ export class SharedValues {
     })
   }
 
-  /** Writes all values that this thread knows, for threads that know none. */
+  /** Publishes all of this thread's values, for threads that start with none. */
   writeAll(): void {
     for (const [kind, interner] of this.kinds.entries())
       for (let id = 0; id < interner.size; id++) this.write(kind, interner.text(id), interner.value(id))
@@ -53,16 +56,16 @@ export class SharedValues {
     const { bytes } = this
     while (this.at < written) {
       const interner = this.kinds[bytes.readInt32LE(this.at)]!
-      const middle = this.at + HEAD + bytes.readInt32LE(this.at + 4)
+      const middle = this.at + HEADER_BYTES + bytes.readInt32LE(this.at + 4)
       const end = middle + bytes.readInt32LE(this.at + 8)
-      const text = bytes.toString('utf16le', this.at + HEAD, middle)
+      const text = bytes.toString('utf16le', this.at + HEADER_BYTES, middle)
       const content = end === middle ? undefined : deserialize(this.memory.bytes.slice(middle, end))
       interner.append(text, interner.packing.unpack(content, text))
       this.at = end
     }
   }
 
-  /** From now on this thread gives ids alone. */
+  /** Stops sharing, so that this thread assigns ids locally again. */
   end(): void {
     for (const interner of this.kinds) interner.shareIds(null)
   }
@@ -70,9 +73,9 @@ export class SharedValues {
   private add(kind: number, text: string, value: unknown): number {
     const { control } = this.memory
     for (let tries = 0; Atomics.compareExchange(control, LOCK, 0, 1) !== 0; tries++) {
-      // The lock is mostly free again before a thread could fall asleep.
-      if (tries < QUICK_TRIES) continue
-      if (tries > QUICK_TRIES + MAX_WAITS)
+      // Spin first, because the lock is usually released sooner than a thread could go to sleep.
+      if (tries < MAX_SPINS) continue
+      if (tries > MAX_SPINS + MAX_WAITS)
         throw new SharingFailed('a thread does not free the lock of the shared values')
       Atomics.wait(control, LOCK, 1, 1)
     }
@@ -93,13 +96,13 @@ export class SharedValues {
     const { bytes } = this
     const packed = this.kinds[kind]!.packing.pack(value)
     const content = packed === undefined ? null : serialize(packed)
-    const middle = this.at + HEAD + 2 * text.length
+    const middle = this.at + HEADER_BYTES + 2 * text.length
     const end = middle + (content?.length ?? 0)
     if (end > bytes.length) throw new SharingFailed('the memory for shared values is full')
     bytes.writeInt32LE(kind, this.at)
     bytes.writeInt32LE(2 * text.length, this.at + 4)
     bytes.writeInt32LE(end - middle, this.at + 8)
-    bytes.write(text, this.at + HEAD, 'utf16le')
+    bytes.write(text, this.at + HEADER_BYTES, 'utf16le')
     if (content !== null) bytes.set(content, middle)
     this.at = end
     Atomics.store(this.memory.control, WRITTEN, end)

@@ -1,43 +1,44 @@
-/** The explorer's view of a model: the memoised successors of a row, each with the choice that leads there. */
+/** The state space of a model, which generates each row's successors and the choices that lead to them. */
 
 import { type Budgets, CALM } from '../../world/budgets.ts'
 import type { Choice } from '../../world/choice.ts'
 import type { Model } from '../../world/model.ts'
 import { turnOf } from '../../world/rounds.ts'
 import { NOTHING_SPENT, type World } from '../../world/world.ts'
-import { PLAIN_PATH, Tried, type Visit } from './choiceLog.ts'
+import { ChoiceLog, PLAIN_PATH, type Visit } from './choiceLog.ts'
 import { PackedClocks } from './packedClocks.ts'
 import { PackedFaults } from './packedFaults.ts'
 import { PackedTraitors } from './packedTraitors.ts'
 import { PackedWorlds } from './packedWorlds.ts'
 import type { Row } from './rows.ts'
 
-/** The last faults of a story: messages are lost for good, by their ids; then everything may be repaired. */
+/** The final faults of a trace: the ids of permanently lost messages, and whether a full repair follows. */
 export interface Aftermath {
   readonly lost: readonly number[]
   readonly repaired: boolean
 }
 
 export class Space extends PackedWorlds {
-  private readonly tried = new Tried(this)
+  private readonly choiceLog = new ChoiceLog(this)
   private readonly faults: PackedFaults
-  private readonly treason: PackedTraitors
+  private readonly byzantine: PackedTraitors
   private readonly clocks: PackedClocks
-  /** The round that each node is in; written anew for every row. */
+  /** A scratch buffer for the current round of each node, overwritten for every row. */
   private readonly rounds: (number | null)[] = []
 
   constructor(model: Model, budgets: Budgets, root: World) {
     super(model, budgets, root)
-    this.faults = new PackedFaults(this, this.tried)
-    this.treason = new PackedTraitors(this, this.tried)
-    this.clocks = new PackedClocks(this, this.tried, root)
+    this.faults = new PackedFaults(this, this.choiceLog)
+    this.byzantine = new PackedTraitors(this, this.choiceLog)
+    this.clocks = new PackedClocks(this, this.choiceLog, root)
   }
 
   /**
-   * True if something could still happen but for a budget: a timer fire, or, where ticks are used up, a timer
-   * come due or a message be read later than it can be now.
+   * Returns whether a budget suppresses some successor of this state. Either a timer could fire but
+   * `timeouts` is exhausted, or `ticks` is exhausted while a timer could still come due or a message could
+   * arrive later.
    */
-  isCut(row: Row): boolean {
+  isTruncated(row: Row): boolean {
     const { spent, calm } = this.phaseOf(row)
     if (this.timed && spent.ticks >= this.budgets.ticks && this.isPending(row)) return true
     if (calm || spent.timeouts < this.budgets.timeouts) return false
@@ -46,14 +47,19 @@ export class Space extends PackedWorlds {
     return false
   }
 
-  /** True if something waits for time to pass, or may go another way later. */
+  /**
+   * Returns whether a message is in flight or a timer is not yet due, so that the passage of time matters.
+   */
   private isPending(row: Row): boolean {
     if (row.length > this.fixed) return true
     for (let node = 0; node < this.names.length; node++) if (this.nodes.waits[row.cells[node]!]) return true
     return false
   }
 
-  /** The repaired world of a row: no more faults, all links whole, all nodes up. The row is reused. */
+  /**
+   * Returns the state after a full repair, with all links healed, all nodes up and no further faults. The
+   * result is the scratch row.
+   */
   repaired(row: Row): Row {
     const next = this.copy(row)
     const { traitors, timeUs } = this.phaseOf(row)
@@ -68,7 +74,7 @@ export class Space extends PackedWorlds {
     return next
   }
 
-  /** The world after this, which is the end of all faults. The row is reused. */
+  /** Returns the state after the final faults. The result is the scratch row. */
   after(row: Row, { lost, repaired }: Aftermath): Row {
     const next = this.without(row, lost)
     return repaired ? this.repaired(next) : next
@@ -80,38 +86,39 @@ export class Space extends PackedWorlds {
   }
 
   /**
-   * What can happen without faults and without help: deliveries, timers, time that something waits for, and paused
-   * nodes that go on. A pause ends by itself. A restart and a heal need an operator.
+   * Visits the successors that need neither a fault nor an operator: deliveries, timers, ticks while
+   * something is pending, and paused nodes resuming. Restarting a node or healing a partition requires an
+   * operator.
    */
-  calmSuccessors(row: Row, visit: Visit): void {
-    if (this.timed) this.tried.at(this.phaseOf(row).timeUs)
-    this.happenings(row, false, visit)
-    if (this.timed && this.isPending(row)) this.clocks.calmSuccessors(row, visit)
+  faultFreeSuccessors(row: Row, visit: Visit): void {
+    if (this.timed) this.choiceLog.at(this.phaseOf(row).timeUs)
+    this.nodeEvents(row, false, visit)
+    if (this.timed && this.isPending(row)) this.clocks.faultFreeSuccessors(row, visit)
     this.resumes(row, visit)
   }
 
-  /** Every choice within the budgets, in canonical order. */
+  /** Visits every successor within the budgets, in canonical order. */
   successors(row: Row, visit: Visit): void {
     const { spent, calm } = this.phaseOf(row)
     const crashes = !calm && spent.crashes < this.budgets.crashes
-    if (this.timed) this.tried.at(this.phaseOf(row).timeUs)
-    this.happenings(row, crashes, visit)
+    if (this.timed) this.choiceLog.at(this.phaseOf(row).timeUs)
+    this.nodeEvents(row, crashes, visit)
     if (this.timed) this.clocks.ticks(row, visit)
     this.resumes(row, visit)
     if (calm) return
     this.faults.successors(row, visit)
     if (this.budgets.clockSteps > 0) this.clocks.jumps(row, visit)
     if (this.budgets.corruptions > 0) this.faults.corruptions(row, visit)
-    this.treason.successors(row, visit)
+    this.byzantine.successors(row, visit)
   }
 
-  /** The choice that led to the row being visited. */
+  /** Returns the choice that led to the row being visited. */
   choice(): Choice {
-    return this.tried.choice()
+    return this.choiceLog.choice()
   }
 
-  /** Deliveries and timers; where nodes go in rounds, in the order that rounds allow. */
-  private happenings(row: Row, crashes: boolean, visit: Visit): void {
+  /** Visits deliveries and timers. For a round-based protocol, only those that the round structure allows. */
+  private nodeEvents(row: Row, crashes: boolean, visit: Visit): void {
     if (this.model.protocol.rounds === undefined) {
       this.deliveries(row, crashes, visit)
       this.timers(row, crashes, -1, visit)
@@ -126,11 +133,11 @@ export class Space extends PackedWorlds {
     this.timers(row, crashes, moved ? -1 : mayEnd, visit)
   }
 
-  /** True if there was a message that can be delivered. */
+  /** Visits every possible delivery, and returns whether there was any. */
   private deliveries(row: Row, crashes: boolean, visit: Visit): boolean {
     let any = false
     const phaseId = row.cells[this.fixed - 1]!
-    const anyCut = this.phaseOf(row).cut.length > 0
+    const hasPartition = this.phaseOf(row).cut.length > 0
     for (let at = this.fixed; at < row.length; at++) {
       const parcel = row.cells[at]!
       if (at > this.fixed && row.cells[at - 1] === parcel) continue
@@ -140,7 +147,8 @@ export class Space extends PackedWorlds {
         if (this.answer(row, at, visit)) any = true
         continue
       }
-      if (!this.nodes.runs[row.cells[node]!] || (anyCut && this.isOverCut(phaseId, parcel))) continue
+      if (!this.nodes.runs[row.cells[node]!] || (hasPartition && this.isPartitioned(phaseId, parcel)))
+        continue
       if (this.deliver(row, at, node, crashes, visit)) any = true
     }
     return any
@@ -153,18 +161,18 @@ export class Space extends PackedWorlds {
     for (let i = 0; i < outcomes.length; i++) {
       const outcome = outcomes[i]!
       const next = this.copy(row)
-      if (this.consumes) this.takeOut(next, at)
+      if (this.consumes) this.removeMessage(next, at)
       this.settle(next, node, outcome)
-      this.treason.hear(next, node, parcel)
-      this.tried.note('deliver', parcel, event, outcome.handlerPath)
+      this.byzantine.hear(next, node, parcel)
+      this.choiceLog.note('deliver', parcel, event, outcome.handlerPath)
       visit(next, outcome.threw)
     }
     if (outcomes.length > 0) return true
     if (this.model.options.refusals === 'stay') return false
     const next = this.copy(row)
-    if (this.consumes) this.takeOut(next, at)
-    this.treason.hear(next, node, parcel)
-    this.tried.note('deliver', parcel, event, PLAIN_PATH)
+    if (this.consumes) this.removeMessage(next, at)
+    this.byzantine.hear(next, node, parcel)
+    this.choiceLog.note('deliver', parcel, event, PLAIN_PATH)
     visit(next, null)
     return true
   }
@@ -176,18 +184,18 @@ export class Space extends PackedWorlds {
     const waits = answer !== null && answer.history !== row.cells[position]
     if (!waits && this.model.options.refusals === 'stay') return false
     const next = this.copy(row)
-    this.takeOut(next, at)
+    this.removeMessage(next, at)
     if (waits) {
       next.set(position, answer.history)
       for (const one of answer.seen) this.see(next, one)
       if (answer.sent !== null) this.put(next, answer.sent)
     }
-    this.tried.note('deliver', id, 0, PLAIN_PATH)
+    this.choiceLog.note('deliver', id, 0, PLAIN_PATH)
     visit(next, null)
     return true
   }
 
-  /** The timers that may fire; one that ends a round only at the node `ending`. */
+  /** Visits the timers that may fire. The round timer may fire only at the node `ending`. */
   private timers(row: Row, crashes: boolean, ending: number, visit: Visit): void {
     const { calm, spent } = this.phaseOf(row)
     const limit = calm ? CALM.timeouts : this.budgets.timeouts
@@ -207,7 +215,7 @@ export class Space extends PackedWorlds {
           const next = this.copy(row)
           this.settle(next, node, outcome)
           if (!ends) this.spend(next, this.costs.timeouts, limit)
-          this.tried.note('fire', node, event, outcome.handlerPath)
+          this.choiceLog.note('fire', node, event, outcome.handlerPath)
           visit(next, outcome.threw)
         }
       }
@@ -221,7 +229,7 @@ export class Space extends PackedWorlds {
       if (!slot.paused) continue
       const next = this.copy(row)
       next.set(node, this.nodes.id({ ...slot, paused: false }))
-      this.tried.note('resume', node, 0, PLAIN_PATH)
+      this.choiceLog.note('resume', node, 0, PLAIN_PATH)
       visit(next, null)
     }
   }

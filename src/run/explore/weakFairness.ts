@@ -1,34 +1,34 @@
-/** Weak fairness over a finite graph: where a run can go on for ever, fairly, and never reach the goal. */
+/** Finds the parts of a finite graph in which a weakly fair run can stay forever without reaching a goal. */
 
-/** Worlds by number, and what can be done in each. An action is the same one wherever its number is the same. */
+/** A labeled transition system. States and actions are identified by numbers. */
 export interface Graph {
   readonly size: number
-  /** Calls `visit` for every action that is possible in world `at`, with the world it leads to. */
+  /** Calls `visit` for every action enabled in state `at`, with the state that it leads to. */
   successors(at: number, visit: (to: number, action: number) => void): void
 }
 
 /**
- * Finds the worlds from which a fair run need never reach the goal: those inside a fair trap. A trap is a
- * world without any action, or a strongly connected set of worlds short of the goal in which every action
- * that is possible in all of them is also taken in one of them (weak fairness: what stays possible happens).
+ * Returns the lowest-numbered state in a fair trap, or null if there is none. A trap consists of states that
+ * miss the goal. It is either a state with no enabled action, or a strongly connected set in which every
+ * continuously enabled action is also taken within the set (weak fairness).
  *
- * Only the largest such sets need looking at: in a larger set fewer actions are possible everywhere, and more
- * are taken. Returns the smallest number in a trap, or null.
+ * Only maximal components need to be examined, because a larger set has fewer continuously enabled actions
+ * and more actions taken.
  */
-export function fairTrap(graph: Graph, short: (at: number) => boolean): number | null {
-  let least: number | null = null
-  for (const component of components(graph, short)) {
+export function fairTrap(graph: Graph, missesGoal: (at: number) => boolean): number | null {
+  let lowest: number | null = null
+  for (const component of components(graph, missesGoal)) {
     if (!isTrap(graph, component)) continue
     const first = component.reduce((a, b) => Math.min(a, b))
-    if (least === null || first < least) least = first
+    if (lowest === null || first < lowest) lowest = first
   }
-  return least
+  return lowest
 }
 
 function isTrap(graph: Graph, component: readonly number[]): boolean {
   const inside = new Set(component)
   const taken = new Set<number>()
-  const possible = component.map((at) => {
+  const enabled = component.map((at) => {
     const here = new Set<number>()
     graph.successors(at, (to, action) => {
       here.add(action)
@@ -36,13 +36,15 @@ function isTrap(graph: Graph, component: readonly number[]): boolean {
     })
     return here
   })
-  if (possible.some((here) => here.size === 0)) return true
-  const everywhere = [...possible[0]!].filter((action) => possible.every((here) => here.has(action)))
-  return taken.size > 0 && everywhere.every((action) => taken.has(action))
+  if (enabled.some((here) => here.size === 0)) return true
+  const alwaysEnabled = [...enabled[0]!].filter((action) => enabled.every((here) => here.has(action)))
+  return taken.size > 0 && alwaysEnabled.every((action) => taken.has(action))
 }
 
-/** Strongly connected components of the worlds short of the goal: Tarjan 1972, without recursion. */
-function* components(graph: Graph, short: (at: number) => boolean): Generator<number[]> {
+/**
+ * Yields the strongly connected components of the states that miss the goal (Tarjan 1972, without recursion).
+ */
+function* components(graph: Graph, missesGoal: (at: number) => boolean): Generator<number[]> {
   const number = new Int32Array(graph.size).fill(-1)
   const low = new Int32Array(graph.size)
   const onStack = new Uint8Array(graph.size)
@@ -51,7 +53,7 @@ function* components(graph: Graph, short: (at: number) => boolean): Generator<nu
   const open = (at: number) => {
     const ahead: number[] = []
     graph.successors(at, (to) => {
-      if (short(to)) ahead.push(to)
+      if (missesGoal(to)) ahead.push(to)
     })
     number[at] = next
     low[at] = next++
@@ -60,7 +62,7 @@ function* components(graph: Graph, short: (at: number) => boolean): Generator<nu
     return { at, ahead, done: 0 }
   }
   for (let root = 0; root < graph.size; root++) {
-    if (number[root] !== -1 || !short(root)) continue
+    if (number[root] !== -1 || !missesGoal(root)) continue
     const calls = [open(root)]
     while (calls.length > 0) {
       const call = calls.at(-1)!
@@ -71,14 +73,14 @@ function* components(graph: Graph, short: (at: number) => boolean): Generator<nu
         continue
       }
       calls.pop()
-      const above = calls.at(-1)
-      if (above !== undefined) low[above.at] = Math.min(low[above.at]!, low[call.at]!)
-      if (low[call.at] === number[call.at]) yield take(stack, call.at, onStack)
+      const parent = calls.at(-1)
+      if (parent !== undefined) low[parent.at] = Math.min(low[parent.at]!, low[call.at]!)
+      if (low[call.at] === number[call.at]) yield popComponent(stack, call.at, onStack)
     }
   }
 }
 
-function take(stack: number[], root: number, onStack: Uint8Array): number[] {
+function popComponent(stack: number[], root: number, onStack: Uint8Array): number[] {
   const component: number[] = []
   for (;;) {
     const at = stack.pop()!

@@ -1,4 +1,4 @@
-/** fuzz: many random runs under swarm fault plans; what breaks is shrunk to a short story. */
+/** Fuzzes a model with random runs under swarm fault plans, and shrinks each counterexample. */
 import { type Bound, count, grouped, type Verdict } from '../../base/verdict.ts'
 import { begin } from '../../world/apply.ts'
 import type { Choice } from '../../world/choice.ts'
@@ -17,56 +17,57 @@ import {
 import { type ShrinkOptions, shrink } from './shrink.ts'
 import { limitWords } from './swarm.ts'
 
-/** How many runs there are unless told otherwise. */
+/** The default number of runs. */
 export const DEFAULT_SEEDS = 200
 
-/** How many runs, from which seed, and with which faults. */
+/** The number of runs, their seeds and the faults to inject. */
 export interface FuzzOptions extends RunOptions {
-  /** How many runs. Default: 200. */
+  /** The number of runs. Default: 200. */
   readonly seeds?: number
-  /** The seed of the first run; the others follow it. Default: 1. */
+  /** The seed of the first run. Later runs use consecutive seeds. Default: 1. */
   readonly firstSeed?: number
-  /** The runs of all the seeds, in their order, if others make them; null if the next is not there yet. */
+  /** Runs executed elsewhere, in seed order. A null element means that the next run is not ready yet. */
   readonly runs?: Iterable<FuzzRun | LostRun | null>
-  /** False keeps stories as they were found. Default: true. */
+  /** Whether to shrink counterexamples. Default: true. */
   readonly shrink?: boolean
   /**
-   * Called after every run, and while one is waited for or a story is made shorter. `false` stops: what has not broken is
-   * then given up, and a story stays as short as it is by then.
+   * Called after every run, while waiting for a run, and during shrinking. Returning `false` stops the
+   * fuzzer: properties not yet violated get `gaveUp`, and the current counterexample is not shrunk further.
    */
   onProgress?(seen: { readonly runs: number; readonly broken: number }): boolean
 }
 
-/** The first run that broke a property. */
+/** The first run that violated a property. */
 export interface Finding {
   readonly property: string
   readonly why: string
   readonly seed: number
-  /** Name of the situation the run began in, or null. */
+  /** The name of the situation in which the run started, or null. */
   readonly situation: string | null
-  /** From `from` on; replays on `model` without a stop. */
+  /** The counterexample, which starts at `from` and replays completely on `model`. */
   readonly trace: readonly Choice[]
-  /** How many steps the run had up to there, before it was shrunk. */
+  /** The length of the counterexample before shrinking. */
   readonly foundSteps: number
   readonly from: World
-  /** The given model, or where the story needs the delays and disks of its run, that of the run. */
+  /** The given model, or the run's own if the counterexample depends on that run's delays and disk mode. */
   readonly model: Model
   /** The options in which `model` differs from the given one. */
   readonly options: Partial<ModelOptions>
 }
 
-/** What random runs have found. */
+/** The result of `fuzz`. */
 export interface Fuzzed {
-  /** One verdict a property, in the order asked for; `NoThrow` comes first where a handler threw. */
+  /** One verdict per property, in the order requested. `NoThrow` is prepended if a handler threw. */
   readonly verdicts: readonly Verdict<Choice>[]
   readonly findings: readonly Finding[]
   readonly runs: number
-  /** The first run that the workers could not make, if workers made the runs. Later runs do not count. */
+  /** The first run that the workers failed to execute, if any. Later runs are ignored. */
   readonly lost: LostRun | null
 }
 
 /**
- * Many random runs with many kinds of faults; what breaks is made a short story. For protocols too large to explore.
+ * Executes many random runs with a wide range of faults and shrinks each counterexample. Use it for protocols
+ * whose state space is too large for `explore`.
  *
  * ```ts
  * import { fuzz, makeModel, protocols } from 'splitbrain'
@@ -76,8 +77,8 @@ export interface Fuzzed {
  * console.log(runs, findings.length) // 20 0
  * ```
  *
- * Runs seed after seed until every property is broken or the seeds are used up. Depends on its arguments
- * only. `held` counts the runs that were judged to their end, and says nothing of any other run.
+ * Tries one seed after another until every property is violated or the seeds run out. The result is
+ * deterministic. A `held` verdict covers only the runs that were fully checked, and reports their number.
  */
 export function fuzz(model: Model, options: FuzzOptions = {}): Fuzzed {
   return new Fuzzer(model, options).run()
@@ -86,10 +87,10 @@ export function fuzz(model: Model, options: FuzzOptions = {}): Fuzzed {
 class Fuzzer {
   private readonly wanted: readonly string[]
   private readonly findings = new Map<string, Finding>()
-  /** How many runs judged each property to the end. */
+  /** The number of runs that fully checked each property. */
   private readonly judged = new Map<string, number>()
   private readonly excused = new Map<string, number>()
-  private readonly begun = new Set<string>()
+  private readonly situations = new Set<string>()
   private runs = 0
   private lost: LostRun | null = null
   private stopped = false
@@ -108,13 +109,13 @@ class Fuzzer {
       firstSeed = 1,
       runs = fuzzRuns(this.model, this.options, ascending(firstSeed, seeds)),
     } = this.options
-    for (const run of this.allBroken() ? [] : runs) {
+    for (const run of this.allViolated() ? [] : runs) {
       if (run !== null && 'why' in run) {
         this.lost = run
         break
       }
-      if (run !== null) this.take(run)
-      if (!this.goesOn() || this.allBroken()) break
+      if (run !== null) this.record(run)
+      if (!this.goesOn() || this.allViolated()) break
     }
     const names = this.findings.has(NO_THROW) ? [NO_THROW, ...this.wanted] : this.wanted
     return {
@@ -131,20 +132,22 @@ class Fuzzer {
     return !this.stopped
   }
 
-  private take({ seed, situation, judged, excused, broken }: FuzzRun): void {
+  private record({ seed, situation, judged, excused, broken }: FuzzRun): void {
     this.runs++
-    if (situation !== null) this.begun.add(situation)
+    if (situation !== null) this.situations.add(situation)
     for (const name of judged) this.judged.set(name, (this.judged.get(name) ?? 0) + 1)
     for (const name of excused) this.excused.set(name, (this.excused.get(name) ?? 0) + 1)
     for (const { property, why, trace } of broken) {
       if (this.findings.has(property)) continue
       const found = { property, seed, situation, foundSteps: trace.length }
-      this.findings.set(property, { ...found, ...this.toldShort(seed, trace, property, why) })
+      this.findings.set(property, { ...found, ...this.minimize(seed, trace, property, why) })
     }
   }
 
-  /** The story on the given model if it breaks there too, otherwise on the model of its run. */
-  private toldShort(
+  /**
+   * Shrinks the counterexample on the given model if it reproduces there, and otherwise on the run's model.
+   */
+  private minimize(
     seed: number,
     trace: readonly Choice[],
     property: string,
@@ -157,20 +160,20 @@ class Fuzzer {
       ...(this.options.shrink === false && { maxReplays: 0 }),
     }
     const from = this.options.from ?? begin(this.model).world
-    const own = shrink(this.model, from, trace, property, limits)
-    if (own !== null) return { trace: own.trace, why: own.why, from, model: this.model, options: {} }
+    const shrunk = shrink(this.model, from, trace, property, limits)
+    if (shrunk !== null) return { trace: shrunk.trace, why: shrunk.why, from, model: this.model, options: {} }
     const model = runModel(this.model, this.options, seed)
     const first = this.options.from ?? begin(model).world
-    const theirs = shrink(model, first, trace, property, limits)
+    const shrunkOnRunModel = shrink(model, first, trace, property, limits)
     const { wire, delayMs, disk } = model.options
-    // The seed of the run is not that of the keys: what was signed under these would be forged under others.
+    // The keys do not derive from the run's seed. Record them, or the trace's signatures would not verify.
     const keys = model.signatures.used && { keys: model.options.keys }
-    const told = { from: first, model, options: { wire, seed, delayMs, disk, ...keys } }
-    return { ...told, trace: theirs?.trace ?? trace, why: theirs?.why ?? why }
+    const setup = { from: first, model, options: { wire, seed, delayMs, disk, ...keys } }
+    return { ...setup, trace: shrunkOnRunModel?.trace ?? trace, why: shrunkOnRunModel?.why ?? why }
   }
 
-  private allBroken(): boolean {
-    // Without properties, only a throw can be found.
+  private allViolated(): boolean {
+    // With no properties, the only possible finding is an exception.
     return this.wanted.length === 0
       ? this.findings.has(NO_THROW)
       : this.wanted.every((name) => this.findings.has(name))
@@ -201,7 +204,7 @@ class Fuzzer {
     return `${this.options.maxSteps ?? 2000} steps a run`
   }
 
-  /** A run that reaches its last step before its end can hide what breaks there. */
+  /** Adds the runs that hit the step limit to the bound, because they may have hidden a violation. */
   private withUnjudged(bound: Bound, unjudged: number): Bound {
     if (unjudged === 0) return bound
     const steps = grouped(this.options.maxSteps ?? 2000)
@@ -212,12 +215,12 @@ class Fuzzer {
   }
 
   private bound(runs: number): Bound {
-    const begun = [...this.begun].map((name) => `also from: ${name}`)
-    const betrayed = (this.options.from?.traitors ?? []).length > 0
+    const situations = [...this.situations].map((name) => `also from: ${name}`)
+    const hasTraitors = (this.options.from?.traitors ?? []).length > 0
     return {
       driver: 'simulate',
       runs,
-      budgets: [...limitWords(limitsOf(this.model, this.options), betrayed), ...begun],
+      budgets: [...limitWords(limitsOf(this.model, this.options), hasTraitors), ...situations],
     }
   }
 }

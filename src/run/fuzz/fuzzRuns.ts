@@ -1,4 +1,4 @@
-/** fuzzRuns: the runs of a fuzz, one for each seed, as plain data. Any number of workers gives the same runs. */
+/** Executes one fuzzing run per seed and returns plain data, which is the same for any number of workers. */
 import { randomStream } from '../../base/random.ts'
 import { begin } from '../../world/apply.ts'
 import type { Choice } from '../../world/choice.ts'
@@ -10,69 +10,71 @@ import { simulate } from '../simulate/simulate.ts'
 import type { SimulateOptions } from '../simulate/simulator.ts'
 import {
   drawPlan,
-  LONGEST_MS,
+  MAX_FAULT_MS,
   SWARM_LIMITS,
   type SwarmLimits,
   type SwarmPlan,
   SYNCHRONOUS_LIMITS,
 } from './swarm.ts'
 
-/** What a run depends on beside its model and its seed. */
+/** The inputs of a run other than its model and seed. */
 export interface RunOptions {
-  /** Names of the properties to judge; all of the model's by default. */
+  /** The names of the properties to check. Default: all of the model's properties. */
   readonly properties?: readonly string[]
   readonly limits?: Partial<SwarmLimits>
-  /** Where every run begins. By default: the first world, or a situation of the protocol. */
+  /** The state in which every run starts. Default: the initial state or one of the protocol's situations. */
   readonly from?: World
-  /** Situations to begin in besides the first world; all of the protocol's by default. */
+  /** The situations to start from in addition to the initial state. Default: all of the protocol's. */
   readonly situations?: readonly Situation[]
-  /** What clients ask, the same in every run; drawn by default, unless the model's clients have their lists. */
+  /** The client requests for every run. By default they are random, unless the model has scripted clients. */
   readonly requests?: SimulateOptions['requests']
-  /** How long faults go on, in virtual milliseconds. Default: 2,000. */
+  /** The period during which faults are injected, in virtual milliseconds. Default: 2,000. */
   readonly faultsMs?: number
-  /** How long an `afterRepair` property gets to be met in the end. Default: `CALM_MS`. */
+  /** The time allowed for meeting an `afterRepair` property once faults have ended. Default: `CALM_MS`. */
   readonly calmMs?: number
-  /** The most steps of one run. Default: 2,000. */
+  /** The maximum number of steps per run. Default: 2,000. */
   readonly maxSteps?: number
 }
 
-/** What one run showed. */
+/** The result of one run. */
 export interface FuzzRun {
   readonly seed: number
-  /** Name of the situation it began in, or null. */
+  /** The name of the situation in which the run started, or null. */
   readonly situation: string | null
-  /** The properties that it judged to the end, in the order of the model. */
+  /** The properties that the run fully checked, in the model's order. */
   readonly judged: readonly string[]
-  /** Those of them that demand nothing after a fault of this run. */
+  /** The subset of `judged` that holds vacuously because a fault in this run waived the requirement. */
   readonly excused: readonly string[]
   readonly broken: readonly {
     readonly property: string
     readonly why: string
-    /** From the first world on, or from `from`. */
+    /** The counterexample, starting at the initial state or at `from`. */
     readonly trace: readonly Choice[]
   }[]
 }
 
-/** A run that a worker was to make and did not. */
+/** A run that a worker failed to execute. */
 export interface LostRun {
-  /** Null if no worker had begun it. */
+  /** The run's seed, or null if no worker had started it. */
   readonly seed: number | null
   readonly why: string
 }
 
-/** The names of the properties that random runs judge if none is named. */
+/** Returns the names of the properties that random runs check by default. */
 export function judgedInRuns({ properties }: Model): readonly string[] {
   return properties.filter(({ byName }) => byName !== 'always').map(({ name }) => name)
 }
 
-/** The runs of these seeds, ascending. A property that an earlier one of them broke is not told as broken again. */
+/**
+ * Yields one run for each of the ascending `seeds`. Only the first violation of each property is reported.
+ */
 export function* fuzzRuns(model: Model, options: RunOptions, seeds: Iterable<number>): Generator<FuzzRun> {
   const wanted = [NO_THROW, ...(options.properties ?? judgedInRuns(model))]
-  const told = new Set<string>()
+  const reported = new Set<string>()
   for (const seed of seeds) {
     const run = runOf(model, options, wanted, seed)
-    const broken = run.broken.filter(({ property }) => !told.has(property))
-    for (const { property } of broken) told.add(property)
+    const broken = run.broken.filter(({ property }) => !reported.has(property))
+    for (const { property } of broken) reported.add(property)
     yield { ...run, broken }
   }
 }
@@ -85,19 +87,19 @@ function runOf(model: Model, options: RunOptions, wanted: readonly string[], see
   const { verdicts } = simulate(own, {
     seed,
     ...(from !== null && { from }),
-    // A node that dies just before the end of the faults restarts soon after. Only then are there no more disturbances.
-    untilMs: faultsMs + 2 * LONGEST_MS + calmMs,
+    // Leave time for a node that crashes just before `faultsMs` to restart, which is the last disturbance.
+    untilMs: faultsMs + 2 * MAX_FAULT_MS + calmMs,
     maxSteps,
     faults: plan.faults,
     requests: requests ?? plan.requests,
   })
-  const asked = verdicts.filter(({ property }) => wanted.includes(property))
+  const selected = verdicts.filter(({ property }) => wanted.includes(property))
   return {
     seed,
     situation,
-    judged: asked.flatMap(({ kind, property }) => (kind === 'gaveUp' ? [] : [property])),
-    excused: asked.filter(({ bound }) => bound.excused === 1).map(({ property }) => property),
-    broken: asked.flatMap((verdict) =>
+    judged: selected.flatMap(({ kind, property }) => (kind === 'gaveUp' ? [] : [property])),
+    excused: selected.filter(({ bound }) => bound.excused === 1).map(({ property }) => property),
+    broken: selected.flatMap((verdict) =>
       verdict.kind === 'broken'
         ? [{ property: verdict.property, why: verdict.why, trace: [...before, ...verdict.trace] }]
         : [],
@@ -105,19 +107,19 @@ function runOf(model: Model, options: RunOptions, wanted: readonly string[], see
   }
 }
 
-/** The model as the run of a seed has it: with the delays and disks that were drawn for it. */
+/** Returns the model that the run for `seed` uses, with its randomly chosen delays and disk mode. */
 export function runModel(model: Model, options: RunOptions, seed: number): Model {
   return modelOf(model, seed, planOf(model, options, seed))
 }
 
-/** The most that a run may draw of each kind of fault. */
+/** Returns the upper limit for each kind of fault in a run. */
 export function limitsOf(model: Model, { limits }: RunOptions): SwarmLimits {
   return { ...(model.protocol.rounds === undefined ? SWARM_LIMITS : SYNCHRONOUS_LIMITS), ...limits }
 }
 
 function planOf(model: Model, options: RunOptions, seed: number): SwarmPlan {
-  const asks = options.requests === undefined && Object.keys(model.clients).length === 0
-  return drawPlan(model, seed, limitsOf(model, options), options.faultsMs ?? 2000, asks)
+  const generateRequests = options.requests === undefined && Object.keys(model.clients).length === 0
+  return drawPlan(model, seed, limitsOf(model, options), options.faultsMs ?? 2000, generateRequests)
 }
 
 function modelOf(model: Model, seed: number, { delayMs, disk }: SwarmPlan): Model {
@@ -125,20 +127,22 @@ function modelOf(model: Model, seed: number, { delayMs, disk }: SwarmPlan): Mode
   return { ...model, options: { ...model.options, wire, seed, delayMs, disk } }
 }
 
-/** Where a run begins. */
+/** The starting point of a run. */
 interface Start {
   readonly situation: string | null
-  /** Null for the first world, where starting is a part of the run. */
+  /** The starting state, or null for the initial state, in which case booting is part of the run. */
   readonly from: World | null
   readonly before: readonly Choice[]
 }
 
-/** The first world in half of the runs, or in all if there is no situation that can be reached. */
+/**
+ * Chooses a random situation for half of the runs, and the initial state otherwise or if it is unreachable.
+ */
 function startOf(model: Model, options: RunOptions, seed: number): Start {
   if (options.from !== undefined) return { situation: null, from: options.from, before: [] }
   const situations = options.situations ?? model.protocol.situations ?? []
-  const dice = randomStream(seed, 'situation')
-  const chosen = situations.length > 0 && dice.chance(0.5) ? dice.choose(situations) : null
+  const rng = randomStream(seed, 'situation')
+  const chosen = situations.length > 0 && rng.chance(0.5) ? rng.choose(situations) : null
   const entered = chosen === null ? null : enter(model, begin(model).world, chosen)
   if (chosen === null || entered === null) return { situation: null, from: null, before: [] }
   return { situation: chosen.name, from: entered.world, before: entered.trace }

@@ -1,4 +1,4 @@
-/** shorterEnding: searches for another end of a story that breaks the property in fewer steps. */
+/** Searches for an alternative end of a counterexample that violates the property in fewer steps. */
 import { apply } from '../../world/apply.ts'
 import type { Budgets } from '../../world/budgets.ts'
 import type { Choice } from '../../world/choice.ts'
@@ -8,9 +8,10 @@ import { explore } from '../explore/explore.ts'
 import { NO_THROW } from '../judgeRun.ts'
 
 /**
- * Fewer steps than `rest` from `world` to one that breaks the property; null if the search finds none within
- * `maxWorlds`. No more faults of a kind than `rest` has, nor more timeouts; no time passes by itself. What clients ask
- * in `rest` they ask at once. Whether the story holds where messages have delays is for the caller to see.
+ * Returns a trace from `world` that violates the property and is shorter than `rest`, or null if none is
+ * found within `maxWorlds` states. The search uses no more faults of each kind, or timeouts, than `rest`
+ * does, and does not model time. The client requests in `rest` are all issued first. The caller must verify
+ * that the result also reproduces with message delays.
  */
 export function shorterEnding(
   model: Model,
@@ -19,16 +20,16 @@ export function shorterEnding(
   property: string,
   maxWorlds: number,
 ): readonly Choice[] | null {
-  const asked: Choice[] = []
+  const requests: Choice[] = []
   let from = world
   for (const choice of rest) {
     if (choice.kind !== 'request') continue
     const applied = apply(model, from, choice)
     if (applied.kind === 'refused') return null
-    asked.push(choice)
+    requests.push(choice)
     from = applied.world
   }
-  const maxDepth = rest.length - asked.length - 1
+  const maxDepth = rest.length - requests.length - 1
   if (maxDepth < 1) return null
   const properties = property === NO_THROW ? [] : [property]
   const { verdicts } = explore(model, {
@@ -39,23 +40,25 @@ export function shorterEnding(
     maxDepth,
   })
   const verdict = verdicts.find((one) => one.property === property)
-  return verdict?.kind === 'broken' ? [...asked, ...verdict.trace] : null
+  return verdict?.kind === 'broken' ? [...requests, ...verdict.trace] : null
 }
 
-/** As much as these choices use up, as far as a search without ticks can spend it. */
+/** Returns the budgets that these choices consume, limited to those that an untimed search can use. */
 function spentIn(model: Model, rest: readonly Choice[]): Partial<Budgets> {
   const { wire } = model.options
-  const times = (is: (choice: Choice) => boolean) => rest.filter(is).length
+  const countOf = (is: (choice: Choice) => boolean) => rest.filter(is).length
   return {
-    crashes: times((c) => (c.kind === 'crash' ? c.disk !== 'cache' : 'crash' in c && c.crash !== undefined)),
-    processCrashes: times((c) => c.kind === 'crash' && c.disk === 'cache'),
-    drops: times((c) => c.kind === 'drop'),
-    duplicates: wire === 'fifo' ? 0 : times((c) => c.kind === 'duplicate'),
-    timeouts: times((c) => c.kind === 'fire' && c.timer !== model.protocol.rounds),
-    partitions: times((c) => c.kind === 'cut'),
-    pauses: times((c) => c.kind === 'pause'),
+    crashes: countOf((c) =>
+      c.kind === 'crash' ? c.disk !== 'cache' : 'crash' in c && c.crash !== undefined,
+    ),
+    processCrashes: countOf((c) => c.kind === 'crash' && c.disk === 'cache'),
+    drops: countOf((c) => c.kind === 'drop'),
+    duplicates: wire === 'fifo' ? 0 : countOf((c) => c.kind === 'duplicate'),
+    timeouts: countOf((c) => c.kind === 'fire' && c.timer !== model.protocol.rounds),
+    partitions: countOf((c) => c.kind === 'cut'),
+    pauses: countOf((c) => c.kind === 'pause'),
     corruptions:
-      wire === 'set' || model.protocol.corrupt === undefined ? 0 : times((c) => c.kind === 'corrupt'),
-    lies: times((c) => c.kind === 'lie'),
+      wire === 'set' || model.protocol.corrupt === undefined ? 0 : countOf((c) => c.kind === 'corrupt'),
+    lies: countOf((c) => c.kind === 'lie'),
   }
 }

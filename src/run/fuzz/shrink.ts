@@ -1,4 +1,4 @@
-/** shrink: a story that breaks a property, told with fewer faults, fewer events and smaller values. */
+/** Shrinks a counterexample to one with fewer faults, fewer events and smaller values. */
 import { sameCanonical } from '../../base/canonical.ts'
 import { apply, begin } from '../../world/apply.ts'
 import type { Choice } from '../../world/choice.ts'
@@ -6,61 +6,63 @@ import { type StepRecord, sameParcel } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
 import type { World } from '../../world/world.ts'
 import {
-  calmEnding,
   disturbs,
+  faultFreeEnding,
+  firstBootError,
   type Judge,
   judgeOf,
-  leavesNodesBehind,
   NO_THROW,
-  threwAtFirst,
+  skipsOverdueEvent,
 } from '../judgeRun.ts'
 import { shorterEnding } from './shorterEnding.ts'
-import { carried, lessThan, shrinkableValues, sizeOf } from './shrinkableValues.ts'
+import { propagateChange, shrinkableValues, sizeOf, smallerDistances } from './shrinkableValues.ts'
 
-/** The most worlds of one search for a shorter ending. */
-const ENDING_WORLDS = 256
+/** The maximum number of states in one search for a shorter ending. */
+const MAX_ENDING_STATES = 256
 
 /** Limits for `shrink`, such as `{ maxReplays: 1000 }`. */
 export interface ShrinkOptions {
-  /** For `afterRepair` properties: how much time the nodes have after the last fault. Default: `CALM_MS`. */
+  /** The time that nodes get after the last fault to meet an `afterRepair` property. Default: `CALM_MS`. */
   readonly calmMs?: number
   /**
-   * The most replays. After them `shrink` returns the shortest story so far, marked `unfinished`. A search for a shorter
-   * ending counts as one replay. Default: 20,000.
+   * The maximum number of replays, after which `shrink` returns its best result so far, marked `unfinished`.
+   * A search for a shorter ending counts as one replay. Default: 20,000.
    */
   readonly maxReplays?: number
-  /** Called before every replay. If it returns false, `shrink` ends as it does after `maxReplays`. */
+  /** Called before every replay. Returning false has the same effect as reaching `maxReplays`. */
   goesOn?(): boolean
 }
 
-/** The result of `shrink`: a shorter story that breaks the same property. */
+/** The result of `shrink`: a smaller counterexample for the same property. */
 export interface Shrunk {
-  /** The choices of the story. It ends at the step that breaks the property. */
+  /** The choices of the counterexample, ending with the step that violates the property. */
   readonly trace: readonly Choice[]
-  /** What is wrong at the end of the story. */
+  /** A description of the violation. */
   readonly why: string
   readonly replays: number
-  /** True if the budget or a user ended the search, so that the story could still be shorter. */
+  /** Whether shrinking was cut short by the limit or the user, so that a smaller result may exist. */
   readonly unfinished: boolean
 }
 
 /**
- * Removes what the violation does not need, in four stages, over and over until none of them finds anything:
+ * Minimizes a counterexample by repeating four passes until none makes progress:
  *
- * 1. fewer faults: losses, copies, crashes, cuts, pauses, clocks, delays, corruption, treason and lies; a crash inside
- *    a handler is turned off;
- * 2. fewer events: in chunks and then singly, skipping choices that are no longer possible, until none can go;
- * 3. smaller values: every number of a choice (`shrinkableValues`), until none can be a step less;
- * 4. a shorter ending: from worlds along the story a search of at most 256 worlds, for a way in fewer steps. Not for
- *    properties that are judged at the end of a run: there the ending is what happens when nothing goes wrong any more.
+ * - Remove faults: losses, duplicates, crashes, partitions, pauses, clock faults, delays, corruption,
+ *   Byzantine nodes and their lies. A crash inside a handler is turned off.
+ * - Remove events by delta debugging, first in chunks and then one at a time. Choices that become impossible
+ *   are skipped.
+ * - Reduce the numbers in each choice (see `shrinkableValues`).
+ * - Search up to 256 states from points along the trace for a shorter ending. This is skipped for properties
+ *   that are checked at the end of a run, whose ending is always the fault-free continuation.
  *
- * The result is never longer and has no new faults. It is not always the shortest story: only `explore` finds that. The same
- * arguments give the same result, and to shrink it again changes nothing unless it is `unfinished`.
+ * The result is never longer than the input and has no new faults, but only `explore` guarantees a shortest
+ * counterexample. Shrinking is deterministic, and idempotent unless the result is `unfinished`.
  *
- * A message may arrive later than the delays of the model allow, as in `explore`. Where the end of a run is judged, it is at most
- * half a second: a node that is never heard has no chance to do what it owes.
+ * As in `explore`, a message may arrive later than the model's delays allow. For properties checked at the
+ * end of a run, the extra delay is at most half a second, so that nodes get a fair chance to meet their
+ * obligations.
  *
- * Returns null if the trace, replayed from `first`, does not break the property.
+ * Returns null if the trace, replayed from `first`, does not violate the property.
  */
 export function shrink(
   model: Model,
@@ -72,7 +74,7 @@ export function shrink(
   return new Shrinker(model, property, options).run(first, trace)
 }
 
-/** True if a choice is a fault. */
+/** Returns whether a choice is a fault. */
 export function isFault(choice: Choice): boolean {
   switch (choice.kind) {
     case 'drop':
@@ -100,12 +102,12 @@ export function isFault(choice: Choice): boolean {
   }
 }
 
-/** A run that breaks the property. `worlds[i]` is where `trace[i]` is taken; the last one is not needed. */
-interface Tale {
+/** A run that violates the property. `worlds[i]` is the state in which `trace[i]` is applied. */
+interface Counterexample {
   readonly trace: readonly Choice[]
   readonly worlds: readonly World[]
   readonly faults: number
-  /** How large its numbers are, see `sizeOf`. */
+  /** The total magnitude of the numbers in the trace; see `sizeOf`. */
   readonly size: number
   readonly why: string
 }
@@ -114,8 +116,8 @@ class Shrinker {
   private replays = 0
   private stopped = false
   private judge: Judge
-  /** What a node threw before the first choice: a story without steps. */
-  private threwBefore: string | null = null
+  /** The error that a node threw during boot, if any, in which case the counterexample has no steps. */
+  private bootError: string | null = null
 
   constructor(
     private readonly model: Model,
@@ -127,160 +129,175 @@ class Shrinker {
 
   run(first: World, trace: readonly Choice[]): Shrunk | null {
     if (this.property === NO_THROW && sameCanonical(first, begin(this.model).world))
-      this.threwBefore = threwAtFirst(this.model)
-    const told = this.tell([], [first], trace)
-    if (told === null || told.trace.length > trace.length) return null
-    let tale: Tale = told
+      this.bootError = firstBootError(this.model)
+    const replayed = this.play([], [first], trace)
+    if (replayed === null || replayed.trace.length > trace.length) return null
+    let current: Counterexample = replayed
     if (this.property === NO_THROW)
-      this.judge = judgeOf(this.model, NO_THROW, { ...this.options, thrown: tale.why })
+      this.judge = judgeOf(this.model, NO_THROW, { ...this.options, thrown: current.why })
     for (;;) {
-      const before: Tale = tale
-      tale = this.withSmallerValues(this.withFewerEvents(this.withFewerFaults(tale)))
-      if (tale === before) tale = this.withShorterEnding(tale)
-      if (tale === before || this.spent)
-        return { trace: tale.trace, why: tale.why, replays: this.replays, unfinished: this.spent }
+      const before: Counterexample = current
+      current = this.withSmallerValues(this.withFewerEvents(this.withFewerFaults(current)))
+      if (current === before) current = this.withShorterEnding(current)
+      if (current === before || this.exhausted)
+        return { trace: current.trace, why: current.why, replays: this.replays, unfinished: this.exhausted }
     }
   }
 
-  private get spent(): boolean {
+  private get exhausted(): boolean {
     this.stopped ||= this.options.goesOn?.() === false
     return this.stopped || this.replays >= (this.options.maxReplays ?? 20_000)
   }
 
-  /** All faults at once, then one at a time from the last to the first. */
-  private withFewerFaults(tale: Tale): Tale {
-    const calm = tale.trace.flatMap((choice) => withoutFault(choice))
-    let best = (tale.faults > 0 && this.better(tale, 0, calm)) || tale
+  /** Tries removing all faults at once, then one at a time from last to first. */
+  private withFewerFaults(current: Counterexample): Counterexample {
+    const faultFree = current.trace.flatMap((choice) => withoutFault(choice))
+    let best = (current.faults > 0 && this.tryShorter(current, 0, faultFree)) || current
     for (let at = best.trace.length - 1; at >= 0; at--) {
       const choice = best.trace[at]
       if (choice === undefined || !isFault(choice)) continue
-      const rest = [...withoutFault(choice), ...asMeant(choice, best.trace.slice(at + 1))]
-      best = this.better(best, at, rest) ?? best
+      const rest = [...withoutFault(choice), ...withOriginalMessage(choice, best.trace.slice(at + 1))]
+      best = this.tryShorter(best, at, rest) ?? best
     }
     return best
   }
 
-  /** Delta debugging: chunks of half the story, a quarter, and so on down to single choices, last ones first. */
-  private withFewerEvents(tale: Tale): Tale {
-    let best = this.better(tale, 0, withoutWaits(tale.trace)) ?? tale
+  /**
+   * Removes chunks by delta debugging, halving their size down to single choices and starting from the end.
+   */
+  private withFewerEvents(current: Counterexample): Counterexample {
+    let best = this.tryShorter(current, 0, withoutWaits(current.trace)) ?? current
     for (let size = best.trace.length >> 1; size >= 1; size = size > 1 ? (size + 1) >> 1 : 0)
       for (let end = best.trace.length; end > 0; end -= size) {
         const start = Math.max(0, Math.min(end, best.trace.length) - size)
-        best = this.better(best, start, best.trace.slice(start + size)) ?? best
+        best = this.tryShorter(best, start, best.trace.slice(start + size)) ?? best
       }
     return best
   }
 
-  /** Each number of each choice in turn, as far down as it goes. */
-  private withSmallerValues(tale: Tale): Tale {
-    let best = tale
+  /** Reduces each number of each choice in turn as far as possible. */
+  private withSmallerValues(current: Counterexample): Counterexample {
+    let best = current
     for (let at = 0; at < best.trace.length; at++)
-      for (let which = 0; which < this.amountsAt(best, at).length; which++)
-        for (let less = this.withLess(best, at, which); less !== null; less = this.withLess(best, at, which))
-          best = less
+      for (let which = 0; which < this.valuesAt(best, at).length; which++)
+        for (
+          let smaller = this.withSmallerValue(best, at, which);
+          smaller !== null;
+          smaller = this.withSmallerValue(best, at, which)
+        )
+          best = smaller
     return best
   }
 
-  /** The tale with one number smaller; where that was in a request, also with the messages that carry it. */
-  private withLess(tale: Tale, at: number, which: number): Tale | null {
-    const choice = tale.trace[at]
-    const amount = this.amountsAt(tale, at)[which]
-    if (choice === undefined || amount === undefined) return null
-    const after = tale.trace.slice(at + 1)
-    for (const over of lessThan(amount)) {
-      const less = amount.at(over)
+  /**
+   * Tries to reduce one number. If it is part of a request, also tries updating the messages that carry it.
+   */
+  private withSmallerValue(current: Counterexample, at: number, which: number): Counterexample | null {
+    const choice = current.trace[at]
+    const value = this.valuesAt(current, at)[which]
+    if (choice === undefined || value === undefined) return null
+    const after = current.trace.slice(at + 1)
+    for (const distance of smallerDistances(value)) {
+      const smaller = value.at(distance)
       const found =
-        this.tried(tale, at, [less, ...after]) ??
-        (choice.kind === 'request' ? this.tried(tale, at, [less, ...carried(after, choice, less)]) : null)
+        this.tryReplace(current, at, [smaller, ...after]) ??
+        (choice.kind === 'request'
+          ? this.tryReplace(current, at, [smaller, ...propagateChange(after, choice, smaller)])
+          : null)
       if (found !== null) return found
     }
     return null
   }
 
-  private amountsAt({ trace, worlds }: Tale, at: number) {
+  private valuesAt({ trace, worlds }: Counterexample, at: number) {
     const choice = trace[at]
     return choice === undefined ? [] : shrinkableValues(this.model, choice, worlds[at]!.timeUs)
   }
 
-  /** From the first world, then from ever shorter distances before the end. */
-  private withShorterEnding(tale: Tale): Tale {
-    if (this.judge.needsEnding) return tale
-    const { trace, worlds } = tale
-    for (let left = trace.length; left > 1 && !this.spent; left >>= 1) {
+  /** Searches for a shorter ending from the initial state, then from states ever closer to the end. */
+  private withShorterEnding(current: Counterexample): Counterexample {
+    if (this.judge.needsEnding) return current
+    const { trace, worlds } = current
+    for (let left = trace.length; left > 1 && !this.exhausted; left >>= 1) {
       this.replays++
       const at = trace.length - left
-      const rest = shorterEnding(this.model, worlds[at]!, trace.slice(at), this.property, ENDING_WORLDS)
-      const found = rest === null ? null : this.better(tale, at, rest)
+      const rest = shorterEnding(this.model, worlds[at]!, trace.slice(at), this.property, MAX_ENDING_STATES)
+      const found = rest === null ? null : this.tryShorter(current, at, rest)
       if (found !== null) return found
     }
-    return tale
+    return current
   }
 
-  /** The tale that goes on from step `at` with other choices, if they can be fewer, or fewer faults. */
-  private better(tale: Tale, at: number, rest: readonly Choice[]): Tale | null {
-    if (rest.length + at >= tale.trace.length + (tale.faults > 0 ? 1 : 0)) return null
-    return this.tried(tale, at, rest)
+  /** Like `tryReplace`, but skips the replay if `rest` is too long to be an improvement. */
+  private tryShorter(current: Counterexample, at: number, rest: readonly Choice[]): Counterexample | null {
+    if (rest.length + at >= current.trace.length + (current.faults > 0 ? 1 : 0)) return null
+    return this.tryReplace(current, at, rest)
   }
 
-  /** The tale that goes on from step `at` with other choices, if it is told and better; null otherwise. */
-  private tried(tale: Tale, at: number, rest: readonly Choice[]): Tale | null {
-    if (this.spent) return null
+  /** Replaces the choices from `at` on with `rest`. Returns the result if it still fails and is smaller. */
+  private tryReplace(current: Counterexample, at: number, rest: readonly Choice[]): Counterexample | null {
+    if (this.exhausted) return null
     this.replays++
-    const told = this.tell(tale.trace.slice(0, at), tale.worlds.slice(0, at + 1), rest)
-    if (told === null || told.trace.length > tale.trace.length || told.faults > tale.faults) return null
-    if (told.trace.length < tale.trace.length || told.faults < tale.faults) return told
-    return told.size < tale.size ? told : null
+    const replayed = this.play(current.trace.slice(0, at), current.worlds.slice(0, at + 1), rest)
+    if (replayed === null || replayed.trace.length > current.trace.length || replayed.faults > current.faults)
+      return null
+    if (replayed.trace.length < current.trace.length || replayed.faults < current.faults) return replayed
+    return replayed.size < current.size ? replayed : null
   }
 
-  /** Plays on from the last of `worlds`, up to the step that breaks the property; null if none does. */
-  private tell(before: readonly Choice[], worlds: readonly World[], rest: readonly Choice[]): Tale | null {
-    const told = [...before]
-    const passed = [...worlds]
-    let why = before.length === 0 ? (this.threwBefore ?? this.judge.here(worlds[0]!, null)) : null
+  /** Applies `rest` to the last of `worlds` until the property is violated. Returns null if it never is. */
+  private play(
+    before: readonly Choice[],
+    worlds: readonly World[],
+    rest: readonly Choice[],
+  ): Counterexample | null {
+    const replayed = [...before]
+    const visited = [...worlds]
+    let why = before.length === 0 ? (this.bootError ?? this.judge.here(worlds[0]!, null)) : null
     for (const choice of why === null ? rest : []) {
-      const world = passed.at(-1)!
+      const world = visited.at(-1)!
       const applied = apply(this.model, world, choice)
       if (applied.kind === 'refused' || applied.world === world || !picksFit(choice, applied.moment)) continue
-      if (this.judge.needsEnding && leavesNodesBehind(this.model, world, applied.world.timeUs)) continue
-      told.push(choice)
-      passed.push(applied.world)
+      if (this.judge.needsEnding && skipsOverdueEvent(this.model, world, applied.world.timeUs)) continue
+      replayed.push(choice)
+      visited.push(applied.world)
       why = this.judge.here(applied.world, applied.moment)
       if (why !== null) break
     }
-    if (why === null && this.judge.needsEnding) why = this.end(told, passed)
+    if (why === null && this.judge.needsEnding) why = this.end(replayed, visited)
     if (why === null) return null
-    const size = sizeOf(this.model, told)
-    return { trace: told, worlds: passed, faults: told.filter(isFault).length, size, why }
+    const size = sizeOf(this.model, replayed)
+    return { trace: replayed, worlds: visited, faults: replayed.filter(isFault).length, size, why }
   }
 
-  /** Ends a run without faults if it does not end so by itself. */
-  private end(told: Choice[], passed: World[]): string | null {
-    const last = told.findLastIndex(disturbs)
-    const disturbedUs = passed[last + 1]!.timeUs
-    const ending = calmEnding(this.model, passed.at(-1)!, disturbedUs, this.options.calmMs)
+  /** Appends a fault-free ending to the run and returns the violation at its end, if any. */
+  private end(replayed: Choice[], visited: World[]): string | null {
+    const last = replayed.findLastIndex(disturbs)
+    const disturbedUs = visited[last + 1]!.timeUs
+    const ending = faultFreeEnding(this.model, visited.at(-1)!, disturbedUs, this.options.calmMs)
     if (ending === null) return null
-    told.push(...ending.choices)
-    passed.push(...ending.worlds)
-    return this.judge.atEnd(passed.at(-1)!, passed[told.findLastIndex(disturbs) + 1]!.timeUs)
+    replayed.push(...ending.choices)
+    visited.push(...ending.worlds)
+    return this.judge.atEnd(visited.at(-1)!, visited[replayed.findLastIndex(disturbs) + 1]!.timeUs)
   }
 }
 
-/** Drops picks that lie beyond the end of a list that has become shorter. */
-function picksFit(choice: Choice, moment: StepRecord): boolean {
+/** Returns whether all picks of a choice are in range. Shrinking can shorten the lists they index into. */
+function picksFit(choice: Choice, step: StepRecord): boolean {
   const picks = 'picks' in choice ? choice.picks : undefined
-  return picks === undefined || moment.arities.every((arity, i) => (picks[i] ?? 0) < arity)
+  return picks === undefined || step.arities.every((arity, i) => (picks[i] ?? 0) < arity)
 }
 
-/** The same event without its fault. Nothing if the choice is only a fault. */
+/** Returns the same event without its fault, or no choice at all if it is purely a fault. */
 function withoutFault(choice: Choice): Choice[] {
   if (!isFault(choice)) return [choice]
   if (choice.kind !== 'deliver' && choice.kind !== 'fire' && choice.kind !== 'restart') return []
-  const { crash: _, ...calm } = choice
-  return [calm]
+  const { crash: _, ...faultFree } = choice
+  return [faultFree]
 }
 
-/** The choices after a lie that was removed: the receiver gets the true message. */
-function asMeant(lie: Choice, after: readonly Choice[]): readonly Choice[] {
+/** Rewrites the choices that follow a removed lie so that the original message is delivered instead. */
+function withOriginalMessage(lie: Choice, after: readonly Choice[]): readonly Choice[] {
   if (lie.kind !== 'lie' || lie.instead === null || lie.body === null) return after
   const { instead: parcel, body } = lie
   const at = after.findIndex(

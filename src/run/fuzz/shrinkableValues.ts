@@ -1,23 +1,23 @@
-/** shrinkableValues: the numbers in a choice that may be smaller, so that a story has small numbers. */
+/** Identifies the numbers in a choice that the shrinker may reduce. */
 import type { Json } from '../../base/canonical.ts'
 import type { Choice, HandlerPath, Rates } from '../../world/choice.ts'
 import type { Model } from '../../world/model.ts'
 
-/** One number of a choice, as how far it is from the least that it can be. */
+/** A number in a choice, represented by its distance from its simplest value. */
 interface ShrinkableValue {
-  /** A whole number from 0 on. */
-  readonly over: number
-  /** Only multiples of this are tried, such as whole milliseconds. */
+  /** A non-negative integer. */
+  readonly distance: number
+  /** The granularity of the distances to try, such as one millisecond. */
   readonly step: number
-  /** The choice with another distance. */
-  at(over: number): Choice
+  /** Returns the choice with the given distance substituted. */
+  at(distance: number): Choice
 }
 
 /**
- * Delays, the ends of ticks, times, jumps and rates of clocks, what was picked from lists, where in a handler and with
- * which disk a node dies, and the numbers in a request, down to what the protocol itself would ask. Times are
- * counted from `nowUs`. What a message is corrupted into and what a traitor says stay as they are: only a protocol
- * knows what else they could be.
+ * Returns the shrinkable numbers of a choice: delays, times, clock jumps and rates, picks, crash points,
+ * post-crash disk states, and request fields, which shrink toward the protocol's defaults. Times are relative
+ * to `nowUs`. Corrupted and Byzantine messages are left alone, because only the protocol knows their
+ * alternatives.
  */
 export function shrinkableValues(model: Model, choice: Choice, nowUs: number): readonly ShrinkableValue[] {
   switch (choice.kind) {
@@ -34,9 +34,9 @@ export function shrinkableValues(model: Model, choice: Choice, nowUs: number): r
       return ofClock(choice)
     case 'wait':
       return [
-        inMicros(choice.untilUs - nowUs, (over) => ({ ...choice, untilUs: nowUs + over })),
+        inMicros(choice.untilUs - nowUs, (distance) => ({ ...choice, untilUs: nowUs + distance })),
         ...Object.entries(choice.rates ?? {}).map(([node, rate]) =>
-          pace(rate, (slower) => ({ ...choice, rates: { ...choice.rates, [node]: slower } })),
+          rateValue(rate, (slower) => ({ ...choice, rates: { ...choice.rates, [node]: slower } })),
         ),
       ]
     case 'request':
@@ -55,29 +55,33 @@ export function shrinkableValues(model: Model, choice: Choice, nowUs: number): r
   }
 }
 
-/** How far all the numbers of a trace are from the least they could be, in all. */
+/** Returns the sum of the distances of all shrinkable numbers in a trace. */
 export function sizeOf(model: Model, trace: readonly Choice[]): number {
   let size = 0
-  for (const choice of trace) for (const { over } of shrinkableValues(model, choice, 0)) size += over
+  for (const choice of trace) for (const { distance } of shrinkableValues(model, choice, 0)) size += distance
   return size
 }
 
-/** What to try instead: nothing over, then half, three quarters, and so on, down to a single step less. */
-export function lessThan({ over, step }: ShrinkableValue): readonly number[] {
+/** Returns the smaller distances to try: zero, then half, three quarters and so on, up to one step less. */
+export function smallerDistances({ distance, step }: ShrinkableValue): readonly number[] {
   const found: number[] = []
-  for (let gap = over; gap > 0; gap = Math.floor(gap / 2)) {
-    const less = Math.floor((over - gap) / step) * step
-    if (less !== found.at(-1)) found.push(less)
+  for (let gap = distance; gap > 0; gap = Math.floor(gap / 2)) {
+    const smaller = Math.floor((distance - gap) / step) * step
+    if (smaller !== found.at(-1)) found.push(smaller)
   }
   return found
 }
 
-/** The choices after a changed request. Messages that carry the old number get the new one. */
-export function carried(after: readonly Choice[], was: Choice, is: Choice): readonly Choice[] {
-  if (was.kind !== 'request' || is.kind !== 'request') return after
-  const field = Object.keys(was.body).find((name) => was.body[name] !== is.body[name])
+/** Propagates a change in a request field to later messages and timers that carry the old value. */
+export function propagateChange(
+  after: readonly Choice[],
+  oldRequest: Choice,
+  newRequest: Choice,
+): readonly Choice[] {
+  if (oldRequest.kind !== 'request' || newRequest.kind !== 'request') return after
+  const field = Object.keys(oldRequest.body).find((name) => oldRequest.body[name] !== newRequest.body[name])
   if (field === undefined) return after
-  const [from, to] = [was.body[field]!, is.body[field]!]
+  const [from, to] = [oldRequest.body[field]!, newRequest.body[field]!]
   return after.map((choice): Choice => {
     if ('parcel' in choice)
       return { ...choice, parcel: { ...choice.parcel, body: replaced(choice.parcel.body, from, to) } }
@@ -93,23 +97,25 @@ function replaced(value: Json, from: Json, to: Json): Json {
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, replaced(item, from, to)]))
 }
 
-const plain = (over: number, at: ShrinkableValue['at']): ShrinkableValue => ({ over, step: 1, at })
+const plain = (distance: number, at: ShrinkableValue['at']): ShrinkableValue => ({ distance, step: 1, at })
 
-/** Never below zero, because what was due earlier happens now. */
-const inMicros = (over: number, at: ShrinkableValue['at']): ShrinkableValue => ({
-  over: Math.max(0, over),
+/** Clamps a duration at zero, because an overdue event happens immediately. */
+const inMicros = (distance: number, at: ShrinkableValue['at']): ShrinkableValue => ({
+  distance: Math.max(0, distance),
   step: 1000,
   at,
 })
 
 function times(choice: Choice & { kind: 'deliver' | 'fire' }, nowUs: number): readonly ShrinkableValue[] {
   if (choice.atUs === undefined) return []
-  return [inMicros(choice.atUs - nowUs, (over) => ({ ...choice, atUs: nowUs + over }))]
+  return [inMicros(choice.atUs - nowUs, (distance) => ({ ...choice, atUs: nowUs + distance }))]
 }
 
 function inHandlerPath(choice: Choice & HandlerPath): readonly ShrinkableValue[] {
   const { picks = [], crash } = choice
-  const picked = picks.map((pick, i) => plain(pick, (less) => ({ ...choice, picks: picks.with(i, less) })))
+  const picked = picks.map((pick, i) =>
+    plain(pick, (smaller) => ({ ...choice, picks: picks.with(i, smaller) })),
+  )
   if (crash === undefined) return picked
   return [
     ...picked,
@@ -120,25 +126,28 @@ function inHandlerPath(choice: Choice & HandlerPath): readonly ShrinkableValue[]
 
 function ofClock(choice: Choice & { kind: 'clock' }): readonly ShrinkableValue[] {
   const { stepUs, rate } = choice
-  const jump = inMicros(Math.abs(stepUs), (over) => ({ ...choice, stepUs: stepUs < 0 ? -over : over }))
-  return rate === null ? [jump] : [jump, pace(rate, (slower) => ({ ...choice, rate: slower }))]
+  const jump = inMicros(Math.abs(stepUs), (distance) => ({
+    ...choice,
+    stepUs: stepUs < 0 ? -distance : distance,
+  }))
+  return rate === null ? [jump] : [jump, rateValue(rate, (slower) => ({ ...choice, rate: slower }))]
 }
 
-/** How far a rate is from true time, in parts of its own. */
-function pace([n, d]: Rates[string], at: (rate: Rates[string]) => Choice): ShrinkableValue {
-  return plain(Math.abs(n - d), (over) => at([n < d ? d - over : d + over, d]))
+/** Measures how far a clock rate deviates from 1, in units of its denominator. */
+function rateValue([n, d]: Rates[string], at: (rate: Rates[string]) => Choice): ShrinkableValue {
+  return plain(Math.abs(n - d), (distance) => at([n < d ? d - distance : d + distance, d]))
 }
 
 function ofRequest({ protocol }: Model, choice: Choice & { kind: 'request' }): readonly ShrinkableValue[] {
   const { body } = choice
-  return Object.entries(protocol.requests?.[body.type]?.fields ?? {}).flatMap(([field, usual]) => {
+  return Object.entries(protocol.requests?.[body.type]?.fields ?? {}).flatMap(([field, defaultValue]) => {
     const value = body[field]
-    if (!isWhole(value) || !isWhole(usual)) return []
-    const sign = value < usual ? -1 : 1
+    if (!isWhole(value) || !isWhole(defaultValue)) return []
+    const sign = value < defaultValue ? -1 : 1
     return [
-      plain(Math.abs(value - usual), (over) => ({
+      plain(Math.abs(value - defaultValue), (distance) => ({
         ...choice,
-        body: { ...body, [field]: usual + sign * over },
+        body: { ...body, [field]: defaultValue + sign * distance },
       })),
     ]
   })

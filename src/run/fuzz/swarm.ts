@@ -1,4 +1,6 @@
-/** Swarm plans: each seed draws which kinds of faults there are at all, and how strong. */
+/**
+ * Generates swarm testing plans, in which each seed enables a random subset of faults at random intensities.
+ */
 import { type RandomStream, randomStream } from '../../base/random.ts'
 import { count } from '../../base/verdict.ts'
 import type { DiskMode } from '../../world/disk.ts'
@@ -8,25 +10,28 @@ import { STRATEGIES } from '../../world/strategies.ts'
 import type { FaultPlan } from '../simulate/faultPlan.ts'
 import type { SimulateOptions } from '../simulate/simulator.ts'
 
-/** The most a seed may draw of each kind of fault; zero turns a kind off. */
+/** The upper limit for each kind of fault. Zero disables that kind. */
 export interface SwarmLimits {
-  /** Chances per message. */
+  /** The probability of losing a message. `duplicate` is the probability of duplicating one. */
   readonly loss: number
   readonly duplicate: number
-  /** Chance per handler call that the node dies inside it. */
+  /** The probability that a node crashes inside a handler call. */
   readonly crashInside: number
   readonly crashes: number
   readonly partitions: number
   readonly pauses: number
-  /** How far clocks may be off the true rate, in parts per million. */
+  /** The maximum clock drift, in parts per million. */
   readonly driftPpm: number
-  /** The longest a message may travel, in milliseconds. */
+  /** The maximum message delay, in milliseconds. */
   readonly delayMs: number
-  /** True if crashes may leave any legal part of what was not synced, and not only what the model says. */
+  /** Whether a crash may preserve any legal subset of unsynced writes, overriding the model's disk mode. */
   readonly disk: boolean
-  /** Only these nodes crash; all of them if it is left out. */
+  /** The nodes that may crash. Default: all. */
   readonly mayCrash?: readonly string[]
-  /** Traitors: how many, or which, and the chance that a message of theirs is a lie. */
+  /**
+   * The number or names of the Byzantine nodes. `lies` is the probability that one of their messages is a
+   * lie.
+   */
   readonly traitors: number | readonly string[]
   readonly lies: number
 }
@@ -45,7 +50,7 @@ export const SWARM_LIMITS: SwarmLimits = {
   lies: 0,
 }
 
-/** The limits for protocols with rounds, which rely on messages in time and equal clocks. */
+/** The limits for round-based protocols, which assume timely delivery and synchronized clocks. */
 export const SYNCHRONOUS_LIMITS: SwarmLimits = {
   ...SWARM_LIMITS,
   loss: 0,
@@ -58,7 +63,7 @@ export const SYNCHRONOUS_LIMITS: SwarmLimits = {
   delayMs: 1,
 }
 
-/** How hostile one run is. */
+/** The faults, delays and requests of one run. */
 export interface SwarmPlan {
   readonly faults: FaultPlan
   readonly delayMs: readonly [number, number]
@@ -66,24 +71,24 @@ export interface SwarmPlan {
   readonly requests: NonNullable<SimulateOptions['requests']>
 }
 
-/** The longest a crash, partition or pause lasts, in milliseconds. */
-export const LONGEST_MS = 500
+/** The maximum duration of a crash, partition or pause, in milliseconds. */
+export const MAX_FAULT_MS = 500
 
 /**
- * The plan of a seed. A kind of fault is on in half of the seeds, each kind on its own: runs without losses
- * find what losses hide (Groce et al., Swarm Testing, 2012). Where `asks`, clients ask what the
- * protocol's load is, or otherwise what it takes, with the default fields.
+ * Returns the plan for a seed. Each kind of fault is enabled independently in half of the seeds, because one
+ * kind can mask bugs that others would find (Groce et al., "Swarm Testing", 2012). If `generateRequests` is
+ * set, the plan includes the protocol's workload or, if it has none, random requests with default fields.
  */
 export function drawPlan(
   model: Model,
   seed: number,
   limits: SwarmLimits,
   untilMs: number,
-  asks: boolean,
+  generateRequests: boolean,
 ): SwarmPlan {
-  const dice = randomStream(seed, 'swarm')
-  const share = (most: number) => (dice.chance(0.5) ? (most * dice.integer(1, 10)) / 10 : 0)
-  const times = (most: number) => (dice.chance(0.5) && most > 0 ? dice.integer(1, most) : 0)
+  const rng = randomStream(seed, 'swarm')
+  const share = (limit: number) => (rng.chance(0.5) ? (limit * rng.integer(1, 10)) / 10 : 0)
+  const times = (limit: number) => (rng.chance(0.5) && limit > 0 ? rng.integer(1, limit) : 0)
   const faults: FaultPlan = {
     untilMs,
     loss: share(limits.loss),
@@ -93,26 +98,26 @@ export function drawPlan(
     partitions: times(limits.partitions),
     pauses: times(limits.pauses),
     driftPpm: Math.round(share(limits.driftPpm)),
-    downMs: LONGEST_MS,
-    partitionMs: LONGEST_MS,
-    pauseMs: LONGEST_MS,
+    downMs: MAX_FAULT_MS,
+    partitionMs: MAX_FAULT_MS,
+    pauseMs: MAX_FAULT_MS,
     ...(limits.mayCrash !== undefined && { mayCrash: limits.mayCrash }),
-    ...drawTreason(randomStream(seed, 'swarm of traitors'), limits),
+    ...drawByzantineFaults(randomStream(seed, 'swarm of traitors'), limits),
   }
-  const slow = dice.chance(0.5)
+  const slow = rng.chance(0.5)
   const longest = Math.max(1, Math.round(share(limits.delayMs)))
-  const subset = dice.chance(0.5)
+  const subset = rng.chance(0.5)
   return {
     faults,
     delayMs: slow && limits.delayMs > 1 ? [1, longest] : model.options.delayMs,
     disk: subset && limits.disk ? 'subset' : model.options.disk,
-    requests: asks ? drawRequests(model, dice, untilMs / 2) : [],
+    requests: generateRequests ? drawRequests(model, rng, untilMs / 2) : [],
   }
 }
 
-/** Limits in words, as verdicts print them; `betrayed`: somebody was a traitor before. */
-export function limitWords(limits: SwarmLimits, betrayed = false): string[] {
-  const mayLie = betrayed || limits.traitors !== 0
+/** Describes the limits as verdicts print them. `hasTraitors` is set if some node is already Byzantine. */
+export function limitWords(limits: SwarmLimits, hasTraitors = false): string[] {
+  const mayLie = hasTraitors || limits.traitors !== 0
   const percent = (chance: number, what: string) =>
     chance > 0 ? [`${what} up to ${Math.round(chance * 1000) / 10}%`] : []
   const some = (n: number, what: string) => (n > 0 ? [`up to ${count(n, what)}`] : [])
@@ -134,40 +139,40 @@ export function limitWords(limits: SwarmLimits, betrayed = false): string[] {
 }
 
 /**
- * As many traitors as may be in most seeds, and fewer in others; they lie always, or now and then, in some ways, and so do
- * those who were traitors before.
+ * Chooses the Byzantine nodes, usually as many as allowed, along with how often and how they lie. The same
+ * behavior applies to nodes that were already Byzantine.
  */
-function drawTreason(dice: RandomStream, { traitors, lies }: SwarmLimits): Partial<FaultPlan> {
+function drawByzantineFaults(rng: RandomStream, { traitors, lies }: SwarmLimits): Partial<FaultPlan> {
   if (lies === 0) return {}
-  const some = STRATEGIES.filter(() => dice.chance(0.5))
+  const some = STRATEGIES.filter(() => rng.chance(0.5))
   return {
-    traitors: typeof traitors !== 'number' || dice.chance(0.5) ? traitors : dice.integer(0, traitors),
-    lies: dice.chance(0.5) ? lies : (lies * dice.integer(1, 10)) / 10,
+    traitors: typeof traitors !== 'number' || rng.chance(0.5) ? traitors : rng.integer(0, traitors),
+    lies: rng.chance(0.5) ? lies : (lies * rng.integer(1, 10)) / 10,
     strategies: some.length === 0 ? STRATEGIES : some,
   }
 }
 
-/** What clients ask in a run of this seed, in the first `forMs` of it. */
+/** Returns the random client requests for a seed, all issued within the first `forMs` milliseconds. */
 export function askedAtRandom(model: Model, seed: number, forMs: number): SwarmPlan['requests'] {
   return drawRequests(model, randomStream(seed, 'requests'), forMs)
 }
 
-/** One to three requests, each by a client of its own, unless the protocol has a load of its own. */
-function drawRequests(model: Model, dice: RandomStream, forMs: number): SwarmPlan['requests'] {
-  if (model.protocol.load !== undefined) return model.protocol.load(dice, model.cluster, forMs)
+/** Returns the protocol's workload if it defines one, or else one to three requests from distinct clients. */
+function drawRequests(model: Model, rng: RandomStream, forMs: number): SwarmPlan['requests'] {
+  if (model.protocol.load !== undefined) return model.protocol.load(rng, model.cluster, forMs)
   const { names, roleOf } = model.cluster
   const kinds = Object.entries(model.protocol.requests ?? {}).flatMap(([type, { to }]) => {
-    const takers = names.filter((name) => roleOf[name] === to)
-    return takers.length === 0 ? [] : [{ type, takers }]
+    const receivers = names.filter((name) => roleOf[name] === to)
+    return receivers.length === 0 ? [] : [{ type, receivers }]
   })
   if (kinds.length === 0) return []
-  return Array.from({ length: dice.integer(1, 3) }, (_, i) => {
-    // The first kind of request is the main one, and the others mean little without it.
-    const { type, takers } = i === 0 ? kinds[0]! : dice.choose(kinds)
+  return Array.from({ length: rng.integer(1, 3) }, (_, i) => {
+    // Always start with the first request type, the main one, without which the others do little.
+    const { type, receivers } = i === 0 ? kinds[0]! : rng.choose(kinds)
     return {
-      atMs: dice.integer(0, Math.floor(forMs)),
+      atMs: rng.integer(0, Math.floor(forMs)),
       client: i === 0 ? 'client' : `client${i + 1}`,
-      to: dice.choose(takers),
+      to: rng.choose(receivers),
       body: requestBody(model.protocol, type, {}),
     }
   })

@@ -1,6 +1,6 @@
-/** DueHeap: a heap of everything that is due, earliest first. Entries can change their deadline and leave. */
+/** An indexed min-heap of pending events, which supports removal and changing an entry's deadline. */
 
-/** Something with a deadline. `place` belongs to the heap: where the entry stands, or -1. */
+/** An entry with a deadline. The heap maintains `place`, the entry's index, which is -1 outside the heap. */
 export interface HeapEntry {
   dueUs: number
   order: number
@@ -14,14 +14,14 @@ export class DueHeap<Entry extends HeapEntry> {
     return this.list[0]
   }
 
-  /** All that is in it, in no order. */
+  /** Returns all entries, in no particular order. */
   all(): readonly Entry[] {
     return this.list
   }
 
   push(entry: Entry): void {
     this.list.push(entry)
-    this.rise(entry, this.list.length - 1)
+    this.siftUp(entry, this.list.length - 1)
   }
 
   pop(): Entry | undefined {
@@ -30,7 +30,7 @@ export class DueHeap<Entry extends HeapEntry> {
     return first
   }
 
-  /** Takes an entry out, wherever it stands. */
+  /** Removes an entry from any position. */
   remove(entry: Entry): void {
     const { place } = entry
     const last = this.list.pop()!
@@ -38,44 +38,44 @@ export class DueHeap<Entry extends HeapEntry> {
     if (last !== entry) this.settle(last, place)
   }
 
-  /** Puts an entry where it belongs after its deadline or its order has changed. */
+  /** Restores the heap order after an entry's `dueUs` or `order` has changed. */
   moved(entry: Entry): void {
     this.settle(entry, entry.place)
   }
 
   private settle(entry: Entry, place: number): void {
-    const above = (place - 1) >> 1
-    if (place > 0 && isBefore(entry, this.list[above]!)) this.rise(entry, place)
-    else this.sink(entry, place)
+    const parentIndex = (place - 1) >> 1
+    if (place > 0 && isBefore(entry, this.list[parentIndex]!)) this.siftUp(entry, place)
+    else this.siftDown(entry, place)
   }
 
-  private rise(entry: Entry, from: number): void {
+  private siftUp(entry: Entry, from: number): void {
     const { list } = this
     let at = from
     while (at > 0) {
-      const above = (at - 1) >> 1
-      const parent = list[above]!
+      const parentIndex = (at - 1) >> 1
+      const parent = list[parentIndex]!
       if (!isBefore(entry, parent)) break
       list[at] = parent
       parent.place = at
-      at = above
+      at = parentIndex
     }
     list[at] = entry
     entry.place = at
   }
 
-  private sink(entry: Entry, from: number): void {
+  private siftDown(entry: Entry, from: number): void {
     const { list } = this
     let at = from
     for (;;) {
-      let below = 2 * at + 1
-      if (below >= list.length) break
-      if (below + 1 < list.length && isBefore(list[below + 1]!, list[below]!)) below++
-      const child = list[below]!
+      let childIndex = 2 * at + 1
+      if (childIndex >= list.length) break
+      if (childIndex + 1 < list.length && isBefore(list[childIndex + 1]!, list[childIndex]!)) childIndex++
+      const child = list[childIndex]!
       if (!isBefore(child, entry)) break
       list[at] = child
       child.place = at
-      at = below
+      at = childIndex
     }
     list[at] = entry
     entry.place = at

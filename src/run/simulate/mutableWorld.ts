@@ -1,4 +1,6 @@
-/** MutableWorld: a world that changes in place, for long runs. It is the draft that `apply` fills, kept from choice to choice. */
+/**
+ * A global state that is updated in place, which speeds up long runs by reusing one `Draft` for all steps.
+ */
 import type { Operation } from '../../base/operation.ts'
 import type { StepInput } from '../../node/input.ts'
 import type { StepResult } from '../../node/step.ts'
@@ -14,25 +16,29 @@ import { type Due, dueInOrder, lossOrArrival } from '../due.ts'
 import { DueHeap, type HeapEntry } from './dueHeap.ts'
 import { type RecordedStep, recordedStep, StepWithoutOutput } from './recordedStep.ts'
 
-/** The world that a simulator drives: `MutableWorld`, or a slower one that tests compare it with. */
+/**
+ * The state that a simulator drives: `MutableWorld`, or the slower reference implementation used in tests.
+ */
 export interface SimulationBackend {
   readonly timeUs: number
   readonly folds: World['folds']
-  /** Who may lie, and what they know. */
-  readonly treason: Pick<World, 'traitors' | 'heard'>
-  /** Returns null and changes nothing if the choice is not possible now. */
+  /** The Byzantine nodes and the messages that they have received. */
+  readonly byzantine: Pick<World, 'traitors' | 'heard'>
+  /** Applies a choice. Returns null and changes nothing if the choice is not currently possible. */
   take(choice: Choice): RecordedStep | null
-  /** True if a handler refused the last choice after `ctx.pick`. With other picks it may be possible. */
+  /**
+   * Whether a handler refused the last choice after calling `ctx.pick`, so that other picks might succeed.
+   */
   readonly refusedPicks: boolean
-  /** The first of `dueInOrder`. */
+  /** Returns the earliest pending event, which is the first element of `dueInOrder`. */
   earliest(): Due | undefined
-  /** Everything that is due, in order. */
+  /** Returns all pending events in order. */
   due(): readonly Due[]
-  /** A copy of the whole world as it is now. */
+  /** Returns a snapshot of the current state. */
   finish(): World
 }
 
-/** A message on its way, or the timer of a node that fires first. */
+/** A message in flight, or the earliest timer of a node. */
 type Entry = HeapEntry & (Arrival | Alarm)
 interface Arrival {
   readonly kind: 'arrival'
@@ -51,22 +57,22 @@ const NO_PICKS: readonly number[] = []
 export class MutableWorld extends Draft implements SimulationBackend {
   refusedPicks = false
   protected override readonly step: (input: StepInput) => StepResult
-  /** Only this world has these objects. */
+  /** The node slots, which are private to this instance and therefore safe to mutate. */
   private readonly slots: Record<string, OwnSlot> = {}
   private readonly heap = new DueHeap<Entry>()
   private readonly alarms = new Map<string, HeapEntry & Alarm>()
-  private readonly asked: Record<string, Operation[]> = {}
+  private readonly operations: Record<string, Operation[]> = {}
   private readonly counts: Record<string, number>
-  /** The random streams that gave a number during the current choice. */
+  /** The random streams consumed during the current choice, so that a refusal can roll them back. */
   private drawn: string[] = []
   /** The picks of the current choice. */
   private picks: number[] = []
   private mayPick = false
   private readonly drawPick: (arity: number) => number
-  private readonly mayBeTakenBack: boolean
+  private readonly mayRollBack: boolean
   private readonly spent: { -readonly [Thing in keyof Spent]: Spent[Thing] }
 
-  /** `draw` gives an index for each `ctx.pick`, by the length of its list. */
+  /** `draw` returns an index for each call to `ctx.pick`, given the length of the list. */
   constructor(model: Model, first: World, stepping: Stepping, draw: (arity: number) => number) {
     super(model, first)
     this.drawPick = (arity: number) => {
@@ -74,14 +80,15 @@ export class MutableWorld extends Draft implements SimulationBackend {
       this.picks.push(index)
       return index
     }
-    this.mayBeTakenBack = model.options.refusals === 'stay'
+    this.mayRollBack = model.options.refusals === 'stay'
     this.spent = { ...first.spent }
     this.world.spent = this.spent
     this.step = (input) =>
       stepping.step(this.mayPick ? { ...input, picks: this.picks, draw: this.drawPick } : input)
     this.counts = { ...first.draws }
-    for (const [client, asked] of Object.entries(first.clients)) this.asked[client] = [...asked]
-    this.world.clients = sortedByName(this.asked)
+    for (const [client, operations] of Object.entries(first.clients))
+      this.operations[client] = [...operations]
+    this.world.clients = sortedByName(this.operations)
     for (const [name, slot] of Object.entries(first.nodes))
       this.setSlot(name, { ...slot, state: slot.state === null ? null : stepping.hold(slot.state) })
     this.world.nodes = this.slots
@@ -96,7 +103,7 @@ export class MutableWorld extends Draft implements SimulationBackend {
     return this.world.folds
   }
 
-  get treason(): Pick<World, 'traitors' | 'heard'> {
+  get byzantine(): Pick<World, 'traitors' | 'heard'> {
     return this.world
   }
 
@@ -161,7 +168,9 @@ export class MutableWorld extends Draft implements SimulationBackend {
     for (const [name, slot] of Object.entries(this.slots)) nodes[name] = { ...slot }
     const draws = Object.fromEntries(Object.entries(this.counts).filter(([, n]) => n > 0))
     const wire = this.inFlight()
-    const clients = Object.entries(this.world.clients).map(([name, asked]) => [name, [...asked]] as const)
+    const clients = Object.entries(this.world.clients).map(
+      ([name, operations]) => [name, [...operations]] as const,
+    )
     return {
       ...this.world,
       spent: { ...this.spent },
@@ -173,7 +182,7 @@ export class MutableWorld extends Draft implements SimulationBackend {
   }
 
   override find(parcel: Parcel): Envelope | null {
-    // The entry that is due first is also the first of its copies.
+    // Fast path: the entry that is due first is also the earliest among its duplicates.
     const first = this.heap.first()
     if (first?.kind === 'arrival' && sameParcel(first.envelope, parcel)) return first.envelope
     let found: Envelope | null = null
@@ -183,7 +192,7 @@ export class MutableWorld extends Draft implements SimulationBackend {
     return found
   }
 
-  /** By number, which is the order of sending. */
+  /** Returns the messages in flight by id, which is the order in which they were sent. */
   private inFlight(): Envelope[] {
     const found: Envelope[] = []
     for (const entry of this.heap.all()) if (entry.kind === 'arrival') found.push(entry.envelope)
@@ -219,26 +228,26 @@ export class MutableWorld extends Draft implements SimulationBackend {
   }
 
   protected override setLast(client: string, operation: Operation): void {
-    const asked = this.asked[client]!
-    asked[asked.length - 1] = operation
+    const operations = this.operations[client]!
+    operations[operations.length - 1] = operation
   }
 
   protected override addOperation(client: string, operation: Operation): void {
-    if (this.asked[client] === undefined) {
-      this.asked[client] = []
-      this.world.clients = sortedByName(this.asked)
+    if (this.operations[client] === undefined) {
+      this.operations[client] = []
+      this.world.clients = sortedByName(this.operations)
     }
-    this.asked[client]!.push(operation)
+    this.operations[client]!.push(operation)
   }
 
   protected override count(stream: string): number {
     const n = this.counts[stream] ?? 0
     this.counts[stream] = n + 1
-    if (this.mayBeTakenBack) this.drawn.push(stream)
+    if (this.mayRollBack) this.drawn.push(stream)
     return n
   }
 
-  /** Moves the entry of a timer that is armed again, so that no stale entry remains. */
+  /** Updates a node's heap entry in place when its earliest timer changes, so that no stale entry remains. */
   private setAlarm(node: string, timer: Timer | undefined): void {
     const alarm = this.alarms.get(node)
     if (timer === undefined) {

@@ -1,21 +1,21 @@
-/** RecordedStep: a choice as it was carried out. Little of it is kept, and the whole record is made on demand. */
+/** A compact record of an applied choice, from which the full `StepRecord` is built on demand. */
 import type { HandlerError } from '../../node/step.ts'
 import type { Choice } from '../../world/choice.ts'
 import { NONE, type StepRecord } from '../../world/draft.ts'
 import type { Envelope } from '../../world/world.ts'
 
 export interface RecordedStep {
-  /** With the picks that were made. */
+  /** The choice, including the picks that were made. */
   readonly choice: Choice
   readonly threw: HandlerError | null
-  moment(): StepRecord
+  toRecord(): StepRecord
 }
 
-export function recordedStep(moment: StepRecord): RecordedStep {
-  return { choice: moment.choice, threw: moment.threw, moment: () => moment }
+export function recordedStep(step: StepRecord): RecordedStep {
+  return { choice: step.choice, threw: step.threw, toRecord: () => step }
 }
 
-/** A step in which no handler threw, crashed, wrote, logged or gave output. Most steps of a long run are like this. */
+/** A step without an exception, crash, disk write, log line or output, like most steps of a long run. */
 export class StepWithoutOutput implements RecordedStep {
   readonly threw = null
 
@@ -27,7 +27,7 @@ export class StepWithoutOutput implements RecordedStep {
     private readonly arities: readonly number[],
   ) {}
 
-  moment(): StepRecord {
+  toRecord(): StepRecord {
     const { timeUs, choice, envelope, sent, arities } = this
     return {
       ...{ timeUs, choice, envelope, sent, outputs: NONE, logs: NONE, wrote: NONE, threw: null },

@@ -1,4 +1,4 @@
-/** simulate: one run in virtual time, chosen by a seed. The same seed gives the same trace on every machine. */
+/** Runs a deterministic simulation in virtual time and checks that its handlers are deterministic. */
 import type { Verdict } from '../../base/verdict.ts'
 import type { StepInput } from '../../node/input.ts'
 import { type HandlerError, isDifference, type StepResult } from '../../node/step.ts'
@@ -16,7 +16,7 @@ import { MutableWorld } from './mutableWorld.ts'
 import { BOUND, type SimulateOptions, type Simulation, Simulator } from './simulator.ts'
 
 /**
- * One random run in virtual time. The same seed gives the same run on every machine.
+ * Executes one random run in virtual time. The same seed produces the same run on every machine.
  *
  * ```ts
  * import { makeModel, protocols, requestBody, simulate } from 'splitbrain'
@@ -24,12 +24,14 @@ import { BOUND, type SimulateOptions, type Simulation, Simulator } from './simul
  * const twoPhaseCommit = protocols.find(({ name }) => name === 'two-phase-commit')!
  * const body = requestBody(twoPhaseCommit, 'begin', { tx: 't1' })
  * const requests = [{ atMs: 0, client: 'ann', to: 'tm', body }]
- * const run = simulate(makeModel(twoPhaseCommit), { seed: 7, requests, faults: { untilMs: 500, crashes: 1 } })
+ * const faults = { untilMs: 500, crashes: 1 }
+ * const run = simulate(makeModel(twoPhaseCommit), { seed: 7, requests, faults })
  * console.log(run.verdicts.every(({ kind }) => kind === 'held')) // true
  * ```
  *
- * Makes one run, and then runs every handler again on the same input. The first step that differs breaks `NoThrow`.
- * On a `set` wire each copy is still delivered once, because duplication is a fault here.
+ * After the run, every handler is called again with the same input, and the first step whose result differs
+ * violates `NoThrow`. Even with `wire=set`, each message is delivered only once, because the simulator treats
+ * duplication as a fault.
  */
 export function simulate(model: Model, options: SimulateOptions = {}): Simulation {
   const quick = record(model, options, sharedStateStepping())
@@ -37,16 +39,17 @@ export function simulate(model: Model, options: SimulateOptions = {}): Simulatio
   if (difference === null) return quick.run
   const careful = record(model, options, doubleRunStepping())
   if (careful.run.moments.some(({ threw }) => threw !== null && isDifference(threw))) return careful.run
-  if (!difference.ofSharing) return withDifference(quick.run, difference)
-  // The handler caught the error that it got for editing a shared record. It must not notice that records are shared.
+  if (!difference.dueToSharing) return withDifference(quick.run, difference)
+  // The handler caught the error from modifying a shared record. Sharing must not be observable, so use the
+  // run without it.
   const another = careful.runAgain()
   return another === null ? careful.run : withDifference(careful.run, another)
 }
 
-/** `ofSharing` is true if the step goes the same way on the same kind of draft. */
-type Found = Difference & { readonly ofSharing: boolean }
+/** `dueToSharing` is set if the step is reproducible under the stepping strategy that first ran it. */
+type FoundDifference = Difference & { readonly dueToSharing: boolean }
 
-/** Makes one run and keeps every call of a handler, so that `runAgain` can compare. */
+/** Executes one run and records every handler call, so that `runAgain` can repeat and compare them. */
 function record(model: Model, options: SimulateOptions, stepping: Stepping) {
   const calls: { readonly input: StepInput; readonly result: StepResult; readonly steps: number }[] = []
   const simulator: Simulator = new Simulator(model, options, (whole, first, draw) => {
@@ -59,24 +62,24 @@ function record(model: Model, options: SimulateOptions, stepping: Stepping) {
   })
   return {
     run: simulator.run(),
-    runAgain(): Found | null {
+    runAgain(): FoundDifference | null {
       for (const { input, result, steps } of calls) {
         const error = runAgain(input, result)
-        if (error !== null) return { steps, error, ofSharing: sameAgain(input, result, stepping.step) }
+        if (error !== null) return { steps, error, dueToSharing: sameAgain(input, result, stepping.step) }
       }
       return null
     },
   }
 }
 
-/** A step that gave another result when it was run again. */
+/** A step that produced a different result when it was repeated. */
 interface Difference {
-  /** The length of the trace with the step. */
+  /** The length of the trace up to and including that step. */
   readonly steps: number
   readonly error: HandlerError
 }
 
-/** The run with `NoThrow` broken by the difference, unless something was thrown before. */
+/** Returns the run with the difference reported as a `NoThrow` violation, unless a handler threw earlier. */
 function withDifference(run: Simulation, { steps, error }: Difference): Simulation {
   const verdict: Verdict<Choice> = {
     kind: 'broken',
@@ -85,7 +88,7 @@ function withDifference(run: Simulation, { steps, error }: Difference): Simulati
     trace: run.trace.slice(0, steps),
     bound: BOUND,
   }
-  const moments = run.moments.map((moment, i) => (i === steps - 1 ? { ...moment, threw: error } : moment))
+  const moments = run.moments.map((step, i) => (i === steps - 1 ? { ...step, threw: error } : step))
   const others = run.verdicts.filter(
     (other) => other.property !== NO_THROW || (other.kind === 'broken' && other.trace.length < steps),
   )

@@ -1,4 +1,4 @@
-/** Simulator: a run in virtual time, chosen by a seed. What is due first happens, or a fault happens instead. */
+/** The discrete-event simulator, which applies the earliest pending event or injects a seeded fault. */
 
 import type { Value } from '../../base/canonical.ts'
 import { type RandomStream, randomStream } from '../../base/random.ts'
@@ -18,38 +18,38 @@ import { type FaultPlan, type Planned, type PlannedRequest, planOf } from './fau
 import type { SimulationBackend } from './mutableWorld.ts'
 import type { RecordedStep } from './recordedStep.ts'
 
-/** The seed of a run, its length, its faults, and what clients ask. */
+/** The seed, length, faults and client requests of a run. */
 export interface SimulateOptions {
   readonly seed?: number
-  /** Where to begin; the first world of the model by default. */
+  /** The state to start from. Default: the model's initial state. */
   readonly from?: World
-  /** When the run ends, in virtual milliseconds from where it began. Default: 10,000. */
+  /** The duration of the run, in virtual milliseconds. Default: 10,000. */
   readonly untilMs?: number
-  /** Ends a run that never comes to rest. Default: 10,000. */
+  /** The maximum number of steps, which ends a run that never becomes quiescent. Default: 10,000. */
   readonly maxSteps?: number
   readonly faults?: FaultPlan
-  /** Requests of clients: when, by whom, to whom. */
+  /** The client requests to issue, each with its time, sender and receiver. */
   readonly requests?: readonly PlannedRequest[]
 }
 
-/** A run: its steps, what was to be seen of each, and a verdict for each property. */
+/** A completed run: its trace, a record of each step, and a verdict for each property. */
 export interface Simulation {
   readonly model: Model
-  /** The worlds before the first step and after the last. The others are not kept. */
+  /** The state before the first step. `last` is the final state; intermediate states are not stored. */
   readonly first: World
   readonly last: World
   readonly trace: readonly Choice[]
   readonly moments: readonly StepRecord[]
   readonly verdicts: readonly Verdict<Choice>[]
-  /** Which budget ended the run before its time, or null. */
+  /** The limit that ended the run early, or null. */
   readonly stopped: string | null
 }
 
-/** What a single run covers. */
+/** The bound reported in the verdicts of a single run. */
 export const BOUND = { driver: 'simulate', runs: 1, budgets: [] } as const
 
-/** How many messages traitors may make up in one run. Without a limit, each could lead to another. */
-const MAX_UNASKED = 20
+/** The maximum number of fabricated messages per run. Without a limit, each one could trigger another. */
+const MAX_FABRICATED = 20
 
 export class Simulator {
   private readonly model: Model
@@ -63,19 +63,19 @@ export class Simulator {
   private readonly trace: Choice[] = []
   private readonly records: RecordedStep[] = []
   private readonly broken = new Map<string, { why: string; steps: number }>()
-  /** What has to hold after every choice. */
+  /** The invariants, which are checked after every step. */
   private readonly always: {
     readonly name: string
     readonly judge: AnyProperty['judge'] & { readonly kind: 'always' | 'atRest' }
     readonly fold: number
-    /** The fold that was judged last. Most steps leave it as it is. */
+    /** The fold that was last checked. Most steps leave it unchanged, so the check can be skipped. */
     judged?: Value
   }[] = []
   private readonly startUs: number
   private readonly first: World
   private readonly backend: SimulationBackend
   private stopped: string | null = null
-  private unasked = 0
+  private fabricated = 0
 
   constructor(
     model: Model,
@@ -96,7 +96,7 @@ export class Simulator {
       lies: randomStream(seed, 'lies'),
     }
     const boot = options.from === undefined ? begin(this.model) : { world: options.from, moments: [] }
-    const threw = boot.moments.find((moment) => moment.threw !== null)?.threw
+    const threw = boot.moments.find((step) => step.threw !== null)?.threw
     if (threw) this.broken.set(NO_THROW, { why: threw.message, steps: 0 })
     this.first = boot.world
     this.startUs = this.first.timeUs
@@ -104,7 +104,7 @@ export class Simulator {
     this.plan = planOf(this.model, options, this.startUs)
   }
 
-  /** How many choices were carried out so far. */
+  /** The number of choices applied so far. */
   get steps(): number {
     return this.trace.length
   }
@@ -131,31 +131,31 @@ export class Simulator {
     const { model, first, trace, records, stopped } = this
     const threw = this.broken.get(NO_THROW)
     const verdicts = model.properties.map((p, i) => this.verdict(p, i)).filter((v) => v !== null)
-    if (threw !== undefined) verdicts.unshift(this.brokenBy(NO_THROW, threw))
+    if (threw !== undefined) verdicts.unshift(this.violation(NO_THROW, threw))
     let moments: readonly StepRecord[] | null = null
     return {
       ...{ model, first, last: this.backend.finish(), trace, stopped, verdicts },
       get moments() {
-        moments ??= records.map((step) => step.moment())
+        moments ??= records.map((step) => step.toRecord())
         return moments
       },
     }
   }
 
-  /** Lets the next thing happen that is due by then, perhaps with a fault. Returns false if nothing is due. */
+  /** Applies the next event due by `untilUs`, possibly with a fault. Returns false if there is none. */
   private takeDue(earliest: Due, untilUs: number): boolean {
     if (earliest.dueUs > untilUs) return false
-    if (this.takeSomehow(this.withFaults(earliest.choice, earliest.dueUs), earliest.dueUs)) return true
-    // A handler refused it, so it waits, and the next one that is possible now goes first.
+    if (this.takeWithValidPicks(this.withFaults(earliest.choice, earliest.dueUs), earliest.dueUs)) return true
+    // The handler refused the event, so defer it and apply the next one that is possible.
     for (const { choice, dueUs } of this.backend.due().slice(1)) {
       if (dueUs > untilUs) return false
-      if (this.takeSomehow(this.withFaults(choice, dueUs), dueUs)) return true
+      if (this.takeWithValidPicks(this.withFaults(choice, dueUs), dueUs)) return true
     }
     return false
   }
 
-  /** Carries a choice out. If the handler refuses the random picks, others are tried that it accepts. */
-  private takeSomehow(choice: Choice, dueUs: number): boolean {
+  /** Applies a choice. If the handler refuses the random picks, retries with picks that it accepts. */
+  private takeWithValidPicks(choice: Choice, dueUs: number): boolean {
     if (this.take(choice)) return true
     if (!this.backend.refusedPicks || (choice.kind !== 'deliver' && choice.kind !== 'fire')) return false
     const { nodes, timeUs } = this.backend.finish()
@@ -171,7 +171,7 @@ export class Simulator {
     return this.take({ ...choice, picks })
   }
 
-  private mayBeHit({ from, to }: Parcel): boolean {
+  private isSubjectToFaults({ from, to }: Parcel): boolean {
     return (
       !this.options.faults?.sparesClients || [from, to].every((name) => this.model.nodes[name] !== undefined)
     )
@@ -182,7 +182,7 @@ export class Simulator {
     if (faults === undefined || dueUs > this.startUs + faults.untilMs * 1000) return due
     const choice = due.kind === 'deliver' ? this.withLies(due, faults) : due
     const toNode = choice.kind === 'deliver' && this.model.nodes[choice.parcel.to] !== undefined
-    if (choice.kind === 'deliver' && this.mayBeHit(choice.parcel)) {
+    if (choice.kind === 'deliver' && this.isSubjectToFaults(choice.parcel)) {
       if (this.random.network.chance(faults.loss ?? 0)) return { kind: 'drop', parcel: choice.parcel }
       if (this.random.network.chance(faults.duplicate ?? 0))
         this.take({ kind: 'duplicate', parcel: choice.parcel })
@@ -203,37 +203,40 @@ export class Simulator {
     }
   }
 
-  /** Replaces the message of a traitor by a lie, or by nothing. */
+  /** Randomly replaces or withholds a message from a Byzantine node, or sends an extra one. */
   private withLies(
     due: Choice & { kind: 'deliver' },
     { lies = 0, strategies = STRATEGIES }: FaultPlan,
   ): Choice {
     const { parcel } = due
     const { from: node, to } = parcel
-    const { treason } = this.backend
-    const dice = this.random.lies
-    if (!treason.traitors.includes(node) || !dice.chance(lies) || strategies.length === 0) return due
-    const strategy = dice.choose(strategies)
-    const bodies = insteadBy(strategy, this.model, treason, parcel)
+    const { byzantine } = this.backend
+    const rng = this.random.lies
+    if (!byzantine.traitors.includes(node) || !rng.chance(lies) || strategies.length === 0) return due
+    const strategy = rng.choose(strategies)
+    const bodies = insteadBy(strategy, this.model, byzantine, parcel)
     if (bodies.length === 0) return due
-    const unasked = strategy === 'replay' || strategy === 'forge'
-    if (unasked && ++this.unasked > MAX_UNASKED) return due
-    const body = strategy === 'equivocate' ? this.toldTo(to, parcel, bodies) : dice.choose(bodies)
+    const fabricated = strategy === 'replay' || strategy === 'forge'
+    if (fabricated && ++this.fabricated > MAX_FABRICATED) return due
+    const body = strategy === 'equivocate' ? this.versionFor(to, parcel, bodies) : rng.choose(bodies)
     if (body === parcel.body) return due
-    const lie: Choice = { kind: 'lie', node, to, instead: unasked ? null : parcel, body }
+    const lie: Choice = { kind: 'lie', node, to, instead: fabricated ? null : parcel, body }
     if (body === null) return lie
     this.take(lie)
-    return unasked ? due : { ...due, parcel: { ...parcel, body } }
+    return fabricated ? due : { ...due, parcel: { ...parcel, body } }
   }
 
-  /** All traitors tell a receiver the same version throughout a run: the truth, or one of the others. */
-  private toldTo(to: string, parcel: Parcel, others: readonly (Parcel['body'] | null)[]) {
+  /**
+   * Returns the version of a message that `to` receives, which may be the original. All Byzantine nodes make
+   * the same selection for a receiver throughout a run.
+   */
+  private versionFor(to: string, parcel: Parcel, others: readonly (Parcel['body'] | null)[]) {
     const sides = [parcel.body, ...others]
     const side = randomStream(this.model.options.seed, `lies to ${to}`).integer(0, 1_000_000)
     return sides[side % sides.length]!
   }
 
-  /** Carries a choice out with random picks. Returns false if it is not possible. */
+  /** Applies a choice with random picks. Returns false if it is not possible. */
   private take(choice: Choice): boolean {
     const step = this.backend.take(choice)
     if (step === null) return false
@@ -256,10 +259,10 @@ export class Simulator {
     }
   }
 
-  /** Null for a property that a single run cannot judge. */
+  /** Returns the verdict on a property, or null if a single run cannot check it. */
   private verdict(property: AnyProperty, i: number): Verdict<Choice> | null {
-    const broken = this.broken.get(property.name) ?? this.atTheEnd(property, i)
-    if (broken !== null) return this.brokenBy(property.name, broken)
+    const broken = this.broken.get(property.name) ?? this.violationAtEnd(property, i)
+    if (broken !== null) return this.violation(property.name, broken)
     const { kind } = property.judge
     if (this.stopped !== null && kind !== 'always')
       return { kind: 'gaveUp', property: property.name, budget: this.stopped, bound: BOUND }
@@ -268,12 +271,15 @@ export class Simulator {
     return { kind: 'held', property: property.name, bound: isExcused ? { ...BOUND, excused: 1 } : BOUND }
   }
 
-  private brokenBy(property: string, { why, steps }: { why: string; steps: number }): Verdict<Choice> {
+  private violation(property: string, { why, steps }: { why: string; steps: number }): Verdict<Choice> {
     return { kind: 'broken', property, why, trace: this.trace.slice(0, steps), bound: BOUND }
   }
 
-  /** `atRest` is judged where the run came to rest; `afterRepair` at the end, if the run was long enough to repair. */
-  private atTheEnd(property: AnyProperty, i: number): { why: string; steps: number } | null {
+  /**
+   * Checks the properties that apply at the end of a run: `atRest` if the run is quiescent, and `eventually`
+   * and `afterRepair` unless the step limit cut it short.
+   */
+  private violationAtEnd(property: AnyProperty, i: number): { why: string; steps: number } | null {
     const steps = this.trace.length
     if (this.stopped !== null) return null
     if (property.judge.kind === 'atRest' && this.backend.earliest() === undefined) {
@@ -290,7 +296,7 @@ export class Simulator {
   }
 
   private schedule(atUs: number, choice: Choice): void {
-    const place = this.plan.findIndex((entry) => entry.atUs > atUs)
-    this.plan.splice(place < 0 ? this.plan.length : place, 0, { atUs, choice })
+    const index = this.plan.findIndex((entry) => entry.atUs > atUs)
+    this.plan.splice(index < 0 ? this.plan.length : index, 0, { atUs, choice })
   }
 }

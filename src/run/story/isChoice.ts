@@ -1,9 +1,9 @@
-/** isChoice: whether a value from a file has the shape of a choice. */
+/** Validates that a value read from a file has the shape of a `Choice`. */
 import * as v from 'valibot'
 import { objectOf } from '../../base/schema.ts'
 import type { Choice } from '../../world/choice.ts'
 
-/** Checks every field that a driver reads. `apply` says whether the choice is possible. */
+/** Checks every field that a driver reads. Whether the choice is possible is left to `apply`. */
 export function isChoice(value: unknown): value is Choice {
   const kind = v.is(KIND, value) ? value.kind : ''
   return Object.hasOwn(FIELDS, kind) && v.is(FIELDS[kind as Choice['kind']], value)

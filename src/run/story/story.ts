@@ -1,4 +1,4 @@
-/** Stories as files: one JSON text that holds all that is needed to understand a failure and to play it again. */
+/** Reads and writes trace files, JSON documents with everything needed to understand and replay a failure. */
 import * as v from 'valibot'
 import { anyObject } from '../../base/schema.ts'
 import type { Model } from '../../world/model.ts'
@@ -10,15 +10,15 @@ import { worldHash } from './worldHash.ts'
 
 const STORY_SCHEMA = 1
 
-/** A story with a picture for readers without the program, and hashes that show whether the program has changed. */
+/** A saved trace, with a diagram for readers who lack the program and hashes that detect changes to it. */
 export interface StoryFile extends Story {
   readonly schemaVersion: typeof STORY_SCHEMA
-  /** The property that breaks at the end, or null if the story is only shown. */
+  /** The property violated at the end, or null if the trace is only an illustration. */
   readonly property: string | null
   readonly why: string | null
-  /** The picture, as golden text. */
+  /** The timeline diagram, as plain text. */
   readonly timeline: string
-  /** One hash for the first world, and one for the world after every step. */
+  /** The hashes of the initial state and of the state after each step. */
   readonly worlds: readonly string[]
 }
 
@@ -28,14 +28,14 @@ export interface StoryInput extends Story {
   readonly timeline: string
 }
 
-/** Thrown for an invalid story file. Says what is wrong in one sentence. */
+/** Thrown for an invalid trace file. The message describes the problem in one sentence. */
 export class StoryProblem extends Error {
   override readonly name = 'StoryProblem'
 }
 
 /**
- * The story as one JSON text that ends in a newline, always the same for the same story. Throws
- * `StoryProblem` if the trace does not replay on `model` from `first`: a file holds only what can be told.
+ * Serializes a trace as deterministic JSON that ends in a newline. Throws `StoryProblem` if the trace does
+ * not replay on `model` from `first`, so that every file is replayable when it is written.
  */
 export function writeStory(input: StoryInput, model: Model, first: World): string {
   const { worlds, stopped } = replay(model, first, input.trace)
@@ -58,7 +58,7 @@ export function writeStory(input: StoryInput, model: Model, first: World): strin
   return `${JSON.stringify(file, null, 1)}\n`
 }
 
-/** Reads a story. Throws `StoryProblem` naming the field that is missing or of the wrong kind. */
+/** Parses a trace file. Throws `StoryProblem` naming any field that is missing or has the wrong type. */
 export function readStory(text: string): StoryFile {
   const file = parse(text)
   if (file['schemaVersion'] !== STORY_SCHEMA)
@@ -85,22 +85,21 @@ export type Retold =
       readonly kind: 'told'
       readonly replayed: Replayed
       /**
-       * Null if the program does exactly what it did. Otherwise the first step (0 is the first world)
-       * after which its world is another one, or that is no longer possible.
+       * The first step that is no longer possible or that leads to a different state, where 0 means the
+       * initial state. Null if the program behaves exactly as recorded.
        */
       readonly changedAt: number | null
     }
-  /** Only with `exact`: the program has changed, so this is not the story that was written down. */
+  /** Returned only with `exact`, if the program no longer behaves as recorded. */
   | { readonly kind: 'refused'; readonly changedAt: number; readonly why: string }
 
 /**
- * Plays a story on a program, as far as its choices are possible: does my fix survive the same story? With
- * `exact` it refuses where the program does not do, step by step, what it did when the story was written.
+ * Replays a saved trace for as long as its choices are possible, for example to test a fix against the same
+ * schedule. With `exact`, the replay is refused unless every step matches the recording.
  *
- * What a program *is* cannot be hashed soundly: its source text changes with every bundler, and what it calls
- * is not in it. So a story keeps what the program *did*: a hash of every world it passed through (states,
- * timers, disks, wire, clients, folds of the properties, virtual time). That sees every change of behaviour
- * this story meets, and no other: a change that only another story would show is not reported.
+ * The program itself cannot be hashed reliably, because its source text depends on the bundler and omits the
+ * code it calls. The file therefore records behavior, as a hash of each state (see `worldHash`). This detects
+ * every change that affects this trace, but none that only other traces would reveal.
  */
 export function retell(
   story: StoryFile,
@@ -114,7 +113,7 @@ export function retell(
   )
   if (at < 0) return { kind: 'told', replayed, changedAt: null }
   if (options.exact !== true) return { kind: 'told', replayed, changedAt: at }
-  const place = at === 0 ? 'in the first world' : `at step ${at}`
+  const location = at === 0 ? 'in the first world' : `at step ${at}`
   const how =
     replayed.stopped !== null && replayed.stopped.step <= at
       ? replayed.stopped.why
@@ -122,7 +121,7 @@ export function retell(
   return {
     kind: 'refused',
     changedAt: at,
-    why: `${story.program} has changed since this story was written; it differs first ${place}: ${how}`,
+    why: `${story.program} has changed since this story was written; it differs first ${location}: ${how}`,
   }
 }
 

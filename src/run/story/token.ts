@@ -1,4 +1,4 @@
-/** Tokens: a whole story in one short word that can be pasted into a message and replayed elsewhere. */
+/** Encodes a trace as a short token that can be pasted into a message and replayed elsewhere. */
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import type { Json } from '../../base/canonical.ts'
 import type { OperationId } from '../../node/node.ts'
@@ -6,21 +6,21 @@ import type { Budgets } from '../../world/budgets.ts'
 import type { Choice, HandlerPath, Parcel, Timed } from '../../world/choice.ts'
 import type { ClientRequest, ModelOptions } from '../../world/model.ts'
 
-/** What a token holds: which program, filled in how, and every choice from the first world on. */
+/** The contents of a token: the program, its configuration, and every choice from the initial state on. */
 export interface Story {
-  /** A protocol's name, or `exercise:` and the name of an exercise. */
+  /** The name of a protocol, or `exercise:` followed by the name of an exercise. */
   readonly program: string
-  /** Alternatives in force, as `rule=name`. */
+  /** The active rule variants, each as `rule=name`. */
   readonly rules: readonly string[]
   readonly names: readonly string[]
   readonly params: { readonly [name: string]: Json }
   readonly options: Partial<ModelOptions>
-  /** What clients ask by themselves, one request after the other. Left out if they ask nothing. */
+  /** The requests that each scripted client issues in sequence. Omitted if there are none. */
   readonly clients?: { readonly [client: string]: readonly ClientRequest[] } | undefined
-  /** The budgets of a search from here, if they are not the default. */
+  /** The budgets for a search that continues from this trace, if they differ from the defaults. */
   readonly budgets?: Partial<Budgets> | undefined
   readonly trace: readonly Choice[]
-  /** The result of `metBy` when the token was made, if it is known. */
+  /** The hash from `metBy` at the time the token was created, if known. */
   readonly met?: string | undefined
 }
 
@@ -47,9 +47,9 @@ export function tokenOf(story: Story): string {
   return PREFIX + deflateRawSync(JSON.stringify(compact), { level: 9 }).toString('base64url')
 }
 
-/** Throws `TokenProblem` with one sentence that says what is wrong with the token. */
+/** Decodes a token. Throws `TokenProblem` with a one-sentence explanation if it is invalid. */
 export function storyOf(token: string): Story {
-  // Mail and screens break long words into lines, and screens draw a margin beside them.
+  // Remove the line breaks and box borders that come along when a token is copied from email or a terminal.
   const text = token.replace(/[\s┃│|]+/g, '')
   if (!text.startsWith(PREFIX)) {
     if (/^sb\d+\./.test(text))
@@ -83,16 +83,16 @@ export function storyOf(token: string): Story {
   }
 }
 
-/** JSON has no word for a budget without an end. */
-const ENDLESS = -1
+/** The encoding of an unlimited budget, since JSON cannot represent `Infinity`. */
+const UNLIMITED = -1
 
 function packBudgets(budgets: Partial<Budgets>): Partial<Budgets> | 0 {
   if (Object.keys(budgets).length === 0) return 0
-  return budgets.timeouts === Number.POSITIVE_INFINITY ? { ...budgets, timeouts: ENDLESS } : budgets
+  return budgets.timeouts === Number.POSITIVE_INFINITY ? { ...budgets, timeouts: UNLIMITED } : budgets
 }
 
 function unpackBudgets(budgets: Partial<Budgets>): Partial<Budgets> {
-  return budgets.timeouts === ENDLESS ? { ...budgets, timeouts: Number.POSITIVE_INFINITY } : budgets
+  return budgets.timeouts === UNLIMITED ? { ...budgets, timeouts: Number.POSITIVE_INFINITY } : budgets
 }
 
 type Packed = readonly [string, ...unknown[]]

@@ -1,4 +1,4 @@
-/** worldHash: short hashes of the worlds of a story. They tell whether a program still does what it did. */
+/** Computes short hashes of the states in a trace, to detect whether a program's behavior has changed. */
 import { createHash } from 'node:crypto'
 import { begin } from '../../world/apply.ts'
 import type { Choice } from '../../world/choice.ts'
@@ -8,8 +8,8 @@ import { replay } from '../replay.ts'
 import type { Story } from './token.ts'
 
 /**
- * States, timers, disks, wire, clients, folds of the properties, and virtual time. 48 bits: enough to tell two
- * versions of one step apart, and short enough for a line of a file.
+ * Hashes the node states, timers, disks, messages in flight, clients, property folds and virtual time. 48
+ * bits are enough to distinguish two versions of a step, and short enough for one line of a file.
  */
 export function worldHash(world: World): string {
   const deadlines = Object.values(world.nodes).flatMap((slot) => slot.timers.map((timer) => timer.dueUs))
@@ -17,15 +17,15 @@ export function worldHash(world: World): string {
 }
 
 /**
- * One hash of 32 bits for all the worlds that a trace leads through from the model's first one, as much as a token
- * has room for; undefined if it does not get to its end.
+ * Returns one hash of all the states that a trace passes through from the initial state, or undefined if the
+ * trace does not replay to its end. The hash has 32 bits to keep tokens short.
  */
 export function metBy(model: Model, trace: readonly Choice[]): string | undefined {
   const { worlds, stopped } = replay(model, begin(model).world, trace)
   return stopped === null ? pathHash(worlds) : undefined
 }
 
-/** True if a replay to the end led through other worlds than the first run. */
+/** Returns whether a complete replay passed through different states than the original run. */
 export function isAnother({ met }: Pick<Story, 'met'>, worlds: readonly World[]): boolean {
   return met !== undefined && met !== pathHash(worlds)
 }

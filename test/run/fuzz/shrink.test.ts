@@ -7,7 +7,7 @@ import { alternatives } from '../../../src/protocols/index.ts'
 import { explore } from '../../../src/run/explore/explore.ts'
 import { shorterEnding } from '../../../src/run/fuzz/shorterEnding.ts'
 import { isFault, shrink } from '../../../src/run/fuzz/shrink.ts'
-import { lessThan, shrinkableValues } from '../../../src/run/fuzz/shrinkableValues.ts'
+import { shrinkableValues, smallerDistances } from '../../../src/run/fuzz/shrinkableValues.ts'
 import { disturbs, judgeOf } from '../../../src/run/judgeRun.ts'
 import { replay } from '../../../src/run/replay.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
@@ -134,7 +134,7 @@ describe.each([
       const { worlds } = replay(one.model, one.first, short.trace)
       for (const [at, choice] of short.trace.entries())
         for (const amount of shrinkableValues(one.model, choice, worlds[at]!.timeUs))
-          for (const over of lessThan(amount)) {
+          for (const over of smallerDistances(amount)) {
             tried++
             expect(brokenAt(one, short.trace.with(at, amount.at(over))), one.property).toBe(null)
           }

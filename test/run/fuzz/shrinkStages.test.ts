@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { defineNode } from '../../../src/node/node.ts'
 import { shorterEnding } from '../../../src/run/fuzz/shorterEnding.ts'
 import { shrink } from '../../../src/run/fuzz/shrink.ts'
-import { lessThan } from '../../../src/run/fuzz/shrinkableValues.ts'
+import { smallerDistances } from '../../../src/run/fuzz/shrinkableValues.ts'
 import { begin } from '../../../src/world/apply.ts'
 import type { Choice } from '../../../src/world/choice.ts'
 import { property } from '../../../src/world/property.ts'
@@ -117,9 +117,9 @@ describe('smaller values', () => {
 
   test('each number is tried at nothing first and a single step less last', () => {
     const at = () => deliver
-    expect(lessThan({ over: 10, step: 1, at })).toEqual([0, 5, 8, 9])
-    expect(lessThan({ over: 2500, step: 1000, at })).toEqual([0, 1000, 2000])
-    expect(lessThan({ over: 0, step: 1, at })).toEqual([])
+    expect(smallerDistances({ distance: 10, step: 1, at })).toEqual([0, 5, 8, 9])
+    expect(smallerDistances({ distance: 2500, step: 1000, at })).toEqual([0, 1000, 2000])
+    expect(smallerDistances({ distance: 0, step: 1, at })).toEqual([])
   })
 })
 

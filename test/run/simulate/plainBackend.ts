@@ -27,7 +27,7 @@ export class PlainBackend implements SimulationBackend {
     return this.world.folds
   }
 
-  get treason(): World {
+  get byzantine(): World {
     return this.world
   }
 
