@@ -2,8 +2,8 @@
 
 import { byText, canonicalText, type Json, type Value } from '../base/canonical.ts'
 import { EMPTY_TEXT } from '../base/emptyText.ts'
-import { queuePriority } from './firstOutFirst.ts'
 import { type HistoryOperation, HistoryProblem, operationName, valueText } from './history.ts'
+import { queuePriority } from './queuePriority.ts'
 
 /** An operation as passed to a model. If `known` is false, the outcome is unknown and any result is valid. */
 export interface ModelCall {

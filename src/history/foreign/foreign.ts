@@ -1,10 +1,10 @@
 /** Reads histories recorded by other tools: Jepsen's EDN, logs and history.txt, as well as JSON and CSV. */
 import type { Json } from '../../base/canonical.ts'
 import type { HistoryEvent } from '../read.ts'
+import { chronological } from './chronological.ts'
 import { EdnProblem, EdnReader } from './edn.ts'
 import { plainText } from './encoding.ts'
 import { type Fields, normalizeKeyword, withNames } from './fields.ts'
-import { chronological } from './inTurn.ts'
 import { isJson, jsonForms } from './json.ts'
 import { lineFinder } from './lineFinder.ts'
 import { type Located, problemAt } from './problem.ts'

@@ -1,7 +1,7 @@
 /** Splits records that describe a whole operation, with `start` and `end`, into invocations and responses. */
 import type { Json } from '../../base/canonical.ts'
+import { byTime, timesOf } from './chronological.ts'
 import { type Fields, normalizeKeyword, withNames } from './fields.ts'
-import { byTime, timesOf } from './inTurn.ts'
 import { type Located, problemAt } from './problem.ts'
 
 interface Operation {

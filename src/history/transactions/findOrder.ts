@@ -1,10 +1,10 @@
 /** Searches for an order of the unordered writes that satisfies an isolation level. */
 import type { Budget } from '../budget.ts'
-import { type Clause, type Conflict, type Literal, Solver, type Theory } from './clauses.ts'
 import type { Version } from './evidence.ts'
 import { edgesOf, type Graph } from './graph.ts'
-import { type Cycle, TopologicalOrder } from './liveOrder.ts'
 import { Precedence } from './precedence.ts'
+import { type Clause, type Conflict, type Literal, Solver, type Theory } from './solver.ts'
+import { type Cycle, TopologicalOrder } from './topologicalOrder.ts'
 
 /**
  * The result of the search.

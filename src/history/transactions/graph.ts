@@ -1,8 +1,8 @@
 /** Builds the transaction dependency graph from the evidence. */
 import type { Budget } from '../budget.ts'
 import type { Evidence, KeyEvidence, Order, Version } from './evidence.ts'
+import { inProcessOrder, inRealTime } from './externalOrder.ts'
 import type { Kind, Level } from './levels.ts'
-import { inProcessOrder, inRealTime } from './outside.ts'
 import type { Transaction } from './transaction.ts'
 
 /** A dependency of `to` on `from`. Both are indexes into `Evidence.transactions`. */

@@ -19,10 +19,10 @@ import { type Evidence, type Order, Stop } from './evidence.ts'
 import { type Graph, graphOf } from './graph.ts'
 import { LEVELS, type Level, type LevelName } from './levels.ts'
 import { evidenceOfLists } from './listAppend.ts'
-import { orderWrites, withOrders } from './open.ts'
 import { evidenceOfRegisters } from './rwRegister.ts'
 import { keyed, type Transaction, type TransactionModel, transactionsOf } from './transaction.ts'
 import { worstCycle } from './worstCycle.ts'
+import { orderWrites, withOrders } from './writeOrder.ts'
 
 interface IsolatedOptions {
   readonly model: TransactionModel

@@ -2,10 +2,10 @@
 import { type NamedCycle, nameCycle } from './anomaly.ts'
 import { CLASSES, type CycleClass, cyclicComponents, smallestCycle, weakestOf } from './cycles.ts'
 import type { Evidence } from './evidence.ts'
+import { isBefore } from './externalOrder.ts'
 import { type Edge, externalOrderOf, type Graph } from './graph.ts'
 import type { Level } from './levels.ts'
 import { lostUpdate } from './lostUpdate.ts'
-import { isBefore } from './outside.ts'
 import type { TransactionModel } from './transaction.ts'
 
 /** The largest component in which chains of process or real-time edges are collapsed into single edges. */

@@ -2,19 +2,14 @@
 import { describe, expect, test } from 'vitest'
 import { type RandomStream, randomStream } from '../../../src/base/random.ts'
 import { Budget } from '../../../src/history/budget.ts'
-import {
-  type Conflict,
-  type Literal,
-  Solver,
-  type Theory,
-} from '../../../src/history/transactions/clauses.ts'
 import { graphOf } from '../../../src/history/transactions/graph.ts'
 import { isolated } from '../../../src/history/transactions/isolated.ts'
 import { LEVELS, type LevelName } from '../../../src/history/transactions/levels.ts'
-import { TopologicalOrder } from '../../../src/history/transactions/liveOrder.ts'
-import { orderWrites } from '../../../src/history/transactions/open.ts'
 import { evidenceOfRegisters } from '../../../src/history/transactions/rwRegister.ts'
+import { type Conflict, type Literal, Solver, type Theory } from '../../../src/history/transactions/solver.ts'
+import { TopologicalOrder } from '../../../src/history/transactions/topologicalOrder.ts'
 import { transactionsOf } from '../../../src/history/transactions/transaction.ts'
+import { orderWrites } from '../../../src/history/transactions/writeOrder.ts'
 import { type Contention, contendedTransactions } from './contendedTransactions.ts'
 
 describe('an order that keeps its edges', () => {

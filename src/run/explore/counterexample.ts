@@ -1,8 +1,8 @@
 /** Reconstructs the counterexample for a violation that a search has found. */
 import type { Choice } from '../../world/choice.ts'
 import { choicesAlong, pathTo } from './choicesAlong.ts'
-import { lossText, minimizeLosses } from './fewestLosses.ts'
 import type { FinishedSearch } from './judgeFutures.ts'
+import { lossText, minimizeLosses } from './minimizeLosses.ts'
 import { Row } from './rows.ts'
 import type { Finding } from './searchTogether.ts'
 import type { Aftermath } from './space.ts'

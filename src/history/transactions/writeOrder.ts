@@ -1,6 +1,6 @@
 /** Decides whether the unordered writes can be ordered without creating a forbidden cycle. */
 import type { Budget } from '../budget.ts'
-import { findContradiction, type OpenVersion } from './eitherWay.ts'
+import { findContradiction, type OpenVersion } from './contradiction.ts'
 import type { Evidence, Order, Version } from './evidence.ts'
 import { findOrder, type SolverLimits } from './findOrder.ts'
 import { type Edge, edgesOf, type Graph } from './graph.ts'
