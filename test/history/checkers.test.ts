@@ -1,4 +1,4 @@
-/** The checkers against every order of short random histories. */
+/** Compares the checkers with a brute-force oracle on short random histories. */
 import { describe, expect, test } from 'vitest'
 import { linearizable } from '../../src/history/linearizable.ts'
 import {
@@ -28,7 +28,7 @@ describe.each(Object.keys(RECIPES) as (keyof typeof RECIPES)[])('%s', (name) => 
   const model: SequentialModel = MODELS[name]()
 
   test.each(Object.keys(CHECKERS) as (keyof typeof CHECKERS)[])(
-    '%s agrees with every order',
+    '%s agrees with the brute-force oracle',
     { tags: 'full' },
     (checker) => {
       const { check, order } = CHECKERS[checker]
@@ -41,12 +41,12 @@ describe.each(Object.keys(RECIPES) as (keyof typeof RECIPES)[])('%s', (name) => 
         counts[verdict.kind]++
         if (history.some((o) => o.outcome === 'info')) counts.infos++
         if (verdict.kind !== 'broken') continue
-        // A witness is broken by itself, whether or not what it leaves out happened.
+        // The witness must prove the violation on its own, whether or not the other operations took effect.
         const shown = new Set(verdict.witness)
-        const doubted = history.map((o) =>
+        const relaxed = history.map((o) =>
           o.outcome === 'ok' && !shown.has(o) ? ({ ...o, outcome: 'info' } as const) : o,
         )
-        expect(explainable(doubted, model, order), `seed ${seed}: ${verdict.why}`).toBe(false)
+        expect(explainable(relaxed, model, order), `seed ${seed}: ${verdict.why}`).toBe(false)
       }
       expect(counts.gaveUp).toBe(0)
       expect(counts.held).toBeGreaterThan(HISTORIES / 10)

@@ -1,4 +1,4 @@
-/** Isolation: the accidents that have names, and random histories against an oracle that tries everything. */
+/** Tests the brute-force isolation checkers on named anomalies and against an oracle on random histories. */
 import { describe, expect, test } from 'vitest'
 import type { Json } from '../../src/base/canonical.ts'
 import { randomStream } from '../../src/base/random.ts'
@@ -14,8 +14,8 @@ interface Transaction {
   readonly outcome: 'ok' | 'fail' | 'info'
 }
 
-/** One after the other: each is answered before the next is asked. */
-const inTurn = (...all: readonly Transaction[]) =>
+/** Builds a history in which the transactions run one after another. */
+const sequentially = (...all: readonly Transaction[]) =>
   historyOfEvents(
     all.flatMap(({ process, steps, outcome }): HistoryEvent[] => [
       { type: 'invoke', process, f: 'txn', value: steps as unknown as Json },
@@ -23,8 +23,8 @@ const inTurn = (...all: readonly Transaction[]) =>
     ]),
   )
 
-/** All asked before any is answered. */
-const atOnce = (...all: readonly Transaction[]) =>
+/** Builds a history in which all transactions are concurrent. */
+const concurrently = (...all: readonly Transaction[]) =>
   historyOfEvents([
     ...all.map(
       ({ process, steps }): HistoryEvent => ({
@@ -51,22 +51,22 @@ const txn = (process: string, ...words: readonly string[]): Transaction => {
 
 const start = txn('start', 'write x=50', 'write y=50')
 
-function brokenOnes(history: ReturnType<typeof inTurn>): readonly string[] {
+function violated(history: ReturnType<typeof sequentially>): readonly string[] {
   return Object.entries(transactionJudges)
     .filter(([, judge]) => judge(history).kind === 'broken')
     .map(([name]) => name)
 }
 
-describe('accidents that have names', () => {
-  test.each<[string, ReturnType<typeof inTurn>, readonly string[]]>([
+describe('named anomalies', () => {
+  test.each<[string, ReturnType<typeof sequentially>, readonly string[]]>([
     [
       'a lost update',
-      atOnce(start, txn('t1', 'read x=50', 'write x=51'), txn('t2', 'read x=50', 'write x=52')),
+      concurrently(start, txn('t1', 'read x=50', 'write x=51'), txn('t2', 'read x=50', 'write x=52')),
       ['SnapshotIsolated', 'Serializable', 'StrictSerializable'],
     ],
     [
       'write skew',
-      atOnce(
+      concurrently(
         start,
         txn('t1', 'read x=50', 'read y=50', 'write x=1'),
         txn('t2', 'read x=50', 'read y=50', 'write y=2'),
@@ -75,7 +75,7 @@ describe('accidents that have names', () => {
     ],
     [
       'a fractured read',
-      atOnce(
+      concurrently(
         start,
         txn('t1', 'read x=50', 'read y=50', 'write x=40', 'write y=60'),
         txn('t2', 'read x=40', 'read y=50'),
@@ -83,64 +83,82 @@ describe('accidents that have names', () => {
       ['NoFracturedRead', 'SnapshotIsolated', 'Serializable', 'StrictSerializable'],
     ],
     [
-      'a read of what was taken back',
-      atOnce(start, txn('t1', 'write x=0', 'fail'), txn('t2', 'read x=0')),
+      'an aborted read',
+      concurrently(start, txn('t1', 'write x=0', 'fail'), txn('t2', 'read x=0')),
       ['ReadCommitted', 'SnapshotIsolated', 'Serializable', 'StrictSerializable'],
     ],
     [
-      'a read of what its own transaction wrote over',
-      atOnce(start, txn('t1', 'write x=1', 'write x=2'), txn('t2', 'read x=1')),
+      'an intermediate read',
+      concurrently(start, txn('t1', 'write x=1', 'write x=2'), txn('t2', 'read x=1')),
       ['ReadCommitted', 'SnapshotIsolated', 'Serializable', 'StrictSerializable'],
     ],
     [
-      'a read of what nobody wrote',
-      inTurn(txn('t1', 'read x=7')),
+      'a read of a value that was never written',
+      sequentially(txn('t1', 'read x=7')),
       ['ReadCommitted', 'SnapshotIsolated', 'Serializable', 'StrictSerializable'],
     ],
     [
-      'a read that is old',
-      inTurn(start, txn('t1', 'write x=40'), txn('t2', 'read x=50')),
+      'a stale read',
+      sequentially(start, txn('t1', 'write x=40'), txn('t2', 'read x=50')),
       ['StrictSerializable'],
     ],
-    ['own writes are read', inTurn(txn('t1', 'write x=1', 'read x=1', 'write x=2', 'read x=2')), []],
-    ['one that may have happened did', inTurn(txn('t1', 'write x=1', 'info'), txn('t2', 'read x=1')), []],
-    ['or did not', inTurn(txn('t1', 'write x=1', 'info'), txn('t2', 'read x=(empty)')), []],
-    ['one that failed did not', inTurn(start, txn('t1', 'write x=1', 'fail'), txn('t2', 'read x=50')), []],
+    [
+      'a transaction reads its own writes',
+      sequentially(txn('t1', 'write x=1', 'read x=1', 'write x=2', 'read x=2')),
+      [],
+    ],
+    [
+      'a transaction of unknown outcome may commit',
+      sequentially(txn('t1', 'write x=1', 'info'), txn('t2', 'read x=1')),
+      [],
+    ],
+    [
+      'a transaction of unknown outcome may abort',
+      sequentially(txn('t1', 'write x=1', 'info'), txn('t2', 'read x=(empty)')),
+      [],
+    ],
+    [
+      'a failed transaction has no effect',
+      sequentially(start, txn('t1', 'write x=1', 'fail'), txn('t2', 'read x=50')),
+      [],
+    ],
   ])('%s', (_name, history, broken) => {
-    expect(brokenOnes(history)).toEqual(broken)
+    expect(violated(history)).toEqual(broken)
   })
 
-  test('a sentence says which order fails where', () => {
-    const skew = atOnce(start, txn('t1', 'read y=50', 'write x=1'), txn('t2', 'read x=50', 'write y=2'))
+  test('the message says where each order fails', () => {
+    const skew = concurrently(start, txn('t1', 'read y=50', 'write x=1'), txn('t2', 'read x=50', 'write y=2'))
     expect(transactionJudges['Serializable']!(skew)).toMatchObject({
       why: 'no order fits: after start, t1, t2 reads x=50, and x is 1; after start, t2, t1 reads y=50, and y is 2',
     })
   })
 
-  test('gives up rather than guess: one value twice, or more transactions than all orders can be tried of', () => {
-    const twice = inTurn(txn('t1', 'write x=1'), txn('t2', 'write x=1'))
+  test('gives up on duplicate writes and on too many transactions', () => {
+    const twice = sequentially(txn('t1', 'write x=1'), txn('t2', 'write x=1'))
     expect(transactionJudges['Serializable']!(twice).kind).toBe('gaveUp')
     const many = Array.from({ length: 11 }, (_, i) => txn(`t${i}`, `write x=${i}`))
-    expect(transactionJudges['NoFracturedRead']!(inTurn(...many)).kind).toBe('gaveUp')
-    expect(snapshotIsolated(inTurn(...many)).kind).toBe('gaveUp')
+    expect(transactionJudges['NoFracturedRead']!(sequentially(...many)).kind).toBe('gaveUp')
+    expect(snapshotIsolated(sequentially(...many)).kind).toBe('gaveUp')
   })
 
-  test('of more transactions it looks at cycles, and says their name', () => {
+  test('uses cycle detection for longer histories and names the anomaly', () => {
     const others = Array.from({ length: 10 }, (_, i) => txn(`o${i}`, `write z=${i}`))
     const skew = [txn('t1', 'read y=(empty)', 'write x=1'), txn('t2', 'read x=(empty)', 'write y=2')]
-    expect(brokenOnes(atOnce(...others, ...skew))).toEqual(['Serializable', 'StrictSerializable'])
-    expect(transactionJudges['Serializable']!(atOnce(...others, ...skew))).toMatchObject({
+    expect(violated(concurrently(...others, ...skew))).toEqual(['Serializable', 'StrictSerializable'])
+    expect(transactionJudges['Serializable']!(concurrently(...others, ...skew))).toMatchObject({
       why: 'write skew (G2-item): t1 read y=(empty), and t2 wrote y=2 after that; t2 read x=(empty), and t1 wrote x=1 after that',
     })
   })
 
-  test('other operations are no transactions', () => {
+  test('rejects operations that are not transactions', () => {
     const read = historyOfEvents([{ type: 'invoke', process: 'c', f: 'read', value: null }])
     expect(() => transactionJudges['Serializable']!(read)).toThrow(HistoryProblem)
   })
 })
 
-/** Every way to put begins and commits into one line, and whether the reads fit one of them; no memo, no pruning. */
+/**
+ * The oracle for snapshot isolation, which tries every interleaving of begins and commits without pruning.
+ */
 function bySnapshots(all: readonly Transaction[]): boolean {
   const reads = (t: Transaction, store: ReadonlyMap<string, Json>) => {
     const own = new Map(store)
@@ -201,7 +219,7 @@ function inOneOrder(all: readonly Transaction[]): boolean {
   })
 }
 
-/** Up to four transactions on two keys that read what somebody wrote, or nothing. */
+/** Returns up to four transactions on two keys, each read returning a written value or null. */
 function random(seed: number): readonly Transaction[] {
   const stream = randomStream(seed, 'isolation')
   const count = 2 + stream.integer(0, 2)
@@ -223,16 +241,16 @@ function random(seed: number): readonly Transaction[] {
   })
 }
 
-test('random histories: the same verdicts as trying everything, and what is stronger implies what is weaker', () => {
+test('random histories match the oracles, and stronger levels imply weaker ones', () => {
   const seen = { Serializable: 0, SnapshotIsolated: 0, neither: 0 }
   for (let seed = 1; seed <= 2000; seed++) {
     const all = random(seed)
-    const broken = brokenOnes(atOnce(...all))
+    const broken = violated(concurrently(...all))
     expect([seed, broken.includes('Serializable')]).toEqual([seed, !inOneOrder(all)])
     expect([seed, broken.includes('SnapshotIsolated')]).toEqual([seed, !bySnapshots(all)])
-    // All overlap here, so real time adds nothing; in turn it decides.
+    // All transactions overlap here, so real time adds no constraint. Run sequentially, it fixes the order.
     expect(broken.includes('StrictSerializable')).toBe(broken.includes('Serializable'))
-    if (brokenOnes(inTurn(...all)).includes('StrictSerializable') === false) {
+    if (violated(sequentially(...all)).includes('StrictSerializable') === false) {
       const store = new Map<string, Json>()
       for (const { steps } of all)
         for (const [verb, key, value] of steps)
@@ -246,6 +264,6 @@ test('random histories: the same verdicts as trying everything, and what is stro
       seen[broken.includes('Serializable') ? 'SnapshotIsolated' : 'Serializable']++
     }
   }
-  // Each kind came up often enough for the comparison to mean something.
+  // Each outcome must occur often enough for the comparison to be meaningful.
   for (const times of Object.values(seen)) expect(times).toBeGreaterThan(20)
 })

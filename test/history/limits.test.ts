@@ -1,4 +1,4 @@
-/** Long histories, hard ones, and the limits that end a search. */
+/** Tests long and hard histories, and the limits that end a search. */
 import { describe, expect, test } from 'vitest'
 import type { History } from '../../src/history/history.ts'
 import { linearizable } from '../../src/history/linearizable.ts'
@@ -7,7 +7,7 @@ import { type HistoryEvent, historyOfEvents } from '../../src/history/read.ts'
 import { sequential } from '../../src/history/sequential.ts'
 import { RECIPES, type Recipe, randomHistory } from './random.ts'
 
-/** 10,000 operations of 10 clients; few outcomes unknown; no lies. */
+/** Returns a valid history of 10,000 operations by 10 clients, a few of them of unknown outcome. */
 function long(keys: number): History {
   const names = Array.from({ length: keys }, (_, i) => `k${i}`)
   const shape = { operations: 10_000, clients: 10, lies: 0, infos: 0.005 }
@@ -15,8 +15,8 @@ function long(keys: number): History {
 }
 
 /**
- * `n` clients write at once, the last two of them the same, so that a read of it does not tell which; one that reads
- * meanwhile sees the first value again after the second.
+ * Returns an invalid history that is hard to refute. `n` clients write concurrently, and the last two write
+ * the same value, which rules out the zone test. A concurrent reader sees 1, then 2, then 1 again.
  */
 function hopeless(n: number, key: string): HistoryEvent[] {
   const call = (type: 'invoke' | 'ok', process: string, f: string, value: number | null): HistoryEvent => ({
@@ -48,7 +48,7 @@ describe('long histories', () => {
     expect(linearizable(long(n), keyValue(), { maxConfigurations: 40_000 }).kind).toBe('held')
   })
 
-  test('an honest queue of 10 clients takes few configurations', () => {
+  test('a correct queue with 10 clients takes few configurations', () => {
     let items = 0
     const { ask } = RECIPES.queue
     const recipe: Recipe = {
@@ -62,7 +62,7 @@ describe('long histories', () => {
     expect(linearizable(randomHistory(recipe, 1), queue(), { maxConfigurations: 10_000 }).kind).toBe('held')
   })
 
-  test('a broken one is shown with few operations', () => {
+  test('a violation gets a small witness', () => {
     const history = long(100)
     const at = history.findLastIndex((o) => o.f === 'read' && o.outcome === 'ok')
     const broken = history.map((o, i) => (i === at ? { ...o, result: null } : o))
@@ -73,7 +73,7 @@ describe('long histories', () => {
 })
 
 describe('limits', () => {
-  test('a search that is too long ends, and says what it would have needed', () => {
+  test('a search that exceeds a limit gives up and names it', () => {
     const history = historyOfEvents(hopeless(24, 'x'), true)
     expect(linearizable(history, keyValue(), { maxConfigurations: 50_000 })).toMatchObject({
       kind: 'gaveUp',
@@ -86,7 +86,7 @@ describe('limits', () => {
     expect(sequential(history, keyValue(), { maxConfigurations: 20_000 }).kind).toBe('gaveUp')
   })
 
-  test('memory runs out at every size without a wrong verdict', () => {
+  test('no memory limit causes a wrong verdict', () => {
     const history = historyOfEvents(hopeless(5, 'x'), true)
     const kinds = new Set<string>()
     for (let kilobytes = 1; kilobytes <= 120; kilobytes++)
@@ -107,7 +107,7 @@ describe('limits', () => {
     expect(linearizable(history, keyValue(), { maxConfigurations: 60_000 }).kind).toBe('broken')
   })
 
-  test('a history of nothing holds', () => {
+  test('an empty history is valid', () => {
     expect(linearizable([], register()).kind).toBe('held')
     expect(linearizable([], keyValue()).kind).toBe('held')
     expect(sequential([], keyValue()).kind).toBe('held')

@@ -1,4 +1,4 @@
-/** Slow and obviously right: every order of a short history, one after the other. */
+/** A slow but obviously correct oracle that tries every order of a short history. */
 import type { Value } from '../../src/base/canonical.ts'
 import type { HistoryOperation } from '../../src/history/history.ts'
 import type { SequentialModel } from '../../src/history/models.ts'
@@ -10,8 +10,8 @@ export const inRealTime: Before = (a, b) => a.return !== null && a.return < b.in
 export const inProgram: Before = (a, b) => a.process === b.process && a.n < b.n
 
 /**
- * Whether some order explains all answers. Operations of unknown outcome may be put anywhere after what came
- * before them, or nowhere; those with an end, not after what came later than that.
+ * Returns whether some order explains all responses. An operation of unknown outcome may be omitted, or
+ * placed anywhere after its predecessors. If it has a response time, it must also precede its successors.
  */
 export function explainable(
   history: readonly HistoryOperation[],

@@ -1,10 +1,10 @@
-/** Logs: each promise kept and broken, with the operations that show it. */
+/** Tests each requirement of the log checker and the witness reported for its violation. */
 import { expect, test } from 'vitest'
 import type { Json } from '../../src/base/canonical.ts'
 import type { HistoryOperation } from '../../src/history/history.ts'
 import { orderedLogs, unreadMessages } from '../../src/history/orderedLogs.ts'
 
-/** Operations one after the other. */
+/** Builds a history of sequential operations. */
 const history = (...all: readonly Partial<HistoryOperation>[]): readonly HistoryOperation[] =>
   all.map((one, i) => ({
     ...{ process: 'c1', n: i + 1, invoke: 2 * i, return: 2 * i + 1, outcome: 'ok', f: 'poll' },
@@ -20,7 +20,7 @@ const send = (value: number, result: number, process = 'c1') => ({
 })
 const poll = (from: number, ...k: readonly Json[]) => ({ value: { k: from }, result: { k }, process: 'c2' })
 
-test('polls in order, also with gaps between offsets and with messages that were told to nobody', () => {
+test('accepts ordered polls, including offset gaps and unacknowledged messages', () => {
   const unknown = { f: 'send', key: 'k', value: 7, outcome: 'info', return: null } as const
   const all = history(
     send(5, 0),
@@ -68,7 +68,7 @@ test.each([
   })
 })
 
-test('what no poll has shown is still to be read', () => {
+test('unreadMessages lists the messages that no poll returned', () => {
   const all = history(send(5, 0), send(6, 1), poll(0, [0, 5]))
   expect(unreadMessages(all)).toEqual([all[1]])
 })

@@ -1,4 +1,4 @@
-/** Random histories: what an honest object might have told its clients, and what a lying one might. */
+/** Generates random histories of correct and faulty objects. */
 import type { Json } from '../../src/base/canonical.ts'
 import { type RandomStream, randomStream } from '../../src/base/random.ts'
 import type { History } from '../../src/history/history.ts'
@@ -9,9 +9,9 @@ export interface Recipe {
   readonly clients: number
   readonly keys?: readonly string[]
   readonly infos: number
-  /** How often an answer is drawn at random. */
+  /** The probability that a read returns a random result. */
   readonly lies: number
-  /** What a client asks, and what it is told by an object that holds `state`; null for `fail`. */
+  /** Generates a request. `answer` applies it to `state`, and returns null if it fails. */
   ask(random: RandomStream): { readonly f: string; readonly value: Json }
   answer(state: Json, f: string, value: Json): { readonly state: Json; readonly result: Json } | null
   lie(random: RandomStream, f: string): Json
@@ -21,10 +21,12 @@ interface Open {
   readonly f: string
   readonly key: string
   readonly value: Json
-  told: Json | 'fail' | undefined
+  response: Json | 'fail' | undefined
 }
 
-/** A history of this recipe: operations take effect at some moment while they are open, or perhaps later. */
+/**
+ * Generates a history. Operations take effect while pending or, if their outcome is unknown, possibly later.
+ */
 export function randomHistory(recipe: Recipe, seed: number): History {
   return historyOfEvents(randomEvents(recipe, seed), recipe.keys !== undefined)
 }
@@ -39,7 +41,7 @@ export function randomEvents(recipe: Recipe, seed: number): readonly HistoryEven
   const keyed = (key: string, value: Json): Json => (recipe.keys === undefined ? value : [key, value])
   const take = (o: Open): void => {
     const after = recipe.answer(states.get(o.key) ?? null, o.f, o.value)
-    o.told = after === null ? 'fail' : after.result
+    o.response = after === null ? 'fail' : after.result
     if (after !== null) states.set(o.key, after.state)
   }
   let asked = 0
@@ -51,19 +53,19 @@ export function randomEvents(recipe: Recipe, seed: number): readonly HistoryEven
       if (asked++ >= recipe.operations) continue
       const key = random.choose(recipe.keys ?? [''])
       const { f, value } = recipe.ask(random)
-      open.set(process, { f, key, value, told: undefined })
+      open.set(process, { f, key, value, response: undefined })
       events.push({ type: 'invoke', process, f, value: keyed(key, value) })
     } else if (random.chance(recipe.infos)) {
       open.delete(process)
-      if (operation.told === undefined && random.chance(0.7)) late.push(operation)
+      if (operation.response === undefined && random.chance(0.7)) late.push(operation)
       events.push({ type: 'info', process, f: operation.f, value: null })
-    } else if (operation.told === undefined) take(operation)
+    } else if (operation.response === undefined) take(operation)
     else {
       open.delete(process)
-      const { f, key, told } = operation
+      const { f, key, response } = operation
       const reads = f === 'read' || f === 'dequeue'
-      const value = reads ? (random.chance(recipe.lies) ? recipe.lie(random, f) : told) : operation.value
-      events.push({ type: told === 'fail' ? 'fail' : 'ok', process, f, value: keyed(key, value) })
+      const value = reads ? (random.chance(recipe.lies) ? recipe.lie(random, f) : response) : operation.value
+      events.push({ type: response === 'fail' ? 'fail' : 'ok', process, f, value: keyed(key, value) })
     }
   }
   return events
@@ -92,7 +94,7 @@ const cas = {
   },
 }
 
-/** One recipe for each model. */
+/** The recipe for each model. */
 export const RECIPES = {
   register: { ...base, ...register },
   casRegister: { ...base, ...cas },

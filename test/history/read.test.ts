@@ -1,4 +1,4 @@
-/** Histories from clients and from events: the same order in real time, and a clear no to what cannot have been. */
+/** Tests that building a history preserves real-time order and rejects impossible input. */
 import { describe, expect, test } from 'vitest'
 import type { Operation } from '../../src/base/operation.ts'
 import { type History, HistoryProblem, operationName } from '../../src/history/history.ts'
@@ -8,7 +8,7 @@ import { historyOfClients, historyOfEvents, maelstromCall } from '../../src/hist
 import { RECIPES, randomHistory } from './random.ts'
 import { tell } from './tell.ts'
 
-/** The same history as clients of a world keep it. */
+/** Converts a history to the form in which simulated clients record it. */
 function asClients(history: History): Record<string, Operation[]> {
   const clients: Record<string, Operation[]> = {}
   for (const o of history) {
@@ -30,7 +30,7 @@ function asClients(history: History): Record<string, Operation[]> {
   return clients
 }
 
-/** Every pair that is ordered in real time, by name. */
+/** Returns the names of every pair of operations that is ordered in real time. */
 function pairs(history: History): string[] {
   return history
     .flatMap((a) =>
@@ -41,8 +41,8 @@ function pairs(history: History): string[] {
     .sort()
 }
 
-describe('clients of a world', () => {
-  test('what was answered before what was asked is kept exactly', () => {
+describe('historyOfClients', () => {
+  test('preserves real-time order exactly', () => {
     for (let seed = 1; seed <= 300; seed++) {
       const history = randomHistory({ ...RECIPES.casRegister, operations: 12, clients: 4 }, seed)
       const again = historyOfClients(asClients(history))
@@ -51,7 +51,7 @@ describe('clients of a world', () => {
     }
   })
 
-  test('an open request may still take effect', () => {
+  test('allows a pending request to take effect', () => {
     const shared = { n: 1, to: 's1', after: {} }
     const history = historyOfClients(
       {
@@ -74,7 +74,7 @@ describe('clients of a world', () => {
     expect(linearizable(history, casRegister()).kind).toBe('held')
   })
 
-  test('an order that no time can produce is named', () => {
+  test('rejects a cyclic order', () => {
     const ok = { to: 's1', request: { type: 'read' }, outcome: 'ok', answer: { value: null } } as const
     const strange = {
       c1: [{ ...ok, client: 'c1', n: 1, after: { c2: 1 } }],
@@ -84,8 +84,8 @@ describe('clients of a world', () => {
   })
 })
 
-describe('lists of events', () => {
-  test('who asks twice or is told unasked is named', () => {
+describe('historyOfEvents', () => {
+  test('names the event for a double invocation, an unmatched response or a missing key', () => {
     const ask = { type: 'invoke', process: 1, f: 'read', value: null } as const
     expect(() => historyOfEvents([ask, ask])).toThrow('event 1: 1 asks before it was told of 1.1')
     expect(() => historyOfEvents([{ ...ask, type: 'ok' }])).toThrow(
@@ -95,7 +95,7 @@ describe('lists of events', () => {
   })
 })
 
-describe('operations that a model does not know', () => {
+describe('operations that a model does not support', () => {
   test.each([
     [() => linearizable(tell('c1 pop'), queue()), 'c1.1: a queue knows enqueue, dequeue, not pop'],
     [() => linearizable(tell('c1 write 1'), keyValue()), 'c1.1: a key-value needs a key with each write'],

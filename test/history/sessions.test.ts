@@ -1,4 +1,4 @@
-/** The session guarantees: their stories, and every demand of random histories closed by brute force. */
+/** Tests the session guarantees on examples, and against a brute-force oracle on random histories. */
 import { describe, expect, test } from 'vitest'
 import { canonicalText, type Json } from '../../src/base/canonical.ts'
 import { randomStream } from '../../src/base/random.ts'
@@ -19,7 +19,7 @@ type Name = keyof typeof GUARANTEES
 const HISTORIES = 800
 const NAMES = Object.keys(GUARANTEES) as Name[]
 
-function brokenOnes(history: History, options?: SessionOptions): Name[] {
+function violated(history: History, options?: SessionOptions): Name[] {
   return NAMES.filter((name) => GUARANTEES[name](history, options).kind === 'broken')
 }
 
@@ -27,36 +27,34 @@ function why(verdict: HistoryVerdict): string {
   return verdict.kind === 'held' ? 'held' : verdict.why
 }
 
-describe('stories', () => {
+describe('examples', () => {
   test('a client does not see its own write', () => {
     const history = tell('c1 write 1', 'c1 read null')
-    expect(brokenOnes(history)).toEqual(
-      ['readYourWrites', 'monotonicWrites', 'writesFollowReads'].slice(0, 1),
-    )
+    expect(violated(history)).toEqual(['readYourWrites', 'monotonicWrites', 'writesFollowReads'].slice(0, 1))
     expect(why(readYourWrites(history))).toMatchInlineSnapshot(
       `"c1 read (empty) after it had written 1, but (empty) was there before 1"`,
     )
   })
 
-  test('a client that asks another replica goes back', () => {
+  test('a client reads an older value from another replica', () => {
     const history = tell('c1 write 3', 'c1 write 5', 'c2 read 5', 'c2 read 3')
-    expect(brokenOnes(history)).toEqual(['monotonicReads', 'monotonicWrites'])
+    expect(violated(history)).toEqual(['monotonicReads', 'monotonicWrites'])
     expect(why(monotonicReads(history))).toMatchInlineSnapshot(
       `"c2 read 3 after it had read 5, but c1 wrote 3 before 5"`,
     )
     expect(monotonicReads(history)).toMatchObject({ witness: history })
   })
 
-  test('writes of two clients are ordered by real time only if the store does so', () => {
+  test('writes of two clients are ordered by real time only with versions: realTime', () => {
     const history = tell('c1 write 1', 'c2 write 2', 'c3 read 2', 'c3 read 1')
-    expect(brokenOnes(history)).toEqual([])
-    expect(brokenOnes(history, { versions: 'realTime' })).toEqual(['monotonicReads'])
+    expect(violated(history)).toEqual([])
+    expect(violated(history, { versions: 'realTime' })).toEqual(['monotonicReads'])
     expect(why(monotonicReads(history, { versions: 'realTime' }))).toMatchInlineSnapshot(
       `"c3 read 1 after it had read 2, but c1's write of 1 had been answered when c2 asked to write 2"`,
     )
   })
 
-  test('two readers that see two writes in opposite orders cannot both go forward', () => {
+  test('two readers that see two writes in opposite orders violate monotonic reads', () => {
     const history = tell('c1 write 1', 'c2 write 2', 'c3 read 1', 'c3 read 2', 'c4 read 2', 'c4 read 1')
     expect(why(monotonicReads(history))).toMatchInlineSnapshot(
       `"c3 read 2 after it had read 1, but c4 read 1 after it had read 2"`,
@@ -65,24 +63,24 @@ describe('stories', () => {
 
   test('a later write of a client is seen without its earlier one', () => {
     const history = tell('c1 write x=1', 'c1 write y=1', 'c2 read y=1', 'c2 read x=null')
-    expect(brokenOnes(history)).toEqual(['monotonicWrites'])
+    expect(violated(history)).toEqual(['monotonicWrites'])
     expect(why(monotonicWrites(history))).toMatchInlineSnapshot(
       `"c2 read x=(empty) after it had read y=1, which c1 wrote after it had written x=1, but x=(empty) was there before x=1"`,
     )
   })
 
-  test('an answer without its question', () => {
+  test('a reply is visible without the post that it responds to', () => {
     const history = tell('c1 write q=1', 'c2 read q=1', 'c2 write a=1', 'c3 read a=1', 'c3 read q=null')
-    expect(brokenOnes(history)).toEqual(['writesFollowReads'])
+    expect(violated(history)).toEqual(['writesFollowReads'])
     expect(why(writesFollowReads(history))).toMatchInlineSnapshot(
       `"c3 read q=(empty) after it had read a=1, which c2 wrote after it had read q=1, but q=(empty) was there before q=1"`,
     )
   })
 
-  test('the latest write that was seen is the one that binds', () => {
+  test('the latest observed write determines what must be visible', () => {
     const writes = ['c1 write x=1', 'c1 write y=1', 'c1 write x=2', 'c1 write y=2']
-    expect(brokenOnes(tell(...writes, 'c2 read y=1', 'c2 read x=1'))).toEqual([])
-    expect(brokenOnes(tell(...writes, 'c2 read y=1', 'c2 read y=2', 'c2 read x=1'))).toEqual([
+    expect(violated(tell(...writes, 'c2 read y=1', 'c2 read x=1'))).toEqual([])
+    expect(violated(tell(...writes, 'c2 read y=1', 'c2 read y=2', 'c2 read x=1'))).toEqual([
       'monotonicWrites',
     ])
   })
@@ -97,26 +95,26 @@ describe('stories', () => {
       'c3 read 3',
       'c3 read 1',
     )
-    expect(brokenOnes(history)).toEqual(['writesFollowReads'])
+    expect(violated(history)).toEqual(['writesFollowReads'])
   })
 
-  test('what a cas found came before what it left', () => {
+  test('a cas orders the value it read before the value it wrote', () => {
     const history = tell('c1 write 1', 'c2 cas [1,2]', 'c3 read 2', 'c3 read 1')
     expect(why(monotonicReads(history))).toMatchInlineSnapshot(
       `"c3 read 1 after it had read 2, but c2 changed 1 to 2"`,
     )
   })
 
-  test('a write of unknown outcome binds nobody', () => {
+  test('a write of unknown outcome does not have to be visible', () => {
     const history = tell('c1 write 1 ...', 'c1 lost', 'c1 read null', 'c2 read 1')
-    expect(brokenOnes(history)).toEqual([])
+    expect(violated(history)).toEqual([])
   })
 
   test.each([
     ['written twice', tell('c1 write 1', 'c2 write 1')],
     ['where it was at first', tell('c1 write null')],
     ['which no operation wrote', tell('c1 read 7')],
-  ])('what cannot be judged is said: %s', (reason, history) => {
+  ])('gives up on an ambiguous history and says why: %s', (reason, history) => {
     for (const name of NAMES) {
       const verdict = GUARANTEES[name](history)
       expect(verdict.kind).toBe('gaveUp')
@@ -125,7 +123,10 @@ describe('stories', () => {
   })
 })
 
-/** Everything demanded and known, pair by pair as the definitions have it; broken if a demand contradicts the rest. */
+/**
+ * The oracle. It derives every ordered pair from the definitions, takes the transitive closure, and returns
+ * whether that contradicts a pair required by the guarantee.
+ */
 function contradicts(history: History, name: Name, realTime: boolean): boolean {
   const ok = history.filter((o) => o.outcome === 'ok')
   const writes = history.filter((o) => o.outcome !== 'fail' && o.f !== 'read')
@@ -173,7 +174,9 @@ function contradicts(history: History, name: Name, realTime: boolean): boolean {
   return demands.some(([a, b]) => less.has(`${b} < ${a}`))
 }
 
-/** Clients of replicas that may be anywhere: a read finds any value that was asked to be written. */
+/**
+ * Generates a history with arbitrarily stale replicas, in which a read returns any recently written value.
+ */
 function randomHistory(seed: number): History {
   const random = randomStream(seed, 'sessions')
   const events: HistoryEvent[] = []
@@ -207,7 +210,7 @@ function randomHistory(seed: number): History {
 
 describe.each(NAMES)('%s', (name) => {
   test.each(['sessions', 'realTime'] as const)(
-    'agrees with all pairs, versions: %s',
+    'agrees with the oracle, versions: %s',
     { tags: 'full' },
     (versions) => {
       const counts = { held: 0, broken: 0, gaveUp: 0 }

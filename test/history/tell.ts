@@ -1,12 +1,15 @@
-/** Short histories as stories: one line an operation, in the order of events. */
+/** Builds short histories from a compact notation with one line per event or operation. */
 import type { Json } from '../../src/base/canonical.ts'
 import type { History } from '../../src/history/history.ts'
 import { type HistoryEvent, historyOfEvents } from '../../src/history/read.ts'
 
 /**
- * `c1 write 1`: asked and answered at once. `c1 write 1 ...`: asked, not answered yet. `c1 done`: answered;
- * for reads `c1 done 1`. `c1 lost`: the outcome stays unknown. Keys: `c1 write x=1`, `c2 read y=null`.
- * Values are JSON.
+ * Parses lines in chronological order. Values are JSON, and keys are written as in `c1 write x=1`.
+ *
+ * - `c1 write 1`: an operation that returns immediately.
+ * - `c1 write 1 ...`: an invocation that stays pending.
+ * - `c1 done`, or `c1 done 1` for a read: the response to the pending invocation.
+ * - `c1 lost`: the outcome of the pending invocation is unknown.
  */
 export function tell(...lines: readonly string[]): History {
   const open = new Map<string, { f: string; key: string | null; value: Json }>()

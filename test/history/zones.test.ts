@@ -1,4 +1,4 @@
-/** Registers whose values were all written once: judged without a search, and as by one. */
+/** Tests that the zone test agrees with a full search on registers with unique writes. */
 import { describe, expect, test } from 'vitest'
 import { randomStream } from '../../src/base/random.ts'
 import type { History, HistoryOperation } from '../../src/history/history.ts'
@@ -9,22 +9,25 @@ import { checkByZones } from '../../src/history/zones.ts'
 import { explainable, inRealTime } from './oracle.ts'
 import { RECIPES, randomHistory } from './random.ts'
 
-/** Writes of 1, 2, 3 ..., some of them by `cas` of any of these; reads that find any, or what was there at first. No two places are the same. */
+/**
+ * Generates unique writes of 1, 2, 3 and so on, some of them by `cas`, and reads of arbitrary values. All
+ * event times are distinct.
+ */
 function distinctWrites(seed: number): History {
-  const dice = randomStream(seed, 'zones')
-  const count = dice.integer(2, 7)
-  const writes = dice.integer(1, count)
-  const wide = dice.integer(2, 14)
-  const cas = dice.integer(0, 5) / 10
-  const any = () => (dice.chance(0.15) ? null : dice.integer(1, writes))
+  const rng = randomStream(seed, 'zones')
+  const count = rng.integer(2, 7)
+  const writes = rng.integer(1, count)
+  const wide = rng.integer(2, 14)
+  const cas = rng.integer(0, 5) / 10
+  const any = () => (rng.chance(0.15) ? null : rng.integer(1, writes))
   return Array.from({ length: count }, (_, i): HistoryOperation => {
-    const asked = dice.integer(0, 2 * count) + i / 100
+    const asked = rng.integer(0, 2 * count) + i / 100
     const isWrite = i < writes
-    const isCas = isWrite && dice.chance(cas)
-    const unknown = isWrite && dice.chance(0.15)
+    const isCas = isWrite && rng.chance(cas)
+    const unknown = isWrite && rng.chance(0.15)
     return {
       ...{ process: `p${i}`, n: 1, invoke: asked, key: null },
-      return: unknown ? null : asked + dice.integer(0, wide) + 0.5 + i / 100,
+      return: unknown ? null : asked + rng.integer(0, wide) + 0.5 + i / 100,
       outcome: unknown ? 'info' : 'ok',
       f: isCas ? 'cas' : isWrite ? 'write' : 'read',
       value: isCas ? [any(), i + 1] : isWrite ? i + 1 : null,
@@ -33,7 +36,7 @@ function distinctWrites(seed: number): History {
   })
 }
 
-test('say what trying every order says', { tags: 'full' }, () => {
+test('checkByZones agrees with the brute-force oracle', { tags: 'full' }, () => {
   const seen = { held: 0, broken: 0, cas: 0 }
   const model = casRegister()
   const seeds = 5000
@@ -50,10 +53,10 @@ test('say what trying every order says', { tags: 'full' }, () => {
 
 test.each([
   ['a value written twice', casRegister(), [1, 1], 'write'],
-  ['the first value written again', casRegister(), [1, null], 'write'],
+  ['a write of the initial value', casRegister(), [1, null], 'write'],
   ['a value written twice, once by a compare-and-set', casRegister(), [1, [1, 1]], 'cas'],
   ['a queue', queue(), [1, 2], 'write'],
-] as const)('%s takes a search', (_what, model, values, last) => {
+] as const)('%s requires a search', (_what, model, values, last) => {
   const history = values.map(
     (value, i): HistoryOperation => ({
       ...{ process: `p${i}`, n: 1, invoke: 2 * i, return: 2 * i + 1, outcome: 'ok', key: null, result: null },
@@ -65,25 +68,25 @@ test.each([
 })
 
 describe.each([0, 0.4])(
-  '10,000 operations of 20 clients on one register, compare-and-set %d of the writes',
+  '10,000 operations by 20 clients on one register, with a cas fraction of %d',
   (cas) => {
     let last = 0
     const recipe = {
       ...RECIPES.keyValue,
       ...{ operations: 10_000, clients: 20, keys: ['x'], infos: 0.005, lies: 0 },
-      ask(dice: { chance(chance: number): boolean }) {
-        if (dice.chance(0.5)) return { f: 'read', value: null }
+      ask(rng: { chance(chance: number): boolean }) {
+        if (rng.chance(0.5)) return { f: 'read', value: null }
         const value = ++last
-        return dice.chance(cas) ? { f: 'cas', value: [value - 1, value] } : { f: 'write', value }
+        return rng.chance(cas) ? { f: 'cas', value: [value - 1, value] } : { f: 'write', value }
       },
     }
     const history = randomHistory(recipe, 1)
 
-    test('are judged at once', () => {
+    test('are checked without a search', () => {
       expect(linearizable(history, keyValue(), { maxConfigurations: 1 }).kind).toBe('held')
     })
 
-    test('and shown to be broken by few', () => {
+    test('get a small witness for a stale read', () => {
       const at = history.findLastIndex(({ f, outcome }) => f === 'read' && outcome === 'ok')
       const old = history.find(({ f, outcome }) => f === 'write' && outcome === 'ok')!
       const stale = history.map((one, i) => (i === at ? { ...one, result: old.value } : one))
@@ -94,11 +97,11 @@ describe.each([0, 0.4])(
   },
 )
 
-test('one key with 3,000 operations, whose values come again, is shown to be broken by few as well', () => {
+test('a violation among 3,000 operations with repeated values also gets a small witness', () => {
   const recipe = { ...RECIPES.keyValue, operations: 3_000, clients: 3, keys: ['x'], infos: 0, lies: 0 }
   const history = randomHistory(recipe, 1)
   const reads = history.flatMap(({ f, outcome }, i) => (f === 'read' && outcome === 'ok' ? [i] : []))
-  // The last read of a value that is not there: the first one is no value that anybody writes.
+  // Make the last read return the initial value, which no operation writes.
   const broken = history.map((one, i) => (i === reads.at(-1) ? { ...one, result: null } : one))
   const verdict = linearizable(broken, keyValue())
   expect(verdict.kind).toBe('broken')

@@ -1,4 +1,4 @@
-/** What simulate promises, as functions of a protocol and a seed: it is quick, and gives what the plain world gives. */
+/** Assertions that the fast simulator behaves exactly like the plain, immutable implementation. */
 import { expect } from 'vitest'
 import { canonicalText } from '../../src/base/canonical.ts'
 import { type RandomStream, randomStream } from '../../src/base/random.ts'
@@ -32,7 +32,7 @@ const FAULTS: FaultPlan = {
   driftPpm: 500,
 }
 
-/** A run is that of the plain world (choices, moments, folds, verdicts, worlds), and replays to the same end. */
+/** Asserts that a random run matches the plain implementation and replays to the same final state. */
 export function expectLawfulRun(protocol: Protocol, seed: number): void {
   const { model, options } = randomRun(protocol, seed)
   const quick = simulate(model, options)
@@ -40,23 +40,23 @@ export function expectLawfulRun(protocol: Protocol, seed: number): void {
   expectSame(quick, plain)
   const again = replay(quick.model, quick.first, quick.trace)
   expect(again.stopped).toBe(null)
-  expect(told(again.moments)).toBe(told(quick.moments))
+  expect(stepsText(again.moments)).toBe(stepsText(quick.moments))
   expect(canonicalText(again.worlds.at(-1)!)).toBe(canonicalText(quick.last))
 }
 
-/** Any choice at all does to a world that changes in place what it does to a plain one. */
+/** Asserts that arbitrary choices have the same effect on a `MutableWorld` as on an immutable state. */
 export function expectLawfulChoices(protocol: Protocol, seed: number): void {
-  const dice = randomStream(seed, protocol.name)
+  const rng = randomStream(seed, protocol.name)
   const { model } = randomRun(protocol, seed)
   let world = begin(model).world
   const live = new MutableWorld(model, world, sharedStateStepping(), () => 0)
   for (let step = 0; step < 40; step++) {
-    const choice = anyChoice(model, protocol, world, dice)
+    const choice = anyChoice(model, protocol, world, rng)
     const applied = apply(model, world, choice)
     const taken = live.take(choice)
     if (applied.kind === 'refused') expect(taken).toBe(null)
     else {
-      expect(told([taken!.toRecord()])).toBe(told([applied.moment]))
+      expect(stepsText([taken!.toRecord()])).toBe(stepsText([applied.moment]))
       world = applied.world
     }
     expect(canonicalText(live.finish())).toBe(canonicalText(world))
@@ -64,17 +64,17 @@ export function expectLawfulChoices(protocol: Protocol, seed: number): void {
 }
 
 function randomRun(protocol: Protocol, seed: number): { model: Model; options: SimulateOptions } {
-  const dice = randomStream(seed, 'options')
+  const rng = randomStream(seed, 'options')
   const model = makeModel(protocol, {
     options: {
       wire: 'bag',
       seed,
-      delayMs: dice.choose([
+      delayMs: rng.choose([
         [1, 1],
         [1, 30],
       ]),
-      disk: dice.choose(['lose-all', 'prefix', 'subset']),
-      refusals: dice.choose(['stay', 'consume']),
+      disk: rng.choose(['lose-all', 'prefix', 'subset']),
+      refusals: rng.choose(['stay', 'consume']),
     },
   })
   const requests = Object.entries(protocol.requests ?? {}).flatMap(([type, { to: role }]) =>
@@ -82,35 +82,35 @@ function randomRun(protocol: Protocol, seed: number): { model: Model; options: S
       .filter((name) => model.cluster.roleOf[name] === role)
       .slice(0, 2)
       .map((to, i) => ({
-        atMs: dice.integer(0, 200),
+        atMs: rng.integer(0, 200),
         client: `c${i}`,
         to,
         body: requestBody(protocol, type, {}),
       })),
   )
-  const faults = dice.chance(0.8) ? { faults: FAULTS } : {}
-  return { model, options: { seed, untilMs: 500, maxSteps: dice.choose([60, 120]), requests, ...faults } }
+  const faults = rng.chance(0.8) ? { faults: FAULTS } : {}
+  return { model, options: { seed, untilMs: 500, maxSteps: rng.choose([60, 120]), requests, ...faults } }
 }
 
-/** One of all that may happen now, or a fault that no budget counts; some of them are refused. */
-function anyChoice(model: Model, protocol: Protocol, world: World, dice: RandomStream): Choice {
-  const node = dice.choose(model.cluster.names)
-  const parcel = world.wire.length > 0 ? dice.choose(world.wire) : null
+/** Returns a random enabled choice or an unbudgeted fault. Some of the results are refused by `apply`. */
+function anyChoice(model: Model, protocol: Protocol, world: World, rng: RandomStream): Choice {
+  const node = rng.choose(model.cluster.names)
+  const parcel = world.wire.length > 0 ? rng.choose(world.wire) : null
   const { from, to, body, op } = parcel ?? { from: node, to: node, body: { type: 'nothing' }, op: null }
   const sent = { from, to, body, op }
-  switch (dice.integer(0, 12)) {
+  switch (rng.integer(0, 12)) {
     case 0:
-      return { kind: 'delay', parcel: sent, byUs: dice.integer(1, 9000) }
+      return { kind: 'delay', parcel: sent, byUs: rng.integer(1, 9000) }
     case 1:
       return { kind: 'corrupt', parcel: sent, into: { ...body, corrupted: true } }
     case 2:
-      return { kind: dice.choose(['pause', 'resume']), node }
+      return { kind: rng.choose(['pause', 'resume']), node }
     case 3:
-      return { kind: 'clock', node, stepUs: dice.integer(-99, 99), rate: dice.choose([null, [3, 2]]) }
+      return { kind: 'clock', node, stepUs: rng.integer(-99, 99), rate: rng.choose([null, [3, 2]]) }
     case 4:
-      return dice.choose([{ kind: 'cut', links: [`${from}>${to}`] }, { kind: 'heal' }, { kind: 'repair' }])
+      return rng.choose([{ kind: 'cut', links: [`${from}>${to}`] }, { kind: 'heal' }, { kind: 'repair' }])
     case 5:
-      return { kind: 'wait', untilUs: world.timeUs + dice.integer(0, 50_000) }
+      return { kind: 'wait', untilUs: world.timeUs + rng.integer(0, 50_000) }
     case 6: {
       const [type] = Object.keys(protocol.requests ?? {})
       if (type === undefined) return { kind: 'crash', node, disk: 'cache' }
@@ -119,20 +119,20 @@ function anyChoice(model: Model, protocol: Protocol, world: World, dice: RandomS
     default: {
       const budgets = { ...DEFAULT_BUDGETS, crashes: 9, drops: 9, duplicates: 9, timeouts: 99 }
       const possible = choices(model, world, budgets)
-      return possible.length > 0 ? dice.choose(possible) : { kind: 'crash', node, disk: 0 }
+      return possible.length > 0 ? rng.choose(possible) : { kind: 'crash', node, disk: 0 }
     }
   }
 }
 
-/** Two runs are the same in everything that can be seen of them. */
+/** Asserts that two runs are identical in every observable respect. */
 export function expectSame(quick: Simulation, plain: Simulation): void {
   expect(quick.trace.map(canonicalText)).toEqual(plain.trace.map(canonicalText))
-  expect(told(quick.moments)).toBe(told(plain.moments))
+  expect(stepsText(quick.moments)).toBe(stepsText(plain.moments))
   expect(canonicalText(quick.last)).toBe(canonicalText(plain.last))
   expect(quick.verdicts).toEqual(plain.verdicts)
   expect(quick.stopped).toBe(plain.stopped)
 }
 
-function told(moments: readonly StepRecord[]): string {
+function stepsText(moments: readonly StepRecord[]): string {
   return moments.map((m) => canonicalText({ ...m, threw: m.threw?.message ?? null })).join('\n')
 }

@@ -1,4 +1,4 @@
-/** A lease on one value, as small as it can be: for tests of clocks. */
+/** A minimal lease protocol for testing clocks. */
 import { defineNode } from '../../src/node/node.ts'
 import { property } from '../../src/world/property.ts'
 import { defineProtocol } from '../../src/world/protocol.ts'
@@ -24,9 +24,9 @@ const noStaleRead = property<'old' | 'new' | 'stale'>({
 })
 
 /**
- * The holder reads its copy while its lease lasts, counted by its own clock from when it asked. The server writes
- * `waitMs` of its own clock after it granted (Gray and Cheriton 1989, section 5: clocks and their drift).
- * Safe while `waitMs` of the fastest clock take longer than 40 ms of the slowest.
+ * The holder reads its cached value while the lease lasts, measured on its own clock from the time of its
+ * request. The server writes `waitMs` after the grant, measured on the server's clock. The protocol is safe
+ * if `waitMs` on the fastest clock outlasts 40 ms on the slowest (Gray and Cheriton 1989, section 5).
  */
 export const lease = defineProtocol({
   name: 'lease',

@@ -1,4 +1,4 @@
-/** Small models for the tests of the drivers, with the cut of each stated. */
+/** Small models for testing the drivers. */
 import { defineNode } from '../../src/node/node.ts'
 import { atomicCommit } from '../../src/protocols/commit/atomicCommit.ts'
 import { begin } from '../../src/world/apply.ts'
@@ -9,7 +9,7 @@ import { defineProtocol, makeModel } from '../../src/world/protocol.ts'
 type ToCoordinator = { readonly type: 'yes' }
 type ToParticipant = { readonly type: 'prepare' } | { readonly type: 'commit' }
 
-/** Blocked: everything has come to rest, and a process that is up and voted has not decided. */
+/** Violated if the system is quiescent while a node that voted is still undecided. */
 const blockedAtRest = property<{ readonly [node: string]: 'voted' | 'decided' }>({
   name: 'BlockedAtRest',
   says: 'at rest, nobody who voted is undecided',
@@ -26,8 +26,8 @@ const blockedAtRest = property<{ readonly [node: string]: 'voted' | 'decided' }>
 })
 
 /**
- * Two-phase commit without disks or requests: the prepares are in flight in the first world, participants
- * only vote yes, and `doubt` adds a timer that aborts what is in doubt.
+ * Two-phase commit without disks or client requests. The prepares are in flight initially, participants
+ * always vote yes, and `doubt` adds a timer that aborts an in-doubt transaction.
  */
 export const naiveTwoPhaseCommit = defineProtocol({
   name: 'naive-2pc',
@@ -82,7 +82,7 @@ export const naiveTwoPhaseCommit = defineProtocol({
   properties: [...atomicCommit(), blockedAtRest],
 })
 
-/** A model of a protocol with one request in flight in its first world. */
+/** Returns a model's initial state and a client request to apply to it. */
 export function withRequest(model: Model, to: string, body: { readonly type: string }) {
   const first = begin(model).world
   const request = { kind: 'request', client: 'client', to, body } as const
@@ -90,26 +90,26 @@ export function withRequest(model: Model, to: string, body: { readonly type: str
 }
 
 /**
- * A protocol made of random tables: nodes with few states that answer messages with messages, write, sync,
- * output, arm timers, pick and refuse. It means nothing; the two explorers must agree on it all the same.
- * With `clocks` they also read their clocks and arm timers for longer and shorter.
+ * Generates a protocol from random transition tables. Its nodes have a few states and randomly send, write,
+ * sync, output, arm timers, pick and refuse. The protocol is meaningless, but both explorers must agree on
+ * it. With `clocks`, nodes also read their clocks and arm timers of varying lengths.
  */
 export function randomProtocol(
-  dice: {
+  rng: {
     integer(min: number, max: number): number
     chance(p: number): boolean
   },
   given?: Wire,
   clocks = false,
 ): Model {
-  const states = dice.integer(2, 3)
-  const types = ['a', 'b', 'c'].slice(0, dice.integer(1, 3))
+  const states = rng.integer(2, 3)
+  const types = ['a', 'b', 'c'].slice(0, rng.integer(1, 3))
   const rows = new Map<string, readonly number[]>()
   const table = (key: string): readonly number[] => {
     if (!rows.has(key))
       rows.set(
         key,
-        Array.from({ length: 8 }, () => dice.integer(0, 5)),
+        Array.from({ length: 8 }, () => rng.integer(0, 5)),
       )
     return rows.get(key)!
   }
@@ -156,15 +156,15 @@ export function randomProtocol(
     timers: { timer: (state: { s: number; n: number }, ctx: never) => act(name, state, 'timer', ctx) },
   })
   const options = {
-    wire: given ?? (dice.chance(0.5) ? ('set' as const) : ('bag' as const)),
-    refusals: dice.chance(0.5) && given !== 'fifo' ? ('stay' as const) : ('consume' as const),
-    unchanged: dice.chance(0.5) ? ('handled' as const) : ('refused' as const),
-    disk: (['lose-all', 'prefix', 'subset'] as const)[dice.integer(0, 2)]!,
+    wire: given ?? (rng.chance(0.5) ? ('set' as const) : ('bag' as const)),
+    refusals: rng.chance(0.5) && given !== 'fifo' ? ('stay' as const) : ('consume' as const),
+    unchanged: rng.chance(0.5) ? ('handled' as const) : ('refused' as const),
+    disk: (['lose-all', 'prefix', 'subset'] as const)[rng.integer(0, 2)]!,
   }
   const protocol = defineProtocol({
     name: 'random',
     says: 'a random table',
-    cluster: ['n1', 'n2', 'n3'].slice(0, dice.integer(2, 3)),
+    cluster: ['n1', 'n2', 'n3'].slice(0, rng.integer(2, 3)),
     roles: () => ({ even: role('even'), odd: role('odd') }),
     assign: (names) =>
       Object.fromEntries(

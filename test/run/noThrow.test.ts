@@ -1,4 +1,7 @@
-/** NoThrow: whoever finds a handler that throws tells a story whose last step throws, also where nothing changes by it. */
+/**
+ * Tests that every driver reports a handler's exception with a trace that ends in it, even without a state
+ * change.
+ */
 import { describe, expect, test } from 'vitest'
 import type { Verdict } from '../../src/base/verdict.ts'
 import { type Context, defineNode } from '../../src/node/node.ts'
@@ -17,7 +20,7 @@ interface State {
   readonly boot: string
 }
 
-/** Two nodes of which b sends a one `ping`. `null` is no state: the node does not start. */
+/** Returns a model in which `b` sends one `ping` to `a`. If `start` returns null, the node fails to boot. */
 function modelOf(
   start: (ctx: Context) => State | null,
   ping: () => void,
@@ -49,22 +52,22 @@ const throws = () => {
 const CRASHES = { faults: { untilMs: 500, crashes: 2, downMs: 20 }, untilMs: 2000 }
 
 describe.each<[string, Model, string, number]>([
-  ['a start that gives null', modelOf(() => null, nothing), 'it returned null', 0],
+  ['start returns null', modelOf(() => null, nothing), 'it returned null', 0],
   [
-    'one that gives null the first time only',
+    'start returns null on the first boot only',
     modelOf((ctx) => (ctx.boot === 'first' ? null : first(ctx)), nothing),
     'it returned null',
     0,
   ],
   [
-    'one that gives null after a crash: the node was down before, and is down',
+    'start returns null after a crash, so the node stays down',
     modelOf((ctx) => (ctx.boot === 'first' ? first(ctx) : null), nothing),
     'it returned null',
     2,
   ],
-  ['a handler that throws', modelOf(first, throws), 'no such chip', 1],
+  ['a handler throws', modelOf(first, throws), 'no such chip', 1],
   [
-    'one whose message stays on the wire: the world is what it was',
+    'a handler throws and its message stays in flight, so the state is unchanged',
     modelOf(first, throws, { wire: 'set' }),
     'no such chip',
     1,
@@ -72,40 +75,40 @@ describe.each<[string, Model, string, number]>([
 ])('%s', (_name, model, why, steps) => {
   const { world, moments } = begin(model)
 
-  const expectStory = (verdicts: readonly Verdict<Choice>[], of = model) => {
+  const expectCounterexample = (verdicts: readonly Verdict<Choice>[], of = model) => {
     const verdict = verdicts.find(({ property }) => property === NO_THROW)
     if (verdict?.kind !== 'broken') throw new Error('nothing was found')
     expect(verdict.why).toContain(why)
-    const told = replay(of, begin(of).world, verdict.trace)
-    expect(told.stopped).toBe(null)
-    const last = [...moments, ...told.moments].findLast(
+    const replayed = replay(of, begin(of).world, verdict.trace)
+    expect(replayed.stopped).toBe(null)
+    const last = [...moments, ...replayed.moments].findLast(
       ({ threw }, i) => threw !== null || i >= moments.length,
     )
     expect(last!.threw!.message).toBe(verdict.why)
     return verdict
   }
 
-  test('explore tells a shortest story', () => {
-    const { trace } = expectStory(explore(model, { budgets: { crashes: 1 } }).verdicts)
+  test('explore finds a shortest counterexample', () => {
+    const { trace } = expectCounterexample(explore(model, { budgets: { crashes: 1 } }).verdicts)
     expect(trace).toHaveLength(steps)
   })
 
-  test('simulate tells one, and it shrinks to one as short', () => {
+  test('simulate finds a counterexample that shrinks to the same length', () => {
     const { verdicts } = simulate(model, { seed: 3, ...CRASHES })
-    const { trace, why } = expectStory(verdicts)
+    const { trace, why } = expectCounterexample(verdicts)
     const short = shrink(model, world, trace, NO_THROW)
     expect(short).toMatchObject({ why, unfinished: false })
     expect(short!.trace).toHaveLength(steps)
     expect(shrink(model, world, short!.trace, NO_THROW)!.trace).toEqual(short!.trace)
   })
 
-  test('fuzz looks for it, though no property is asked for', () => {
+  test('fuzz finds it even if no property is requested', () => {
     const { verdicts, findings, runs } = fuzz(model, { seeds: 100 })
     expect(runs).toBeLessThan(100)
-    expect(expectStory(verdicts, findings[0]!.model).trace).toHaveLength(steps)
+    expect(expectCounterexample(verdicts, findings[0]!.model).trace).toHaveLength(steps)
   })
 })
 
-test('where nothing throws all runs are made', () => {
+test('fuzz executes every run if nothing throws', () => {
   expect(fuzz(modelOf(first, nothing), { seeds: 5 })).toMatchObject({ verdicts: [], findings: [], runs: 5 })
 })

@@ -1,4 +1,4 @@
-/** Histories from elsewhere: EDN read strictly, every format judged as the history itself is, and damage told at its line. */
+/** Tests EDN parsing, the equivalence of all history file formats, and the line numbers in errors. */
 import { describe, expect, test } from 'vitest'
 import type { Json } from '../../../src/base/canonical.ts'
 import { EdnReader } from '../../../src/history/foreign/edn.ts'
@@ -40,12 +40,12 @@ describe('EDN', () => {
     ['1x', 0, '"1x" is no number'],
     ['# {}', 0, '"#" is followed by a set or the name of a tag'],
     ['', 0, 'the text ends in the middle'],
-  ])('%s is damaged at its place', (text, at, message) => {
+  ])('%s is rejected at the right offset', (text, at, message) => {
     expect(() => new EdnReader(text).next()).toThrow(expect.objectContaining({ at, message }))
   })
 })
 
-/** Written as the formats have it; whatever is text becomes a keyword or a string. */
+/** Serializes a value as EDN. */
 function edn(value: Json): string {
   if (value === null) return 'nil'
   if (Array.isArray(value)) return `[${value.map(edn).join(' ')}]`
@@ -88,7 +88,7 @@ const recipeOf: { readonly [model in keyof typeof OBJECTS]: Recipe } = {
 
 describe.each(Object.keys(WRITTEN))('%s', (format) => {
   test.each(Object.keys(OBJECTS) as (keyof typeof OBJECTS)[])(
-    'of a %s is judged as the history is',
+    'a %s history gets the same verdict as in memory',
     (model) => {
       const seen = { held: 0, broken: 0, gaveUp: 0 }
       for (let seed = 1; seed <= 60; seed++) {
@@ -102,7 +102,7 @@ describe.each(Object.keys(WRITTEN))('%s', (format) => {
   )
 })
 
-test("Jepsen's nemesis asks nothing, and numbers of processes become names", () => {
+test('nemesis events are dropped, and process numbers become names', () => {
   const text = `{:type :info, :f :start, :process :nemesis, :value nil}
 {:type :invoke, :f :read, :process 3, :value nil}`
   expect(readForeign(text)).toEqual([
@@ -110,7 +110,7 @@ test("Jepsen's nemesis asks nothing, and numbers of processes become names", () 
   ])
 })
 
-test('log lines of newer versions, and an error behind the value', () => {
+test('reads the newer Jepsen log format, with an error after the value', () => {
   const text = '2020-01-01 10:00:00 INFO [jepsen worker 1] jepsen.util: 1 :info :write 4 :timed-out'
   expect(readForeign(text)).toMatchObject([{ type: 'info', process: 'p1', f: 'write', value: 4 }])
 })
@@ -121,43 +121,48 @@ describe('a drain', () => {
 {:type :invoke, :f :drain, :process 1, :value nil}
 {:type :ok, :f :drain, :process 1, :value ${taken}}`
 
-  test('is as many dequeues', () => {
+  test('expands to one dequeue per element', () => {
     expect(judgeForeign(drained('[1]'), 'queue').verdict.kind).toBe('held')
     expect(judgeForeign(drained('[1 1]'), 'queue').verdict.kind).toBe('broken')
     expect(judgeForeign(drained('[]'), 'queue').history).toHaveLength(1)
   })
 
-  test('of unknown outcome cannot be judged', () => {
+  test('of unknown outcome is rejected', () => {
     const text = drained('[1]').replace(/:ok, :f :drain/, ':info, :f :drain')
     expect(() => judgeForeign(text, 'queue')).toThrow('line 4: a drain of unknown outcome')
   })
 })
 
-describe('damage is told at its line', () => {
+describe('invalid input is reported with its line', () => {
   const good = '{:type :invoke, :f :read, :process 0, :value nil}\n'
   test.each<[string, string, Format | undefined, string]>([
-    ['nothing', '', undefined, 'line 1: there is no operation in this file'],
-    ['a map that is cut short', `${good}{:type :ok, :f`, undefined, 'line 2: "{" is never closed'],
-    ['a vector that is cut short', `[${good}`, undefined, 'line 2: the vector of operations is never closed'],
+    ['an empty file', '', undefined, 'line 1: there is no operation in this file'],
+    ['a truncated map', `${good}{:type :ok, :f`, undefined, 'line 2: "{" is never closed'],
+    ['a truncated vector', `[${good}`, undefined, 'line 2: the vector of operations is never closed'],
     [
-      'a type that is none',
+      'an unknown type',
       good.replace('invoke', 'begin'),
       undefined,
       'line 1: "type" is one of invoke, ok, fail, info, not "begin"',
     ],
     ['no process', '{:type :ok, :f :read}', undefined, 'line 1: "process" is the number or name'],
     ['no f', '{:type :ok, :process 1}', undefined, 'line 1: "f" is what is asked'],
-    ['JSON that is none', '{"type":"ok"}\n{"type":', undefined, 'line 2: this is no JSON'],
-    ['EDN said to be JSON', good, 'jsonl', 'line 1: this is no JSON'],
+    ['invalid JSON', '{"type":"ok"}\n{"type":', undefined, 'line 2: this is no JSON'],
+    ['EDN declared as JSON', good, 'jsonl', 'line 1: this is no JSON'],
     [
-      'an answer to nothing',
+      'a response without an invocation',
       good.replace('invoke', 'ok'),
       undefined,
       'line 1: p0 is told ok, but has asked nothing',
     ],
-    ['two questions at once', `${good}\n${good}`, undefined, 'line 3: p0 asks before it was told of p0.1'],
     [
-      'an operation of another object',
+      'two pending invocations of one process',
+      `${good}\n${good}`,
+      undefined,
+      'line 3: p0 asks before it was told of p0.1',
+    ],
+    [
+      'an operation that the model lacks',
       good.replace('read', 'pop'),
       undefined,
       'line 1: a register knows read, write, not pop',
@@ -167,10 +172,10 @@ describe('damage is told at its line', () => {
   })
 })
 
-test('within its memory it gives up, and says of which budget', () => {
+test('gives up at the memory limit and names it', () => {
   const many = (type: string) =>
     Array.from({ length: 40 }, (_, i) => `{:type :${type}, :f :write, :process ${i}, :value ${i >> 1}}`)
-  // Each value is written by two at once, so that a read of it does not tell whose it is.
+  // Two processes write each value concurrently, so a read does not identify its write.
   const reads = [1, 2, 1, 2, 1, 2].flatMap((value) => [
     '{:type :invoke, :f :read, :process 99, :value nil}',
     `{:type :ok, :f :read, :process 99, :value ${value}}`,
@@ -184,7 +189,7 @@ describe('transactions', () => {
   const WORDS: { readonly [verb: string]: string } = { read: 'r', append: 'append', write: 'w' }
   type Step = readonly [verb: string, key: string, value: Json]
 
-  /** What a client and its answer would be in a file: reads are asked for without a value. */
+  /** Converts a history to the events of a file, in which the invocation of a read has no value. */
   function eventsOf(history: ReturnType<typeof historyOfEvents>): readonly HistoryEvent[] {
     return history
       .flatMap(({ process, invoke, return: end, outcome, value }) => {
@@ -202,11 +207,11 @@ describe('transactions', () => {
       .map(([, event]) => event)
   }
 
-  // Keywords, as Jepsen has them, in EDN; texts in JSON.
+  // Jepsen writes the verbs as keywords in EDN and as strings in JSON.
   const asKeywords = (text: string) => text.replace(/"(r|w|append)"/g, ':$1')
 
   test.each(['one map a line', 'one vector', 'JSON lines', 'a JSON array'])(
-    '%s of both models is judged as the history is',
+    '%s gets the same verdict as in memory, for both models',
     (format) => {
       const seen = { held: 0, broken: 0, gaveUp: 0 }
       for (const model of ['list-append', 'rw-register'] as const satisfies readonly TransactionModel[])
@@ -231,7 +236,7 @@ describe('transactions', () => {
   const asked = '{:type :invoke, :f :txn, :process 0, :value [[:append 3 1] [:r 3 nil]]}\n'
   const told = '{:type :ok, :f :txn, :process 0, :value [[:append 3 1] [:r 3 [1]]]}\n'
 
-  test('what was read stands in the answer; keys that are numbers become names', () => {
+  test('read results come from the response, and numeric keys become strings', () => {
     const { history, verdict } = judgeTransactions(asked + told, 'list-append')
     expect(history[0]!.value).toEqual([
       ['append', '3', 1],
@@ -240,7 +245,7 @@ describe('transactions', () => {
     expect(verdict.kind).toBe('held')
   })
 
-  test('without an answer nobody knows what was read', () => {
+  test('read results are unknown without a response', () => {
     const { history } = judgeTransactions(asked, 'list-append')
     expect(history[0]).toMatchObject({
       outcome: 'info',
@@ -251,7 +256,7 @@ describe('transactions', () => {
     })
   })
 
-  test('log lines are read as well', () => {
+  test('can be read from log lines', () => {
     const line = 'INFO  jepsen.util - 0\t:invoke\t:txn\t[[:append 3 1] [:r 3 nil]]\n'
     expect(judgeTransactions(line, 'list-append').history).toHaveLength(1)
   })
@@ -263,27 +268,27 @@ describe('transactions', () => {
       'line 1: a step of list-append is [:r key list] or [:append key value], not ["w",3,1]',
     ],
     [
-      'steps that are no list',
+      'steps that are not a list',
       asked.replace(/\[\[.*\]\]/, '7'),
       'line 1: the value of a txn is the list of its steps, not 7',
     ],
     [
-      'a read that finds no list',
+      'a read result that is not a list',
       asked + told.replace('[1]]]', '1]]'),
       'line 2: a read of list-append finds a list or nil, not 1',
     ],
     [
-      'an answer to another question',
+      'a response that does not match its invocation',
       asked + told.replace('[:append 3 1] ', ''),
       'line 2: the answer has other steps than were asked for at line 1',
     ],
     [
-      'another operation',
+      'an operation other than txn',
       asked.replace(':txn', ':read').replace(/\[\[.*\]\]/, '7'),
       'line 1: "f" is txn in a history of list-append, not "read"',
     ],
-    ['a key that is missing', asked.replace('[:r 3 nil]', '[:r]'), 'line 1: a step of list-append is'],
-  ])('%s is told at its line', (_what, text, message) => {
+    ['a missing key', asked.replace('[:r 3 nil]', '[:r]'), 'line 1: a step of list-append is'],
+  ])('%s is reported with its line', (_what, text, message) => {
     expect(() => judgeTransactions(text, 'list-append')).toThrow(message)
   })
 })

@@ -1,4 +1,4 @@
-/** Files from elsewhere that are no history, or an odd one: understood, or told at the line where that shows. */
+/** Tests that unusual history files are parsed and that invalid ones are reported with a line number. */
 import { describe, expect, test } from 'vitest'
 import type { Json } from '../../../src/base/canonical.ts'
 import { EdnReader, MAX_DEPTH } from '../../../src/history/foreign/edn.ts'
@@ -21,7 +21,7 @@ const jsonRun = (written: string, found: string) =>
   jsonOp('invoke', 'read', 'null') +
   jsonOp('ok', 'read', found)
 
-/** What is read of bytes as UTF-8, as of a file. */
+/** Decodes bytes as UTF-8, as reading a file would. */
 const asUtf8 = (bytes: readonly number[]) => Buffer.from(bytes).toString('utf8')
 const utf16 = (text: string, bigEndian = false) => {
   const bytes = Buffer.from(`\ufeff${text}`, 'utf16le')
@@ -29,11 +29,11 @@ const utf16 = (text: string, bigEndian = false) => {
 }
 const nested = (count: number) => '['.repeat(count) + ']'.repeat(count)
 
-describe('is told, with its line', () => {
+describe('is rejected with its line', () => {
   test.each<[string, string, string]>([
     ['UTF-16', utf16(good), 'line 1: this is UTF-16; write it as UTF-8'],
-    ['UTF-16 the other way round', utf16(good, true), 'line 1: this is UTF-16; write it as UTF-8'],
-    ['UTF-16 without its mark', utf16(good).slice(2), 'line 1: this is UTF-16; write it as UTF-8'],
+    ['big-endian UTF-16', utf16(good, true), 'line 1: this is UTF-16; write it as UTF-8'],
+    ['UTF-16 without a byte order mark', utf16(good).slice(2), 'line 1: this is UTF-16; write it as UTF-8'],
     ['gzip', asUtf8([0x1f, 0x8b, 8, 0, 0, 0, 0, 0]), 'line 1: this file is compressed; unpack it first'],
     ['zip', asUtf8([0x50, 0x4b, 3, 4, 20, 0]), 'line 1: this file is compressed; unpack it first'],
     ['xz', asUtf8([0xfd, 0x37, 0x7a, 0x58, 0x5a, 0]), 'line 1: this file is compressed; unpack it first'],
@@ -45,7 +45,11 @@ describe('is told, with its line', () => {
     ],
     ["Jepsen's binary file", 'JEPSEN\0\0', "line 1: this is Jepsen's own format; the history.edn beside it"],
     ['zstd', asUtf8([0x28, 0xb5, 0x2f, 0xfd, 4]), 'line 1: this file is compressed; unpack it first'],
-    ['a byte 0', `${wrote('1')}\0`, 'line 3: a byte 0, so this is no text; write the file as text in UTF-8'],
+    [
+      'a NUL byte',
+      `${wrote('1')}\0`,
+      'line 3: a byte 0, so this is no text; write the file as text in UTF-8',
+    ],
     ['Latin-1', wrote(`"caf${asUtf8([0xe9])}"`), 'line 1: a byte that is no UTF-8'],
     [
       'nothing but comments',
@@ -60,30 +64,30 @@ describe('is told, with its line', () => {
     ['100,000 brackets', nested(100_000), `line 1: forms lie more than ${MAX_DEPTH} deep in forms`],
     ['a value of 100,000 brackets', good + wrote(nested(100_000)), 'line 5: forms lie more than 200 deep'],
     ['100,000 tags', '#a '.repeat(100_000), 'line 1: forms lie more than 200 deep'],
-    ['100,000 forms left out', '#_'.repeat(100_000), 'line 1: forms lie more than 200 deep'],
+    ['100,000 discard markers', '#_'.repeat(100_000), 'line 1: forms lie more than 200 deep'],
     [
       'a value of 100,000 brackets in JSON',
       jsonRun('1', '1') + jsonOp('invoke', 'write', nested(100_000)),
       'line 5: values lie more than 200 deep in values',
     ],
-    ['words behind the vector', `[${good}]\nmore`, 'line 6: more stands behind the vector of operations'],
+    ['text after the vector', `[${good}]\nmore`, 'line 6: more stands behind the vector of operations'],
     [
       'a second vector',
       `[${good}]\n[${good}]`,
       'line 6: more stands behind the vector of operations; one file has',
     ],
     [
-      'an index twice',
+      'a duplicate index',
       op('invoke', '0', 'write', '1', ', :index 4') + op('ok', '0', 'write', '1', ', :index 4'),
       'line 2: the index 4 again, as at line 1; one history has each index once',
     ],
     [
-      'an index that goes back',
+      'a decreasing index',
       op('invoke', '0', 'write', '1', ', :index 4') + op('ok', '0', 'write', '1', ', :index 3'),
       'line 2: the index 3 after 4 at line 1; sort by index',
     ],
     [
-      'a word that is another model',
+      'an operation of another model',
       wrote('1').replaceAll(':write', ':reg/write'),
       'line 1: a register knows',
     ],
@@ -103,27 +107,27 @@ describe('is told, with its line', () => {
     expect(judging).toThrow(message)
   })
 
-  test('in one line, whatever the file puts into the sentence', () => {
+  test('in a one-line message, even if the quoted text has line breaks', () => {
     const text = op('invoke', '"a\\nb"', 'read', 'nil').repeat(2)
     expect(() => judgeForeign(text, 'register')).toThrow('line 2: a b asks before it was told of a b.1')
   })
 })
 
-describe('is understood', () => {
+describe('is accepted', () => {
   const held = (text: string, model = 'register') => judgeForeign(text, model).verdict.kind
 
   test.each<[string, string]>([
-    ['a mark at the beginning', `\ufeff${good}`],
-    ['a mark before JSON', `\ufeff${jsonRun('1', '1')}`],
-    ['line ends of Windows', good.replaceAll('\n', '\r\n')],
-    ['JSON with line ends of Windows', jsonRun('1', '1').replaceAll('\n', '\r\n')],
-    ['comments between and behind', `; so\n${good.replaceAll('\n', ' ; then\n')}`],
-    ['a form that is left out', `${good}#_ {:type :no}\n#_#_ 1 2\n`],
-    ['what is said about a map', good.replaceAll('{', '^{:line 1} {')],
+    ['a byte order mark', `\ufeff${good}`],
+    ['a byte order mark before JSON', `\ufeff${jsonRun('1', '1')}`],
+    ['Windows line endings', good.replaceAll('\n', '\r\n')],
+    ['JSON with Windows line endings', jsonRun('1', '1').replaceAll('\n', '\r\n')],
+    ['leading and trailing comments', `; so\n${good.replaceAll('\n', ' ; then\n')}`],
+    ['a discarded form', `${good}#_ {:type :no}\n#_#_ 1 2\n`],
+    ['metadata on a map', good.replaceAll('{', '^{:line 1} {')],
     ['a list of operations', `(${good})`],
     ['records', good.replaceAll('{', '#jepsen.history.Op{')],
     [
-      'a moment',
+      'an #inst timestamp',
       wrote('#inst "2020-01-01T00:00:00.000-00:00"') + read('#inst "2020-01-01T00:00:00.000-00:00"'),
     ],
     ['a ratio', wrote('1/2') + read('1/2')],
@@ -132,14 +136,14 @@ describe('is understood', () => {
     ['a name with # inside', wrote(':a#1') + read(':a#1')],
     ['a keyword with a namespace', wrote(':a.b/c') + read(':a.b/c')],
     ['a set, whatever its order', wrote('#{1 2}') + read('#{2 1}')],
-    ['a number that is none', wrote('##NaN') + read('##NaN')],
+    ['NaN', wrote('##NaN') + read('##NaN')],
     ['a key that is nil', good.replaceAll('{', '{nil 1, ')],
     [
-      'times that go back',
+      'a small backward jump in time',
       op('invoke', '0', 'write', '1', ', :time 9') + op('ok', '0', 'write', '1', ', :time 3') + read('1'),
     ],
-    ['an index that says nothing', good.replaceAll('{', '{:index -1, ')],
-    ['whole numbers beyond a double', wrote('12345678901234567890') + read('12345678901234567890N')],
+    ['a negative index', good.replaceAll('{', '{:index -1, ')],
+    ['integers too large for a double', wrote('12345678901234567890') + read('12345678901234567890N')],
     [
       'log lines with tabs',
       '\tINFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\tnil',
@@ -148,7 +152,7 @@ describe('is understood', () => {
     expect(held(text)).toBe('held')
   })
 
-  test('a key and its value together, as of independent keys', () => {
+  test('[key value] tuples, as in jepsen.independent', () => {
     expect(
       held(good.replaceAll(':value 1', ':value [7 1]').replaceAll(':value nil', ':value [7 nil]'), 'kv'),
     ).toBe('held')
@@ -166,11 +170,11 @@ describe('is understood', () => {
   })
 
   test.each([
-    ['whole', '12345678901234567890', '12345678901234567891'],
-    ['with a point', '0.12345678901234567891', '0.12345678901234567892'],
+    ['integers', '12345678901234567890', '12345678901234567891'],
+    ['decimals', '0.12345678901234567891', '0.12345678901234567892'],
     ['tiny', '1e-400', '2e-400'],
     ['huge', '1e400', '2e400'],
-  ])('two numbers that a double takes for one are two: %s', (_what, written, found) => {
+  ])('numbers that round to the same double stay distinct: %s', (_what, written, found) => {
     for (const run of [wrote(written) + read(found), jsonRun(written, found)]) {
       expect(held(run)).toBe('broken')
       expect(held(run.replaceAll(found, written))).toBe('held')
@@ -187,19 +191,19 @@ test.each<[string, Json]>([
   ['0.0', 0],
   ['1e21', '1e21'],
   ['1x', null],
-])('%s is kept exactly', (text, value) => {
+])('%s is parsed without loss of precision', (text, value) => {
   expect(exactNumber(text)).toBe(value)
 })
 
-test('maps of a namespace and what is not finite', () => {
+test('parses namespaced maps, infinities and sets', () => {
   const all = (text: string) => new EdnReader(text).next()
   expect(all('#:jepsen{:a 1}')).toEqual({ a: 1 })
   expect(all('[##Inf ##-Inf]')).toEqual(['##Inf', '##-Inf'])
   expect(all('#{3 [1] "a" 2}')).toEqual(all('#{"a" 2 3 [1]}'))
 })
 
-describe('what is long is cut in sentences', () => {
-  test('a text of 100,000 letters', () => {
+describe('long values are truncated in messages', () => {
+  test('a string of 100,000 characters', () => {
     const { verdict } = judgeForeign(read(`"${'x'.repeat(100_000)}"`), 'register')
     expect(verdict).toMatchObject({
       kind: 'broken',
@@ -208,7 +212,7 @@ describe('what is long is cut in sentences', () => {
     if (verdict.kind === 'broken') expect(verdict.why.length).toBeLessThan(200)
   })
 
-  test('a list shows its two ends; a sign of two halves is not cut in half', () => {
+  test('a list keeps both ends, and a surrogate pair is not split', () => {
     expect(valueText(Array.from({ length: 500 }, (_, i) => i))).toBe('[0,1,2,… 494 more …,497,498,499]')
     expect(valueText('😀'.repeat(100))).toBe(`"${'😀'.repeat(19)}… (202 letters)`)
     expect(valueText(Array.from({ length: 6 }, () => 'y'.repeat(30)))).toMatch(
@@ -217,7 +221,7 @@ describe('what is long is cut in sentences', () => {
   })
 })
 
-test('only the questions are asked: readForeign leaves the nemesis out', () => {
+test('readForeign omits nemesis events', () => {
   const text =
     op('info', ':nemesis', 'start', 'nil', ', :index 0') + op('invoke', '3', 'read', 'nil', ', :index 1')
   expect(readForeign(text)).toMatchObject([{ process: 'p3', location: 'line 2' }])

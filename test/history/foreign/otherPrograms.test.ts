@@ -1,4 +1,6 @@
-/** Histories of programs that know nothing of Jepsen: other names of fields, one record an operation, and tables. */
+/**
+ * Tests histories that do not follow Jepsen's conventions: other field names, whole operations and tables.
+ */
 import { describe, expect, test } from 'vitest'
 import { type Format, readForeign } from '../../../src/history/foreign/foreign.ts'
 import { judgeForeign, judgeTransactions } from '../../../src/history/foreign/judgeForeign.ts'
@@ -8,10 +10,10 @@ const kindOf = (text: string, model = 'register', format?: Format) =>
   judgeForeign(text, model, format && { format }).verdict.kind
 const lines = (records: readonly object[]) => records.map((record) => `${JSON.stringify(record)}\n`).join('')
 
-describe('other names of fields', () => {
+describe('field aliases', () => {
   test.each<[string, (found: number) => string]>([
     [
-      'of a Go program, with nanoseconds as texts',
+      'from a Go program, with nanosecond timestamps as strings',
       (found) =>
         [
           [0, 'invoke', 'write', 1],
@@ -35,7 +37,7 @@ describe('other names of fields', () => {
     expect([kindOf(text(1)), kindOf(text(2))]).toEqual(['held', 'broken'])
   })
 
-  test('count only where the name of Jepsen is missing', () => {
+  test("apply only if Jepsen's field name is absent", () => {
     const [event] = readForeign('{"type":"invoke","process":0,"f":"read","op":"write","client":7}')
     expect(event).toMatchObject({ process: 'p0', f: 'read' })
     const [other] = readForeign('{"type":"invoke","client":7,"f":"read","op":"write"}')
@@ -45,21 +47,21 @@ describe('other names of fields', () => {
   })
 })
 
-describe('one record an operation, with its start and end', () => {
+describe('one record per operation, with start and end', () => {
   const write = { client: 0, op: 'write', value: 1, start: 10, end: 20 }
   const read = (value: number | null, start: number, end: number | null, more = {}) => ({
     ...{ client: 1, op: 'read', value, start, end },
     ...more,
   })
 
-  test('is a question and an answer, whatever the order of the file', () => {
+  test('is ordered by time, regardless of the order in the file', () => {
     expect(kindOf(lines([read(1, 21, 30), write]))).toBe('held')
     expect(kindOf(lines([read(null, 21, 30), write]))).toBe('broken')
     expect(kindOf(lines([read(null, 19, 30), write]))).toBe('held')
     expect(kindOf(lines([read(null, 20, 30), write]))).toBe('held')
   })
 
-  test('without an end nobody knows whether it took effect, nor with an error', () => {
+  test('has an unknown outcome if it has no end or reports an error', () => {
     for (const more of [{ end: null }, { error: 'timeout' }, { ok: false }, { status: 'timeout' }])
       for (const found of [1, null])
         expect(kindOf(lines([{ ...write, ...more }, read(found, 21, 30)]))).toBe('held')
@@ -67,7 +69,7 @@ describe('one record an operation, with its start and end', () => {
     expect(kindOf(lines([{ ...write, type: 'fail' }, read(null, 21, 30)]))).toBe('held')
   })
 
-  test('the type may be the kind of operation, and the result may have a field of its own', () => {
+  test('may name the operation in type and have a separate result field', () => {
     const text = (result: number) =>
       lines([
         { client: 0, type: 'write', value: 1, start: 1, end: 2 },
@@ -76,7 +78,7 @@ describe('one record an operation, with its start and end', () => {
     expect([kindOf(text(1)), kindOf(text(2))]).toEqual(['held', 'broken'])
   })
 
-  test('needs no name of a client', () => {
+  test('does not need a client', () => {
     const text = (found: number) =>
       lines([
         { op: 'write', value: 1, start: 1, end: 4 },
@@ -87,13 +89,13 @@ describe('one record an operation, with its start and end', () => {
     expect(kindOf('op,value,start,end\nwrite,1,1,2\nread,,3,4')).toBe('broken')
   })
 
-  test('a cas that returned false found another value', () => {
+  test('treats a cas that returned false as failed', () => {
     const cas = { client: 0, op: 'cas', value: [5, 6], start: 1, end: 2 }
     expect(kindOf(lines([{ ...cas, result: false }]), 'cas-register')).toBe('held')
     expect(kindOf(lines([{ ...cas, result: true }]), 'cas-register')).toBe('broken')
   })
 
-  test("as Porcupine's operations are written by Go", () => {
+  test('supports Porcupine operations serialized by Go', () => {
     const text = (Value: string) =>
       JSON.stringify([
         { ClientId: 0, Input: { Op: 'put', Key: 'x', Value: 'a' }, Call: 1, Output: {}, Return: 4 },
@@ -102,7 +104,7 @@ describe('one record an operation, with its start and end', () => {
     expect([kindOf(text('a'), 'kv'), kindOf(text('b'), 'kv')]).toEqual(['held', 'broken'])
   })
 
-  test('also of transactions, with dates', () => {
+  test('supports transactions and dates as times', () => {
     const at = (second: number) => `2026-01-02T03:04:0${second}.5Z`
     const text = (list: readonly number[]) =>
       lines([
@@ -118,7 +120,7 @@ describe('one record an operation, with its start and end', () => {
     ['no start', [write, { client: 1, op: 'read', value: 1 }], 'line 2: "start" is missing'],
     ['an end before the start', [{ ...write, end: 9 }], 'line 1: the operation ended before it began'],
     [
-      'a start that is no time',
+      'a start that is not a time',
       [{ ...write, start: 'noon' }],
       'line 1: "start" and "end" are numbers or dates',
     ],
@@ -128,11 +130,11 @@ describe('one record an operation, with its start and end', () => {
       'line 1: the outcome is one of ok, fail, info, not 200',
     ],
     [
-      'two at once of one client',
+      'an overlapping operation of the same client',
       [write, { ...write, start: 19, end: 30 }],
       'line 2: process 0 asks while its operation of line 1 runs; a process has one operation at a time: give each thread',
     ],
-  ])('%s is refused', (_name, records, message) => {
+  ])('%s is rejected', (_name, records, message) => {
     expect(() => kindOf(lines(records))).toThrow(message)
   })
 })
@@ -146,7 +148,7 @@ describe('tables', () => {
     ['1', 'ok', 'read', found],
   ]
 
-  test.each([',', ';', '\t'])('with cells between %j', (separator) => {
+  test.each([',', ';', '\t'])('with the separator %j', (separator) => {
     const text = (found: string) =>
       `\n${rows(found)
         .map((row) => row.join(separator))
@@ -155,17 +157,17 @@ describe('tables', () => {
   })
 
   test.each([
-    ['the sep= of Excel', 'sep=,\n', ''],
+    ['the sep= line from Excel', 'sep=,\n', ''],
     ['a title', 'Run of today,,,\n\n', ''],
     ['a comment', '# seed 7\n', ''],
     ['empty rows', '', ',,,\n,,,\n'],
-    ['marks of a chat', '```csv\n', '```\n'],
+    ['Markdown code fences', '```csv\n', '```\n'],
   ])('with %s', (_name, above, below) => {
     const text = (found: string) => `${above}${rows(found).join('\n')}\n${below}`
     expect([kindOf(text('1')), kindOf(text('2'))]).toEqual(['held', 'broken'])
   })
 
-  test('keep numbers, texts and lists apart', () => {
+  test('distinguish numbers, strings and lists', () => {
     const text =
       'client,op,key,value,start,end\na,cas,x,"[1,2]",1,2\nb,get,x,007,1700000000000000001,1700000000000000002'
     expect(readForeign(text).map(({ process, f, key, value }) => [process, f, key, value])).toEqual([
@@ -176,7 +178,7 @@ describe('tables', () => {
     ])
   })
 
-  test('name the line of what is wrong', () => {
+  test('report the line of an error', () => {
     expect(() => kindOf('process,type,f\n0,invoke,read\n\n0,done,read\n')).toThrow('line 4: "type" is one of')
     expect(() => kindOf('a,b,c\n1,2,3', 'register', 'csv')).toThrow('line 2: "type" is missing')
   })
@@ -211,7 +213,7 @@ test('the likely model also depends on the values', () => {
   expect(likely('ok', 'txn', [['w', 'x', 1]])).toBe('rw-register')
 })
 
-test('a lock is held by one at a time', () => {
+test('a mutex has at most one holder', () => {
   const text = (second: string) =>
     lines(
       [
@@ -231,7 +233,7 @@ test('a lock is held by one at a time', () => {
   ])
 })
 
-describe('objects of many keys', () => {
+describe('keyed objects', () => {
   const text = (f: string, first: unknown, second: unknown, asks: string, found: unknown) =>
     lines(
       [
@@ -248,7 +250,7 @@ describe('objects of many keys', () => {
     ['set', 'add', 'read', [1, 2, [1], [1, 2]]],
     ['counter', 'add', 'read', [1, 2, 1, 3]],
     ['queue', 'enqueue', 'dequeue', [1, 2, 1, 2]],
-  ])('each %s is judged alone', (model, f, asks, [first, second, right, wrong]) => {
+  ])('each %s is checked separately', (model, f, asks, [first, second, right, wrong]) => {
     const good = text(f, first, second, asks, right)
     expect([kindOf(good, model), kindOf(text(f, first, second, asks, wrong), model)]).toEqual([
       'held',
@@ -257,18 +259,18 @@ describe('objects of many keys', () => {
     expect(likelyModel(readForeign(good))).toBe(model)
   })
 
-  test('a counter adds numbers, also under a key', () => {
+  test('a keyed counter rejects a non-numeric addition', () => {
     expect(() => kindOf(text('add', 'a', 2, 'read', 3), 'counter')).toThrow('line 1: a counter adds numbers')
   })
 })
 
-test('a log that is none says what an operation looks like', () => {
+test('the error for an unrecognized log shows an example operation', () => {
   expect(() => kindOf('2026-01-02T10:00:00Z client 0 writes 1')).toThrow(
     'line 1: an operation is a map with type, process, f and value, such as {"process": 0, "type": "invoke", "f": "write", "value": 1}, not "2026-01-02T10:00',
   )
 })
 
-test('a transaction may be called by what it does', () => {
+test('a transaction may be named read or write instead of txn', () => {
   const text = (found: number) =>
     lines([
       { type: 'ok', f: 'write', value: [['w', 'x', 1]] },

@@ -1,4 +1,4 @@
-/** Histories as people and tools save them: judged as what they say, or refused with the line and the next step. */
+/** Tests history files as people and tools really save them, including the advice given for invalid ones. */
 import { describe, expect, test } from 'vitest'
 import { judgeForeign, judgeTransactions } from '../../../src/history/foreign/judgeForeign.ts'
 import { isolated } from '../../../src/history/transactions/isolated.ts'
@@ -15,7 +15,7 @@ interface Saved {
   readonly index?: number
 }
 
-/** A request that begins and ends at these times, and what it was answered. */
+/** Returns the invocation and response of an operation with the given start and end times. */
 const op = (process: number, f: string, value: unknown, from: number, to: number): readonly Saved[] => [
   { type: 'invoke', process, f, value: f === 'read' ? null : value, time: from },
   { type: 'ok', process, f, value, time: to },
@@ -23,7 +23,7 @@ const op = (process: number, f: string, value: unknown, from: number, to: number
 const lines = (events: readonly object[]) => events.map((event) => `${JSON.stringify(event)}\n`).join('')
 const kindOf = (text: string, model = 'register') => judgeForeign(text, model).verdict.kind
 
-/** `found` is what was read after 1 was written. */
+/** Returns a write of 1 followed by a read that returns `found`. */
 const events = (found: unknown) => [...op(0, 'write', 1, 1, 2), ...op(1, 'read', found, 3, 4)]
 const forms = ({ process, type, f, value }: Saved) => `${process}\t:${type}\t:${f}\t${value ?? 'nil'}`
 const edn = ({ process, type, f, value }: Saved) =>
@@ -42,21 +42,21 @@ const SAVED: { readonly [name: string]: (found: unknown) => string } = {
     `:nemesis\t:info\t:start\tnil\n${events(found)
       .map((event) => `${forms(event)}\n`)
       .join('')}`,
-  'keywords as texts': (found) =>
+  'keywords as strings': (found) =>
     lines(events(found).map((event) => ({ ...event, type: `:${event.type}`, f: `:${event.f}` }))),
-  'a JSON object around it': (found) => JSON.stringify({ name: 'x', history: events(found) }),
-  'a JSON object of many lines': (found) => JSON.stringify({ name: 'x', history: events(found) }, null, 2),
-  'a map around it': (found) =>
+  'wrapped in a JSON object': (found) => JSON.stringify({ name: 'x', history: events(found) }),
+  'wrapped in a multiline JSON object': (found) =>
+    JSON.stringify({ name: 'x', history: events(found) }, null, 2),
+  'wrapped in an EDN map': (found) =>
     `{:name "x" :history [${events(found).map(edn).join('\n')}] :valid? {:a [1]}}`,
-  'printed JSON': pretty,
-  'objects of many lines without a list': (found) =>
+  'pretty-printed JSON': pretty,
+  'multiline objects without an array': (found) =>
     events(found)
       .map((event) => JSON.stringify(event, null, 2))
       .join('\n'),
-  'commas behind each line': (found) => lines(events(found)).replaceAll('\n', ',\n'),
+  'a comma after each line': (found) => lines(events(found)).replaceAll('\n', ',\n'),
   'a comma in the last line only': (found) => lines(events(found)).replace(/\}\n$/, ', } // done\n'),
-  'commas behind the last value': (found) =>
-    pretty(found).replaceAll('\n  }', ',\n  }').replace(/\n\]$/, ',\n]'),
+  'trailing commas': (found) => pretty(found).replaceAll('\n  }', ',\n  }').replace(/\n\]$/, ',\n]'),
   comments: (found) =>
     `// my run\n# of today\n${lines(events(found)).replaceAll('}\n', '} // "so"\n')}`.replace(
       / \/\/ "so"\n$/,
@@ -66,15 +66,15 @@ const SAVED: { readonly [name: string]: (found: unknown) => string } = {
 }
 
 describe.each(Object.entries(SAVED))('%s', (_name, save) => {
-  test('is judged as what it says', () => {
+  test('gets the expected verdict', () => {
     expect([kindOf(save(1)), kindOf(save(2))]).toEqual(['held', 'broken'])
   })
 })
 
-describe('what is no JSON names its line and the cause', () => {
+describe('invalid JSON is reported with its line and cause', () => {
   test.each([
     [
-      'a word of Python',
+      "Python's None",
       pretty(1).replace('"value": 1', '"value": None'),
       'line 6: this is no JSON: None cannot stand here',
     ],
@@ -88,11 +88,7 @@ describe('what is no JSON names its line and the cause', () => {
       lines(events(1)).replace(',"f":"read"', '"f":"read"'),
       'line 3: this is no JSON: " cannot',
     ],
-    [
-      'a list that is cut short',
-      pretty(1).slice(0, -20),
-      'line 23: this is no JSON; was the file cut short?',
-    ],
+    ['a truncated array', pretty(1).slice(0, -20), 'line 23: this is no JSON; was the file cut short?'],
     [
       'history.txt with prose',
       `0\t:invoke\t:read\tnil\nand then\n`,
@@ -103,16 +99,16 @@ describe('what is no JSON names its line and the cause', () => {
   })
 })
 
-describe('files of several clients, one after the other', () => {
+describe('concatenated per-client files', () => {
   const writes = [...op(0, 'write', 1, 1, 2), ...op(0, 'write', 2, 10, 11)]
 
-  test('are judged by time', () => {
+  test('are merged by time', () => {
     expect(kindOf(lines([...writes, ...op(1, 'read', 1, 5, 6)]))).toBe('held')
     expect(kindOf(lines([...writes, ...op(1, 'read', 2, 5, 6)]))).toBe('broken')
     expect(kindOf(lines([...writes, ...op(1, 'read', 1, 12, 13)]))).toBe('broken')
   })
 
-  test('also where each has an index of its own, and times are texts', () => {
+  test('are merged even with per-file indexes or times as strings', () => {
     const numbered = (all: readonly Saved[]) => all.map((event, index) => ({ ...event, index }))
     const dated = (all: readonly Saved[]) =>
       all.map((event) => ({ ...event, time: new Date(Number(event.time) * 1000).toISOString() }))
@@ -127,7 +123,7 @@ describe('files of several clients, one after the other', () => {
     expect(kindOf(since1970([...writes, ...read]))).toBe('held')
   })
 
-  test('at one moment nobody is taken to be first', () => {
+  test('treat events with equal times as concurrent', () => {
     const slow = [...op(0, 'write', 1, 1, 2), ...op(0, 'write', 2, 10, 20)]
     expect(kindOf(lines([...slow, ...op(1, 'read', 1, 10, 10)]))).toBe('held')
     expect(kindOf(lines([...slow, ...op(1, 'read', 2, 10, 10)]))).toBe('held')
@@ -135,13 +131,13 @@ describe('files of several clients, one after the other', () => {
     expect(kindOf(lines([...slow, ...op(1, 'read', null, 3, 3)]))).toBe('broken')
   })
 
-  test('two runs with the same clients are refused', () => {
+  test('are rejected if a client appears in two of them', () => {
     expect(() => kindOf(lines([...writes, ...op(0, 'read', null, 1, 2)]))).toThrow(
       'line 5: the time goes back from 11 to 1, as where files are joined, and process 0 is on both sides (line 5); judge each run alone, or sort by time',
     )
   })
 
-  test('without a time, that is told', () => {
+  test('are flagged by mayBeJoined if they have no times', () => {
     const untimed = ({ time: _, ...event }: Saved) => event
     const joined = (all: readonly object[]) => judgeForeign(lines(all), 'register').mayBeJoined
     const all = [...writes, ...op(1, 'read', 1, 5, 6)]
@@ -152,7 +148,7 @@ describe('files of several clients, one after the other', () => {
     expect(joined(events(1).map(untimed))).toBe(false)
   })
 
-  test('a small step back in time is none of them: the order of the file holds', () => {
+  test('are not inferred from a small backward jump in time', () => {
     const late = [...op(0, 'write', 1, 0, 1000), ...op(1, 'read', null, 995, 2000)]
     expect(kindOf(lines(late))).toBe('broken')
   })
@@ -169,7 +165,7 @@ describe('keys', () => {
       { type: 'ok', process, f, value },
     ])
 
-  test('are read by kv, and other models say so', () => {
+  test('are accepted by kv, and other models suggest kv', () => {
     expect([kindOf(lines(keyed(4)), 'kv'), kindOf(lines(keyed(2)), 'kv')]).toEqual(['held', 'broken'])
     for (const model of ['register', 'cas-register'])
       expect(() => kindOf(lines(keyed(4)), model)).toThrow(
@@ -194,7 +190,7 @@ describe('keys', () => {
       })
       .join('')
 
-  test('in a field of their own, with put, get and append', () => {
+  test('may be in a separate field, with put, get and append', () => {
     expect([kindOf(store('ab'), 'kv'), kindOf(store('a'), 'kv')]).toEqual(['held', 'broken'])
     expect([kindOf(store('b', 'append'), 'kv'), kindOf(store(null, 'append'), 'kv')]).toEqual([
       'held',
@@ -205,7 +201,7 @@ describe('keys', () => {
     )
   })
 
-  test('an empty text is what a store of texts holds at first', () => {
+  test('initially hold the empty string in a string store', () => {
     const get = (value: string, more = '') =>
       `${more}{:process 0, :type :invoke, :f :get, :key 1}\n{:process 0, :type :ok, :f :get, :key 1, :value ${value}}`
     expect([kindOf(get('""'), 'kv'), kindOf(get('nil'), 'kv'), kindOf(get('"a"'), 'kv')]).toEqual([
@@ -229,7 +225,7 @@ describe('transactions', () => {
     expect(judge(txn('invoke', 'nil') + txn('ok', '[2 1]'))).toBe('broken')
   })
 
-  test('without a process each has a client of its own, whose answer has its steps', () => {
+  test('without a process get separate clients and are matched by their steps', () => {
     const text = (read: string) => `{:type :invoke, :value [[:append :x 1]]}
 {:type :invoke, :value [[:r :x nil]]}
 {:type :ok, :value [[:r :x ${read}]]}
@@ -242,7 +238,7 @@ describe('transactions', () => {
     expect([judge(text('nil')), judge(text('[1]')), judge(text('[2]'))]).toEqual(['held', 'held', 'broken'])
   })
 
-  test('of which only answers are there: nobody is taken to have asked after another was answered', () => {
+  test('with only responses imply no real-time order between clients', () => {
     const text = (process: string) => `{:type :ok${process}, :value [[:append :x 1]]}
 {:type :ok${process}, :value [[:r :x nil]]}`
     expect(judge(text(''))).toBe('held')
@@ -250,7 +246,7 @@ describe('transactions', () => {
     expect(judge(text(', :process 0'), 'serializable')).toBe('held')
   })
 
-  test('a register needs to know who asks', () => {
+  test('a register history must name its processes', () => {
     expect(() => kindOf('{:type :invoke, :f :write, :value []}')).toThrow(
       'line 1: "process" is missing, and a register needs it',
     )
@@ -258,7 +254,10 @@ describe('transactions', () => {
 })
 
 describe('read-uncommitted', () => {
-  /** Each text is one transaction; one that holds a 9 was taken back, and one with an 8 was not answered. */
+  /**
+   * Checks one transaction per string. A transaction that writes 9 aborts, and one that writes 8 has an
+   * unknown outcome.
+   */
   const judge = (model: TransactionModel, ...steps: readonly string[]) => {
     const text = steps.flatMap((all, process) => {
       const type = all.includes('9]') ? ':fail' : all.includes('8]') ? ':info' : ':ok'
@@ -272,14 +271,14 @@ describe('read-uncommitted', () => {
   const registers = (...steps: readonly string[]) => judge('rw-register', ...steps)
   const lists = (...steps: readonly string[]) => judge('list-append', ...steps)
 
-  test('allows reads of what was taken back or written over, and of others after a write', () => {
+  test('allows aborted and intermediate reads, and reading another value after a write', () => {
     expect(registers('[:w :x 9]', '[:r :x 9]').kind).toBe('held')
     expect(registers('[:w :x 1] [:w :x 2]', '[:r :x 1]').kind).toBe('held')
     expect(registers('[:w :x 1] [:r :x 2]', '[:w :x 2]').kind).toBe('held')
     expect(registers('[:r :x 2] [:w :y 1]', '[:r :y 1] [:w :x 2]').kind).toBe('held')
   })
 
-  test('forbids writes that overwrite each other in a cycle, and values that nobody wrote', () => {
+  test('forbids write cycles and reads of values that were never written', () => {
     expect(registers('[:w :x 1] [:r :y 2] [:w :y 1]', '[:r :x 1] [:w :x 2] [:w :y 2]')).toMatchObject({
       kind: 'broken',
       property: 'ReadUncommitted',
@@ -288,14 +287,14 @@ describe('read-uncommitted', () => {
     expect(registers('[:r :x 3]')).toMatchObject({ kind: 'broken', anomaly: { code: 'unwritten' } })
   })
 
-  test('of lists allows the same reads', () => {
+  test('allows the same reads on lists', () => {
     expect(lists('[:append :x 9]', '[:append :x 1]', '[:r :x [9 1]]').kind).toBe('held')
     expect(lists('[:append :x 1] [:append :x 2]', '[:r :x [1]]').kind).toBe('held')
     expect(lists('[:append :x 1] [:r :x [2]]', '[:append :x 2]').kind).toBe('held')
     expect(lists('[:r :x [2]] [:append :y 1]', '[:r :y [1]] [:append :x 2]').kind).toBe('held')
   })
 
-  test('of lists forbids appends that lie on each other in a cycle, also where one was never read', () => {
+  test('forbids write cycles on lists, even if one append was never read', () => {
     const both = ['[:append :x 1] [:append :y 1]', '[:append :x 2] [:append :y 2]'] as const
     const broken = { kind: 'broken', property: 'ReadUncommitted', anomaly: { code: 'G0' } }
     expect(lists(...both, '[:r :x [1 2]] [:r :y [2 1]]')).toMatchObject(broken)
@@ -307,20 +306,20 @@ describe('read-uncommitted', () => {
     })
   })
 
-  test('of lists counts no transaction that may have been taken back', () => {
+  test('ignores list appends that may have been rolled back', () => {
     expect(
       lists('[:append :x 8] [:append :y 8]', '[:append :x 2] [:append :y 2]', '[:r :x [8 2]] [:r :y [2 8]]')
         .kind,
     ).toBe('held')
   })
 
-  test('of lists takes the longest of reads that contradict each other', () => {
+  test('uses the longest of incompatible list reads', () => {
     const appends = ['[:append :x 1]', '[:append :x 2] [:append :y 2]', '[:append :x 3] [:append :y 3]']
     expect(lists(...appends, '[:r :x [1 2]]', '[:r :x [1 3]]').kind).toBe('held')
     expect(lists(...appends, '[:r :x [2]]', '[:r :x [1 3]] [:r :y [2 3]]').kind).toBe('held')
   })
 
-  test('is kept by whatever keeps read-committed', () => {
+  test('holds whenever read-committed holds', () => {
     const recipe = { transactions: [2, 5], keys: 2, steps: [1, 3], behind: 2, torn: 0.3 } as const
     let committed = 0
     for (const model of ['list-append', 'rw-register'] as const)

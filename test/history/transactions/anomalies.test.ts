@@ -1,4 +1,4 @@
-/** The anomalies that have names, told apart: each with its smallest cycle, what forbids it and what does not. */
+/** Tests the name, the shortest cycle and the violated isolation levels of each anomaly. */
 import { describe, expect, test } from 'vitest'
 import type { Json } from '../../../src/base/canonical.ts'
 import { plain } from '../../../src/base/view.ts'
@@ -11,8 +11,8 @@ import { LEVELS, type LevelName } from '../../../src/history/transactions/levels
 import type { TransactionModel } from '../../../src/history/transactions/transaction.ts'
 
 /**
- * `t1: r x 1, w y 2`, with `fail` or `info` at the end; lists as `[1 2]`, nothing as `-`. `atOnce`: all asked before any is
- * answered; otherwise one after the other.
+ * Parses transactions such as `t1: r x 1, w y 2`, optionally ending in `fail` or `info`. Lists are written
+ * `[1 2]` and null is `-`. The transactions are concurrent if `atOnce` is set, and sequential otherwise.
  */
 function history(lines: readonly string[], atOnce = true): History {
   const parts = lines.map((line): [HistoryEvent, HistoryEvent] => {
@@ -36,14 +36,14 @@ function history(lines: readonly string[], atOnce = true): History {
 }
 
 const judged = (model: TransactionModel, level: LevelName, all: History) => isolated(all, { model, level })
-/** What may read anything has tests of its own. */
+/** All levels except read uncommitted, which is tested separately. */
 const levels = (Object.keys(LEVELS) as LevelName[]).filter((level) => level !== 'read-uncommitted')
 
 function brokenAt(model: TransactionModel, all: History): readonly string[] {
   return levels.filter((level) => judged(model, level, all).kind === 'broken')
 }
 
-/** What is told: code, name, and the kinds of the first cycle. */
+/** Summarizes a verdict as the anomaly's code, its name and the edges of its first cycle. */
 function anomalyOf(verdict: IsolationVerdict) {
   if (verdict.kind !== 'broken') return verdict.kind
   const { code, called, cycles } = verdict.anomaly
@@ -53,7 +53,7 @@ function anomalyOf(verdict: IsolationVerdict) {
 const SNAPSHOT = levels.filter((level) => LEVELS[level].rw !== 'never')
 const SERIAL = levels.filter((level) => LEVELS[level].rw === 'all')
 
-describe('each anomaly has its name, its cycle and its levels', () => {
+describe('each anomaly is reported with its name and cycle, at the levels that forbid it', () => {
   test.each<[string, TransactionModel, readonly string[], readonly string[], readonly LevelName[]]>([
     [
       'a write cycle',
@@ -85,7 +85,7 @@ describe('each anomaly has its name, its cycle and its levels', () => {
       SNAPSHOT,
     ],
     [
-      'read skew, of registers',
+      'read skew on registers',
       'rw-register',
       ['t1: w x 1, w y 1', 't2: r x 1, r y -'],
       ['G-single', 'read skew', 't1 wr', 't2 rw'],
@@ -99,7 +99,7 @@ describe('each anomaly has its name, its cycle and its levels', () => {
       SNAPSHOT,
     ],
     [
-      'a lost update that no list shows',
+      'a lost update on a list that is never read afterward',
       'list-append',
       ['t1: r x -, a x 1', 't2: r x -, a x 2'],
       ['G-single', 'lost update', 't1 rw', 't2 rw'],
@@ -120,21 +120,21 @@ describe('each anomaly has its name, its cycle and its levels', () => {
       SERIAL,
     ],
     [
-      'write skew of three',
+      'write skew among three transactions',
       'list-append',
       ['t1: r x -, a y 1', 't2: r y -, a z 1', 't3: r z -, a x 1'],
       ['G2-item', 'anti-dependency cycle', 't1 rw', 't3 rw', 't2 rw'],
       SERIAL,
     ],
     [
-      'a read that does not repeat',
+      'a non-repeatable read',
       'rw-register',
       ['t1: w x 1', 't2: r x -, r x 1'],
       ['internal', 'a transaction that contradicts itself'],
       SNAPSHOT,
     ],
     [
-      'reads that fit no one order',
+      'reads with incompatible orders',
       'list-append',
       ['t1: a x 1', 't2: a x 2', 'r1: r x [1 2]', 'r2: r x [2]'],
       ['incompatible-order', 'reads that fit no one order of appends'],
@@ -148,14 +148,14 @@ describe('each anomaly has its name, its cycle and its levels', () => {
       levels,
     ],
     [
-      'a read of what nobody wrote',
+      'a read of a value that was never written',
       'list-append',
       ['t1: r x [7]'],
       ['unwritten', 'a read of what nobody wrote'],
       levels,
     ],
     [
-      'own writes that are not seen',
+      'a read that misses its own write',
       'list-append',
       ['t1: a x 1, r x -'],
       ['internal', 'a transaction that contradicts itself'],
@@ -180,16 +180,16 @@ describe('each anomaly has its name, its cycle and its levels', () => {
       'strong-session-serializable',
       ['G-single-process', 'stale read', 't1.1 process', 't1.2 rw'],
     ],
-  ])('a stale read breaks what keeps order %s', (_name, lines, level, told) => {
+  ])('a stale read violates the levels that preserve order %s', (_name, lines, level, told) => {
     const all = history(lines, false)
     expect(brokenAt('rw-register', all)).not.toContain('serializable')
     expect(anomalyOf(judged('rw-register', level, all))).toEqual(told)
   })
 })
 
-describe('a name claims no more than is true', () => {
-  test('what reads alone show is named before what takes real time to know', () => {
-    // b wrote z after a had been answered, and a has read what b wrote; t2 saw one half of t1.
+describe('the anomaly name is no stronger than the evidence', () => {
+  test('cycles that follow from reads alone are preferred to those that need real time', () => {
+    // b wrote z after a returned, yet a read b's write. t2 saw only one of t1's writes.
     const all = history(['a: w z 1, r q 5', 'b: w z 2, w q 5', 't1: w x 1, w y 1', 't2: r x 1, r y -'], false)
     expect(anomalyOf(judged('rw-register', 'strict-serializable', all))).toEqual([
       ...['G-single', 'read skew', 't1 wr', 't2 rw'],
@@ -199,7 +199,7 @@ describe('a name claims no more than is true', () => {
     ])
   })
 
-  test('an order of two writes that real time forces needs it, though no step of the cycle says so', () => {
+  test('a write order forced by real time adds the -realtime suffix, even without a real-time edge', () => {
     const all = [
       ['c1', -39, 30.5, 'w k1 1, r k1 1, w k2 2'],
       ['c2', -27.99, 20.51, 'r k1 1'],
@@ -226,17 +226,17 @@ describe('a name claims no more than is true', () => {
   })
 })
 
-describe('what is not known is not held against anybody', () => {
+describe('uncertainty does not cause a false violation', () => {
   test.each<[string, readonly string[]]>([
-    ['of unknown outcome, and seen', ['t1: w x 1, info', 't2: r x 1']],
-    ['of unknown outcome, and not seen', ['t1: w x 1, info', 't2: r x -']],
-    ['reads of unknown outcome say nothing', ['t1: r x 9, w y 1, info', 't2: r y 1']],
+    ['an observed write of unknown outcome', ['t1: w x 1, info', 't2: r x 1']],
+    ['an unobserved write of unknown outcome', ['t1: w x 1, info', 't2: r x -']],
+    ['reads of unknown outcome are ignored', ['t1: r x 9, w y 1, info', 't2: r y 1']],
     ['blind writes may come in any order', ['t1: w x 1, w y 1', 't2: w x 2, w y 2', 'r: r x 2, r y 2']],
   ])('%s', (_name, lines) => {
     expect(brokenAt('rw-register', history(lines))).toEqual([])
   })
 
-  test('one value written twice is no evidence', () => {
+  test('gives up if a value is written twice', () => {
     expect(
       judged('rw-register', 'serializable', history(['t1: w x 1', 't2: w x 1', 'r: r x 1'])),
     ).toMatchObject({
@@ -245,8 +245,8 @@ describe('what is not known is not held against anybody', () => {
     })
   })
 
-  test('where either order of two writes closes a cycle, both are shown', () => {
-    // Each reader saw one key written and the other one not yet; which write of x was first, nobody saw.
+  test('both cycles are reported if either order of two writes creates one', () => {
+    // Each transaction misses a write of the other, and the order of their writes to x is unobserved.
     const all = history(['t1: r y -, w x 1, w z 1', 't2: w x 2, w y 2, r z -'])
     const verdict = judged('rw-register', 'snapshot-isolation', all)
     expect(verdict).toMatchObject({
@@ -256,7 +256,7 @@ describe('what is not known is not held against anybody', () => {
     if (verdict.kind === 'broken') expect(verdict.anomaly.cycles).toHaveLength(2)
   })
 
-  test('a budget that does not suffice is said', () => {
+  test('gives up if the memory budget is too small', () => {
     const many = history(
       Array.from({ length: 200 }, (_, i) => `t${i}: r x -, w x ${i + 1}, info`).concat('r: r x 1'),
     )
@@ -266,7 +266,7 @@ describe('what is not known is not held against anybody', () => {
   })
 })
 
-test('other operations are no transactions', () => {
+test('rejects operations that are not transactions of the model', () => {
   const read = historyOfEvents([{ type: 'invoke', process: 'c', f: 'read', value: null }])
   expect(() => isolated(read, { model: 'rw-register' })).toThrow(HistoryProblem)
   expect(() => isolated(history(['t1: a x 1']), { model: 'rw-register' })).toThrow(
@@ -274,11 +274,11 @@ test('other operations are no transactions', () => {
   )
 })
 
-describe('the picture of a cycle', () => {
+describe('the diagram of a cycle', () => {
   const skew = judged('rw-register', 'serializable', history(['t1: r x -, w y 1', 't2: r y -, w x 1']))
   const view = cycleView(skew.kind === 'broken' ? skew.anomaly.cycles[0]! : (undefined as never))
 
-  test('one under the other, and back', () => {
+  test('lists the transactions vertically, with an edge back to the first', () => {
     expect(viewText(view)).toMatchInlineSnapshot(`
       "write skew (G2-item)
         ┌▶ t1  read x=(empty), write y=1
@@ -290,13 +290,13 @@ describe('the picture of a cycle', () => {
     `)
   })
 
-  test('in ASCII, and narrow', () => {
+  test('fits a narrow ASCII terminal', () => {
     const lines = renderView(view, { width: 30, ascii: true })
     expect(lines.every((line) => line.map(({ text }) => text).join('').length <= 30)).toBe(true)
     expect(viewText(view, { width: 30, ascii: true })).toMatch(/^[\x20-\x7e\n]*$/)
   })
 
-  test('read aloud', () => {
+  test('has a screen reader form', () => {
     expect(renderView(view, { width: 200, sentences: true })).toEqual(
       [
         'write skew (G2-item), 2 in a circle.',

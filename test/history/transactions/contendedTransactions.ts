@@ -1,4 +1,4 @@
-/** Random transactions on registers by many clients at once, most writes blind; the store does what it promises. */
+/** Generates highly concurrent register transactions, mostly with blind writes, against a correct store. */
 import type { Json } from '../../../src/base/canonical.ts'
 import { type RandomStream, randomStream } from '../../../src/base/random.ts'
 import type { History, HistoryOperation } from '../../../src/history/history.ts'
@@ -6,16 +6,19 @@ import type { History, HistoryOperation } from '../../../src/history/history.ts'
 export interface Contention {
   readonly transactions: number
   readonly clients: number
-  /** Keys in use at once; one that was written `writesOfKey` times makes room for another. */
+  /** The number of keys in use at a time. A key is retired after `writesOfKey` writes. */
   readonly keys: number
   readonly writesOfKey: number
   readonly steps: readonly [least: number, most: number]
-  /** Chances: that a step reads, and that the outcome is not known. */
+  /** The probability that a step is a read. `unknown` is the probability of an unknown outcome. */
   readonly reads: number
   readonly unknown: number
   /**
-   * `serial`: each takes effect at one moment between question and answer. `stale`: so do those that write, others may read
-   * what was there up to 30 commits before. `snapshots`: snapshot isolation, the first to commit wins.
+   * The behavior of the store.
+   *
+   * - `serial`: each transaction takes effect atomically between its invocation and response.
+   * - `stale`: the same, except that read-only transactions may lag by up to 30 commits.
+   * - `snapshots`: snapshot isolation, in which the first committer wins.
    */
   readonly store: 'serial' | 'stale' | 'snapshots'
 }
@@ -44,7 +47,7 @@ class Store {
 
   constructor(
     private readonly shape: Contention,
-    private readonly dice: RandomStream,
+    private readonly rng: RandomStream,
   ) {
     this.keys = Array.from({ length: shape.keys }, (_, i) => `k${i}`)
     this.keysMade = shape.keys
@@ -57,15 +60,15 @@ class Store {
     const running: Running[] = []
     for (let now = 0; this.operations.length < this.shape.transactions || running.length > 0; now++) {
       const mayAsk = free.length > 0 && this.operations.length < this.shape.transactions
-      if (mayAsk && (running.length === 0 || this.dice.chance(0.5))) {
-        const [client] = free.splice(this.dice.integer(0, free.length - 1), 1)
+      if (mayAsk && (running.length === 0 || this.rng.chance(0.5))) {
+        const [client] = free.splice(this.rng.integer(0, free.length - 1), 1)
         running.push(this.ask(client!, now))
         continue
       }
-      const place = this.dice.integer(0, running.length - 1)
-      const one = running[place]!
-      if (!this.goOn(one, now)) continue
-      running.splice(place, 1)
+      const index = this.rng.integer(0, running.length - 1)
+      const one = running[index]!
+      if (!this.advance(one, now)) continue
+      running.splice(index, 1)
       free.push(one.client)
     }
     return this.operations
@@ -73,7 +76,7 @@ class Store {
 
   private ask(client: number, now: number): Running {
     const [least, most] = this.shape.steps
-    const steps = Array.from({ length: this.dice.integer(least, most) }, () => this.step())
+    const steps = Array.from({ length: this.rng.integer(least, most) }, () => this.step())
     const [process, n] = [this.names[client]!, ++this.counts[client]!]
     const open = { process, n, invoke: now, return: null, outcome: 'info', f: 'txn' } as const
     const at = this.operations.push({ ...open, key: null, value: steps as unknown as Json, result: null }) - 1
@@ -81,17 +84,17 @@ class Store {
   }
 
   private step(): readonly [string, string, Json] {
-    const slot = this.dice.integer(0, this.keys.length - 1)
+    const slot = this.rng.integer(0, this.keys.length - 1)
     const key = this.keys[slot]!
-    if (this.dice.chance(this.shape.reads)) return ['read', key, null]
+    if (this.rng.chance(this.shape.reads)) return ['read', key, null]
     const value = (this.written.get(key) ?? 0) + 1
     this.written.set(key, value)
     if (value >= this.shape.writesOfKey) this.keys[slot] = `k${this.keysMade++}`
     return ['write', key, value]
   }
 
-  /** The next thing that happens to a transaction; true where it was the last. */
-  private goOn(one: Running, now: number): boolean {
+  /** Advances a transaction by one stage. Returns true if it has finished. */
+  private advance(one: Running, now: number): boolean {
     if (one.stage === 'asked') {
       one.snapshot = this.commits
       one.stage = 'began'
@@ -99,7 +102,7 @@ class Store {
       return false
     }
     if (one.stage === 'done')
-      return this.answer(one, now, this.dice.chance(this.shape.unknown) ? 'info' : 'ok')
+      return this.answer(one, now, this.rng.chance(this.shape.unknown) ? 'info' : 'ok')
     const late = one.steps.some(([verb, key]) => {
       const last = this.versions.get(key)?.at(-1)
       return verb === 'write' && last !== undefined && last.at > one.snapshot
@@ -112,7 +115,7 @@ class Store {
   private commit(one: Running): void {
     const mine = new Map<string, Json>()
     const readsOnly = one.steps.every(([verb]) => verb === 'read')
-    const behind = readsOnly && this.shape.store === 'stale' ? this.dice.integer(0, 30) : 0
+    const behind = readsOnly && this.shape.store === 'stale' ? this.rng.integer(0, 30) : 0
     for (const [i, [verb, key, value]] of one.steps.entries()) {
       if (verb === 'write') mine.set(key, value)
       else one.steps[i] = [verb, key, mine.get(key) ?? this.held(key, one.snapshot - behind)]
@@ -141,7 +144,7 @@ class Store {
       return: unknown ? null : now,
       value: value as Json,
     }
-    // Who is not answered asks nothing more: the client goes on under another name.
+    // A process that got no response issues no more requests, so the client continues under a new name.
     if (unknown) {
       this.names[client] += 'x'
       this.counts[client] = 0

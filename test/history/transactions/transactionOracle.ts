@@ -1,4 +1,4 @@
-/** An oracle for isolation levels: puts transactions into every order, and looks. Slow and obvious; for up to eight of them. */
+/** A slow but obviously correct isolation oracle that tries every order of up to eight transactions. */
 import type { Json } from '../../../src/base/canonical.ts'
 import type { History, HistoryOperation } from '../../../src/history/history.ts'
 import { LEVELS, type LevelName } from '../../../src/history/transactions/levels.ts'
@@ -9,7 +9,7 @@ type Store = ReadonlyMap<string, Json>
 const stepsOf = (operation: HistoryOperation) => operation.value as unknown as readonly Step[]
 const text = (value: Json | undefined) => JSON.stringify(value ?? null)
 
-/** What a key holds after a step; lists and registers alike begin with null. */
+/** Returns the store after a step. Both lists and registers start as null. */
 function after(store: Store, [verb, key, value]: Step): Store {
   if (verb === 'read') return store
   const now = verb === 'write' ? value : [...((store.get(key) ?? []) as readonly Json[]), value]
@@ -19,7 +19,10 @@ function after(store: Store, [verb, key, value]: Step): Store {
 const found = (value: Json | undefined) =>
   Array.isArray(value) && value.length === 0 ? null : (value ?? null)
 
-/** Whether all reads find what the store and the own writes before them say. Of unknown outcome: nobody knows what was read. */
+/**
+ * Returns whether every read matches the store plus the transaction's own earlier writes. The reads of a
+ * transaction of unknown outcome are ignored.
+ */
 function fits(operation: HistoryOperation, store: Store): boolean {
   let own = store
   for (const step of stepsOf(operation)) {
@@ -35,14 +38,14 @@ const commit = (store: Store, operation: HistoryOperation) => stepsOf(operation)
 const writes = (operation: HistoryOperation) =>
   new Set(stepsOf(operation).flatMap(([verb, key]) => (verb === 'read' ? [] : [key])))
 
-/** Whether the level demands that `a` is seen by `b`, whatever they do. */
+/** Returns whether the level requires `b` to observe `a`, regardless of what they access. */
 function mustSee(level: LevelName, a: HistoryOperation, b: HistoryOperation): boolean {
   const { order } = LEVELS[level]
   if (order === null || a.return === null || a.return > b.invoke) return false
   return order === 'realtime' || a.process === b.process
 }
 
-/** Whether the level explains the history. */
+/** Returns whether the history satisfies the level. */
 export function explains(level: LevelName, history: History): boolean {
   const all = history.filter(({ outcome }) => outcome !== 'fail')
   switch (LEVELS[level].rw) {
@@ -70,7 +73,7 @@ function inOneOrder(level: LevelName, all: readonly HistoryOperation[]): boolean
   return go(all, new Map())
 }
 
-/** Every way to put beginnings and commits into one line; what writes a key keeps others that write it from running. */
+/** Tries every interleaving of begins and commits. Concurrent writers of the same key cannot commit. */
 function fromSnapshots(level: LevelName, all: readonly HistoryOperation[]): boolean {
   const dead = new Set<string>()
   const go = (
@@ -98,7 +101,7 @@ function fromSnapshots(level: LevelName, all: readonly HistoryOperation[]): bool
 
 const namesOf = (all: readonly HistoryOperation[]) => all.map(({ process, n }) => `${process}.${n}`).sort()
 
-/** What has failed from a place once fails again. */
+/** Memoizes failures, so that a search state that failed once is not explored again. */
 function onlyOnce(dead: Set<string>, place: unknown, go: () => boolean): boolean {
   const name = JSON.stringify(place)
   if (dead.has(name)) return false
@@ -107,7 +110,9 @@ function onlyOnce(dead: Set<string>, place: unknown, go: () => boolean): boolean
   return found
 }
 
-/** Every order of commits: each read finds what some transaction before its own had left in the key, or nothing, and each sees its own writes. */
+/**
+ * Tries every commit order. Each read must see the initial value or an earlier commit, plus its own writes.
+ */
 function committedReads(all: readonly HistoryOperation[]): boolean {
   const go = (left: readonly HistoryOperation[], stores: readonly Store[]): boolean =>
     left.every(({ outcome }) => outcome === 'info') ||

@@ -1,4 +1,4 @@
-/** Writes that nothing puts in an order: the search for one, its parts by their laws, and long histories that it decides. */
+/** Tests the search for a write order: its topological sort, its solver, and long histories. */
 import { describe, expect, test } from 'vitest'
 import { type RandomStream, randomStream } from '../../../src/base/random.ts'
 import { Budget } from '../../../src/history/budget.ts'
@@ -12,7 +12,7 @@ import { transactionsOf } from '../../../src/history/transactions/transaction.ts
 import { orderWrites } from '../../../src/history/transactions/writeOrder.ts'
 import { type Contention, contendedTransactions } from './contendedTransactions.ts'
 
-describe('an order that keeps its edges', () => {
+describe('TopologicalOrder', () => {
   interface Added {
     readonly from: number
     readonly to: number
@@ -25,7 +25,7 @@ describe('an order that keeps its edges', () => {
     return seen.has(to)
   }
 
-  /** Nodes `0` to `5`; the first edges are there always, the others come and go. */
+  /** Randomly adds and removes edges on six nodes, on top of some permanent edges. */
   function walked(rng: RandomStream): { refused: number; moved: number } {
     const nodes = [0, 1, 2, 3, 4, 5]
     const always = nodes.map((from) => nodes.filter((to) => to > from && rng.chance(0.15)))
@@ -51,7 +51,7 @@ describe('an order that keeps its edges', () => {
       if (cycle === null) added.push(edge)
       else {
         refused++
-        // Those who are blamed close it without the others, and so do the nodes.
+        // The reported labels alone must form a cycle, and so must the reported nodes.
         const blamed = [...kept, ...added].filter((one) => one.label < 0 || cycle.labels.includes(one.label))
         expect(cycle.labels).toContain(label)
         expect(reaches(blamed, to, from)).toBe(true)
@@ -70,7 +70,7 @@ describe('an order that keeps its edges', () => {
     return { refused, moved: moves }
   }
 
-  test('refuses exactly what closes a circle, and blames only who is on it', () => {
+  test('rejects exactly the edges that create a cycle, and reports that cycle', () => {
     const seen = { refused: 0, moved: 0 }
     for (let seed = 1; seed <= 200; seed++) {
       const { refused, moved } = walked(randomStream(seed, 'order'))
@@ -80,8 +80,8 @@ describe('an order that keeps its edges', () => {
     expect(Math.min(seen.refused, seen.moved)).toBeGreaterThan(500)
   })
 
-  test('blames as few as possible', () => {
-    // From 3 back to 0 leads one edge of 7, or a way over two of 8 and 9.
+  test('reports the cycle with the fewest removable edges', () => {
+    // There are two paths from 0 to 3: the edge labeled 7, and the edges labeled 8 and 9.
     const order = new TopologicalOrder([[], [], [], []], [0, 1, 2, 3], () => {})
     for (const [from, to, label] of [
       [0, 1, 8],
@@ -93,8 +93,8 @@ describe('an order that keeps its edges', () => {
   })
 })
 
-describe('choices between two ways', () => {
-  /** Sets of ways that do not go together; what is taken is only noted. */
+describe('Solver', () => {
+  /** A theory defined by sets of literals that cannot all be true. */
   class Sets implements Theory {
     readonly assigned: Literal[] = []
     constructor(readonly sets: readonly (readonly Literal[])[]) {}
@@ -119,7 +119,7 @@ describe('choices between two ways', () => {
       sets.every((set) => set.some((literal) => ((bits >> (literal >> 1)) & 1) !== (literal & 1))),
     )
 
-  test('are all made where that is possible; otherwise what is blamed is reason enough', () => {
+  test('finds an assignment if one exists, and an unsatisfiable core otherwise', () => {
     const seen = { some: 0, none: 0, conflicts: 0 }
     for (let seed = 1; seed <= 400; seed++) {
       const rng = randomStream(seed, 'ways')
@@ -199,18 +199,15 @@ const BY_STORE: { readonly [store in Contention['store']]: readonly LevelName[] 
   snapshots: ['snapshot-isolation', 'strong-snapshot-isolation', 'strong-session-snapshot-isolation'],
 }
 
-describe.each(Object.keys(SHAPES))('a healthy history that is long: %s', (name) => {
-  test.each(Object.keys(BY_STORE) as (keyof typeof BY_STORE)[])(
-    'of a store that is %s is decided',
-    (store) => {
-      const history = contendedTransactions({ ...SHAPES[name]!, store }, 1)
-      for (const level of BY_STORE[store])
-        expect([level, isolated(history, { model: 'rw-register', level }).kind]).toEqual([level, 'held'])
-    },
-  )
+describe.each(Object.keys(SHAPES))('a long valid history: %s', (name) => {
+  test.each(Object.keys(BY_STORE) as (keyof typeof BY_STORE)[])('is accepted for the %s store', (store) => {
+    const history = contendedTransactions({ ...SHAPES[name]!, store }, 1)
+    for (const level of BY_STORE[store])
+      expect([level, isolated(history, { model: 'rw-register', level }).kind]).toEqual([level, 'held'])
+  })
 })
 
-test('where a store of snapshots breaks serializability, few transactions show it, and the name is no other', () => {
+test('a snapshot store violates serializability with G2-item and a small witness', () => {
   for (let seed = 1; seed <= 6; seed++) {
     const history = contendedTransactions({ ...SHAPES['ten keys, 30 clients']!, store: 'snapshots' }, seed)
     const verdict = isolated(history, { model: 'rw-register', level: 'serializable' })
@@ -222,7 +219,7 @@ test('where a store of snapshots breaks serializability, few transactions show i
 describe('limits', () => {
   const history = contendedTransactions({ ...SHAPES['few reads']!, store: 'serial' }, 1)
 
-  test('patience that runs out decides nothing', () => {
+  test('exceeding a solver limit leaves the result unknown', () => {
     const level = LEVELS['snapshot-isolation']
     const evidence = evidenceOfRegisters(transactionsOf(history, 'rw-register'), level)
     const budget = () => new Budget(Number.POSITIVE_INFINITY, 1e9)
@@ -234,7 +231,7 @@ describe('limits', () => {
     expect(tried({ conflicts: 1e9, edges: 1e9 })).toBe('some')
   })
 
-  test('memory that runs out is told, at every size without a wrong verdict', () => {
+  test('running out of memory is reported, and never causes a wrong verdict', () => {
     const kinds = new Set<string>()
     for (let megabytes = 0.05; megabytes < 8; megabytes *= 1.5) {
       const verdict = isolated(history, {

@@ -1,4 +1,4 @@
-/** Budgets: those that make no sense are refused by name, and what they allow is printed and judged as it is. */
+/** Tests how budgets are validated, printed and applied. */
 import { describe, expect, test } from 'vitest'
 import { explore } from '../../../src/run/explore/explore.ts'
 import type { Budgets } from '../../../src/world/budgets.ts'
@@ -10,24 +10,32 @@ const words = (options: Parameters<typeof makeModel>[1], budgets: Partial<Budget
   explore(makeModel(naiveTwoPhaseCommit, options), { properties: ['AC1'], budgets }).verdicts[0]!.bound
     .budgets
 
-describe('refused', () => {
+describe('invalid budgets are rejected', () => {
   test.each<[string, Partial<Budgets>, string]>([
-    ['less than nothing', { crashes: -1 }, 'the budget crashes is a whole number from 0 on, not -1'],
+    ['a negative count', { crashes: -1 }, 'the budget crashes is a whole number from 0 on, not -1'],
     [
-      'no number',
+      'an infinite count',
       { ticks: Number.POSITIVE_INFINITY },
       'the budget ticks is a whole number from 0 on, not Infinity',
     ],
-    ['a stranger', { crashes: 1, mayCrash: ['rm1'] }, 'there is no node "rm1"; there are c, p0, p1'],
-    ['clocks that are wrong in no time', { drift: [1, 10] }, 'clocks can only be wrong where time passes'],
-    ['no fraction', { ticks: 1, drift: [3, 2] }, 'drift is a fraction from 0 up to 1, such as 1/10, not 3/2'],
-    ['a tick of nothing', { ticks: 1, tickMs: 0 }, 'tickMs is more than 0 ms'],
-    ['nothing to turn into', { corruptions: 1 }, 'naive-2pc does not say what its messages may turn into'],
+    ['an unknown node', { crashes: 1, mayCrash: ['rm1'] }, 'there is no node "rm1"; there are c, p0, p1'],
+    ['drift without ticks', { drift: [1, 10] }, 'clocks can only be wrong where time passes'],
+    [
+      'drift greater than 1',
+      { ticks: 1, drift: [3, 2] },
+      'drift is a fraction from 0 up to 1, such as 1/10, not 3/2',
+    ],
+    ['a tick of zero length', { ticks: 1, tickMs: 0 }, 'tickMs is more than 0 ms'],
+    [
+      'corruption that the protocol does not define',
+      { corruptions: 1 },
+      'naive-2pc does not say what its messages may turn into',
+    ],
   ])('%s', (_what, budgets, why) => {
     expect(() => explore(model, { budgets })).toThrow(why)
   })
 
-  test('copies on a wire that makes none', () => {
+  test('duplicates on a FIFO network', () => {
     const fifo = makeModel(naiveTwoPhaseCommit, { options: { wire: 'fifo' } })
     expect(() => explore(fifo, { budgets: { duplicates: 1 } })).toThrow(
       'a fifo wire delivers each message once',
@@ -35,7 +43,7 @@ describe('refused', () => {
   })
 })
 
-test('what a set wire does anyway is not printed as a budget', () => {
+test('faults that wire=set implies are not printed as budgets', () => {
   expect(words({ options: { wire: 'set' } }, { drops: 1, duplicates: 1 })).toEqual([
     '3 timeouts',
     'each message any number of times',
@@ -47,8 +55,8 @@ test('what a set wire does anyway is not printed as a budget', () => {
   expect(words({}, { drops: Number.POSITIVE_INFINITY })).toEqual(['any number of losses', '3 timeouts'])
 })
 
-// A pause is slowness, and ends by itself: neither who is paused nor who waits for it is blocked.
-test('a pause blocks nobody for ever, a crash does', () => {
+// A pause always ends, so it blocks neither the paused node nor those waiting for it.
+test('a crash can block a node forever, but a pause cannot', () => {
   const kind = (budgets: Partial<Budgets>) =>
     explore(model, { properties: ['NonBlocking'], budgets: { timeouts: 0, ...budgets } }).verdicts[0]!.kind
   expect(kind({ pauses: 1 })).toBe('held')

@@ -1,4 +1,4 @@
-/** What must happen in the end, and what must happen at all. */
+/** Tests `eventually` and `sometimes` properties. */
 import { describe, expect, test } from 'vitest'
 import { canonicalText } from '../../../src/base/canonical.ts'
 import { randomStream } from '../../../src/base/random.ts'
@@ -16,7 +16,7 @@ import { makeModel, requestBody, variant } from '../../../src/world/protocol.ts'
 import { type World, worldText } from '../../../src/world/world.ts'
 import { randomProtocol } from '../models.ts'
 
-/** Who has announced which decision. */
+/** A fold that records the decision of each node. */
 const decisions = {
   first: {} as { readonly [node: string]: string },
   see(
@@ -82,11 +82,11 @@ const verdict = (name: string, { model, from }: ReturnType<typeof asked>, budget
   }).verdicts[0]
 
 describe('eventually, under weak fairness', () => {
-  test('without a fault everyone decides: what stays possible happens', () => {
+  test('without faults, every node decides', () => {
     expect(verdict('EveryoneDecides', asked(), {})?.kind).toBe('held')
   })
 
-  test('a crash can leave the others undecided for ever', () => {
+  test('a crash can leave the other nodes undecided forever', () => {
     const found = verdict('EveryoneDecides', asked(), { crashes: 1 })
     expect(found).toMatchObject({ kind: 'broken', why: 'somebody never decides' })
     expect(
@@ -94,15 +94,15 @@ describe('eventually, under weak fairness', () => {
     ).toBe(true)
   })
 
-  test('a coordinator that never decides is found without any fault', () => {
+  test('a coordinator that never commits still decides, because its timer must fire', () => {
     const stubborn = variant(twoPhaseCommit, 'stubborn', { mayCommit: () => false })
     const { model, from } = asked({ params: { patienceMs: 100 } }, stubborn)
-    // Its timer still lets it abort: fairness says that the timer fires.
+    // The timer makes it abort, and weak fairness guarantees that the timer fires.
     expect(verdict('EveryoneDecides', { model, from }, {})?.kind).toBe('held')
     expect(verdict('EveryoneDecides', { model, from }, { timeouts: 0 })?.kind).toBe('gaveUp')
   })
 
-  test('the simulator says so at the end of a run', () => {
+  test('the simulator checks it at the end of a run', () => {
     const { model, from } = asked()
     const ofRun = (untilMs: number) =>
       simulate(model, { from, untilMs }).verdicts.find((v) => v.property === 'EveryoneDecides')?.kind
@@ -111,11 +111,11 @@ describe('eventually, under weak fairness', () => {
 })
 
 describe('sometimes', () => {
-  test('holds as soon as one schedule shows it', () => {
+  test('holds as soon as one schedule witnesses it', () => {
     expect(verdict('SomeoneCommits', asked(), {})?.kind).toBe('held')
   })
 
-  test('is broken where no schedule shows it, and undecided where the search was stopped', () => {
+  test('is violated if no schedule witnesses it, and undecided if the search was cut short', () => {
     const never = asked({ params: { votes: 'no' } })
     expect(verdict('SomeoneCommits', never, {})).toMatchObject({ kind: 'broken', trace: [] })
     expect(
@@ -125,7 +125,9 @@ describe('sometimes', () => {
   })
 })
 
-/** Slow and obvious: every world as an object, its calm steps as edges, and the same question. */
+/**
+ * The oracle, which builds the fault-free transition graph from plain states and searches it for a fair trap.
+ */
 function trapOfPlainWorlds(
   model: Model,
   budgets: Budgets,
@@ -171,18 +173,18 @@ function trapOfPlainWorlds(
 }
 
 test.each([
-  ['where any armed timer may fire at any time', false],
-  ['where time passes in ticks', true],
-])('on random protocols the packed worlds and the plain ones agree, %s', (_how, timed) => {
+  ['without time', false],
+  ['with ticks', true],
+])('the packed and plain searches agree on random protocols, %s', (_how, timed) => {
   const seen = { held: 0, broken: 0, gaveUp: 0 }
   for (let seed = 1; seed <= 120; seed++) {
-    const dice = randomStream(seed, timed ? 'eventually, in time' : 'eventually')
-    const model = { ...randomProtocol(dice, undefined, timed), properties: [somebodyDecides] }
+    const rng = randomStream(seed, timed ? 'eventually, in time' : 'eventually')
+    const model = { ...randomProtocol(rng, undefined, timed), properties: [somebodyDecides] }
     const budgets = {
       ...DEFAULT_BUDGETS,
-      crashes: dice.integer(0, 1),
-      timeouts: dice.integer(0, 2),
-      ...(timed && { ticks: dice.integer(1, 3), tickMs: dice.integer(3, 9) }),
+      crashes: rng.integer(0, 1),
+      timeouts: rng.integer(0, 2),
+      ...(timed && { ticks: rng.integer(1, 3), tickMs: rng.integer(3, 9) }),
     }
     const found = explore(model, { budgets, maxWorlds: 150 })
     const verdict = found.verdicts.find((v) => v.property === 'SomebodyDecides')!

@@ -1,4 +1,4 @@
-/** everyWorld: the same worlds as the slow search over plain objects finds, each once. */
+/** Tests that `everyWorld` visits the same states as a naive search, once each. */
 import { describe, expect, test } from 'vitest'
 import { inquiryCommit } from '../../../src/protocols/commit/inquiryCommit.ts'
 import { threePhaseCommit } from '../../../src/protocols/commit/threePhaseCommit.ts'
@@ -11,7 +11,7 @@ import type { Model } from '../../../src/world/model.ts'
 import { makeModel } from '../../../src/world/protocol.ts'
 import { type World, worldText } from '../../../src/world/world.ts'
 
-/** What nodes hold, with how often that occurs: times and message numbers do not count. */
+/** Returns the node states of each global state as a sorted list, ignoring times and message ids. */
 function localStates(worlds: readonly World[]): string[] {
   return worlds.map((world) => JSON.stringify(Object.values(world.nodes).map((slot) => slot.state))).sort()
 }
@@ -29,11 +29,11 @@ function obvious(model: Model): World[] {
   return [...seen.values()]
 }
 
-describe('finds what the obvious search finds', () => {
+describe('finds the same states as a naive search', () => {
   test.each([
     ['inquiry-commit', makeModel(inquiryCommit, { params: { votes: 'any' } })],
     ['three-phase-commit', makeModel(threePhaseCommit, { params: { begun: true, votes: 'any' } })],
-    // Lamport's TwoPhase has 288 worlds with three resource managers (TLC).
+    // According to TLC, Lamport's TwoPhase has 288 states with three resource managers.
     ['two-phase', makeModel(twoPhaseLamport)],
   ])('%s', (_, model) => {
     const worlds: World[] = []
@@ -43,7 +43,7 @@ describe('finds what the obvious search finds', () => {
   })
 })
 
-test('says that it has not seen all where it was stopped', () => {
+test('reports an incomplete search if it reaches the limit', () => {
   let seen = 0
   const result = everyWorld(makeModel(twoPhaseLamport), { maxWorlds: 50 }, () => void seen++)
   expect(result.whole).toBe(false)

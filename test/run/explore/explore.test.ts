@@ -1,4 +1,4 @@
-/** explore: published counts, and agreement with the plain-object explorer on everything both can say. */
+/** Tests `explore` against published state counts and against the naive explorer. */
 import { describe, expect, test, vi } from 'vitest'
 import { randomStream } from '../../../src/base/random.ts'
 import { boundText } from '../../../src/base/verdict.ts'
@@ -16,7 +16,8 @@ import { sameOnRandomProtocols, sameTwoPhaseCommit, started } from './sameSearch
 const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
 
 describe('published counts', () => {
-  // tlaplus/Examples, transaction_commit: TCommit and TwoPhase with three resource managers, no symmetry.
+  // TCommit and TwoPhase from tlaplus/Examples (transaction_commit), with three resource managers and no
+  // symmetry reduction.
   test.each([
     [
       'TCommit: one node, one timer that picks manager and action',
@@ -41,8 +42,8 @@ describe('published counts', () => {
     expect(exploreNaively(model, ANY_TIME)).toMatchObject(counts)
   })
 
-  // Stateright's example single-copy-register with two clients and one server. Histories count: each
-  // request remembers how many operations of the other client had been answered.
+  // Stateright's single-copy-register example with two clients and one server. Histories are part of the
+  // state: each request records how many of the other client's operations had completed.
   test('single-copy register: bag wire, refused events stay, eager clients that put and then get', () => {
     const client = (value: string) => [
       { to: 's1', body: { type: 'put', value } },
@@ -55,12 +56,12 @@ describe('published counts', () => {
   })
 })
 
-describe('naive two-phase commit, prepares in flight in the first world', () => {
+describe('naive two-phase commit, with prepares in flight initially', () => {
   const verdictOf = (property: string, budgets: Partial<Budgets>, doubt = false) =>
     explore(makeModel(naiveTwoPhaseCommit, { params: { doubt } }), { properties: [property], budgets })
       .verdicts[0]
 
-  // The core's table of counts: judged where nothing more can happen without repair.
+  // `BlockedAtRest` is checked only in states where nothing more can happen without a repair.
   test('blocked at rest in 3 steps: yes, yes, crash', () => {
     const verdict = verdictOf('BlockedAtRest', { crashes: 1, mayCrash: ['c'] })
     expect(verdict?.kind === 'broken' && verdict.trace.map(choiceText)).toEqual([
@@ -70,24 +71,24 @@ describe('naive two-phase commit, prepares in flight in the first world', () => 
     ])
   })
 
-  // Judged by what can still be reached, the second participant's vote changes nothing.
+  // `NonBlocking` is based on reachability, so it does not need the second participant's vote.
   test('in doubt in 2 steps: yes, crash', () => {
     const verdict = verdictOf('NonBlocking', { crashes: 1 })
     expect(verdict?.kind === 'broken' && verdict.trace.length).toBe(2)
   })
 
-  test('never blocked while nobody crashes', () => {
+  test('never blocks without a crash', () => {
     expect(verdictOf('NonBlocking', { timeouts: 0 })?.kind).toBe('held')
     expect(verdictOf('BlockedAtRest', { timeouts: 0 })?.kind).toBe('held')
   })
 
-  // 5 steps, not 4: here each vote is read in a step of its own.
-  test('aborting what is in doubt breaks AC1 in 5 steps', () => {
+  // It takes 5 steps rather than 4, because each vote is received in a separate step.
+  test('aborting while in doubt violates AC1 in 5 steps', () => {
     const verdict = verdictOf('AC1', { timeouts: 1 }, true)
     expect(verdict?.kind === 'broken' && verdict.trace.length).toBe(5)
   })
 
-  test('a budget that decides is named: a world that a timer could still leave is not a blocked one', () => {
+  test('gives up and names the budget if a suppressed timer could unblock a state', () => {
     const model = makeModel(naiveTwoPhaseCommit, { params: { doubt: true } })
     const verdict = explore(model, { properties: ['NonBlocking'], budgets: { crashes: 1, timeouts: 0 } })
       .verdicts[0]
@@ -96,12 +97,12 @@ describe('naive two-phase commit, prepares in flight in the first world', () => 
 })
 
 describe("the course's two-phase commit", () => {
-  test('agrees with the plain-object world, traces included', () => {
+  test('agrees with the naive explorer, including traces', () => {
     sameTwoPhaseCommit({}, { crashes: 1, mayCrash: ['tm'], timeouts: 0 })
     sameTwoPhaseCommit({ inDoubt: () => 'abort' }, { timeouts: 1 })
   })
 
-  test('ends after a repair, but can stand still without one', () => {
+  test('terminates after a repair, but can block without one', () => {
     const { model, from } = started({ options: { wire: 'set' } })
     const { verdicts } = explore(model, {
       from,
@@ -111,7 +112,7 @@ describe("the course's two-phase commit", () => {
     expect(verdicts).toMatchObject([{ kind: 'held' }, { kind: 'broken', trace: { length: 2 } }])
   })
 
-  test('a search that was stopped has not passed', () => {
+  test('a search that is stopped gives up instead of passing', () => {
     const { model, from } = started()
     const limits = [
       { limit: { maxWorlds: 100 }, seen: 'the first 103 worlds up to depth 4; 1 crash, 3 timeouts' },
@@ -132,7 +133,7 @@ describe("the course's two-phase commit", () => {
     expect(stopped.verdicts[0]).toMatchObject({ kind: 'gaveUp', budget: 'stopped by hand' })
   })
 
-  test('a machine that gives no more memory ends a search without a verdict, as a limit does', () => {
+  test('a failed allocation makes the search give up', () => {
     vi.stubGlobal(
       'Uint16Array',
       class extends Uint16Array {
@@ -151,7 +152,7 @@ describe("the course's two-phase commit", () => {
     }
   })
 
-  test('stopped while it looks ahead or repairs: what was judged before stands, the rest gave up', () => {
+  test('stopping during a liveness pass keeps the earlier verdicts and gives up on the rest', () => {
     const { model, from } = started({ options: { wire: 'set' } })
     const looked = (properties: readonly string[], until: number) => {
       let looks = 0
@@ -172,7 +173,7 @@ describe("the course's two-phase commit", () => {
         expect(seen.verdicts[0]).toMatchObject({ kind: 'gaveUp', budget: 'stopped by hand' })
         kinds.push(seen.verdicts[1]!.kind)
       }
-      // AC1 is judged by the first pass alone: most of the stops come after it.
+      // AC1 is decided by the first pass alone, and most of the stops come after that pass.
       expect(kinds).toEqual(kinds.toSorted())
       expect(kinds.filter((kind) => kind === 'held').length).toBeGreaterThan(3)
       expect(kinds).toContain('gaveUp')
@@ -182,18 +183,18 @@ describe("the course's two-phase commit", () => {
 
 test.each([undefined, 'fifo' as const])('on random protocols the two explorers agree (wire %s)', (wire) => {
   const { broken, worlds } = sameOnRandomProtocols(wire === undefined ? 14 : 10, wire)
-  // The comparison means something only if the random models do something.
+  // The comparison is meaningful only if the random models do something interesting.
   expect(broken).toBeGreaterThan(wire === undefined ? 4 : 2)
   expect(worlds).toBeGreaterThan(100)
 })
 
 test.each(['processCrashes', 'partitions', 'pauses'] as const)(
-  'the two explorers count the same worlds with a budget for %s',
+  'the two explorers count the same states with a budget for %s',
   (kind) => {
     let worlds = 0
     for (let seed = 1; seed <= 30 && worlds < 500; seed++) {
-      const dice = randomStream(seed, `random protocols with ${kind}`)
-      const model = { ...randomProtocol(dice, seed % 2 === 0 ? 'fifo' : undefined), properties: [] }
+      const rng = randomStream(seed, `random protocols with ${kind}`)
+      const model = { ...randomProtocol(rng, seed % 2 === 0 ? 'fifo' : undefined), properties: [] }
       const budgets = { timeouts: 1, [kind]: 1 }
       const packed = explore(model, { budgets, exact: true, maxWorlds: 800 })
       if (packed.distinct > 800 || packed.distinct < 5) continue

@@ -1,4 +1,4 @@
-/** What must happen in the end, where messages can be lost for good. */
+/** Tests liveness checking when messages can be lost permanently. */
 import { describe, expect, test } from 'vitest'
 import { randomStream } from '../../../src/base/random.ts'
 import type { Verdict } from '../../../src/base/verdict.ts'
@@ -18,8 +18,8 @@ import { judgeNaively } from './naive.ts'
 
 const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
 
-describe('where any number of messages can be lost', () => {
-  test('an event that is sent once is lost for good, and the story says so', () => {
+describe('with unlimited message loss', () => {
+  test('an event that is sent only once can be lost, and the counterexample says so', () => {
     const { model, from } = paid(['relay=delete-first'])
     const verdict = judged(model, { from, budgets: ANY_TIME })
     expect(verdict).toMatchObject({
@@ -31,7 +31,7 @@ describe('where any number of messages can be lost', () => {
     expect(judged(model, { from, budgets: { ...ANY_TIME, drops: 2 } })).toEqual(verdict)
   })
 
-  test('a message that came once and is needed again is told as a missing copy', () => {
+  test('a needed redelivery is reported as a missing second copy', () => {
     const { model, from } = paid(['consume=ack-first'])
     const verdict = judged(model, { from, budgets: { ...ANY_TIME, crashes: 1 } })
     expect(verdict).toMatchObject({
@@ -40,7 +40,7 @@ describe('where any number of messages can be lost', () => {
     })
   })
 
-  test('whoever stops the search after the first pass gets no pass, and after a finding the longer story', () => {
+  test('an interrupted search never passes, and may return an unminimized counterexample', () => {
     const budgets = { ...ANY_TIME, crashes: 1 }
     const kinds: string[] = []
     const losses: number[] = []
@@ -59,7 +59,7 @@ describe('where any number of messages can be lost', () => {
     expect(Math.max(...losses)).toBeGreaterThan(2)
   })
 
-  test('the search for fewer losses keeps within the memory of the whole', () => {
+  test('minimizing the losses respects the memory limit', () => {
     const { model, from } = paid(['consume=ack-first'])
     const losses: number[] = []
     for (let kilobytes = 40; kilobytes < 120; kilobytes += 4) {
@@ -71,7 +71,7 @@ describe('where any number of messages can be lost', () => {
     expect(losses.at(-1)).toBe(2)
   })
 
-  test('what must happen without a repair needs a retry as well; only requests of clients are never lost', () => {
+  test('an eventually property needs retries, because only client requests are never lost', () => {
     const verdictOf = ({ again = false, asks = false }) => {
       const model = makeModel(errand, { params: { again }, options: { wire: 'set' } })
       const first = begin(model).world
@@ -90,7 +90,7 @@ describe('where any number of messages can be lost', () => {
   })
 })
 
-/** `a` tells `b` to go: once, or `again` and again. */
+/** A protocol in which `a` sends `go` to `b` once, or repeatedly if `again` is set. */
 const errand = defineProtocol({
   name: 'errand',
   source: 'test model',
@@ -137,7 +137,7 @@ function lossesIn(verdict: Verdict<Choice>): number {
   return verdict.kind === 'broken' ? verdict.trace.filter(({ kind }) => kind === 'drop').length : 0
 }
 
-/** A model of the outbox with these flaws, and the world in which a client has asked it to pay. */
+/** Returns the outbox model with the given bugs, and the state after a client's payment request. */
 function paid(flaws: readonly string[]): { readonly model: Model; readonly from: World } {
   const model = reading(outbox, flaws, { options: { wire: 'set' } })
   const body = requestBody(outbox, 'pay', {})
@@ -192,14 +192,14 @@ const properties = [
 ]
 
 test.each([Number.POSITIVE_INFINITY, 1])(
-  'to lose all or nothing finds what losing any of the messages does (timeouts %s)',
+  'losing all messages or none gives the same verdicts as losing every subset (timeouts %s)',
   { tags: 'full' },
   (timeouts) => {
     const seen = { held: 0, broken: 0, gaveUp: 0, onlyByLoss: 0, worlds: 0 }
     for (let seed = 1; seed <= 60; seed++) {
-      const dice = randomStream(seed, 'losses')
-      const model = { ...randomProtocol(dice, 'set'), properties }
-      const budgets = { crashes: dice.integer(0, 1), timeouts }
+      const rng = randomStream(seed, 'losses')
+      const model = { ...randomProtocol(rng, 'set'), properties }
+      const budgets = { crashes: rng.integer(0, 1), timeouts }
       const found = explore(model, { budgets, maxWorlds: 60, maxRepaired: 400, exact: true })
       if (found.distinct > 60 || found.verdicts.some(({ property }) => property === 'NoThrow')) continue
       const expected = judgeNaively(model, budgets, 'every', 2_000)

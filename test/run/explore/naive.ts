@@ -1,6 +1,6 @@
 /**
- * The plain explorer: worlds as objects, keyed by their whole text. Slow and obvious; the oracle that the
- * packed explorer is compared with, and the baseline it is measured against.
+ * A slow but obviously correct explorer that stores states as objects, keyed by their full text. It is the
+ * test oracle and the benchmark baseline for the packed explorer.
  */
 import { canonicalText } from '../../../src/base/canonical.ts'
 import { rootsOf } from '../../../src/run/explore/roots.ts'
@@ -17,9 +17,9 @@ export interface NaiveExploration {
   readonly distinct: number
   readonly generated: number
   readonly depth: number
-  /** False if it stopped at the limit: the counts are then too small. */
+  /** False if the search stopped at its limit, in which case the counts are too low. */
   readonly complete: boolean
-  /** Per `always` property that broke: the first shortest story. */
+  /** The first shortest counterexample for each violated invariant. */
   readonly broken: ReadonlyMap<string, { readonly why: string; readonly trace: readonly Choice[] }>
 }
 
@@ -32,11 +32,11 @@ export function exploreNaively(
   const budgets = budgetsOf(model, partial)
   const textOf = (world: World) => worldText(world, model.options.wire === 'fifo', budgets.ticks > 0)
   const roots = rootsOf(model, from ?? begin(model).world, budgets)
-  const stories = new Map<string, readonly Choice[]>()
+  const traces = new Map<string, readonly Choice[]>()
   const broken = new Map<string, { why: string; trace: readonly Choice[] }>()
   const first = roots.map(({ world, trace }) => {
-    const root = forgetful({ ...world, spent: NOTHING_SPENT }, budgets)
-    stories.set(textOf(root), trace)
+    const root = normalize({ ...world, spent: NOTHING_SPENT }, budgets)
+    traces.set(textOf(root), trace)
     judge(model, root, trace, broken)
     return root
   })
@@ -45,16 +45,15 @@ export function exploreNaively(
   for (let level = first; level.length > 0; ) {
     const next: World[] = []
     for (const world of level) {
-      if (stories.size > maxWorlds)
-        return { distinct: stories.size, generated, depth, complete: false, broken }
-      const story = stories.get(textOf(world))!
+      if (traces.size > maxWorlds) return { distinct: traces.size, generated, depth, complete: false, broken }
+      const prefix = traces.get(textOf(world))!
       for (const choice of choices(model, world, budgets)) {
-        const after = forgetful(worldAfter(model, world, choice), budgets)
+        const after = normalize(worldAfter(model, world, choice), budgets)
         generated++
         const text = textOf(after)
-        if (stories.has(text)) continue
-        const trace = [...story, choice]
-        stories.set(text, trace)
+        if (traces.has(text)) continue
+        const trace = [...prefix, choice]
+        traces.set(text, trace)
         judge(model, after, trace, broken)
         next.push(after)
       }
@@ -62,11 +61,14 @@ export function exploreNaively(
     if (next.length > 0) depth++
     level = next
   }
-  return { distinct: stories.size, generated, depth, complete: true, broken }
+  return { distinct: traces.size, generated, depth, complete: true, broken }
 }
 
-/** What is not limited is not counted, so that retries close into a loop; nobody repeats what was heard when the lies are used up. */
-function forgetful(world: World, budgets: Budgets): World {
+/**
+ * Normalizes a state as the packed explorer does. Unlimited budgets are not counted, so that retries form a
+ * cycle, and the messages known to Byzantine nodes are dropped once no lies are left.
+ */
+function normalize(world: World, budgets: Budgets): World {
   const { timeouts, drops } = world.spent
   const counted = (n: number, limit: number) => (Number.isFinite(limit) ? n : 0)
   const spent = {
@@ -95,8 +97,8 @@ function judge(
 }
 
 /**
- * Judges the properties of what must happen in the end, `afterRepair` and `eventually`. With `losses: 'every'` each set
- * of messages that may be lost for good is tried, one by one. Null beyond `maxWorlds`.
+ * Checks the `afterRepair` and `eventually` properties. With `losses: 'every'`, it tries every subset of the
+ * messages that can be lost. Returns null if there are more than `maxWorlds` states.
  */
 export function judgeNaively(
   model: Model,
@@ -124,7 +126,7 @@ export function judgeNaively(
   return verdicts
 }
 
-/** The world with each set of its messages lost. Requests of clients are lost only where a repair follows. */
+/** Returns one state per subset of lost messages. Client requests are lost only if a repair follows. */
 function withLosses(model: Model, world: World, isRepaired: boolean): World[] {
   let worlds = [world]
   for (const parcel of parcelsOnTheWire(world))
@@ -139,7 +141,7 @@ function worldAfter(model: Model, world: World, choice: Choice): World {
   return applied.world
 }
 
-/** True if a fair run can go on for ever without what must happen. */
+/** Checks that no fair run avoids the goal forever. */
 function mustMeet(
   graph: PlainGraph,
   judge: Extract<AnyProperty['judge'], { kind: 'eventually' }>,
@@ -152,7 +154,7 @@ function mustMeet(
   return fairTrap(graph, isShort) === null ? 'held' : 'gaveUp'
 }
 
-/** True if all that a node which is up owes, in whatever world, can still be met from there. */
+/** Checks that every obligation of a running node can still be met from every state. */
 function canMeet(
   { model: { cluster }, worlds, edges }: PlainGraph,
   judge: Extract<AnyProperty['judge'], { kind: 'afterRepair' | 'nonBlocking' }>,
@@ -176,7 +178,7 @@ function canMeet(
   return 'held'
 }
 
-/** Worlds as objects, and what leads where. */
+/** An explicit transition graph over plain states. */
 class PlainGraph implements Graph {
   readonly worlds: World[] = []
   readonly edges: { readonly to: number; readonly action: number }[][] = []
@@ -194,7 +196,7 @@ class PlainGraph implements Graph {
   }
 
   add(given: World): number {
-    const world = forgetful(given, this.budgets)
+    const world = normalize(given, this.budgets)
     const text = worldText(world, this.model.options.wire === 'fifo', false)
     const known = this.numbers.get(text)
     if (known !== undefined) return known
@@ -202,7 +204,7 @@ class PlainGraph implements Graph {
     return this.worlds.push(world) - 1
   }
 
-  /** Adds all that can follow; false if there is too much of it. */
+  /** Adds all reachable states. Returns false if there are too many. */
   close(next: (world: World) => readonly Choice[]): boolean {
     for (let at = 0; at < this.worlds.length; at++) {
       if (this.worlds.length > this.maxWorlds) return false

@@ -1,4 +1,4 @@
-/** Rows: a fingerprint kept in step is the fingerprint, and what is stored is read again, wide numbers too. */
+/** Tests the row storage of the explorer: incremental fingerprints, wide integers and shared rows. */
 import { expect, test } from 'vitest'
 import { randomStream } from '../../../src/base/random.ts'
 import { Pairs } from '../../../src/run/explore/pairs.ts'
@@ -7,18 +7,18 @@ import { rowMemory, SharedRows } from '../../../src/run/explore/sharedRows.ts'
 
 const FIXED = 4
 
-test('a row that was changed step by step has the fingerprint of one that was made whole, and is read back', () => {
-  const dice = randomStream(1, 'rows')
-  const id = () => (dice.chance(0.2) ? dice.integer(65_530, 2 ** 31 - 2) : dice.integer(0, 40))
+test('an incrementally updated row has the right fingerprint and can be read back', () => {
+  const rng = randomStream(1, 'rows')
+  const id = () => (rng.chance(0.2) ? rng.integer(65_530, 2 ** 31 - 2) : rng.integer(0, 40))
   const rows = new RowSet(true)
   const row = new Row(FIXED)
   row.fill([0, 0, 0, 0])
   for (let step = 0; step < 3000; step++) {
     const wire = row.length - FIXED
-    const what = dice.integer(0, 2)
-    if (what === 0) row.set(dice.integer(0, FIXED - 1), id())
-    else if (what === 1 || wire === 0) row.insert(FIXED + dice.integer(0, wire), id())
-    else row.remove(FIXED + dice.integer(0, wire - 1))
+    const what = rng.integer(0, 2)
+    if (what === 0) row.set(rng.integer(0, FIXED - 1), id())
+    else if (what === 1 || wire === 0) row.insert(FIXED + rng.integer(0, wire), id())
+    else row.remove(FIXED + rng.integer(0, wire - 1))
     const whole = new Row(FIXED)
     whole.fill([...row.cells.subarray(0, row.length)])
     expect([row.lane0, row.lane1]).toEqual([whole.lane0, whole.lane1])
@@ -29,10 +29,10 @@ test('a row that was changed step by step has the fingerprint of one that was ma
   }
 })
 
-test('a list of integers keeps all of them while its first chunk grows, and takes no more than four times the room', () => {
+test('Integers preserves its contents as it grows, with at most fourfold overhead', () => {
   const list = new Integers()
   expect(list.bytes).toBe(0)
-  // Over the end of the first chunk, which has 2 ** 20 places when it is whole.
+  // Go past the end of the first chunk, whose full size is 2 ** 20.
   const end = 2 ** 20 + 5
   for (let i = 0; i < end; i++) {
     list.push(i ^ 0x5555)
@@ -43,12 +43,12 @@ test('a list of integers keeps all of them while its first chunk grows, and take
     if (list.get(i) !== (i ^ 0x5555)) expect.fail(`place ${i} holds ${list.get(i)}`)
 })
 
-test('pairs are a map', () => {
-  const dice = randomStream(1, 'pairs')
+test('Pairs behaves like a Map', () => {
+  const rng = randomStream(1, 'pairs')
   const pairs = new Pairs()
   const map = new Map<string, number>()
   for (let i = 0; i < 5000; i++) {
-    const [a, b] = [dice.integer(0, 60), dice.integer(0, 60)]
+    const [a, b] = [rng.integer(0, 60), rng.integer(0, 60)]
     const known = map.get(`${a} ${b}`) ?? -1
     expect(pairs.get(a, b)).toBe(known)
     if (known >= 0) continue
@@ -57,7 +57,7 @@ test('pairs are a map', () => {
   }
 })
 
-test('rows that threads share: the earliest place counts within a level, and the parent for good', () => {
+test('SharedRows keeps the lowest key within a level, and the parent afterward', () => {
   const shared = new SharedRows(rowMemory(100, 2 ** 17))
   const row = new Row(1)
   const rowOf = (id: number) => {

@@ -1,4 +1,4 @@
-/** sameSearch: the packed explorer held against the one over plain objects. */
+/** Helpers that compare the packed explorer with the naive one. */
 import { expect } from 'vitest'
 import { randomStream } from '../../../src/base/random.ts'
 import { twoPhaseCommit } from '../../../src/protocols/commit/twoPhaseCommit.ts'
@@ -12,7 +12,7 @@ import { makeModel, requestBody } from '../../../src/world/protocol.ts'
 import { randomProtocol } from '../models.ts'
 import { exploreNaively } from './naive.ts'
 
-/** Counts, verdicts and stories must be the same; each story must replay to a world that breaks the property. */
+/** Asserts that counts, verdicts and counterexamples match, and that each counterexample replays. */
 export function sameSearch(
   model: Model,
   budgets: Partial<Budgets>,
@@ -50,7 +50,7 @@ export function sameSearch(
   }
 }
 
-/** Two-phase commit with one transaction under way. */
+/** Returns a two-phase commit model and a state with one transaction in progress. */
 export function started(options: Parameters<typeof makeModel>[1] = {}) {
   const model = makeModel(twoPhaseCommit, options)
   const asked = apply(model, begin(model).world, {
@@ -63,7 +63,7 @@ export function started(options: Parameters<typeof makeModel>[1] = {}) {
   return { model, from: asked.world }
 }
 
-/** Two-phase commit, with a rule of its own, against the plain worlds. */
+/** Compares the explorers on two-phase commit with the given rules overridden. */
 export function sameTwoPhaseCommit(
   rules: { readonly inDoubt?: () => string },
   budgets: Partial<Budgets>,
@@ -76,24 +76,24 @@ export function sameTwoPhaseCommit(
   sameSearch(model, budgets, from)
 }
 
-/** Random protocols with random budgets; how many properties broke, and how many worlds there were. */
+/** Compares the explorers on random protocols and budgets. Returns the numbers of violations and states. */
 export function sameOnRandomProtocols(
   seeds: number,
   wire?: Wire,
 ): { readonly broken: number; readonly worlds: number } {
   let [broken, worlds] = [0, 0]
   for (let seed = 1; seed <= seeds; seed++) {
-    const dice = randomStream(seed, 'random protocols')
-    const model = randomProtocol(dice, wire)
-    const [crashes, drops] = [dice.integer(0, 1), dice.integer(0, 1)]
+    const rng = randomStream(seed, 'random protocols')
+    const model = randomProtocol(rng, wire)
+    const [crashes, drops] = [rng.integer(0, 1), rng.integer(0, 1)]
     const budgets = {
       crashes,
       drops: model.options.wire === 'set' ? 0 : drops,
-      duplicates: wire === 'fifo' ? 0 : dice.integer(0, 1),
-      timeouts: dice.integer(0, 2),
-      processCrashes: dice.integer(0, 1),
-      partitions: dice.integer(0, 1),
-      pauses: dice.integer(0, 1),
+      duplicates: wire === 'fifo' ? 0 : rng.integer(0, 1),
+      timeouts: rng.integer(0, 2),
+      processCrashes: rng.integer(0, 1),
+      partitions: rng.integer(0, 1),
+      pauses: rng.integer(0, 1),
     }
     const small = explore(model, { budgets, maxWorlds: 300 })
     if (small.verdicts.some((v) => v.kind === 'gaveUp') || small.distinct > 300) continue

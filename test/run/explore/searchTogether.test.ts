@@ -1,4 +1,4 @@
-/** searchTogether: several threads find what one finds. Here they take turns on one thread, in an order that a seed decides. */
+/** Tests that a parallel search matches a sequential one, simulating the threads with a seeded scheduler. */
 import { describe, expect, test } from 'vitest'
 import { type RandomStream, randomStream } from '../../../src/base/random.ts'
 import { defineNode } from '../../../src/node/node.ts'
@@ -16,7 +16,7 @@ import { defineProtocol, makeModel } from '../../../src/world/protocol.ts'
 import { randomProtocol } from '../models.ts'
 import { started } from './sameSearch.ts'
 
-/** Each node announces itself once, whenever its timer fires. */
+/** A protocol in which each node emits one output when its timer fires. */
 const announcers = defineProtocol({
   name: 'announcers',
   says: 'each node announces itself',
@@ -44,7 +44,7 @@ class Turns implements Helpers {
   constructor(
     private readonly model: Model,
     private readonly options: ExploreOptions,
-    private readonly dice: RandomStream,
+    private readonly rng: RandomStream,
   ) {}
 
   areReady(): boolean {
@@ -61,10 +61,10 @@ class Turns implements Helpers {
   beginLevel(): void {
     this.levels++
     for (const expander of this.expanders) expander.catchUp()
-    this.takeTurns(this.dice.integer(0, 40))
+    this.takeTurns(this.rng.integer(0, 40))
   }
 
-  /** What was taken and not expanded yet comes after all that the caller has expanded meanwhile. */
+  /** Finishes the claimed batches, after everything that the caller has expanded in the meantime. */
   endLevel(): boolean {
     this.takeTurns(Number.POSITIVE_INFINITY)
     for (const { rows } of this.expanders) rows.dropSpare()
@@ -73,17 +73,17 @@ class Turns implements Helpers {
 
   private takeTurns(turns: number): void {
     for (let turn = 0; turn < turns; turn++) {
-      const expander = this.dice.choose(this.expanders)
+      const expander = this.rng.choose(this.expanders)
       const taken = this.taken.size < this.expanders.length ? expander.take() : null
       if (taken !== null && !this.taken.has(expander)) this.taken.set(expander, taken)
       else if (taken !== null) expander.expandAll(taken)
       else if (this.taken.size === 0) return
-      else if (this.dice.chance(0.5)) this.expandLater()
+      else if (this.rng.chance(0.5)) this.expandLater()
     }
   }
 
   private expandLater(): void {
-    const [expander, rows] = this.dice.choose([...this.taken])
+    const [expander, rows] = this.rng.choose([...this.taken])
     this.taken.delete(expander)
     expander.expandAll(rows)
   }
@@ -91,53 +91,56 @@ class Turns implements Helpers {
   end(): void {}
 }
 
-/** Searches alone and with helpers; returns the levels that were searched together. */
-function both(model: Model, given: ExploreOptions, dice: RandomStream): number {
+/** Asserts that sequential and parallel searches agree. Returns the number of levels searched in parallel. */
+function both(model: Model, given: ExploreOptions, rng: RandomStream): number {
   const options = { properties: model.properties.map(({ name }) => name), ...given }
-  const helpers = new Turns(model, options, dice)
+  const helpers = new Turns(model, options, rng)
   const { handlerCalls: _, ...alone } = explore(model, options)
   const { handlerCalls: __, ...together } = explore(model, { ...options, helpers })
   expect(together).toEqual(alone)
   return helpers.levels
 }
 
-test('random protocols with random budgets and limits', { tags: 'full', timeout: 600_000 }, () => {
+test('matches a sequential search on random protocols, budgets and limits', {
+  tags: 'full',
+  timeout: 600_000,
+}, () => {
   let [levels, broken] = [0, 0]
   for (let seed = 1; seed <= 3000; seed++) {
-    const dice = randomStream(seed, 'together')
-    const model = randomProtocol(dice)
+    const rng = randomStream(seed, 'together')
+    const model = randomProtocol(rng)
     const budgets = {
-      crashes: dice.integer(0, 1),
-      drops: dice.integer(0, 1),
-      duplicates: dice.integer(0, 1),
-      timeouts: dice.integer(0, 2),
-      partitions: dice.integer(0, 1),
+      crashes: rng.integer(0, 1),
+      drops: rng.integer(0, 1),
+      duplicates: rng.integer(0, 1),
+      timeouts: rng.integer(0, 2),
+      partitions: rng.integer(0, 1),
     }
-    levels += both(model, { budgets, maxWorlds: dice.integer(1, 2000), maxDepth: dice.integer(3, 30) }, dice)
+    levels += both(model, { budgets, maxWorlds: rng.integer(1, 2000), maxDepth: rng.integer(3, 30) }, rng)
     broken += explore(model, { budgets, maxWorlds: 500 }).verdicts.filter((v) => v.kind === 'broken').length
   }
   expect(levels).toBeGreaterThan(100)
   expect(broken).toBeGreaterThan(3)
 })
 
-describe('protocols of the course', () => {
-  const dice = randomStream(1, 'together')
+describe('built-in protocols', () => {
+  const rng = randomStream(1, 'together')
 
-  test('two-phase commit: what looks ahead is judged on the same worlds', () => {
+  test('two-phase commit, including liveness properties', () => {
     const { model, from } = started({ names: ['tm', 'rm1', 'rm2'], params: { votes: 'any' } })
-    expect(both(model, { from, budgets: { crashes: 1, timeouts: 1 } }, dice)).toBeGreaterThan(10)
+    expect(both(model, { from, budgets: { crashes: 1, timeouts: 1 } }, rng)).toBeGreaterThan(10)
   })
 
-  test('Paxos with a limit that ends it within a level', () => {
-    both(makeModel(paxos), { budgets: { timeouts: 2 }, maxWorlds: 3000 }, dice)
+  test('Paxos with a limit that is reached within a level', () => {
+    both(makeModel(paxos), { budgets: { timeouts: 2 }, maxWorlds: 3000 }, rng)
   })
 
-  test('an election in which time passes', () => {
-    both(makeModel(raftElection), { budgets: { ticks: 20, timeouts: 2 }, maxWorlds: 3000 }, dice)
+  test('Raft leader election with ticks', () => {
+    both(makeModel(raftElection), { budgets: { ticks: 20, timeouts: 2 }, maxWorlds: 3000 }, rng)
   })
 })
 
-test('the reason does not depend on which thread saw something first', () => {
+test('the violation message does not depend on thread scheduling', () => {
   const seen = property<{ readonly [node: string]: number }>({
     name: 'FewAnnounce',
     first: {},

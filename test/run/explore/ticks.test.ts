@@ -1,4 +1,4 @@
-/** Time in explore: ticks, clocks that drift and jump, messages that turn into others; each against the plain worlds. */
+/** Tests ticks, clock drift, clock jumps and message corruption in `explore`. */
 import { describe, expect, test } from 'vitest'
 import { randomStream } from '../../../src/base/random.ts'
 import { explore } from '../../../src/run/explore/explore.ts'
@@ -21,14 +21,14 @@ describe('a lease', () => {
     return { model, verdict: verdicts[0]! }
   }
 
-  test('keeps its promise while clocks are right', () => {
+  test('is safe with accurate clocks', () => {
     expect(judged(40, {}).verdict.kind).toBe('held')
     expect(judged(39, {}).verdict.kind).toBe('held')
     expect(judged(30, {}).verdict.kind).toBe('broken')
   })
 
-  // Whoever waits 40 ms by the fastest clock of true time 11/10 has waited for 36; 40 ms of 9/10 last for 44.
-  test('is stale where clocks drift and nobody allowed for it, and safe within the bound it allows for', () => {
+  // At a rate of 11/10, 40 ms on the clock take about 36 ms of true time. At 9/10, they take about 44 ms.
+  test('allows a stale read under drift, unless the wait accounts for that drift', () => {
     expect(judged(40, { drift: [1, 10] }).verdict.kind).toBe('broken')
     expect(judged(49, { drift: [1, 10] }).verdict).toMatchObject({
       kind: 'held',
@@ -38,7 +38,7 @@ describe('a lease', () => {
     expect(judged(40, { drift: [1, 10], badClocks: [] }).verdict.kind).toBe('held')
   })
 
-  test('is stale where the clock of its holder jumps back: a timer counts spans, a date does not', () => {
+  test("is unsafe if the holder's clock jumps back, because it compares timestamps instead of using a timer", () => {
     expect(judged(40, { clockSteps: 1, badClocks: ['server'] }).verdict.kind).toBe('held')
     const { verdict } = judged(40, { clockSteps: 1, badClocks: ['holder'] })
     expect(verdict.kind === 'broken' && verdict.trace.map(choiceText)).toContain(
@@ -46,7 +46,7 @@ describe('a lease', () => {
     )
   })
 
-  test('its story is played again by every driver, and its token keeps the times', () => {
+  test('has a counterexample that replays from its token with the same times', () => {
     const { model, verdict } = judged(40, { drift: [1, 10] })
     if (verdict.kind !== 'broken') throw new Error(verdict.kind)
     expect(verdict.trace.map(choiceText)).toMatchInlineSnapshot(`
@@ -76,7 +76,7 @@ describe('a lease', () => {
     expect(worlds.at(-1)!.timeUs).toBe(40_000)
   })
 
-  test('cannot be judged where no time passes, and is told what to write', () => {
+  test('cannot be checked without ticks, and the error says how to add them', () => {
     const { verdicts } = explore(makeModel(lease))
     expect(verdicts[0]).toMatchObject({ kind: 'broken', property: 'NoThrow' })
     expect(verdicts[0]!.kind === 'broken' && verdicts[0]!.why).toMatchInlineSnapshot(
@@ -85,20 +85,20 @@ describe('a lease', () => {
   })
 })
 
-test('the two explorers count the same worlds where time passes', () => {
+test('the two explorers count the same states with ticks', () => {
   let [worlds, drifted] = [0, 0]
   for (let seed = 1; seed <= 60 && worlds < 1500; seed++) {
-    const dice = randomStream(seed, 'random protocols with clocks')
-    const model = { ...randomProtocol(dice, seed % 3 === 0 ? 'fifo' : undefined, true), properties: [] }
+    const rng = randomStream(seed, 'random protocols with clocks')
+    const model = { ...randomProtocol(rng, seed % 3 === 0 ? 'fifo' : undefined, true), properties: [] }
     const budgets = {
-      timeouts: dice.integer(1, 2),
-      ticks: dice.integer(1, 3),
-      tickMs: dice.integer(3, 9),
-      drift: [dice.integer(0, 1), 7] as const,
+      timeouts: rng.integer(1, 2),
+      ticks: rng.integer(1, 3),
+      tickMs: rng.integer(3, 9),
+      drift: [rng.integer(0, 1), 7] as const,
       badClocks: ['n1'],
-      clockSteps: dice.integer(0, 1),
-      crashes: dice.integer(0, 1),
-      pauses: dice.integer(0, 1),
+      clockSteps: rng.integer(0, 1),
+      crashes: rng.integer(0, 1),
+      pauses: rng.integer(0, 1),
     }
     const packed = explore(model, { budgets, exact: true, maxWorlds: 1500 })
     if (packed.distinct > 1500 || packed.distinct < 10) continue
@@ -116,12 +116,12 @@ test('the two explorers count the same worlds where time passes', () => {
   expect(drifted).toBeGreaterThan(3)
 })
 
-test('the two explorers count the same worlds where messages turn into others', () => {
+test('the two explorers count the same states with message corruption', () => {
   let worlds = 0
   for (let seed = 1; seed <= 40 && worlds < 1000; seed++) {
-    const dice = randomStream(seed, 'random protocols with corruption')
-    const model = { ...randomProtocol(dice, seed % 2 === 0 ? 'fifo' : 'bag'), properties: [] }
-    const budgets = { timeouts: 1, corruptions: dice.integer(1, 2) }
+    const rng = randomStream(seed, 'random protocols with corruption')
+    const model = { ...randomProtocol(rng, seed % 2 === 0 ? 'fifo' : 'bag'), properties: [] }
+    const budgets = { timeouts: 1, corruptions: rng.integer(1, 2) }
     const packed = explore(model, { budgets, exact: true, maxWorlds: 800 })
     if (packed.distinct > 800 || packed.distinct < 10) continue
     const { distinct, generated, depth } = exploreNaively(model, budgets)
@@ -136,9 +136,9 @@ test('the two explorers count the same worlds where messages turn into others', 
   expect(worlds).toBeGreaterThan(500)
 })
 
-test('handlers that read no clock are not run again because time has passed', () => {
-  const dice = randomStream(4, 'random protocols with processCrashes')
-  const model = { ...randomProtocol(dice), properties: [] }
+test('handlers that do not read the clock stay cached as time passes', () => {
+  const rng = randomStream(4, 'random protocols with processCrashes')
+  const model = { ...randomProtocol(rng), properties: [] }
   const still = explore(model, { budgets: { timeouts: 1 } })
   const timed = explore(model, { budgets: { timeouts: 1, ticks: 5 } })
   expect(timed.distinct).toBeGreaterThan(still.distinct)

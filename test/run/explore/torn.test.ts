@@ -1,4 +1,4 @@
-/** Torn records: a handler that trusts the last record of its log is found out, and one that looks is not. */
+/** Tests that `explore` catches a handler that trusts a torn record at the end of its log. */
 import { describe, expect, test } from 'vitest'
 import { defineNode } from '../../../src/node/node.ts'
 import { explore } from '../../../src/run/explore/explore.ts'
@@ -23,7 +23,7 @@ const balanceIsMoney = property<string | null>({
   judge: { kind: 'always', broken: (fold) => (fold === null ? null : `the balance is ${fold}`) },
 })
 
-/** An account whose balance is the sum of a log of deposits. `checks`: whether it cuts a torn record off. */
+/** An account whose balance is the sum of a log of deposits. With `checks`, it truncates a torn record. */
 const account = defineProtocol({
   name: 'account',
   says: 'a balance kept as a log of deposits',
@@ -60,21 +60,25 @@ const budgets = { crashes: 1, timeouts: 2 }
 const verdictOf = (disk: DiskMode, checks: boolean) =>
   explore(makeModel(account, { params: { checks }, options: { disk } }), { budgets }).verdicts[0]!
 
-describe('an account in a log', () => {
-  test.each(['prefix', 'subset'] as const)('disk %s: trusting a torn record is found', (disk) => {
+describe('an account stored as a log', () => {
+  test.each(['prefix', 'subset'] as const)('disk %s: trusting a torn record is detected', (disk) => {
     const verdict = verdictOf(disk, false)
-    expect(verdict).toMatchObject({ kind: 'broken', why: 'the balance is "no number"', trace: { length: 2 } })
+    expect(verdict).toMatchObject({
+      kind: 'broken',
+      why: 'the balance is "no number"',
+      trace: { length: 2 },
+    })
     expect(verdict.kind === 'broken' && choiceText(verdict.trace[0]!)).toMatch(
       "bank's timer deposit fires, and crashes after 1 effect (disk",
     )
     expect(verdictOf(disk, true).kind).toBe('held')
   })
 
-  test('a disk that loses all that was not synced has nothing to tear', () => {
+  test('a disk that loses all unsynced writes has no torn records', () => {
     expect(verdictOf('lose-all', false).kind).toBe('held')
   })
 
-  test('the plain worlds tear the same records', () => {
+  test('the naive explorer produces the same torn records', () => {
     for (const disk of ['prefix', 'subset'] as const) {
       const model = makeModel(account, { options: { disk } })
       const { distinct, generated, depth } = exploreNaively(model, budgets)
@@ -82,7 +86,7 @@ describe('an account in a log', () => {
     }
   })
 
-  test('a record that would read as torn is refused', () => {
+  test('a record that looks like a torn one is rejected', () => {
     const forger = defineNode<Record<string, never>, never>({
       start(ctx) {
         ctx.disk.append('log', { torn: true })

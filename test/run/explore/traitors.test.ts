@@ -1,4 +1,4 @@
-/** Traitors in every driver: what they may do, that both explorers count the same, and that their stories replay. */
+/** Tests Byzantine nodes in every driver: their abilities, state counts and counterexamples. */
 import { describe, expect, test } from 'vitest'
 import { randomStream } from '../../../src/base/random.ts'
 import { oralMessages } from '../../../src/protocols/byzantine/oralMessages.ts'
@@ -32,13 +32,13 @@ describe('a lie', () => {
   const traitor: Choice = { kind: 'traitor', node: 'c' }
   const betrayed = after(model, first, traitor)
 
-  test('is for traitors only', () => {
+  test('is allowed only for Byzantine nodes', () => {
     const lie: Choice = { kind: 'lie', node: 'c', to: 'l1', instead: parcel, body: retreat }
     expect(refusal(model, first, lie)).toBe('c is no traitor, and loyal nodes do not lie')
     expect(refusal(model, betrayed, traitor)).toBe('c is a traitor already')
   })
 
-  test('reaches one receiver and leaves the others the truth; the world still writes who said it', () => {
+  test('affects only one receiver, and carries the real sender', () => {
     const told = after(model, betrayed, { kind: 'lie', node: 'c', to: 'l1', instead: parcel, body: retreat })
     expect(told.wire.map(({ from, to, body }) => [from, to, body['value']])).toEqual([
       ['c', 'l1', 'retreat'],
@@ -46,12 +46,12 @@ describe('a lie', () => {
     ])
   })
 
-  test('may be silence', () => {
+  test('may withhold the message', () => {
     const silent = after(model, betrayed, { kind: 'lie', node: 'c', to: 'l1', instead: parcel, body: null })
     expect(silent.wire.map(({ to }) => to)).toEqual(['l2'])
   })
 
-  test('cannot be told in the name of another, nor about a message of another', () => {
+  test('cannot impersonate another node or alter its messages', () => {
     const other = after(model, first, { kind: 'traitor', node: 'l2' })
     expect(refusal(model, other, { kind: 'lie', node: 'l2', to: 'l1', instead: parcel, body: retreat })).toBe(
       'l2 can only change what l2 sends to l1',
@@ -60,13 +60,13 @@ describe('a lie', () => {
     expect(unasked.wire.at(-1)).toMatchObject({ from: 'l2', to: 'l1', body: retreat })
   })
 
-  test('is not told by a node that is down', () => {
+  test('cannot come from a node that is down', () => {
     const down = after(model, betrayed, { kind: 'crash', node: 'c', disk: 0 })
     const lie: Choice = { kind: 'lie', node: 'c', to: 'l1', instead: null, body: retreat }
     expect(refusal(model, down, lie)).toBe('c is down')
   })
 
-  test('may repeat what traitors have heard, and they have one memory', () => {
+  test('may replay any message that some Byzantine node has received', () => {
     const both = after(model, after(model, first, { kind: 'traitor', node: 'l1' }), {
       kind: 'traitor',
       node: 'l2',
@@ -78,7 +78,7 @@ describe('a lie', () => {
   })
 })
 
-test('a traitor signs for its friends and for nobody else', () => {
+test('a Byzantine node can sign only for other Byzantine nodes', () => {
   const model = makeModel(signedMessages)
   const asked: unknown[] = []
   const spy = {
@@ -97,7 +97,7 @@ test('a traitor signs for its friends and for nobody else', () => {
   expect(model.signatures.verify('c', '"attack"', String(asked[1]))).toBe(true)
 })
 
-test('sets of traitors: every one within the bound, or the one that is named', () => {
+test('traitorSets returns every set within the bound, or the named one', () => {
   expect(traitorSets(three, 1, [])).toEqual([[], ['c'], ['l1'], ['l2']])
   expect(traitorSets(three, 2, [])).toHaveLength(1 + 3 + 3)
   expect(traitorSets(three, 1, ['l1'])).toEqual([[]])
@@ -112,26 +112,30 @@ describe('explore', () => {
     ['oral messages with a crash', oralMessages, { lies: 1, crashes: 1, traitors: ['l1'] }],
     ['oral messages with a pause', oralMessages, { lies: 1, pauses: 1, traitors: ['l1'] }],
     ['signed messages', signedMessages, { lies: 2 }],
-  ] as const)('counts what the plain explorer counts: %s', { tags: 'full' }, (_what, protocol, budgets) => {
-    sameCounts(makeModel(protocol, { names: three }), { traitors: 1, ...budgets })
-  })
+  ] as const)(
+    'counts the same states as the naive explorer: %s',
+    { tags: 'full' },
+    (_what, protocol, budgets) => {
+      sameCounts(makeModel(protocol, { names: three }), { traitors: 1, ...budgets })
+    },
+  )
 
   test.each(['bag', 'set', 'fifo'] as const)(
-    'and on random protocols that lie, on a %s wire',
+    'counts the same states on random Byzantine protocols, with wire=%s',
     { tags: 'full' },
     (wire) => {
       let worlds = 0
       let lies = 0
       for (let seed = 1; seed <= 60 && worlds < 1200; seed++) {
-        const dice = randomStream(seed, `random traitors on a ${wire}`)
-        const model = lying(randomProtocol(dice, wire), dice)
+        const rng = randomStream(seed, `random traitors on a ${wire}`)
+        const model = lying(randomProtocol(rng, wire), rng)
         const budgets: Partial<Budgets> = {
-          traitors: dice.integer(1, 2),
-          lies: dice.integer(1, 2),
+          traitors: rng.integer(1, 2),
+          lies: rng.integer(1, 2),
           timeouts: 1,
-          duplicates: wire === 'fifo' ? 0 : dice.integer(0, 1),
-          pauses: dice.integer(0, 1),
-          // Every second time a tick passes as well: lies and time are bounded apart.
+          duplicates: wire === 'fifo' ? 0 : rng.integer(0, 1),
+          pauses: rng.integer(0, 1),
+          // Every other seed also allows a tick, since lies and time have separate budgets.
           ticks: seed % 2,
           tickMs: 5,
         }
@@ -143,12 +147,12 @@ describe('explore', () => {
         lies += small.distinct - without.distinct
       }
       expect(worlds).toBeGreaterThan(400)
-      // The comparison means something only if lies lead somewhere.
+      // The comparison is meaningful only if the lies lead to new states.
       expect(lies).toBeGreaterThan(200)
     },
   )
 
-  test('a story begins with who betrays, replays, and survives a token and a file', () => {
+  test('a counterexample starts by naming the Byzantine node, replays, and survives serialization', () => {
     const model = makeModel(oralMessages, { names: three })
     const verdict = explore(model, { budgets: { traitors: 1, lies: 1 } }).verdicts.find(
       (v) => v.property === 'IC2',
@@ -164,8 +168,8 @@ describe('explore', () => {
   })
 
   test.each<[string, Choice]>([
-    ['who betrays', { kind: 'traitor', node: 'n3' }],
-    ['a lie nobody asked for', { kind: 'lie', node: 'n3', to: 'n1', instead: null, body: { type: 'yes' } }],
+    ['the choice of a Byzantine node', { kind: 'traitor', node: 'n3' }],
+    ['a fabricated message', { kind: 'lie', node: 'n3', to: 'n1', instead: null, body: { type: 'yes' } }],
     [
       'a lie to a client',
       {
@@ -176,22 +180,22 @@ describe('explore', () => {
         body: { type: 'error' },
       },
     ],
-  ])('a token keeps %s', (_what, choice) => {
+  ])('a token preserves %s', (_what, choice) => {
     const story = { program: 'p', rules: [], names: [], params: {}, options: {}, trace: [choice] }
     expect(storyOf(tokenOf(story)).trace).toEqual([choice])
     expect(isChoice(choice)).toBe(true)
     expect(isChoice({ ...choice, node: 3 })).toBe(false)
   })
 
-  test('without a budget nobody betrays and nobody lies', () => {
+  test('there are no Byzantine nodes or lies without a budget for them', () => {
     const model = makeModel(oralMessages)
     expect(explore(model).distinct).toBe(explore(model, { budgets: { lies: 3 } }).distinct)
     expect(explore(model, { budgets: { traitors: 1 } }).distinct).toBe(5 * explore(model).distinct)
   })
 })
 
-// BYZ-4 of the ledger: one server that votes twice in a term makes two leaders, and is none of them.
-test('one lying voter elects two loyal leaders of one term, with four messages', () => {
+// A server that votes twice in one term causes two other servers to become leader.
+test('one Byzantine voter elects two correct leaders in one term, with four messages', () => {
   const model = makeModel(raftElection, { names: ['n1', 'n2', 'n3'] })
   const candidates = ['n1', 'n3'].reduce(
     (world, node) => after(model, world, { kind: 'fire', node, timer: 'election', arg: null }),
@@ -212,7 +216,7 @@ test('one lying voter elects two loyal leaders of one term, with four messages',
   ])
 })
 
-/** With the folds of the properties and without their verdicts, which would end a search early. */
+/** Compares state counts. Properties keep their folds but never fail, since that would end a search early. */
 function sameCounts(judged: Model, budgets: Partial<Budgets>): void {
   const never = { kind: 'always' as const, broken: () => null }
   const model = { ...judged, properties: judged.properties.map((p) => ({ ...p, judge: never })) }
@@ -228,10 +232,12 @@ function sameCounts(judged: Model, budgets: Partial<Budgets>): void {
   }
 }
 
-/** The same protocol, whose traitors turn any message into some others, and make some up. */
-function lying(model: Model, dice: { chance(p: number): boolean }): Model {
-  const types = ['a', 'b', 'c', 'd'].filter(() => dice.chance(0.5))
-  const unasked = ['a', 'b', 'c'].filter(() => dice.chance(0.3))
+/**
+ * Returns the model with Byzantine behavior added: changing the type of a message, and fabricating messages.
+ */
+function lying(model: Model, rng: { chance(p: number): boolean }): Model {
+  const types = ['a', 'b', 'c', 'd'].filter(() => rng.chance(0.5))
+  const unasked = ['a', 'b', 'c'].filter(() => rng.chance(0.3))
   const protocol = {
     ...model.protocol,
     lies: (said: unknown) => (said === null ? unasked : types).map((type) => ({ type })),
@@ -250,7 +256,7 @@ function refusal(model: Model, world: World, choice: Choice): string | null {
   return applied.kind === 'refused' ? applied.why : null
 }
 
-test('simulate: the same seed gives the same lies, and other seeds others', () => {
+test('simulate produces the same lies for the same seed, and different ones for other seeds', () => {
   const model = makeModel(oralMessages, { names: three, options: { signatures: 'ed25519' } })
   const faults = { untilMs: 100, traitors: 1, lies: 1 }
   const told = (seed: number) =>
@@ -263,7 +269,7 @@ describe('at the prompt', () => {
   const newSession = () => new Session({ protocols, alternatives, commands })
   const lied = ({ wire }: World) => wire.map(({ to, body }) => `${to} ${String(body['value'])}`)
 
-  test('lies by words, by fields, and by silence, to one, two or all', () => {
+  test('a lie can be a word, fields or silence, and can target one, two or all receivers', () => {
     const told = (line: string) => {
       const session = newSession()
       session.execute('cluster oral-messages c l1 l2 l3')
@@ -279,7 +285,7 @@ describe('at the prompt', () => {
     expect(told('traitor c tells all nothing')).toEqual([])
   })
 
-  test('a field of a signed order can be told by its value', () => {
+  test('a field of a signed order can be identified by its value', () => {
     const session = newSession()
     session.execute('cluster signed-messages c l1 l2')
     session.execute('traitor c tells l2 retreat')
@@ -289,7 +295,7 @@ describe('at the prompt', () => {
   })
 
   test.each(['tags', 'ed25519'])(
-    'what was signed in another run can be repeated in this one, with %s',
+    'a message signed in another run can be replayed in this one, with %s',
     (kind) => {
       const session = newSession()
       session.execute(`cluster signed-messages c l1 l2 order=retreat signatures=${kind}`)
@@ -309,7 +315,7 @@ describe('at the prompt', () => {
     },
   )
 
-  test('a lie keeps its keys where a run goes on with another seed', () => {
+  test('signing keys are preserved when a run continues with another seed', () => {
     const session = newSession()
     session.execute('cluster signed-messages c l1 l2')
     session.execute('traitor c tells l2 retreat')
@@ -320,7 +326,7 @@ describe('at the prompt', () => {
     expect(again.execute('check').verdicts.map(({ kind }) => kind)).toEqual(['held', 'held'])
   })
 
-  test('simulate signs for real, where the cluster does not say how; nothing else needs to know', () => {
+  test('simulate defaults to real signatures, but only for protocols that sign', () => {
     const signed = newSession()
     signed.execute('cluster signed-messages c l1 l2')
     signed.execute('simulate traitors=1 seed=3')
@@ -332,7 +338,7 @@ describe('at the prompt', () => {
     expect(oral.current.origin.options.signatures).toBeUndefined()
   })
 
-  test('fuzz says of lies only where somebody may lie, and then those lie who are traitors already', () => {
+  test('fuzz mentions lies only if a node can lie, and uses the existing Byzantine nodes', () => {
     const session = newSession()
     session.execute('cluster oral-messages c l1 l2')
     const bounds = (line: string) => JSON.stringify(session.execute(line).view)

@@ -1,4 +1,4 @@
-/** Fair traps, compared with every set of worlds of small random graphs. */
+/** Compares `fairTrap` with a brute-force search on small random graphs. */
 import { describe, expect, test } from 'vitest'
 import { type RandomStream, randomStream } from '../../../src/base/random.ts'
 import { fairTrap, type Graph } from '../../../src/run/explore/weakFairness.ts'
@@ -12,7 +12,7 @@ const graphOf = (edges: Edges): Graph => ({
   },
 })
 
-/** Slow and obvious: tries every set of worlds, connected or not the largest. */
+/** The oracle, which tries every subset of states rather than only the maximal components. */
 function obviousTrap(edges: Edges, short: (at: number) => boolean): number | null {
   let least: number | null = null
   for (let bits = 1; bits < 2 ** edges.length; bits++) {
@@ -40,22 +40,22 @@ function reaches(edges: Edges, set: readonly number[], from: number, to: number)
   return seen.has(to)
 }
 
-function randomEdges(dice: RandomStream): Edges {
-  const size = dice.integer(1, 6)
+function randomEdges(rng: RandomStream): Edges {
+  const size = rng.integer(1, 6)
   return Array.from({ length: size }, () =>
-    Array.from({ length: dice.integer(0, 3) }, () => ({
-      to: dice.integer(0, size - 1),
-      action: dice.integer(0, 3),
+    Array.from({ length: rng.integer(0, 3) }, () => ({
+      to: rng.integer(0, size - 1),
+      action: rng.integer(0, 3),
     })),
   )
 }
 
-test('agrees with every set of worlds on random graphs', () => {
+test('agrees with the brute-force oracle on random graphs', () => {
   let traps = 0
   for (let seed = 1; seed <= 4000; seed++) {
-    const dice = randomStream(seed, 'graphs')
-    const edges = randomEdges(dice)
-    const goal = edges.map(() => dice.chance(0.3))
+    const rng = randomStream(seed, 'graphs')
+    const edges = randomEdges(rng)
+    const goal = edges.map(() => rng.chance(0.3))
     const short = (at: number) => !goal[at]
     const found = fairTrap(graphOf(edges), short)
     expect(found).toBe(obviousTrap(edges, short))
@@ -65,8 +65,8 @@ test('agrees with every set of worlds on random graphs', () => {
   expect(traps).toBeLessThan(3500)
 })
 
-describe('stories', () => {
-  test('a loop that always offers a way out is left by it', () => {
+describe('examples', () => {
+  test('a loop with a continuously enabled exit is not a trap', () => {
     const edges = [
       [
         { to: 0, action: 1 },
@@ -77,7 +77,7 @@ describe('stories', () => {
     expect(fairTrap(graphOf(edges), (at) => at === 0)).toBe(null)
   })
 
-  test('a way out that is offered only now and then may be missed for ever', () => {
+  test('a loop with an intermittently enabled exit is a trap', () => {
     const edges = [
       [{ to: 1, action: 1 }],
       [
@@ -89,12 +89,12 @@ describe('stories', () => {
     expect(fairTrap(graphOf(edges), (at) => at < 2)).toBe(0)
   })
 
-  test('a world without a way on, short of the goal, is a trap', () => {
+  test('a terminal state that misses the goal is a trap', () => {
     expect(fairTrap(graphOf([[{ to: 1, action: 1 }], []]), () => true)).toBe(1)
   })
 })
 
-test('a trap of 300,000 worlds', () => {
+test('handles a trap of 300,000 states', () => {
   const size = 300_000
   const ring: Graph = { size, successors: (at, visit) => visit((at + 1) % size, 0) }
   expect(fairTrap(ring, () => true)).toBe(0)

@@ -1,4 +1,4 @@
-/** fuzz: random runs find what is wrong, and never say more than they saw. */
+/** Tests that `fuzz` finds bugs and that its verdicts claim no more than the runs showed. */
 import { describe, expect, test } from 'vitest'
 import { randomStream } from '../../../src/base/random.ts'
 import { boundText } from '../../../src/base/verdict.ts'
@@ -20,18 +20,18 @@ function flawed(rule: string, name: string, input: ModelInput = {}): Model {
   return makeModel(variant(twoPhaseCommit, name, { [rule]: is }), input)
 }
 
-/** Every story must replay on its own model and break what it says it breaks. */
-function retell({ findings, verdicts }: Fuzzed): void {
+/** Asserts that every counterexample replays on its model and violates its property. */
+function expectReplayable({ findings, verdicts }: Fuzzed): void {
   for (const { property, model, from, trace, foundSteps } of findings) {
-    const told = replay(model, from, trace)
-    expect(told.stopped).toBe(null)
-    expect(judgeOf(model, property).here(told.worlds.at(-1)!, told.moments.at(-1)!)).not.toBe(null)
+    const observed = replay(model, from, trace)
+    expect(observed.stopped).toBe(null)
+    expect(judgeOf(model, property).here(observed.worlds.at(-1)!, observed.moments.at(-1)!)).not.toBe(null)
     expect(trace.length).toBeLessThanOrEqual(foundSteps)
     expect(verdicts.find((v) => v.property === property)).toMatchObject({ kind: 'broken', trace })
   }
 }
 
-describe('what is wrong is found, and told from the first world', () => {
+describe('bugs are found, with counterexamples from the initial state', () => {
   const four = { names: ['tm', 'rm1', 'rm2', 'rm3'], params: { votes: 'any' } } as const
   test.each<[string, string, string, number, ModelInput]>([
     ['forceVote', 'never', 'AC1', 12, { params: { open: 't1' } }],
@@ -40,15 +40,15 @@ describe('what is wrong is found, and told from the first world', () => {
     ['inDoubt', 'abort', 'AC1', 8, {}],
     ['inDoubt', 'commit', 'AC3', 5, {}],
     ['unknown', 'commit', 'AC3', 8, {}],
-  ])('%s=%s breaks %s in at most %i steps', (rule, name, property, most, input) => {
+  ])('%s=%s violates %s in at most %i steps', (rule, name, property, most, input) => {
     const found = fuzz(flawed(rule, name, input), { properties: [property] })
     expect(found.findings).toMatchObject([{ property, options: {} }])
     expect(found.findings[0]!.from).toEqual(begin(flawed(rule, name, input)).world)
     expect(found.findings[0]!.trace.length).toBeLessThanOrEqual(most)
-    retell(found)
+    expectReplayable(found)
   })
 
-  test('without shrinking the story is as it was found', () => {
+  test('without shrinking, the counterexample is returned as found', () => {
     const [long] = fuzz(flawed('inDoubt', 'abort'), { properties: ['AC1'], shrink: false }).findings
     const [short] = fuzz(flawed('inDoubt', 'abort'), { properties: ['AC1'] }).findings
     expect(long!.seed).toBe(short!.seed)
@@ -56,11 +56,11 @@ describe('what is wrong is found, and told from the first world', () => {
   })
 })
 
-describe('what held says how much was looked at', () => {
+describe('a verdict reports its bound', () => {
   const model = makeModel(twoPhaseCommit, { params: { votes: 'any' } })
   const seen = fuzz(model, { seeds: 40, limits: { driftPpm: 0, mayCrash: ['tm'] } })
 
-  test('the reference holds, what no run can show is given up, and limits and places are in the bound', () => {
+  test('the reference passes, NonBlocking gives up, and the bound lists limits and situations', () => {
     const kinds = Object.fromEntries(seen.verdicts.map((v) => [v.property, v.kind]))
     expect(kinds).toMatchObject({ AC1: 'held', AC3: 'held', AC5: 'held', NonBlocking: 'gaveUp' })
     expect(seen.runs).toBe(40)
@@ -81,7 +81,7 @@ describe('what held says how much was looked at', () => {
     })
   })
 
-  test('a run that is cut short counts for what is judged all along, not for what is judged in the end', () => {
+  test('a truncated run counts for invariants but not for liveness properties', () => {
     const { verdicts } = fuzz(model, { seeds: 5, maxSteps: 3 })
     expect(verdicts.find((v) => v.property === 'AC1')).toMatchObject({ kind: 'held', bound: { runs: 5 } })
     expect(verdicts.find((v) => v.property === 'AC5')).toMatchObject({
@@ -90,14 +90,14 @@ describe('what held says how much was looked at', () => {
     })
   })
 
-  test('runs that were too long to be judged are counted beside those that held', () => {
+  test('runs that were too long to check are counted separately', () => {
     const { verdicts } = fuzz(model, { seeds: 40, maxSteps: 30 })
     const { kind, bound } = verdicts.find((v) => v.property === 'AC5')!
     expect([kind, bound.runs]).toEqual(['held', 18])
     expect(bound.budgets).toContain('22 more runs not judged: longer than 30 steps')
   })
 
-  test('runs in which a fault ended all demands are counted', () => {
+  test('runs in which a fault waived the property are counted', () => {
     const calm = { crashInside: 0, crashes: 0, partitions: 0, pauses: 0, driftPpm: 0 }
     const { verdicts } = fuzz(model, { seeds: 40, properties: ['AC1', 'AC4'], limits: calm })
     expect(verdicts.map(({ bound }) => bound.excused)).toEqual([undefined, 13])
@@ -106,25 +106,25 @@ describe('what held says how much was looked at', () => {
     )
   })
 
-  test('progress comes after every run, and a stop has not passed', () => {
-    const told: number[] = []
+  test('progress is reported after every run, and stopping gives up', () => {
+    const observed: number[] = []
     const { verdicts, runs } = fuzz(model, {
       onProgress: (progress) => {
-        told.push(progress.runs)
+        observed.push(progress.runs)
         return progress.runs < 3
       },
     })
-    expect([told, runs]).toEqual([[1, 2, 3], 3])
+    expect([observed, runs]).toEqual([[1, 2, 3], 3])
     expect(verdicts[0]).toMatchObject({ kind: 'gaveUp', budget: 'stopped after 3 runs' })
   })
 
-  test('a property nobody knows is named', () => {
+  test('an unknown property is rejected by name', () => {
     expect(() => fuzz(model, { properties: ['AC7'] })).toThrow('no property "AC7"')
   })
 })
 
-describe('seeds decide everything', () => {
-  test('the same seeds tell the same, a later first seed is the same run', () => {
+describe('determinism', () => {
+  test('the same seeds give the same result, and firstSeed reproduces a single run', () => {
     const model = flawed('forceDecision', 'never')
     const once = fuzz(model, { properties: ['AC1'] })
     expect(JSON.stringify(fuzz(model, { properties: ['AC1'] }))).toBe(JSON.stringify(once))
@@ -133,7 +133,7 @@ describe('seeds decide everything', () => {
     expect(again.findings[0]).toMatchObject({ seed, trace })
   })
 
-  test('a swarm leaves kinds of faults out, and puts every kind in', () => {
+  test('each kind of fault is enabled in about half of the swarm plans', () => {
     const model = makeModel(twoPhaseCommit)
     const plans = Array.from({ length: 100 }, (_, seed) => drawPlan(model, seed, SWARM_LIMITS, 2000, true))
     const share = (on: (plan: (typeof plans)[0]) => boolean) => plans.filter(on).length
@@ -162,7 +162,7 @@ describe('seeds decide everything', () => {
 })
 
 describe('situations', () => {
-  test('in doubt: one voted Yes, nothing is decided, and AC1 breaks from there', () => {
+  test('the in-doubt situation is reachable only if a participant votes yes', () => {
     const model = makeModel(twoPhaseCommit)
     const entered = enter(model, begin(model).world, inDoubtParticipant)!
     expect(replay(model, begin(model).world, entered.trace).stopped).toBe(null)
@@ -171,7 +171,7 @@ describe('situations', () => {
     expect(enter(no, begin(no).world, inDoubtParticipant)).toBe(null)
   })
 
-  test('a list of choices is a situation, and one that is not possible is left out', () => {
+  test('a situation can be a list of choices, and an unreachable one is skipped', () => {
     const model = flawed('inDoubt', 'abort')
     const { trace } = enter(model, begin(model).world, inDoubtParticipant)!
     const listed: Situation = { name: 'listed', says: 'a list', play: trace }
@@ -181,21 +181,21 @@ describe('situations', () => {
     expect(seen.verdicts[0]!.bound.budgets).not.toContain('also from: never')
   })
 
-  test('begins where it is told to, and the story goes on from there', () => {
+  test('runs and their counterexamples start at the given state', () => {
     const model = flawed('inDoubt', 'abort')
     const { world } = enter(model, begin(model).world, inDoubtParticipant)!
     const seen = fuzz(model, { from: world, properties: ['AC1'], requests: [] })
     expect(seen.findings[0]!.from).toBe(world)
-    retell(seen)
+    expectReplayable(seen)
   })
 })
 
-test('what random runs find is never longer than what a run without shrinking shows, whatever the seed', () => {
-  const dice = randomStream(7, 'first seeds')
+test('a shrunk counterexample is never longer than the original, for any seed', () => {
+  const rng = randomStream(7, 'first seeds')
   const model = flawed('inDoubt', 'commit')
   for (let i = 0; i < 5; i++) {
-    const firstSeed = dice.integer(1, 1_000_000)
-    retell(fuzz(model, { firstSeed, properties: ['AC1', 'AC3'] }))
+    const firstSeed = rng.integer(1, 1_000_000)
+    expectReplayable(fuzz(model, { firstSeed, properties: ['AC1', 'AC3'] }))
   }
   expect(simulate(model, { untilMs: 10 }).trace).toEqual([])
 })

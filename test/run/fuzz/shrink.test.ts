@@ -1,4 +1,4 @@
-/** shrink: the laws, on stories of random protocols and of flawed two-phase commit. */
+/** Tests the guarantees of `shrink` on random protocols and faulty variants of two-phase commit. */
 import { describe, expect, test } from 'vitest'
 import { randomStream } from '../../../src/base/random.ts'
 import { defineNode } from '../../../src/node/node.ts'
@@ -46,10 +46,10 @@ const casesOf = ({ model, first, verdicts }: Simulation): Case[] =>
     v.kind === 'broken' ? [{ model, first, trace: v.trace, property: v.property }] : [],
   )
 
-/** Stories of random protocols: hundreds of tables, a run or two each. */
+/** Counterexamples from several hundred random protocols. */
 const random: Case[] = Array.from({ length: 400 }, (_, i) => {
-  const dice = randomStream(i, 'shrink')
-  const model = randomProtocol(dice)
+  const rng = randomStream(i, 'shrink')
+  const model = randomProtocol(rng)
   return casesOf(
     simulate(
       { ...model, options: { ...model.options, delayMs: [1, 9] } },
@@ -60,7 +60,7 @@ const random: Case[] = Array.from({ length: 400 }, (_, i) => {
 
 const request = { atMs: 5, client: 'client', to: 'tm', body: requestBody(twoPhaseCommit, 'begin', {}) }
 
-/** Stories of every flawed reading that breaks under a hostile plan. */
+/** Counterexamples from every faulty variant that fails under the hostile fault plan. */
 const flawed: Case[] = alternatives
   .filter((a) => a.protocol === 'two-phase-commit')
   .flatMap((a) =>
@@ -76,7 +76,7 @@ const flawed: Case[] = alternatives
 
 const faultsIn = (trace: readonly Choice[]) => trace.filter(isFault).length
 
-/** The first step after which the property is broken, or the last one if only the end can tell; null if it never is. */
+/** Returns the step that first violates the property (the last if it is checked at the end), or null. */
 function brokenAt({ model, first, property: name }: Case, trace: readonly Choice[]): number | null {
   const told = replay(model, first, trace)
   if (told.stopped !== null) return null
@@ -91,22 +91,22 @@ function brokenAt({ model, first, property: name }: Case, trace: readonly Choice
 
 describe.each([
   ['random protocols', random, 150],
-  ['flawed two-phase commit', flawed, 25],
-])('the laws, on %s', (_name, cases, least) => {
+  ['faulty two-phase commit', flawed, 25],
+])('shrinking counterexamples of %s', (_name, cases, least) => {
   const told = cases.map((one) => ({ one, short: shrink(one.model, one.first, one.trace, one.property)! }))
 
-  test('there are enough stories, and most have something to lose', () => {
+  test('there are enough counterexamples, and most of them shrink', () => {
     expect(cases.length).toBeGreaterThan(least)
     const shorter = told.filter(({ one, short }) => short.trace.length < one.trace.length)
     expect(shorter.length).toBeGreaterThan(cases.length / 2)
   })
 
-  test('never loses the violation: the result replays without a stop and ends where it breaks', () => {
+  test('the result replays completely and ends at the violation', () => {
     for (const { one, short } of told)
       expect(brokenAt(one, short.trace), one.property).toBe(short.trace.length)
   })
 
-  test('never lengthens, never adds a fault, always ends', () => {
+  test('never adds steps or faults, and always finishes', () => {
     for (const { one, short } of told) {
       expect(short.trace.length).toBeLessThanOrEqual(one.trace.length)
       expect(faultsIn(short.trace)).toBeLessThanOrEqual(faultsIn(one.trace))
@@ -114,21 +114,21 @@ describe.each([
     }
   })
 
-  test('is deterministic, and shrinking again changes nothing', () => {
-    // A third of them: each is shrunk twice more.
+  test('is deterministic and idempotent', () => {
+    // Check only a third, because each one is shrunk twice more.
     for (const { one, short } of told.filter((_, i) => i % 3 === 0)) {
       expect(shrink(one.model, one.first, one.trace, one.property)).toEqual(short)
       expect(shrink(one.model, one.first, short.trace, one.property)!.trace).toEqual(short.trace)
     }
   })
 
-  test('no single choice can go', () => {
+  test('no single choice can be removed', () => {
     for (const { one, short } of told)
       for (const at of short.trace.keys())
         expect(brokenAt(one, short.trace.toSpliced(at, 1)), one.property).toBe(null)
   })
 
-  test('no number can be less', () => {
+  test('no number can be reduced', () => {
     let tried = 0
     for (const { one, short } of told) {
       const { worlds } = replay(one.model, one.first, short.trace)
@@ -142,7 +142,7 @@ describe.each([
     expect(tried).toBeGreaterThan(0)
   })
 
-  test('no small search from the first world finds a shorter story', () => {
+  test('a small search from the initial state finds nothing shorter', () => {
     for (const { one, short } of told.filter((_, i) => i % 3 === 0)) {
       const other = shorterEnding(one.model, one.first, short.trace, one.property, 256)
       if (other !== null) expect(brokenAt(one, other), one.property).toBe(null)
@@ -150,7 +150,7 @@ describe.each([
   })
 })
 
-test('a story of two-phase commit shrinks to the length of the shortest that explore finds', () => {
+test('a two-phase commit counterexample shrinks to the shortest length that explore finds', () => {
   const commit = alternatives.find((a) => a.protocol === 'two-phase-commit' && a.rule === 'inDoubt')!
   const model = makeModel(variant(twoPhaseCommit, 'abort', { inDoubt: commit.is }))
   const first = begin(model).world
@@ -164,14 +164,14 @@ test('a story of two-phase commit shrinks to the length of the shortest that exp
   expect([...new Set(lengths)]).toEqual([shortest])
 })
 
-test('a trace that breaks nothing is not shrunk, and a property nobody knows is named', () => {
+test('a trace without a violation returns null, and an unknown property is rejected', () => {
   const model = makeModel(twoPhaseCommit)
   const { trace } = simulate(model, { requests: [request] })
   expect(shrink(model, begin(model).world, trace, 'AC1')).toBe(null)
   expect(() => shrink(model, begin(model).world, trace, 'AC7')).toThrow('no property "AC7"; it has AC1')
 })
 
-test('a search that runs out says that it is unfinished, and still tells the story', () => {
+test('reaching maxReplays returns a valid counterexample marked unfinished', () => {
   const one = flawed.find((c) => shrink(c.model, c.first, c.trace, c.property)!.replays > 5)!
   const short = shrink(one.model, one.first, one.trace, one.property, { maxReplays: 3 })!
   expect(short.unfinished).toBe(true)
@@ -179,7 +179,7 @@ test('a search that runs out says that it is unfinished, and still tells the sto
   expect(brokenAt(one, short.trace)).toBe(short.trace.length)
 })
 
-/** A node that says `done` only if it hears `go` before its one timer fires; it never asks again. */
+/** A protocol whose nodes emit `done` on receiving `go`, which is sent only once and never retried. */
 const forgetful = defineProtocol({
   name: 'forgetful',
   says: 'a debt that a crash makes it forget',
@@ -223,13 +223,13 @@ const forgetful = defineProtocol({
   ],
 })
 
-describe('a property judged after repair', () => {
+describe('an afterRepair property', () => {
   const model = makeModel(forgetful)
   const stories = Array.from({ length: 40 }, (_, i) =>
     casesOf(simulate(model, { seed: i, untilMs: 9000, faults: { ...HOSTILE, untilMs: 100 } })),
   ).flat()
 
-  test('keeps one fault, the repair where it is needed, and a calm ending', () => {
+  test('shrinks to one fault, any necessary repair and a fault-free ending', () => {
     expect(stories.length).toBeGreaterThan(10)
     for (const one of stories) {
       const short = shrink(one.model, one.first, one.trace, one.property)!
@@ -244,7 +244,7 @@ describe('a property judged after repair', () => {
   })
 })
 
-/** A node whose choices and errors depend on whether `grow` fired before. */
+/** A node whose picks and errors depend on whether `grow` has fired. */
 const growing = defineProtocol({
   name: 'growing',
   says: 'a list and an error that depend on what was before',
@@ -280,16 +280,16 @@ const growing = defineProtocol({
   ],
 })
 
-describe('another story is not a shorter one', () => {
+describe('shrinking does not switch to a different failure', () => {
   const model = makeModel(growing)
   const fire = (timer: string): Choice => ({ kind: 'fire', node: 'a', timer, arg: null })
 
-  test('what was picked from a longer list is not picked from a shorter one', () => {
+  test('a pick is not applied to a list that has become too short', () => {
     const trace = [fire('grow'), { ...fire('draw'), picks: [1] } as Choice]
     expect(shrink(model, begin(model).world, trace, 'NotDrawn')!.trace).toEqual(trace)
   })
 
-  test('an error does not become another error', () => {
+  test('an error is not replaced by a different error', () => {
     const trace = [fire('grow'), fire('fail')]
     const short = shrink(model, begin(model).world, trace, 'NoThrow')!
     expect(short.trace).toEqual(trace)

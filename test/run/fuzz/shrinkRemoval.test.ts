@@ -1,4 +1,4 @@
-/** shrink: what its first stages leave out, faults and events, one by one or where they can only go together. */
+/** Tests the passes of `shrink` that remove faults and events, individually or in groups. */
 import { describe, expect, test } from 'vitest'
 import { defineNode } from '../../../src/node/node.ts'
 import { type ShrinkOptions, shrink } from '../../../src/run/fuzz/shrink.ts'
@@ -8,8 +8,9 @@ import { property } from '../../../src/world/property.ts'
 import { defineProtocol, makeModel } from '../../../src/world/protocol.ts'
 
 /**
- * b sends a three messages, a has two timers, and says of each what happened and when. As it reads its clock, no search
- * finds another ending. What is wrong is for each test to say, of all that was seen.
+ * Shrinks a trace of a protocol in which `b` sends three messages to `a`, which also has two timers. Node `a`
+ * outputs each event with its time. Because it reads the clock, the search for a shorter ending finds
+ * nothing. `wrong` defines the violation in terms of the observations.
  */
 function short(
   wrong: (seen: readonly string[]) => boolean,
@@ -65,11 +66,11 @@ const has = (seen: readonly string[], ...words: readonly string[]) =>
 const times = (seen: readonly string[], word: string) => seen.filter((one) => one.startsWith(word)).length
 
 describe('fewer faults', () => {
-  test('a crash inside a handler is turned off, and its message still comes', () => {
+  test('a crash inside a handler is removed, but its message is still delivered', () => {
     expect(short((seen) => has(seen, 'm1'), [gotAndDies(1)])!.trace).toEqual([got(1)])
   })
 
-  test('of two crashes one goes, where one is needed', () => {
+  test('one of two crashes is removed if only one is needed', () => {
     const wrong = (seen: readonly string[]) => has(seen, 'm1', 'm2', 'crash')
     expect(short(wrong, [gotAndDies(1), RESTART, gotAndDies(2)])!.trace).toEqual([
       gotAndDies(1),
@@ -78,13 +79,13 @@ describe('fewer faults', () => {
     ])
   })
 
-  test('two that can only go together do', () => {
+  test('two crashes that can only be removed together are removed', () => {
     const wrong = (seen: readonly string[]) => has(seen, 'm1', 'm2', 'm3') && times(seen, 'crash') % 2 === 0
     const trace = [gotAndDies(1), RESTART, gotAndDies(2), RESTART, got(3)]
     expect(short(wrong, trace)!.trace).toEqual([got(1), got(2), got(3)])
   })
 
-  test('where a lie is not needed, what was meant is heard instead', () => {
+  test('an unnecessary lie is replaced by the original message', () => {
     const trace: Choice[] = [
       { kind: 'traitor', node: 'b' },
       { kind: 'lie', node: 'b', to: 'a', instead: parcel(1), body: { type: 'm', n: 9 } },
@@ -96,40 +97,40 @@ describe('fewer faults', () => {
 })
 
 describe('fewer events', () => {
-  test('two that can only go together do', () => {
+  test('two events that can only be removed together are removed', () => {
     const wrong = (seen: readonly string[]) =>
       has(seen, 'm1', 'm2') && times(seen, 't1') === times(seen, 't2')
     expect(short(wrong, [fired('t1'), fired('t2'), got(1), got(2)])!.trace).toEqual([got(1), got(2)])
   })
 
-  test('all waits at once, where no single one can go', () => {
+  test('all waits are removed at once if none can be removed alone', () => {
     const wrong = (seen: readonly string[]) =>
       has(seen, 'm1 at 3', 'm2 at 6') || has(seen, 'm1 at 1', 'm2 at 1')
     expect(short(wrong, [wait(3), got(1), wait(6), got(2)])!.trace).toEqual([got(1), got(2)])
   })
 
-  test('what is not possible is skipped, and nothing is told after it is wrong', () => {
+  test('impossible choices are skipped, and the trace ends at the violation', () => {
     const wrong = (seen: readonly string[]) => has(seen, 'm1')
-    const told = short(wrong, [got(9), RESTART, got(1), got(2), fired('t1')], { maxReplays: 0 })
-    expect(told).toEqual({ trace: [got(1)], why: 'it is wrong', replays: 0, unfinished: true })
+    const shrunk = short(wrong, [got(9), RESTART, got(1), got(2), fired('t1')], { maxReplays: 0 })
+    expect(shrunk).toEqual({ trace: [got(1)], why: 'it is wrong', replays: 0, unfinished: true })
   })
 })
 
-test('somebody may end it at any replay, and is told what there is by then', () => {
+test('shrinking can be stopped at any replay and returns the best result so far', () => {
   const trace = [got(1), got(2), got(3), fired('t1'), fired('t2')]
   const wrong = (seen: readonly string[]) => has(seen, 't2')
   const whole = short(wrong, trace)!
   expect(whole).toMatchObject({ trace: [fired('t2')], unfinished: false })
-  for (let most = 0; most < whole.replays; most++) {
+  for (let limit = 0; limit < whole.replays; limit++) {
     let asked = 0
-    const stopped = short(wrong, trace, { goesOn: () => asked++ < most })!
+    const stopped = short(wrong, trace, { goesOn: () => asked++ < limit })!
     expect(stopped).toMatchObject({ why: 'it is wrong', unfinished: true })
-    expect(stopped.replays).toBeLessThanOrEqual(most)
+    expect(stopped.replays).toBeLessThanOrEqual(limit)
     expect(stopped.trace.at(-1)).toEqual(fired('t2'))
   }
 })
 
-describe('a calm ending', () => {
+describe('a fault-free ending', () => {
   const echo = defineProtocol({
     name: 'echo',
     says: 'a debt that nothing pays',
@@ -162,17 +163,18 @@ describe('a calm ending', () => {
   const first = begin(model).world
   const paid = (trace: readonly Choice[]) => shrink(model, first, trace, 'Paid', { calmMs: 500 })
 
-  test('a fault stays where the story would be longer without it', () => {
-    // Without the loss two messages come; with it nothing is due in half a second.
+  test('a fault is kept if the counterexample would be longer without it', () => {
+    // Without the loss, two messages are delivered. With it, nothing is due within half a second.
     const drop: Choice = { kind: 'drop', parcel: { from: 'b', to: 'a', body: { type: 'ping' }, op: null } }
     expect(paid([drop])!.trace).toEqual([drop])
   })
 
-  test('it lasts until all is calm after the latest disturbance, however late that was', () => {
-    // Two messages are still due after it, within the half second; two choices that are not possible make room for them.
+  test('is timed from the last disturbance, however late that is', () => {
+    // Two messages are still due within half a second of the clock jump. The two impossible choices pad the
+    // trace so that there is room for them.
     const clock: Choice = { kind: 'clock', node: 'b', stepUs: 5000, rate: null }
-    const told = paid([got(8), got(9), ...Array.from({ length: 3 }, () => fired('tick')), clock])
-    expect(told).toMatchObject({ why: 'a never pays', unfinished: false })
-    expect(told!.trace).toHaveLength(2)
+    const shrunk = paid([got(8), got(9), ...Array.from({ length: 3 }, () => fired('tick')), clock])
+    expect(shrunk).toMatchObject({ why: 'a never pays', unfinished: false })
+    expect(shrunk!.trace).toHaveLength(2)
   })
 })

@@ -1,4 +1,4 @@
-/** shrink: what its later stages do, each on a model where no earlier stage can help: smaller values, a shorter ending. */
+/** Tests the passes of `shrink` that reduce values and shorten the ending, where removal cannot help. */
 import { describe, expect, test } from 'vitest'
 import { defineNode } from '../../../src/node/node.ts'
 import { shorterEnding } from '../../../src/run/fuzz/shorterEnding.ts'
@@ -22,7 +22,7 @@ type ToNode =
   | { readonly type: 'pass'; readonly by: number }
   | { readonly type: 'ping' }
 
-/** It speaks when enough was asked for, when it is late enough, or when a high number was picked. */
+/** A protocol that emits an output when a requested amount, the time or a pick reaches a threshold. */
 const thresholds = defineProtocol({
   name: 'thresholds',
   says: 'a node that speaks from some number on',
@@ -60,7 +60,7 @@ describe('smaller values', () => {
   const ping = { from: 'b', to: 'a', body: { type: 'ping' }, op: null }
   const deliver = { kind: 'deliver', parcel: ping } as const
 
-  test('a number in a request goes down to what is needed, and the message that carries it with it', () => {
+  test('a number in a request is minimized, along with the messages that carry it', () => {
     const asked = (by: number) => {
       const body = { type: 'ask', by, of: 'milk', floor: 5 }
       return { kind: 'request', client: 'c', to: 'a', body } as const
@@ -74,7 +74,7 @@ describe('smaller values', () => {
     ])
   })
 
-  test('what nobody reads goes down to what the protocol itself would ask, not to nothing', () => {
+  test('an unused request field shrinks to its default rather than to zero', () => {
     const asked = (floor: number) => {
       const body = { type: 'ask', by: 7, of: 'milk', floor }
       return { kind: 'request', client: 'c', to: 'a', body } as const
@@ -90,7 +90,7 @@ describe('smaller values', () => {
     expect(short(delay(777_777), deliver)).toEqual([delay(49_000), deliver])
   })
 
-  test('a jump and a rate of a clock, forwards', () => {
+  test('a forward clock jump and a clock rate', () => {
     const jump = (stepUs: number): Choice => ({ kind: 'clock', node: 'a', stepUs, rate: null })
     expect(short(jump(9_000_123), deliver)).toEqual([jump(49_000), deliver])
     const fast = (n: number): Choice => ({ kind: 'clock', node: 'a', stepUs: 0, rate: [n, 10] })
@@ -104,7 +104,7 @@ describe('smaller values', () => {
     expect(short(late(900_500))).toEqual([late(50_000)])
   })
 
-  test('what was picked', () => {
+  test('a pick', () => {
     const draw = (...picks: number[]): Choice => ({
       kind: 'fire',
       node: 'a',
@@ -115,7 +115,7 @@ describe('smaller values', () => {
     expect(short(draw(9))).toEqual([draw(4)])
   })
 
-  test('each number is tried at nothing first and a single step less last', () => {
+  test('candidate distances range from zero to one step less', () => {
     const at = () => deliver
     expect(smallerDistances({ distance: 10, step: 1, at })).toEqual([0, 5, 8, 9])
     expect(smallerDistances({ distance: 2500, step: 1000, at })).toEqual([0, 1000, 2000])
@@ -128,7 +128,7 @@ function received(request: Choice & { kind: 'request' }): Choice {
   return { kind: 'deliver', parcel: { from: client, to, body, op: { client, n: 1 } } }
 }
 
-/** Three timers, one after the other, or a request and one: nothing of the long way can be left out. */
+/** A protocol with a long chain of timers, none of which can be removed, and a one-timer shortcut. */
 const detour = defineProtocol({
   name: 'detour',
   says: 'a long way and a short one',
@@ -176,11 +176,11 @@ describe('a shorter ending', () => {
     fire('fourth'),
   ] as Choice[]
 
-  test('another way is found that is no part of the story, with what is asked later asked at once', () => {
+  test('finds a path that is not a subsequence of the trace, issuing its requests first', () => {
     expect(shrink(model, first, long, 'Silent')!.trace).toEqual([open, received(open), fire('short')])
   })
 
-  test('it is only looked for in fewer steps, and with no more faults or timeouts than the story has', () => {
+  test('must be shorter, and may not use more faults or timeouts than the original', () => {
     expect(shorterEnding(model, first, long, 'Silent', 256)).toHaveLength(3)
     expect(shorterEnding(model, first, [open, received(open), fire('x')], 'Silent', 256)).toBe(null)
     expect(shorterEnding(model, first, [open, received(open), open, open], 'Silent', 256)).toBe(null)
@@ -188,7 +188,10 @@ describe('a shorter ending', () => {
   })
 })
 
-/** As `detour`, for a node that is ready only after so many other timers; what went wrong counts as well. */
+/**
+ * Like `detour`, but `others` additional timers must fire first, and the violation requires the fault
+ * `needs`.
+ */
 function crossroads(others: number, needs: string | null) {
   const timers = Array.from({ length: others }, (_, i) => `other${i}`)
   const protocol = defineProtocol({
@@ -248,7 +251,7 @@ function crossroads(others: number, needs: string | null) {
 
 const timer = (name: string): Choice => ({ kind: 'fire', node: 'a', timer: name, arg: null })
 
-test('where a search from the first world is too large, one from later on finds the shorter ending', () => {
+test('a search from a later state finds the shorter ending if the full search is too large', () => {
   const { model, first, timers } = crossroads(9, null)
   const begun = timers.map(timer)
   const long = [...begun, timer('first'), timer('second'), timer('third')]
@@ -266,14 +269,14 @@ test.each<[string, Choice]>([
   ['crash', { kind: 'crash', node: 'b', disk: 'cache' }],
   ['partition', { kind: 'cut', links: ['a>b', 'b>a'] }],
   ['pause', { kind: 'pause', node: 'b' }],
-])('a shorter ending may have what the story has of faults: %s, %j', (needs, fault) => {
+])('a shorter ending may use the faults of the original: %s, %j', (needs, fault) => {
   const { model, first } = crossroads(0, needs)
   const short = shrink(model, first, [timer('first'), timer('second'), fault, timer('third')], 'NeverThere')!
   expect(short.trace).toHaveLength(2)
   expect(short.trace.map(({ kind }) => kind).sort()).toEqual([fault.kind, 'fire'].sort())
 })
 
-test('and what it has of lies, where somebody is a traitor already', () => {
+test('a shorter ending may use the lies of the original if a node is already Byzantine', () => {
   const { model, first } = crossroads(1, 'lie')
   const traitor: Choice = { kind: 'traitor', node: 'b' }
   const pong = { from: 'b', to: 'a', body: { type: 'pong' }, op: null }

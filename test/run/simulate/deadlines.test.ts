@@ -1,4 +1,4 @@
-/** Deadlines: a node that arms a timer for the time that is left gets there, however its clock runs. */
+/** Tests that a node that re-arms a timer for the remaining time reaches its deadline despite clock drift. */
 import { expect, test } from 'vitest'
 import { defineNode } from '../../../src/node/node.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
@@ -8,7 +8,7 @@ interface Holder {
   deadlineMs: number
 }
 
-/** Each request asks for a lease, which ends at a date on the node's own clock. */
+/** A node that takes a lease on each request, which expires at a timestamp on the node's own clock. */
 const holder = defineNode<Holder, { readonly type: 'hold'; readonly ms: number }>({
   start: () => ({ deadlineMs: 0 }),
   on: {
@@ -39,7 +39,7 @@ const model = makeModel(
   { options: { delayMs: [1, 5] } },
 )
 
-test.each([0, 100, 100_000])('a deadline is reached by a clock that is off by %d ppm at most', (driftPpm) => {
+test.each([0, 100, 100_000])('a deadline is reached with a clock drift of up to %d ppm', (driftPpm) => {
   let leases = 0
   for (let seed = 1; seed <= 20; seed++) {
     const requests = Array.from({ length: 10 }, (_, i) => ({

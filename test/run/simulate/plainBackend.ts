@@ -1,4 +1,4 @@
-/** PlainBackend: the slow, obvious world for a simulator. Each choice makes a new world, and each step is run twice. */
+/** The reference simulation backend, which creates a new state for each choice and runs each step twice. */
 import type { StepInput } from '../../../src/node/input.ts'
 import { stepTwice } from '../../../src/node/step.ts'
 import { type Due, dueInOrder } from '../../../src/run/due.ts'
@@ -32,8 +32,8 @@ export class PlainBackend implements SimulationBackend {
   }
 
   take(choice: Choice): RecordedStep | null {
-    const hasCourse = choice.kind === 'deliver' || choice.kind === 'fire' || choice.kind === 'restart'
-    const given = hasCourse ? (choice.picks ?? []) : []
+    const hasHandler = choice.kind === 'deliver' || choice.kind === 'fire' || choice.kind === 'restart'
+    const given = hasHandler ? (choice.picks ?? []) : []
     const picks = [...given]
     const draw = (arity: number) => {
       picks.push(this.draw(arity))
@@ -42,7 +42,7 @@ export class PlainBackend implements SimulationBackend {
     const draft = new Picking(
       this.model,
       this.world,
-      hasCourse ? (input) => ({ ...input, picks, draw }) : (input) => input,
+      hasHandler ? (input) => ({ ...input, picks, draw }) : (input) => input,
     )
     const result = take(draft, choice)
     this.refusedPicks = typeof result === 'string' && picks.length > given.length

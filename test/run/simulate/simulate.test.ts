@@ -1,4 +1,4 @@
-/** simulate, replay and tokens: one seed, one story, everywhere. */
+/** Tests that `simulate` is deterministic and that its traces survive replay and token encoding. */
 import { describe, expect, test } from 'vitest'
 import { type AnyNode, defineNode } from '../../../src/node/node.ts'
 import { twoPhaseCommit } from '../../../src/protocols/commit/twoPhaseCommit.ts'
@@ -23,13 +23,13 @@ const model = makeModel(twoPhaseCommit, {
 })
 
 describe('simulate', () => {
-  test('the same seed gives the same trace, another seed another', () => {
+  test('the same seed gives the same trace, and a different seed a different one', () => {
     const once = simulate(model, { ...hostile, seed: 7 })
     expect(simulate(model, { ...hostile, seed: 7 }).trace).toEqual(once.trace)
     expect(simulate(model, { ...hostile, seed: 8 }).trace).not.toEqual(once.trace)
   })
 
-  test('the reference survives a hundred hostile seeds, and every fault occurred', () => {
+  test('the reference survives 100 hostile seeds, which cover every kind of fault', () => {
     const seen = new Set<string>()
     for (let seed = 1; seed <= 100; seed++) {
       const { verdicts, trace } = simulate(model, { ...hostile, seed })
@@ -57,10 +57,10 @@ describe('simulate', () => {
   test.each(
     alternatives
       .filter((a) => a.protocol === 'two-phase-commit')
-      // Who never commits is right in every single run; only a search that asks for "sometimes" sees it.
+      // A variant that never commits is correct in any single run. Only a `sometimes` property catches it.
       .filter((a) => `${a.rule}=${a.name}` !== 'mayCommit=never')
       .map((a) => [`${a.rule}=${a.name}`, a] as const),
-  )('finds what is wrong with %s', (_name, alternative) => {
+  )('finds the bug in %s', (_name, alternative) => {
     const other = requestBody(twoPhaseCommit, 'begin', { tx: 't2', row: 'y' })
     const flawed = makeModel(
       variant(twoPhaseCommit, alternative.name, { [alternative.rule]: alternative.is }),
@@ -75,7 +75,7 @@ describe('simulate', () => {
     )
     const broken = new Set<string>()
     for (let seed = 1; seed <= 300 && broken.size === 0; seed++)
-      // The reference breaks this one too: it says what people believe.
+      // Ignore `WaitsForEverything`, a common misconception that the reference also violates.
       for (const verdict of simulate(flawed, {
         ...hostile,
         requests: [begin, { ...begin, atMs: 6, body: other }],
@@ -87,7 +87,7 @@ describe('simulate', () => {
     expect([...broken]).not.toEqual([])
   })
 
-  test('what clients send and are answered can be spared from the network', () => {
+  test('client messages can be exempted from loss and duplication', () => {
     const fates = (sparesClients: boolean) =>
       Array.from({ length: 40 }, (_, seed) => {
         const faults = { untilMs: 2000, loss: 0.3, duplicate: 0.3, sparesClients }
@@ -100,14 +100,14 @@ describe('simulate', () => {
     expect(fates(true).filter(({ parcel }) => parcel.op !== null)).toEqual([])
   })
 
-  test('a run that never rests is stopped, and has not passed', () => {
+  test('a run that reaches maxSteps is stopped and gives up', () => {
     const { stopped, verdicts } = simulate(model, { ...hostile, maxSteps: 5 })
     expect(stopped).toBe('5 steps')
     expect(verdicts.find((v) => v.property === 'AC5')).toMatchObject({ kind: 'gaveUp', budget: '5 steps' })
   })
 })
 
-test('picks that are refused do not end a run that others can continue', () => {
+test('a refused pick does not end a run if another pick is possible', () => {
   const picky = defineNode<{ done: boolean }, never>({
     start(ctx) {
       ctx.arm('try', [1, 9])
@@ -144,7 +144,7 @@ test('picks that are refused do not end a run that others can continue', () => {
 })
 
 describe('replay', () => {
-  test('walks a trace to the very same world', () => {
+  test('reaches exactly the same final state', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const run = simulate(model, { ...hostile, seed })
       const again = replay(run.model, run.first, run.trace)
@@ -153,7 +153,7 @@ describe('replay', () => {
     }
   })
 
-  test('on a changed program it goes as far as it can, and says where it stopped', () => {
+  test('on a changed program, stops at the first impossible step and reports it', () => {
     const run = simulate(model, { ...hostile, seed: 1 })
     const changed = makeModel(
       variant(twoPhaseCommit, 'silent', {
@@ -170,7 +170,7 @@ describe('replay', () => {
 })
 
 describe('tokens', () => {
-  test('hold a whole story', () => {
+  test('round-trip a complete trace', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const { trace } = simulate(model, { ...hostile, seed })
       const story = {
@@ -200,7 +200,7 @@ describe('tokens', () => {
   })
 })
 
-test('every protocol of the list begins, and names its source', () => {
+test('every built-in protocol boots and cites its source', () => {
   for (const protocol of protocols) {
     expect(simulate(makeModel(protocol), { untilMs: 100, maxSteps: 200 }).trace).toBeDefined()
     expect(protocol.source.length).toBeGreaterThan(10)

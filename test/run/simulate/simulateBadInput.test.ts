@@ -1,4 +1,4 @@
-/** Handlers that do what they must not are named in simulate and in explore: with the place and the fix. */
+/** Tests that `simulate` and `explore` report misbehaving handlers, with the location and a suggested fix. */
 import { describe, expect, test } from 'vitest'
 import { type AnyNode, type Context, defineNode } from '../../../src/node/node.ts'
 import { explore } from '../../../src/run/explore/explore.ts'
@@ -18,7 +18,7 @@ type OnPing = (state: State, message: { from: string; body: Ping }, ctx: Context
 
 const START: State = { count: 0, list: [], log: [] }
 
-/** Node a pings b three times, and what b does with a ping is under test. */
+/** Returns a model in which `a` pings `b` three times. `onPing` is the handler under test. */
 function modelOf(onPing: OnPing, start: (ctx: Context) => unknown = () => structuredClone(START)) {
   const a = defineNode<{ left: number }, never>({
     start(ctx) {
@@ -90,7 +90,7 @@ const BAD: readonly [string, OnPing, string][] = [
     'state.list[0].get("k") is -Inf',
   ],
   [
-    'sends to nobody',
+    'sends to an unknown node',
     (_s, _m, ctx) => ctx.send('nobody', { type: 'x' }),
     'was sent to "nobody", which is no node',
   ],
@@ -136,21 +136,21 @@ function whyBroken(
 }
 
 describe.each(BAD)('a handler that %s', (_name, onPing, message) => {
-  test('is named by simulate', () => {
+  test('is reported by simulate', () => {
     ;[calls, held, heldContext] = [0, null, null]
     const { verdicts, moments } = simulate(modelOf(onPing), { untilMs: 100 })
     expect(whyBroken(verdicts)).toContain(message)
     expect(moments.some(({ threw }) => threw?.message.includes(message))).toBe(true)
   })
 
-  test('is named by explore', () => {
+  test('is reported by explore', () => {
     ;[calls, held, heldContext] = [0, null, null]
     expect(whyBroken(explore(modelOf(onPing)).verdicts)).toContain(message)
   })
 })
 
-test('a handler that remembers is named, even if two calls in a row look alike', () => {
-  // It changes its mind once, between the run and the repetition.
+test('a handler with hidden state is reported, even if consecutive calls agree', () => {
+  // The handler changes its behavior once, between the run and its repetition.
   let call = 0
   const { verdicts, trace } = simulate(
     modelOf((state) => {
@@ -172,13 +172,13 @@ test.each([
     "start must return the node's state, an object; it returned undefined",
   ],
   ['returns NaN', () => ({ x: Number.NaN }), 'in start: state.x is NaN'],
-])('a start that %s is named by both', (_name, start, message) => {
+])('a start handler that %s is reported by both drivers', (_name, start, message) => {
   const model = modelOf(() => {}, start)
   expect(whyBroken(simulate(model, { untilMs: 100 }).verdicts)).toContain(message)
   expect(whyBroken(explore(model).verdicts)).toContain(message)
 })
 
-describe('a state is plain data, though much of it is shared', () => {
+describe('structural sharing of state is not observable', () => {
   const good: readonly [string, OnPing][] = [
     [
       'edits a record that came with a message, one event later',
@@ -189,14 +189,14 @@ describe('a state is plain data, though much of it is shared', () => {
       },
     ],
     [
-      'edits what it took from a message as it lay',
+      'edits an object that it stored directly from a message',
       (state, { body }) => {
         for (const part of state.list as { n: number }[]) part.n += 10
         state.list.push(...body.parts)
       },
     ],
     [
-      'catches what it gets for such an edit',
+      'catches the error from such an edit',
       (state, { body }) => {
         try {
           for (const part of state.list as { n: number }[]) part.n += 10
@@ -215,7 +215,7 @@ describe('a state is plain data, though much of it is shared', () => {
       },
     ],
     [
-      'iterates what it put in another order',
+      'iterates over keys that it inserted out of order',
       (state, { body }, ctx) => {
         const own = state as unknown as { votes?: Map<string, number>; seen?: Record<string, number> }
         own.votes ??= new Map()
@@ -228,7 +228,7 @@ describe('a state is plain data, though much of it is shared', () => {
       },
     ],
   ]
-  test.each(good)('a handler that %s goes as in the plain world', (_name, onPing) => {
+  test.each(good)('a handler that %s behaves as in the reference backend', (_name, onPing) => {
     const model = modelOf(onPing)
     const quick = simulate(model, { untilMs: 100 })
     const plain = new Simulator(model, { untilMs: 100 }, (...world) => new PlainBackend(...world)).run()

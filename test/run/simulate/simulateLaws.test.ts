@@ -1,14 +1,17 @@
-/** The laws of simulate, one seed a protocol; `test/slow/simulateLaws.slow.ts` has many, and the flawed readings. */
+/**
+ * Compares the simulator with the reference backend, using one seed per protocol.
+ * `test/slow/simulateLaws.slow.ts` covers many seeds and the faulty variants.
+ */
 import { describe, test } from 'vitest'
 import { protocols } from '../../../src/protocols/index.ts'
 import { expectLawfulChoices, expectLawfulRun } from '../lawful.ts'
 
 describe.each(protocols.map((p, i) => [p.name, p, i + 1] as const))('%s', (_name, protocol, seed) => {
-  test('a run is that of the plain world, and replays to the same end', () => {
+  test('a run matches the reference backend and replays to the same state', () => {
     expectLawfulRun(protocol, seed)
   })
 
-  test('any choice at all does to a world that changes in place what it does to a plain one', () => {
+  test('arbitrary choices have the same effect on mutable and immutable states', () => {
     expectLawfulChoices(protocol, seed)
   })
 })

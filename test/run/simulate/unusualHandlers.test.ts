@@ -1,4 +1,4 @@
-/** Handlers that use their state in unusual ways: a run is that of the plain world all the same. */
+/** Tests that handlers that use their state in unusual ways behave as in the reference backend. */
 import { describe, test } from 'vitest'
 import { type AnyNode, type Context, defineNode } from '../../../src/node/node.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
@@ -15,7 +15,7 @@ interface State {
 type Told = { readonly type: 'tell'; readonly n: number }
 type OnTell = (state: State, message: { from: string; body: Told }, ctx: Context) => unknown
 
-/** Node a tells b something every 5 ms, nine times; what b does with it is under test. */
+/** Returns a model in which `a` sends `b` nine messages, 5 ms apart. `tell` is the handler under test. */
 function modelOf(tell: OnTell, refusals: 'consume' | 'stay' = 'consume'): Model {
   const a = defineNode<{ left: number }, never>({
     start(ctx) {
@@ -79,7 +79,7 @@ const HANDLERS: readonly [string, OnTell][] = [
     },
   ],
   [
-    'reads in one call what it wrote in the ones before',
+    'reads what it wrote in earlier calls',
     (_state, { body }, ctx) => {
       const [records, boots] = [ctx.disk.records('log'), ctx.disk.records('boots')]
       ctx.output({ type: 'has', records: [...records] as never, boots: boots.length })
@@ -88,7 +88,7 @@ const HANDLERS: readonly [string, OnTell][] = [
     },
   ],
   [
-    'reads its clock, picks, and answers',
+    'reads its clock, picks and replies',
     (state, { from, body }, ctx) => {
       state.notes[`${ctx.pick(['x', 'y', 'z'])}`] = ctx.now()
       ctx.log('told', body)
@@ -97,7 +97,7 @@ const HANDLERS: readonly [string, OnTell][] = [
     },
   ],
   [
-    'puts things where they do not come in order, and does not go through them',
+    'inserts keys out of order without iterating over them',
     (state, { body }, ctx) => {
       state.notes[`z${body.n}`] = 1
       state.notes[`a${body.n}`] = 1
@@ -105,20 +105,20 @@ const HANDLERS: readonly [string, OnTell][] = [
       ctx.output({ type: 'told' })
     },
   ],
-  ['changes nothing but what is armed', (_state, { body }, ctx) => ctx.arm('later', 500, body.n)],
+  ['changes only its timers', (_state, { body }, ctx) => ctx.arm('later', 500, body.n)],
   [
     'refuses every other message',
     (state, { body }, ctx) => (body.n % 2 ? ctx.refuse() : void state.seen.set('n', body.n)),
   ],
   [
-    'goes through a Map in the order it was filled',
+    'iterates over a Map in insertion order',
     (state, { body }, ctx) => {
       state.seen.set(`k${body.n}`, 1)
       ctx.output({ type: 'all', seen: [...state.seen.keys()] })
     },
   ],
   [
-    'picks from a Set in the order it was filled, and comes to the same end',
+    'picks from a list that depends on insertion order',
     (state, { body }, ctx) => {
       for (const key of [`z${body.n}`, `a${body.n}`]) state.seen.set(key, 1)
       const [first] = state.seen.keys()
@@ -133,13 +133,13 @@ const HANDLERS: readonly [string, OnTell][] = [
       return ctx.output({ type: 'notes', notes: Object.keys(state.notes).length })
     },
   ],
-  ['leaves all as it was, and so refuses', () => {}],
-  ['arms what is armed, and so refuses', (_state, _message, ctx) => ctx.arm('later', 500)],
+  ['changes nothing, which counts as a refusal', () => {}],
+  ['re-arms an armed timer, which counts as a refusal', (_state, _message, ctx) => ctx.arm('later', 500)],
 ]
 
 describe.each(HANDLERS)('a handler that %s', (_name, tell) => {
   test.each(['consume', 'stay'] as const)(
-    'runs as in the plain world, where refusals %s',
+    'behaves as in the reference backend, with refusals=%s',
     { tags: 'full' },
     (refusals) => {
       const model = modelOf(tell, refusals)

@@ -1,4 +1,4 @@
-/** Stories as files: self-contained, readable, and honest about programs that have changed. */
+/** Tests that trace files are self-contained and detect changes to the program. */
 import { describe, expect, test } from 'vitest'
 import { viewText } from '../../../src/draw/text.ts'
 import { verdictView } from '../../../src/draw/verdict.ts'
@@ -30,15 +30,15 @@ const input = {
 }
 const text = writeStory(input, model, first)
 
-describe('a story is one text', () => {
-  test('that reads back as it was written, and is the same every time', () => {
+describe('a trace file', () => {
+  test('round-trips and is deterministic', () => {
     const story = readStory(text)
     expect(story).toMatchObject({ ...input, schemaVersion: 1 })
     expect(writeStory(story, model, first)).toBe(text)
     expect(text.endsWith('}\n')).toBe(true)
   })
 
-  test('from which a friend makes the program again, and sees the same', () => {
+  test('contains enough to rebuild the program and replay exactly', () => {
     const story = readStory(text)
     const base = protocols.find((p) => p.name === story.program)!
     const rules = Object.fromEntries(
@@ -48,13 +48,13 @@ describe('a story is one text', () => {
       }),
     )
     const again = makeModel(variant(base, 'again', rules), { names: story.names, params: story.params })
-    const told = retell(story, again, begin(again).world, { exact: true })
-    expect(told).toMatchObject({ kind: 'told', changedAt: null })
+    const result = retell(story, again, begin(again).world, { exact: true })
+    expect(result).toMatchObject({ kind: 'told', changedAt: null })
     expect(story.timeline).toContain('broken in 7 steps')
     expect(story.trace.map(choiceText).at(-1)).toBe(`rm1's timer inquire "t1" fires`)
   })
 
-  test('only if it can be told', () => {
+  test('cannot be written for a trace that does not replay', () => {
     const impossible = { ...input, trace: [...trace, { kind: 'restart', node: 'tm' } as const] }
     expect(() => writeStory(impossible, model, first)).toThrow('stops at step 8: tm is up')
   })
@@ -64,12 +64,12 @@ describe('on a program that has changed', () => {
   const story = readStory(text)
   const fixed = makeModel(twoPhaseCommit)
 
-  test('it plays as far as it can and says where the program first did something else', () => {
-    const told = retell(story, fixed, begin(fixed).world)
-    expect(told).toMatchObject({ kind: 'told', changedAt: 7, replayed: { stopped: null } })
+  test('replay continues as far as possible and reports the first difference', () => {
+    const result = retell(story, fixed, begin(fixed).world)
+    expect(result).toMatchObject({ kind: 'told', changedAt: 7, replayed: { stopped: null } })
   })
 
-  test('exact refuses', () => {
+  test('an exact replay is refused', () => {
     expect(retell(story, fixed, begin(fixed).world, { exact: true })).toMatchObject({
       kind: 'refused',
       changedAt: 7,
@@ -77,15 +77,15 @@ describe('on a program that has changed', () => {
     })
   })
 
-  test('a step that is no longer possible is named', () => {
+  test('a step that is no longer possible is reported', () => {
     const no = makeModel(twoPhaseCommit, { params: { votes: 'no' } })
-    const told = retell(story, no, begin(no).world)
-    expect(told.kind === 'told' && told.replayed.stopped).toBeTruthy()
+    const result = retell(story, no, begin(no).world)
+    expect(result.kind === 'told' && result.replayed.stopped).toBeTruthy()
     const refused = retell(story, { ...no, nodes: {} }, { ...first, wire: [], nodes: {} }, { exact: true })
     expect(refused).toMatchObject({ kind: 'refused', changedAt: 0 })
   })
 
-  test('a timeout that became longer is a change, though no step looks different', () => {
+  test('a longer timeout counts as a change, even though the steps look the same', () => {
     const slower = makeModel(model.protocol, { params: { inquireMs: 300 } })
     expect(retell(story, slower, begin(slower).world)).toMatchObject({
       replayed: { stopped: null },
@@ -94,7 +94,7 @@ describe('on a program that has changed', () => {
   })
 })
 
-test('every kind of choice that a run can make is read again', () => {
+test('every kind of choice that a run can make survives a round trip', () => {
   const faults = {
     untilMs: 500,
     loss: 0.2,
@@ -118,25 +118,25 @@ test('every kind of choice that a run can make is read again', () => {
 })
 
 test.each<[string, string, string]>([
-  ['cut short', text.slice(0, -30), 'it is not JSON'],
-  ['a list', '[]', 'a story is one JSON object'],
-  ['something else', '{"name":"x"}', 'it has no "schemaVersion"'],
-  ['of the future', '{"schemaVersion":2}', 'is of schema 2; this program reads schema 1'],
-  ['without its steps', JSON.stringify({ ...readStory(text), trace: null }), 'its field "trace"'],
-  ['with a step that is none', JSON.stringify({ ...readStory(text), trace: [7] }), 'its field "trace"'],
+  ['truncated', text.slice(0, -30), 'it is not JSON'],
+  ['an array', '[]', 'a story is one JSON object'],
+  ['some other JSON object', '{"name":"x"}', 'it has no "schemaVersion"'],
+  ['from a newer schema', '{"schemaVersion":2}', 'is of schema 2; this program reads schema 1'],
+  ['missing its steps', JSON.stringify({ ...readStory(text), trace: null }), 'its field "trace"'],
+  ['holding an invalid step', JSON.stringify({ ...readStory(text), trace: [7] }), 'its field "trace"'],
   [
-    'with a step without its message',
+    'missing the message of a step',
     JSON.stringify({ ...readStory(text), trace: [{ kind: 'deliver', parcel: { from: 'tm' } }] }),
     'its field "trace"',
   ],
   [
-    'with a step named like something every object has',
+    'using an Object.prototype key as a step kind',
     JSON.stringify({ ...readStory(text), trace: [{ kind: 'constructor' }] }),
     'its field "trace"',
   ],
-  ['without a timeline', JSON.stringify({ ...readStory(text), timeline: 7 }), 'its field "timeline"'],
-  ['with a hash too few', JSON.stringify({ ...readStory(text), worlds: [] }), 'needs 8 hashes, not 0'],
-])('a file that is %s is no story, and says why', (_name, file, message) => {
+  ['missing its timeline', JSON.stringify({ ...readStory(text), timeline: 7 }), 'its field "timeline"'],
+  ['missing hashes', JSON.stringify({ ...readStory(text), worlds: [] }), 'needs 8 hashes, not 0'],
+])('a file that is %s is rejected with the reason', (_name, file, message) => {
   expect(() => readStory(file)).toThrow(StoryProblem)
   expect(() => readStory(file)).toThrow(message)
 })
