@@ -13,9 +13,14 @@ export function startFiles({ folder }: Pick<Exercise, 'folder'>): readonly Answe
 export function answerFiles(folder: string, name: string): readonly AnswerFile[] {
   const several = join(folder, name)
   if (!existsSync(several)) return [{ name: `${name}.ts`, path: join(folder, `${name}.ts`) }]
-  return courseFileNames(several)
-    .toSorted((a, b) => Number(b === 'start.ts') - Number(a === 'start.ts') || (a < b ? -1 : 1))
-    .map((name) => ({ name, path: join(several, name) }))
+  return entryFirst(courseFileNames(several).map((name) => ({ name, path: join(several, name) })))
+}
+
+/** Sorts files by name, with `start.ts` first. */
+export function entryFirst(files: readonly AnswerFile[]): readonly AnswerFile[] {
+  return files.toSorted(
+    ({ name: a }, { name: b }) => Number(b === 'start.ts') - Number(a === 'start.ts') || (a < b ? -1 : 1),
+  )
 }
 
 export interface AnswerFile {

@@ -1,9 +1,9 @@
 /** The reference solution of an exercise: its files, its text, and copies of it with changes. */
-import { cpSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '../base/decodeText.ts'
 import { readCourseFile } from '../courseFiles.ts'
-import { type AnswerFile, answerFiles } from './answerFiles.ts'
+import { type AnswerFile, answerFiles, entryFirst, startFiles } from './answerFiles.ts'
 import type { Exercise } from './exercise.ts'
 
 export interface SourceFile {
@@ -12,9 +12,21 @@ export interface SourceFile {
   readonly text: string
 }
 
-/** `hidden/solution.ts` alone, or all files in `hidden/solution/`, `start.ts` first. */
+/** Lists `hidden/solution.ts`, or the files in `hidden/solution/` and the inherited ones, `start.ts` first. */
 export function solutionFiles({ folder }: Pick<Exercise, 'folder'>): readonly AnswerFile[] {
-  return answerFiles(join(folder, 'hidden'), 'solution')
+  return entryFirst([...answerFiles(join(folder, 'hidden'), 'solution'), ...inheritedFiles({ folder })])
+}
+
+/**
+ * Lists the source files in `start/` that `hidden/solution/` lacks. The list is empty unless both the starter
+ * and the solution are folders.
+ */
+export function inheritedFiles({ folder }: Pick<Exercise, 'folder'>): readonly AnswerFile[] {
+  const solution = join(folder, 'hidden', 'solution')
+  if (!existsSync(solution) || !existsSync(join(folder, 'start'))) return []
+  return startFiles({ folder }).filter(
+    ({ name }) => /\.[cm]?[jt]s$/.test(name) && !existsSync(join(solution, name)),
+  )
 }
 
 export function readSolution(exercise: Pick<Exercise, 'folder'>): readonly SourceFile[] {
@@ -41,6 +53,8 @@ export function copySolution(
   const isOther = (path: string): boolean =>
     path.endsWith('.md') || ['wrong', 'right'].some((name) => path === join(hidden, name))
   cpSync(hidden, join(copy, 'hidden'), { recursive: true, filter: (path) => !isOther(path) })
+  for (const { name, path } of inheritedFiles({ folder }))
+    writeFileSync(join(copy, 'hidden', 'solution', name), readCourseFile(path))
   const copied = solutionFiles({ folder: copy })
   for (const { name, text } of files) writeFileSync(copied.find((file) => file.name === name)!.path, text)
   return copied[0]!.path

@@ -6,7 +6,7 @@ import { startFiles } from '../answerFiles.ts'
 import { findTypeErrorsOfAll } from '../check/findTypeErrors.ts'
 import type { CheckReport, Exercise } from '../exercise.ts'
 import { scenariosIn } from '../scenarioFiles.ts'
-import { copySolution, solutionFiles } from '../solution.ts'
+import { copySolution, inheritedFiles, solutionFiles } from '../solution.ts'
 import { type KnownAnswer, knownAnswers, type WrongAnswer } from './knownAnswers.ts'
 import {
   costProblems,
@@ -102,9 +102,13 @@ export async function audit(
   const fileOf = ({ name, source }: KnownAnswer): string =>
     source.kind === 'file' ? source.path : copySolution(exercise, source.files, join(folder, name))
   try {
+    const solutionFile =
+      inheritedFiles(exercise).length === 0
+        ? solutionFiles(exercise)[0]!.path
+        : copySolution(exercise, [], join(folder, 'solution'))
     const typed = [
       run(startFiles(exercise)[0]!.path, { stopAtFirst: sample, scenarios: sample ? [] : scenarios }),
-      run(solutionFiles(exercise)[0]!.path, { twice: !sample, scenarios }),
+      run(solutionFile, { twice: !sample, scenarios }),
       ...right.map((one) => run(fileOf(one))),
     ]
     const broken = wrong.map((one) =>

@@ -23,6 +23,7 @@ import { explainEnding } from './explainEnding.ts'
 import { findTypeErrors } from './findTypeErrors.ts'
 import { Results, skippedResult } from './results.ts'
 import { type CheckFork, type CheckForkSupply, checkForks, kitFile, WarmVitest } from './warmVitest.ts'
+import { withInheritedFiles } from './withInheritedFiles.ts'
 
 export interface CheckOptions {
   /** The random runs derive their seeds from it. Default: 1. */
@@ -136,7 +137,7 @@ export class Checker {
 
   private async compile(file: string): Promise<CompileResult> {
     const other = misnamedAnswer(this.exercise, file)
-    if (other === null) return compileAnswer(file)
+    if (other === null) return withInheritedFiles(file, compileAnswer)
     const problem = {
       message: `${other} is not read: your answer must be in start.ts`,
       place: { file: other, line: 1, column: 1 },

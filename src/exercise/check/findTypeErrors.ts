@@ -8,12 +8,13 @@ import process from 'node:process'
 import { temporaryFolder } from '../../workspace/temporaryFolder.ts'
 import { answerCompilerOptions, writeGlobals } from '../../workspace/workspace.ts'
 import type { CheckReport } from '../exercise.ts'
+import { withInheritedFiles } from './withInheritedFiles.ts'
 
 const MAX_ERRORS = 20
 
 /** Type errors in the answer's own files. Also empty if there is no compiler, or if it takes too long. */
 export async function findTypeErrors(file: string, limitMs = 5000): Promise<CheckReport['types']> {
-  return (await findTypeErrorsOfAll([file], limitMs))[0]!
+  return (await withInheritedFiles(file, (entry) => findTypeErrorsOfAll([entry], limitMs)))[0]!
 }
 
 /** The type errors of each of several answers. One call is faster, because most of the time goes to what they share. */

@@ -24,6 +24,7 @@ import {
   type TaskResult,
 } from './serveMessages.ts'
 import { kitFile } from './warmVitest.ts'
+import { withInheritedFiles } from './withInheritedFiles.ts'
 
 type ServeFork = Fork<ServeRequest, ServeMessage>
 
@@ -108,7 +109,7 @@ export class ServedAnswer {
     role: string | null,
     settings: string,
   ): Promise<ServedAnswer> {
-    const compiled = await compileAnswer(file)
+    const compiled = await withInheritedFiles(file, compileAnswer)
     if (compiled.kind === 'problem') {
       const { message, place, next } = compiled.problem
       throw new AnswerProblem(place === null ? message : `${placeText(place)}: ${message}`, next)

@@ -8,6 +8,7 @@ import { Checker, type CheckOptions } from './checker.ts'
 import { findTypeErrors } from './findTypeErrors.ts'
 import { Results } from './results.ts'
 import { type CheckFork, checkForks, WarmVitest } from './warmVitest.ts'
+import { withInheritedFiles } from './withInheritedFiles.ts'
 
 interface SharedOptions extends Pick<CheckOptions, 'types' | 'stopAtFirst'> {
   /** The name of the one check to run. The rest counts as skipped. Default: all checks. */
@@ -41,7 +42,7 @@ export class SharedChecker {
   ): Promise<CheckReport> {
     const began = performance.now()
     const errors = types ? findTypeErrors(file, TYPES_MS) : Promise.resolve([])
-    const compiled = await compileAnswer(file)
+    const compiled = await withInheritedFiles(file, compileAnswer)
     if (compiled.kind === 'compiled') {
       const results = new Results(this.exercise.checks, compiled.program, basename(file), undefined)
       const request = {

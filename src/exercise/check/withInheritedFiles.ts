@@ -1,0 +1,21 @@
+/** Lets a solution that inherits files from the starter be compiled and type-checked like any other answer. */
+import { existsSync, rmSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { temporaryFolder } from '../../workspace/temporaryFolder.ts'
+import { copySolution, inheritedFiles } from '../solution.ts'
+
+/**
+ * Calls `use` with `file`. If `file` is in a `hidden/solution/` folder that inherits files, `use` instead gets
+ * the same file in a complete copy of the solution, which is removed when its promise settles.
+ */
+export async function withInheritedFiles<T>(file: string, use: (file: string) => Promise<T>): Promise<T> {
+  const exercise = { folder: resolve(file, '../../..') }
+  const isSolution = dirname(resolve(file)) === join(exercise.folder, 'hidden', 'solution')
+  if (!isSolution || !existsSync(file) || inheritedFiles(exercise).length === 0) return use(file)
+  const copy = temporaryFolder()
+  try {
+    return await use(join(dirname(copySolution(exercise, [], copy)), basename(file)))
+  } finally {
+    rmSync(copy, { recursive: true, force: true })
+  }
+}
