@@ -1,15 +1,17 @@
-/** answerFiles: lists the files of a start or of a solution, which is one file or a folder. */
+/** Lists the files of a starter or solution, which is either a single file or a folder. */
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { courseFileNames } from '../courseFiles.ts'
 import type { Exercise } from './exercise.ts'
 
-/** The files that a learner starts with: `start.ts` alone, or all files in the folder `start/`, `start.ts` first. */
+/** Lists the starter files: either `start.ts`, or the files in `start/` with `start.ts` first. */
 export function startFiles({ folder }: Pick<Exercise, 'folder'>): readonly AnswerFile[] {
   return answerFiles(folder, 'start')
 }
 
-/** `NAME.ts` alone, or all files in the folder `NAME/`, `start.ts` first. */
+/**
+ * Lists the files in the folder `NAME/` with `start.ts` first, or just `NAME.ts` if there is no such folder.
+ */
 export function answerFiles(folder: string, name: string): readonly AnswerFile[] {
   const several = join(folder, name)
   if (!existsSync(several)) return [{ name: `${name}.ts`, path: join(folder, `${name}.ts`) }]
@@ -29,8 +31,8 @@ export interface AnswerFile {
 }
 
 /**
- * The name of a file such as `start.js` in which the learner has written the answer by mistake. Null if there is none, or
- * if `start.ts`, which is the file that counts, has been changed.
+ * Returns the name of a file, such as `start.js`, in which the learner has mistakenly written the answer.
+ * Returns null if there is no such file or if `start.ts` has been edited.
  */
 export function misnamedAnswer(exercise: Pick<Exercise, 'folder'>, file: string): string | null {
   const folder = dirname(file)

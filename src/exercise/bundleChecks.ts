@@ -1,18 +1,18 @@
-/** bundleChecks: compiles a file of checks, with what it imports from its own folder, to one piece of JavaScript. */
+/** Bundles a checks file and its local imports into a single JavaScript module. */
 import { basename, dirname } from 'node:path'
 import { esbuild } from '../sandbox/esbuild.ts'
 
 export interface ChecksBundle {
   readonly code: string
-  /** The source map, which leads back to the lines of the files. */
+  /** The source map of `code`. */
   readonly map: string
-  /** The modules that the code loads with `require`: libraries, `splitbrain` and `splitbrain/checks`. */
+  /** The external modules that `code` requires, including `splitbrain` and `splitbrain/checks`. */
   readonly requires: readonly string[]
 }
 
 export function bundleChecks(file: string): ChecksBundle {
   const { outputFiles, metafile } = esbuild().buildSync({
-    // A `*` in the path of the folder would be a pattern.
+    // Use a relative path, because esbuild would treat a `*` in the folder's path as a glob.
     entryPoints: [`./${basename(file)}`],
     bundle: true,
     write: false,
@@ -25,7 +25,7 @@ export function bundleChecks(file: string): ChecksBundle {
     target: 'node22',
     packages: 'external',
     external: ['splitbrain', 'splitbrain/checks'],
-    // The one of a course leads its editor to the types of Vitest, which would be bundled.
+    // Ignore the course's tsconfig.json, whose path mapping to Vitest's types would get them bundled.
     tsconfigRaw: {},
     metafile: true,
     logLevel: 'silent',

@@ -1,17 +1,21 @@
-/** checksVersion: a hash of the checks of an exercise, which shows whether a stored result belongs to older checks. */
+/** Hashes an exercise's checks, to detect stored results that came from an older version of them. */
 import { createHash } from 'node:crypto'
 import { basename, join, resolve } from 'node:path'
 import { courseFileNames, readCourseFile } from '../courseFiles.ts'
 import type { Exercise } from './exercise.ts'
 
-/** A short hash of the checks and the files they share. It does not change with the task, the solution or the known answers. */
+/**
+ * Returns a short hash of the checks and their helpers, independent of the task, solution and known answers.
+ */
 export function checksVersion(exercise: Pick<Exercise, 'folder'>): string {
   const hash = createHash('sha256')
   for (const file of versionedFiles(exercise)) hash.update(basename(file)).update(readCourseFile(file))
   return hash.digest('hex').slice(0, 12)
 }
 
-/** The checks, and the files they share. Checks of a course of one's own may import its protocols. */
+/**
+ * Lists the checks, their helper files, and the protocols of an instructor's course, which checks may import.
+ */
 export function versionedFiles({ folder }: Pick<Exercise, 'folder'>): readonly string[] {
   const hidden = join(folder, 'hidden')
   const protocols = resolve(folder, '../../protocols')

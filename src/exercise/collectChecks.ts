@@ -1,4 +1,4 @@
-/** collectChecks: reads the names, rungs, points and hints from a file of checks, and runs no check. */
+/** Reads the names, levels, points and hints from a checks file without running the checks. */
 import { basename } from 'node:path'
 import { compileFunction } from 'node:vm'
 import { readSourceMap } from '../sandbox/readSourceMap.ts'
@@ -6,14 +6,14 @@ import { bundleChecks } from './bundleChecks.ts'
 import type { CheckInfo, ReferenceCost } from './exercise.ts'
 import { stubModule, universalStub } from './stubModule.ts'
 
-/** A mistake in a file of checks. The message says what to write instead. */
+/** An error in a checks file. The message explains how to fix it. */
 export class ChecksProblem extends Error {
   override readonly name = 'ChecksProblem'
 }
 
 /**
- * Loads the file with stubs for Vitest and the kit: `describe` runs its body, and `test` only records its arguments.
- * The file runs in this process, because it belongs to the course.
+ * Loads the file with stubs for Vitest and the library, so that `describe` runs its body and `test` only
+ * records its arguments. The file is part of the course and therefore trusted to run in this process.
  */
 export function collectChecks(file: string): readonly CheckInfo[] {
   const found: CheckInfo[] = []
@@ -39,19 +39,19 @@ export function collectChecks(file: string): readonly CheckInfo[] {
   if (found.length === 0)
     throw new ChecksProblem('no check is declared: write test(name, { meta: { ... } }, () => { ... })')
   const names = found.map((check) => check.name)
-  const twice = names.find((name, i) => names.indexOf(name) !== i)
-  if (twice !== undefined) throw new ChecksProblem(`two checks are called "${twice}"`)
-  const climbs = found.findIndex((check, i) => i > 0 && check.rung < found[i - 1]!.rung)
-  if (climbs > 0)
+  const duplicate = names.find((name, i) => names.indexOf(name) !== i)
+  if (duplicate !== undefined) throw new ChecksProblem(`two checks are called "${duplicate}"`)
+  const outOfOrder = found.findIndex((check, i) => i > 0 && check.rung < found[i - 1]!.rung)
+  if (outOfOrder > 0)
     throw new ChecksProblem(
-      `"${names[climbs]}" comes after a check of a higher rung: order the checks by rung, from 1 to 4`,
+      `"${names[outOfOrder]}" comes after a check of a higher rung: order the checks by rung, from 1 to 4`,
     )
   return found
 }
 
 const BUNDLE = 'checks.cjs'
 
-/** Adds the line at which the error was thrown: `checks.test.ts:12`. */
+/** Appends the location at which the error was thrown, such as `checks.test.ts:12`, to its message. */
 function withLine(error: unknown, map: string): Error {
   const message = error instanceof Error ? error.message.split('\n', 1)[0]! : String(error)
   const [, line, column] = (error instanceof Error && /checks\.cjs:(\d+):(\d+)/.exec(error.stack ?? '')) || []
@@ -62,7 +62,7 @@ function withLine(error: unknown, map: string): Error {
     : new Error(`${message}${where}`, { cause: error })
 }
 
-/** `describe`: its body is the argument that is a function. */
+/** A stub for `describe` that calls whichever argument is a function. */
 function runBody(_title: string, ...rest: unknown[]): void {
   for (const part of rest) if (typeof part === 'function') part()
 }
@@ -95,7 +95,7 @@ function testOf(found: CheckInfo[]) {
   })
 }
 
-/** The name that Vitest gives to one case of `test.each`: `%s` stands for the next value, `$name` for the field `name`. */
+/** Formats the title of a `test.each` case as Vitest does, substituting `%s` and `$field` placeholders. */
 function titleOf(title: string, one: unknown, index: number): string {
   const values: unknown[] = Array.isArray(one) ? [...one] : [one]
   const named = title.replace(/\$([A-Za-z_]\w*)/g, (whole, field: string) => {
@@ -118,20 +118,20 @@ function titleOf(title: string, one: unknown, index: number): string {
 
 function readMeta(name: string, meta: Record<string, unknown>): CheckInfo {
   const { rung, points, expected, why, hints, section = null, reference = null } = meta
-  const complain = (what: string) => {
+  const reject = (what: string) => {
     throw new ChecksProblem(`"${name}" needs ${what} in its meta`)
   }
-  if (rung !== 1 && rung !== 2 && rung !== 3 && rung !== 4) return complain('rung: 1, 2, 3 or 4')
+  if (rung !== 1 && rung !== 2 && rung !== 3 && rung !== 4) return reject('rung: 1, 2, 3 or 4')
   if (typeof points !== 'number' || !Number.isInteger(points) || points < 1)
-    return complain('points: a whole number, 1 or more')
+    return reject('points: a whole number, 1 or more')
   if (typeof expected !== 'string' || expected === '')
-    return complain('expected: what a right answer does, one sentence')
-  if (typeof why !== 'string' || why === '') return complain('why: why anything else is wrong, one sentence')
+    return reject('expected: what a right answer does, one sentence')
+  if (typeof why !== 'string' || why === '') return reject('why: why anything else is wrong, one sentence')
   if (!Array.isArray(hints) || hints.length === 0 || !hints.every((hint) => typeof hint === 'string'))
-    return complain('hints: a list of one sentence or more')
-  if (section !== null && typeof section !== 'string') return complain('section: a heading of its lesson')
+    return reject('hints: a list of one sentence or more')
+  if (section !== null && typeof section !== 'string') return reject('section: a heading of its lesson')
   if (reference !== null && !isCost(reference))
-    return complain('reference: { messages, syncs, how }, what the solution spends and on what')
+    return reject('reference: { messages, syncs, how }, what the solution spends and on what')
   return { name, rung, points, hints, section, reference }
 }
 

@@ -1,116 +1,126 @@
-/** Exercise, and the report of a check of an answer. */
+/** Defines the types for an exercise and for the report produced by checking an answer. */
 import type { View } from '../base/view.ts'
 
 export interface Exercise {
-  /** The name in commands: `two-phase-commit`. */
+  /** The name used in commands, such as `two-phase-commit`. */
   readonly id: string
   readonly number: string
   readonly title: string
-  /** The id of its lesson. */
+  /** The id of the exercise's lesson. */
   readonly lesson: string
   readonly folder: string
   /** The task in Markdown. */
   readonly task: string
-  /** Sentences that say what a passed check does not show. */
+  /** Sentences describing what passing the checks does not prove. */
   readonly notShown: readonly string[]
-  /** The hidden checks in the order in which they run. */
+  /** The hidden checks, in execution order. */
   readonly checks: readonly CheckInfo[]
-  /** The answers that must fail and those that must pass, as names of files: `no-sync.ts`, also for an entry of `hidden/wrong.md`. Empty in the published package. */
+  /**
+   * The file names of the answers that must fail (`wrong`) or pass (`right`), such as `no-sync.ts`. Entries
+   * in `hidden/wrong.md` and `hidden/right.md` are named the same way. Both lists are empty in the published
+   * package.
+   */
   readonly wrong: readonly string[]
   readonly right: readonly string[]
-  /** The names of the scenarios that a learner starts with. */
+  /** The file names of the starter scenarios. */
   readonly scenarios: readonly string[]
-  /** One sentence: why learners cannot write scenarios for this exercise. Null if they can. */
+  /** A one-sentence reason why the exercise doesn't support scenarios, or null if it does. */
   readonly noScenarios: string | null
 }
 
 export interface CheckInfo {
   readonly name: string
-  /** 1 is one message, 2 one scenario, 3 chaos, 4 exhaustive search. */
+  /** The check's level: 1 for a single message, 2 for a scenario, 3 for chaos, 4 for exhaustive search. */
   readonly rung: 1 | 2 | 3 | 4
   readonly points: number
   readonly hints: readonly string[]
-  /** The heading in the lesson that this check belongs to, or null. */
+  /** The heading of the lesson section that this check relates to, or null. */
   readonly section: string | null
-  /** The cost of the solution in this check, which the report compares with the cost of the answer; null if costs do not matter. */
+  /** The solution's cost in this check, shown next to the answer's cost. Null if cost is irrelevant. */
   readonly reference: ReferenceCost | null
 }
 
-/** The messages that a run without faults sends, and the writes that it forces to disk. */
+/** The number of messages and fsyncs in a fault-free run. */
 export interface Cost {
   readonly messages: number
   readonly syncs: number
 }
 
 export interface ReferenceCost extends Cost {
-  /** One sentence that says which messages and which forced writes these are. */
+  /** A one-sentence breakdown of the messages and fsyncs. */
   readonly how: string
 }
 
 export interface CheckResult extends CheckInfo {
   readonly verdict: 'passed' | 'failed' | 'gaveUp' | 'error' | 'skipped'
   readonly earned: number
-  /** Three sentences: the expected behaviour, the actual behaviour, and why that is wrong. All are null if the check passed. */
+  /**
+   * The expected behavior. This field, `happened` and `why` are one sentence each, or null if the check
+   * passed.
+   */
   readonly expected: string | null
   readonly happened: string | null
   readonly why: string | null
-  /** The shortest story that shows the failure: its number of steps, the token that replays it, and its picture. */
+  /** The shortest counterexample found, with its length, replay token and diagram. */
   readonly trace: { readonly steps: number; readonly token: string; readonly picture: View } | null
-  /** How much the check has looked at: `all 41,302 worlds up to depth 14`. */
+  /** The extent of the search or simulation, such as `all 41,302 worlds up to depth 14`. */
   readonly bound: string | null
-  /** The cost of the answer, if it passed and there is a `reference`. */
+  /** The answer's cost, if the check passed and has a `reference`. */
   readonly cost: Cost | null
-  /** The place in the answer, if it is known: `start.ts:31`. */
+  /** The location of the error in the answer, such as `start.ts:31`, if known. */
   readonly place: string | null
-  /** The first lines that the answer wrote with `console.log` in this check. */
+  /** The first lines that the answer wrote with `console.log` during this check. */
   readonly log: readonly string[]
 }
 
-/** A file with a scenario of the learner. */
+/** A scenario file written by the learner. */
 export interface ScenarioFile {
   readonly name: string
   readonly text: string
-  /** Why the file is not played, if it is not. */
+  /** The reason the file can't be run, if any. */
   readonly problem?: string
 }
 
-/** The result of a scenario of the learner. It does not change the verdict of the report. */
+/** The result of one of the learner's scenarios. It doesn't affect the report's verdict. */
 export interface ScenarioResult {
-  /** The name of the file: `first.scenario`. */
+  /** The file name, such as `first.scenario`. */
   readonly file: string
-  /** `invalid`: a line is not valid. `gaveUp`: a search gave up. `error`: the scenario could not be played to its end. */
+  /**
+   * The outcome. `invalid` means that a line is invalid, `gaveUp` that a search gave up, and `error` that the
+   * scenario couldn't run to completion.
+   */
   readonly verdict: 'passed' | 'failed' | 'gaveUp' | 'invalid' | 'error'
-  /** How many of its expectations have held. */
+  /** The number of expectations that held. */
   readonly held: number
-  /** The line at which it stopped, from 1; null if it was played to its end. */
+  /** The 1-based line at which the scenario stopped, or null if it ran to completion. */
   readonly line: number | null
-  /** The column of the mistake, from 1, in a line that is not valid. */
+  /** The 1-based column of the error in an invalid line. */
   readonly column: number | null
-  /** The text of that line. */
+  /** The text of the line at which the scenario stopped. */
   readonly text: string | null
-  /** One sentence: what happened instead, or what is wrong with the line. Null if it passed. */
+  /** A one-sentence description of the failure or the invalid line, or null if the scenario passed. */
   readonly happened: string | null
-  /** The nearest valid word, for a line that is not valid. */
+  /** The closest valid word, if the line is invalid. */
   readonly suggestion: string | null
-  /** The place at which the answer threw: `start.ts:31:5`. */
+  /** The location at which the answer threw, such as `start.ts:31:5`. */
   readonly place: string | null
-  /** The output of its lines, such as `show state`. */
+  /** The output of commands such as `show state`. */
   readonly printed: readonly View[]
-  /** The steps that were played; null if there were none. */
+  /** The executed steps, or null if there were none. */
   readonly trace: { readonly steps: number; readonly picture: View } | null
-  /** The first lines that the answer logged: `rm1: asked`. */
+  /** The first lines that the answer logged, each prefixed with its node, as in `rm1: asked`. */
   readonly log: readonly string[]
 }
 
 export interface CheckReport {
   readonly exercise: string
   readonly verdict: 'passed' | 'failed' | 'gaveUp' | 'error'
-  /** Set if no check could run, because the answer does not compile or its file cannot be read. */
+  /** Non-null if no check could run, for example because the answer is unreadable or doesn't compile. */
   readonly problem: { readonly message: string; readonly place: string | null; readonly next: string } | null
   readonly checks: readonly CheckResult[]
-  /** The results of the learner's scenarios, if the caller wanted them. */
+  /** The results of the learner's scenarios, if the caller requested them. */
   readonly scenarios: readonly ScenarioResult[]
-  /** Type errors of the answer. They do not change the verdict. */
+  /** The answer's type errors, which don't affect the verdict. */
   readonly types: readonly { readonly place: string; readonly message: string }[]
   readonly seed: number
   readonly ms: number

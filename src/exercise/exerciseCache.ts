@@ -1,4 +1,4 @@
-/** exerciseCache: the build stores what it has read of the exercises, so that no command compiles their checks. */
+/** Caches exercise metadata at build time, so that commands don't have to compile the checks. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '../base/decodeText.ts'
@@ -9,11 +9,11 @@ import type { Exercise } from './exercise.ts'
 import { scenariosIn } from './scenarioFiles.ts'
 
 interface ExerciseCache {
-  /** By the content of the task and the checks, so that an exercise that has changed since the build is not found. */
+  /** Exercises keyed by a hash of the task and checks, so that any change since the build is a cache miss. */
   readonly exercises: { readonly [key: string]: Omit<Exercise, 'folder' | keyof FileNames> }
 }
 
-/** The file lies beside the built program. */
+/** The cache file, located next to the built program. */
 const CACHE_FILE = new URL(
   import.meta.url.endsWith('.ts') ? '../../.build/exercises.json' : './exercises.json',
   import.meta.url,
@@ -21,7 +21,7 @@ const CACHE_FILE = new URL(
 
 let cache: ExerciseCache | null = null
 
-/** The exercise in this folder; null if it is new or has changed since the build. */
+/** Returns the cached exercise for `folder`, or null if it is new or has changed since the build. */
 export function cachedExercise(folder: string): Exercise | null {
   cache ??= readCache()
   const key = keyOf(folder)
@@ -44,7 +44,7 @@ export function cachedExercise(folder: string): Exercise | null {
 
 type FileNames = Pick<Exercise, 'wrong' | 'right' | 'scenarios'>
 
-/** The names of the files that the cache does not store. */
+/** Lists the known answers and scenarios, which are not cached. */
 export function fileNames(folder: string): FileNames {
   return {
     wrong: answerNames(folder, 'wrong'),
@@ -62,7 +62,7 @@ function scenarioNames(folder: string): readonly string[] {
   return scenariosIn(folder).map((file) => file.name)
 }
 
-/** Writes the cache to this file. */
+/** Writes the cache to `file`. */
 export function cacheExercises(exercises: readonly Exercise[], file: string): void {
   const entries = exercises.map(({ folder, wrong: _, right: __, scenarios: ___, ...rest }) => [
     keyOf(folder),
@@ -72,7 +72,7 @@ export function cacheExercises(exercises: readonly Exercise[], file: string): vo
   writeFileSync(file, `${JSON.stringify(written)}\n`)
 }
 
-/** Changes with the task and the checks; null if a file is missing. */
+/** Returns a hash of the task and checks, or null if a file is missing. */
 function keyOf(folder: string): string | null {
   try {
     return contentKey(
@@ -87,7 +87,7 @@ function filesIn(folder: string): readonly string[] {
   return courseFileNames(folder).filter((name) => name.endsWith('.ts'))
 }
 
-/** The names of the answers in `wrong.md` or `right.md`. Each is a change of the solution, and is named like a file. */
+/** Lists the entries of `wrong.md` or `right.md`, adding `.ts` so that they are named like files. */
 function changesIn(file: string): readonly string[] {
   if (!existsSync(file)) return []
   return [...decodeText(readCourseFile(file)).matchAll(/^### +(.+?) *$/gm)].map(([, name]) => `${name!}.ts`)

@@ -1,11 +1,11 @@
-/** exerciseFolders: lists the exercises by the names of their folders, and reads no file. */
+/** Lists the exercises by folder name, without reading their files. */
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { courseFileNames } from '../courseFiles.ts'
 import type { Exercise } from './exercise.ts'
 
-/** The folder is not a valid exercise. */
+/** Thrown if a folder is not a valid exercise. */
 export class ExerciseProblem extends Error {
   override readonly name = 'ExerciseProblem'
   constructor(
@@ -17,12 +17,12 @@ export class ExerciseProblem extends Error {
   }
 }
 
-/** The folder of all exercises, in a clone and in the package. */
+/** The folder of the built-in exercises, both in a clone and in the installed package. */
 export const EXERCISES = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? '../../exercises' : '../exercises', import.meta.url),
 )
 
-/** The folders in the order of the course, with the number and id from their names. */
+/** Returns the exercise folders in course order, with the number and id parsed from each name. */
 export function exerciseFolders(
   root: string = EXERCISES,
 ): readonly Pick<Exercise, 'id' | 'number' | 'folder'>[] {
@@ -31,7 +31,7 @@ export function exerciseFolders(
     .map((name) => ({ folder: join(root, name), ...nameOf(name) }))
 }
 
-/** `09` and `two-phase-commit`. Both are empty if the name of the folder has another form. */
+/** Parses a folder name such as `09-two-phase-commit`. Both parts are empty if the name has another form. */
 export function nameOf(folder: string): Pick<Exercise, 'id' | 'number'> {
   const [, number = '', id = ''] = /(?:^|[\\/])(\d\d)-([a-z][a-z0-9-]*)$/.exec(folder) ?? []
   return { number, id }

@@ -1,4 +1,4 @@
-/** loadExercise: reads an exercise from its folder, or says what is wrong with the folder. */
+/** Loads and validates an exercise from its folder. */
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Message } from 'esbuild'
@@ -10,17 +10,19 @@ import { cachedExercise, fileNames } from './exerciseCache.ts'
 import { EXERCISES, ExerciseProblem, exerciseFolders, nameOf } from './exerciseFolders.ts'
 import { parseTask, type Task, TaskProblem } from './parseTask.ts'
 
-/** All exercises in the order of the course. Throws `ExerciseProblem` for the first folder that is not valid. */
+/** Loads all exercises in course order. Throws `ExerciseProblem` for the first invalid folder. */
 export function loadExercises(root: string = EXERCISES): readonly Exercise[] {
   return exerciseFolders(root).map(({ folder }) => loadExercise(folder))
 }
 
-/** Takes the exercise from the cache if its files have not changed since the build. Throws `ExerciseProblem`. */
+/**
+ * Loads an exercise, using the build's cache if its files are unchanged. Throws `ExerciseProblem` if invalid.
+ */
 export function loadExercise(folder: string): Exercise {
   return cachedExercise(folder) ?? readExercise(folder)
 }
 
-/** Reads the exercise from its files. Throws `ExerciseProblem`. */
+/** Reads an exercise from its files, bypassing the cache. Throws `ExerciseProblem` if it is invalid. */
 export function readExercise(folder: string): Exercise {
   const { number, id } = nameOf(folder)
   if (id === '')
@@ -78,7 +80,7 @@ function checksIn(folder: string) {
   }
 }
 
-/** Says why the file cannot be loaded, with the line if the compiler knows it. */
+/** Explains why the checks file failed to load, including the line if the compiler reported one. */
 function explainLoadError(error: unknown): string {
   const first = (error as { errors?: readonly Message[] }).errors?.[0]
   if (first?.location)

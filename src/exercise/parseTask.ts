@@ -1,4 +1,4 @@
-/** parseTask: reads the front matter of a task, or finds the line of the mistake in it. */
+/** Parses and validates the front matter of an exercise's `task.md`. */
 import * as v from 'valibot'
 import { type FrontMatter, FrontMatterProblem, readFrontMatter } from '../base/frontMatter.ts'
 import { findExcess } from '../base/markdownLimits.ts'
@@ -9,7 +9,7 @@ export interface Task extends Pick<Exercise, 'lesson' | 'notShown' | 'noScenario
   readonly task: string
 }
 
-/** A mistake in the front matter. Lines of the file count from 1. */
+/** An error in `task.md`, with its 1-based line number. */
 export class TaskProblem extends Error {
   override readonly name = 'TaskProblem'
   constructor(
@@ -21,7 +21,7 @@ export class TaskProblem extends Error {
   }
 }
 
-/** The schema of each field, and the message for a value that does not fit. */
+/** The schema of each field and the error message for an invalid value. */
 const FIELDS = {
   lesson: {
     schema: v.optional(v.string()),
@@ -41,7 +41,9 @@ const FIELDS = {
 } as const
 const NEXT = 'the front matter of task.md may have lesson:, notShown: and noScenarios:'
 
-/** The front matter is between two lines of three dashes at the top of the file. Throws `TaskProblem`. */
+/**
+ * Parses a task, whose front matter is enclosed in `---` lines at the top. Throws `TaskProblem` if invalid.
+ */
 export function parseTask(id: string, text: string): Task {
   const excess = findExcess(text)
   if (excess !== null) throw new TaskProblem(excess.line, excess.message, 'make the text of the task simpler')
@@ -53,9 +55,13 @@ export function parseTask(id: string, text: string): Task {
       `"${stray.words}" is not read as front matter`,
       'put it between two lines of three dashes, the first of them the first line of the file',
     )
-  const strange = Object.keys(fields).find((name) => !Object.hasOwn(FIELDS, name))
-  if (strange !== undefined)
-    throw new TaskProblem(lineOf(strange), `the front matter has "${strange}", which is not a field`, NEXT)
+  const unknownField = Object.keys(fields).find((name) => !Object.hasOwn(FIELDS, name))
+  if (unknownField !== undefined)
+    throw new TaskProblem(
+      lineOf(unknownField),
+      `the front matter has "${unknownField}", which is not a field`,
+      NEXT,
+    )
   for (const [name, { schema, problem, next }] of Object.entries(FIELDS))
     if (!v.is(schema, fields[name])) throw new TaskProblem(lineOf(name), problem, next)
   const { lesson = id, notShown = [], noScenarios = null } = fields as Partial<Task>
@@ -71,7 +77,9 @@ function read(text: string): FrontMatter {
   }
 }
 
-/** Text that looks like misplaced front matter: it has no end, follows other text, or a formatter made it a heading. */
+/**
+ * Finds front matter that is unterminated, follows other text, or was turned into a heading by a formatter.
+ */
 function findStrayFields(
   text: string,
   whole: string,

@@ -1,14 +1,19 @@
-/** scenariosIn: reads the learner's own scenarios, which are the `.scenario` files beside an answer. */
+/** Reads the learner's scenarios, which are the `.scenario` files next to an answer. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '../base/decodeText.ts'
 import type { ScenarioFile } from './exercise.ts'
 
-/** Nobody writes larger files by hand, so one that is larger is there by mistake. */
+/**
+ * The size limit for a scenario. Scenarios are handwritten, so a larger file is probably there by mistake.
+ */
 const MAX_BYTES = 64 * 1024
 const MAX_FILES = 50
 
-/** Sorted by name. A file that cannot be played has a `problem`, and so has the first of those that are too many. */
+/**
+ * Returns the scenarios in `folder`, sorted by name. `problem` is set for a file that is too large or
+ * unreadable, and for the first file beyond `MAX_FILES`.
+ */
 export function scenariosIn(folder: string): readonly ScenarioFile[] {
   return namesIn(folder)
     .filter((name) => /^[^.]+\.scenario$/.test(name))

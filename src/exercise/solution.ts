@@ -1,4 +1,4 @@
-/** The reference solution of an exercise: its files, its text, and copies of it with changes. */
+/** Reads an exercise's reference solution and makes modified copies of it. */
 import { cpSync, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '../base/decodeText.ts'
@@ -7,12 +7,12 @@ import { type AnswerFile, answerFiles, entryFirst, startFiles } from './answerFi
 import type { Exercise } from './exercise.ts'
 
 export interface SourceFile {
-  /** `solution.ts`, or `start.ts` and others where the solution is a folder. */
+  /** `solution.ts` for a single-file solution, or a name such as `start.ts` if the solution is a folder. */
   readonly name: string
   readonly text: string
 }
 
-/** Lists `hidden/solution.ts`, or the files in `hidden/solution/` and the inherited ones, `start.ts` first. */
+/** Lists the solution's own and inherited files, with the entry file first. */
 export function solutionFiles({ folder }: Pick<Exercise, 'folder'>): readonly AnswerFile[] {
   return entryFirst([...answerFiles(join(folder, 'hidden'), 'solution'), ...inheritedFiles({ folder })])
 }
@@ -33,7 +33,7 @@ export function readSolution(exercise: Pick<Exercise, 'folder'>): readonly Sourc
   return solutionFiles(exercise).map(({ name, path }) => ({ name, text: decodeText(readCourseFile(path)) }))
 }
 
-/** The text of the solution. If there are several files, each follows a comment with its name. */
+/** Returns the solution's source. If there are several files, each is preceded by a comment with its name. */
 export function solutionText(exercise: Exercise): string {
   const files = readSolution(exercise)
   if (files.length === 1) return files[0]!.text
@@ -41,8 +41,8 @@ export function solutionText(exercise: Exercise): string {
 }
 
 /**
- * Copies the solution and the code beside it to the folder `copy`, replaces these files in it, and returns the path of the
- * file to check.
+ * Copies the solution, its inherited files and the other code in `hidden/` to the folder `copy`, then
+ * overwrites the given `files`. Returns the path of the copy's entry file.
  */
 export function copySolution(
   { folder }: Pick<Exercise, 'folder'>,

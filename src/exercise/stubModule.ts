@@ -1,6 +1,6 @@
-/** stubModule: replaces a library while a file of checks is loaded only to see what it declares, and no check runs. */
+/** Provides library stubs for loading a checks file only to inspect its declarations. */
 
-/** Replaces any value: it can be called, constructed and taken apart, and the result is the stub again. */
+/** A stub for any value. Calling it, constructing it or reading a property returns the stub itself. */
 export const universalStub: unknown = new Proxy(() => {}, {
   get: (_target, key) =>
     key === Symbol.toPrimitive ? () => '' : key === Symbol.iterator ? [][Symbol.iterator] : universalStub,
@@ -8,7 +8,7 @@ export const universalStub: unknown = new Proxy(() => {}, {
   construct: () => universalStub as object,
 })
 
-/** A module with these exports, and `universalStub` under every other name. */
+/** Returns a module that has the given exports and resolves every other name to `universalStub`. */
 export function stubModule(exports: Record<string, unknown>): unknown {
   return new Proxy(exports, {
     get: (target, key) =>

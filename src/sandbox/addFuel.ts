@@ -1,20 +1,20 @@
-/** addFuel: adds a counter to every loop and call of some JavaScript, so that code that does not end is stopped. */
+/** Instruments every loop and function in JavaScript code with a counter that stops non-terminating code. */
 import { type Node, parse } from 'acorn'
 import MagicString from 'magic-string'
 
 export interface FueledCode {
-  /** An expression. Its value is a function that takes the names which the code may see, and returns an `Engine`. */
+  /** An expression for a function that takes the names visible to the code and returns an `Engine`. */
   readonly code: string
-  /** Offsets in the original code. The code reports an index in this list when it is stopped. */
+  /** Offsets into the original code. When the code is stopped, it reports an index into this list. */
   readonly sites: readonly number[]
-  /** Maps places in the new code to places in the original code. Sorted. */
+  /** Returns the sorted mapping from positions in the instrumented code to positions in the original. */
   segments(): readonly Segment[]
 }
 
-/** A line and column of the new code, then those of the original code. All count from 1. */
+/** A line and column in the instrumented code, followed by those in the original. All are 1-based. */
 export type Segment = readonly [line: number, column: number, originalLine: number, originalColumn: number]
 
-/** The code has something that is not allowed, at this offset. */
+/** Thrown if the code contains a forbidden construct at offset `at`. */
 export class CodeProblem extends Error {
   override readonly name = 'CodeProblem'
   constructor(
@@ -32,15 +32,16 @@ export const CANNOT_WAIT = {
   next: 'send a message or arm a timer, return, and go on in the handler of the reply or of the timer',
 }
 
-/** A part of the syntax tree: https://github.com/estree/estree names the fields. */
+/** A syntax tree node. Its fields are documented at https://github.com/estree/estree. */
 export interface Tree extends Node {
   readonly [field: string]: unknown
 }
 
 /**
- * One unit of fuel pays for one turn of a loop or one call. Depth is the number of open calls. When either runs out, the
- * code calls `stop(site, deep)`, which throws, and so does every later turn or call. The code may use `names` and
- * nothing else from outside. `edit` may change more of the text. Expects code that esbuild has printed. Throws `CodeProblem`.
+ * Instruments `code`, which must be esbuild output. Each loop iteration or call consumes one unit of fuel,
+ * and depth is the number of active calls. When either limit is exceeded, the code calls `stop(site, deep)`,
+ * which throws, as does every later iteration or call. `names` are the only outside names that the code may
+ * use, and `edit` can make further changes to the text. Throws `CodeProblem` for a forbidden construct.
  */
 export function addFuel(
   code: string,
@@ -58,11 +59,11 @@ export function addFuel(
   const sites: number[] = []
   const site = (node: Node) => sites.push(node.start) - 1
   visit(tree, null, (node, parent) => {
-    if (isLoop(node)) payForTurn(text, node, `if(--${own.fuel}<0)${own.stop}(${site(node)});`)
+    if (isLoop(node)) meterLoop(text, node, `if(--${own.fuel}<0)${own.stop}(${site(node)});`)
     else if (isFunction(node)) {
       const at = site(withMethodName(node, parent))
-      const enter = `if(--${own.fuel}<0||++${own.depth}>${own.most})${own.stop}(${at});try{`
-      payForCall(text, node, enter, `}finally{${own.depth}--}`)
+      const enter = `if(--${own.fuel}<0||++${own.depth}>${own.maxDepth})${own.stop}(${at});try{`
+      meterCall(text, node, enter, `}finally{${own.depth}--}`)
     } else if (isTypeOfName(node)) {
       text.appendRight(node.start, '(()=>{try{return ')
       text.prependLeft(node.end, '}catch{return"undefined"}})()')
@@ -71,11 +72,11 @@ export function addFuel(
       escapeName(text, node)
   })
   edit(tree, text)
-  const { fuel, depth, most, stop } = own
+  const { fuel, depth, maxDepth, stop } = own
   text.prepend(
-    `(({${[`stop:${stop}With`, ...names].join(',')}})=>{let ${fuel}=0,${depth}=0,${most}=0;` +
+    `(({${[`stop:${stop}With`, ...names].join(',')}})=>{let ${fuel}=0,${depth}=0,${maxDepth}=0;` +
       `const ${stop}=(site)=>{const deep=${fuel}>=0;${fuel}=-1;${stop}With(site,deep)};` +
-      `return{fill(f,d){${fuel}=f;${depth}=0;${most}=d},run(){\n`,
+      `return{fill(f,d){${fuel}=f;${depth}=0;${maxDepth}=d},run(){\n`,
   )
   text.append('\n}}})')
   return { code: text.toString(), sites, segments: () => segmentsOf(text) }
@@ -101,32 +102,32 @@ function rejectForbidden(node: Tree, parent: Tree | null): void {
     throw new CodeProblem(node.start, 'eval is not available here', 'write the code out')
 }
 
-/** Turns the body of a loop into a block that first pays for the turn. */
-function payForTurn(text: MagicString, loop: Tree, pay: string): void {
+/** Rewrites a loop body as a block that first consumes one unit of fuel. */
+function meterLoop(text: MagicString, loop: Tree, charge: string): void {
   const body = loop['body'] as Tree
-  if (body.type === 'BlockStatement') text.appendRight(body.start + 1, pay)
+  if (body.type === 'BlockStatement') text.appendRight(body.start + 1, charge)
   else {
-    text.appendRight(body.start, `{${pay}`)
+    text.appendRight(body.start, `{${charge}`)
     text.prependLeft(body.end, '}')
   }
 }
 
-function payForCall(text: MagicString, call: Tree, enter: string, leave: string): void {
+function meterCall(text: MagicString, call: Tree, enter: string, leave: string): void {
   const body = call['body'] as Tree
   if (body.type === 'BlockStatement') {
     text.appendRight(body.start + 1, enter)
     text.prependLeft(body.end - 1, leave)
     return
   }
-  // The expression may be in parentheses, which have no node in the tree.
+  // Search for the arrow, because the expression may be in parentheses, which have no node in the tree.
   const last = (call['params'] as readonly Tree[]).at(-1)?.end ?? call.start
   text.appendRight(text.original.indexOf('=>', last) + 2, `{${enter}return(`)
   text.prependLeft(call.end, `)${leave}}`)
 }
 
 /**
- * SES refuses code with `import(`, `eval(` or HTML comments in it, also inside strings. So write one letter of them as an
- * escape. esbuild has removed all comments.
+ * Escapes one character of each `import(`, `eval(` or HTML comment marker in a literal, because SES rejects
+ * these even inside strings. Comments need no escaping, since esbuild has removed them.
  */
 function escapeForSes(text: MagicString, code: string, node: Tree): void {
   const source = code.slice(node.start, node.end)
@@ -138,14 +139,14 @@ function escapeForSes(text: MagicString, code: string, node: Tree): void {
   if (hidden !== source) text.update(node.start, node.end, hidden)
 }
 
-/** Writes the first letter of a name such as `import` as an escape. The name stays the same. */
+/** Rewrites the first letter of an identifier such as `import` as an equivalent Unicode escape. */
 function escapeName(text: MagicString, node: Tree): void {
   const name = String(node['name'])
   if (text.original.slice(node.start, node.end) === name)
     text.update(node.start, node.end, `\\u{${name.codePointAt(0)!.toString(16)}}${name.slice(1)}`)
 }
 
-/** For a method, the node that includes its name. */
+/** Returns the enclosing node that includes the name if `node` is a method, and otherwise `node` itself. */
 function withMethodName(node: Tree, parent: Tree | null): Tree {
   return parent !== null && /^(?:Property|MethodDefinition)$/.test(parent.type) ? parent : node
 }
@@ -158,7 +159,7 @@ function isFunction(node: Tree): boolean {
   return /^(?:FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/.test(node.type)
 }
 
-/** `typeof name` must not throw, although the realm throws for every other use of an unknown name. */
+/** Matches `typeof name`, which must not throw even though the realm throws for any other unknown name. */
 function isTypeOfName(node: Tree): boolean {
   return (
     node.type === 'UnaryExpression' &&
@@ -167,13 +168,13 @@ function isTypeOfName(node: Tree): boolean {
   )
 }
 
-function visit(node: Tree, parent: Tree | null, see: (node: Tree, parent: Tree | null) => void): void {
-  see(node, parent)
+function visit(node: Tree, parent: Tree | null, visitor: (node: Tree, parent: Tree | null) => void): void {
+  visitor(node, parent)
   for (const field of Object.keys(node)) {
     const value = node[field]
     if (Array.isArray(value)) {
-      for (const part of value) if (isTree(part)) visit(part, node, see)
-    } else if (isTree(value)) visit(value, node, see)
+      for (const part of value) if (isTree(part)) visit(part, node, visitor)
+    } else if (isTree(value)) visit(value, node, visitor)
   }
 }
 
@@ -181,14 +182,14 @@ function isTree(value: unknown): value is Tree {
   return typeof value === 'object' && value !== null && typeof (value as Tree).type === 'string'
 }
 
-/** Chooses names that the code does not have, so that it cannot use them. */
+/** Chooses variable names that don't occur in the code, so that it can't access the counters. */
 function freshNames(used: ReadonlySet<string>) {
   const fresh = (name: string) => {
     let found = `$${name}`
     for (let n = 1; used.has(found) || used.has(`${found}With`); n++) found = `$${name}${n}`
     return found
   }
-  return { fuel: fresh('fuel'), depth: fresh('depth'), most: fresh('most'), stop: fresh('stop') }
+  return { fuel: fresh('fuel'), depth: fresh('depth'), maxDepth: fresh('most'), stop: fresh('stop') }
 }
 
 function segmentsOf(text: MagicString): Segment[] {

@@ -1,14 +1,14 @@
-/** AnswerLog: the first lines that an answer writes with `console.log`, and how many more there were. */
+/** Stores the first lines that an answer writes with `console.log` and counts the rest. */
 
 import { textOf } from './copyData.ts'
 import type { Limits } from './limits.ts'
 
-/** After this many lines that were not kept, `console.log` throws. */
+/** The number of dropped lines after which `console.log` throws. */
 const MAX_DROPPED = 10_000
 
 export interface LoggedLines {
   readonly lines: readonly string[]
-  /** How many more lines were written and not kept. */
+  /** The number of additional lines that were dropped. */
   readonly dropped: number
 }
 
@@ -19,7 +19,7 @@ export class AnswerLog {
 
   constructor(private readonly limits: Pick<Limits, 'logLines' | 'logChars'>) {}
 
-  /** Writes one line of these values. Throws if the answer logs without end. */
+  /** Logs the values as one line. Throws once more than `MAX_DROPPED` lines have been dropped. */
   write(parts: readonly unknown[]): void {
     const { logLines, logChars } = this.limits
     if (this.lines.length >= logLines || this.characters >= logChars) {
@@ -33,7 +33,7 @@ export class AnswerLog {
     this.lines.push(kept)
   }
 
-  /** Returns what was written since the last call, and starts anew. */
+  /** Returns the lines written since the last call and clears the log. */
   take(): LoggedLines {
     const { lines, dropped } = this
     this.lines = []

@@ -1,7 +1,7 @@
-/** AnswerRequest: the request that hands an answer to a fork. */
+/** Defines the request that sends an answer to a fork. */
 import type { Limits } from './limits.ts'
 
-/** `input` says what to do with the answer. */
+/** A compiled answer and its limits. `input` specifies what the fork should do with it. */
 export interface AnswerRequest<Input> {
   readonly kind: 'answer'
   readonly code: string

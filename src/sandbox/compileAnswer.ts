@@ -1,4 +1,4 @@
-/** compileAnswer: compiles an answer to one piece of JavaScript, or finds the first mistake and its line. */
+/** Compiles an answer to a single JavaScript module, or reports its first error with a location. */
 import { statSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import type { BuildOptions, Message } from 'esbuild'
@@ -11,7 +11,9 @@ import { MAX_SOURCE_BYTES } from './limits.ts'
 import { onlyOwnFiles } from './onlyOwnFiles.ts'
 import { placeOfOffset, readSourceMap } from './readSourceMap.ts'
 
-/** A place in an answer: the file, seen from the answer's folder, and its line and column from 1. */
+/**
+ * A location in an answer. `file` is relative to the answer's folder, and `line` and `column` are 1-based.
+ */
 export interface Place {
   readonly file: string
   readonly line: number
@@ -24,14 +26,14 @@ export interface CompileProblem {
   readonly next: string
 }
 
-/** Code that a fork can load, and the way back from its places to those of the learner's files. */
+/** Code that a fork can load, with mappings back to the learner's source files. */
 export interface CompiledAnswer {
   readonly code: string
-  /** The place in the learner's files for a line and column of `code`. */
+  /** Maps a line and column of `code` to a source location. */
   placeOf(line: number, column: number): Place | null
-  /** The place in the learner's files for a site that `code` reported when it ran out of fuel. */
+  /** Maps the site index that `code` reported when it ran out of fuel to a source location. */
   placeOfSite(site: number): Place | null
-  /** The place at which the answer declares this name or exports something under it. */
+  /** Returns the location at which the answer declares or exports `name`. */
   placeOfName(name: string): Place | null
 }
 
@@ -39,7 +41,10 @@ export type CompileResult =
   | { readonly kind: 'compiled'; readonly program: CompiledAnswer }
   | { readonly kind: 'problem'; readonly problem: CompileProblem }
 
-/** Compiles the file with what it imports from its own folder. The only other import that it may have is `splitbrain`. */
+/**
+ * Compiles a file and the files it imports from its own folder. The only other allowed import is
+ * `splitbrain`.
+ */
 export async function compileAnswer(file: string): Promise<CompileResult> {
   const entry = resolve(file)
   const folder = dirname(entry)
@@ -55,7 +60,7 @@ export async function compileAnswer(file: string): Promise<CompileResult> {
   }
 }
 
-/** `start.ts:31:5`. */
+/** Formats a location, such as `start.ts:31:5`. */
 export function placeText(place: Place): string {
   return `${place.file}:${place.line}:${place.column}`
 }
@@ -63,7 +68,7 @@ export function placeText(place: Place): string {
 async function bundle(entry: string, folder: string): Promise<{ code: string; map: string }> {
   const options = {
     absWorkingDir: folder,
-    // Not the path itself: a `*` in it would be a pattern.
+    // A placeholder that the plugin resolves, because esbuild would treat a `*` in the real path as a glob.
     entryPoints: ['answer'],
     outfile: 'answer.cjs',
     bundle: true,
@@ -82,7 +87,7 @@ async function bundle(entry: string, folder: string): Promise<{ code: string; ma
     .build(options)
     .catch(async (error: unknown) => {
       if (firstError(error) !== null) throw error
-      // A source that is nested too deeply ends esbuild's process. `stop` lets the next build start another one.
+      // Deeply nested source crashes esbuild's process. Calling `stop` lets the next build start a new one.
       await esbuild().stop()
       return esbuild().build(options)
     })
@@ -92,7 +97,7 @@ async function bundle(entry: string, folder: string): Promise<{ code: string; ma
 
 type PlaceOf = CompiledAnswer['placeOf']
 
-/** Adds fuel to esbuild's output. `placeOf` leads from that output to the learner's files. */
+/** Instruments esbuild's output with fuel. `placeOf` maps that output to the learner's source files. */
 function withFuel(code: string, placeOf: PlaceOf): CompileResult {
   const at = (offset: number) => {
     const { line, column } = placeOfOffset(code, offset)
@@ -189,7 +194,7 @@ function problemOf({ text, location, notes }: Message): CompileProblem {
   }
 }
 
-/** The text of a note, with the place that it points at: `it was declared here: start.ts:4:14`. */
+/** Formats an esbuild note with its location, such as `it was declared here: start.ts:4:14`. */
 function advice({ text, location }: Message['notes'][number]): string {
   if (location === null) return text
   return `${text.replace(/:$/, '')}: ${placeText({ ...location, column: location.column + 1 })}`

@@ -1,24 +1,25 @@
-/** copyData: copies a value that guest code has made, without running any of that code. */
+/** Copies a value created by guest code without running any guest code. */
 import { types } from 'node:util'
 import { canonicalText, type Value, ValueProblem } from '../base/canonical.ts'
 import { grouped } from '../base/verdict.ts'
 
-/** Much more than a state needs, and little enough to copy quickly. */
+/** Size limits that far exceed any reasonable state but still keep copying fast. */
 const MAX_DEPTH = 200
 export const MAX_PARTS = 200_000
 
-/** The value has more than `MAX_PARTS` parts. */
+/** Thrown if a value has more than `MAX_PARTS` parts. */
 export class ValueTooLarge extends ValueProblem {}
 
 /**
- * Copies data that `canonical` allows and keeps its order. Throws `ValueProblem` with the path of the first part that is
- * not data, such as a getter or a proxy, that is nested too deeply, or that makes the value too large.
+ * Deep-copies any data that `canonical` accepts, preserving order. Throws `ValueProblem` if the value is too
+ * large or too deeply nested, or with the path of the first part that isn't plain data, such as a getter or
+ * proxy.
  */
 export function copyData(value: unknown, path: string): Value {
   return new Copy(path).of(value)
 }
 
-/** Any value as text for a person. Runs no code of the value. */
+/** Formats any value for display, without running guest code. */
 export function textOf(value: unknown): string {
   switch (typeof value) {
     case 'string':
@@ -38,7 +39,7 @@ export function textOf(value: unknown): string {
   }
 }
 
-/** `TypeError: x is not a function` if the value is an error; null if it is not. */
+/** Formats an error, such as `TypeError: x is not a function`. Returns null if the value isn't an error. */
 export function errorText(value: unknown): string | null {
   if (types.isProxy(value) || !types.isNativeError(value)) return null
   const name = textProperty(value, 'name') ?? nativeName(value)
@@ -46,14 +47,14 @@ export function errorText(value: unknown): string | null {
   return message === '' ? name : `${name}: ${message}`
 }
 
-/** Finds the name by the prototype, because a locked realm turns the names of built-in errors into getters. */
+/** Derives an error's name from its prototype, because lockdown turns built-in error names into getters. */
 function nativeName(error: object): string {
   const kinds = [EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError]
   const kind = kinds.find(({ prototype }) => Object.prototype.isPrototypeOf.call(prototype, error))
   return kind?.name ?? 'Error'
 }
 
-/** A property of the object or of its prototypes, if it is a string. Calls no getter. */
+/** Returns an own or inherited property if it is a string, and otherwise null. Never invokes a getter. */
 export function textProperty(value: object, key: string): string | null {
   for (let at: object | null = value; at !== null; at = Object.getPrototypeOf(at)) {
     if (types.isProxy(at)) return null
@@ -63,7 +64,7 @@ export function textProperty(value: object, key: string): string | null {
   return null
 }
 
-/** An entry of a Map or a member of a Set, named by its key. */
+/** A path segment for a `Map` entry or `Set` member, identified by its key. */
 interface Part {
   readonly of: 'key' | 'get' | 'member'
   readonly key: unknown
@@ -83,25 +84,25 @@ class Copy {
       case 'number':
         return value
       case 'undefined':
-        return this.refuse('undefined', 'use null for "nothing", or leave the field out')
+        return this.reject('undefined', 'use null for "nothing", or leave the field out')
       case 'function':
-        return this.refuse(
+        return this.reject(
           types.isProxy(value) ? 'a proxy' : 'a function',
           'keep data only; a function cannot be stored or sent',
         )
       case 'symbol':
       case 'bigint':
-        return this.refuse(`a ${typeof value}`, 'use a string or a number')
+        return this.reject(`a ${typeof value}`, 'use a string or a number')
       case 'object':
         return value === null ? null : this.object(value)
     }
   }
 
   private object(value: object): Value {
-    if (types.isProxy(value)) return this.refuse('a proxy', 'keep plain objects, arrays, Maps and Sets')
-    if (this.parents.includes(value)) return this.refuse('a cycle', 'refer to the other part by its name')
+    if (types.isProxy(value)) return this.reject('a proxy', 'keep plain objects, arrays, Maps and Sets')
+    if (this.parents.includes(value)) return this.reject('a cycle', 'refer to the other part by its name')
     if (this.parents.length >= MAX_DEPTH)
-      return this.refuseAll(`nested more than ${MAX_DEPTH} levels deep`, 'keep a list of parts instead')
+      return this.rejectRoot(`nested more than ${MAX_DEPTH} levels deep`, 'keep a list of parts instead')
     this.parents.push(value)
     const copied = this.contents(value)
     this.parents.pop()
@@ -116,7 +117,7 @@ class Copy {
     if (prototype !== null && !types.isProxy(prototype) && Object.getPrototypeOf(prototype) === null)
       return this.record(value)
     if (prototype === null) return this.record(value)
-    return this.refuse(kindOf(value), 'keep plain objects, arrays, Maps and Sets')
+    return this.reject(kindOf(value), 'keep plain objects, arrays, Maps and Sets')
   }
 
   private list(list: object): Value {
@@ -131,7 +132,7 @@ class Copy {
     for (const key of Object.keys(record)) {
       if (key === '__proto__') {
         this.path.push(key)
-        this.refuse('a name that is not allowed', 'give the field another name')
+        this.reject('a name that is not allowed', 'give the field another name')
       }
       copied[key] = this.property(record, key)
     }
@@ -140,7 +141,7 @@ class Copy {
 
   private map(map: Map<unknown, unknown>): Value {
     const copied = new Map<Value, Value>()
-    // The built-in method: the object may have a `forEach` of its own.
+    // Use the built-in method, because the object may override `forEach`.
     Map.prototype.forEach.call(map, (item: unknown, key: unknown) => {
       const keyCopy = this.part({ of: 'key', key }, key)
       copied.set(keyCopy, this.part({ of: 'get', key }, item))
@@ -159,7 +160,7 @@ class Copy {
   private property(owner: object, key: string | number): Value {
     const found = Object.getOwnPropertyDescriptor(owner, key)
     this.path.push(key)
-    if (found !== undefined && !('value' in found)) return this.refuse('a getter', 'keep the value itself')
+    if (found !== undefined && !('value' in found)) return this.reject('a getter', 'keep the value itself')
     const copied = this.copyPart(found?.value)
     this.path.pop()
     return copied
@@ -182,13 +183,13 @@ class Copy {
     return this.of(value)
   }
 
-  /** For a mistake of the whole value, not of the part in which it was found. */
-  private refuseAll(found: string, advice: string): never {
+  /** Throws an error for the value as a whole, instead of for the part currently being copied. */
+  private rejectRoot(found: string, advice: string): never {
     this.path.length = 0
-    return this.refuse(found, advice)
+    return this.reject(found, advice)
   }
 
-  private refuse(found: string, advice: string): never {
+  private reject(found: string, advice: string): never {
     const path = this.path.map(pathText)
     throw new ValueProblem(this.root + path.join(''), found, advice)
   }

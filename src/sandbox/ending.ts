@@ -1,6 +1,6 @@
-/** Ending: how a fork ended. */
+/** Describes the reason a fork exited. */
 export type Ending =
-  /** We ended the fork ourselves, because its work was done. */
+  /** The host killed the fork because its work was done. */
   | { readonly kind: 'dismissed' }
   | ReportedEnding
   | {
@@ -10,10 +10,10 @@ export type Ending =
       readonly stderr: string
     }
 
-/** An ending that the fork, or the watchdog in it, reports with its last line. */
+/** An exit reason that the fork or its watchdog reports in its final message. */
 export type ReportedEnding =
-  /** `hung`: one handler call took too long. `overtime`: the whole piece of work did. */
+  /** A timeout of one handler call (`hung`) or of a whole unit of work, such as a check (`overtime`). */
   | { readonly kind: 'hung' | 'overtime'; readonly label: string; readonly ms: number }
   | { readonly kind: 'memory'; readonly label: string }
-  /** An earlier message says where the fuel ran out. */
+  /** The answer ran out of fuel. An earlier message gives the location. */
   | { readonly kind: 'outOfFuel' }

@@ -1,12 +1,12 @@
-/** esbuild, loaded when something is compiled for the first time: whoever tests a protocol of their own needs none. */
+/** Loads esbuild on first use, so that standalone protocol tests don't need it. */
 import { createRequire } from 'node:module'
 
 export function esbuild(): typeof import('esbuild') {
   const library: typeof import('esbuild') = createRequire(import.meta.url)('esbuild')
-  // A build that is cut off would print the stacks of esbuild's process on the terminal, after the program has left it.
-  if (!endsWithUs) process.once('exit', library.stop)
-  endsWithUs = true
+  // Stop esbuild on exit, or an interrupted build would print its stack traces after this program has quit.
+  if (!hasExitHook) process.once('exit', library.stop)
+  hasExitHook = true
   return library
 }
 
-let endsWithUs = false
+let hasExitHook = false

@@ -1,12 +1,12 @@
-/** exposeToGuest: lets guest code call a function of ours without reaching our classes. */
+/** Lets guest code call host functions without gaining access to host classes. */
 import { ValueProblem } from '../base/canonical.ts'
 
-/** The error that we threw, by the error that guest code got instead. */
+/** Maps each error thrown to guest code back to the host error that it replaced. */
 const originals = new WeakMap<object, ValueProblem>()
 
 /**
- * The same function, but it throws only built-in errors. The prototype of a class of ours would lead to the `Error` of
- * this process, which can read stacks.
+ * Wraps a function so that it throws only built-in errors. The prototype of a host error class would lead to
+ * the process's real `Error` constructor, which can read stack traces.
  */
 export function exposeToGuest<Args extends unknown[], Result>(call: (...args: Args) => Result) {
   return (...args: Args): Result => {
@@ -18,7 +18,7 @@ export function exposeToGuest<Args extends unknown[], Result>(call: (...args: Ar
   }
 }
 
-/** The error that we threw, if `error` stands for one. */
+/** Returns the host error that `error` replaced, or null if there is none. */
 export function originalProblem(error: object): ValueProblem | null {
   return originals.get(error) ?? null
 }

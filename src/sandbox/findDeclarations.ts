@@ -1,9 +1,9 @@
-/** findDeclarations: finds where the code of an answer declares its names and what it exports. */
+/** Finds the positions of an answer's top-level declarations and exports. */
 import type { Tree } from './addFuel.ts'
 
 /**
- * Maps each name that esbuild's output declares at its top level, or exports, to the offset of its declaration. The
- * handlers of a node are there by the labels that `guestNode` gives them: `server: on.write`.
+ * Maps each top-level or exported name in esbuild's output to the offset of its declaration. Handlers are
+ * included under the labels that `guestNode` gives them, such as `server: on.write`.
  */
 export function findDeclarations(program: Tree): ReadonlyMap<string, number> {
   const statements = program['body'] as readonly Tree[]
@@ -42,7 +42,7 @@ function declarationsIn(statement: Tree): readonly Declaration[] {
   }
 }
 
-/** The handlers of `defineNode({ start, on: { write } })`, and of an object that is written like its argument. */
+/** Finds the handlers in `defineNode({ start, on: { write } })` or in an object literal of the same shape. */
 function handlersIn(value: Tree | null): readonly Declaration[] {
   const object = value?.type === 'CallExpression' ? (value['arguments'] as readonly Tree[])[0] : value
   return propertiesOf(object).flatMap((property) => {
@@ -58,7 +58,7 @@ function propertiesOf(value: Tree | null | undefined): readonly Tree[] {
   return (value['properties'] as readonly Tree[]).filter(({ type }) => type === 'Property')
 }
 
-/** Reads `exports.server = ...` and `module.exports.server = ...`. */
+/** Finds assignments of the form `exports.server = ...` and `module.exports.server = ...`. */
 function assignedExports(expression: Tree): readonly Declaration[] {
   const target = expression.type === 'AssignmentExpression' ? (expression['left'] as Tree) : null
   if (target?.type !== 'MemberExpression') return []
@@ -67,7 +67,9 @@ function assignedExports(expression: Tree): readonly Declaration[] {
   return isExports ? [[nameOf(property), target.start]] : []
 }
 
-/** Reads `__export(start_exports, { server: () => server2 })`, which esbuild writes for a file that exports something. */
+/**
+ * Parses `__export(start_exports, { server: () => server2 })`, which esbuild emits for a module's exports.
+ */
 function exportsIn(statement: Tree): readonly (readonly [name: string, local: string])[] {
   const call = statement['expression'] as Tree | undefined
   if (call?.type !== 'CallExpression' || nameOf(call['callee'] as Tree) !== '__export') return []
@@ -78,7 +80,7 @@ function exportsIn(statement: Tree): readonly (readonly [name: string, local: st
   ])
 }
 
-/** The name of an identifier, or a text; empty for anything else. */
+/** Returns an identifier's name or a string literal's value, or an empty string for any other node. */
 function nameOf({ name, value }: Tree): string {
   return typeof name === 'string' ? name : typeof value === 'string' ? value : ''
 }

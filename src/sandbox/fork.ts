@@ -1,4 +1,4 @@
-/** Fork: a process that runs code we did not write, once, and says how it ended. */
+/** Manages the child processes that run untrusted code and reports why each one exited. */
 import { type ChildProcess, fork } from 'node:child_process'
 import { getCompileCacheDir } from 'node:module'
 import { dirname } from 'node:path'
@@ -8,44 +8,47 @@ import * as v from 'valibot'
 import type { Ending } from './ending.ts'
 import type { Limits } from './limits.ts'
 
-/** An ending that the fork, or the watchdog in it, reports with its last line. */
+/** An exit reason that the fork or its watchdog reports in its final message. */
 const REPORTED_ENDING = v.variant('kind', [
-  /** `hung`: one handler call took too long. `overtime`: the whole piece of work did. */
+  /** A timeout of one handler call (`hung`) or of a whole unit of work, such as a check (`overtime`). */
   v.object({ kind: v.picklist(['hung', 'overtime']), label: v.string(), ms: v.number() }),
   v.object({ kind: v.literal('memory'), label: v.string() }),
-  /** An earlier message says where the fuel ran out. */
+  /** The answer ran out of fuel. An earlier message gives the location. */
   v.object({ kind: v.literal('outOfFuel') }),
 ])
 
-/** What every fork says about itself, whatever work it does. */
+/** The status messages that every fork sends, regardless of its job. */
 const FORK_STATUS = v.variant('kind', [
   v.object({ kind: v.literal('ready') }),
-  /** The memory has grown while the code of this label ran. */
+  /** Memory use grew while the code with this label was running. */
   v.object({ kind: v.literal('memoryGrew'), label: v.string() }),
   v.object({ kind: v.literal('ended'), ending: REPORTED_ENDING }),
 ])
 
-/** Checks a value that a fork has sent; null if it is not a message. */
+/** Validates a value from a fork and returns it as a message, or null if it is invalid. */
 type MessageReader<Message> = (value: unknown) => Message | null
 
 const MAX_STDERR_CHARACTERS = 4000
 
-/** `Request` is what the host sends, `Message` what the fork sends. Both belong to the work; a fork does not look at them. */
+/**
+ * A sandbox process. The host sends `Request`s and receives `Message`s, both of which are opaque to this
+ * class.
+ */
 export class Fork<Request extends object = object, Message = unknown> {
   readonly process: ChildProcess
-  /** Settles when the process is gone; never rejects. */
+  /** Resolves when the process has exited. Never rejects. */
   readonly ended: Promise<Ending>
-  /** True when the fork has loaded everything and waits for an answer; false if it ended before that. */
+  /** Resolves to true when the fork is ready for an answer, or to false if it exits first. */
   readonly ready: Promise<boolean>
   private listener: (message: Message) => void = () => {}
-  /** The ending that the fork reported, and the reason for which we killed it. */
+  /** The exit reason reported by the fork, and the reason the host killed it. */
   private reported: Ending | null = null
   private killedFor: Ending | null = null
-  /** The label of the code that ran when memory last grew. If memory runs out, that code is to blame. */
+  /** The label of the code that was running when memory last grew, which is blamed if memory runs out. */
   private growingLabel = ''
   private stderr = ''
 
-  /** Boots a fork that runs the module `entry`. */
+  /** Starts a fork that runs the module `entry`. */
   constructor(entry: URL, limits: Limits, read: MessageReader<Message>) {
     this.process = fork(fileURLToPath(entry), [], {
       execArgv: flags(limits),
@@ -79,12 +82,12 @@ export class Fork<Request extends object = object, Message = unknown> {
     })
   }
 
-  /** The first part of what the process wrote to its standard error. */
+  /** The beginning of the process's stderr output. */
   get stderrText(): string {
     return this.stderr.trim()
   }
 
-  /** Calls the listener for every message; it replaces the listener before it. */
+  /** Sets the message listener, replacing the previous one. */
   onMessage(listener: (message: Message) => void): void {
     this.listener = listener
   }
@@ -93,14 +96,16 @@ export class Fork<Request extends object = object, Message = unknown> {
     if (this.process.connected) this.process.send(request, () => {})
   }
 
-  /** Ends the process at once; `ended` then resolves to `why`. */
+  /**
+   * Kills the process immediately. `ended` resolves to `why`, unless the fork has reported its own reason.
+   */
   kill(why: Ending = { kind: 'dismissed' }): void {
     if (this.isDead) return
     this.killedFor ??= why
     this.process.kill('SIGKILL')
   }
 
-  /** True if the process has ended or is about to. */
+  /** Whether the process has exited or been killed. */
   get isDead(): boolean {
     return this.process.exitCode !== null || this.process.signalCode !== null || this.process.killed
   }
@@ -112,7 +117,7 @@ export class Fork<Request extends object = object, Message = unknown> {
   }
 }
 
-/** Keeps one fork booted in advance, so that the next answer does not wait for it. */
+/** Keeps a spare fork running, so that the next answer doesn't wait for process startup. */
 export class ForkSupply<Request extends object = object, Message = unknown> {
   private spare: Fork<Request, Message> | null = null
   private readonly running = new Set<Fork<Request, Message>>()
@@ -124,20 +129,20 @@ export class ForkSupply<Request extends object = object, Message = unknown> {
     private readonly read: MessageReader<Message>,
   ) {}
 
-  /** The spare fork, which `take` will return next. Boots it if there is none. Null after `close`. */
+  /** Returns the spare fork that `take` will hand out next, starting it if necessary and not yet closed. */
   warm(): Fork<Request, Message> | null {
     if (!this.closed) this.spare ??= this.boot()
     return this.spare
   }
 
-  /** A fork that nobody has used or will get again. */
+  /** Hands out an unused fork for the caller's exclusive use. */
   take(): Fork<Request, Message> {
     const fork = this.spare === null || this.spare.isDead ? this.boot() : this.spare
     this.spare = null
     return fork
   }
 
-  /** Ends every process that this supply has started. */
+  /** Kills every process that this supply has started. */
   async close(): Promise<void> {
     this.closed = true
     for (const fork of this.running) fork.kill()
@@ -155,19 +160,21 @@ export class ForkSupply<Request extends object = object, Message = unknown> {
   }
 }
 
-/** Flags for a small heap, and for an engine without backtracking that takes over a regular expression which backtracks too often. */
+/** Returns V8 flags for a small heap and for a linear-time fallback when a regex backtracks excessively. */
 function flags(limits: Limits): string[] {
   return [
     `--max-old-space-size=${limits.heapMb}`,
     '--max-semi-space-size=8',
-    // The same size from the start: a fork lives for a second, and would collect garbage all the time while this space grows.
+    // Start at full size, because a fork lives for about a second and would spend it collecting garbage.
     '--min-semi-space-size=8',
     '--enable-experimental-regexp-engine-on-excessive-backtracks',
     '--regexp-backtracks-before-fallback=50000',
   ]
 }
 
-/** What a Node process needs to start. The rest of the learner's environment stays out of the fork. */
+/**
+ * Returns the minimal environment that Node needs. The learner's other variables are withheld from the fork.
+ */
 export function forkEnvironment(): NodeJS.ProcessEnv {
   const keep = ['PATH', 'HOME', 'TMPDIR', 'TEMP', 'TMP', 'SystemRoot', 'LANG', 'TZ']
   const cache = getCompileCacheDir()
@@ -175,12 +182,12 @@ export function forkEnvironment(): NodeJS.ProcessEnv {
     ...Object.fromEntries(
       keep.flatMap((name) => (process.env[name] === undefined ? [] : [[name, process.env[name]]])),
     ),
-    // Node keeps compiled code in one folder for each set of flags. The fork's folder is beside that of this process.
+    // Node uses one compile cache folder per set of flags, so the fork's is a sibling of this process's.
     ...(cache !== undefined && { NODE_COMPILE_CACHE: dirname(cache) }),
   }
 }
 
-/** Calls back for every line of JSON; resolves at the end of the stream. Drops a line that is cut off. */
+/** Calls `onValue` for each line of JSON and resolves when the stream closes. Drops a truncated line. */
 function readLines(stream: Readable, onValue: (value: unknown) => void): Promise<void> {
   let rest = ''
   stream.setEncoding('utf8')

@@ -1,9 +1,9 @@
-/** The globals that an answer sees: the part of JavaScript that does the same on every machine and in every run. */
+/** Lists the globals available to an answer, which are the deterministic subset of JavaScript. */
 
-/** The file name of the answer's code in stacks. */
+/** The file name of the answer's code in stack traces. */
 export const ANSWER_FILE = 'splitbrain-answer.cjs'
 
-/** The built-in names. Those that wait, that use memory outside the heap, or that a replay cannot repeat are left out. */
+/** The allowed built-ins. Those that are asynchronous, nondeterministic or allocate off-heap are excluded. */
 export const LANGUAGE: readonly string[] = [
   'Array',
   'BigInt',
@@ -38,7 +38,7 @@ export const LANGUAGE: readonly string[] = [
   'parseInt',
 ]
 
-const CHANCE = 'choose at random with ctx.pick(list), so that a run can be replayed'
+const RANDOM = 'choose at random with ctx.pick(list), so that a run can be replayed'
 const CLOCK = 'read the time with ctx.now(), so that a run can be replayed'
 const CODE = 'write the code out'
 const STATE = 'keep what you need in the state: nodes share nothing'
@@ -46,7 +46,7 @@ const TIMER = 'arm a timer: ctx.arm(name, milliseconds)'
 const VALUES = 'use plain values: strings, numbers, arrays, objects'
 const WAIT = 'a handler cannot wait: send a message or arm a timer, and go on in the next handler'
 
-/** Names that are left out although people try them, and what to do instead. */
+/** Unavailable names that learners commonly try, each with advice on what to use instead. */
 export const UNAVAILABLE: { readonly [name: string]: string } = {
   process: 'a node has no process: it sees its state, its messages and ctx',
   require: "import from 'splitbrain' only",
@@ -62,7 +62,7 @@ export const UNAVAILABLE: { readonly [name: string]: string } = {
   Promise: WAIT,
   fetch: 'send a message: ctx.send(to, body)',
   WebSocket: 'send a message: ctx.send(to, body)',
-  crypto: CHANCE,
+  crypto: RANDOM,
   Buffer: VALUES,
   ArrayBuffer: VALUES,
   SharedArrayBuffer: VALUES,
@@ -94,15 +94,13 @@ export const UNAVAILABLE: { readonly [name: string]: string } = {
   self: `the name of this node is ctx.self`,
 }
 
-/** The advice for `Math.random`. */
-export const RANDOM_ADVICE = CHANCE
-/** The advice for `eval`. */
+export const RANDOM_ADVICE = RANDOM
 export const EVAL_ADVICE = CODE
 
-/** All names that the wrapper of the code takes as parameters. */
+/** All names that the code's wrapper function takes as parameters. */
 export const NAMES: readonly string[] = [
   ...new Set(['module', 'exports', 'console', 'Math', ...LANGUAGE, ...Object.keys(UNAVAILABLE)]),
 ]
 
-/** The label of the code that runs when an answer's file is loaded. */
+/** The label for an answer's top-level code, which runs when the file is loaded. */
 export const OUTSIDE = 'the code outside any handler'

@@ -1,4 +1,4 @@
-/** guestContext: the context of a handler call as guest code gets it. */
+/** Wraps a handler's context so that it can be passed safely to guest code. */
 import { types } from 'node:util'
 import type { Json } from '../base/canonical.ts'
 import { grouped } from '../base/verdict.ts'
@@ -6,29 +6,32 @@ import type { Body, Context, OperationId, Refusal } from '../node/node.ts'
 import { copyData, textOf } from './copyData.ts'
 import { exposeToGuest } from './exposeToGuest.ts'
 
-/** How many effects one handler call may ask for: messages, records, outputs, log lines. Much more than a step needs. */
+/**
+ * The maximum number of effects (messages, writes, outputs, log lines) per handler call. Far above normal
+ * use.
+ */
 const MAX_EFFECTS = 10_000
-/** `explore` makes a world for each value that may be picked. */
+/** The maximum length of a `ctx.pick` list, since `explore` creates a state for each element. */
 const MAX_PICKS = 10_000
 
-/** Guest code cannot change this context, and we copy every value that it passes in. */
+/** Returns an immutable wrapper around `ctx` that copies every value that guest code passes in. */
 export function guestContext(ctx: Context): Context {
   if (!Object.isFrozen(GuestContext.prototype))
-    for (const guestClass of [GuestContext, GuestDisk]) closeClass(guestClass)
+    for (const guestClass of [GuestContext, GuestDisk]) hardenClass(guestClass)
   return new GuestContext(ctx)
 }
 
-/** Guest code can reach the prototype. Without a constructor it leads nowhere, and frozen it stores nothing. */
-function closeClass(guestClass: typeof GuestContext | typeof GuestDisk): void {
+/** Secures a prototype that guest code can reach, by removing its link to the constructor and freezing it. */
+function hardenClass(guestClass: typeof GuestContext | typeof GuestDisk): void {
   Reflect.deleteProperty(guestClass.prototype, 'constructor')
   harden(guestClass.prototype)
 }
 
-/** Counts the effects that one handler call asks for. */
+/** Counts the effects of one handler call. */
 class EffectCounter {
   private count = 0
 
-  /** Exposes a function whose calls count. */
+  /** Exposes a function to guest code, counting each call as an effect. */
   expose<Args extends unknown[], Result>(call: (...args: Args) => Result) {
     return exposeToGuest((...args: Args): Result => {
       if (++this.count > MAX_EFFECTS)
@@ -38,7 +41,10 @@ class EffectCounter {
   }
 }
 
-/** Getters make each function when it is used, because a handler uses few of them. It may also destructure the context. */
+/**
+ * The guest's view of the context. Getters create each function on demand, since a handler uses only a few.
+ * The functions are bound, so the context can be destructured.
+ */
 class GuestContext implements Context {
   readonly #ctx: Context
   readonly #effects = new EffectCounter()
@@ -70,7 +76,7 @@ class GuestContext implements Context {
 
   get send() {
     const ctx = this.#ctx
-    return this.#effects.expose((to: string, message: Body) => ctx.send(word(to), body(message, 'message')))
+    return this.#effects.expose((to: string, message: Body) => ctx.send(asName(to), body(message, 'message')))
   }
 
   get broadcast() {
@@ -88,13 +94,13 @@ class GuestContext implements Context {
   get arm() {
     const ctx = this.#ctx
     return this.#effects.expose((timer: string, delay: unknown, arg?: Json) =>
-      ctx.arm(word(timer), copyData(delay, 'the delay') as number, argument(arg)),
+      ctx.arm(asName(timer), copyData(delay, 'the delay') as number, argument(arg)),
     )
   }
 
   get disarm() {
     const ctx = this.#ctx
-    return this.#effects.expose((timer: string, arg?: Json) => ctx.disarm(word(timer), argument(arg)))
+    return this.#effects.expose((timer: string, arg?: Json) => ctx.disarm(asName(timer), argument(arg)))
   }
 
   get now() {
@@ -115,7 +121,11 @@ class GuestContext implements Context {
   get verify() {
     const ctx = this.#ctx
     return exposeToGuest((by: string, value: unknown, signature: unknown) =>
-      ctx.verify(word(by), copyData(value, 'signed value'), typeof signature === 'string' ? signature : null),
+      ctx.verify(
+        asName(by),
+        copyData(value, 'signed value'),
+        typeof signature === 'string' ? signature : null,
+      ),
     )
   }
 
@@ -147,13 +157,13 @@ class GuestDisk {
 
   get read() {
     const disk = this.#disk
-    return exposeToGuest((key: string) => disk.read(word(key))) as Context['disk']['read']
+    return exposeToGuest((key: string) => disk.read(asName(key))) as Context['disk']['read']
   }
 
   get write() {
     const disk = this.#disk
     return this.#effects.expose((key: string, value: unknown) =>
-      disk.write(word(key), copyData(value, `disk.${word(key)}`)),
+      disk.write(asName(key), copyData(value, `disk.${asName(key)}`)),
     )
   }
 
@@ -165,25 +175,25 @@ class GuestDisk {
   get records() {
     const disk = this.#disk
     return exposeToGuest((log: string) =>
-      Object.freeze(disk.records(word(log))),
+      Object.freeze(disk.records(asName(log))),
     ) as Context['disk']['records']
   }
 
   get torn() {
     const disk = this.#disk
-    return exposeToGuest((log: string) => disk.torn(word(log)))
+    return exposeToGuest((log: string) => disk.torn(asName(log)))
   }
 
   get append() {
     const disk = this.#disk
     return this.#effects.expose((log: string, record: unknown) =>
-      disk.append(word(log), copyData(record, `disk log ${word(log)}`)),
+      disk.append(asName(log), copyData(record, `disk log ${asName(log)}`)),
     )
   }
 
   get truncate() {
     const disk = this.#disk
-    return this.#effects.expose((log: string, length: number) => disk.truncate(word(log), number(length)))
+    return this.#effects.expose((log: string, length: number) => disk.truncate(asName(log), number(length)))
   }
 
   get sync() {
@@ -202,18 +212,18 @@ function requestOf(value: unknown): { readonly from: string; readonly op: Operat
       `ctx.reply needs the request to answer, and got ${value}. Memory is empty after a restart: is the request still in your state?`,
     )
   const { from, op = null } = copyData(value, 'the request') as { from?: unknown; op?: OperationId | null }
-  return { from: word(from), op }
+  return { from: asName(from), op }
 }
 
-/** The world picks an index, so that it never sees the values. */
+/** Picks an element by its index, so that the host never touches the guest's values. */
 function pick(ctx: Context, list: readonly unknown[]): unknown {
   const length = types.isProxy(list) || !Array.isArray(list) ? 0 : list.length
   if (length > MAX_PICKS) throw new RangeError(`ctx.pick takes up to ${MAX_PICKS} values, not ${length}`)
   return list[ctx.pick(Array.from({ length }, (_, i) => i))]
 }
 
-/** A name. Anything else becomes an empty string, which the engine reports. */
-function word(name: unknown): string {
+/** Returns `name` if it is a string. Anything else becomes an empty string, which the engine rejects. */
+function asName(name: unknown): string {
   return typeof name === 'string' ? name : ''
 }
 

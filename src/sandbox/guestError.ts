@@ -1,10 +1,10 @@
-/** GuestError: an error that guest code threw, in words that help a learner. */
+/** Translates errors thrown by guest code into messages that help the learner. */
 import { ValueProblem } from '../base/canonical.ts'
 import { errorText, textOf, textProperty } from './copyData.ts'
 import { originalProblem } from './exposeToGuest.ts'
 import { ANSWER_FILE } from './globals.ts'
 
-/** Has the text of what guest code threw, and not the value itself. Its stack has only the frames of that code. */
+/** A guest error reduced to text, with no reference to the thrown value. Its stack has only guest frames. */
 export class GuestError extends Error {
   override readonly name = 'GuestError'
   constructor(message: string, place: string) {
@@ -14,12 +14,12 @@ export class GuestError extends Error {
 }
 
 /**
- * The error that our code throws for a value that guest code has thrown. Its message helps a learner. `places` says where the
- * lines of the code come from; the message then ends with the place.
+ * Converts a value thrown by guest code into a host error with a helpful message. If `places` maps the code's
+ * lines to source locations, the message ends with the location.
  */
 export function translateError(error: unknown, places: readonly (string | null)[] = []): Error {
-  const ours = typeof error === 'object' && error !== null ? originalProblem(error) : null
-  if (ours !== null) return ours
+  const original = typeof error === 'object' && error !== null ? originalProblem(error) : null
+  if (original !== null) return original
   if (ValueProblem.is(error)) return error
   const native = errorText(error)
   if (native === null)
@@ -34,7 +34,9 @@ export function translateError(error: unknown, places: readonly (string | null)[
   return new GuestError(`${explainError(message)}${place ? ` (${place})` : ''}`, frames)
 }
 
-/** The first place in the code of an answer or a protocol that a stack names, in lines and columns from 1. */
+/**
+ * Returns the 1-based line and column of the first guest frame in a stack trace, or null if there is none.
+ */
 export function firstFrame(stack: string): { readonly line: number; readonly column: number } | null {
   const [, line, column] = FRAME.exec(stack) ?? []
   return line === undefined ? null : { line: Number(line), column: Number(column) }
@@ -42,7 +44,9 @@ export function firstFrame(stack: string): { readonly line: number; readonly col
 
 const FRAME = new RegExp(`${ANSWER_FILE.replace('.', '\\.')}:(\\d+):(\\d+)`)
 
-/** The frames of an error, which `hideOurFrames` writes. Calls the getter only if it is the language's own. */
+/**
+ * Returns an error's stack trace, as formatted by `hideHostFrames`. Invokes only the built-in `stack` getter.
+ */
 function placeIn(error: Error): string {
   const found = Object.getOwnPropertyDescriptor(error, 'stack')
   const read = found?.get === STACK?.get ? error.stack : found?.value
@@ -55,7 +59,7 @@ const SHARED =
   'Messages, ctx and the built-in objects of the language are shared and cannot be changed: build a new value instead'
 const GROWS = 'Something grows without end: look for a value that the code only adds to'
 
-/** The first pattern that matches counts. `$&` stands for the original message. */
+/** Replacement messages, of which the first match applies. `$&` stands for the original message. */
 const EXPLANATIONS: readonly (readonly [RegExp, string])[] = [
   [
     /^(Cannot assign to read only property|Cannot set property|Cannot add property|Cannot delete property|Cannot define property|Cannot redefine property).*/s,

@@ -1,4 +1,4 @@
-/** GuestModule: an answer's file in its own realm, with its exports. */
+/** Loads an answer's compiled file into its own realm and provides access to its exports. */
 import { types } from 'node:util'
 import { defineNode } from '../node/node.ts'
 import type { AnswerLog } from './answerLog.ts'
@@ -8,10 +8,12 @@ import type { Limits } from './limits.ts'
 import { type Engine, Realm, throwUnavailable } from './realm.ts'
 import { labelNumber } from './watchdog.ts'
 
-/** The module 'splitbrain' as an answer sees it. */
+/** The `splitbrain` module as seen by an answer. */
 const KIT = guestKit({}, "import only defineNode and types from 'splitbrain'")
 
-/** The module 'splitbrain' with `defineNode` and these names. Any other name throws, and the message gives this advice. */
+/**
+ * Builds a `splitbrain` module that exports `defineNode` and `names`. Any other name throws with `advice`.
+ */
 export function guestKit(names: { readonly [name: string]: unknown }, advice: string): object {
   return Object.assign(Object.create(kitPrototype(advice)), {
     defineNode: exposeToGuest(defineNode),
@@ -22,7 +24,7 @@ export function guestKit(names: { readonly [name: string]: unknown }, advice: st
 function kitPrototype(advice: string): object {
   return new Proxy(Object.freeze(Object.create(null)), {
     get(_target, name) {
-      // The language and the compiler's own code look up these.
+      // The runtime and esbuild's interop helpers probe for these names.
       if (typeof name === 'symbol' || ['__esModule', 'toJSON'].includes(name)) return undefined
       return throwUnavailable(name, advice)
     },
@@ -34,7 +36,9 @@ export class GuestModule {
   private readonly engine: Engine
   private readonly module = { exports: {} as { readonly [name: string]: unknown } }
 
-  /** `code` comes from `compileAnswer`. It does not run yet. `kit` is what it imports as 'splitbrain'. */
+  /**
+   * Prepares `code` from `compileAnswer` without running it. `kit` is the module it imports as `splitbrain`.
+   */
   constructor(code: string, limits: Limits, log: AnswerLog, kit = KIT) {
     this.realm = new Realm(limits, log)
     Object.freeze(this.realm.globals)
@@ -45,22 +49,24 @@ export class GuestModule {
     this.engine = this.realm.add(code, ANSWER_FILE, { require, module, exports: module.exports })
   }
 
-  /** Runs the file. Throws what `Realm.enter` throws. */
+  /** Runs the module's top-level code. Throws the same errors as `Realm.enter`. */
   load(): void {
     this.realm.enter(labelNumber(OUTSIDE), () => this.engine.run())
   }
 
-  /** The names of all exports. Call it inside `realm.enter`. */
+  /** Returns the names of all exports. Must be called inside `realm.enter`. */
   names(): readonly string[] {
     return Object.keys(this.module.exports).map(String)
   }
 
-  /** The export itself. Call it inside `realm.enter`, and take only copies out. */
+  /**
+   * Returns an export without copying it. Must be called inside `realm.enter`, and only copies may escape.
+   */
   exportNamed(name: string): unknown {
     return this.module.exports[name]
   }
 
-  /** The first few names of exports, sorted. Call it inside `realm.enter`. */
+  /** The first few export names in sorted order. Must be read inside `realm.enter`. */
   get someNames(): readonly string[] {
     if (types.isProxy(this.module.exports)) return []
     return Object.keys(this.module.exports).filter(isShortName).sort().slice(0, MAX_NAMES)

@@ -1,4 +1,4 @@
-/** guestNode: makes a node that guest code exports usable as one of ours. Only copies of its values come out. */
+/** Wraps a node exported by guest code so that the host can run it, copying all values that cross over. */
 import { types } from 'node:util'
 import { canonicalJson } from '../base/canonical.ts'
 import type { AnyNode, Body, Context, OperationId } from '../node/node.ts'
@@ -7,24 +7,28 @@ import { guestContext } from './guestContext.ts'
 import type { GuestModule } from './guestModule.ts'
 import { labelNumber } from './watchdog.ts'
 
-/** Why an export is not a node. */
+/** The reason an export can't be used as a node. */
 type NodeProblem =
-  /** `names` are a few names that the file does export. */
+  /** The export doesn't exist. `names` lists a few that do. */
   | { readonly kind: 'missing'; readonly names: readonly string[] }
-  /** `found` says what the export is instead: `a class`, `an object without "on"`. */
+  /** The export isn't a node. `found` describes it, for example as `a class`. */
   | { readonly kind: 'strange'; readonly found: string }
 
 type Handler = (...args: unknown[]) => unknown
 
 /**
- * The export of this name. Every handler runs inside the realm, where its state, messages and result are copied. A
- * getter or a proxy in them is an error. The handler cannot change what we give it for anybody else.
+ * Returns the named export as a node. Its handlers run inside the realm on copies of their state and
+ * messages, so they can't modify the host's values. A getter or proxy in a value that they produce is an
+ * error.
  */
 export function guestNode(module: GuestModule, name: string): AnyNode | NodeProblem {
   return nodeIn(module, name, () => module.exportNamed(name))
 }
 
-/** The same for the value that `read` returns. It runs inside the realm, and `name` is what errors call the node. */
+/**
+ * Like `guestNode`, but for the value returned by `read`, which runs inside the realm. `name` is used in
+ * errors.
+ */
 export function nodeIn(module: GuestModule, name: string, read: () => unknown): AnyNode | NodeProblem {
   const { realm } = module
   const found = realm.enter(labelNumber(`reading the export "${name}"`), () => {
@@ -54,7 +58,7 @@ export function nodeIn(module: GuestModule, name: string, read: () => unknown): 
     )
   return {
     start: inRealm('start', (ctx) =>
-      firstState(Reflect.apply(start, undefined, [guestContext(ctx as Context)])),
+      initialState(Reflect.apply(start, undefined, [guestContext(ctx as Context)])),
     ),
     on: table('on', found.on, onMessage),
     timers: table('timers', found.timers, onTimer),
@@ -79,39 +83,42 @@ function onTimer(handler: Handler): Handler {
 }
 
 /**
- * Gives the handler a copy of the draft, and then copies the result back into the draft. If the handler keeps its copy,
- * later changes to it have no effect.
+ * Passes a copy of the draft to the handler and then copies the result back into the draft. If the handler
+ * retains its copy, later changes to that copy have no effect.
  */
 function withDraft(draft: unknown, call: (copy: unknown) => unknown): unknown {
   if (draft instanceof Map) {
     const copy = new Map(draft)
     const result = call(copy)
-    const kept = copyData(copy, 'state') as Map<unknown, unknown>
+    const copied = copyData(copy, 'state') as Map<unknown, unknown>
     draft.clear()
-    for (const [key, item] of kept) draft.set(key, item)
+    for (const [key, item] of copied) draft.set(key, item)
     return resultOf(result)
   }
-  const ours = draft as Record<string, unknown>
-  const copy = { ...ours }
+  const target = draft as Record<string, unknown>
+  const copy = { ...target }
   const result = call(copy)
-  const kept = copyData(copy, 'state') as Record<string, unknown>
-  for (const key of Object.keys(ours)) delete ours[key]
-  Object.assign(ours, kept)
+  const copied = copyData(copy, 'state') as Record<string, unknown>
+  for (const key of Object.keys(target)) delete target[key]
+  Object.assign(target, copied)
   return resultOf(result)
 }
 
-/** Copies the first state. Returns anything else as it is, so that the engine reports it. */
-function firstState(state: unknown): unknown {
+/** Copies the initial state. A non-object is returned unchanged, so that the engine can reject it. */
+function initialState(state: unknown): unknown {
   return typeof state === 'object' && state !== null ? copyData(state, 'state') : state
 }
 
-/** Passes on `undefined` and `ctx.refuse()`. Replaces any other result by a harmless value, and the engine reports the mistake. */
+/**
+ * Passes primitives through, including `ctx.refuse()`. An object or function is replaced by an empty
+ * placeholder, which the engine reports as an error.
+ */
 function resultOf(result: unknown): unknown {
   if (typeof result === 'function') return {}
   return typeof result === 'object' && result !== null ? (Array.isArray(result) ? [] : {}) : result
 }
 
-/** What a value is that is not a node. Runs no code of the value. */
+/** Describes a value that isn't a node, without running guest code. */
 function describeValue(value: unknown): string {
   if (typeof value === 'function')
     return Function.prototype.toString.call(value).startsWith('class') ? 'a class' : 'a function'
@@ -123,7 +130,7 @@ function describeValue(value: unknown): string {
   return `an object whose "${group}" has something else than functions`
 }
 
-/** The value of a property. A getter, or a property of a proxy, counts as undefined. */
+/** Returns the value of an own data property, or undefined for a getter or a proxy. */
 export function dataProperty(value: unknown, key: string): unknown {
   if (typeof value !== 'object' || value === null || types.isProxy(value)) return undefined
   return Object.getOwnPropertyDescriptor(value, key)?.value

@@ -1,20 +1,23 @@
-/** Limits: how much time, memory and output an answer may use before it is stopped. */
+/** Defines the time, memory and output limits for an answer. */
 
 export interface Limits {
-  /** Turns of loops and calls in one handler call, or while the file is loaded. The same on every machine. */
+  /** The maximum loop iterations and calls per handler call or module load. It is machine-independent. */
   readonly fuel: number
-  /** How deeply calls may be nested. */
+  /** The maximum call depth. */
   readonly depth: number
-  /** Processor time of one handler call, or of loading the file. It restarts when memory grows by a quarter of `heapMb`. */
+  /**
+   * The CPU time per handler call or module load. The clock restarts when memory grows by a quarter of
+   * `heapMb`.
+   */
   readonly enteredMs: number
-  /** Processor time of one check, with its searches. */
+  /** The CPU time per check, including its searches. */
   readonly checkMs: number
-  /** Real time of the whole run, from the moment when the fork gets the answer. */
+  /** The wall-clock time for the whole run, measured from when the fork receives the answer. */
   readonly totalMs: number
   readonly heapMb: number
-  /** All memory of the process, also outside the heap. */
+  /** The total memory of the process, including memory outside the heap. */
   readonly rssMb: number
-  /** How many lines and characters of `console.log` are kept. The rest is only counted. */
+  /** The number of `console.log` lines and characters to retain. Further lines are only counted. */
   readonly logLines: number
   readonly logChars: number
 }
@@ -31,5 +34,5 @@ export const DEFAULT_LIMITS: Limits = {
   logChars: 20_000,
 }
 
-/** The largest file that an answer may have. */
+/** The maximum size of one source file in an answer. */
 export const MAX_SOURCE_BYTES = 64 * 1024

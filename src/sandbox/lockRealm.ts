@@ -1,14 +1,14 @@
-/** lockRealm: freezes the built-in objects of JavaScript for the whole process, for good. */
+/** Permanently freezes JavaScript's built-in objects for the whole process. */
 import 'ses'
-import { hideOurFrames } from './hideOurFrames.ts'
+import { hideHostFrames } from './hideHostFrames.ts'
 
 let isLocked = false
 
-/** Call it before any guest code runs. It takes about 20 ms; a second call does nothing. */
+/** Locks down the process, which takes about 20 ms. Must be called before any guest code runs. Idempotent. */
 export function lockRealm(): void {
   if (isLocked) return
   isLocked = true
-  // Without this function guest code can make no promise, and so no code that runs after its call has returned.
+  // `Array.fromAsync` would let guest code create a promise, and so run code after its call has returned.
   Reflect.deleteProperty(Array, 'fromAsync')
   lockdown({
     errorTaming: 'safe',
@@ -19,5 +19,5 @@ export function lockRealm(): void {
     overrideTaming: 'severe',
     reporting: 'none',
   })
-  hideOurFrames()
+  hideHostFrames()
 }

@@ -1,4 +1,4 @@
-/** onlyOwnFiles: what an answer may import. */
+/** Provides the esbuild plugin that restricts what an answer may import. */
 import { realpathSync, statSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, relative, resolve, sep } from 'node:path'
@@ -7,7 +7,7 @@ import { decodeText } from '../base/decodeText.ts'
 import { MAX_SOURCE_BYTES } from './limits.ts'
 import { placeOfOffset } from './readSourceMap.ts'
 
-/** Allows only imports of `splitbrain` and of files in the answer's own folder. */
+/** Returns a plugin that allows imports only of `splitbrain` and of files in the answer's folder. */
 export function onlyOwnFiles(entry: string, folder: string): Plugin {
   return {
     name: 'only-own-files',
@@ -62,13 +62,14 @@ function resolveImport(args: OnResolveArgs, folder: string) {
     statSync(candidate, { throwIfNoEntry: false })?.isFile(),
   )
   if (file === undefined) return { errors: [{ text: `there is no file "${args.path}"` }] }
-  // A symbolic link may lead out of the folder.
+  // A symbolic link could point outside the folder.
   return realpathSync(file).startsWith(realpathSync(folder) + sep) ? { path: file } : outside
 }
 
 /**
- * The first line, from 1, that is a Markdown fence: somebody has pasted a whole answer of a chat. Null if there is none.
- * Without this, a file between two fences is one long template text, which compiles.
+ * Returns the 1-based line of the first Markdown code fence, or null if there is none. Fences usually come
+ * from pasting a chat response. The compiler wouldn't reject them, because it parses the fenced code as a
+ * template literal.
  */
 function fenceLine(text: string): number | null {
   const code = text.replace(/\/\*.*?\*\//gs, (comment) => comment.replace(/[^\n]/g, ' '))

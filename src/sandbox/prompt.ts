@@ -1,4 +1,4 @@
-/** Prompt: runs TypeScript line by line in one realm, where names stay declared. */
+/** Evaluates TypeScript line by line in a single realm, so that declarations persist between lines. */
 import { type Value, ValueProblem } from '../base/canonical.ts'
 import type { AnswerLog } from './answerLog.ts'
 import { copyData, textOf } from './copyData.ts'
@@ -9,31 +9,35 @@ import type { LinePlace, ReadyLine } from './readLine.ts'
 import { OutOfFuel, Realm } from './realm.ts'
 import { labelNumber } from './watchdog.ts'
 
-/** What a line may use: data, which is copied, or a function that gets and returns copies. */
+/**
+ * A value provided to the prompt: data, which is copied, or a function whose arguments and result are copied.
+ */
 type PromptValue = Value | ((...args: Value[]) => Value | undefined)
 
 export type LineOutcome =
-  /** `value` is null if the result is not plain data, such as a function. `text` then describes it. */
+  /** `value` is null if the result isn't plain data, such as a function. `text` still describes it. */
   | { readonly kind: 'value'; readonly value: Value; readonly text: string }
   /** A declaration, or an expression without a value. */
   | { readonly kind: 'nothing' }
-  /** `place` is null if the mistake is not in this line. */
+  /** `place` is null if the error wasn't thrown from this line. */
   | { readonly kind: 'threw'; readonly message: string; readonly place: LinePlace | null }
 
 /**
- * Runs lines that `readLine` made. How to use it:
+ * Runs lines compiled by `readLine`:
  *
- *     // in any process; esbuild works better in one that is not locked
- *     const line = await readLine(typed, names)          // a mistake has its place and advice
- *     // in an entry of its own (cli/build/build.mjs, ENTRIES), because the first Prompt locks the whole process for good
- *     const prompt = new Prompt(DEFAULT_LIMITS, log)     // console.log writes to the log
+ *     // In any process, preferably one that isn't locked down, where esbuild works better:
+ *     const line = await readLine(typed, names)       // an error comes with a position and advice
+ *     // In a separate entry point (`ENTRIES` in cli/build/build.mjs), because the first `Prompt`
+ *     // permanently locks down the whole process:
+ *     const prompt = new Prompt(DEFAULT_LIMITS, log)  // `console.log` writes to `log`
  *     prompt.give('leader', 'n1')
- *     prompt.give('request', (to, body) => ...)          // arguments and result are copied
+ *     prompt.give('request', (to, body) => ...)       // the arguments and result are copied
  *     const outcome = prompt.run(line)
- *     names = prompt.names                               // for the next readLine
+ *     names = prompt.names                            // for the next `readLine`
  *
- * A line runs with fuel, so an endless loop is stopped and its place is known. Fuel does not stop long work inside a
- * built-in, such as a huge sort. The caller needs a clock, and must end the thread from outside.
+ * Each line has limited fuel, so an infinite loop is stopped and its position is reported. Fuel can't
+ * interrupt a slow built-in, such as a huge sort, so the caller must also enforce a timeout by terminating
+ * the thread.
  */
 export class Prompt {
   private readonly realm: Realm
@@ -44,24 +48,24 @@ export class Prompt {
     this.realm = new Realm(limits, log)
   }
 
-  /** The names that lines have declared or that `give` has added. They hide built-in names. */
+  /** The names declared by earlier lines or added by `give`. They shadow built-in names. */
   get names(): readonly string[] {
     return [...this.declared]
   }
 
-  /** Adds a name to the scope, or changes its value. */
+  /** Defines a name in the scope, or replaces its value. */
   give(name: string, value: PromptValue): void {
-    this.keep(name, typeof value === 'function' ? exposeFunction(value) : copyData(value, name))
+    this.define(name, typeof value === 'function' ? exposeFunction(value) : copyData(value, name))
   }
 
-  /** Runs a line. Never throws because of what the line does. */
+  /** Runs a line. Errors in the line are returned as an outcome and never thrown. */
   run(line: ReadyLine): LineOutcome {
     const { realm } = this
     realm.outOfFuel = null
     const file = `splitbrain-line-${++this.count}.js`
     try {
       const engine = realm.add(line.code, file, {})
-      for (const name of line.declares) this.keep(name, undefined)
+      for (const name of line.declares) this.define(name, undefined)
       return realm.enter(labelNumber('the line'), () => outcomeOf(engine.run()))
     } catch (error) {
       if (error instanceof OutOfFuel)
@@ -72,7 +76,7 @@ export class Prompt {
     }
   }
 
-  private keep(name: string, value: unknown): void {
+  private define(name: string, value: unknown): void {
     this.declared.add(name)
     Object.defineProperty(this.realm.globals, name, {
       value,
@@ -105,7 +109,7 @@ function outcomeOf(result: unknown): LineOutcome {
   }
 }
 
-/** The place of the first stack frame that belongs to this line. */
+/** Returns the position of the first stack frame that belongs to this line. */
 function placeIn(stack: string, file: string, { places }: ReadyLine): LinePlace | null {
   const [, lineText, columnText] = new RegExp(`${file}:(\\d+):(\\d+)`).exec(stack) ?? []
   const [line, column] = [Number(lineText), Number(columnText)]

@@ -1,4 +1,4 @@
-/** readLine: compiles a line of TypeScript that was typed at a prompt, or finds the mistake in it. */
+/** Compiles a line of TypeScript typed at a prompt, or reports its first error. */
 import type { Message } from 'esbuild'
 import type MagicString from 'magic-string'
 import { lookalikeInMistake, lookalikeText } from '../base/lookalike.ts'
@@ -7,23 +7,23 @@ import { esbuild } from './esbuild.ts'
 import { NAMES } from './globals.ts'
 import { placeOfOffset, readSourceMap } from './readSourceMap.ts'
 
-/** A place in the typed text. Line and column count from 1. */
+/** A 1-based position in the typed text. */
 export interface LinePlace {
   readonly line: number
   readonly column: number
 }
 
-/** A line that can run. It is plain data, so that another thread can run it. */
+/** A compiled line. It is plain data, so that another thread can run it. */
 export interface ReadyLine {
   readonly kind: 'ready'
   readonly code: string
-  /** The names that it declares. */
+  /** The names that the line declares. */
   readonly declares: readonly string[]
-  /** The built-in names that its code may use. */
+  /** The built-in names that the line may use. */
   readonly names: readonly string[]
-  /** The places at which the line can run out of fuel. */
+  /** The positions at which the line can run out of fuel. */
   readonly sites: readonly (LinePlace | null)[]
-  /** Line and column in `code`, then in the typed text. Sorted. */
+  /** A sorted mapping from a line and column in `code` to a line and column in the typed text. */
   readonly places: readonly (readonly [number, number, number, number])[]
 }
 
@@ -34,15 +34,15 @@ export interface LineMistake extends LinePlace {
 }
 
 /**
- * Reads one or more lines. `declared` are the names that earlier lines have declared; they hide built-in names. Names
- * declared at the top level become properties of the scope, so that a later line can declare them again or assign to a
- * `const`. The value of the last expression is the value of the line.
+ * Compiles one or more lines. `declared` lists the names from earlier lines, which shadow built-in names.
+ * Top-level declarations become properties of the scope, so a later line can redeclare them or assign to a
+ * `const`. The result of the line is the value of its last expression.
  */
 export async function readLine(
   source: string,
   declared: readonly string[] = [],
 ): Promise<ReadyLine | LineMistake> {
-  // People who type `{ a: 1 }` nearly always mean an object, not a block.
+  // At a prompt, `{ a: 1 }` almost always means an object literal and not a block.
   if (source.trimStart().startsWith('{')) {
     const asValue = await read(`(${source.trimEnd().replace(/;$/, '')}\n)`, 1, declared)
     if (asValue.kind === 'ready') return asValue
@@ -50,7 +50,7 @@ export async function readLine(
   return read(source, 0, declared)
 }
 
-/** `shift` is how many characters the caller has put before the first line. */
+/** Compiles `source`. `shift` is the number of characters that the caller prepended to the first line. */
 async function read(
   source: string,
   shift: number,
@@ -97,7 +97,7 @@ async function read(
   const addedFuel = () => {
     const names = NAMES.filter((name) => !hidden.has(name))
     const added = addFuel(code, names, (tree, text) => {
-      declares = keepNames(tree, text)
+      declares = rewriteTopLevel(tree, text)
     })
     return { ...added, names }
   }
@@ -122,13 +122,16 @@ async function read(
   }
 }
 
-/** The compiler speaks of a file, which nobody has who types a line. */
+/** Rewords esbuild's "end of file" message, which makes no sense at a prompt. */
 function plainMessage(message: string): string {
   return message === 'Unexpected end of file' ? 'something is missing at the end' : message
 }
 
-/** Turns declarations at the top level into assignments to the scope, and returns the last expression. */
-function keepNames(tree: Tree, text: MagicString): string[] {
+/**
+ * Rewrites top-level declarations as assignments to the scope and makes the code return its last expression.
+ * Returns the declared names.
+ */
+function rewriteTopLevel(tree: Tree, text: MagicString): string[] {
   const statements = tree['body'] as readonly Tree[]
   const names: string[] = []
   for (const statement of statements)
@@ -145,7 +148,7 @@ function keepNames(tree: Tree, text: MagicString): string[] {
       names.push(name)
       text.prependRight(statement.start, `;(${name}=`)
       text.appendLeft(statement.end, ');')
-      // JavaScript declares functions before the first statement runs.
+      // Hoist function declarations, as JavaScript does.
       if (statement.type === 'FunctionDeclaration' && statement.start > 0)
         text.move(statement.start, statement.end, 0)
     }

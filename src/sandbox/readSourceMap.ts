@@ -1,4 +1,4 @@
-/** readSourceMap: leads from compiled code back to its source. Lines and columns count from 1. */
+/** Maps positions in compiled code back to the source, using 1-based lines and columns. */
 import { SourceMap, type SourceMapPayload } from 'node:module'
 
 interface Original {
@@ -7,7 +7,7 @@ interface Original {
   readonly column: number
 }
 
-/** The line and column of an offset in a text. */
+/** Converts an offset in `text` to a line and column. */
 export function placeOfOffset(
   text: string,
   offset: number,
@@ -16,7 +16,9 @@ export function placeOfOffset(
   return { line: before.length, column: before.at(-1)!.length + 1 }
 }
 
-/** Returns a function from a place in esbuild's output to the place in its input. The first call parses the map. */
+/**
+ * Returns a function that maps a position in esbuild's output to its source. The map is parsed on first use.
+ */
 export function readSourceMap(mapText: string): (line: number, column: number) => Original | null {
   let map: SourceMap | null = null
   return (line, column) => {

@@ -1,4 +1,4 @@
-/** Realm: runs guest code, which is code that we did not write, apart from our own objects. */
+/** Runs untrusted guest code in isolation from the host's objects. */
 import { ValueProblem } from '../base/canonical.ts'
 import { grouped } from '../base/verdict.ts'
 import type { AnswerLog } from './answerLog.ts'
@@ -9,57 +9,61 @@ import type { Limits } from './limits.ts'
 import { lockRealm } from './lockRealm.ts'
 import { labelText, runTimed } from './watchdog.ts'
 
-/** Runs code that `addFuel` made. */
+/** Runs code instrumented by `addFuel`. */
 export interface Engine {
-  /** Fills up the fuel before a call from outside. */
+  /** Resets the fuel and the call depth limit before the host calls into guest code. */
   fill(fuel: number, depth: number): void
   run(): unknown
 }
 
-/** The place at which guest code was stopped, and the limit that it reached. */
+/** The location at which guest code was stopped and the limit that it exceeded. */
 export interface FuelStop {
-  /** The call from outside in which the code ran. */
+  /** The label of the host call during which the code was running. */
   readonly label: string
-  /** A number by which `CompiledAnswer.placeOfSite` finds the line; -1 if no line was being run. */
+  /** The site index for `CompiledAnswer.placeOfSite`, or -1 if no particular line was running. */
   readonly site: number
-  /** What there was too much of: turns of loops and calls, calls within calls, or values in a state. */
+  /**
+   * The exceeded limit: loop iterations and calls (`turns`), call depth, or the number of values in a state.
+   */
   readonly limit: 'turns' | 'depth' | 'values'
-  /** How much of it is allowed. */
-  readonly most: number
+  /** The value of the limit. */
+  readonly max: number
 }
 
 const MESSAGES = {
-  turns: (most: string) => `it had not returned after ${most} turns of loops and calls`,
-  depth: (most: string) => `functions called each other ${most} deep and none had returned`,
-  values: (most: string) => `it left a state with more than ${most} values`,
+  turns: (max: string) => `it had not returned after ${max} turns of loops and calls`,
+  depth: (max: string) => `functions called each other ${max} deep and none had returned`,
+  values: (max: string) => `it left a state with more than ${max} values`,
 }
 
-/** Guest code ran out of fuel, or made so much that it would take too long to go on. */
+/** Thrown if guest code runs out of fuel or produces a value that is too large to process. */
 export class OutOfFuel extends Error {
   override readonly name = 'OutOfFuel'
   constructor(readonly stop: FuelStop) {
-    super(MESSAGES[stop.limit](grouped(stop.most)))
+    super(MESSAGES[stop.limit](grouped(stop.max)))
   }
 }
 
 const NO_SITE = -1
 
-/** A realm has its own globals, shares only frozen values with other realms, and has one way in: `enter`. */
+/**
+ * An isolated global scope that shares only frozen values with other realms. `enter` is its only entry point.
+ */
 export class Realm {
-  /** Set when the code has run out of fuel. It then does not run again, unless `isReused`. */
+  /** Non-null once the code has run out of fuel. The code then never runs again, unless `isReused` is set. */
   outOfFuel: OutOfFuel | null = null
-  /** True if the code may run again after it has run out of fuel, because other people's work depends on it. */
+  /** Whether the code may run again after running out of fuel, because unrelated work also depends on it. */
   isReused = false
-  /** Where each line of the code comes from, if errors are to end with the place. */
+  /** The source location of each line of the code. If set, error messages end with the location. */
   places: readonly (string | null)[] = []
-  /** The global object. It has only an `eval` that throws, and what the caller puts there. */
+  /** The global object. It contains only an `eval` that throws and whatever the caller adds. */
   readonly globals: object
   private readonly compartment: Compartment
   private readonly scope: Readonly<Record<string, unknown>>
   private readonly engines: Engine[] = []
   private label = 0
 
-  /** Locks the whole process if it is not locked yet. */
+  /** Creates a realm, first locking down the whole process if necessary. */
   constructor(
     private readonly limits: Limits,
     log: AnswerLog,
@@ -78,7 +82,10 @@ export class Realm {
     })
   }
 
-  /** Evaluates code made by `addFuel`, and does not run it yet. The code sees the language and `more`. Throws `GuestError`. */
+  /**
+   * Evaluates code instrumented by `addFuel` without running it. The code can access the allowed built-ins
+   * and the names in `more`. Throws `GuestError` if evaluation fails.
+   */
   add(code: string, file: string, more: { readonly [name: string]: unknown }): Engine {
     try {
       const evaluate: unknown = this.compartment.evaluate(`${code}\n//# sourceURL=${file}`)
@@ -91,9 +98,9 @@ export class Realm {
   }
 
   /**
-   * The one way in: touch values of this realm only inside `run`, and return only copies. Fills up the fuel and
-   * starts the clock. What is thrown inside comes out as `GuestError`, `OutOfFuel` or `ValueProblem`. After
-   * `OutOfFuel` nothing runs again, unless the caller sets `outOfFuel` to null.
+   * Refills the fuel, starts the watchdog's clock and calls `run`. Guest values may be accessed only inside
+   * `run`, which must return only copies. Errors are rethrown as `GuestError`, `OutOfFuel` or `ValueProblem`.
+   * After `OutOfFuel`, every call throws until `outOfFuel` is reset to null.
    */
   enter<T>(label: number, run: () => T): T {
     if (this.isReused) this.outOfFuel = null
@@ -110,7 +117,7 @@ export class Realm {
             label: labelText(label),
             site: NO_SITE,
             limit: 'values',
-            most: MAX_PARTS,
+            max: MAX_PARTS,
           })
         throw this.outOfFuel ?? translateError(error, this.places)
       }
@@ -119,11 +126,13 @@ export class Realm {
     })
   }
 
-  /** Called by the code itself. The code may catch the error; `enter` still throws `outOfFuel`. */
+  /**
+   * Called by the instrumented code at a limit. Even if guest code catches the error, `enter` still throws.
+   */
   private stop(site: number, deep: boolean): never {
     const { fuel, depth } = this.limits
-    const [limit, most] = deep ? (['depth', depth] as const) : (['turns', fuel] as const)
-    this.outOfFuel ??= new OutOfFuel({ label: labelText(this.label), site, limit, most })
+    const [limit, max] = deep ? (['depth', depth] as const) : (['turns', fuel] as const)
+    this.outOfFuel ??= new OutOfFuel({ label: labelText(this.label), site, limit, max })
     throw new RangeError(this.outOfFuel.message)
   }
 }
@@ -132,14 +141,17 @@ function languageGlobals(from: object): Record<string, unknown> {
   return Object.fromEntries(LANGUAGE.map((name) => [name, Reflect.get(from, name)]))
 }
 
-/** Empties the global object: code sees only what its wrapper is given, and any other name throws. */
+/**
+ * Empties the global object, so that code sees only the names passed to its wrapper and any other name
+ * throws.
+ */
 function removeGlobals(globals: object): void {
   for (const name of Reflect.ownKeys(globals)) Reflect.deleteProperty(globals, name)
   Reflect.set(globals, 'eval', unavailable('eval', EVAL_ADVICE))
   Object.setPrototypeOf(globals, UNKNOWN_NAMES)
 }
 
-/** Without this prototype every unknown name would be `undefined`, and nobody would notice a typing mistake. */
+/** A prototype that throws for unknown names. Without it they would evaluate to `undefined`, hiding typos. */
 const UNKNOWN_NAMES: object = new Proxy(Object.freeze(Object.create(null)), {
   has: (_target, key) => typeof key === 'string',
   get(_target, key) {
@@ -153,7 +165,7 @@ const UNKNOWN_NAMES: object = new Proxy(Object.freeze(Object.create(null)), {
 
 let shared: { readonly Math: typeof Math } | null = null
 
-/** Frozen values without state. They are made once, because every check has a realm of its own. */
+/** Returns the frozen, stateless globals. They are cached because every check creates a new realm. */
 function sharedGlobals(): { readonly Math: typeof Math } {
   shared ??= harden({ ...unavailableNames(), Math: tameMath() })
   return shared
@@ -165,7 +177,7 @@ function unavailableNames(): Record<string, unknown> {
   )
 }
 
-/** A value that throws the advice whenever it is used. */
+/** Returns a placeholder that throws an error with `advice` whenever it is used. */
 function unavailable(name: string, advice: string): unknown {
   const refuse = () => throwUnavailable(name, advice)
   // The target is a class, because a proxy of an arrow function cannot be constructed.

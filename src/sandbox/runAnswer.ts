@@ -1,25 +1,25 @@
-/** runAnswer: runs a compiled answer in a fork of its own, within limits, and says how the fork ended. */
+/** Runs a compiled answer in its own fork, enforces its limits, and reports why the fork exited. */
 import type { AnswerRequest } from './answerRequest.ts'
 import type { Ending } from './ending.ts'
 import type { Fork, ForkSupply } from './fork.ts'
 import type { Limits } from './limits.ts'
 
-/** An answer to run, and the host's side of the conversation with its fork. */
+/** An answer to run, along with the host's side of the communication with its fork. */
 export interface Program<Input, Request extends object, Message> {
   readonly code: string
   readonly forks: ForkSupply<Request | AnswerRequest<Input>, Message>
-  /** Plain data for the fork. */
+  /** Plain data to send to the fork. */
   readonly input: Input
-  /** Called for every message of the fork. It may end the fork. */
+  /** Called for every message from the fork. May kill the fork. */
   onMessage(message: Message, fork: Fork<Request, Message>): void
-  /** Works with the fork. When the promise settles, the fork is ended. */
+  /** Performs the host's work with the fork. The fork is killed when the returned promise settles. */
   drive(fork: Fork<Request, Message>): Promise<unknown>
 }
 
 /**
- * Runs the program. It never rejects because of what the answer does, and the fork is gone when it settles.
- * `dismissed` means that the work was done. Inside the fork a locked realm and fuel limit the answer (`Realm`); a
- * second thread limits its time and memory (`watchdog.mjs`).
+ * Runs the program and returns the fork's exit reason, where `dismissed` means that the work completed. The
+ * answer's behavior never causes a rejection. Inside the fork, `Realm` isolates the answer and meters its
+ * fuel, and a second thread (`watchdog.mjs`) limits its time and memory.
  */
 export async function runAnswer<Input, Request extends object, Message>(
   program: Program<Input, Request, Message>,

@@ -1,22 +1,23 @@
 /**
- * The watchdog: a thread in the fork. It ends the fork when one call of the answer's code or one piece of work takes
- * too long, when memory runs out, or when the parent process is gone. Plain JavaScript: it must start without a loader.
+ * The watchdog thread, which kills its fork on a timeout, on excessive memory use, or if the parent exits.
+ *
+ * It is plain JavaScript because it must start without a loader.
  */
 import { writeSync } from 'node:fs'
 import process from 'node:process'
 import { workerData } from 'node:worker_threads'
 
 const POLL_MS = 20
-/** How much memory the process used when the watchdog last reported it. */
+/** The process's memory use at the time of the last report. */
 let reportedMb = process.memoryUsage.rss() / 1024 / 1024
-/** A clock runs out at its limit of processor time, or when this many times the limit has passed in real time. */
+/** A clock also expires when the elapsed wall-clock time exceeds its CPU time limit by this factor. */
 const WALL_FACTOR = 8
 const { control, labels, limits, channel, parent } = workerData
 const words = new Int32Array(control)
 
 /**
- * Each clock measures how long its slot has held the same number. It counts processor time, because on a busy machine
- * a handler can wait a second for the processor.
+ * The clocks for one call into the answer and for one unit of work. Each measures how long its slot has held
+ * the same value. They use CPU time, because on a busy machine a handler may wait a second to be scheduled.
  */
 const call = { slot: 0, limit: limits.enteredMs, kind: 'hung', value: 0, since: 0, cpuSince: 0 }
 const work = { slot: 2, limit: limits.checkMs, kind: 'overtime', value: 0, since: 0, cpuSince: 0 }
@@ -36,22 +37,22 @@ setInterval(() => {
   }
   const usedMb = process.memoryUsage.rss() / 1024 / 1024
   if (usedMb > limits.rssMb) end({ kind: 'memory', label: label() })
-  // V8 ends the process at the limit of its heap and does not say which code ran. So name the code before that.
+  // At its heap limit V8 aborts without saying which code was running, so report the label in advance.
   if (usedMb - reportedMb > limits.heapMb / 4) {
     reportedMb = usedMb
-    if (Atomics.load(words, 0) !== 0) tell({ kind: 'memoryGrew', label: label() })
-    // Restart the clock of the call: on a slow machine it would run out before the memory does.
+    if (Atomics.load(words, 0) !== 0) send({ kind: 'memoryGrew', label: label() })
+    // Restart the call's clock, or a slow machine would report a timeout before memory runs out.
     Object.assign(call, { since: now, cpuSince: cpu })
   }
 }, POLL_MS)
 
-/** The processor time that the whole process has used. */
+/** Returns the CPU time used by the whole process. */
 function cpuMs() {
   const { user, system } = process.cpuUsage()
   return (user + system) / 1000
 }
 
-/** The label of the code that the answer runs now. */
+/** Returns the label of the guest code that is currently running. */
 function label() {
   const length = Atomics.load(words, 3)
   const text = new TextDecoder().decode(new Uint8Array(labels).slice(0, length))
@@ -59,16 +60,16 @@ function label() {
 }
 
 /** @param {object} message */
-function tell(message) {
+function send(message) {
   try {
     writeSync(channel, `${JSON.stringify(message)}\n`)
   } catch {
-    // The host is gone, or the channel is full. The watchdog must go on in both cases.
+    // The host has exited or the channel is full. Either way, the watchdog must keep running.
   }
 }
 
 /** @param {object} ending */
 function end(ending) {
-  tell({ kind: 'ended', ending })
+  send({ kind: 'ended', ending })
   process.kill(process.pid, 'SIGKILL')
 }

@@ -1,8 +1,8 @@
-/** watchdog: starts the watchdog thread in the fork, and tells it when the answer's code runs. Its clock runs only then. */
+/** Starts the fork's watchdog thread and signals to it when guest code is running. */
 import process from 'node:process'
 import { Worker } from 'node:worker_threads'
 import type { Limits } from './limits.ts'
-import { CHANNEL } from './tellHost.ts'
+import { CHANNEL } from './sendToHost.ts'
 
 const MAX_LABEL_BYTES = 16_384
 const ENTERED = 0
@@ -16,16 +16,16 @@ const words = new Int32Array(control)
 const labels: string[] = []
 let depth = 0
 let entries = 0
-let pieces = 0
+let workUnits = 0
 
-/** Starts the watchdog. Call it once, before the answer is loaded. */
+/** Starts the watchdog. Must be called once, before the answer is loaded. */
 export function startWatchdog(limits: Limits): void {
   const file = new URL('./watchdog.mjs', import.meta.url)
   const workerData = { control, labels: labelBytes, limits, channel: CHANNEL, parent: process.ppid }
   new Worker(file, { workerData, execArgv: [], stdin: false }).unref()
 }
 
-/** Runs a piece of the answer's code under the clock. If it does not return, its label is reported. */
+/** Runs guest code under the watchdog's clock. If the code times out, the watchdog reports `label`. */
 export function runTimed<T>(label: number, run: () => T): T {
   if (depth++ === 0) {
     Atomics.store(words, LABEL, label)
@@ -39,12 +39,12 @@ export function runTimed<T>(label: number, run: () => T): T {
   }
 }
 
-/** True while the answer's code runs. */
+/** Returns whether guest code is currently running. */
 export function isRunning(): boolean {
   return depth > 0
 }
 
-/** The number of a label, which the watchdog can look up. */
+/** Interns a label in memory shared with the watchdog and returns its index, or 0 if the table is full. */
 export function labelNumber(label: string): number {
   const known = labels.indexOf(label)
   if (known >= 0) return known
@@ -56,8 +56,8 @@ export function labelNumber(label: string): number {
   return labels.length - 1
 }
 
-/** Numbers labels from 0 again, for another answer. */
-export function forgetLabels(): void {
+/** Clears the label table for the next answer. */
+export function clearLabels(): void {
   labels.length = 0
   Atomics.store(words, LABEL_BYTES, 0)
 }
@@ -66,9 +66,9 @@ export function labelText(label: number): string {
   return labels[label] ?? ''
 }
 
-/** Starts the clock that limits one piece of work, such as a check. */
+/** Starts the clock that limits one unit of work, such as a check. */
 export function startWorkClock(): void {
-  Atomics.store(words, WORK, ++pieces)
+  Atomics.store(words, WORK, ++workUnits)
 }
 
 export function stopWorkClock(): void {

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import process from 'node:process'
 import { expect, test } from 'vitest'
 import { DEFAULT_LIMITS } from '../../src/sandbox/limits.ts'
-import { CHANNEL } from '../../src/sandbox/tellHost.ts'
+import { CHANNEL } from '../../src/sandbox/sendToHost.ts'
 
 /**
  * How an endless call ends that takes 4 MB in each of its first rounds. A round lasts 50 ms of processor time on every

@@ -1,13 +1,13 @@
-/** applyDiff: changes a solution by a diff from `hidden/wrong.md` or `hidden/equivalent.md`. */
+/** Applies a diff from `hidden/wrong.md` or `hidden/right.md` to a solution. */
 import { nearest } from '../../scenario/words.ts'
 import type { SourceFile } from '../solution.ts'
 import { SourceLines } from './sourceLines.ts'
 
-/** The diff does not fit the solution. The message is one sentence. */
+/** Thrown if a diff doesn't apply to the solution. The message is one sentence. */
 export class DiffProblem extends Error {
   override readonly name = 'DiffProblem'
   constructor(
-    /** The line of the diff, from 0. */
+    /** The 0-based line within the diff. */
     readonly line: number,
     message: string,
     readonly next: string,
@@ -17,9 +17,10 @@ export class DiffProblem extends Error {
 }
 
 /**
- * Returns all files of the solution with the changes of the diff. A hunk begins with a line `@@`; the first hunk may
- * leave it out. The solution must have the old lines of a hunk exactly once, or once in the part that a line such as
- * `@@ coordinator.on.vote` names. Blank lines and indents do not matter. Throws `DiffProblem`.
+ * Returns all files of the solution with the diff applied. Each hunk starts with an `@@` line, which is
+ * optional for the first hunk. A hunk's old lines must occur exactly once in the solution, or in the scope
+ * named by a header such as `@@ coordinator.on.vote`. Blank lines and indentation are ignored. Throws
+ * `DiffProblem` if the diff doesn't apply.
  */
 export function applyDiff(files: readonly SourceFile[], diff: string): readonly SourceFile[] {
   const sources = files.map(({ name, text }) => ({ name, lines: new SourceLines(text) }))
@@ -31,14 +32,14 @@ export function applyDiff(files: readonly SourceFile[], diff: string): readonly 
 }
 
 interface DiffLine {
-  /** `-` is removed, `+` is added, and a space stays. */
+  /** `-` for a removed line, `+` for an added line, and a space for context. */
   readonly sign: '-' | '+' | ' '
   readonly text: string
-  /** From 0. */
+  /** The 0-based line within the diff. */
   readonly line: number
 }
 
-/** Lines that follow each other in the solution. `label` is the text after `@@`. */
+/** A change to consecutive lines of the solution. `label` is the text after `@@`. */
 interface Hunk {
   readonly label: string
   readonly lines: readonly DiffLine[]
@@ -49,7 +50,7 @@ interface Source {
   readonly lines: SourceLines
 }
 
-/** The change that a hunk makes to one file. Line numbers count from 0. */
+/** The change that a hunk makes to one file. Line numbers are 0-based. */
 interface Edit {
   readonly file: string
   readonly removed: readonly number[]
@@ -62,19 +63,21 @@ function hunksOf(diff: string): readonly Hunk[] {
   for (const [line, text] of all.entries()) {
     if (isGitHeader(text, all[line - 1] ?? '', all[line + 1] ?? '')) continue
     const label = /^@@(.*)$/.exec(text)?.[1]
-    // Git writes `@@ -12,7 +12,6 @@`. The line numbers may be out of date, and the lines themselves are enough.
+    // Ignore Git's line ranges (`@@ -12,7 +12,6 @@`). They may be outdated, and the text is enough to match.
     if (label !== undefined) hunks.push({ label: label.replace(/^ -\d.*@@.*/, '').trim(), lines: [] })
     else {
       if (hunks.length === 0) hunks.push({ label: '', lines: [] })
       const sign = text.startsWith('-') ? '-' : text.startsWith('+') ? '+' : ' '
-      // A line that stays should begin with a space. Authors forget it.
+      // Accept context lines without the leading space, which authors often forget.
       hunks.at(-1)!.lines.push({ sign, text: /^[-+\s]/.test(text) ? text.slice(1) : text, line })
     }
   }
   return hunks
 }
 
-/** Lines that only `git diff` writes: the names of the files and their versions, and the note that a file has no final newline. */
+/**
+ * Returns whether a line is `git diff` metadata: a file name, an index line, or the missing-newline marker.
+ */
 function isGitHeader(text: string, before: string, after: string): boolean {
   return (
     /^(?:diff --git |index [\da-f]+\.\.|\\ )/.test(text) ||
@@ -100,7 +103,7 @@ function editOf({ label, lines }: Hunk, sources: readonly Source[]): Edit {
   return changeAt(chosen[0]!.source, chosen[0]!.rows, lines)
 }
 
-/** `start.ts coordinator.on.vote (2)`: a file, a named part and a number. Each of them may be missing. */
+/** Parses a label such as `start.ts coordinator.on.vote (2)` into an optional file, scope and occurrence. */
 function readLabel(label: string, sources: readonly Source[], line: number) {
   const words = label.split(/\s+/).filter((word) => word !== '')
   const number = /^\((\d+)\)$/.exec(words.at(-1) ?? '')?.[1]
@@ -121,13 +124,13 @@ function readLabel(label: string, sources: readonly Source[], line: number) {
   return { place, nth: number === undefined ? null : Number(number), among }
 }
 
-/** Names the first old line that the solution does not have, or does not have after the lines before it. */
+/** Builds the error for the first old line that is missing from the solution or is out of sequence. */
 function missingLine(old: readonly DiffLine[], place: string, among: readonly Source[]): DiffProblem {
   const words = old.map(({ text }) => text)
   const isThere = (count: number) =>
     among.some(({ lines }) => lines.find(words.slice(0, count), place).length > 0)
   const at = old.findIndex((_, i) => !isThere(i + 1))
-  // If all lines are there, the number in the label is too high.
+  // If every line was found, the occurrence number in the label is too high.
   const { line, text } = old[Math.max(at, 0)]!
   const behind = at > 0 ? ` after "${words[at - 1]!.trim()}"` : ''
   return new DiffProblem(
@@ -158,7 +161,7 @@ function namesOf(sources: readonly Source[]): string {
   return sources.map(({ name }) => name).join(', ')
 }
 
-/** `rows` are the line numbers in the solution of the old lines that are not blank. */
+/** Converts a hunk to an edit. `rows` are the solution's line numbers for the hunk's non-blank old lines. */
 function changeAt({ name, lines }: Source, rows: readonly number[], diff: readonly DiffLine[]): Edit {
   const removed: number[] = []
   const added: { before: number; text: string }[] = []
@@ -187,7 +190,7 @@ function indentOf(line: string): number {
 function changedText(text: string, edits: readonly Edit[]): string {
   const removed = new Set(edits.flatMap((edit) => edit.removed))
   const added = edits.flatMap((edit) => edit.added)
-  // The extra entry at the end is the place for lines that are added after the last line.
+  // The sentinel entry allows lines to be added after the last line.
   return [...text.split('\n').map((line) => ({ line })), { line: null }]
     .flatMap(({ line }, i) => [
       ...added.filter(({ before }) => before === i).map((one) => one.text),

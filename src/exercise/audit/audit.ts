@@ -1,4 +1,4 @@
-/** audit: runs the answers that belong to an exercise, and lists what is wrong with its checks. */
+/** Audits an exercise's checks by running them on its starter, solution and known answers. */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { temporaryFolder } from '../../workspace/temporaryFolder.ts'
@@ -28,19 +28,19 @@ import { type AnswerRun, firstNotPassed, type Outcome, runAnswers } from './runA
 
 export interface Audit {
   readonly id: string
-  /** The verdicts on the start, which must be `failed`, and on the solution, which must be `passed`. */
+  /** The verdicts for the starter, which must be `failed`, and the solution, which must be `passed`. */
   readonly start: CheckReport['verdict']
   readonly solution: CheckReport['verdict']
-  /** `expected` is the check that must fail first. `actual` is the one that did, or null if all passed. */
+  /** For each wrong answer, the check that should fail first and the one that did (null if all passed). */
   readonly wrong: readonly {
     readonly name: string
     readonly expected: string
     readonly actual: string | null
   }[]
   readonly right: readonly { readonly name: string; readonly verdict: CheckReport['verdict'] }[]
-  /** One sentence for each problem. */
+  /** The problems found, one sentence each. */
   readonly problems: readonly string[]
-  /** One sentence for each thing to do better. An exercise is right without it. */
+  /** Suggested improvements, one sentence each. They don't fail the audit. */
   readonly advice: readonly string[]
   readonly ms: number
 }
@@ -48,29 +48,33 @@ export interface Audit {
 interface AuditOptions {
   /** The lessons that the exercise may link to. */
   readonly lessons: readonly LinkedLesson[]
-  /** How many answers run at the same time. Default: 1. */
+  /** The number of answers to run concurrently. Default: 1. */
   readonly workers?: number
   /**
-   * Does only part of the work: no right answers, a wrong answer for each of the first two rungs, which are quick. It runs
-   * only the check that it names. The start runs up to its first failure and plays no scenario, and nothing runs twice. Default: false.
+   * Whether to run a quick, partial audit. It skips the right answers and runs one wrong answer for each of
+   * the first two levels, only on the check that the answer names. The starter stops at its first failure and
+   * runs no scenarios, and nothing runs twice. Default: false.
    */
   readonly sample?: boolean
   /** Called before each answer runs. */
   onAnswer?(file: string): void
 }
 
-/** Longer than for a learner, because an audit must not miss a type error on a busy machine. */
+/**
+ * The type-checking timeout. It is longer than a learner's so that a busy machine can't hide a type error.
+ */
 const TYPES_MS = 60_000
 
 /**
- * An exercise is right if:
+ * Audits an exercise. The audit passes if:
  *
- * - `start.ts` has no type errors and fails, and the solution and the right answers pass,
- * - each wrong answer fails, and the first check that it fails is the one that it names,
- * - each check is named by a wrong answer,
- * - no check uses the clock or a random number, and the same seed gives the same result twice.
+ * - the starter type-checks and fails, and the solution and the right answers pass,
+ * - the first check that each wrong answer fails is the one that it names,
+ * - every check is named by a wrong answer, and
+ * - no check uses the clock or random numbers, and two runs with the same seed give the same result.
  *
- * Throws `ExerciseProblem` before any answer runs if a wrong answer names no check or no longer fits the solution.
+ * Throws `ExerciseProblem` before running anything if a wrong answer names no check or its diff no longer
+ * applies to the solution.
  */
 export async function audit(
   exercise: Exercise,
@@ -79,7 +83,7 @@ export async function audit(
   const began = performance.now()
   const known = await knownAnswers(exercise)
   const folder = temporaryFolder()
-  // Only the first wrong answer for each check runs twice, because the others fail in much the same way.
+  // Repeat only the first wrong answer for each check, because the others fail in much the same way.
   const firsts = known.wrong.filter(
     (one, i, all) => all.findIndex(({ expected }) => expected === one.expected) === i,
   )

@@ -1,11 +1,11 @@
-/** expectedFailure: the check that a wrong answer must fail first. The first line of its file names it. */
+/** Reads the check that a wrong answer must fail first from the first line of its file. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '../../base/decodeText.ts'
 import type { Exercise } from '../exercise.ts'
 import { ExerciseProblem } from '../exerciseFolders.ts'
 
-/** Reads `// fails: NAME`. Throws `ExerciseProblem` if the line is missing or names no check. */
+/** Parses `// fails: NAME`. Throws `ExerciseProblem` if the line is missing or names an unknown check. */
 export function expectedFailure(exercise: Exercise, wrong: string): string {
   const file = join(exercise.folder, 'hidden', 'wrong', wrong)
   const line = decodeText(readFileSync(file)).split('\n', 1)[0]!

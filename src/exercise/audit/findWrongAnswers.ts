@@ -1,4 +1,6 @@
-/** findWrongAnswers: looks for small changes of the solution that fail each check first, to begin an exercise with. */
+/**
+ * Generates initial wrong answers for a new exercise by searching for a mutant that fails each check first.
+ */
 import { rmSync } from 'node:fs'
 import { basename } from 'node:path'
 import { temporaryFolder } from '../../workspace/temporaryFolder.ts'
@@ -13,15 +15,15 @@ import { firstNotPassed } from './runAnswers.ts'
 interface FoundAnswers {
   /** The checks that the solution passes. */
   readonly passed: readonly string[]
-  /** One change for each of these checks that some change fails first, in the order of the checks. */
+  /** One mutant for each passed check that some mutant fails first, in check order. */
   readonly wrong: readonly { readonly check: string; readonly change: Change }[]
 }
 
 interface FindOptions {
   readonly workers: number
-  /** After this time no other change is tried. */
+  /** The time after which no further mutants are tried. */
   readonly limitMs: number
-  /** Called after each change. */
+  /** Called after each mutant. */
   onChange?(done: number, all: number, found: number): void
 }
 
@@ -48,7 +50,7 @@ export async function findWrongAnswers(
   try {
     const solution = await report(checkers[0]!, null)
     const passed = solution.checks.filter(({ verdict }) => verdict === 'passed').map(({ name }) => name)
-    const changes = mostTellingFirst(await changesOf(exercise))
+    const changes = dropsFirst(await changesOf(exercise))
     let done = 0
     await mapConcurrently(changes, checkers, async (change, checker) => {
       if (found.size === passed.length || performance.now() > end) return
@@ -67,8 +69,8 @@ export async function findWrongAnswers(
   }
 }
 
-/** A line that is missing is a mistake that people make, and its answer is easy to read. */
-function mostTellingFirst(changes: readonly Change[]): readonly Change[] {
+/** Moves mutants that drop a line to the front, because they are realistic bugs and easy to read. */
+function dropsFirst(changes: readonly Change[]): readonly Change[] {
   const isDrop = ({ change }: Change): boolean => change.startsWith('drop')
   return [...changes.filter(isDrop), ...changes.filter((change) => !isDrop(change))]
 }

@@ -1,6 +1,8 @@
 /**
- * knownAnswers: reads the answers beside the solution. Those in `hidden/wrong.md` and `hidden/wrong/*.ts` must fail; those in
- * `hidden/right.md` and `hidden/right/*.ts` must pass.
+ * Reads an exercise's known wrong and right answers.
+ *
+ * Those in `hidden/wrong.md` and `hidden/wrong/*.ts` must fail, and those in `hidden/right.md` and
+ * `hidden/right/*.ts` must pass.
  */
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
@@ -13,11 +15,13 @@ import { expectedFailure } from './expectedFailure.ts'
 import { type AnswerEntry, type EntryProblem, readAnswerEntries } from './readAnswerEntries.ts'
 
 export interface KnownAnswer {
-  /** `no-sync.ts`, also for an entry of `wrong.md` or `right.md`. */
+  /** A file name such as `no-sync.ts`, even for an entry of `wrong.md` or `right.md`. */
   readonly name: string
-  /** The name in messages: `wrong/no-sync.ts`, or `wrong.md:12: no-sync`. */
+  /** The name used in messages, such as `wrong/no-sync.ts` or `wrong.md:12: no-sync`. */
   readonly label: string
-  /** A file of its own, or the files of the solution with a change. `says` is the sentence of the entry. */
+  /**
+   * Either a standalone file or the solution's files with a diff applied. `says` is the entry's description.
+   */
   readonly source:
     | { readonly kind: 'file'; readonly path: string }
     | { readonly kind: 'change'; readonly says: string; readonly files: readonly SourceFile[] }
@@ -33,15 +37,18 @@ interface KnownAnswers {
   readonly right: readonly KnownAnswer[]
 }
 
-/** In the order of `exercise.wrong` and `exercise.right`. Throws one `ExerciseProblem` that lists every mistake. */
+/**
+ * Returns the answers in the order of `exercise.wrong` and `exercise.right`. Throws a single
+ * `ExerciseProblem` that lists every error.
+ */
 export async function knownAnswers(exercise: Exercise): Promise<KnownAnswers> {
-  // Loaded only when needed, because it loads all of Vite, and every command loads this file.
+  // Imported lazily, because it pulls in all of Vite and every command loads this file.
   const diffs = await import('./applyDiff.ts')
   const { folder } = exercise
   const checks = exercise.checks.map((check) => check.name)
   const solution = readSolution(exercise)
   const problems: ExerciseProblem[] = []
-  /** Returns nothing if the answer has a problem. All problems are thrown together at the end. */
+  /** Calls `read` and returns its answer in a list, or records its problem to be thrown with the others. */
   const collect = <Answer>(read: () => Answer): readonly Answer[] => {
     try {
       return [read()]
@@ -52,7 +59,10 @@ export async function knownAnswers(exercise: Exercise): Promise<KnownAnswers> {
     }
   }
   const files = { wrong: wholeFiles(exercise, 'wrong'), right: wholeFiles(exercise, 'right') }
-  /** Where each name is used. An entry needs a name of its own, because `audit --write` finds it by that. */
+  /**
+   * The location of each answer by name. Names must be unique, because `audit --write` looks answers up by
+   * name.
+   */
   const places = new Map([...files.wrong, ...files.right].map(({ name, label }) => [name, `hidden/${label}`]))
   const changesIn = (kind: 'wrong' | 'right') => {
     const file = join(folder, 'hidden', `${kind}.md`)
@@ -90,8 +100,9 @@ function sortedByName<Answer extends KnownAnswer>(answers: readonly Answer[]): r
 }
 
 /**
- * The answer of this name as one file that `splitbrain check` accepts. If it is wrong, its first line names the check that it
- * fails. Several files are bundled, without their types. Null if there is no such answer.
+ * Returns the named answer as a single file that `splitbrain check` accepts, or null if there is no such
+ * answer. A wrong answer's first line names the check that it fails. A multi-file answer is bundled, with its
+ * types stripped.
  */
 export async function knownAnswerText(exercise: Exercise, name: string): Promise<string | null> {
   const { wrong, right } = await knownAnswers(exercise)
@@ -174,7 +185,7 @@ function problemAt(file: string, { line, message, next }: EntryProblem): Exercis
   return new ExerciseProblem(`${file}:${line}`, message, next)
 }
 
-/** One problem that lists all of them. */
+/** Merges several problems into one that lists them all. */
 function combineProblems([first, ...others]: readonly ExerciseProblem[]): ExerciseProblem {
   if (others.length === 0) return first!
   const problem = first!.message.slice(first!.folder.length + 2)

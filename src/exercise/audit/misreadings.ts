@@ -1,12 +1,14 @@
 /**
- * Misreadings: changes after which an answer does the right thing for one and the wrong thing for many. Checks miss them
- * if they try one client, three servers, names that begin differently, texts that are not empty, or a quiet minute.
+ * Generates mutants that work in the simplest case but fail in the general one.
+ *
+ * Checks miss these bugs if they only ever use one client, three servers, names without common prefixes,
+ * non-empty strings, or an idle cluster.
  */
 import { childrenOf, type Syntax } from './syntax.ts'
 
-/** One replacement in the text of a source file. */
+/** A single replacement in the text of a source file. */
 export interface Replacement {
-  /** `the first for each`. */
+  /** The name of the mutation, such as `the first for each`. */
   readonly change: string
   readonly start: number
   readonly end: number
@@ -18,18 +20,18 @@ interface Arming {
   readonly statement: string
 }
 
-/** Makes the misreadings of one source file. */
+/** Generates these mutations for one source file. */
 export class Misreadings {
-  /** The names that some type of the file declares as a text. */
-  private readonly texts = new Set(['from', 'self', 'peer'])
-  /** Statements that arm a timer and can stand in any handler: `ctx.arm('retry', 500)`, `waitForLeader(ctx)`. */
+  /** The identifiers known to be strings, either by convention or from a type annotation in the file. */
+  private readonly stringNames = new Set(['from', 'self', 'peer'])
+  /** Statements that arm a timer and are valid in any handler, such as `ctx.arm('retry', 500)`. */
   private readonly arming: readonly Arming[]
 
   constructor(
     tree: Syntax,
     private readonly text: string,
   ) {
-    this.findTexts(tree)
+    this.findStringNames(tree)
     const helpers = (tree['body'] as readonly Syntax[])
       .filter((one) => one.type === 'FunctionDeclaration' && this.paramsOf(one).join() === 'ctx')
       .flatMap((one) => this.armsIn(one).map((arm) => ({ ...arm, call: `${nameOf(one['id'])}(ctx)` })))
@@ -42,7 +44,7 @@ export class Misreadings {
     )
   }
 
-  /** The misreadings that change this node. */
+  /** Returns the mutations that apply to `node`. */
   at(node: Syntax, parents: readonly Syntax[]): readonly Replacement[] {
     switch (node.type) {
       case 'BinaryExpression':
@@ -64,7 +66,7 @@ export class Misreadings {
     }
   }
 
-  /** Two names are equal for it if one begins with the other, and an empty text is missing. */
+  /** Turns string equality into a prefix test, and a null test on a string into a truthiness test. */
   private comparison(node: Syntax): readonly Replacement[] {
     const [left, right] = [node['left'] as Syntax, node['right'] as Syntax]
     const operator = String(node['operator'])
@@ -74,9 +76,12 @@ export class Misreadings {
     if (isNothing !== undefined) {
       const value = isNothing === left ? right : left
       const isMissing = not === '' ? `!${this.source(value)}` : `Boolean(${this.source(value)})`
-      return this.isText(value) ? [this.replace(EMPTY, node, isMissing)] : []
+      return this.isString(value) ? [this.replace(EMPTY, node, isMissing)] : []
     }
-    if ([left, right].some(({ type }) => type === 'Literal') || !(this.isText(left) || this.isText(right)))
+    if (
+      [left, right].some(({ type }) => type === 'Literal') ||
+      !(this.isString(left) || this.isString(right))
+    )
       return []
     return [
       [left, right],
@@ -86,7 +91,7 @@ export class Misreadings {
     )
   }
 
-  /** `2 * votes > all` and `all / 2` count three servers, however many there are. */
+  /** Hard-codes a cluster size of three in quorum expressions such as `2 * votes > all` and `all / 2`. */
   private half(node: Syntax): readonly Replacement[] {
     const [left, right] = [node['left'] as Syntax, node['right'] as Syntax]
     if (node['operator'] === '/' && right['value'] === 2 && left.type !== 'Literal')
@@ -97,11 +102,11 @@ export class Misreadings {
 
   private missing(node: Syntax): readonly Replacement[] {
     const [left, right] = [node['left'] as Syntax, node['right'] as Syntax]
-    if (node['operator'] !== '??' || !this.isText(left) || this.source(right) === "''") return []
+    if (node['operator'] !== '??' || !this.isString(left) || this.source(right) === "''") return []
     return [this.replace(EMPTY, node, `(${this.source(left)} || ${this.source(right)})`)]
   }
 
-  /** `broadcast` reaches one, and a collection keeps only what was added last. */
+  /** Makes `broadcast` reach only the first peer, and makes a collection retain only its latest element. */
   private call(node: Syntax): readonly Replacement[] {
     const callee = node['callee'] as Syntax
     if (callee.type !== 'MemberExpression') return []
@@ -120,7 +125,7 @@ export class Misreadings {
     }
   }
 
-  /** `state.rows[key] = row` forgets the other keys. */
+  /** Makes an assignment such as `state.rows[key] = row` discard all other keys. */
   private entry(node: Syntax): readonly Replacement[] {
     const target = node['left'] as Syntax
     if (node['operator'] !== '=' || target.type !== 'MemberExpression' || target['computed'] !== true)
@@ -129,7 +134,7 @@ export class Misreadings {
     return [this.replace(LAST, node, `${owner} = { [${key}]: ${this.source(node['right'])} }`)]
   }
 
-  /** Each message of this type arms a timer anew, so that the timer never fires while there is work. */
+  /** Makes a message handler reset a timer, so that the timer never fires while messages keep arriving. */
   private handler(node: Syntax, parents: readonly Syntax[]): readonly Replacement[] {
     if (nameOf(parents.at(-2)?.['key']) !== 'on') return []
     const value = node['value'] as Syntax
@@ -144,14 +149,14 @@ export class Misreadings {
       .filter(({ timer }) => names.some(({ key }) => nameOf(key) === timer))
       .filter(({ statement }) => !own.includes(statement))
       .map(({ statement }) => ({
-        change: ANEW,
+        change: REARM,
         start: body.start + 1,
         end: body.start + 1,
         by: `\n${statement}`,
       }))
   }
 
-  /** Off by one is still in time, so a promise with a number in it needs a larger change. */
+  /** Multiplies a constant of 10 or more by ten, because an off-by-one change would still meet a deadline. */
   private number(node: Syntax): readonly Replacement[] {
     const value = node['value']
     return typeof value === 'number' && value >= 10 ? [this.replace(LATE, node, String(10 * value))] : []
@@ -171,7 +176,7 @@ export class Misreadings {
     return ((node['params'] ?? []) as readonly Syntax[]).map(nameOf)
   }
 
-  /** The calls of `ctx.arm` in a part of the file. */
+  /** Finds the calls to `ctx.arm` within `node`. */
   private armsIn(node: Syntax): readonly Arming[] {
     const statement = this.source(node)
     const timer = /^ctx\.arm\('(\w+)'/.exec(statement)?.[1]
@@ -180,17 +185,17 @@ export class Misreadings {
       : childrenOf(node).flatMap((child) => this.armsIn(child))
   }
 
-  private isText(node: Syntax): boolean {
+  private isString(node: Syntax): boolean {
     const name = node.type === 'MemberExpression' ? nameOf(node['property']) : nameOf(node)
-    return this.texts.has(name)
+    return this.stringNames.has(name)
   }
 
-  private findTexts(node: Syntax): void {
+  private findStringNames(node: Syntax): void {
     const type = (node['typeAnnotation'] as Syntax | undefined)?.['typeAnnotation'] as Syntax | undefined
     const types = type?.type === 'TSUnionType' ? (type['types'] as readonly Syntax[]) : [type]
     if (types.some((one) => one?.type === 'TSStringKeyword'))
-      this.texts.add(nameOf(node.type === 'TSPropertySignature' ? node['key'] : node))
-    for (const child of childrenOf(node)) this.findTexts(child)
+      this.stringNames.add(nameOf(node.type === 'TSPropertySignature' ? node['key'] : node))
+    for (const child of childrenOf(node)) this.findStringNames(child)
   }
 }
 
@@ -199,10 +204,10 @@ const THREE = 'three servers, whatever their number'
 const FIRST = 'the first for each'
 const LAST = 'the last for all'
 const EMPTY = 'an empty text counts as missing'
-const ANEW = 'a timer armed anew by each message'
+const REARM = 'a timer armed anew by each message'
 const LATE = 'ten times as much'
 
-/** Leaves of a statement what could be a name of its surroundings. */
+/** Strips strings, constants and `ctx` from a statement, so that any remaining names are local variables. */
 function withoutContext(statement: string): string {
   return statement.replace(/'[^']*'|\bctx\b(?:\.\w+)*(?:\[)?|\bNumber\b|\b[A-Z][A-Z_]+\b/g, '')
 }

@@ -1,27 +1,30 @@
-/** mutantsOf: makes small changes to a source file, one at a time: mechanical ones, and misreadings that people have. */
+/** Generates the mutants of a source file, using both mechanical mutations and typical misunderstandings. */
 import { Misreadings, type Replacement } from './misreadings.ts'
 import { SourceLines } from './sourceLines.ts'
 import { childrenOf, parseSource, type Syntax, walk } from './syntax.ts'
 
 export interface Mutant {
-  /** From 1. */
+  /** The 1-based line of the mutation. */
   readonly line: number
-  /** `drop a statement`, `swap neighbours`. */
+  /** The name of the mutation, such as `drop a statement`. */
   readonly change: string
-  /** `@@ coordinator.on.vote`, and lines with - and +. It has no line numbers, so it fits when lines above it change. */
+  /**
+   * A diff with a header such as `@@ coordinator.on.vote`. It has no line numbers, so it survives other
+   * edits.
+   */
   readonly diff: string
-  /** The whole file with the change. */
+  /** The full text of the mutated file. */
   readonly text: string
 }
 
 interface Edit extends Replacement {
-  /** The named part of the file that it changes: `coordinator.on.vote`. */
+  /** The enclosing named scope, such as `coordinator.on.vote`. */
   readonly place: string
 }
 
 /**
- * All mutants of a TypeScript file in the order of their lines. `applyDiff` makes the same change from the diff. Functions and
- * other parts that are word for word in `given` stay as they are.
+ * Returns all mutants of a TypeScript file in source order. `applyDiff` reproduces a mutant from its diff.
+ * Functions and top-level statements that appear verbatim in `given` are not mutated.
  */
 export function mutantsOf(text: string, given = ''): readonly Mutant[] {
   const tree = parseSource(text)
@@ -56,7 +59,7 @@ export function mutantsOf(text: string, given = ''): readonly Mutant[] {
 const isFunction = ({ type }: Syntax) =>
   /^(?:FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/.test(type)
 
-/** The functions that this node is in, and the statement of the file. */
+/** Returns the top-level statement and the functions that contain `node`. */
 function partsAround(node: Syntax, parents: readonly Syntax[]): readonly Syntax[] {
   return [...parents, node].filter((part, depth) => depth === 1 || isFunction(part))
 }
@@ -101,7 +104,7 @@ function editsAt(
     by,
   })
   const part = (name: string) => node[name] as Syntax
-  /** The expression with another operator. What stands around its sides stays: they may have brackets. */
+  /** Returns the expression with its operator replaced, preserving any parentheses around the operands. */
   const withOperator = (by: string) => {
     const between = text.slice(part('left').end, part('right').start)
     const at = part('left').end + between.indexOf(String(node['operator']))
@@ -168,7 +171,7 @@ function constants(
   return [replace('another constant', node, `'${alternatives.get(value) ?? `${source.slice(1, -1)}_`}'`)]
 }
 
-/** Swaps two neighbouring statements that both use `ctx`. */
+/** Swaps each pair of adjacent statements that both use `ctx`. */
 function swaps(statements: readonly Syntax[], text: string): Replacement[] {
   return statements.slice(1).flatMap((second, i) => {
     const first = statements[i]!
@@ -179,7 +182,7 @@ function swaps(statements: readonly Syntax[], text: string): Replacement[] {
   })
 }
 
-/** True if the code calls `ctx` or passes it on. */
+/** Returns whether `node` contains a reference to `ctx`. */
 function mentionsContext(node: Syntax): boolean {
   let found = false
   walk(node, [], '', (one) => {
@@ -188,10 +191,10 @@ function mentionsContext(node: Syntax): boolean {
   return found
 }
 
-/** Maps each text of a union such as `'commit' | 'abort'` to the next one in it. */
+/** Maps each string literal in a union such as `'commit' | 'abort'` to the next member, wrapping around. */
 function unionsIn(tree: Syntax): ReadonlyMap<string, string> {
   const next = new Map<string, string>()
-  const look = (node: Syntax): void => {
+  const visit = (node: Syntax): void => {
     if (node.type === 'TSUnionType') {
       const texts = (node['types'] as readonly Syntax[]).flatMap((type) => {
         const value = (type['literal'] as { value?: unknown } | undefined)?.value
@@ -200,9 +203,9 @@ function unionsIn(tree: Syntax): ReadonlyMap<string, string> {
       if (texts.length > 1)
         for (const [i, text] of texts.entries()) next.set(text, texts[(i + 1) % texts.length]!)
     }
-    for (const child of childrenOf(node)) look(child)
+    for (const child of childrenOf(node)) visit(child)
   }
-  look(tree)
+  visit(tree)
   return next
 }
 
@@ -210,7 +213,7 @@ function isList(parent: Syntax | undefined): boolean {
   return parent?.type === 'BlockStatement' || parent?.type === 'Program'
 }
 
-/** The lines that an edit changes, before and after, without indents. */
+/** Returns the trimmed lines that an edit affects, before and after the edit. */
 function changedLines(text: string, { start, end, by }: Replacement) {
   const from = text.lastIndexOf('\n', start - 1) + 1
   const to = text.indexOf('\n', end) < 0 ? text.length : text.indexOf('\n', end)

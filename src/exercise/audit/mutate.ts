@@ -1,4 +1,4 @@
-/** mutate: runs the checks on small changes of the solution, and reports the changes that no check notices. */
+/** Runs mutation testing on an exercise's solution and reports the mutants that no check catches. */
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
 import { decodeText } from '../../base/decodeText.ts'
@@ -12,12 +12,14 @@ import { copySolution, solutionFiles } from '../solution.ts'
 import type { Mutant } from './mutants.ts'
 import { type Explanation, readExplanations } from './readExplanations.ts'
 
-/** A mutant, and the file of the solution that it changes: `hidden/solution.ts`. */
+/** A mutant and the solution file that it modifies, such as `hidden/solution.ts`. */
 export interface Change extends Mutant {
   readonly file: string
 }
 
-/** What the checks say of a mutant: one fails, all pass, the mutant cannot run, or it breaks the check itself. */
+/**
+ * The result of checking a mutant: a check fails, all pass, the mutant can't run, or a check itself crashes.
+ */
 type MutantOutcome =
   | { readonly kind: 'noticed'; readonly check: string }
   | { readonly kind: 'passes' }
@@ -25,16 +27,16 @@ type MutantOutcome =
 
 export interface Mutation {
   readonly id: string
-  /** How many mutants ran, and how many of them failed a check. */
+  /** The number of mutants run. `killed` is the number that failed a check. */
   readonly mutants: number
   readonly killed: number
   readonly survivors: readonly (Change & {
-    /** Why it is as good as the solution, from `hidden/equivalent.md`; null if the author has not explained it. */
+    /** The reason from `hidden/equivalent.md` why the mutant is also correct, or null if there is none. */
     readonly explained: string | null
   })[]
-  /** Mutants that cannot run. They say nothing about the checks. */
+  /** Mutants that can't run, and so reveal nothing about the checks. */
   readonly unrunnable: readonly (Change & { readonly why: string })[]
-  /** One sentence for each problem. */
+  /** The problems found, one sentence each. */
   readonly problems: readonly string[]
   readonly ms: number
 }
@@ -45,7 +47,7 @@ interface MutateOptions {
   onMutant?(mutant: Change, outcome: MutantOutcome, done: number, all: number): void
 }
 
-/** Runs the checks on every mutant until one fails. Runs no mutant if the solution itself fails. */
+/** Runs the checks on each mutant, stopping at its first failure. Runs no mutants if the solution fails. */
 export async function mutate(
   exercise: Exercise,
   { workers = 1, onMutant = () => {} }: MutateOptions = {},
@@ -96,7 +98,7 @@ export async function mutate(
   }
 }
 
-/** In the label `@@ PLACE (1)` the number 1 may be left out. */
+/** Compares two diffs, treating the labels `@@ PLACE` and `@@ PLACE (1)` as equal. */
 function isSameDiff(one: string, other: string): boolean {
   const plain = (diff: string): string => diff.replace(/^(@@.*) \(1\)$/m, '$1')
   return plain(one) === plain(other)
@@ -106,11 +108,11 @@ const isOneOf = (changes: readonly Change[], diff: string): boolean =>
   changes.some((change) => isSameDiff(change.diff, diff))
 
 /**
- * The changes to try. Files and functions that the learner is given, and that the solution leaves as they are, stay so, unless
- * `inGivenFunctions` is true.
+ * Returns the mutants of the solution. Files that are identical in the starter are never mutated, and
+ * identical functions are mutated only if `inGivenFunctions` is true.
  */
 export async function changesOf(exercise: Exercise, inGivenFunctions = false): Promise<readonly Change[]> {
-  // Loaded only when needed, because it loads all of Vite, and forks load this file too.
+  // Imported lazily, because it pulls in all of Vite and forks load this file too.
   const { mutantsOf } = await import('./mutants.ts')
   const files = solutionFiles(exercise)
   const starts = startFiles(exercise).map(({ name, path }) => ({
@@ -138,7 +140,7 @@ function solutionFailed(
   return { id, mutants: 0, killed: 0, survivors: [], unrunnable: [], problems: [problem] }
 }
 
-/** Checks changed copies of the solution in a folder of its own. */
+/** Checks mutated copies of the solution in a private temporary folder. */
 class MutantRunner {
   private readonly checker: SharedChecker
   private readonly folder = temporaryFolder()

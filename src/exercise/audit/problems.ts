@@ -1,4 +1,4 @@
-/** The problems that an audit finds in the answers, the checks and the links of an exercise, one sentence each. */
+/** Describes the problems that an audit finds in an exercise's answers, checks and lesson links. */
 import { isOvertime } from '../check/explainEnding.ts'
 import { collectChecks } from '../collectChecks.ts'
 import type { CheckReport, CheckResult, Exercise, ScenarioResult } from '../exercise.ts'
@@ -6,11 +6,11 @@ import { checksFile } from '../exerciseFolders.ts'
 import type { NondeterministicCall } from '../kit/checkMessages.ts'
 import { firstNotPassed, type Outcome } from './runAnswers.ts'
 
-/** A lesson, as far as an exercise can link to it. */
+/** The parts of a lesson that an exercise can link to. */
 export interface LinkedLesson {
   readonly id: string
   readonly headings: readonly string[]
-  /** The ids of the exercises that it names. */
+  /** The ids of the exercises that the lesson lists. */
   readonly exercises: readonly string[]
 }
 
@@ -26,7 +26,9 @@ export function startProblems(report: CheckReport): string[] {
   return problems
 }
 
-/** Exercises of the first version may have such checks. */
+/**
+ * Reports checks that the starter passes. This is only advice, because older exercises may have such checks.
+ */
 export function startAdvice({ verdict, checks }: CheckReport): string[] {
   if (verdict === 'passed') return []
   return checks
@@ -46,7 +48,7 @@ export function rightProblems(name: string, report: CheckReport): string[] {
   return problems
 }
 
-/** Searches that have not seen every world of the solution. */
+/** Reports searches that didn't cover the solution's whole state space. */
 export function searchProblems({ checks }: CheckReport): string[] {
   return checks.flatMap(({ name, bound }) => {
     const partial = /the first [\d,]+ worlds/.exec(bound ?? '')?.[0]
@@ -72,7 +74,7 @@ export function wrongProblems(name: string, expected: string, report: CheckRepor
     : [`${name} should fail "${expected}" first, but it fails "${first.name}": ${first.happened}`]
 }
 
-/** Checks that use the clock or a random number, while they run or in their names. */
+/** Reports checks that use the clock or random numbers, either while running or to compute their names. */
 export function nondeterminismProblems(exercise: Exercise, calls: readonly NondeterministicCall[]): string[] {
   const again = collectChecks(checksFile(exercise))
   const moved = exercise.checks.find(({ name }) => !again.some((check) => check.name === name))
@@ -95,7 +97,7 @@ function sortedUnique(list: readonly string[]): readonly string[] {
   return [...new Set(list)].sort()
 }
 
-/** The fields of a result that must be the same in two runs with one seed. */
+/** The result fields that must be identical in two runs with the same seed. */
 const COMPARED_FIELDS: readonly (readonly [string, (check: CheckResult) => unknown])[] = [
   ['its verdict', ({ verdict }) => verdict],
   ['what happened', ({ happened, why }) => [happened, why]],
@@ -104,7 +106,7 @@ const COMPARED_FIELDS: readonly (readonly [string, (check: CheckResult) => unkno
   ['its cost', ({ cost }) => cost],
 ]
 
-/** Names the first check whose result differs between two runs of the same answer with the same seed. */
+/** Reports the first check whose result differs between two runs of an answer with the same seed. */
 export function repeatProblems(name: string, { report, again }: Outcome): string[] {
   for (const first of report.checks) {
     const second = again?.checks.find((check) => check.name === first.name)
@@ -129,7 +131,7 @@ export function untestedChecks(exercise: Exercise, named: readonly string[]): st
 
 const placeOf = ({ file, line }: ScenarioResult): string => (line === null ? file : `${file}:${line}`)
 
-/** The scenarios of the exercise must pass on the solution. */
+/** Reports starter scenarios that fail on the solution, or that exist despite `noScenarios`. */
 export function solutionScenarioProblems(
   { scenarios, noScenarios }: Exercise,
   report: CheckReport,
@@ -144,7 +146,9 @@ export function solutionScenarioProblems(
   ]
 }
 
-/** On `start.ts` every line of a scenario must be possible, although its expectations fail. */
+/**
+ * Reports scenarios that can't run on the starter. Their expectations may fail, but each line must be valid.
+ */
 export function startScenarioProblems({ scenarios }: CheckReport): string[] {
   return scenarios
     .filter(({ verdict }) => verdict === 'invalid' || verdict === 'error')
@@ -153,7 +157,7 @@ export function startScenarioProblems({ scenarios }: CheckReport): string[] {
     )
 }
 
-/** The cost that a check names as `reference` must be the cost of the solution. */
+/** Reports checks whose `reference` cost differs from the solution's actual cost. */
 export function costProblems({ checks }: CheckReport): string[] {
   return checks.flatMap(({ name, reference, cost, verdict }) => {
     if (reference === null || verdict !== 'passed') return []
@@ -169,7 +173,10 @@ export function costProblems({ checks }: CheckReport): string[] {
   })
 }
 
-/** The lesson must exist and name the exercise, and the `section` of each check must be a heading in it. */
+/**
+ * Reports a lesson that is missing or doesn't list the exercise, and any `section` that it has no heading
+ * for.
+ */
 export function linkProblems(exercise: Exercise, lessons: readonly LinkedLesson[]): string[] {
   const lesson = lessons.find((one) => one.id === exercise.lesson)
   if (lesson === undefined)

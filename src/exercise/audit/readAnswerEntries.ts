@@ -1,20 +1,23 @@
-/** readAnswerEntries: reads `hidden/wrong.md` or `hidden/right.md`, in which each answer is a change of the solution. */
+/** Parses `hidden/wrong.md` and `hidden/right.md`, which define answers as diffs against the solution. */
 
 export interface AnswerEntry {
-  /** `no-sync`, from the heading `### no-sync`. */
+  /** The name from the heading, such as `no-sync` for `### no-sync`. */
   readonly name: string
-  /** What the answer does wrong, or how a right one differs from the solution, in one sentence. */
+  /** A one-sentence description of the bug, or of how a right answer differs from the solution. */
   readonly says: string
-  /** The check that must fail first, from the line `Fails: CHECK`; null for a right answer. */
+  /** The check that must fail first, from the `Fails: CHECK` line. Null for a right answer. */
   readonly check: string | null
   readonly diff: string
-  /** Line numbers in the file, from 1. `diff` is the first line inside the block. `check` is that of the heading if no check is named. */
+  /**
+   * 1-based line numbers. `diff` is the first line inside the code block, and `check` falls back to the
+   * heading's line if the entry names no check.
+   */
   readonly lines: { readonly name: number; readonly check: number; readonly diff: number }
 }
 
-/** A mistake in the file. */
+/** An error in the Markdown file. */
 export interface EntryProblem {
-  /** From 1. */
+  /** The 1-based line number. */
   readonly line: number
   readonly message: string
   readonly next: string
@@ -35,7 +38,7 @@ export function readAnswerEntries(
 }
 
 interface Section {
-  /** Null for a block that has no heading of its own. */
+  /** The heading's text, or null for a code block without a heading. */
   readonly name: string | null
   readonly line: number
   readonly prose: string[]
@@ -43,7 +46,7 @@ interface Section {
   block: { readonly lines: string[]; readonly line: number; isClosed: boolean } | null
 }
 
-/** One section for each heading `###`, and one for each block that has no heading of its own. */
+/** Splits the lines into one section per `###` heading, plus one for each code block without a heading. */
 function sectionsOf(lines: readonly string[]): readonly Section[] {
   const sections: Section[] = []
   let open: Section | null = null
@@ -62,7 +65,7 @@ function sectionsOf(lines: readonly string[]): readonly Section[] {
         block = null
       } else block.lines.push(text)
     } else if (heading !== undefined) {
-      // No line of a diff looks like a heading, so the author has forgotten to close the block.
+      // A diff line never looks like a heading, so any open code block is missing its closing fence.
       block = null
       open = text.startsWith('### ') ? begin(heading, line) : null
     } else if (text.startsWith('```')) {

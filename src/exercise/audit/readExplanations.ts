@@ -1,14 +1,14 @@
-/** readExplanations: reads `hidden/equivalent.md`, which explains the mutants that are as good as the solution. */
+/** Parses `hidden/equivalent.md`, which lists the mutants that are as correct as the solution. */
 
 export interface Explanation {
-  /** The diff of the mutant, as the audit prints it. */
+  /** The mutant's diff, as printed by the audit. */
   readonly diff: string
   readonly why: string
-  /** Its line in the file, from 1. */
+  /** The 1-based line at which the entry starts. */
   readonly line: number
 }
 
-/** Each explanation is a fenced block `diff`, copied from what the audit prints, with the reason below it. */
+/** Parses the entries, each a fenced `diff` block copied from the audit's output and followed by a reason. */
 export function readExplanations(markdown: string): readonly Explanation[] {
   const fences = [...markdown.matchAll(/^```diff\n([\s\S]*?)\n```$/gm)]
   return fences.map((fence, i) => ({

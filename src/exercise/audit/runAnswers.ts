@@ -1,28 +1,31 @@
-/** runAnswers: runs several answers of an exercise at the same time, and some of them a second time. */
+/** Runs several answers to an exercise concurrently, repeating some of them to detect nondeterminism. */
 import { mapConcurrently } from '../check/mapConcurrently.ts'
 import { SharedChecker } from '../check/sharedChecker.ts'
 import type { CheckReport, CheckResult, Exercise, ScenarioFile } from '../exercise.ts'
 import type { NondeterministicCall } from '../kit/checkMessages.ts'
 
-/** An answer to run, and how. */
+/** An answer to run and its options. */
 export interface AnswerRun {
   readonly file: string
   readonly stopAtFirst: boolean
   readonly twice: boolean
-  /** The name of the one check to run; null for all of them. */
+  /** The name of the only check to run, or null to run all of them. */
   readonly only: string | null
   readonly scenarios: readonly ScenarioFile[]
 }
 
 export interface Outcome {
   readonly report: CheckReport
-  /** The second run with the same seed, or null. If a check failed, only that one is run again. */
+  /**
+   * The report of the second run with the same seed, or null. If a check failed, only that check is rerun.
+   */
   readonly again: CheckReport | null
 }
 
 /**
- * The outcomes have the order of the runs. The second runs come at the end, in new processes and in reverse order. Each
- * answer then runs after a different one, so an answer that changes the result of the next one is found.
+ * Runs the answers and returns their outcomes in order. Second runs happen last, in new processes and in
+ * reverse order. Each answer then has a different predecessor, which exposes state leaking from one answer to
+ * the next.
  */
 export async function runAnswers(
   exercise: Exercise,
@@ -55,7 +58,7 @@ export async function runAnswers(
   }
 }
 
-/** The first check that ran and did not pass. */
+/** Returns the first check that ran and did not pass. */
 export function firstNotPassed(report: CheckReport): CheckResult | undefined {
   return report.checks.find((check) => check.verdict !== 'passed' && check.verdict !== 'skipped')
 }

@@ -1,34 +1,34 @@
-/** SourceLines: finds lines of a source file by their text and by the named part of the file that has them. */
+/** Finds lines in a source file by their text and their enclosing named scope. */
 import { type LineRange, placesIn } from './syntax.ts'
 
 export class SourceLines {
   readonly all: readonly string[]
-  /** The lines that are not blank, without their indents. */
-  private readonly written: readonly { readonly line: number; readonly text: string }[]
-  private known: ReadonlyMap<string, readonly LineRange[]> | null = null
+  /** The non-blank lines, trimmed. */
+  private readonly nonBlank: readonly { readonly line: number; readonly text: string }[]
+  private cachedPlaces: ReadonlyMap<string, readonly LineRange[]> | null = null
 
   constructor(private readonly text: string) {
     this.all = text.split('\n')
-    this.written = this.all
+    this.nonBlank = this.all
       .map((line, i) => ({ line: i, text: line.trim() }))
       .filter((one) => one.text !== '')
   }
 
-  /** The named parts of the file: `coordinator.on.vote`. */
+  /** The line ranges of the file's named scopes, such as `coordinator.on.vote`. */
   get places(): ReadonlyMap<string, readonly LineRange[]> {
-    this.known ??= placesIn(this.text)
-    return this.known
+    this.cachedPlaces ??= placesIn(this.text)
+    return this.cachedPlaces
   }
 
   /**
-   * Finds these lines, one after the other, in a named part of the file, or anywhere if `place` is empty. Returns their
-   * line numbers from 0, for each time that they occur. Blank lines and indents do not matter.
+   * Returns the 0-based line numbers of every occurrence of `lines` as a consecutive sequence. Searches the
+   * scope `place`, or the whole file if `place` is empty. Blank lines and indentation are ignored.
    */
   find(lines: readonly string[], place: string): readonly (readonly number[])[] {
     const wanted = lines.map((line) => line.trim()).filter((line) => line !== '')
     const ranges = place === '' ? [{ first: 0, last: this.all.length }] : (this.places.get(place) ?? [])
-    return this.written.flatMap((_, at) => {
-      const rows = this.written.slice(at, at + wanted.length)
+    return this.nonBlank.flatMap((_, at) => {
+      const rows = this.nonBlank.slice(at, at + wanted.length)
       const [first, last] = [rows[0]!.line, rows.at(-1)!.line]
       return rows.length === wanted.length &&
         rows.every(({ text }, i) => text === wanted[i]) &&
@@ -39,8 +39,8 @@ export class SourceLines {
   }
 
   /**
-   * The label that tells the lines that begin at `line` from equal lines elsewhere: their part of the file, and a number
-   * if the part has them several times. `coordinator.on.vote (2)`.
+   * Returns a label that uniquely identifies the occurrence of `lines` at `line`, such as
+   * `coordinator.on.vote (2)`. The number is added only if the scope contains several occurrences.
    */
   labelOf(lines: readonly string[], line: number, place: string): string {
     const found = this.find(lines, place)
@@ -48,7 +48,9 @@ export class SourceLines {
     return [place, ...(found.length > 1 ? [`(${nth})`] : [])].join(' ').trim()
   }
 
-  /** The smallest named part that has this line and others; empty if there is none. */
+  /**
+   * Returns the smallest multi-line named scope that contains `line`, or an empty string if there is none.
+   */
   placeOf(line: number): string {
     const around = [...this.places].flatMap(([name, ranges]) =>
       ranges

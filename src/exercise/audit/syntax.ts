@@ -1,6 +1,6 @@
-/** The syntax tree of a source file, and the lines of each named part of it. */
+/** Parses a source file and finds the line ranges of its named scopes. */
 
-// Not a static import: the program is one script, and a script cannot begin with an import.
+// Imported dynamically, because the program is bundled as a script, which can't have static imports.
 const { parseAst } = await import('vitest/node')
 
 export interface Syntax {
@@ -14,13 +14,13 @@ export function parseSource(text: string): Syntax {
   return parseAst(text, { lang: 'ts', sourceType: 'module' }) as unknown as Syntax
 }
 
-/** Line numbers from 0. Both lines belong to the range. */
+/** An inclusive range of 0-based line numbers. */
 export interface LineRange {
   readonly first: number
   readonly last: number
 }
 
-/** Maps names such as `coordinator.on.vote` to their lines. Several parts may have the same name. */
+/** Maps scope names such as `coordinator.on.vote` to their line ranges. Several scopes may share a name. */
 export function placesIn(text: string): ReadonlyMap<string, readonly LineRange[]> {
   const lineOf = (offset: number): number => text.slice(0, offset).split('\n').length - 1
   const places = new Map<string, LineRange[]>()
@@ -33,19 +33,19 @@ export function placesIn(text: string): ReadonlyMap<string, readonly LineRange[]
   return places
 }
 
-/** Visits every node that exists at run time, with its parents and the names around it: `coordinator.on.vote`. */
+/** Visits every node except type-only ones, passing its ancestors and the name of its enclosing scope. */
 export function walk(
   node: Syntax,
   parents: readonly Syntax[],
   within: string,
-  see: (node: Syntax, parents: readonly Syntax[], within: string) => void,
+  visit: (node: Syntax, parents: readonly Syntax[], within: string) => void,
 ): void {
   if (node.type.startsWith('TS') && !('expression' in node)) return
-  see(node, parents, within)
-  for (const child of childrenOf(node)) walk(child, [...parents, node], placeOf(node, within), see)
+  visit(node, parents, within)
+  for (const child of childrenOf(node)) walk(child, [...parents, node], placeOf(node, within), visit)
 }
 
-/** The names around the children of this node: `within`, and the name of the node if it has one. */
+/** Returns the scope name for a node's children, which is `within` followed by the node's name, if any. */
 function placeOf(node: Syntax, within: string): string {
   const name = nameOf(node)
   return name === null ? within : within === '' ? name : `${within}.${name}`
@@ -64,7 +64,9 @@ function nameOf(node: Syntax): string | null {
   return typeof name === 'string' ? name : null
 }
 
-/** True for a constant whose value is a call or a function, such as `const coordinator = defineNode({ ... })`. */
+/**
+ * Returns whether a node declares a variable initialized to a call or function, as in `x = defineNode(...)`.
+ */
 function isNamedConstant(node: Syntax): boolean {
   return (
     node.type === 'VariableDeclarator' &&

@@ -1,4 +1,4 @@
-/** Checker: runs the hidden checks of an exercise on an answer, and stays warm between answers. */
+/** Runs an exercise's hidden checks on an answer, keeping Vitest and a fork warm between answers. */
 
 import { basename, dirname } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
@@ -26,61 +26,61 @@ import { type CheckFork, type CheckForkSupply, checkForks, kitFile, WarmVitest }
 import { withInheritedFiles } from './withInheritedFiles.ts'
 
 export interface CheckOptions {
-  /** The random runs derive their seeds from it. Default: 1. */
+  /** The seed from which the random runs derive theirs. Default: 1. */
   readonly seed?: number
   readonly limits?: Partial<Limits>
-  /** Makes thousands of random runs and larger searches, which takes minutes. */
+  /** Whether to perform thousands of random runs and larger searches, which takes minutes. */
   readonly deep?: boolean
-  /** Ends the run at the first check that does not pass. The rest counts as skipped. */
+  /** Whether to stop at the first check that doesn't pass and mark the rest as skipped. */
   readonly stopAtFirst?: boolean
-  /** Also looks for type errors. Default: true. */
+  /** Whether to also look for type errors. Default: true. */
   readonly types?: boolean
-  /** Plays the scenarios beside the answer after the checks. Default: false. */
+  /** Whether to run the scenarios in the answer's folder after the checks. Default: false. */
   readonly scenarios?: boolean
-  /** Ends the run. Checks that have not run count as skipped. */
+  /** A signal that aborts the run. Checks that haven't run are marked as skipped. */
   readonly signal?: PlatformAbortSignal
-  /** Called with each result, in the order of the checks. */
+  /** Called with each result, in check order. */
   onCheck?(result: CheckResult): void
-  /** Called when the checks have run, or were stopped. Not called for an answer that does not compile. */
+  /** Called when the checks have finished or been stopped. Not called if the answer doesn't compile. */
   onEnding?(ending: Ending): void
 }
 
-/** A deep check takes minutes. */
+/** Higher limits for a deep check, which takes minutes. */
 const DEEP_LIMITS: Partial<Limits> = { checkMs: 600_000, totalMs: 1_800_000, rssMb: 1500 }
 
-/** A story played again, or why that is not possible. */
+/** A replayed trace, or the reason it couldn't be replayed. */
 export type StoryReplay =
   | { readonly kind: 'walked'; readonly walked: StoryWalk }
   | { readonly kind: 'problem'; readonly problem: NonNullable<CheckReport['problem']> }
 
-/** A scenario played step by step, or why the answer cannot run. */
+/** A scenario executed step by step, or the reason the answer couldn't run. */
 export type ScenarioWalk =
   | {
       readonly kind: 'played'
       readonly result: ScenarioResult
-      /** Null if the scenario makes no cluster, or if the fork ended before the scenario did. */
+      /** Null if the scenario creates no cluster or the fork exited before the scenario finished. */
       readonly walked: StoryWalk | null
     }
   | (StoryReplay & { readonly kind: 'problem' })
 
-/** Keeps Vitest and one booted fork ready. Call `close`, or its processes stay. */
+/** Checks answers, keeping Vitest and a spare fork ready. Call `close` to terminate its processes. */
 export class Checker {
   private readonly vitest: Promise<WarmVitest>
   private readonly forks: CheckForkSupply
-  /** The code that the spare fork runs until there is an answer. Compiling it warms up the compiler as well. */
+  /** The code that the spare fork warms up on. Compiling it also warms up the compiler. */
   private readonly warmUpCode: Promise<string> | null = null
   private queue: Promise<unknown> = Promise.resolve()
 
   constructor(
     private readonly exercise: Exercise,
     private readonly limits: Limits = DEFAULT_LIMITS,
-    /** True if there will be a second answer. The checker then boots a fork for it in advance. */
+    /** Whether more than one answer is expected. If so, a fork for the next answer is started in advance. */
     private readonly again = true,
   ) {
     this.forks = checkForks('worker.js', limits)
-    // The fork comes first: it boots by itself while Vitest starts in this process.
+    // Start the fork first, so that it boots while Vitest starts in this process.
     this.forks.warm()
-    // To load Vitest keeps this thread busy. The compilers of an answer that is there already begin first.
+    // Loading Vitest blocks this thread, so let the compilers start on any pending answer first.
     this.vitest = setImmediate().then(() => WarmVitest.start(exercise))
     this.vitest.catch(() => {})
     if (again) this.warmUpCode = compileWarmUp()
@@ -88,37 +88,40 @@ export class Checker {
     this.warm()
   }
 
-  /** Checks one answer. Calls wait for each other. Rejects only if this program has a bug. */
+  /** Checks one answer. Concurrent calls are serialized. Rejects only on an internal error. */
   check(file: string, options: CheckOptions = {}): Promise<CheckReport> {
-    return this.inTurn(() => this.checkNow(file, options))
+    return this.enqueue(() => this.checkNow(file, options))
   }
 
   /**
-   * Plays a story again on the answer as it is now. `story` is the token that came with a result of this exercise.
-   * Waits for earlier calls. Rejects only if this program has a bug.
+   * Replays a trace on the current version of the answer. `story` is the token from one of this exercise's
+   * results. Concurrent calls are serialized. Rejects only on an internal error.
    */
   retell(file: string, story: string): Promise<StoryReplay> {
-    return this.inTurn(() => this.retellNow(file, story))
+    return this.enqueue(() => this.replayNow(file, story))
   }
 
-  /** Plays one of the learner's scenarios on the answer as it is now. Waits for earlier calls. Rejects only if this program has a bug. */
+  /**
+   * Runs one of the learner's scenarios on the current version of the answer. Concurrent calls are
+   * serialized. Rejects only on an internal error.
+   */
   walk(file: string, scenario: ScenarioFile): Promise<ScenarioWalk> {
-    return this.inTurn(() => this.walkNow(file, scenario))
+    return this.enqueue(() => this.walkNow(file, scenario))
   }
 
-  /** Ends every process of this checker. */
+  /** Terminates all of this checker's processes. */
   async close(): Promise<void> {
     await this.forks.close()
     await this.vitest.then((vitest) => vitest.close()).catch(() => {})
   }
 
-  private inTurn<T>(work: () => Promise<T>): Promise<T> {
+  private enqueue<T>(work: () => Promise<T>): Promise<T> {
     const next = this.queue.then(work)
     this.queue = next.catch(() => {})
     return next
   }
 
-  /** Boots the fork for the next answer, and loads the checks in it. */
+  /** Starts the fork for the next answer and loads the checks into it. */
   private warm(): void {
     const fork = this.forks.warm()
     if (fork === null) return
@@ -126,7 +129,7 @@ export class Checker {
     this.vitest.then((vitest) => vitest.load(fork)).catch(() => {})
   }
 
-  /** Vitest. Ends the spare fork if the checks have changed since it loaded them. */
+  /** Waits for Vitest, and kills the spare fork if the checks have changed since the fork loaded them. */
   private async ready(): Promise<WarmVitest> {
     const vitest = await this.vitest
     await this.warmUpCode
@@ -177,7 +180,7 @@ export class Checker {
     throw new Error(`the fork has reported nothing about ${scenario.name}`)
   }
 
-  private async retellNow(file: string, story: string): Promise<StoryReplay> {
+  private async replayNow(file: string, story: string): Promise<StoryReplay> {
     const compiled = await this.compile(file)
     if (compiled.kind === 'problem') return { kind: 'problem', problem: problemOf(compiled.problem) }
     let walked: StoryWalk | null = null
@@ -211,7 +214,7 @@ export class Checker {
   }
 
   private async checkNow(file: string, options: CheckOptions): Promise<CheckReport> {
-    const began = performance.now()
+    const startedAt = performance.now()
     const seed = options.seed ?? 1
     const types = options.types === false ? Promise.resolve([]) : findTypeErrors(file)
     const compiled = await this.compile(file)
@@ -222,7 +225,7 @@ export class Checker {
       ...rest,
       types: await types,
       seed,
-      ms: Math.round(performance.now() - began),
+      ms: Math.round(performance.now() - startedAt),
     })
     if (compiled.kind === 'problem') {
       const problem = problemOf(compiled.problem)
@@ -261,7 +264,7 @@ export class Checker {
     const isStopped = (): boolean => options.signal?.aborted === true
     const all = ending.kind === 'dismissed' && !isStopped() && !(options.stopAtFirst && results.hasFailure)
     const found = results.finish(ending, all)
-    // A check or a scenario may have ended the fork. The scenarios that are left are then played in another fork.
+    // If a check or scenario terminated the fork, run the remaining scenarios in a new one.
     let left = results.unplayedScenarios(scenarios, ending)
     for (let before = Number.POSITIVE_INFINITY; left.length > 0 && left.length < before && !isStopped(); ) {
       before = left.length
@@ -278,16 +281,16 @@ async function compileWarmUp(): Promise<string> {
   return compiled.program.code
 }
 
-/** Adds the place in the answer at which the story stops, if it is known. */
+/** Appends the source location, if known, to the reason the trace stopped. */
 function withPlace(walked: StoryWalk | null, place: string | null): StoryWalk | null {
   if (walked === null || walked.stopped === null || place === null) return walked
   return { ...walked, stopped: `${walked.stopped} (${place})` }
 }
 
-/** No check has this name. */
+/** A name that matches no check. */
 const NO_CHECK = ''
 
-/** Checks one answer with a checker of its own. */
+/** Checks one answer with a single-use `Checker`. */
 export async function checkExercise(
   exercise: Exercise,
   file: string,

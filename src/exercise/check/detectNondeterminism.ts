@@ -1,9 +1,9 @@
-/** detectNondeterminism: reports when a check uses the clock or a random number, so that a seed does not repeat its run. */
+/** Detects checks that read the clock or generate random numbers, which makes their runs irreproducible. */
 
 /**
- * From now on calls `report` whenever code in a folder `hidden`, or a library that it calls, asks for the time or for
- * a random number. It does not report what Vitest and the kit do. Use it only for the checks of the course: it makes a
- * stack for each call, and code that wants to can get around it.
+ * Installs hooks that call `report` whenever code in a `hidden` folder, or a library that it calls, reads the
+ * time or generates a random number. Calls by Vitest and the check helpers are ignored. Use it only on the
+ * course's own checks, because it captures a stack trace on every call and is easy to circumvent.
  */
 export function detectNondeterminism(report: (call: string) => void): void {
   const reporting = (name: string, call: () => number) => (): number => {
@@ -29,7 +29,7 @@ export function detectNondeterminism(report: (call: string) => void): void {
   })
 }
 
-/** A replacement for `Date`. A Proxy cannot be used because `Date`'s own properties are frozen. */
+/** Returns a replacement for `Date`. A `Proxy` won't work, because the properties of `Date` are frozen. */
 function reportingDate(now: () => number, report: (call: string) => void): DateConstructor {
   const RealDate = Date
   function ReportingDate(...args: []): Date | string {
@@ -41,7 +41,7 @@ function reportingDate(now: () => number, report: (call: string) => void): DateC
   return ReportingDate as unknown as DateConstructor
 }
 
-/** True if the first frame of the stack outside libraries lies in a folder `hidden`. */
+/** Returns whether the first stack frame outside third-party libraries is in a `hidden` folder. */
 function isCalledByChecks(): boolean {
   const limit = Error.stackTraceLimit
   Error.stackTraceLimit = 60

@@ -1,4 +1,4 @@
-/** explainEnding: tells the learner why a check could not end, and where to look for the mistake. */
+/** Explains to the learner why a check was aborted and where to look for the bug. */
 import { grouped } from '../../base/verdict.ts'
 import type { Ending } from '../../sandbox/ending.ts'
 import { OUTSIDE } from '../../sandbox/globals.ts'
@@ -12,8 +12,8 @@ const LOADING = 'no check can run before the file is loaded.'
 const ENDS_SOON = 'a check ends in a few seconds'
 const SKIPPED = 'The checks after this one were not run'
 
-/** For an answer that ran out of fuel. The caller knows the place: the loop or the function that was stopped. */
-export function explainOutOfFuel({ label, limit, most }: FuelStop): Omit<Explanation, 'place'> {
+/** Explains why an answer ran out of fuel. The caller adds the location of the loop or function. */
+export function explainOutOfFuel({ label, limit, max }: FuelStop): Omit<Explanation, 'place'> {
   const isLoading = label === OUTSIDE
   const why = isLoading ? LOADING : ONE_STEP
   const expected = isLoading ? 'the file loads quickly' : 'every handler returns quickly'
@@ -23,27 +23,27 @@ export function explainOutOfFuel({ label, limit, most }: FuelStop): Omit<Explana
       return {
         verdict: 'failed',
         expected,
-        happened: `${stopped}: it had not returned after ${grouped(most)} turns of loops and calls`,
+        happened: `${stopped}: it had not returned after ${grouped(max)} turns of loops and calls`,
         why: `${why} Look there for a loop that never ends. ${SKIPPED}`,
       }
     case 'depth':
       return {
         verdict: 'failed',
         expected,
-        happened: `${stopped}: functions had called each other ${grouped(most)} deep and none had returned`,
+        happened: `${stopped}: functions had called each other ${grouped(max)} deep and none had returned`,
         why: `${why} Look there for a function that calls itself, directly or through others, and never stops. ${SKIPPED}`,
       }
     case 'values':
       return {
         verdict: 'failed',
         expected: 'the state of a node stays small',
-        happened: `${stopped}: it left a state with more than ${grouped(most)} values`,
+        happened: `${stopped}: it left a state with more than ${grouped(max)} values`,
         why: `the state is copied at every step. Look there for a loop that adds too much, and for a list or a Map that the code only adds to. ${SKIPPED}`,
       }
   }
 }
 
-/** For a fork that ended before its work was done. */
+/** Explains why a fork exited before finishing its work. */
 export function explainEnding(
   ending: Exclude<Ending, { kind: 'dismissed' | 'outOfFuel' }>,
   place: string,
@@ -83,7 +83,7 @@ export function explainEnding(
   }
 }
 
-/** True if the clock has stopped this check: on another machine it may end otherwise. */
+/** Returns whether the check timed out, in which case its result may differ on another machine. */
 export function isOvertime({ expected }: CheckResult): boolean {
   return expected === ENDS_SOON
 }

@@ -1,4 +1,4 @@
-/** findTypeErrors: runs TypeScript's own compiler on an answer, within a time limit. */
+/** Type-checks an answer with the TypeScript compiler, subject to a timeout. */
 import { spawn } from 'node:child_process'
 import { existsSync, writeFileSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
@@ -12,19 +12,22 @@ import { withInheritedFiles } from './withInheritedFiles.ts'
 
 const MAX_ERRORS = 20
 
-/** Type errors in the answer's own files. Also empty if there is no compiler, or if it takes too long. */
+/**
+ * Returns the type errors in the answer's files, or an empty list if the compiler is missing or times out.
+ */
 export async function findTypeErrors(file: string, limitMs = 5000): Promise<CheckReport['types']> {
   return (await withInheritedFiles(file, (entry) => findTypeErrorsOfAll([entry], limitMs)))[0]!
 }
 
-/** The type errors of each of several answers. One call is faster, because most of the time goes to what they share. */
+/** Type-checks several answers in one compiler run, which is faster because most of the work is shared. */
 export async function findTypeErrorsOfAll(
   files: readonly string[],
   limitMs: number,
 ): Promise<readonly CheckReport['types'][]> {
   const compiler = findCompiler()
   if (compiler === null) return files.map(() => [])
-  // No `await` before the compiler starts, because the caller may then keep this thread busy for a long time.
+  // Don't `await` before starting the compiler, because the caller may then block this thread for a long
+  // time.
   const folder = temporaryFolder()
   try {
     const config = join(folder, 'tsconfig.json')
@@ -42,7 +45,10 @@ export async function findTypeErrorsOfAll(
   }
 }
 
-/** The command that starts the compiler: its native program, or the slower script that looks for the program. */
+/**
+ * Returns the command for the native compiler, or else for the slower launcher script. Null if neither
+ * exists.
+ */
 function findCompiler(): readonly [string, ...string[]] | null {
   try {
     const home = createRequire(import.meta.url).resolve('typescript/package.json')
@@ -72,11 +78,12 @@ function run(
     const child = spawn(program, [...before, ...args], {
       stdio: ['ignore', 'pipe', 'ignore'],
       detached: true,
-      // The native compiler is done before collecting garbage pays off. A large program has it collected all the same.
+      // The native compiler finishes before garbage collection pays off, so collect only near the memory
+      // limit.
       env: { ...process.env, GOGC: 'off', GOMEMLIMIT: '500MiB' },
     })
     let text = ''
-    const timeout = setTimeout(() => child.pid !== undefined && endGroup(child.pid), limitMs)
+    const timeout = setTimeout(() => child.pid !== undefined && killGroup(child.pid), limitMs)
     child.stdout.on('data', (chunk: Buffer) => {
       text += chunk.toString()
     })
@@ -88,17 +95,20 @@ function run(
   })
 }
 
-/** Ends the whole process group: with the slower script the compiler is a child of the child. */
-function endGroup(pid: number): void {
+/** Kills the whole process group, because the launcher script runs the compiler as a grandchild process. */
+function killGroup(pid: number): void {
   try {
     process.kill(-pid, 'SIGKILL')
   } catch (error) {
-    // On a busy machine the compiler may have ended without anybody having noticed yet.
+    // On a busy machine, the compiler may have exited before its `close` event was handled.
     if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error
   }
 }
 
-/** Reads lines such as `../start.ts(31,5): error TS2345: ...`. Keeps those of the answer's folder that are not in another answer. */
+/**
+ * Parses lines such as `../start.ts(31,5): error TS2345: ...`, keeping the errors that are in the answer's
+ * folder and don't belong to another answer.
+ */
 function errorsIn(text: string, file: string, from: string, all: readonly string[]): CheckReport['types'] {
   const home = dirname(resolve(file))
   const others = all.filter((other) => other !== file).map((other) => resolve(other))

@@ -1,6 +1,9 @@
-/** mapConcurrently: gives jobs to several workers, and returns the results in the order of the jobs. */
+/** Distributes jobs across a pool of workers and returns the results in job order. */
 
-/** Each job goes to the next free worker. After an error no more jobs start, and the promise rejects with it when all workers have stopped. */
+/**
+ * Runs each job on the next free worker. After an error no more jobs start, and the promise rejects with that
+ * error once all workers have stopped.
+ */
 export async function mapConcurrently<Job, Worker, Result>(
   jobs: readonly Job[],
   workers: readonly Worker[],

@@ -1,4 +1,4 @@
-/** playScenarios: in the fork, plays the learner's own scenarios on the protocols of the exercise, and reports each to the host. */
+/** Runs the learner's scenarios on the exercise's protocols inside the fork and reports each result. */
 import type { TimelineView, View } from '../../base/view.ts'
 import { linesView, toned } from '../../base/view.ts'
 import type { FuelStop } from '../../sandbox/realm.ts'
@@ -15,30 +15,30 @@ import type { ScenarioOutcome } from '../kit/checkMessages.ts'
 import type { CheckRun } from '../kit/checkRun.ts'
 import { type StoryWalk, storyOf, walkedStory } from '../kit/story.ts'
 
-/** How many bytes the worlds of a search may take. The fork has little more. */
+/** The memory limit for the states of a search, slightly below what the fork has available. */
 const SEARCH_BYTES = 96 * 1024 ** 2
-/** Limits for the output in characters, for the rows of the story, and for the lines of the log. */
+/** Limits on the characters of output, the rows of the timeline and the lines of the log. */
 const MAX_PRINTED = 200_000
 const MAX_ROWS = 400
 const MAX_LOGGED = 100
 
-/** Plays all scenarios that the host wants, each on an answer that has not run yet. */
+/** Runs each requested scenario on a freshly loaded answer. */
 export function playScenarios(run: CheckRun): void {
   const { scenarios, walk } = run.request
   if (run.isReplay) return
   for (const file of scenarios) {
     run.reset()
-    run.tell({ kind: 'scenarioStarted', file: file.name })
+    run.send({ kind: 'scenarioStarted', file: file.name })
     startWorkClock()
     const played = play(run, file)
-    if (walk) run.tell({ kind: 'walked', walked: walkOf(run, played) })
+    if (walk) run.send({ kind: 'walked', walked: walkOf(run, played) })
     const story = walk ? { trace: null, log: [] } : storyOfSession(run, played.session)
-    run.tell({ kind: 'scenarioEnded', outcome: { ...played.outcome, ...story } })
+    run.send({ kind: 'scenarioEnded', outcome: { ...played.outcome, ...story } })
     stopWorkClock()
   }
 }
 
-/** The place at which a scenario stopped, and the reason. `line` is null if no line is the cause. */
+/** The position and reason at which a scenario stopped. `line` is null if no particular line caused it. */
 interface Stop extends Pick<ScenarioOutcome, 'verdict' | 'happened'> {
   readonly line: { readonly text: string; readonly line: number } | null
   readonly column?: number
@@ -49,7 +49,7 @@ interface Stop extends Pick<ScenarioOutcome, 'verdict' | 'happened'> {
 
 interface Played {
   readonly outcome: Omit<ScenarioOutcome, 'trace' | 'log'>
-  /** The run of the session; null if the scenario makes no cluster. */
+  /** The session's run, or null if the scenario creates no cluster. */
   readonly session: Run | null
 }
 
@@ -77,7 +77,7 @@ function play(run: CheckRun, { name, text, problem }: ScenarioFile): Played {
   return { outcome, session: session.run }
 }
 
-/** The protocols on which the exercise plays scenarios, or the reason why there are none. */
+/** Returns the protocols that the exercise's scenarios run on, or the reason there are none. */
 function protocolsOf(run: CheckRun): readonly Protocol[] | Stop {
   const happened = 'this exercise has nothing to play a scenario on'
   try {
@@ -87,7 +87,7 @@ function protocolsOf(run: CheckRun): readonly Protocol[] | Stop {
   }
 }
 
-/** Plays the lines up to the first that is invalid, or whose result is not what the scenario expects. */
+/** Executes the lines until one is invalid or has an unexpected result. */
 function playLines(
   run: CheckRun,
   session: Session,
@@ -100,8 +100,8 @@ function playLines(
     const before = session.run
     try {
       const { view, note, verdicts } = session.execute(line.text)
-      const threw = cutAtThrow(run, session, before, line)
-      // Where the file has the expected output, only that output counts.
+      const threw = truncateAtThrow(run, session, before, line)
+      // If the file includes expected output, compare only the output and ignore the verdicts.
       const wrong = expected === null ? verdicts.find(({ kind }) => kind !== 'held') : undefined
       const reason = /^\s*expect\b/.test(line.text) && wrong !== undefined ? note : null
       if (view !== null && reason === null) printed.push(view)
@@ -126,8 +126,13 @@ function explainVerdict(
   return { verdict: 'failed', happened: reason ?? `${property} is broken` }
 }
 
-/** If a handler of the answer threw in this line, ends the session's run with that step. */
-function cutAtThrow(run: CheckRun, session: Session, before: Run | null, line: Stop['line']): Stop | null {
+/** Truncates the session's run at the step where one of the answer's handlers threw, if any did. */
+function truncateAtThrow(
+  run: CheckRun,
+  session: Session,
+  before: Run | null,
+  line: Stop['line'],
+): Stop | null {
   const now = session.run
   if (now === null) return null
   const isNew = before?.model !== now.model
@@ -139,7 +144,7 @@ function cutAtThrow(run: CheckRun, session: Session, before: Run | null, line: S
   return { ...withFuelStop(run, { verdict: 'failed', happened: threw.message, stack: threw.stack }), line }
 }
 
-/** Adds where the answer ran out of fuel, if it did. */
+/** Adds the location at which the answer ran out of fuel, if it did. */
 function withFuelStop({ fuelStop }: CheckRun, stop: Omit<Stop, 'line'>): Omit<Stop, 'line'> {
   return fuelStop === null ? stop : { ...stop, fuelStop }
 }
@@ -163,7 +168,7 @@ function stopOf(run: CheckRun, error: unknown, line: Stop['line']): Stop {
   throw error
 }
 
-/** The first line of the output that differs from the expected one, at its line in the file. */
+/** Finds the first line at which the output differs from the expected output, or null if they match. */
 function differenceOf(printed: string, text: string): Stop | null {
   const lines = text.replace(/\r\n?/g, '\n').split('\n')
   const bar = lines.findIndex((line) => line.trimEnd() === '----')
@@ -180,7 +185,7 @@ function differenceOf(printed: string, text: string): Stop | null {
   return { verdict: 'failed', happened, line: { text: expected[at] ?? '', line: bar + 2 + at } }
 }
 
-/** The steps that the scenario has played, and what the answer logged at each. */
+/** Returns the scenario's executed steps and the lines that the answer logged during them. */
 function storyOfSession(run: CheckRun, session: Run | null): Pick<ScenarioOutcome, 'trace' | 'log'> {
   const lines = run.takeLog().lines.slice(0, MAX_LOGGED)
   if (session === null) return { trace: null, log: lines }
@@ -210,7 +215,10 @@ function walkOf(run: CheckRun, { outcome, session }: Played): StoryWalk | null {
   }
 }
 
-/** The output without tokens, because those would be played on the reference of the same name. */
+/**
+ * Removes replay tokens, which would replay on the reference protocol of the same name instead of the answer.
+ * Output longer than `MAX_PRINTED` is replaced by a notice.
+ */
 function withinLimit(views: readonly View[]): readonly View[] {
   const printed = views.map(withoutToken)
   if (JSON.stringify(printed).length <= MAX_PRINTED) return printed

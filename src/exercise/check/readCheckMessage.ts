@@ -1,4 +1,4 @@
-/** readCheckMessage: checks what a fork that runs hidden checks has sent. */
+/** Validates the messages from a fork that runs hidden checks. */
 import * as v from 'valibot'
 import type { CheckMessage } from '../kit/checkMessages.ts'
 import { FUEL_STOP, STORY_WALK, VIEW } from './storySchemas.ts'
@@ -54,7 +54,7 @@ const CHECK_MESSAGE = v.variant('kind', [
   v.object({ kind: v.literal('idle') }),
 ])
 
-/** The message, or null if the value is not one. */
+/** Returns `value` as a `CheckMessage`, or null if it is invalid. */
 export function readCheckMessage(value: unknown): CheckMessage | null {
   const { success, output } = v.safeParse(CHECK_MESSAGE, value)
   return success ? output : null

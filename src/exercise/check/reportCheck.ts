@@ -1,27 +1,27 @@
-/** reportCheck: in the fork, tells the host how a check went as soon as it ends. Never sends the text of the check itself. */
+/** Reports each check's outcome from the fork to the host, without revealing the check's source. */
 
-import { hideOurFrames } from '../../sandbox/hideOurFrames.ts'
-import { endFork } from '../../sandbox/tellHost.ts'
+import { hideHostFrames } from '../../sandbox/hideHostFrames.ts'
+import { endFork } from '../../sandbox/sendToHost.ts'
 import { startWorkClock, stopWorkClock } from '../../sandbox/watchdog.ts'
 import type { CheckFailure } from '../kit/checkFailure.ts'
 import type { CheckOutcome } from '../kit/checkMessages.ts'
 import type { CheckRun } from '../kit/checkRun.ts'
-import { findEndlessMessages, hasInventedMessages } from '../kit/endlessMessages.ts'
+import { findEndlessMessages, hasInjectedMessages } from '../kit/endlessMessages.ts'
 import { programOf, storyOf } from '../kit/story.ts'
 
-/** Starts a check on an answer that has not run yet. Throws if the host does not want this check. */
+/** Starts a check on a freshly loaded answer. Throws if the host didn't request this check. */
 export function startCheck(run: CheckRun, name: string): void {
-  hideOurFrames()
+  hideHostFrames()
   run.reset()
   if (!run.wants(name)) throw new Error('the host does not want this check')
   run.check = name
-  run.tell({ kind: 'checkStarted', name })
+  run.send({ kind: 'checkStarted', name })
   startWorkClock()
 }
 
 /** The fields of the check's `meta` that the report needs. */
 type Declared = { readonly expected?: string; readonly why?: string }
-/** Vitest's copy of the error that the check threw; null if it threw nothing. */
+/** Vitest's copy of the error that the check threw, or null if it didn't throw. */
 type Thrown = {
   readonly name?: string
   readonly message?: string
@@ -49,13 +49,13 @@ export function reportCheck(run: CheckRun, name: string, { expected, why }: Decl
     log: lines,
     dropped,
   }
-  run.tell({ kind: 'checkEnded', outcome })
+  run.send({ kind: 'checkEnded', outcome })
   if (fuelStop !== null || isEndless) endFork({ kind: 'outOfFuel' })
 }
 
-/** The part of an outcome that says whether the check passed, and why not. */
+/** The part of an outcome that holds the verdict and its explanation. */
 type Judged = Pick<CheckOutcome, 'verdict' | 'happened' | 'why' | 'story' | 'stack' | 'names'> & {
-  /** True if the answer must not run again. */
+  /** Whether the answer loops forever, so that no further checks may run. */
   readonly isEndless: boolean
 }
 
@@ -67,15 +67,15 @@ const PASSED: Judged = {
 function judge(run: CheckRun, name: string, thrown: Thrown): Judged {
   const { failure } = run
   if (failure === null && thrown === null) return PASSED
-  const tell = ({ model, trace }: NonNullable<CheckFailure['story']>) =>
+  const render = ({ model, trace }: NonNullable<CheckFailure['story']>) =>
     storyOf(model, trace, programOf(run.request.exercise, name), () => run.takeLog().lines)
   const endless = run.fuelStop === null && !failure?.threw ? endlessMessagesIn(run) : null
   if (endless !== null)
-    return { ...PASSED, verdict: 'failed', ...endless, story: tell(endless.story), isEndless: true }
+    return { ...PASSED, verdict: 'failed', ...endless, story: render(endless.story), isEndless: true }
   if (failure !== null) {
     const { verdict, happened, why = null, story, threw, names = [], endless: isEndless = false } = failure
     const stack = threw?.stack ?? null
-    return { verdict, happened, why, story: story ? tell(story) : null, stack, names, isEndless }
+    return { verdict, happened, why, story: story ? render(story) : null, stack, names, isEndless }
   }
   const assertion = assertionIn(thrown)
   return {
@@ -89,15 +89,15 @@ function judge(run: CheckRun, name: string, thrown: Thrown): Judged {
 }
 
 /**
- * Messages that never end are the cause of whatever else a check finds missing, so they are reported instead: the message
- * for which the check waits may be behind thousands of others.
+ * Looks for a message loop in the failed check's trace. A loop is reported in place of the original failure,
+ * because the message that the check was waiting for may be queued behind thousands of others.
  */
 function endlessMessagesIn(
   run: CheckRun,
 ): (Pick<CheckFailure, 'happened' | 'why'> & { readonly story: NonNullable<CheckFailure['story']> }) | null {
   const shown = run.failure?.story ?? run.latestRun
   const found = shown && findEndlessMessages(shown.model, shown.trace)
-  if (!found || !(found.grows || run.failure?.endless || !hasInventedMessages(shown.model, shown.trace)))
+  if (!found || !(found.grows || run.failure?.endless || !hasInjectedMessages(shown.model, shown.trace)))
     return null
   return {
     happened: found.happened,
@@ -107,8 +107,8 @@ function endlessMessagesIn(
 }
 
 /**
- * The message of an assertion, which fast-check may have wrapped in another error, or of a snapshot. Null for any other
- * error, which is a mistake in the check.
+ * Returns the message of a failed assertion or snapshot, unwrapping fast-check's errors. Returns null for any
+ * other error, which indicates a bug in the check.
  */
 function assertionIn(thrown: Thrown): string | null {
   for (let at: Thrown | undefined = thrown; at; at = at.cause as Thrown | undefined) {
@@ -122,7 +122,10 @@ function assertionIn(thrown: Thrown): string | null {
   return null
 }
 
-/** Where a check went wrong, for its author: ` (hidden/checks.test.ts:14)`; empty if no frame of the stack is in `hidden`. */
+/**
+ * Formats the location of a check's error for its author, such as ` (hidden/checks.test.ts:14)`. Returns an
+ * empty string if no stack frame is in `hidden`.
+ */
 function placeInChecks(stack = ''): string {
   const [place] = /\bhidden\/[\w./-]+:\d+/.exec(stack) ?? []
   return place === undefined ? '' : ` (${place})`

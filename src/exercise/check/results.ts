@@ -1,4 +1,4 @@
-/** Results: collects what the fork reports, and turns it into results with places in the learner's own file. */
+/** Collects the fork's reports and converts them to results with locations in the learner's files. */
 import { grouped } from '../../base/verdict.ts'
 import { type CompiledAnswer, placeText } from '../../sandbox/compileAnswer.ts'
 import type { Ending } from '../../sandbox/ending.ts'
@@ -11,7 +11,7 @@ import { explainEnding, explainOutOfFuel } from './explainEnding.ts'
 export class Results {
   private readonly byName = new Map<string, CheckResult>()
   private readonly scenarioResults: ScenarioResult[] = []
-  /** The check that runs now, and the scenario. */
+  /** The names of the running check and the running scenario. */
   private check: string | null = null
   private scenario: string | null = null
 
@@ -42,8 +42,9 @@ export class Results {
   }
 
   /**
-   * The results of all checks, in their order. The check that ran when the fork ended gets the reason. `all` says that
-   * every check should have run, so that a missing one is our mistake.
+   * Returns the results of all checks in order. If the fork was terminated, the check that was running gets
+   * the reason as its result. `all` means that every check should have run, so a missing result is an
+   * internal error.
    */
   finish(ending: Ending, all: boolean): Pick<CheckReport, 'verdict' | 'checks'> {
     const stopped =
@@ -54,7 +55,8 @@ export class Results {
     const checks = this.declared.map(
       (check) => this.byName.get(check.name) ?? (all ? missingResult(check) : skippedResult(check)),
     )
-    // An answer that does nothing breaks no promise either. So points begin with the first check, which asks for something.
+    // An answer that does nothing violates no safety property, so award points only if the first check
+    // passed.
     const hasBegun = !all || checks[0]?.verdict === 'passed'
     return {
       verdict: verdictOf(checks),
@@ -62,12 +64,15 @@ export class Results {
     }
   }
 
-  /** The results of the scenarios, in the order of their file names. */
+  /** The scenario results, sorted by file name. */
   get scenarios(): readonly ScenarioResult[] {
     return this.scenarioResults.toSorted((a, b) => (a.file < b.file ? -1 : 1))
   }
 
-  /** The scenarios that have not been played. The one that was played when the fork ended gets the reason as its result. */
+  /**
+   * Returns the scenarios that haven't run. One that was interrupted gets the fork's exit reason as its
+   * result.
+   */
   unplayedScenarios(files: readonly ScenarioFile[], ending: Ending): readonly ScenarioFile[] {
     if (this.scenario !== null)
       this.scenarioResults.push(interruptedResult(this.scenario, ending, this.placeOfEnding(ending)))
@@ -131,7 +136,9 @@ export class Results {
     return place === null ? this.placeOfNames([label]) : placeText(place)
   }
 
-  /** The handler that ran when the fork ended, or the file if none is known. */
+  /**
+   * Returns the location of the handler that was running when the fork exited, or the file name if unknown.
+   */
   private placeOfEnding(ending: Ending): string {
     return ('label' in ending ? this.placeOfNames([ending.label]) : null) ?? this.file
   }
@@ -149,14 +156,16 @@ export class Results {
   }
 }
 
-/** The place in the learner's file of the first frame that belongs to the answer; null if there is none. */
+/**
+ * Returns the source location of the first stack frame that belongs to the answer, or null if there is none.
+ */
 export function placeInAnswer(program: CompiledAnswer, stack: string): string | null {
   const frame = firstFrame(stack)
   const place = frame && program.placeOf(frame.line, frame.column)
   return place && placeText(place)
 }
 
-/** The result of a scenario during which the fork ended. */
+/** Builds the result of a scenario that was running when the fork exited. */
 function interruptedResult(name: string, ending: Ending, place: string): ScenarioResult {
   const ended = ending.kind !== 'dismissed' && ending.kind !== 'outOfFuel'
   const explained = ended ? explainEnding(ending, place) : null
@@ -178,7 +187,7 @@ function interruptedResult(name: string, ending: Ending, place: string): Scenari
   }
 }
 
-/** The result of a check that did not run. */
+/** Builds the result of a check that was skipped. */
 export function skippedResult(check: CheckInfo): CheckResult {
   return {
     ...check,
@@ -195,7 +204,7 @@ export function skippedResult(check: CheckInfo): CheckResult {
   }
 }
 
-/** The result of a check that should have run. */
+/** Builds the error result of a check that should have run but didn't. */
 function missingResult(check: CheckInfo): CheckResult {
   return {
     ...skippedResult(check),
@@ -204,12 +213,12 @@ function missingResult(check: CheckInfo): CheckResult {
   }
 }
 
-/** Removes paths, because the hidden checks stay hidden. */
+/** Removes paths, to avoid revealing the location of the hidden checks. */
 function withoutPaths(text: string): string {
   return text.replace(/(?:file:\/\/)?(?:\/[\w.@-]+){2,}/g, '...')
 }
 
-/** The worst verdict counts. A check that did not run counts like a search that gave up. */
+/** Returns the worst verdict among the checks. A skipped check counts as `gaveUp`. */
 export function verdictOf(checks: readonly CheckResult[]): CheckReport['verdict'] {
   if (checks.some((check) => check.verdict === 'error')) return 'error'
   if (checks.some((check) => check.verdict === 'failed')) return 'failed'

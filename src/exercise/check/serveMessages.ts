@@ -1,4 +1,4 @@
-/** Messages between the host and the fork of a served answer. They are plain data. */
+/** Defines the plain-data messages exchanged between the host and the fork of a served answer. */
 import * as v from 'valibot'
 import type { Json } from '../../base/canonical.ts'
 import type { ServedStep } from '../../maelstrom/servedNode.ts'
@@ -11,24 +11,24 @@ import type { ChecksBundle } from '../bundleChecks.ts'
 import type { ServedLife } from './servedLife.ts'
 import { FUEL_STOP, STEP, STEP_DETAILS, TIMELINE } from './storySchemas.ts'
 
-/** The input that the fork gets with the code. */
+/** The input sent to the fork along with the code. */
 export interface ServeInput {
-  /** The checks of the exercise, which say what protocol the answer is part of; null for a file of its own. */
+  /** The exercise's checks, which define the answer's protocol, or null for a standalone file. */
   readonly checks: ChecksBundle | null
-  /** For a file of its own: the export that is the node; null if there is only one node. */
+  /** The export to serve from a standalone file, or null if the file exports only one node. */
   readonly role: string | null
-  /** The words after `cluster`. The fork checks them before it is given the names of the nodes. */
+  /** The arguments of the `cluster` command. The fork validates them before it receives the node names. */
   readonly settings: string
 }
 
-/** The cluster that the node belongs to, and its own name. */
+/** The cluster that the node belongs to, and the node's name. */
 interface ServedCluster {
   readonly names: readonly string[]
   readonly self: string
   readonly settings: string
 }
 
-/** From the host. After the answer come tasks, each when the one before is done. */
+/** A message from the host. The answer is sent first, followed by one task at a time. */
 export type ServeRequest = AnswerRequest<ServeInput> | { readonly kind: 'task'; readonly task: ServeTask }
 
 export type ServeTask =
@@ -45,26 +45,26 @@ export type ServeTask =
       readonly kind: 'walk'
       readonly cluster: ServedCluster
       readonly events: readonly TracedEvent[]
-      /** The places whose state is wanted; null for all. */
+      /** The positions whose state to return, or null for all of them. */
       readonly places: readonly number[] | null
     }
 
-/** From the fork. */
+/** A message from the fork. */
 export type ServeMessage =
-  /** The answer has been loaded, or could not be. */
+  /** The answer has loaded or failed to load. */
   | { readonly kind: 'opened'; readonly problem: ServeProblem | null }
-  /** The answer has run out of fuel. Comes before the result of the task. */
+  /** The answer ran out of fuel. Sent before the task's result. */
   | { readonly kind: 'fuelStop'; readonly fuelStop: FuelStop }
   | { readonly kind: 'done'; readonly result: TaskResult; readonly printed: readonly string[] }
 
-/** The message of an error, and the stack in which the host finds the line of the answer. */
+/** An error message and its stack trace, which the host maps to a line of the answer. */
 export interface ServeProblem {
   readonly message: string
   readonly stack: string | null
 }
 
 export type TaskResult =
-  /** `keeps`: events that the node refuses wait for it. */
+  /** `keeps` is true if events that the node refuses stay queued for it. */
   | { readonly kind: 'prepared'; readonly keeps: boolean }
   | { readonly kind: 'stepped'; readonly step: ServedStep }
   | { readonly kind: 'walked'; readonly life: ServedLife }
@@ -72,7 +72,7 @@ export type TaskResult =
 
 const PROBLEM = v.object({ message: v.string(), stack: v.nullable(v.string()) })
 
-/** Every value on the channel comes from JSON. */
+/** Any JSON value. No deeper validation is needed, because everything on the channel is parsed from JSON. */
 const json = v.custom<Json>((value) => value !== undefined)
 const body = v.custom<Body>((value) => v.is(v.looseObject({ type: v.string() }), value))
 const text = v.string()
@@ -133,7 +133,7 @@ const SERVE_MESSAGE = v.variant('kind', [
   }),
 ])
 
-/** The message, or null if the value is not one. */
+/** Returns `value` as a `ServeMessage`, or null if it is invalid. */
 export function readServeMessage(value: unknown): ServeMessage | null {
   const { success, output } = v.safeParse(SERVE_MESSAGE, value)
   return success ? output : null

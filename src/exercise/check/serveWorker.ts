@@ -1,4 +1,4 @@
-/** The entry of a fork that serves an answer: it holds one node and does one task of the host after the other. */
+/** The entry point of a fork that serves an answer, which holds one node and executes tasks sequentially. */
 import { flushCompileCache } from 'node:module'
 import process from 'node:process'
 import { compileFunction } from 'node:vm'
@@ -11,7 +11,7 @@ import type { AnswerRequest } from '../../sandbox/answerRequest.ts'
 import { GuestModule } from '../../sandbox/guestModule.ts'
 import { guestNode } from '../../sandbox/guestNode.ts'
 import { lockRealm } from '../../sandbox/lockRealm.ts'
-import { endFork, tellHost } from '../../sandbox/tellHost.ts'
+import { endFork, sendToHost } from '../../sandbox/sendToHost.ts'
 import { labelNumber, startWatchdog } from '../../sandbox/watchdog.ts'
 import { commands } from '../../scenario/commands/index.ts'
 import { problemWithSetting, ScenarioProblem } from '../../scenario/problem.ts'
@@ -23,7 +23,7 @@ import { answer } from '../kit/answer.ts'
 import { CheckFailed } from '../kit/checkFailure.ts'
 import { DEFAULT_REQUEST } from '../kit/checkMessages.ts'
 import { CheckRun, setCurrentRun } from '../kit/checkRun.ts'
-import { withoutRepeat } from '../kit/story.ts'
+import { withoutDuplicateLines } from '../kit/story.ts'
 import { stubModule, universalStub } from '../stubModule.ts'
 import type {
   ServeInput,
@@ -35,17 +35,17 @@ import type {
 } from './serveMessages.ts'
 
 const exit = process.exit.bind(process)
-const tell: (message: ServeMessage) => void = tellHost
+const send: (message: ServeMessage) => void = sendToHost
 let file: ServedFile | null = null
 
 process.on('disconnect', () => exit(1))
 process.on('message', (request: ServeRequest) => {
   if (request.kind === 'answer') void open(request)
-  else file!.carryOut(request.task)
+  else file!.execute(request.task)
 })
 lockRealm()
-tellHost({ kind: 'ready' })
-// Node writes compiled code to its cache when a process ends by itself, and a fork is always killed.
+sendToHost({ kind: 'ready' })
+// Node writes its compile cache only on a normal exit, and a fork is always killed.
 flushCompileCache()
 
 async function open({ code, limits, input }: AnswerRequest<ServeInput>): Promise<void> {
@@ -59,22 +59,24 @@ async function open({ code, limits, input }: AnswerRequest<ServeInput>): Promise
   file = opened
   try {
     if (input.checks !== null) await loadChecks(input.checks)
-    // Reports what the file lacks and settings that make no sense, before the host knows the names of the nodes.
+    // Report missing exports and invalid settings now, before the host knows the node names.
     opened.modelOf([], input.settings)
-    tell({ kind: 'opened', problem: null })
+    send({ kind: 'opened', problem: null })
   } catch (error) {
-    opened.tellFuelStop()
-    tell({ kind: 'opened', problem: problemOf(error) })
+    opened.reportFuelStop()
+    send({ kind: 'opened', problem: problemOf(error) })
   }
 }
 
-/** Runs a file of checks without any check, because it says what scenarios are played on. */
+/**
+ * Evaluates the checks file without running any checks, so that it registers its protocols via `scenariosOn`.
+ */
 async function loadChecks({ code, requires }: ChecksBundle): Promise<void> {
   const library = new URL('./index.js', import.meta.url).href
   const modules: { readonly [name: string]: unknown } = {
     vitest: stubModule({ describe: () => {}, test: universalStub }),
     'splitbrain/checks': kit,
-    // Loaded only if the checks import it, because it takes long.
+    // The library is slow to load, so import it only if the checks need it.
     splitbrain: requires.includes('splitbrain') ? await import(library) : null,
   }
   const require = (name: string): unknown => modules[name] ?? universalStub
@@ -83,7 +85,7 @@ async function loadChecks({ code, requires }: ChecksBundle): Promise<void> {
   run(require, module, module.exports)
 }
 
-/** An answer's file in this fork, and its node once the cluster is known. */
+/** The answer loaded in this fork, and its node once the cluster is known. */
 class ServedFile {
   private node: ServedNode | null = null
 
@@ -94,7 +96,7 @@ class ServedFile {
     private readonly input: ServeInput,
   ) {}
 
-  carryOut(task: ServeTask): void {
+  execute(task: ServeTask): void {
     let result: TaskResult
     try {
       result = this.resultOf(task)
@@ -102,9 +104,9 @@ class ServedFile {
       result = { kind: 'problem', problem: problemOf(error) }
     }
     const { lines, dropped } = this.log.take()
-    const printed = withoutRepeat(lines)
-    const isOutOfFuel = this.tellFuelStop()
-    tell({
+    const printed = withoutDuplicateLines(lines)
+    const isOutOfFuel = this.reportFuelStop()
+    send({
       kind: 'done',
       result,
       printed: dropped > 0 ? [...printed, `... ${dropped} lines more`] : printed,
@@ -112,16 +114,16 @@ class ServedFile {
     if (isOutOfFuel) endFork({ kind: 'outOfFuel' })
   }
 
-  /** Tells the host where the answer ran out of fuel. False if it did not. */
-  tellFuelStop(): boolean {
+  /** Reports to the host where the answer ran out of fuel, and returns whether it did. */
+  reportFuelStop(): boolean {
     const { outOfFuel } = this.module.realm
-    if (outOfFuel !== null) tell({ kind: 'fuelStop', fuelStop: outOfFuel.stop })
+    if (outOfFuel !== null) send({ kind: 'fuelStop', fuelStop: outOfFuel.stop })
     return outOfFuel !== null
   }
 
   /**
-   * The first protocol that the checks lend, set up by the words of a scenario. Without checks, every node runs the
-   * node of the file.
+   * Builds a model of the first protocol that the checks registered, with `settings` in the syntax of the
+   * `cluster` command. If there are no checks, every node runs the file's exported node.
    */
   modelOf(names: readonly string[], settings: string): Model {
     const protocols = this.input.checks === null ? [this.protocolOfFile()] : (this.run.protocols?.() ?? [])
@@ -166,7 +168,7 @@ class ServedFile {
     return this.node
   }
 
-  /** Every node of the cluster runs the same export and has all others as peers. */
+  /** Returns a protocol in which every node runs the same export and has all other nodes as peers. */
   private protocolOfFile(): Protocol {
     const role = this.input.role ?? this.onlyNode()
     const nodes = answer(role)
@@ -179,7 +181,7 @@ class ServedFile {
     })
   }
 
-  /** The name of the one node that the file exports. */
+  /** Returns the name of the file's only exported node. Throws unless there is exactly one. */
   private onlyNode(): string {
     const { module } = this
     module.load()

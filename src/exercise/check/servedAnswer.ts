@@ -1,4 +1,4 @@
-/** ServedAnswer: the node of an answer, run in a fork within the limits of the sandbox, as `serve` needs it. */
+/** Runs an answer's node in a sandboxed fork for the `serve` command. */
 import { basename } from 'node:path'
 import type { ServedStep } from '../../maelstrom/servedNode.ts'
 import type { Engine, TracedEvent } from '../../maelstrom/server.ts'
@@ -28,7 +28,7 @@ import { withInheritedFiles } from './withInheritedFiles.ts'
 
 type ServeFork = Fork<ServeRequest, ServeMessage>
 
-/** Why an answer cannot be served: one sentence with its place, and the next step. */
+/** Thrown if an answer can't be served. The message includes the location, and `next` suggests a fix. */
 export class AnswerProblem extends Error {
   override readonly name = 'AnswerProblem'
   constructor(
@@ -39,12 +39,14 @@ export class AnswerProblem extends Error {
   }
 }
 
-/** A handler call has the same limits as in a check. The node may live as long as a timer can count. */
+/**
+ * The same per-handler limits as in a check. The total lifetime is the longest that `setTimeout` supports.
+ */
 const LIMITS: Limits = { ...DEFAULT_LIMITS, totalMs: 2 ** 31 - 1 }
 
-/** An answer in its fork. Call `close`, or the fork stays. */
+/** An answer running in a fork. Call `close` to terminate the fork. */
 export class ServedAnswer {
-  /** Resolves when the fork has ended. */
+  /** Resolves when the fork has exited. */
   private readonly ended: Promise<void>
   private readonly opened: Promise<ServeProblem | null>
   private resolveOpened: (problem: ServeProblem | null) => void = () => {}
@@ -55,18 +57,18 @@ export class ServedAnswer {
     LIMITS,
     readServeMessage,
   )
-  /** The task that the fork works on. */
+  /** The task that the fork is executing. */
   private task: {
     readonly resolve: (result: TaskResult) => void
     readonly reject: (error: Error) => void
   } | null = null
-  /** Why the answer can do nothing more. */
+  /** The fatal error that stopped the answer, if any. */
   private error: Error | null = null
   private readonly failure: Promise<never>
   private rejectFailure: (error: Error) => void = () => {}
   private fuelStop: FuelStop | null = null
   private printed: string[] = []
-  /** True if events that the node refuses wait for it. */
+  /** Whether events that the node refuses stay queued for it. */
   keeps = false
 
   private constructor(
@@ -102,7 +104,7 @@ export class ServedAnswer {
     )
   }
 
-  /** Compiles the answer and hands it to a fork. Rejects with `AnswerProblem`. */
+  /** Compiles the answer and loads it into a fork. Rejects with `AnswerProblem` if either step fails. */
   static async open(
     file: string,
     exercise: Exercise | null,
@@ -131,11 +133,16 @@ export class ServedAnswer {
     return answer
   }
 
-  /** The engine with which `serve` runs the node. `settings` are the words after `cluster`. */
+  /**
+   * Returns the engine that `serve` uses to run the node. `settings` are arguments of the `cluster` command.
+   */
   engine(settings: string): Engine {
     return {
       prepare: async (names, self) => {
-        const { keeps } = await this.ask({ kind: 'prepare', cluster: { names, self, settings } }, 'prepared')
+        const { keeps } = await this.request(
+          { kind: 'prepare', cluster: { names, self, settings } },
+          'prepared',
+        )
         this.keeps = keeps
       },
       start: async (boot, disk, atUs, seed) => this.step({ kind: 'start', boot, disk, atUs, seed }),
@@ -145,7 +152,10 @@ export class ServedAnswer {
     }
   }
 
-  /** Plays a life again on the answer as it is now. `places` limits what can be looked at, for a node with a large state. */
+  /**
+   * Replays recorded events on the current version of the answer. `places` limits the positions whose state
+   * is returned, which helps if the node's state is large.
+   */
   async retell(
     names: readonly string[],
     self: string,
@@ -154,7 +164,7 @@ export class ServedAnswer {
     places: readonly number[] | null = null,
   ): Promise<ServedLife> {
     const cluster = { names, self, settings }
-    return (await this.ask({ kind: 'walk', cluster, events, places }, 'walked')).life
+    return (await this.request({ kind: 'walk', cluster, events, places }, 'walked')).life
   }
 
   async close(): Promise<void> {
@@ -163,17 +173,19 @@ export class ServedAnswer {
     await this.forks.close()
   }
 
-  /** One step of the node. If it threw, the message names the line of the answer. */
+  /**
+   * Executes one step of the node. If the handler threw, its source location is added to the error message.
+   */
   private async step(task: ServeTask): Promise<ServedStep> {
-    const { step } = await this.ask(task, 'stepped')
+    const { step } = await this.request(task, 'stepped')
     if (step.threw === null) return step
     const place = this.placeOfFuelStop() ?? placeInAnswer(this.program, step.threw.stack)
     const message = place === null ? step.threw.message : `${step.threw.message} (${place})`
     return { ...step, threw: { ...step.threw, message } }
   }
 
-  /** Gives the fork a task and waits for its result, which must be of this kind. */
-  private async ask<Kind extends TaskResult['kind']>(
+  /** Sends a task to the fork and waits for its result, which must be of the given kind. */
+  private async request<Kind extends TaskResult['kind']>(
     task: ServeTask,
     kind: Kind,
   ): Promise<Extract<TaskResult, { readonly kind: Kind }>> {
@@ -221,7 +233,7 @@ export class ServedAnswer {
     return new AnswerProblem(`${place}: ${explainOutOfFuel(stop).happened}`)
   }
 
-  /** The line at which the answer ran out of fuel; null if it did not. */
+  /** Returns the location at which the answer ran out of fuel, or null if it didn't. */
   private placeOfFuelStop(): string | null {
     const place = this.fuelStop === null ? null : this.program.placeOfSite(this.fuelStop.site)
     return place === null ? null : placeText(place)

@@ -1,4 +1,4 @@
-/** ServedLife: the life of a served answer, replayed on the answer as it is now. */
+/** Defines the recorded history of a served node, replayed on the current version of the answer. */
 import type { TimelineView } from '../../base/view.ts'
 import type { StepDetails } from '../../draw/inspect.ts'
 import type { Step } from '../../draw/steps.ts'
@@ -6,10 +6,10 @@ import type { Step } from '../../draw/steps.ts'
 export interface ServedLife {
   readonly picture: TimelineView
   readonly steps: readonly Step[]
-  /** For each place, the step that led to it in words. */
+  /** For each position in the history, a description of the step that led to it. */
   readonly says: readonly string[]
-  /** The state of the node at each place. */
+  /** The node's state at each requested position. */
   readonly sights: readonly (readonly [number, StepDetails])[]
-  /** The first event, from 1, at which the answer does something else now; null if there is none. */
+  /** The 1-based index of the first event that the answer now handles differently, or null. */
   readonly changedAt: number | null
 }

@@ -1,4 +1,4 @@
-/** Vitest's setup file in the fork: adds our matchers, waits for an answer, and reports each check to the host. */
+/** The fork's Vitest setup file, which registers the matchers, waits for an answer and reports each check. */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, type TestError } from 'vitest'
 import { currentRun } from '../kit/checkRun.ts'
 import { matchers } from '../kit/matchers.ts'
@@ -9,13 +9,16 @@ const run = currentRun()
 
 expect.extend(matchers)
 
-// The file of checks is loaded by now, so a learner who saves an answer does not wait for that.
+// The checks file is already loaded at this point, so the learner doesn't wait for it after saving.
 beforeAll(async () => {
   await warmUpUntil(run)
   await run.assigned
 })
 
-/** Vitest looks up the place of each error unless the error has a list of places. That is slow, and `reportCheck` tells the place. */
+/**
+ * Gives each error an empty `stacks` list so that Vitest skips its slow source lookup. `reportCheck` reports
+ * the location instead.
+ */
 class ErrorsWithPlaces extends Array<TestError> {
   override push(...errors: TestError[]): number {
     return super.push(...errors.map((error) => ({ ...error, stacks: [] })))
@@ -29,13 +32,13 @@ beforeEach(({ task }) => {
 
 afterEach(({ task }) => reportCheck(run, task.name, task.meta, task.result?.errors?.[0] ?? null))
 
-// `afterAll` hooks run in reverse order, so this one runs after the checks' own cleanup. If that cleanup throws,
-// `finished` is not sent.
+// `afterAll` hooks run in reverse order, so this one runs after the checks' own cleanup. If that cleanup
+// throws, `finished` is not sent.
 afterAll(async () => {
   if (run.request.scenarios.length > 0) {
-    // The command language takes time to load, and most answers have no scenarios.
+    // Imported lazily, because the scenario language is slow to load and most answers have no scenarios.
     const { playScenarios } = await import('./playScenarios.ts')
     playScenarios(run)
   }
-  run.tell({ kind: 'finished' })
+  run.send({ kind: 'finished' })
 })

@@ -1,4 +1,4 @@
-/** SharedChecker: checks many answers of the course itself in one fork. An answer that ends the fork runs again in its own. */
+/** Checks many of the course's own answers in one fork, rerunning in isolation any answer that kills it. */
 import { basename } from 'node:path'
 import { compileAnswer } from '../../sandbox/compileAnswer.ts'
 import { DEFAULT_LIMITS } from '../../sandbox/limits.ts'
@@ -11,23 +11,23 @@ import { type CheckFork, checkForks, WarmVitest } from './warmVitest.ts'
 import { withInheritedFiles } from './withInheritedFiles.ts'
 
 interface SharedOptions extends Pick<CheckOptions, 'types' | 'stopAtFirst'> {
-  /** The name of the one check to run. The rest counts as skipped. Default: all checks. */
+  /** The name of the only check to run. The others are marked as skipped. Default: all checks. */
   readonly only?: string
-  /** Scenarios to play after the checks. They are not played for an answer that ends its fork. */
+  /** Scenarios to run after the checks. They are skipped for an answer that kills its fork. */
   readonly scenarios?: readonly ScenarioFile[]
 }
 
 /**
- * Reports the same as a `Checker`. Use it only for answers that are part of the course: a fork that has run the answer
- * of a stranger cannot be trusted with the next one.
+ * Produces the same reports as `Checker`, but reuses its fork. Use it only for answers that are part of the
+ * course, because a fork that has run untrusted code can't be trusted with the next answer.
  */
 export class SharedChecker {
   private readonly vitest: Promise<WarmVitest>
   private readonly forks = checkForks('sharedWorker.js', DEFAULT_LIMITS)
   private fork: CheckFork | null = null
   private readonly reportedCalls: NondeterministicCall[] = []
-  /** For answers that end the shared fork. */
-  private alone: Checker | null = null
+  /** The fallback checker for answers that kill the shared fork. */
+  private isolated: Checker | null = null
 
   constructor(private readonly exercise: Exercise) {
     this.forks.warm()
@@ -35,12 +35,12 @@ export class SharedChecker {
     this.vitest.catch(() => {})
   }
 
-  /** Checks one answer. The caller must wait for the result before the next call. Rejects only if this program has a bug. */
+  /** Checks one answer. Calls must not overlap. Rejects only on an internal error. */
   async check(
     file: string,
     { types = true, stopAtFirst = false, only, scenarios = [] }: SharedOptions = {},
   ): Promise<CheckReport> {
-    const began = performance.now()
+    const startedAt = performance.now()
     const errors = types ? findTypeErrors(file, TYPES_MS) : Promise.resolve([])
     const compiled = await withInheritedFiles(file, compileAnswer)
     if (compiled.kind === 'compiled') {
@@ -61,33 +61,36 @@ export class SharedChecker {
           scenarios: results.scenarios,
           types: await errors,
           seed: DEFAULT_REQUEST.seed,
-          ms: Math.round(performance.now() - began),
+          ms: Math.round(performance.now() - startedAt),
         }
     }
-    this.alone ??= new Checker(this.exercise)
-    const report = await this.alone.check(file, { types: false, stopAtFirst })
-    return { ...report, types: await errors, ms: Math.round(performance.now() - began) }
+    this.isolated ??= new Checker(this.exercise)
+    const report = await this.isolated.check(file, { types: false, stopAtFirst })
+    return { ...report, types: await errors, ms: Math.round(performance.now() - startedAt) }
   }
 
-  /** Ends the shared fork, so that the next answer runs in a new process. */
+  /** Kills the shared fork, so that the next answer runs in a new process. */
   restart(): void {
     this.fork?.kill()
     this.fork = null
   }
 
-  /** The checks that have used the clock or a random number so far. */
+  /** The clock and random number calls that the checks have made so far. */
   get nondeterministicCalls(): readonly NondeterministicCall[] {
     return this.reportedCalls
   }
 
-  /** Ends every process of this checker. */
+  /** Terminates all of this checker's processes. */
   async close(): Promise<void> {
     await this.forks.close()
-    await this.alone?.close()
+    await this.isolated?.close()
     await this.vitest.then((vitest) => vitest.close()).catch(() => {})
   }
 
-  /** Returns null if the fork ended or a check itself had an error. The answer must then run in a fork of its own. */
+  /**
+   * Runs the checks in the shared fork. Returns null if the fork exited or a check crashed, in which case the
+   * answer must be rerun in its own fork.
+   */
   private async checkInFork(
     code: string,
     input: RunRequest,
@@ -112,7 +115,7 @@ export class SharedChecker {
     return found.verdict === 'error' ? null : found
   }
 
-  /** The fork in which Vitest runs the checks. Boots another one if the last has ended. */
+  /** Returns the shared fork, starting a new one if the previous one has exited. */
   private async runningFork(): Promise<CheckFork> {
     const vitest = await this.vitest
     if (this.fork !== null) return this.fork
@@ -124,5 +127,7 @@ export class SharedChecker {
   }
 }
 
-/** Longer than for a learner, because an audit must not miss a type error on a busy machine. */
+/**
+ * The type-checking timeout. It is longer than a learner's so that a busy machine can't hide a type error.
+ */
 const TYPES_MS = 60_000

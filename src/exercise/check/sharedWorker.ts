@@ -1,12 +1,12 @@
-/** The entry of a shared fork: Vitest's worker, which runs the hidden checks on one answer after the other. */
+/** The entry point of a shared fork, a Vitest worker that runs the hidden checks on a series of answers. */
 import process from 'node:process'
 import { init, runBaseTests, setupEnvironment } from 'vitest/worker'
 import { AnswerLog } from '../../sandbox/answerLog.ts'
 import type { AnswerRequest } from '../../sandbox/answerRequest.ts'
 import { GuestModule } from '../../sandbox/guestModule.ts'
 import { lockRealm } from '../../sandbox/lockRealm.ts'
-import { tellHost } from '../../sandbox/tellHost.ts'
-import { forgetLabels, startWatchdog } from '../../sandbox/watchdog.ts'
+import { sendToHost } from '../../sandbox/sendToHost.ts'
+import { clearLabels, startWatchdog } from '../../sandbox/watchdog.ts'
 import { detectNondeterminism } from './detectNondeterminism.ts'
 import '../../checks.ts'
 import type { NondeterministicCall, RunRequest } from '../kit/checkMessages.ts'
@@ -35,14 +35,14 @@ init({
     for (;;) {
       start(await nextAnswer())
       await runBaseTests('run', state, traces)
-      currentRun().tell({ kind: 'idle' })
+      currentRun().send({ kind: 'idle' })
     }
   },
   collectTests: (state, traces) => runBaseTests('collect', state, traces),
 })
 lockRealm()
 detectNondeterminism(reportCall)
-tellHost({ kind: 'ready' })
+sendToHost({ kind: 'ready' })
 
 async function nextAnswer(): Promise<AnswerRequest<RunRequest>> {
   if (waiting === null)
@@ -54,28 +54,28 @@ async function nextAnswer(): Promise<AnswerRequest<RunRequest>> {
   return answer
 }
 
-/** Each answer gets a run of its own, so that nothing is left of the answer before. */
+/** Creates a new `CheckRun` for the answer, so that no state carries over from the previous one. */
 function start({ code, limits, input }: AnswerRequest<RunRequest>): void {
   if (!isWatched) startWatchdog(limits)
   isWatched = true
-  forgetLabels()
-  const run = new CheckRun(tellHost)
+  clearLabels()
+  const run = new CheckRun(sendToHost)
   setCurrentRun(run)
   const log = new AnswerLog(limits)
   run.assign({ request: input, open: () => new GuestModule(code, limits, log), log })
 }
 
-/** Reports each use of the clock or of a random number once. */
+/** Reports a clock or random number call, once per check and function. */
 function reportCall(name: string): void {
   const run = currentRun()
   const call: NondeterministicCall = { check: run.check, call: name }
   const key = JSON.stringify(call)
   if (reportedCalls.has(key)) return
   reportedCalls.add(key)
-  run.tell({ kind: 'nondeterministicCall', call })
+  run.send({ kind: 'nondeterministicCall', call })
 }
 
-/** Vitest sends its own messages on the same channel. */
+/** Distinguishes the host's requests from Vitest's messages, which share the channel. */
 function isAnswer(message: unknown): message is AnswerRequest<RunRequest> {
   return (message as { readonly kind?: unknown } | null)?.kind === 'answer'
 }

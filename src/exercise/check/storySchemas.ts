@@ -1,4 +1,4 @@
-/** Schemas of the stories that a fork sends. An answer that broke out of its realm could send anything. */
+/** Validates the traces that a fork sends, because an answer that escaped its realm could send anything. */
 import * as v from 'valibot'
 import type { Mark, TimelineView, View } from '../../base/view.ts'
 import type { StepDetails } from '../../draw/inspect.ts'
@@ -19,7 +19,7 @@ export const FUEL_STOP: v.GenericSchema<unknown, FuelStop> = v.object({
   label: text,
   site: number,
   limit: v.picklist(['turns', 'depth', 'values']),
-  most: number,
+  max: number,
 })
 
 export const VIEW: v.GenericSchema<unknown, View> = v.custom<View>(isValidView)

@@ -1,6 +1,7 @@
 /**
- * warmUpUntil: does on a node of ours what every check does, while the fork waits for an answer. V8 has then compiled
- * the code, and the first checks take half as long.
+ * Warms up the JIT by running typical checks on a built-in node while the fork waits for an answer.
+ *
+ * This halves the time that the first checks take.
  */
 import { setImmediate as pause } from 'node:timers/promises'
 import type { GuestModule } from '../../sandbox/guestModule.ts'
@@ -14,7 +15,9 @@ import { byHand } from '../kit/scriptedRun.ts'
 
 const ROUNDS = 6
 
-/** Stops when the run gets its answer, and leaves nothing behind. Does nothing if the host has sent no warm-up answer. */
+/**
+ * Warms up until an answer is assigned, then resets `run`. Does nothing if the host sent no warm-up answer.
+ */
 export async function warmUpUntil(run: CheckRun): Promise<void> {
   const { openWarmUp } = run
   if (openWarmUp === null) return

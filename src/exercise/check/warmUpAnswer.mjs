@@ -1,4 +1,4 @@
-/** The answer on which a fork warms up: a node that does a little of everything that answers do. */
+/** A sample answer for warming up a fork, whose node exercises the features that real answers use. */
 
 /** @typedef {{ type: 'begin', tx: string } | { type: 'tell', tx: string } | { type: 'told', tx: string }} Message */
 /** @typedef {{ seen: string[], asked: { [tx: string]: string } }} State */

@@ -1,4 +1,4 @@
-/** WarmVitest: keeps Vitest running in this process, which runs the checks in forks of ours. */
+/** Keeps a Vitest instance running in this process and uses sandbox forks as its workers. */
 import process from 'node:process'
 import { Writable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
@@ -12,29 +12,29 @@ import type { CheckMessage, CheckRequest } from '../kit/checkMessages.ts'
 import { readCheckMessage } from './readCheckMessage.ts'
 
 /**
- * The folder of the built kit. Forks always run the build, even where this process runs the sources. In a clone the
- * launcher and the setup of the tests build it first.
+ * The build output folder. Forks always run the build, even when this process runs from source. In a clone,
+ * the launcher and the test setup build it first.
  */
 const KIT = new URL(import.meta.url.endsWith('.ts') ? '../../../.build/' : './', import.meta.url)
 
-/** A file of the built kit: `worker.js`, `setup.js`, `index.js`. */
+/** Returns the URL of a built file, such as `worker.js`, `setup.js` or `index.js`. */
 export function kitFile(name: string): URL {
   return new URL(name, KIT)
 }
 
-/** A fork that runs hidden checks. Vitest talks with its own worker in there on the same channel. */
+/** A fork that runs hidden checks. Vitest communicates with its worker over the same channel. */
 export type CheckFork = Fork<CheckRequest | WorkerRequest, CheckMessage>
 export type CheckForkSupply = ForkSupply<CheckRequest | WorkerRequest, CheckMessage>
 
-/** Forks that run this entry of the kit: `worker.js` or `sharedWorker.js`. */
+/** Creates a supply of forks with the given entry point, either `worker.js` or `sharedWorker.js`. */
 export function checkForks(entry: string, limits: Limits): CheckForkSupply {
   return new ForkSupply(kitFile(entry), limits, readCheckMessage)
 }
 
-/** A fork that has loaded the checks or loads them now. They run when the fork gets an answer. */
+/** A fork that has loaded or is loading the checks, which run once it receives an answer. */
 interface LoadedFork {
   readonly fork: CheckFork
-  /** The version of the checks that it has loaded. */
+  /** The version of the checks that the fork loaded. */
   readonly version: string
   /** Resolves when Vitest has finished with the fork. */
   readonly done: Promise<void>
@@ -44,7 +44,9 @@ export class WarmVitest {
   private loaded: LoadedFork | null = null
   /** The version of the checks that Vitest has compiled. */
   private compiledVersion = ''
-  /** Why the file of checks could not be loaded, or null. That is a mistake of the course, never of the answer. */
+  /**
+   * The error from loading the checks file, or null. It is always a bug in the course and not in the answer.
+   */
   problem: CheckReport['problem'] = null
 
   private constructor(
@@ -53,8 +55,9 @@ export class WarmVitest {
   ) {}
 
   /**
-   * Starts Vitest, which takes about as long as the command `vitest`. `answers` says how many answers one fork will
-   * get. Node loads an external file once, but the setup file must run again for each answer.
+   * Starts Vitest, which takes about as long as running `vitest`. `answers` is the number of answers per
+   * fork. With `many`, the setup file is not externalized, because Node would load it only once and it must
+   * rerun for each answer.
    */
   static async start(exercise: Exercise, answers: 'one' | 'many' = 'one'): Promise<WarmVitest> {
     const { createVitest } = await import('vitest/node')
@@ -87,7 +90,7 @@ export class WarmVitest {
       },
       {
         server: { watch: null, hmr: false, ws: false },
-        plugins: [ourLibraries],
+        plugins: [installedLibraries],
         resolve: {
           alias: {
             'splitbrain/checks': fileURLToPath(kitFile('checks.js')),
@@ -102,7 +105,10 @@ export class WarmVitest {
     return warm
   }
 
-  /** Loads the checks in the fork. Vitest handles one fork at a time, so this waits until the one before has ended. */
+  /**
+   * Loads the checks into the fork. Vitest handles one fork at a time, so loading waits for the previous
+   * fork.
+   */
   load(fork: CheckFork): void {
     if (this.loaded?.fork === fork) return
     const version = checksVersion(this.exercise)
@@ -110,7 +116,7 @@ export class WarmVitest {
     this.loaded.done.catch(() => {})
   }
 
-  /** False if the checks have changed since this fork loaded them, so that it cannot be used. */
+  /** Returns false if the checks have changed since the fork loaded them, which makes the fork unusable. */
   isFresh(fork: CheckFork): boolean {
     return this.loaded?.fork !== fork || this.loaded.version === checksVersion(this.exercise)
   }
@@ -124,7 +130,8 @@ export class WarmVitest {
   private async runIn(fork: CheckFork, version: string, before: Promise<void> | undefined): Promise<void> {
     await before?.catch(() => {})
     await fork.ready
-    // Vitest would wait for it for ever. So it is where an answer does not compile, which is known before Vitest has started.
+    // Vitest would wait forever for a dead fork. This happens if the answer fails to compile before Vitest
+    // starts.
     if (fork.isDead) return
     const exitCode = process.exitCode
     const file = checksFile(this.exercise)
@@ -152,8 +159,8 @@ export class WarmVitest {
   }
 }
 
-/** Checks of a course of one's own find the libraries of this installation, such as fast-check, wherever the course lies. */
-const ourLibraries: Vite.Plugin = {
+/** Lets the checks of an instructor's course, wherever it is, import this installation's libraries. */
+const installedLibraries: Vite.Plugin = {
   name: 'our-libraries',
   enforce: 'pre',
   async resolveId(name, importer, options) {
@@ -163,7 +170,7 @@ const ourLibraries: Vite.Plugin = {
   },
 }
 
-/** Shows one of our forks to Vitest's pool. It confirms a stop at once, because the fork is never used again. */
+/** Adapts a fork to Vitest's pool. Stop requests are acknowledged immediately, since forks aren't reused. */
 class ForkWorker implements PoolWorker {
   readonly name = 'splitbrain'
   private readonly listeners = new Set<(message: unknown) => void>()
@@ -198,7 +205,7 @@ class ForkWorker implements PoolWorker {
   }
 }
 
-/** The first line without paths, because the hidden checks stay hidden. */
+/** Returns the first line with paths removed, to avoid revealing the location of the hidden checks. */
 function firstLine(text: string): string {
   return text.split('\n', 1)[0]!.replace(/(?:\/[\w.@-]+){2,}/g, '...')
 }

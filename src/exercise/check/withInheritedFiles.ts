@@ -1,4 +1,4 @@
-/** Lets a solution that inherits files from the starter be compiled and type-checked like any other answer. */
+/** Makes a solution that inherits files from the starter compile like any other answer. */
 import { existsSync, rmSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { temporaryFolder } from '../../workspace/temporaryFolder.ts'

@@ -1,11 +1,13 @@
-/** The entry of a fork that checks one answer: Vitest's worker, which loads the hidden checks and waits. */
+/**
+ * The entry point of a single-use fork, a Vitest worker that loads the hidden checks and waits for an answer.
+ */
 import { flushCompileCache } from 'node:module'
 import process from 'node:process'
 import { init, runBaseTests, setupEnvironment } from 'vitest/worker'
 import { AnswerLog } from '../../sandbox/answerLog.ts'
 import { GuestModule } from '../../sandbox/guestModule.ts'
 import { lockRealm } from '../../sandbox/lockRealm.ts'
-import { tellHost } from '../../sandbox/tellHost.ts'
+import { sendToHost } from '../../sandbox/sendToHost.ts'
 import { startWatchdog } from '../../sandbox/watchdog.ts'
 import '../../checks.ts'
 import type { CheckRequest } from '../kit/checkMessages.ts'
@@ -13,7 +15,7 @@ import { CheckRun, setCurrentRun } from '../kit/checkRun.ts'
 
 const exit = process.exit.bind(process)
 const send = process.send!.bind(process)
-const run = new CheckRun(tellHost)
+const run = new CheckRun(sendToHost)
 setCurrentRun(run)
 
 process.on('disconnect', () => exit(1))
@@ -39,13 +41,13 @@ init({
   collectTests: (state, traces) => runBaseTests('collect', state, traces),
 })
 lockRealm()
-tellHost({ kind: 'ready' })
-// What a run needs besides. Meanwhile the host starts Vitest. An error comes again when the run needs it.
+sendToHost({ kind: 'ready' })
+// Preload other modules while the host starts Vitest. A failed import will fail again when it is needed.
 await Promise.allSettled([import('vitest'), import('vitest/runtime'), import('./playScenarios.ts')])
-// Node writes compiled code to its cache when a process ends by itself, and a fork is always killed.
+// Node writes its compile cache only on a normal exit, and a fork is always killed.
 flushCompileCache()
 
-/** Vitest sends its own messages on the same channel. */
+/** Distinguishes the host's requests from Vitest's messages, which share the channel. */
 function isRequest(message: unknown): message is CheckRequest {
   const { kind } = (message ?? {}) as { readonly kind?: unknown }
   return kind === 'answer' || kind === 'warmUp'

@@ -1,12 +1,12 @@
-/** answer: the nodes that the learner's file exports. Every handler of them runs in the sandbox. */
+/** Gives checks access to the nodes that the learner's answer exports, whose handlers run in the sandbox. */
 import type { AnyNode } from '../../node/node.ts'
 import type { GuestModule } from '../../sandbox/guestModule.ts'
 import { guestNode } from '../../sandbox/guestNode.ts'
 import { type CheckRun, currentRun } from './checkRun.ts'
 
 /**
- * The nodes that the answer exports under these names. Each check gets them from a freshly loaded file. If the file
- * throws or an export is missing, the check fails and says so to the learner.
+ * Returns the nodes that the answer exports under the given names. The file is reloaded for each check. If it
+ * throws or an export is missing, the check fails with an explanation for the learner.
  */
 export function answer<Name extends string>(...names: readonly Name[]): { readonly [name in Name]: AnyNode } {
   const run = currentRun()
@@ -52,7 +52,7 @@ function readNode(run: CheckRun, module: GuestModule, name: string): ReturnType<
   }
 }
 
-/** `names` are names in the answer that lead to the line of the mistake. */
+/** Fails the check. `names` are identifiers in the answer whose declarations locate the error. */
 function fail(run: CheckRun, happened: string, names: readonly string[], error?: unknown): never {
   const threw =
     error instanceof Error ? { handler: '', message: error.message, stack: error.stack ?? '' } : undefined

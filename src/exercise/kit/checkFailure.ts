@@ -1,28 +1,28 @@
-/** CheckFailure: why a hidden check failed. Vitest's own errors would lose parts of it, or show parts of the check. */
+/** Describes a failed check, because Vitest's own errors would lose details or expose the check's source. */
 import type { HandlerError } from '../../node/step.ts'
 import type { Choice } from '../../world/choice.ts'
 import type { Model } from '../../world/model.ts'
 
 export interface CheckFailure {
   readonly verdict: 'failed' | 'gaveUp'
-  /** One sentence: the actual behaviour. */
+  /** A one-sentence description of the actual behavior. */
   readonly happened: string
-  /** Replaces the reason that the check declares. */
+  /** An explanation that overrides the `why` in the check's `meta`. */
   readonly why?: string
-  /** The steps that led to it. */
+  /** The trace that led to the failure. */
   readonly story?: { readonly model: Model; readonly trace: readonly Choice[] }
-  /** The error that the answer threw, if that is the reason. */
+  /** The error that the answer threw, if it caused the failure. */
   readonly threw?: HandlerError
-  /** Names that the answer may declare: the mistake is at the first one that it does declare. */
+  /** Identifiers that locate the error. The report points to the first one that the answer declares. */
   readonly names?: readonly string[]
-  /** True if the nodes send messages without end. No other check runs then, because it would take long. */
+  /** Whether the nodes send messages forever. If so, the remaining checks are skipped to save time. */
   readonly endless?: boolean
 }
 
-/** Ends a check that has failed. Who runs the file with Vitest sees the message. */
+/** Thrown to abort a failed check. Its message is visible when the file is run directly with Vitest. */
 export class CheckFailed extends Error {
   override readonly name = 'CheckFailed'
-  // Private, or test runners would print the whole model after the message.
+  // Private so that test runners don't print the whole model after the message.
   readonly #failure: CheckFailure
 
   constructor(failure: CheckFailure, message: string) {
@@ -35,7 +35,7 @@ export class CheckFailed extends Error {
   }
 }
 
-/** The failure of a run whose last step made a handler of the answer throw. */
+/** Builds the failure for a trace whose last step made one of the answer's handlers throw. */
 export function handlerFailure(model: Model, trace: readonly Choice[], threw: HandlerError): CheckFailure {
   const why = 'the handler threw, so everything that it did in this call was undone'
   return { verdict: 'failed', happened: threw.message, why, story: { model, trace }, threw }

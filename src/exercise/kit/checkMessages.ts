@@ -1,4 +1,4 @@
-/** Messages between the host and a fork that runs hidden checks. They are plain data. */
+/** Defines the plain-data messages exchanged between the host and a fork that runs hidden checks. */
 
 import type { AnswerRequest } from '../../sandbox/answerRequest.ts'
 import type { Limits } from '../../sandbox/limits.ts'
@@ -6,22 +6,22 @@ import type { FuelStop } from '../../sandbox/realm.ts'
 import type { Cost, ScenarioFile, ScenarioResult } from '../exercise.ts'
 import type { Story, StoryWalk } from './story.ts'
 
-/** The work for the fork: run the checks, replay a story, or play scenarios. */
+/** A request for the fork to run the checks, replay a trace, or run scenarios. */
 export interface RunRequest {
   /** The id of the exercise. */
   readonly exercise: string
   readonly seed: number
-  /** Run thousands of random runs and larger searches. */
+  /** Whether to perform thousands of random runs and larger searches. */
   readonly deep: boolean
-  /** A token: run no check, and replay this story on the answer. */
+  /** The token of a trace to replay on the answer instead of running the checks, or null. */
   readonly story: string | null
-  /** Run only the check of this name; null for all checks. */
+  /** The name of the only check to run, or null to run all of them. */
   readonly only: string | null
-  /** Run no check after the first one that does not pass. */
+  /** Whether to stop after the first check that doesn't pass. */
   readonly stopAtFirst: boolean
-  /** The learner's own scenarios, to be played after the checks. */
+  /** The learner's scenarios, which run after the checks. */
   readonly scenarios: readonly ScenarioFile[]
-  /** Send every state of the scenario, so that the learner can walk through it. */
+  /** Whether to send every state of the scenario, so that the learner can step through it. */
   readonly walk: boolean
 }
 
@@ -36,25 +36,25 @@ export const DEFAULT_REQUEST: RunRequest = {
   walk: false,
 }
 
-/** From the host. The fork hears Vitest's own messages on the same channel. */
+/** A message from the host to the fork. Vitest's own messages share the channel. */
 export type CheckRequest =
   | AnswerRequest<RunRequest>
-  /** An answer of ours, to run while there is no other. */
+  /** A built-in answer for the fork to warm up on while it waits for a real one. */
   | { readonly kind: 'warmUp'; readonly code: string; readonly limits: Limits }
 
-/** From the fork. */
+/** A message from the fork to the host. */
 export type CheckMessage =
   | { readonly kind: 'checkStarted'; readonly name: string }
   | { readonly kind: 'checkEnded'; readonly outcome: CheckOutcome }
   | { readonly kind: 'scenarioStarted'; readonly file: string }
   | { readonly kind: 'scenarioEnded'; readonly outcome: ScenarioOutcome }
-  /** The story that the host asked for, or the scenario to walk through; null if there is no cluster. */
+  /** The replayed trace or scenario for the learner to step through. Null if the scenario has no cluster. */
   | { readonly kind: 'walked'; readonly walked: StoryWalk | null }
-  /** Code of the checks has used the clock or a random number. */
+  /** A check read the clock or generated a random number. */
   | { readonly kind: 'nondeterministicCall'; readonly call: NondeterministicCall }
   /** All checks and scenarios have been reported. */
   | { readonly kind: 'finished' }
-  /** A shared fork waits for the next answer. */
+  /** A shared fork is ready for the next answer. */
   | { readonly kind: 'idle' }
 
 /** The outcome of one check. */
@@ -66,26 +66,26 @@ export interface CheckOutcome {
   readonly why: string | null
   readonly story: Story | null
   readonly bound: string | null
-  /** The cost of the last run that the check scripted; null if there was none. */
+  /** The cost of the check's last scripted run, or null if it had none. */
   readonly cost: Cost | null
-  /** The stack of what the answer threw. The host finds the learner's line in it. */
+  /** The stack trace of the error that the answer threw, which the host maps to a source line. */
   readonly stack: string | null
-  /** If there is no stack, the host looks for the line that declares the first of these names. */
+  /** Identifiers whose declarations locate the error if there is no stack trace, in order of preference. */
   readonly names: readonly string[]
-  /** Set if the answer ran out of fuel. Nothing runs after that. */
+  /** Non-null if the answer ran out of fuel, in which case nothing else runs. */
   readonly fuelStop: FuelStop | null
   readonly log: readonly string[]
-  /** How many more lines the answer logged. */
+  /** The number of additional log lines that were dropped. */
   readonly dropped: number
 }
 
-/** The outcome of one scenario. The host turns the stack into a place. */
+/** The outcome of one scenario. The host maps `stack` to a source location. */
 export interface ScenarioOutcome extends Omit<ScenarioResult, 'place'> {
   readonly stack: string | null
   readonly fuelStop: FuelStop | null
 }
 
-/** The name of the check, or null while the file was loaded, and the call that it made: `Math.random()`. */
+/** A call such as `Math.random()` and the check that made it. `check` is null for calls made at load time. */
 export interface NondeterministicCall {
   readonly check: string | null
   readonly call: string

@@ -1,4 +1,4 @@
-/** CheckRun: what the hidden checks and the code around them share while they check one answer. */
+/** Holds the state that the hidden checks and their harness share while checking one answer. */
 import { canonicalText } from '../../base/canonical.ts'
 import { type Story, storyOf } from '../../run/story/token.ts'
 import type { AnswerLog, LoggedLines } from '../../sandbox/answerLog.ts'
@@ -13,16 +13,16 @@ import { type CheckMessage, DEFAULT_REQUEST, type RunRequest } from './checkMess
 import { failureText } from './failureText.ts'
 import { checkOf, walkedStory } from './story.ts'
 
-/** An answer, and what to do with it. */
+/** An answer and the work requested for it. */
 interface AssignedAnswer {
   readonly request: RunRequest
-  /** Makes the answer's module in a realm of its own, where nothing has run yet. */
+  /** Creates the answer's module in a fresh realm. */
   readonly open: () => GuestModule
-  /** The answer's `console.log` writes to it. */
+  /** The destination of the answer's `console.log` calls. */
   readonly log: AnswerLog
 }
 
-/** A run that a check scripts. It grows while the check goes on. */
+/** A scripted run, whose lists grow as the check proceeds. */
 export interface RecordedRun {
   readonly model: Model
   readonly trace: readonly Choice[]
@@ -30,23 +30,22 @@ export interface RecordedRun {
 }
 
 export class CheckRun {
-  /** Resolves when there is an answer. The file of checks is loaded before that. */
+  /** Resolves when an answer is assigned. The checks file is loaded before then. */
   readonly assigned: Promise<void>
-  /** Opens an answer of ours, on which the fork warms up while there is no other. */
+  /** Opens the built-in answer that the fork warms up on while it waits for a real one. */
   openWarmUp: (() => GuestModule) | null = null
-  /** The argument of `scenariosOn`. */
+  /** The function passed to `scenariosOn`. */
   protocols: (() => readonly Protocol[]) | null = null
-  /** The name of the check that runs now. */
+  /** The name of the running check. */
   check: string | null = null
   private assignment: AssignedAnswer | null = null
   private resolveAssigned: () => void = () => {}
   private failedChecks = 0
   private story: { readonly check: string; readonly story: Story } | null = null
-  /** The record of the current check. */
   private record = new CheckRecord()
 
-  /** `tell` sends a message to the host. Without a host, as in a test, nobody hears it. */
-  constructor(readonly tell: (message: CheckMessage) => void = () => {}) {
+  /** `send` delivers a message to the host. The default discards it, for standalone tests without a host. */
+  constructor(readonly send: (message: CheckMessage) => void = () => {}) {
     this.assigned = new Promise((resolve) => {
       this.resolveAssigned = resolve
     })
@@ -68,19 +67,19 @@ export class CheckRun {
     return this.assignment !== null
   }
 
-  /** True if the host asked for a story. No check is judged then. */
+  /** Whether the host requested a replay of a trace, in which case no check results are reported. */
   get isReplay(): boolean {
     return this.story !== null
   }
 
-  /** Removes everything that the previous check has left, and what the answer has logged. */
+  /** Clears the previous check's state and the answer's log. */
   reset(): void {
     this.check = null
     this.record = new CheckRecord()
     this.takeLog()
   }
 
-  /** True if the host wants the check of this name to run now. */
+  /** Returns whether the named check should run, given the host's request and the failures so far. */
   wants(check: string): boolean {
     const { only, stopAtFirst } = this.request
     const wanted = this.story?.check ?? only
@@ -91,7 +90,10 @@ export class CheckRun {
     this.failedChecks++
   }
 
-  /** The answer's module, loaded anew for each check; null before there is an answer. Throws what the file throws. */
+  /**
+   * Returns the answer's module, which is reloaded for each check, or null if no answer is assigned yet.
+   * Propagates any error thrown while the module loads.
+   */
   loadAnswer(): GuestModule | null {
     const { record, assignment } = this
     if (record.module !== null || assignment === null) return record.module
@@ -100,28 +102,31 @@ export class CheckRun {
     return record.module
   }
 
-  /** The place at which the answer ran out of fuel in this check; null if it did not. */
+  /** The location at which the answer ran out of fuel in this check, or null if it didn't. */
   get fuelStop(): FuelStop | null {
     return this.record.module?.realm.outOfFuel?.stop ?? null
   }
 
-  /** Returns what the answer has logged since the last call. */
+  /** Returns the lines that the answer has logged since the last call. */
   takeLog(): LoggedLines {
     return this.assignment?.log.take() ?? { lines: [], dropped: 0 }
   }
 
-  /** Notes why the check fails. The first reason counts. */
+  /** Records the reason for the check's failure. Only the first reason is kept. */
   noteFailure(failure: CheckFailure): void {
     this.record.failure ??= failure
   }
 
-  /** Ends the check. */
+  /** Records the failure and aborts the check by throwing `CheckFailed`. */
   fail(failure: CheckFailure): never {
     this.noteFailure(failure)
     throw new CheckFailed(failure, this.textOf(failure))
   }
 
-  /** What Vitest prints of a failure. In an exercise the report tells the story, so a sentence is enough. */
+  /**
+   * Returns the message for Vitest to print. In an exercise it is one sentence, since the report has the
+   * trace.
+   */
   textOf(failure: CheckFailure): string {
     return this.isAssigned ? failure.happened : failureText(failure)
   }
@@ -130,7 +135,7 @@ export class CheckRun {
     return this.record.failure
   }
 
-  /** Notes how much the check has looked at: `all 288 worlds up to depth 11`. */
+  /** Records the extent of a search or simulation, such as `all 288 worlds up to depth 11`. */
   noteBound(bound: string): void {
     this.record.bounds.add(bound)
   }
@@ -140,25 +145,26 @@ export class CheckRun {
     return bounds.size > 0 ? [...bounds].join('; ') : null
   }
 
-  /** Notes the steps of the latest run that the check scripts. The run adds more to the same list. */
+  /** Records the check's latest scripted run by reference, so that later steps are included. */
   noteRun(run: RecordedRun): void {
     this.record.run = run
   }
 
-  /** The latest scripted run; null if there was none. */
+  /** The latest scripted run, or null if there is none. */
   get latestRun(): RecordedRun | null {
     return this.record.run
   }
 
-  /** The cost of the latest scripted run; null if there was none. */
+  /** The cost of the latest scripted run, or null if there is none. */
   get cost(): Cost | null {
     const { run } = this.record
     return run && costOf(run.moments)
   }
 
   /**
-   * Call it with every model that a check makes. If it is the model of the story that the host asked for, this sends the
-   * story as the answer plays it now, and throws. The story brings its own seed, delays and wire.
+   * Replays the requested trace if `model` is the model it was recorded on, sends the result to the host, and
+   * throws to abort the check. The replay uses the trace's own seed, delays and network options. Must be
+   * called with every model that a check creates.
    */
   matchStoryModel(model: Model): void {
     if (this.story === null) return
@@ -166,12 +172,12 @@ export class CheckRun {
     const { names, params, options } = story
     if (canonicalText([model.cluster.names, model.params]) !== canonicalText([names, params])) return
     const played = { ...model, options: { ...model.options, ...options } }
-    this.tell({ kind: 'walked', walked: walkedStory(played, story, () => this.takeLog().lines) })
+    this.send({ kind: 'walked', walked: walkedStory(played, story, () => this.takeLog().lines) })
     throw new Error('the story has been sent')
   }
 }
 
-/** Everything that the run records about one check. */
+/** The state recorded for a single check. */
 class CheckRecord {
   module: GuestModule | null = null
   failure: CheckFailure | null = null
@@ -179,16 +185,16 @@ class CheckRecord {
   run: RecordedRun | null = null
 }
 
-/** The messages that were sent and the writes that were forced to disk. */
+/** Counts the messages sent and the fsyncs performed. */
 function costOf(moments: readonly StepRecord[]): Cost {
-  const sum = (of: (moment: StepRecord) => number): number => moments.reduce((n, moment) => n + of(moment), 0)
+  const sum = (of: (step: StepRecord) => number): number => moments.reduce((n, step) => n + of(step), 0)
   return {
-    messages: sum((moment) => moment.sent.length),
-    syncs: sum((moment) => moment.wrote.filter(({ effect }) => effect.kind === 'sync').length),
+    messages: sum((step) => step.sent.length),
+    syncs: sum((step) => step.wrote.filter(({ effect }) => effect.kind === 'sync').length),
   }
 }
 
-/** Checks call `answer()` and `byHand()` without a handle. This is the run that they mean. */
+/** The implicit run for `answer()` and `byHand()`, which checks call without a handle. */
 let current = new CheckRun()
 
 export function currentRun(): CheckRun {

@@ -1,4 +1,4 @@
-/** exploreFrom and simulateRuns: run the drivers on an answer, for a check to expect that the result holds. */
+/** Runs exhaustive searches and randomized simulations on an answer, for use with the `toHold` matcher. */
 import { type Bound, count, type Verdict } from '../../base/verdict.ts'
 import { type ExploreOptions, explore } from '../../run/explore/explore.ts'
 import { simulate } from '../../run/simulate/simulate.ts'
@@ -8,22 +8,24 @@ import type { Choice } from '../../world/choice.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
 import { type CheckRun, currentRun } from './checkRun.ts'
-import { failForBusyTimer, failWithoutEnd, followAll } from './endlessMessages.ts'
+import { failForBusyTimer, failForMessageLoop, followAll } from './endlessMessages.ts'
 import type { DriverResult } from './matchers.ts'
 import { byHand, matches, type Pattern, patternText, ScriptedRun } from './scriptedRun.ts'
 
-/** How many worlds the larger search of a deep check may visit. */
-const DEEP_WORLDS = 1_000_000
-/** A deep check makes this many times the random runs. */
+/** The maximum number of states that the second search of a deep check may visit. */
+const MAX_DEEP_STATES = 1_000_000
+/** The factor by which a deep check multiplies the number of random runs. */
 const DEEP_RUNS = 40
 
 type SearchOptions = Omit<ExploreOptions, 'from'>
 
 /**
- * Searches every schedule within the budgets, from the end of a scripted run or from the start of a model:
- * `expect(exploreFrom(run, { budgets: { crashes: 1 } })).toHold()`.
- * A deep check then searches again and allows one more of everything that the budgets name, as far as it gets. It does
- * not add nodes or requests. Where the budgets name nothing, there is no second search.
+ * Explores every schedule within the fault budgets, starting from the end of a scripted run or from a model's
+ * initial state: `expect(exploreFrom(run, { budgets: { crashes: 1 } })).toHold()`.
+ *
+ * If that search completes without a violation, a deep check runs a second one with every positive budget
+ * increased by one, until it completes or reaches its state limit. The second search adds no nodes or
+ * requests, and is skipped if no budgets are given.
  */
 export function exploreFrom(from: ScriptedRun | Model, options: SearchOptions = {}): DriverResult {
   const start = from instanceof ScriptedRun ? from : byHand(from)
@@ -31,13 +33,13 @@ export function exploreFrom(from: ScriptedRun | Model, options: SearchOptions = 
   const budgets = withOneMore(options.budgets ?? {})
   const isLarger = Object.keys(budgets).length > 0
   const { deep } = currentRun().request
-  if (!deep || !isLarger || first.verdicts.some((verdict) => !isWhole(verdict))) return first
-  const second = search(start, { ...options, budgets, maxWorlds: DEEP_WORLDS })
-  const gaveUp = second.verdicts.some((verdict) => verdict.kind !== 'broken' && !isWhole(verdict))
-  const broke = second.verdicts.some((verdict) => verdict.kind === 'broken')
-  if (broke || !gaveUp) return { ...second, verdicts: [...first.verdicts, ...second.verdicts] }
-  // A larger search that does not end says nothing against the answer: the first search has held.
-  const words = `and ${count(DEEP_WORLDS, 'world')} of a larger search, which was not finished`
+  if (!deep || !isLarger || first.verdicts.some((verdict) => !isComplete(verdict))) return first
+  const second = search(start, { ...options, budgets, maxWorlds: MAX_DEEP_STATES })
+  const gaveUp = second.verdicts.some((verdict) => verdict.kind !== 'broken' && !isComplete(verdict))
+  const violated = second.verdicts.some((verdict) => verdict.kind === 'broken')
+  if (violated || !gaveUp) return { ...second, verdicts: [...first.verdicts, ...second.verdicts] }
+  // An incomplete second search doesn't count against the answer, because the first search passed.
+  const words = `and ${count(MAX_DEEP_STATES, 'world')} of a larger search, which was not finished`
   return {
     ...first,
     verdicts: first.verdicts.map((verdict) => ({
@@ -47,34 +49,35 @@ export function exploreFrom(from: ScriptedRun | Model, options: SearchOptions = 
   }
 }
 
-/** Budgets for an answer that reads its clock. Time passes in these steps, and timers wait for it. */
+/** Extra budgets for an answer that reads its clock. Time advances in ticks, and timers wait until due. */
 const CLOCK = { ticks: 2, tickMs: 500 }
 
 function search(start: ScriptedRun, options: SearchOptions): DriverResult {
-  // There would be more and more worlds, up to the limit of time.
-  if (followAll(start.model, start.world)?.grows) failWithoutEnd(start)
+  // Fail early, because an ever-growing number of messages would keep the search busy until it times out.
+  if (followAll(start.model, start.world)?.grows) failForMessageLoop(start)
   const searchWith = (budgets: NonNullable<ExploreOptions['budgets']>) =>
     explore(start.model, { ...options, budgets, from: start.world })
   let { verdicts } = searchWith(options.budgets ?? {})
   if (verdicts.some((verdict) => verdict.kind === 'broken' && wantsClock(verdict.why)))
     verdicts = searchWith({ ...options.budgets, ...CLOCK }).verdicts
-  return { model: start.model, verdicts: verdicts.map((verdict) => withStart(start, asFarAsSeen(verdict))) }
+  return { model: start.model, verdicts: verdicts.map((verdict) => withStart(start, acceptPartial(verdict))) }
 }
 
-function isWhole({ kind, bound }: Verdict<Choice>): boolean {
+function isComplete({ kind, bound }: Verdict<Choice>): boolean {
   return kind === 'held' && bound.partial !== true
 }
 
 /**
- * A right answer may send more messages than the solution, and its search then ends at the limit of worlds. Nothing was
- * broken in all that it has seen, so that counts. The audit wants the search on the solution to be finished.
+ * Turns a search that reached the state limit without a violation into a partial pass. A correct answer may
+ * send more messages than the solution and so have a larger state space. The audit still requires the search
+ * to complete on the solution.
  */
-function asFarAsSeen(verdict: Verdict<Choice>): Verdict<Choice> {
+function acceptPartial(verdict: Verdict<Choice>): Verdict<Choice> {
   if (verdict.kind !== 'gaveUp' || !/^\d+ worlds$/.test(verdict.budget)) return verdict
   return { kind: 'held', property: verdict.property, bound: { ...verdict.bound, partial: true } }
 }
 
-/** Puts the steps of the scripted run before the story of a verdict. */
+/** Prepends the steps of the scripted run to the verdict's counterexample, if it has one. */
 function withStart(start: ScriptedRun, verdict: Verdict<Choice>): Verdict<Choice> {
   return verdict.kind === 'broken' ? { ...verdict, trace: [...start.trace, ...verdict.trace] } : verdict
 }
@@ -83,31 +86,36 @@ function withOneMore(
   budgets: NonNullable<ExploreOptions['budgets']>,
 ): NonNullable<ExploreOptions['budgets']> {
   return Object.fromEntries(
-    Object.entries(budgets).map(([name, most]) => [
-      name,
-      typeof most === 'number' && most > 0 ? most + 1 : most,
-    ]),
+    Object.entries(budgets).map(([name, max]) => [name, typeof max === 'number' && max > 0 ? max + 1 : max]),
   )
 }
 
 interface SimulateRunsOptions {
   readonly runs: number
-  /** The faults, requests and length of run number `n`. The kit gives the seed. */
+  /** Returns the faults, requests and duration of run `n`. The seed is supplied automatically. */
   run(n: number): Omit<SimulateOptions, 'seed'>
-  /** The scripted run from whose end run number `n` goes on. Its steps become part of the story. Default: the start of the model. */
+  /**
+   * Returns the scripted run that run `n` continues, whose steps become part of the trace. By default, each
+   * run starts from the model's initial state.
+   */
   from?(n: number): ScriptedRun
-  /** The faults in words, for the bound: `loss`, `crashes`. */
+  /** The names of the injected faults, such as `loss` and `crashes`, as shown in the reported bound. */
   readonly faults: readonly string[]
-  /** An output that at least one run must announce, or the runs have shown nothing: `{ type: 'decide', decision: 'commit' }`. */
+  /**
+   * An output that at least one run must emit, such as `{ type: 'decide', decision: 'commit' }`. This
+   * prevents an answer that does nothing from passing.
+   */
   readonly sometimes: Pattern
-  /** A search that may break the same property in fewer steps. It runs only if a random run broke something. */
+  /** Searches for a shorter counterexample. Called only if a random run violated a property. */
   shorter?(): DriverResult
 }
 
-/** How many more runs are made after one has broken something. */
-const RUNS_FOR_A_SHORTER_STORY = 12
+/** The number of additional runs after the first violation, to look for a shorter counterexample. */
+const EXTRA_RUNS = 12
 
-/** Makes many seeded runs. Of the runs that break something, the shortest becomes the story. */
+/**
+ * Runs a series of seeded simulations and, if any violate a property, reports the shortest counterexample.
+ */
 export function simulateRuns(
   modelOf: (n: number) => Model,
   { runs, run, from, faults, sometimes, shorter }: SimulateRunsOptions,
@@ -116,7 +124,7 @@ export function simulateRuns(
   const { deep, seed } = checkRun.request
   if (checkRun.isReplay) for (let n = 0; n < runs; n++) checkRun.matchStoryModel(modelOf(n))
   const worst = new Map<string, { model: Model; verdict: Verdict<Choice> }>()
-  let wasAnnounced = false
+  let wasEmitted = false
   let planned = deep ? runs * DEEP_RUNS : runs
   let made = 0
   for (let n = 0; n < planned; n++) {
@@ -129,20 +137,20 @@ export function simulateRuns(
     })
     if (stopped !== null) {
       failForBusyTimer({ model, trace: [...(start?.trace ?? []), ...trace] }, trace)
-      failWithoutEnd({ model, trace: [...(start?.trace ?? []), ...trace.slice(0, floodedAt(moments))] })
+      failForMessageLoop({ model, trace: [...(start?.trace ?? []), ...trace.slice(0, floodedAt(moments))] })
     }
-    wasAnnounced ||= moments.some(({ outputs }) => outputs.some((output) => matches(sometimes, output)))
+    wasEmitted ||= moments.some(({ outputs }) => outputs.some((output) => matches(sometimes, output)))
     for (const found of verdicts) {
       const verdict = start === undefined ? found : withStart(start, found)
       const before = worst.get(verdict.property)?.verdict
       if (before === undefined || isWorse(verdict, before)) worst.set(verdict.property, { model, verdict })
-      if (verdict.kind === 'broken') planned = Math.min(planned, n + 1 + RUNS_FOR_A_SHORTER_STORY)
+      if (verdict.kind === 'broken') planned = Math.min(planned, n + 1 + EXTRA_RUNS)
     }
   }
   const bound: Bound = { driver: 'simulate', runs: made, budgets: faults }
   const all = [...worst.values()]
   const broken = all.filter(({ verdict }) => verdict.kind === 'broken')
-  if (!wasAnnounced && broken.length === 0) failWithoutOutput(checkRun, made, sometimes)
+  if (!wasEmitted && broken.length === 0) failWithoutOutput(checkRun, made, sometimes)
   const first = broken.sort((a, b) => stepsOf(a.verdict) - stepsOf(b.verdict))[0] ?? all[0]
   if (first === undefined) throw new RangeError('simulateRuns needs at least one run and one property')
   const story = shortest(first, broken.length > 0 ? shorter?.() : undefined)
@@ -150,7 +158,7 @@ export function simulateRuns(
   return { model: story.model, verdicts: verdicts.map((verdict) => ({ ...verdict, bound })) }
 }
 
-/** The number of steps after which many messages were in flight: enough of the run to see why it did not end. */
+/** Returns the number of steps until the network is flooded. That prefix shows why the run didn't end. */
 function floodedAt(moments: readonly StepRecord[]): number {
   let inFlight = 0
   const at = moments.findIndex(({ sent, envelope }) => {
@@ -162,7 +170,7 @@ function floodedAt(moments: readonly StepRecord[]): number {
 
 const MANY_IN_FLIGHT = 100
 
-/** Nodes that do nothing break no property. So the check also fails if no run has announced the output. */
+/** Fails the check because no run emitted the required output. Idle nodes would otherwise pass vacuously. */
 function failWithoutOutput(checkRun: CheckRun, runs: number, sometimes: Pattern): never {
   return checkRun.fail({
     verdict: 'failed',

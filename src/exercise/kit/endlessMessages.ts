@@ -1,4 +1,4 @@
-/** findEndlessMessages: finds messages that lead to more messages without end, and the few steps that show it. */
+/** Detects infinite message loops and finds a short trace that demonstrates them. */
 import { canonicalText } from '../../base/canonical.ts'
 import { grouped } from '../../base/verdict.ts'
 import { replay } from '../../run/replay.ts'
@@ -9,46 +9,47 @@ import type { Envelope, World } from '../../world/world.ts'
 import { currentRun, type RecordedRun } from './checkRun.ts'
 
 interface EndlessMessages {
-  /** One sentence: which messages do not end. */
+  /** A one-sentence description of the loop. */
   readonly happened: string
-  /** The steps that show it. */
+  /** The steps that demonstrate the loop. */
   readonly trace: readonly Choice[]
-  /** True if there are more and more of them, and not always equally many. */
+  /** Whether the number of messages in flight keeps growing. */
   readonly grows: boolean
 }
 
-/** After this many messages, each of which led to the next, there is no end. Some right answers need thirty. */
-const MAX_IN_A_ROW = 80
-/** How many of the messages in flight are followed. */
+/** The length at which a causal chain of messages is assumed to be infinite. Some correct answers need 30. */
+const MAX_CHAIN_LENGTH = 80
+/** The maximum number of messages in flight whose chains are followed. */
 const MAX_FOLLOWED = 12
 
 /**
- * Looks for such messages after these steps. The trace of the result begins in the first world of the model: it has the
- * first of the given steps, up to the one that started it all, and a few more.
+ * Looks for a message loop at the end of `trace`. The resulting trace starts in the model's initial state,
+ * follows `trace` up to the step that started the loop, and adds a few steps of the loop itself.
  */
 export function findEndlessMessages(model: Model, trace: readonly Choice[]): EndlessMessages | null {
   const { worlds } = replay(model, begin(model).world, trace)
   let found = followAll(model, worlds.at(-1)!)
   if (found === null) return null
-  let [least, most] = [0, worlds.length - 1]
-  while (least < most) {
-    const middle = Math.floor((least + most) / 2)
+  let [low, high] = [0, worlds.length - 1]
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2)
     const earlier = followAll(model, worlds[middle]!)
-    if (earlier === null) least = middle + 1
-    else [found, most] = [earlier, middle]
+    if (earlier === null) low = middle + 1
+    else [found, high] = [earlier, middle]
   }
-  return { ...found, trace: [...trace.slice(0, most), ...found.trace] }
+  return { ...found, trace: [...trace.slice(0, high), ...found.trace] }
 }
 
-/** Fails the check for messages that never end. The report finds the step that led to them. */
-export function failWithoutEnd({ model, trace }: Pick<RecordedRun, 'model' | 'trace'>): never {
+/** Fails the check because of a message loop. `reportCheck` later finds the step that started the loop. */
+export function failForMessageLoop({ model, trace }: Pick<RecordedRun, 'model' | 'trace'>): never {
   const happened = 'the nodes send each other messages without end'
   return currentRun().fail({ verdict: 'failed', happened, story: { model, trace }, endless: true })
 }
 
 /**
- * Fails the check if these steps are so many because of one timer. `ms` is the time that they took in the run: a timer
- * that fires more than once in a millisecond is always too much.
+ * Fails the check if a single timer is responsible for the length of `steps`. If their virtual duration `ms`
+ * is given, the timer must have fired over 100 times and more than once per millisecond. Otherwise it must
+ * account for more than 2% of the steps.
  */
 export function failForBusyTimer(
   { model, trace }: Pick<RecordedRun, 'model' | 'trace'>,
@@ -62,15 +63,15 @@ export function failForBusyTimer(
     verdict: 'failed',
     happened: `${name} fired ${grouped(times)} times in ${grouped(steps.length)} steps`,
     why: 'a node has to wait for answers, which take some milliseconds, before it tries again',
-    story: { model, trace: trace.slice(0, trace.length - steps.length + STEPS_OF_A_TIMER) },
+    story: { model, trace: trace.slice(0, trace.length - steps.length + BUSY_TIMER_STEPS) },
     endless: true,
   })
 }
 
-/** Enough to see how often the timer fires. */
-const STEPS_OF_A_TIMER = 30
+/** The number of steps shown for a busy timer, enough to see how often it fires. */
+const BUSY_TIMER_STEPS = 30
 
-/** The timer that fired most often: `the timer retry of p1`. */
+/** Returns the timer that fired most often, with a name such as `the timer retry of p1`. */
 function busiestTimer(steps: readonly Choice[]): { readonly name: string; readonly times: number } {
   const counts = new Map<string, number>()
   for (const choice of steps)
@@ -83,14 +84,14 @@ function busiestTimer(steps: readonly Choice[]): { readonly name: string; readon
 }
 
 /**
- * True if the check has spoken for a node. What it said may not be so, and then two nodes may contradict each other for
- * ever without a mistake of the answer.
+ * Returns whether the check injected a message on behalf of a node. Such a message may be inconsistent with
+ * that node's state, so even a correct answer can leave two nodes contradicting each other forever.
  */
-export function hasInventedMessages(model: Model, trace: readonly Choice[]): boolean {
+export function hasInjectedMessages(model: Model, trace: readonly Choice[]): boolean {
   return trace.some((choice) => choice.kind === 'request' && model.nodes[choice.client] !== undefined)
 }
 
-/** Follows messages in flight: what each leads to, what that leads to, and so on. No timer fires. */
+/** Follows the causal chains of the messages in flight, without firing timers, and returns any loop found. */
 export function followAll(model: Model, world: World): EndlessMessages | null {
   let found: EndlessMessages | null = null
   for (const envelope of firstOfEachType(world.wire.filter((one) => isBetweenNodes(model, world, one)))) {
@@ -105,7 +106,7 @@ function follow(model: Model, from: World, first: Envelope): EndlessMessages | n
   const trace: Choice[] = []
   const path: Envelope[] = []
   let [world, next, sent] = [from, first, 0]
-  while (path.length < MAX_IN_A_ROW) {
+  while (path.length < MAX_CHAIN_LENGTH) {
     const choice: Choice = { kind: 'deliver', parcel: parcelOf(next) }
     const applied = apply(model, world, choice)
     if (applied.kind === 'refused' || applied.moment.threw !== null) return null
@@ -128,7 +129,7 @@ function follow(model: Model, from: World, first: Envelope): EndlessMessages | n
   return { happened, trace: trace.slice(0, again), grows }
 }
 
-/** Enough to see how it goes on. */
+/** The number of steps shown for a chain that never repeats a message, enough to see the pattern. */
 const STEPS_SHOWN = 6
 
 function isSame(a: Envelope, b: Envelope): boolean {

@@ -1,10 +1,10 @@
-/** failureText: what a test of one's own protocol prints when it fails. In an exercise the report tells it instead. */
+/** Formats the failure message of a standalone protocol test, which has no exercise report to show it. */
 import { lineText } from '../../base/view.ts'
 import { paintTimeline } from '../../draw/paint.ts'
 import type { CheckFailure } from './checkFailure.ts'
 import { storyOf } from './story.ts'
 
-/** The reason, the story as a timeline, and the line that plays it again. */
+/** Returns the reason, a timeline of the counterexample, and the `byHand` call that replays it. */
 export function failureText({ happened, why, story }: CheckFailure): string {
   const reason = why === undefined ? happened : `${happened}\n${why}`
   if (story === undefined || story.trace.length === 0) return reason

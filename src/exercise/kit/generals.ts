@@ -1,4 +1,4 @@
-/** generalsModel: the generals of the exercises on oral and on signed messages, for checks that speak for some of them. */
+/** Provides Byzantine generals models for the oral-messages and signed-messages exercises. */
 import { defineNode } from '../../node/node.ts'
 import type { Model, Protocol } from '../../world/model.ts'
 import { defineProtocol, makeModel } from '../../world/protocol.ts'
@@ -6,33 +6,37 @@ import type { ScriptedRun } from './scriptedRun.ts'
 
 type Order = 'attack' | 'retreat'
 
-/** How long a round lasts, in milliseconds. Every message takes one round, also those that a check sends. */
+/**
+ * The duration of a round in milliseconds. Every message takes one round, including those a check injects.
+ */
 const ROUND_MS = 100
 
-/** A general that does nothing. The check sends messages in its name. */
+/** A general that does nothing, so that the check can send messages on its behalf. */
 const silent = defineNode<Record<string, never>, never>({ start: () => ({}), on: {} })
 
-/** The generals of a check, such as `{ n: 4, silent: ['l3'] }`: four generals, of which one does nothing. */
+/** The generals in a check. For example, `{ n: 4, silent: ['l3'] }` is four generals, with `l3` silent. */
 export interface GeneralsOptions {
-  /** How many generals there are, with the commander. Default: as many as the protocol usually has. */
+  /** The number of generals, including the commander. Defaults to the size of the protocol's cluster. */
   readonly n?: number
-  /** How many traitors the generals must tolerate. Default: 1. */
+  /** The number of traitors to tolerate. Default: 1. */
   readonly m?: number
-  /** The order that the commander gives. Default: `attack`. */
+  /** The commander's order. Default: `attack`. */
   readonly order?: Order
   /** The generals that do nothing. */
   readonly silent?: readonly string[]
   readonly signatures?: 'tags' | 'ed25519'
 }
 
-/** The names of `n` generals: `c`, `l1`, `l2` and so on. */
+/** Returns the names of `n` generals: `c`, `l1`, `l2` and so on. */
 export function generalsNamed(n: number): readonly string[] {
   return ['c', ...Array.from({ length: n - 1 }, (_, i) => `l${i + 1}`)]
 }
 
 type Roles = ReturnType<Protocol['roles']>
 
-/** The reference protocol with other nodes. The parameter `silent` names generals that do nothing. */
+/**
+ * Returns the reference protocol with its roles replaced, and a `silent` parameter that lists idle generals.
+ */
 export function withSilent(reference: Protocol, says: string, roles: Roles): Protocol {
   const { name, lies, label, params, assign, properties, cluster } = reference
   return defineProtocol({
@@ -54,7 +58,7 @@ export function withSilent(reference: Protocol, says: string, roles: Roles): Pro
   })
 }
 
-/** `withProperties` is false for a scripted run, which saves the work of evaluating them. */
+/** Builds a model of the generals. Set `withProperties` to false in scripted runs to skip evaluating them. */
 export function generalsModel(protocol: Protocol, options: GeneralsOptions, withProperties: boolean): Model {
   const { n = protocol.cluster.length, m = 1, order = 'attack', silent: quiet = [], signatures } = options
   return makeModel(protocol, {
@@ -65,17 +69,17 @@ export function generalsModel(protocol: Protocol, options: GeneralsOptions, with
   })
 }
 
-/** Runs to the end of round `r`: its timers have fired, and the messages sent then have arrived. */
+/** Runs until round `r` has ended, its timers have fired, and the messages that they sent have arrived. */
 export function endOfRound(run: ScriptedRun, r: number): ScriptedRun {
   return run.wait(r * ROUND_MS + 10 - run.world.timeUs / 1000)
 }
 
-/** Runs to the last moment of round `r`. A message that is sent then arrives in the next round. */
+/** Runs until just before the end of round `r`. A message sent at that point arrives in the next round. */
 export function beforeEndOfRound(run: ScriptedRun, r: number): ScriptedRun {
   return run.wait(r * ROUND_MS - 1 - run.world.timeUs / 1000)
 }
 
-/** Fails unless every lieutenant has decided once and all have decided the same, which is `order` if it is given. */
+/** Fails the check unless all lieutenants decided exactly once and agree, on `order` if it is given. */
 export function expectOneDecision(run: ScriptedRun, lieutenants: readonly string[], order?: Order): void {
   const decided = decisions(run, lieutenants)
   if (decided.every((one) => one === (order ?? decided[0]))) return
@@ -86,12 +90,12 @@ export function expectOneDecision(run: ScriptedRun, lieutenants: readonly string
   run.fail(order === undefined ? list(words) : `the commander ordered ${order} of all, and ${list(words)}`)
 }
 
-/** `l1, l2 and l3`. */
+/** Formats names as a list, such as `l1, l2 and l3`. */
 function list(names: readonly string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
 }
 
-/** The decision of each lieutenant. Fails the check if one has not decided, or more than once. */
+/** Returns each lieutenant's decision. Fails the check unless each decided exactly once. */
 function decisions(run: ScriptedRun, lieutenants: readonly string[]): readonly Order[] {
   return lieutenants.map((node) => {
     const decisions = run.outputs.filter((output) => output.node === node && output.body.type === 'decide')

@@ -1,4 +1,4 @@
-/** The kit: the functions for hidden checks that `splitbrain/checks` adds to the library. */
+/** Exports the helpers for hidden checks that `splitbrain/checks` adds to the library. */
 import type { Protocol } from '../../world/model.ts'
 import { currentRun } from './checkRun.ts'
 
@@ -7,14 +7,15 @@ export { exploreFrom, exploreFrom as explored, simulateRuns, simulateRuns as sim
 export type { DriverResult, DriverResult as Judged } from './matchers.ts'
 export { byHand, type Pattern, type ScriptedRun, type ScriptedRun as HandRun } from './scriptedRun.ts'
 
-/** The seed of this run. Checks derive their own seeds from it. */
+/** Returns the seed of the current run. Checks should derive their own seeds from it. */
 export function runSeed(): number {
   return currentRun().request.seed
 }
 
 /**
- * Says what the learner's own scenarios are played on: protocols whose roles come from `answer()`. The function is
- * called again for each scenario. A scenario that begins with `cluster NAME` means the first of them.
+ * Registers the protocols that the learner's scenarios run on. Their roles should come from `answer()`. The
+ * function is called once per scenario, and a scenario selects a protocol with `cluster NAME`. The `serve`
+ * command uses the first one.
  */
 export function scenariosOn(protocols: () => readonly Protocol[]): void {
   currentRun().protocols = protocols

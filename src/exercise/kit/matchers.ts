@@ -1,4 +1,4 @@
-/** Matchers for hidden checks: `toHold`, `toSend`, `toAnnounce`. A failure says what happened, with its story. */
+/** Defines the `toHold`, `toSend` and `toAnnounce` matchers, whose failures include a trace. */
 import { boundText, type Verdict } from '../../base/verdict.ts'
 import { replay } from '../../run/replay.ts'
 import { begin } from '../../world/apply.ts'
@@ -8,7 +8,7 @@ import { type CheckFailure, handlerFailure } from './checkFailure.ts'
 import { currentRun } from './checkRun.ts'
 import { matches, type Pattern, patternText, type ScriptedRun } from './scriptedRun.ts'
 
-/** The verdicts of a driver about a model. */
+/** The verdicts that a search or simulation produced for a model. */
 export interface DriverResult {
   readonly model: Model
   readonly verdicts: readonly Verdict<Choice>[]
@@ -19,9 +19,9 @@ interface MatcherResult {
   message(): string
 }
 
-/** Matchers for `expect`. Outside of exercises, register them first: `expect.extend(matchers)`. */
+/** Custom matchers for `expect`. Outside an exercise, register them with `expect.extend(matchers)`. */
 export const matchers = {
-  /** Passes if every verdict is `held`. A search that gave up does not pass. */
+  /** Passes if every verdict is `held`. A search that gave up fails the assertion. */
   toHold({ model, verdicts }: DriverResult): MatcherResult {
     for (const { bound } of verdicts) currentRun().noteBound(boundText(bound))
     const broken = verdicts.find((v) => v.kind === 'broken')
@@ -36,7 +36,7 @@ export const matchers = {
     return { pass: true, message: () => `${verdicts.map((v) => v.property).join(', ')} held` }
   },
 
-  /** Passes if a message like this was sent at any time so far. */
+  /** Passes if a matching message has been sent at any point in the run. */
   toSend(run: ScriptedRun, pattern: Pattern): MatcherResult {
     return resultOf(
       run,
@@ -48,7 +48,7 @@ export const matchers = {
     )
   },
 
-  /** Passes if an output like this was announced at any time so far. */
+  /** Passes if a matching output has been emitted at any point in the run. */
   toAnnounce(run: ScriptedRun, pattern: Pattern): MatcherResult {
     const { node } = pattern
     const output = patternText(pattern)
@@ -64,13 +64,19 @@ export const matchers = {
   },
 }
 
-/** `toHold` without `expect`, for `node:test` and other test runners: throws an error that tells the story. */
+/**
+ * Throws an error with the counterexample unless every verdict is `held`. Use it instead of `toHold` with
+ * `node:test` and other test runners.
+ */
 export function assertHolds(result: DriverResult): void {
   const { pass, message } = matchers.toHold(result)
   if (!pass) throw new Error(message())
 }
 
-/** Vitest calls `message` only if the check fails. After `.not` that is when the matcher passes. */
+/**
+ * Records the failure lazily, because Vitest calls `message` only when the assertion fails. With `.not`, that
+ * happens when `pass` is true.
+ */
 function resultOf(
   run: ScriptedRun,
   pass: boolean,
@@ -107,13 +113,13 @@ function brokenFailure(model: Model, verdict: Verdict<Choice> & { kind: 'broken'
   }
 }
 
-/** `AC1, no two decide differently`. A description that begins with a name of its own stays as it is. */
+/** Prefixes a description with the property's name, unless it already begins with a name and a colon. */
 function withName(property: string, says: string): string {
   if (says === '') return property
   return /^[A-Z][^:.]{0,40}: /.test(says) ? says : `${property}, ${says}`
 }
 
-/** The types of `matchers`, for a project whose Vitest is another one than ours: src/LIBRARY.md says how. */
+/** The types of `matchers`, for projects that have their own Vitest installation. See src/LIBRARY.md. */
 export interface StoryMatchers<R, T> {
   toHold(): T extends DriverResult ? R : never
   toSend(pattern: Pattern): T extends ScriptedRun ? R : never
@@ -121,21 +127,21 @@ export interface StoryMatchers<R, T> {
 }
 
 declare module 'vitest' {
-  // The type parameters are those of Vitest's own declaration.
+  // The type parameters must match Vitest's declaration.
   interface Matchers<R extends void | Promise<void> = void | Promise<void>, T = unknown>
     extends StoryMatchers<R, T> {}
   interface TaskMeta {
-    /** 1 is one message, 2 one scenario, 3 chaos, 4 exhaustive search. */
+    /** The check's level: 1 for a single message, 2 for a scenario, 3 for chaos, 4 for exhaustive search. */
     rung?: 1 | 2 | 3 | 4
     points?: number
-    /** One sentence: what a right answer does. */
+    /** A one-sentence description of what a correct answer does. */
     expected?: string
-    /** One sentence: why anything else is wrong. */
+    /** A one-sentence explanation of why any other behavior is wrong. */
     why?: string
     hints?: string[]
-    /** The heading in the lesson that this check belongs to. */
+    /** The heading of the lesson section that this check relates to. */
     section?: string
-    /** The cost of the solution in the run that this check scripts. The report compares the answer with it. */
+    /** The solution's cost in this check's scripted run. The report shows it next to the answer's cost. */
     reference?: { messages: number; syncs: number; how: string }
   }
 }

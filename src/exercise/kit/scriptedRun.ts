@@ -1,4 +1,4 @@
-/** ScriptedRun: a run that a check writes out step by step. If it fails, it brings its own story. */
+/** Lets a check drive a cluster step by step, recording a trace to show if the check fails. */
 import { canonicalText, type Json } from '../../base/canonical.ts'
 import { lastFew } from '../../base/verdict.ts'
 import type { Body } from '../../node/node.ts'
@@ -10,9 +10,9 @@ import type { Model } from '../../world/model.ts'
 import type { Envelope, World } from '../../world/world.ts'
 import { handlerFailure } from './checkFailure.ts'
 import { currentRun } from './checkRun.ts'
-import { failForBusyTimer, failWithoutEnd, followAll, hasInventedMessages } from './endlessMessages.ts'
+import { failForBusyTimer, failForMessageLoop, followAll, hasInjectedMessages } from './endlessMessages.ts'
 
-/** The fields that a message or an output must have. Other fields do not matter. */
+/** The fields that a message or output must have in order to match. Other fields are ignored. */
 export interface Pattern {
   readonly type?: string
   readonly from?: string
@@ -32,16 +32,19 @@ export interface Output {
   readonly body: Body
 }
 
-/** After this many messages in a row the nodes will never stop answering each other. Right answers need up to 72. */
+/**
+ * The number of deliveries after which `deliverAll` assumes a message loop. Correct answers need up to 72.
+ */
 const MAX_MESSAGES = 500
-/** After this many steps without a fault or a request, a run is too long to be a story. */
+/** The maximum number of steps in a single `wait`. */
 const MAX_STEPS = 20_000
-/** After so many steps a run asks whether its messages have an end, if there are as many in flight, or if it is long. */
-const LOOKS_EVERY = 100
+/** The number of steps between tests for a message loop, and the backlog of messages that triggers one. */
+const LOOP_CHECK_INTERVAL = 100
 
 /**
- * A run that a check scripts step by step. `byHand` begins one:
- * `byHand(model).request('n1', { type: 'ping' }, 'ann').deliverAll().crash('n1').restart('n1').wait(2000)`.
+ * A run that a check scripts step by step. Create one with `byHand`:
+ *
+ * `byHand(model).request('n1', { type: 'ping' }, 'ann').deliverAll().crash('n1').restart('n1').wait(2000)`
  */
 export class ScriptedRun {
   readonly trace: Choice[] = []
@@ -53,50 +56,56 @@ export class ScriptedRun {
     currentRun().noteRun(this)
     const first = begin(model)
     this.world = first.world
-    for (const moment of first.moments) this.note(moment)
+    for (const step of first.moments) this.note(step)
   }
 
-  /** A copy of this run. It can continue in another way. */
+  /** Returns a copy of this run that can continue independently. */
   branch(): ScriptedRun {
-    const twin: ScriptedRun = Object.create(ScriptedRun.prototype)
-    return Object.assign(twin, this, { trace: [...this.trace], moments: [...this.moments] })
+    const copy: ScriptedRun = Object.create(ScriptedRun.prototype)
+    return Object.assign(copy, this, { trace: [...this.trace], moments: [...this.moments] })
   }
 
-  /** All messages sent so far, oldest first, with the replies to clients. */
+  /** All messages sent so far, oldest first, including replies to clients. */
   get sent(): readonly Sent[] {
-    return this.moments.flatMap((moment) => moment.sent.map(({ from, to, body }) => ({ from, to, body })))
+    return this.moments.flatMap((step) => step.sent.map(({ from, to, body }) => ({ from, to, body })))
   }
 
   get outputs(): readonly Output[] {
-    return this.moments.flatMap((moment) => moment.outputs)
+    return this.moments.flatMap((step) => step.outputs)
   }
 
-  /** A client sends a request. */
+  /** Sends a client request to node `to`. The request stays in flight until it is delivered. */
   request(to: string, body: Body, client = 'client'): this {
     return this.take({ kind: 'request', client, to, body })
   }
 
-  /** A message arrives as if `from` had sent it. The run records it as a request, so that the story can be replayed. */
+  /**
+   * Delivers a message as if `from` had sent it. It is recorded as a request so that the trace can be
+   * replayed.
+   */
   receive(to: string, from: string, body: Body): this {
     return this.request(to, body, from).deliver({ to, from, type: body.type })
   }
 
-  /** Delivers the first message in flight that matches. `picks` are the indexes that `ctx.pick` chooses. */
+  /** Delivers the first matching message in flight. `picks` are the indexes that `ctx.pick` will choose. */
   deliver(pattern: Pattern, ...picks: readonly number[]): this {
     const envelope = this.inFlight(pattern)
     const handlerPath: HandlerPath = picks.length > 0 ? { picks } : {}
     return this.take({ kind: 'deliver', parcel: parcelOf(envelope), ...handlerPath })
   }
 
-  /** Delivers everything that can be delivered, and what the nodes then send, oldest first. No timer fires. */
+  /**
+   * Delivers messages, oldest first, until none is deliverable, including those that the nodes send in
+   * response. Skips messages that match `except`, and fires no timers.
+   */
   deliverAll(except?: Pattern): this {
     for (let steps = 1; steps < MAX_MESSAGES; steps++) {
       const next = this.world.wire.find((e) => this.reachable(e) && !(except && matches(except, e)))
       if (next === undefined) return this
       this.take({ kind: 'deliver', parcel: parcelOf(next) })
-      if (steps % LOOKS_EVERY === 0 && this.isFlooded(steps)) break
+      if (steps % LOOP_CHECK_INTERVAL === 0 && this.isFlooded(steps)) break
     }
-    return failWithoutEnd(this)
+    return failForMessageLoop(this)
   }
 
   drop(pattern: Pattern): this {
@@ -110,13 +119,16 @@ export class ScriptedRun {
     return envelope === undefined ? this : this.take({ kind: 'duplicate', parcel: parcelOf(envelope) })
   }
 
-  /** Copies every message in flight once, so that each arrives twice. */
+  /** Duplicates every message in flight, so that each arrives twice. */
   duplicateAll(): this {
     for (const envelope of [...this.world.wire]) this.take({ kind: 'duplicate', parcel: parcelOf(envelope) })
     return this
   }
 
-  /** One run for each order in which the messages in flight, and those that follow from them, can arrive. No timer fires. */
+  /**
+   * Yields one run for each possible delivery order of the messages in flight and the messages that they
+   * trigger. Fires no timers.
+   */
   *everyOrder(): Generator<ScriptedRun> {
     const next = new Map(
       this.world.wire.filter((e) => this.reachable(e)).map((e) => [canonicalText(parcelOf(e)), parcelOf(e)]),
@@ -125,14 +137,15 @@ export class ScriptedRun {
     for (const parcel of next.values()) yield* this.branch().take({ kind: 'deliver', parcel }).everyOrder()
   }
 
-  /** A node loses power, and with it its memory and all writes that it has not synced. */
+  /** Crashes a node, which loses its memory and all unsynced writes. */
   crash(node: string): this {
     return this.take({ kind: 'crash', node, disk: 0 })
   }
 
   /**
-   * Delivers the first message in flight that matches. Its receiver loses power in the middle of the handler: after
-   * this many of the messages, outputs, writes and syncs that the handler asks for, or after the last one.
+   * Delivers the first matching message in flight and crashes its receiver partway through the handler. The
+   * crash happens after the first `after` effects (messages, outputs, writes and syncs), or after the last
+   * effect if there are fewer.
    */
   crashDuring(pattern: Pattern, after: number): this {
     const envelope = this.inFlight(pattern)
@@ -143,7 +156,7 @@ export class ScriptedRun {
     return this.take({ kind: 'restart', node })
   }
 
-  /** The node stops for a while. It keeps its memory, and does not notice that time passes. */
+  /** Pauses a node until `resume`. The node keeps its memory and is unaware of the pause. */
   pause(node: string): this {
     return this.take({ kind: 'pause', node })
   }
@@ -161,36 +174,40 @@ export class ScriptedRun {
   }
 
   /**
-   * Lets `ms` of virtual time pass. Messages arrive and timers fire in the order in which they are due. Messages to
-   * nodes that cannot be reached wait.
+   * Advances virtual time by `ms`, delivering messages and firing timers in the order they are due. Messages
+   * to unreachable nodes stay in flight.
    */
   wait(ms: number): this {
-    const [began, beganUs] = [this.trace.length, this.world.timeUs]
-    const untilUs = beganUs + ms * 1000
+    const [startIndex, startUs] = [this.trace.length, this.world.timeUs]
+    const untilUs = startUs + ms * 1000
     for (let steps = 1; steps < MAX_STEPS; steps++) {
-      const next = this.soonest(untilUs)
+      const next = this.nextDue(untilUs)
       if (next === null) return this.take({ kind: 'wait', untilUs })
       this.take(next)
-      if (steps % LOOKS_EVERY > 0) continue
-      if (this.isFlooded(steps)) return failWithoutEnd(this)
-      const passedMs = (this.world.timeUs - beganUs) / 1000
-      failForBusyTimer(this, this.trace.slice(began), passedMs)
+      if (steps % LOOP_CHECK_INTERVAL > 0) continue
+      if (this.isFlooded(steps)) return failForMessageLoop(this)
+      const passedMs = (this.world.timeUs - startUs) / 1000
+      failForBusyTimer(this, this.trace.slice(startIndex), passedMs)
     }
-    failForBusyTimer(this, this.trace.slice(began))
-    return failWithoutEnd(this)
+    failForBusyTimer(this, this.trace.slice(startIndex))
+    return failForMessageLoop(this)
   }
 
-  /** True if the nodes answer each other without end. Asked only now and then, because most runs are far from that. */
+  /**
+   * Returns whether the nodes are stuck in a message loop. Called only periodically, since loops are rare.
+   */
   private isFlooded(steps: number): boolean {
-    const isFull = this.world.wire.filter((e) => this.reachable(e)).length > LOOKS_EVERY
-    if (!isFull && steps < 4 * LOOKS_EVERY) return false
+    const isFull = this.world.wire.filter((e) => this.reachable(e)).length > LOOP_CHECK_INTERVAL
+    if (!isFull && steps < 4 * LOOP_CHECK_INTERVAL) return false
     const endless = followAll(this.model, this.world)
-    // Two nodes that contradict each other because of what a check has told them may still agree after a timeout.
-    const isSure = endless?.grows || steps > 8 * LOOKS_EVERY
-    return endless !== null && (isSure || !hasInventedMessages(this.model, this.trace))
+    // Nodes that disagree because of a message injected by the check may still converge after a timeout.
+    const isCertain = endless?.grows || steps > 8 * LOOP_CHECK_INTERVAL
+    return endless !== null && (isCertain || !hasInjectedMessages(this.model, this.trace))
   }
 
-  /** Fails the check. `happened` is one sentence; the steps so far become the story. */
+  /**
+   * Fails the check, with the steps so far as its trace. `happened` describes the failure in one sentence.
+   */
   fail(happened: string, why?: string): never {
     return currentRun().fail({
       verdict: 'failed',
@@ -200,34 +217,34 @@ export class ScriptedRun {
     })
   }
 
-  /** What was sent, as part of a sentence: `tm sent prepare tx=t1 to rm1, ...`. */
+  /** Summarizes the sent messages for a failure message, such as `tm sent prepare tx=t1 to rm1, ...`. */
   sentWords(): string {
     const sent = this.sent.map(({ from, to, body }) => `${from} sent ${bodyText(body)} to ${to}`)
     return sent.length === 0 ? 'nothing was sent' : lastFew(sent)
   }
 
   outputWords(node?: string): string {
-    const announced = this.outputs
+    const emitted = this.outputs
       .filter((output) => node === undefined || output.node === node)
       .map((output) => `${output.node} announced ${bodyText(output.body)}`)
-    if (announced.length > 0) return lastFew(announced)
+    if (emitted.length > 0) return lastFew(emitted)
     return node === undefined ? 'there was no output' : `${node} announced nothing`
   }
 
-  /** Carries out any choice. Fails the check if the choice is not possible. */
+  /** Applies an arbitrary choice, and fails the check if the choice isn't enabled. */
   take(choice: Choice): this {
     const refused = this.refusal(choice)
     return refused === null ? this : this.fail(`this step was not possible: ${refused}`)
   }
 
-  /** Carries out a choice if it is possible, and says whether it was. */
+  /** Applies a choice if it is enabled, and returns whether it was. */
   tryTo(choice: Choice): boolean {
     return this.refusal(choice) === null
   }
 
-  /** Carries out a choice; or says why it is not possible. */
+  /** Applies a choice and returns null, or returns the reason why the choice isn't enabled. */
   private refusal(choice: Choice): string | null {
-    // Before the step: if the answer never returns from it, the story ends here.
+    // Record the choice first, so that the trace includes it even if the handler never returns.
     this.trace.push(choice)
     const next = apply(this.model, this.world, choice)
     if (next.kind === 'refused') {
@@ -247,13 +264,13 @@ export class ScriptedRun {
     )
   }
 
-  private note(moment: StepRecord): void {
-    this.moments.push(moment)
-    if (moment.threw === null) return
-    currentRun().fail(handlerFailure(this.model, this.trace, moment.threw))
+  private note(step: StepRecord): void {
+    this.moments.push(step)
+    if (step.threw === null) return
+    currentRun().fail(handlerFailure(this.model, this.trace, step.threw))
   }
 
-  /** Checks the properties that must hold in every world. */
+  /** Fails the check if the current state violates an invariant. */
   private checkProperties(): void {
     this.model.properties.forEach((property, i) => {
       if (property.judge.kind !== 'always') return
@@ -267,7 +284,7 @@ export class ScriptedRun {
     return node?.up !== false && node?.paused !== true && !this.world.cut.includes(`${from}>${to}`)
   }
 
-  private soonest(untilUs: number): Choice | null {
+  private nextDue(untilUs: number): Choice | null {
     const due: { atUs: number; order: number; choice: Choice }[] = []
     for (const e of this.world.wire)
       if (this.reachable(e))
@@ -282,8 +299,8 @@ export class ScriptedRun {
 }
 
 /**
- * Starts a run that the check scripts by hand. With the token that a failed test has printed, the run begins with that
- * story, as far as the nodes still allow its steps, and fails the check if it breaks a property again.
+ * Starts a scripted run. Given the token printed by a failed test, it first replays that trace up to the
+ * first step that is no longer enabled, and fails the check if a property is violated again.
  */
 export function byHand(model: Model, token?: string): ScriptedRun {
   if (token === undefined) return new ScriptedRun(model)
@@ -307,7 +324,7 @@ export function matches(
   )
 }
 
-/** `vote yes=true from rm1 to tm`. Leaves out the node that announces an output. */
+/** Formats a pattern, such as `vote yes=true from rm1 to tm`. The `node` field is omitted. */
 export function patternText({ type, from, to, node: _, ...fields }: Pattern): string {
   const body = bodyText({ ...(fields as { [field: string]: Json }), type: type ?? 'message' })
   return [body, from && `from ${from}`, to && `to ${to}`].filter(Boolean).join(' ')

@@ -1,4 +1,4 @@
-/** storyOf: a trace as plain data that the fork can send, with its picture and the token that replays it. */
+/** Converts a trace to plain data that a fork can send, including its diagram and replay token. */
 
 import { canonicalText, type Value } from '../../base/canonical.ts'
 import type { TimelineRow, TimelineView, View } from '../../base/view.ts'
@@ -23,31 +23,36 @@ export interface Story {
   readonly picture: View
 }
 
-/** A story to walk through step by step: its picture, and the state of the cluster after each step. Plain data. */
+/**
+ * A trace prepared for stepping through, as plain data: its diagram and the cluster's state after each step.
+ */
 export interface StoryWalk {
   readonly picture: TimelineView
   readonly nodes: readonly string[]
   readonly steps: readonly Step[]
-  /** `sights[0]` shows the cluster before the first step. */
+  /** The cluster's state at each position. `sights[0]` is the state before the first step. */
   readonly sights: readonly StepDetails[]
-  /** The choices that are possible after the last step. */
+  /** The choices enabled after the last step. */
   readonly next: readonly Choice[]
-  /** Why the story stops early, where the answer now does something else. */
+  /** The reason the replay stopped early because the answer now behaves differently, or null. */
   readonly stopped: string | null
-  /** One sentence that says so where the same steps now lead to other states. */
+  /** A one-sentence notice if the same steps now lead to different states, or null. */
   readonly changed: string | null
 }
 
 /** Returns the lines that the answer has logged since the last call. */
 type TakeLines = () => readonly string[]
 
-/** How many logged lines of one step the picture shows. */
+/** The maximum number of log lines per step in the diagram. */
 const MAX_LINES = 4
 const MAX_CHARACTERS = 60
-/** How many worlds the properties that look ahead may explore, for all places of a story together. */
-const LOOK_AHEAD_IN_ALL = 40_000
+/** The total number of states that look-ahead properties may explore across all steps of a trace. */
+const TOTAL_LOOK_AHEAD = 40_000
 
-/** The trace begins in the model's first world. `program` is what the token names: see `programOf`. */
+/**
+ * Builds the diagram and token for a trace that starts in the model's initial state. `program` is the name
+ * stored in the token (see `programOf`).
+ */
 export function storyOf(
   model: Model,
   trace: readonly Choice[],
@@ -58,10 +63,10 @@ export function storyOf(
   const met = metBy(model, trace)
   const token = tokenOf({ program, rules: [], names: cluster.names, params, options, trace, met })
   const { worlds, moments } = walk(model, trace, takeLines)
-  return { steps: trace.length, token, picture: pictureOf(model, worlds, moments) }
+  return { steps: trace.length, token, picture: diagramOf(model, worlds, moments) }
 }
 
-/** The same story with the state of the cluster after each step. */
+/** Replays a trace and records the cluster's state after each step. */
 export function walkedStory(
   model: Model,
   story: Pick<TokenStory, 'trace' | 'met'>,
@@ -69,15 +74,15 @@ export function walkedStory(
 ): StoryWalk {
   const { trace } = story
   const { worlds, moments, stopped } = walk(model, trace, takeLines)
-  const lookAhead = Math.min(LOOK_AHEAD, Math.ceil(LOOK_AHEAD_IN_ALL / worlds.length))
+  const lookAhead = Math.min(LOOK_AHEAD, Math.ceil(TOTAL_LOOK_AHEAD / worlds.length))
   const sights = worlds.map((world, i) =>
     sightOf(model, world, worlds[i - 1] ?? null, moments[i - 1] ?? null, lookAhead),
   )
   const next = nextChoices(model, worlds.at(-1)!)
-  // The properties that look ahead have run the answer: what it logged then belongs to no step.
+  // Discard what the answer logged while the look-ahead properties ran it, since it belongs to no step.
   takeLines()
   return {
-    picture: pictureOf(model, worlds, moments),
+    picture: diagramOf(model, worlds, moments),
     nodes: model.cluster.names,
     steps: stepsOf(model, moments),
     sights,
@@ -99,7 +104,7 @@ interface Walk {
   readonly stopped: { readonly step: number; readonly why: string } | null
 }
 
-/** Replays one step at a time, to know which step has logged a line. */
+/** Replays the trace one step at a time, so that each log line can be attributed to its step. */
 function walk(model: Model, trace: readonly Choice[], takeLines: TakeLines): Walk {
   const worlds = [begin(model).world]
   const moments: StepRecord[] = []
@@ -107,28 +112,28 @@ function walk(model: Model, trace: readonly Choice[], takeLines: TakeLines): Wal
   for (const [i, choice] of trace.entries()) {
     const { moments: seen, worlds: next, stopped } = replay(model, worlds[i]!, [choice])
     if (stopped !== null) return { worlds, moments, stopped: { step: i + 1, why: stopped.why } }
-    moments.push(withLines(seen[0]!, withoutRepeat(takeLines())))
+    moments.push(withLines(seen[0]!, withoutDuplicateLines(takeLines())))
     worlds.push(next[1]!)
   }
   return { worlds, moments, stopped: null }
 }
 
-/** Every step runs twice, to find out whether it is deterministic, and so it logs everything twice. */
-export function withoutRepeat(lines: readonly string[]): readonly string[] {
+/** Removes the duplicate log lines that result from running every step twice to detect nondeterminism. */
+export function withoutDuplicateLines(lines: readonly string[]): readonly string[] {
   const half = lines.length / 2
   const twice = lines.slice(0, half).every((line, i) => line === lines[half + i])
   return Number.isInteger(half) && twice ? lines.slice(0, half) : lines
 }
 
-function withLines(moment: StepRecord, lines: readonly string[]): StepRecord {
-  const node = actorOf(moment.choice)
-  if (node === null || lines.length === 0) return moment
+function withLines(step: StepRecord, lines: readonly string[]): StepRecord {
+  const node = actorOf(step.choice)
+  if (node === null || lines.length === 0) return step
   const shown =
     lines.length > MAX_LINES
       ? [...lines.slice(0, MAX_LINES - 1), `... ${lines.length - MAX_LINES + 1} lines more`]
       : lines
-  const logged = shown.map((text) => ({ node, text: cut(text) }))
-  return { ...moment, logs: [...moment.logs, ...logged] }
+  const logged = shown.map((text) => ({ node, text: truncate(text) }))
+  return { ...step, logs: [...step.logs, ...logged] }
 }
 
 function actorOf(choice: Choice): string | null {
@@ -136,14 +141,16 @@ function actorOf(choice: Choice): string | null {
   return choice.kind === 'fire' || choice.kind === 'restart' ? choice.node : null
 }
 
-/** The timeline. At every crash a note says what the disk has lost, at every restart what is on it. */
-function pictureOf(model: Model, worlds: readonly World[], moments: readonly StepRecord[]): TimelineView {
+/**
+ * Builds the timeline, annotating each crash with its lost writes and each restart with the disk contents.
+ */
+function diagramOf(model: Model, worlds: readonly World[], moments: readonly StepRecord[]): TimelineView {
   const view = timelineOf(model, moments, { labels: 'step' })
   const rows = view.rows.flatMap((row): TimelineRow[] => {
     if (row.what.kind !== 'mark') return [row]
     const { lane, mark } = row.what
     if (mark === 'crash') {
-      const lost = notOnDisk(model, worlds, moments, row.step, lane)
+      const lost = lostWrites(model, worlds, moments, row.step, lane)
       const what = { ...row.what, text: 'crash' }
       return lost === '' ? [row] : [{ ...row, what }, note(row, `not on the disk of ${lane}: ${lost}`)]
     }
@@ -155,11 +162,11 @@ function pictureOf(model: Model, worlds: readonly World[], moments: readonly Ste
 }
 
 function note({ step }: TimelineRow, text: string): TimelineRow {
-  return { label: '', step, what: { kind: 'note', text: cut(text) } }
+  return { label: '', step, what: { kind: 'note', text: truncate(text) } }
 }
 
-/** The writes that the node lost with its power: those that it had not synced, and those that it was about to make. */
-function notOnDisk(
+/** Describes the writes lost in a crash, both unsynced ones and those that the handler had yet to make. */
+function lostWrites(
   model: Model,
   worlds: readonly World[],
   moments: readonly StepRecord[],
@@ -173,7 +180,7 @@ function notOnDisk(
       else if (effect.kind === 'sync') writes.length = 0
       else writes.push(effect)
   }
-  for (const moment of moments.slice(0, step + 1)) add(moment.wrote)
+  for (const record of moments.slice(0, step + 1)) add(record.wrote)
   const reached = moments[step]!.wrote.length
   for (const { node: writer, effect } of writesWithoutCrash(
     model,
@@ -192,7 +199,7 @@ function notOnDisk(
   return [...lost.values()].join(', ')
 }
 
-/** All that the handler would have written if the node had not lost power in it. */
+/** Returns the writes that the handler would have made if the node hadn't crashed partway through it. */
 function writesWithoutCrash(model: Model, world: World, choice: Choice): StepRecord['wrote'] {
   if (!('crash' in choice) || choice.crash === undefined) return []
   const { crash: _, ...whole } = choice
@@ -213,17 +220,17 @@ function onDisk(world: World, node: string): string {
   return parts.join(', ') || 'nothing'
 }
 
-function cut(text: string): string {
+function truncate(text: string): string {
   const line = text.replace(/\s+/g, ' ')
   return line.length <= MAX_CHARACTERS ? line : `${line.slice(0, MAX_CHARACTERS - 1)}…`
 }
 
-/** The program that the tokens of a check name: its exercise and its own name. */
+/** Returns the program name for a check's tokens, which identifies the exercise and the check. */
 export function programOf(exercise: string, check: string): string {
   return `exercise:${exercise}/${check}`
 }
 
-/** Reads what `programOf` wrote; null for the name of a protocol. */
+/** Parses a name produced by `programOf`. Returns null for a protocol name. */
 export function checkOf(program: string): { readonly exercise: string; readonly check: string } | null {
   const [, exercise, check] = /^exercise:([a-z0-9-]+)\/(.*)$/s.exec(program) ?? []
   return exercise === undefined || check === undefined ? null : { exercise, check }

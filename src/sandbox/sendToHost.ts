@@ -1,13 +1,13 @@
-/** tellHost: sends a message from the fork to the host. */
+/** Sends messages from a fork to its host process. */
 import { writeSync } from 'node:fs'
 import process from 'node:process'
 import type { ReportedEnding } from './ending.ts'
 
-/** The file descriptor of the channel to the host, which carries lines of JSON. */
+/** The file descriptor of the channel to the host, which carries newline-delimited JSON. */
 export const CHANNEL = 4
 
-/** Writes a message to the host before it returns: the message arrives even if the next line never ends. */
-export function tellHost<Message extends { readonly kind: string }>(message: Message): void {
+/** Writes a message synchronously, so that it arrives even if the code that follows never returns. */
+export function sendToHost<Message extends { readonly kind: string }>(message: Message): void {
   const bytes = Buffer.from(`${JSON.stringify(message)}\n`)
   for (let at = 0; at < bytes.length; )
     try {
@@ -17,9 +17,9 @@ export function tellHost<Message extends { readonly kind: string }>(message: Mes
     }
 }
 
-/** Reports how this process ends, and ends it: no other code runs after this line. */
+/** Reports the exit reason to the host and kills this process immediately. */
 export function endFork(ending: ReportedEnding): never {
-  tellHost({ kind: 'ended', ending })
+  sendToHost({ kind: 'ended', ending })
   process.kill(process.pid, 'SIGKILL')
   throw new Error('a process that was killed goes on')
 }

@@ -1,23 +1,25 @@
-/** hideOurFrames: hides the files and paths of the course in every stack that an answer could read. */
+/** Removes the host's files and paths from every stack trace that an answer could read. */
 import { isRunning } from './watchdog.ts'
 
 type Prepare = NonNullable<typeof Error.prepareStackTrace>
 
 let installed: unknown
 let before: Prepare | undefined
-/** Errors by which a check fails. */
+/** The names of the errors that signal a failed check. */
 const FAILURES = ['AssertionError', 'CheckFailed']
 
 /**
- * A stack with frames of guest code shows only those frames, and so does every stack that is read while guest code
- * runs. Other stacks do not change. Vite installs its own function when it starts, so call this again after that.
- * The error of a failed check gets no frames: nobody reads them, and writing them takes longer than many a check.
+ * Installs an `Error.prepareStackTrace` hook. A stack trace that contains guest frames, or is read while
+ * guest code is running, shows only guest frames. Check failures get no frames, because they are never shown
+ * and can take longer to format than the check itself. Other stack traces are unchanged.
+ *
+ * Vite installs its own hook on startup, so this function must be called again afterward.
  */
-export function hideOurFrames(): void {
+export function hideHostFrames(): void {
   if (Error.prepareStackTrace === installed && installed !== undefined) return
   before = Error.prepareStackTrace
   Error.prepareStackTrace = prepare
-  // In a locked realm the property returns another function than the one that was set.
+  // Read the hook back, because after lockdown the property returns a different function than was assigned.
   installed = Error.prepareStackTrace
 }
 
