@@ -1,4 +1,6 @@
-/** courseProtocols: loads the protocols of a course of one's own in the sandbox of this thread, and of all threads that it starts. */
+/**
+ * Loads the protocols of an instructor's course into the sandbox, for this thread and the threads it starts.
+ */
 import { basename, join } from 'node:path'
 import { courseFileNames } from '../courseFiles.ts'
 import { addProtocols, protocols } from '../protocols/index.ts'
@@ -8,23 +10,25 @@ import { GuestModule } from '../sandbox/guestModule.ts'
 import { DEFAULT_LIMITS } from '../sandbox/limits.ts'
 import type { Protocol } from '../world/model.ts'
 import { guestProtocols, PROTOCOL_KIT } from './guestProtocol.ts'
-import { type ProtocolCode, passOnProtocols } from './ownProtocols.ts'
+import { type ProtocolCode, shareProtocols } from './ownProtocols.ts'
 
-/** A protocol of the course, its file, and the name under which the file exports it. */
+/** A protocol from an instructor's course, with its file and export name. */
 interface CourseProtocol {
   readonly file: string
   readonly exportName: string
   readonly protocol: Protocol
 }
 
-let own: readonly CourseProtocol[] = []
+let loaded: readonly CourseProtocol[] = []
 
-/** The protocols of the course that are not ours. */
+/** Returns the protocols loaded from an instructor's course, excluding the built-in ones. */
 export function courseProtocols(): readonly CourseProtocol[] {
-  return own
+  return loaded
 }
 
-/** Loads every `.ts` file of the folder. Returns one sentence for each file that cannot be used. */
+/**
+ * Loads every `.ts` file in `folder` except tests and declarations. Returns the problems, one sentence each.
+ */
 export async function loadProtocols(folder: string): Promise<readonly string[]> {
   const files = courseFileNames(folder).filter(
     (name) => name.endsWith('.ts') && !/\.(?:d|test)\.ts$/.test(name),
@@ -46,11 +50,14 @@ export async function loadProtocols(folder: string): Promise<readonly string[]> 
   }
   if (codes.length === 0) return problems
   const { usable, problems: more } = addCourseProtocols(codes)
-  passOnProtocols(usable)
+  shareProtocols(usable)
   return [...problems, ...more]
 }
 
-/** Where each line comes from: other threads get the code, and have no way back to its source. */
+/**
+ * Precomputes the source location of each line, because other threads receive the code without its source
+ * map.
+ */
 function placesOf({ code, placeOf }: CompiledAnswer): readonly (string | null)[] {
   return code.split('\n').map((text, i) => {
     const place = placeOf(i + 1, text.search(/\S/) + 1)
@@ -58,7 +65,7 @@ function placesOf({ code, placeOf }: CompiledAnswer): readonly (string | null)[]
   })
 }
 
-/** Loads compiled protocols in this thread, whose built-in objects are locked then. */
+/** Loads compiled protocols in this thread. As a side effect, the thread's built-in objects are frozen. */
 export function addCourseProtocols(codes: readonly ProtocolCode[]): {
   readonly usable: readonly ProtocolCode[]
   readonly problems: readonly string[]
@@ -83,7 +90,7 @@ export function addCourseProtocols(codes: readonly ProtocolCode[]): {
         found.protocols.map(({ protocol }) => protocol),
         found.flawed,
       )
-      own = [...own, ...found.protocols.map((one) => ({ ...one, file }))]
+      loaded = [...loaded, ...found.protocols.map((one) => ({ ...one, file }))]
       usable.push({ file, code, places })
       for (const { protocol } of found.protocols)
         problems.push(...strayRequests(protocol).map((problem) => `protocols/${basename(file)}: ${problem}`))
@@ -93,7 +100,7 @@ export function addCourseProtocols(codes: readonly ProtocolCode[]): {
   return { usable, problems }
 }
 
-/** Requests that reach no node, so that random runs leave them out. The protocol can be used without them. */
+/** Reports requests addressed to an unknown role. Random runs skip them, but the protocol remains usable. */
 function strayRequests({ name, requests = {}, roles, rules }: Protocol): readonly string[] {
   const known = Object.keys(roles(rules))
   return Object.entries(requests).flatMap(([type, { to }]) =>

@@ -1,4 +1,4 @@
-/** guestProtocol: makes a protocol of a course of one's own usable as one of ours. Its code runs in the sandbox. */
+/** Wraps a sandboxed protocol from an instructor's course so that it can be used like a built-in one. */
 import type { Value } from '../base/canonical.ts'
 import type { AnyNode, Body, StateView } from '../node/node.ts'
 import { atomicCommit } from '../protocols/commit/atomicCommit.ts'
@@ -21,25 +21,25 @@ import type { Protocol, ProtocolDefinition, Rule, RuleOverride } from '../world/
 import { type AnyProperty, type PropertyDefinition, property } from '../world/property.ts'
 import { defineProtocol } from '../world/protocol.ts'
 
-/** A mistake in the definition of a protocol. */
+/** An error in a protocol's definition. */
 class ProtocolProblem extends Error {
   override readonly name = 'ProtocolProblem'
 }
 
-/** What guest code has passed to `defineProtocol`. */
+/** The objects that guest code has passed to `defineProtocol`. */
 const definitions = new WeakSet<object>()
-/** Our properties, by the value that stands for them in guest code. */
-const ours = new WeakMap<object, AnyProperty>()
-/** The rules of guest code, by the function that stands for them outside. */
+/** Maps each placeholder given to guest code to the built-in property that it represents. */
+const builtInProperties = new WeakMap<object, AnyProperty>()
+/** Maps each host-side placeholder to the guest rule that it represents. */
 const guestRules = new WeakMap<Rule, unknown>()
 
-function standIn(one: AnyProperty): object {
+function placeholderFor(one: AnyProperty): object {
   const value = Object.freeze({ name: one.name })
-  ours.set(value, one)
+  builtInProperties.set(value, one)
   return value
 }
 
-/** What a protocol of a course imports from 'splitbrain'. */
+/** The `splitbrain` module as seen by the protocols of an instructor's course. */
 export const PROTOCOL_KIT = guestKit(
   {
     defineProtocol: exposeToGuest((definition: unknown) => {
@@ -48,9 +48,9 @@ export const PROTOCOL_KIT = guestKit(
     }),
     property: exposeToGuest((definition: unknown) => definition),
     atomicCommit: exposeToGuest((role: unknown) =>
-      Object.freeze(atomicCommit(typeof role === 'string' ? role : undefined).map(standIn)),
+      Object.freeze(atomicCommit(typeof role === 'string' ? role : undefined).map(placeholderFor)),
     ),
-    consensus: exposeToGuest(() => Object.freeze(consensus().map(standIn))),
+    consensus: exposeToGuest(() => Object.freeze(consensus().map(placeholderFor))),
     ...Object.fromEntries(
       Object.entries({
         effectOnce,
@@ -60,19 +60,22 @@ export const PROTOCOL_KIT = guestKit(
         leaderCompleteness,
         logMatching,
         stateMachineSafety,
-      }).map(([name, one]) => [name, standIn(one)]),
+      }).map(([name, one]) => [name, placeholderFor(one)]),
     ),
   },
   "a protocol imports defineNode, defineProtocol, property, the properties of the library, and types from 'splitbrain'",
 )
 
-/** A protocol of a course, and the name under which its file exports it. */
+/** A protocol from an instructor's course and its export name. */
 interface GuestProtocol {
   readonly exportName: string
   readonly protocol: Protocol
 }
 
-/** All protocols that the file exports, and the flawed rules in its export `flaws`. Throws `ProtocolProblem`. */
+/**
+ * Returns the file's exported protocols and the faulty rule variants in its `flaws` export. Throws
+ * `ProtocolProblem` if a definition is invalid.
+ */
 export function guestProtocols(module: GuestModule): {
   readonly protocols: readonly GuestProtocol[]
   readonly flawed: readonly RuleOverride[]
@@ -94,7 +97,9 @@ export function guestProtocols(module: GuestModule): {
 
 type Fields = { readonly [name: string]: unknown }
 
-/** Reads one definition. Its values stay in the sandbox: only copies and wrapped functions come out. */
+/**
+ * Reads one protocol definition. Guest values stay in the sandbox, and only copies and wrappers are returned.
+ */
 class ProtocolReader {
   private readonly fields: Fields
   private readonly protocolName: string
@@ -125,7 +130,7 @@ class ProtocolReader {
         assign: this.wrap('assign', 'assign'),
         corrupt: this.wrap('corrupt', 'corrupt'),
       }),
-      // These two are called while a picture is drawn, which must not fail because of them.
+      // `label` and `view` run while a diagram is drawn, so their errors must not propagate.
       ...(label && { label: (body: Body) => attempt(() => String(label(body)), body.type) }),
       ...(view && { view: (state: Value, role: string) => attempt(() => view(state, role), state) }),
       rules: this.rules(),
@@ -149,7 +154,10 @@ class ProtocolReader {
     return value === undefined ? undefined : this.function(value, label)
   }
 
-  /** The function with copies instead of what it gets and returns. What it throws comes out as a `RangeError` that names it. */
+  /**
+   * Wraps a guest function, copying its arguments and result. Errors are rethrown as a `RangeError` with
+   * `label`.
+   */
   private function(value: unknown, label: string): (...args: unknown[]) => Value | undefined {
     if (typeof value !== 'function')
       throw new ProtocolProblem(`${label} of ${this.protocolName} is not a function`)
@@ -197,7 +205,9 @@ class ProtocolReader {
     )
   }
 
-  /** A view runs while a diagram is drawn, so one that fails shows the whole state instead. */
+  /**
+   * Wraps a node's `view`. It runs while a diagram is drawn, so on error it falls back to the whole state.
+   */
   private nodeView(role: string, node: unknown): Pick<AnyNode, 'view'> {
     const { view } = fieldsOf(this.module, node)
     if (typeof view !== 'function') return {}
@@ -210,7 +220,7 @@ class ProtocolReader {
     if (!Array.isArray(list))
       throw new ProtocolProblem(`"properties" of ${this.protocolName} is not a list of properties`)
     return Object.values(fieldsOf(this.module, list)).map((value) => {
-      const known = typeof value === 'object' && value !== null ? ours.get(value) : undefined
+      const known = typeof value === 'object' && value !== null ? builtInProperties.get(value) : undefined
       return known ?? this.property(fieldsOf(this.module, value))
     })
   }
@@ -248,7 +258,7 @@ class ProtocolReader {
   }
 }
 
-/** The function that each kind of judge needs. */
+/** The name of the function that each kind of `judge` requires. */
 const JUDGES: { readonly [kind: string]: string | undefined } = {
   always: 'broken',
   atRest: 'broken',
@@ -274,7 +284,7 @@ const DATA = [
 ]
 const FIELDS = [...DATA, 'rules', 'roles', 'assign', 'properties', 'corrupt', 'label', 'view']
 
-/** The values of an object, which belong to the sandbox. A getter counts as undefined. */
+/** Returns an object's fields without copying the guest values. A getter is treated as undefined. */
 function fieldsOf({ realm }: GuestModule, value: unknown): Fields {
   return realm.enter(labelNumber('reading a definition'), () =>
     typeof value !== 'object' || value === null
@@ -287,7 +297,7 @@ function fieldsOf({ realm }: GuestModule, value: unknown): Fields {
   )
 }
 
-/** Data is copied. A function gets and returns copies. */
+/** Prepares an argument for guest code by copying data, or wrapping a function to exchange only copies. */
 function argumentOf(value: unknown): unknown {
   if (typeof value !== 'function') return value === undefined ? undefined : copyData(value, 'an argument')
   return exposeToGuest((...args: unknown[]) => {

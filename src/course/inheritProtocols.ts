@@ -1,7 +1,9 @@
-/** inheritProtocols: gives a thread the protocols of the course that the thread which started it has. */
+/** Loads the course protocols that a worker thread inherits from its parent thread. */
 import { ownProtocols } from './ownProtocols.ts'
 
-/** Call it before the first session. Without protocols of the course's own, the sandbox is not even loaded. */
+/**
+ * Loads the inherited protocols before the thread's first session. The sandbox is imported only if needed.
+ */
 export async function inheritProtocols(): Promise<void> {
   const codes = ownProtocols()
   if (codes.length > 0) (await import('./courseProtocols.ts')).addCourseProtocols(codes)

@@ -1,22 +1,22 @@
-/** ownProtocols: the compiled protocols of the course, which a thread has from the one that started it. */
+/** Passes the compiled protocols of an instructor's course from a thread to the threads it starts. */
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
 
-/** The compiled code of one file of protocols. */
+/** The compiled code of one protocol file. */
 export interface ProtocolCode {
   readonly file: string
   readonly code: string
-  /** By line of the code: where it comes from, such as `protocols/seats.ts:16`. */
+  /** The source location of each line of `code`, such as `protocols/seats.ts:16`. */
   readonly places: readonly (string | null)[]
 }
 
 const KEY = 'splitbrain: protocols of the course'
 
-/** Empty for the course that comes with splitbrain. */
+/** Returns the compiled protocols of the instructor's course, or an empty list for the built-in course. */
 export function ownProtocols(): readonly ProtocolCode[] {
   return (getEnvironmentData(KEY) ?? []) as readonly ProtocolCode[]
 }
 
-/** All threads that this one starts from now on have them. */
-export function passOnProtocols(codes: readonly ProtocolCode[]): void {
+/** Makes the protocols available to every thread that this thread starts from now on. */
+export function shareProtocols(codes: readonly ProtocolCode[]): void {
   setEnvironmentData(KEY, codes)
 }

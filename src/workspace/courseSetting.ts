@@ -1,4 +1,4 @@
-/** The course of a workspace, and the part of a workspace that belongs to a course of one's own. */
+/** Stores a workspace's default course and locates the subfolder for an instructor's course. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '../base/decodeText.ts'
@@ -12,13 +12,14 @@ const FILE = 'course.json'
 
 interface CourseSetting {
   readonly schemaVersion: 1
-  /** What `--course` takes: the path of a folder, or the name of a package. */
+  /** The value for `--course`, either a folder path or a package name. */
   readonly course: string
 }
 
 /**
- * The course that the workspace in `folder` uses without `--course`; null if that is the one of splitbrain. Throws
- * `WorkspaceProblem` if it cannot be read, because the answers of another course would be shown then.
+ * Returns the course that the workspace uses when `--course` is omitted, or null for the built-in course.
+ * Throws `WorkspaceProblem` if the setting is unreadable, because a fallback would show another course's
+ * answers.
  */
 export function readCourseSetting(folder: string | undefined): string | null {
   const file = join(workspaceFolder(folder), FILE)
@@ -41,7 +42,7 @@ function courseIn(text: string): string | null {
   }
 }
 
-/** Throws `WorkspaceProblem`. */
+/** Stores the workspace's default course. Throws `WorkspaceProblem` if the file can't be written. */
 export function writeCourseSetting(folder: string, course: string): void {
   const file = join(folder, FILE)
   explainFileErrors(file, () => {
@@ -51,7 +52,10 @@ export function writeCourseSetting(folder: string, course: string): void {
   })
 }
 
-/** The folder for answers, notebooks and progress. A lesson of one course may have the name of a lesson of another. */
+/**
+ * Returns the folder for a course's answers, notebooks and progress. Each instructor's course gets its own,
+ * because lesson names may collide between courses.
+ */
 export function courseWorkspace(folder: string | undefined, id: string | null): string | undefined {
   return id === null ? folder : join(workspaceFolder(folder), 'courses', id)
 }

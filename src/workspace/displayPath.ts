@@ -1,4 +1,4 @@
-/** displayPath: writes `~` for the home folder in a path that the learner sees. */
+/** Abbreviates the home folder to `~` in a path shown to the learner. */
 import { homedir } from 'node:os'
 import { sep } from 'node:path'
 

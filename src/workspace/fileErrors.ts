@@ -1,21 +1,23 @@
-/** explainFileErrors: turns errors of the file system into a `WorkspaceProblem`, which names the place and the next step. */
+/** Converts file system errors to a `WorkspaceProblem` that names the path and suggests a fix. */
 import { displayPath } from './displayPath.ts'
 
-/** The workspace cannot be used. The message is one sentence with the place, and `next` says what to do. */
+/**
+ * Thrown if the workspace is unusable. The message is one sentence with the path, and `next` suggests a fix.
+ */
 export class WorkspaceProblem extends Error {
   override readonly name = 'WorkspaceProblem'
   constructor(
     readonly place: string,
     message: string,
     readonly next: string,
-    /** The message without its first words: "~/splitbrain/progress.json lies on a disk that is full". */
+    /** The message without its introductory prefix, for embedding in other sentences. */
     readonly reason: string = message,
   ) {
     super(message)
   }
 }
 
-/** `place` is the path that `work` uses. */
+/** Runs `work`, converting file system errors. `place` is the path to report if the error has none. */
 export function explainFileErrors<T>(place: string, work: () => T): T {
   try {
     return work()
@@ -29,7 +31,7 @@ export function explainFileErrors<T>(place: string, work: () => T): T {
   }
 }
 
-/** What the names of locks and drafts add to the name of the file that they are for. */
+/** The suffixes of lock files and temporary files, which are stripped from reported paths. */
 const TEMPORARY = /(?:\.lock(?:\.removing)*|\.\d+\.new)$/
 
 const REASONS: { readonly [code: string]: string } = {
@@ -51,12 +53,12 @@ const CHOOSE = 'choose another folder with --workspace FOLDER or SPLITBRAIN_WORK
 
 const NEXT: { readonly [code: string]: string } = { ENOSPC: FREE, EDQUOT: FREE }
 
-/** The sentence for the learner about something that only the memory of the program has, such as "notebook". */
+/** Formats the warning that `what`, such as "notebook", couldn't be saved and exists only in memory. */
 export function notSaved(what: string, { reason, next }: WorkspaceProblem): string {
   return `Your ${what} is not saved: ${reason}. ${next[0]!.toUpperCase()}${next.slice(1)}.`
 }
 
-/** The file is left as it is. */
+/** Builds the error for a file written by a newer version of the program, which must not be modified. */
 export function newerFile(file: string): WorkspaceProblem {
   const reason = `a newer version of splitbrain has written ${displayPath(file)}`
   return new WorkspaceProblem(

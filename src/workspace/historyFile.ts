@@ -1,4 +1,4 @@
-/** HistoryFile: the lines that this user has typed at prompts, also on earlier days. */
+/** Stores the user's prompt history across sessions. */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import envPaths from 'env-paths'
@@ -16,7 +16,7 @@ export class HistoryFile {
       : []
   }
 
-  /** Joins several lines to one, because the file has one entry a line. */
+  /** Appends an entry. Multi-line input is joined, because the file stores one entry per line. */
   add(text: string): void {
     const line = text.replace(/\s*\n\s*/g, ' ')
     if (this.lines.at(-1) === line) return

@@ -1,4 +1,4 @@
-/** NotebookFile: the notebook of a lesson in the workspace, which several processes may use at the same time. */
+/** Stores a lesson's notebook in the workspace, where several processes may access it concurrently. */
 import { basename, join } from 'node:path'
 import {
   type ChangedCell,
@@ -13,21 +13,26 @@ import { newerFile, notSaved, WorkspaceProblem } from './fileErrors.ts'
 import { readWorkspaceFile, updateFile } from './updateFile.ts'
 import { workspaceFolder } from './workspace.ts'
 
-/** Stores one notebook. */
+/** Storage for one notebook. */
 export interface NotebookStore {
-  /** Why the notebook is not saved, or what was wrong with its file; null if all is well. It can change with each call below. */
+  /**
+   * A warning that the notebook is unsaved or its file was corrupt, or null. `read` and `change` update it.
+   */
   readonly problem: string | null
   read(): SavedNotebook
-  /** Changes the latest version, whichever process wrote it, and returns the result. */
+  /** Applies a change to the latest version, whichever process wrote it, and returns the result. */
   change(by: (notebook: SavedNotebook) => SavedNotebook): SavedNotebook
 }
 
 type Change = (notebook: SavedNotebook) => SavedNotebook
 
-/** While the file cannot be used, `problem` says so, and the notebook lives in memory. The next change tries again. */
+/**
+ * A file-backed notebook. If the file is unusable, `problem` is set and changes are held in memory until a
+ * later change succeeds in saving them.
+ */
 export class NotebookFile implements NotebookStore {
   #notebook: SavedNotebook = EMPTY_NOTEBOOK
-  /** Changes that are not in the file yet. */
+  /** Changes that haven't been written to the file yet. */
   #unsaved: readonly Change[] = []
   #notSaved: string | null = null
   #damage: string | null = null
@@ -64,7 +69,7 @@ export class NotebookFile implements NotebookStore {
     return this.#notebook
   }
 
-  /** The texts of the learner that are not in the file. */
+  /** The learner's edited and scratch cells, if any changes are still unsaved. */
   get unsavedTexts(): readonly (ChangedCell | ScratchCell)[] {
     if (this.#unsaved.length === 0) return []
     const { changed, scratch } = this.#notebook
@@ -76,14 +81,14 @@ export class NotebookFile implements NotebookStore {
       this.#notebook = this.#changed(text)
       return notebookText(this.#notebook)
     }
-    const isWhole = (text: string): boolean => readStoredNotebook(text).state === 'whole'
-    const backup = updateFile({ folder: this.#folder }, this.#name, write, new Date(), isWhole)
+    const isIntact = (text: string): boolean => readStoredNotebook(text).state === 'whole'
+    const backup = updateFile({ folder: this.#folder }, this.#name, write, new Date(), isIntact)
     this.#unsaved = []
     if (backup !== null)
       this.#damage = `Your notebook ${displayPath(this.#path)} was damaged. The old file is now ${basename(backup)}.`
   }
 
-  /** What the text of the file says, with the changes that are not in it yet. */
+  /** Parses the file's text and applies the unsaved changes to it. */
   #changed(text: string | null): SavedNotebook {
     const stored = text === null ? null : readStoredNotebook(text)
     if (stored?.state === 'newer') throw newerFile(this.#path)

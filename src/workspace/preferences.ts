@@ -1,4 +1,4 @@
-/** Preferences of this user on this machine: the workspace that was used last. */
+/** Stores the user's preferences on this machine, currently just the most recent workspace. */
 
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -16,7 +16,7 @@ interface Preferences {
   readonly workspace: string | null
 }
 
-/** The workspace that `init` created last; undefined if there is none. Throws `WorkspaceProblem` if its folder is gone. */
+/** Returns the workspace last created by `init`, if any. Throws `WorkspaceProblem` if it no longer exists. */
 export function lastWorkspace(): string | undefined {
   const folder = readPreferences().workspace
   if (folder === null) return undefined
@@ -28,7 +28,9 @@ export function lastWorkspace(): string | undefined {
   )
 }
 
-/** Returns false if the file cannot be written. The learner then has to give --workspace each time. */
+/**
+ * Saves `folder` as the default workspace. Returns false on failure, in which case `--workspace` is required.
+ */
 export function rememberWorkspace(folder: string): boolean {
   try {
     makeFolder(dirname(FILE()))

@@ -1,4 +1,4 @@
-/** programName: what a learner types in front of a command. Every command that is printed begins with it, so that it works when it is pasted. */
+/** Determines how the learner invokes this program, so that printed commands work when pasted. */
 import { existsSync, readFileSync } from 'node:fs'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { displayPath } from './displayPath.ts'
@@ -6,19 +6,21 @@ import { shellWord } from './shellWord.ts'
 
 let name = 'splitbrain'
 
-/** `npx splitbrain` or `splitbrain`, as the program was started. */
+/**
+ * Returns the command prefix, such as `npx splitbrain` or `splitbrain`, depending on how the program started.
+ */
 export function programName(): string {
   return name
 }
 
-/** Called once at the start. Tests leave it out. */
+/** Sets the command prefix. Called once at startup, except in tests. */
 export function setProgramName(found: string): void {
   name = found
 }
 
-/** The name that works in the shell with this environment, for the program in the folder `root`. */
+/** Returns the command that runs the installation at `root` from a shell with the environment `env`. */
 export function findProgramName(env: { readonly [name: string]: string | undefined }, root: string): string {
-  // npm and npx put folders on the path that the learner's shell does not have.
+  // Ignore `PATH` under npm and npx, which add folders that the learner's shell doesn't have.
   if (env['npm_execpath'] === undefined && isOnPath(env['PATH'] ?? '')) return 'splitbrain'
   const tarball = tarballOf(root)
   return tarball === null ? 'npx splitbrain' : `npx --yes ${tarball}`
@@ -28,7 +30,7 @@ function isOnPath(path: string): boolean {
   return path.split(delimiter).some((folder) => folder !== '' && existsSync(join(folder, 'splitbrain')))
 }
 
-/** The tarball that npx was given, where it runs the program from its cache. */
+/** Returns the tarball passed to npx if the program is running from the npx cache, and otherwise null. */
 function tarballOf(root: string): string | null {
   const cache = dirname(dirname(root))
   if (!/[\\/]_npx[\\/][^\\/]+$/.test(cache)) return null

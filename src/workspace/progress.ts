@@ -1,40 +1,45 @@
-/** Progress: what a learner has done so far, and the place where they stopped. `ProgressFile` stores it. */
+/** Defines, parses and merges a learner's progress, which `ProgressFile` stores. */
 import * as v from 'valibot'
 import { objectOf } from '../base/schema.ts'
 import type { CheckReport } from '../exercise/exercise.ts'
 
 export interface LessonProgress {
-  /** Ids of cells that were run, answered or reached. */
+  /** The ids of the cells that were run, answered or reached. */
   readonly done: readonly string[]
-  /** The index of the chosen answer, for each prediction. */
+  /** The index of the chosen option for each prediction. */
   readonly chosen: { readonly [cell: string]: number }
-  /** True once every counted cell is done. */
+  /** Whether every cell that counts toward completion has been done. */
   readonly finished: boolean
-  /** The block at the top of the page, and the current cell. */
+  /** The reading position: the block at the top of the page and the focused cell. */
   readonly at: { readonly block: string; readonly offset: number; readonly focus: string | null } | null
 }
 
-/** The best result of an exercise. */
+/** The learner's best result for an exercise. */
 export interface ExerciseProgress {
   readonly held: number
   readonly checks: number
   readonly earned: number
   readonly points: number
-  /** True once the exercise was passed. */
+  /** Whether the exercise has ever been passed. */
   readonly passed: boolean
-  /** The version of the checks (`checksVersion`) to which `held` to `points` belong; empty if unknown. */
+  /** The `checksVersion` that `held`, `checks`, `earned` and `points` refer to, or empty if unknown. */
   readonly edition: string
-  /** The versions of the checks that were passed. */
+  /** The versions of the checks that the learner has passed. */
   readonly passedEditions: readonly string[]
   /** The first check that failed in the last run, or null. */
   readonly failing: string | null
-  /** How many hints of that check were shown on the command line. */
+  /** The number of hints shown on the command line for the `failing` check. */
   readonly hints: number
-  /** How many hints were shown of each check, on the screen, or on the command line before another check failed. */
+  /**
+   * The number of hints shown per check, either on the interactive screen or for previously failing checks.
+   */
   readonly hinted: { readonly [check: string]: number }
-  /** The reference was shown before the exercise was passed. */
+  /** Whether the solution was shown before the exercise was passed. */
   readonly gaveUp: boolean
-  /** The check that failed first at that time; null if no check had failed, or if an older version has saved it. */
+  /**
+   * The first failing check when the learner gave up. Null if none had failed, or in files from older
+   * versions.
+   */
   readonly gaveUpAt: string | null
 }
 
@@ -65,11 +70,11 @@ export const NOT_TRIED: ExerciseProgress = {
   gaveUpAt: null,
 }
 
-/** What the text of a progress file says. */
+/** The parsed contents of a progress file. */
 interface StoredProgress {
-  /** Everything that this version of the program understands. */
+  /** The parts of the file that this version of the program understands. */
   readonly progress: Progress
-  /** `damaged`: something in the text is not understood. `newer`: a later version of the program has written it. */
+  /** `damaged` if part of the file is invalid, or `newer` if a later version of the program wrote it. */
   readonly state: 'whole' | 'damaged' | 'newer'
 }
 
@@ -87,7 +92,7 @@ export function readStoredProgress(text: string): StoredProgress {
   return { progress, state: hasAllOf(progress, value) ? 'whole' : 'damaged' }
 }
 
-/** True if every value in `part` is at the same place in `whole`. */
+/** Returns whether every value in `part` appears at the same path in `whole`. */
 function hasAllOf(whole: unknown, part: unknown): boolean {
   if (typeof part !== 'object' || part === null) return whole === part
   if (typeof whole !== 'object' || whole === null || Array.isArray(whole) !== Array.isArray(part))
@@ -99,8 +104,8 @@ function hasAllOf(whole: unknown, part: unknown): boolean {
 }
 
 /**
- * A field of the wrong type counts as missing, so that the other fields are not lost. The objects are loose: a later version
- * may have added fields.
+ * Treats a field of the wrong type as missing, so that the other fields aren't lost. The object schemas below
+ * are loose because a later version may add fields.
  */
 const field = <const T>(schema: v.GenericSchema<unknown, T>, empty: T) =>
   v.optional(v.fallback(schema, empty), empty)
@@ -148,13 +153,13 @@ export function progressText(progress: Progress): string {
   return `${JSON.stringify(progress, null, 2)}\n`
 }
 
-/** Returns the progress with some fields of one lesson changed. */
+/** Returns the progress with the given fields of one lesson updated. */
 export function withLesson(progress: Progress, id: string, change: Partial<LessonProgress>): Progress {
   const before = progress.lessons[id] ?? NOT_BEGUN
   return { ...progress, lessons: { ...progress.lessons, [id]: { ...before, ...change } } }
 }
 
-/** Returns the progress with one more result of an exercise. The best result counts, so a worse one takes nothing away. */
+/** Returns the progress with a new exercise result merged in. A worse result never replaces a better one. */
 export function withExercise(progress: Progress, id: string, result: Partial<ExerciseProgress>): Progress {
   const before = Object.hasOwn(progress.exercises, id) ? progress.exercises[id] : undefined
   const merged =
@@ -164,17 +169,17 @@ export function withExercise(progress: Progress, id: string, result: Partial<Exe
   return { ...progress, exercises: { ...progress.exercises, [id]: merged } }
 }
 
-/** Returns the progress with `count` hints shown for a check of an exercise, or more if there were more before. */
+/** Returns the progress with at least `count` hints recorded as shown for the given check. */
 export function withHints(progress: Progress, id: string, check: string, count: number): Progress {
   return withExercise(progress, id, { hinted: { [check]: count } })
 }
 
-/** The number of shown hints starts again at 0 when another check fails. */
+/** Resets the hint count to 0 if a different check is now failing. */
 function withHintsOf(before: ExerciseProgress, { failing }: Partial<ExerciseProgress>): ExerciseProgress {
   return failing === undefined || failing === before.failing ? before : { ...before, hints: 0 }
 }
 
-/** The result of a check, as progress stores it. */
+/** Converts a check report to the form stored in the progress file. */
 export function resultOf({ checks, verdict }: CheckReport, edition: string): Partial<ExerciseProgress> {
   const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0)
   const passed = verdict === 'passed'
@@ -189,7 +194,7 @@ export function resultOf({ checks, verdict }: CheckReport, edition: string): Par
   }
 }
 
-/** Everything that is in one of the two. If both have a place, the learner is at the place in `later`. */
+/** Returns the union of two progress records. If both have a reading position, the one in `later` wins. */
 export function mergeProgress(earlier: Progress, later: Progress): Progress {
   return {
     ...earlier,
@@ -220,7 +225,9 @@ function mergeLesson(a: LessonProgress, b: LessonProgress): LessonProgress {
   }
 }
 
-/** Points for different versions of the checks cannot be compared, so the later result counts. */
+/**
+ * Merges two results. Scores from different versions of the checks aren't comparable, so the later one wins.
+ */
 function mergeExercise(a: ExerciseProgress, b: ExerciseProgress): ExerciseProgress {
   const best = a.edition === b.edition && a.earned > b.earned ? a : b
   const hasAllHints = a.failing === b.failing && a.hints <= b.hints
@@ -236,7 +243,7 @@ function mergeExercise(a: ExerciseProgress, b: ExerciseProgress): ExerciseProgre
   }
 }
 
-/** The hints of every check, also of the one that fails now. */
+/** Returns the number of hints shown per check, including the currently failing one. */
 export function hintsSoFar({ hinted, failing, hints }: ExerciseProgress): ExerciseProgress['hinted'] {
   return failing === null || hints === 0 ? hinted : mergeAll(hinted, { [failing]: hints }, Math.max)
 }
@@ -245,10 +252,12 @@ function union(a: readonly string[], b: readonly string[]): readonly string[] {
   return [...new Set([...a, ...b])]
 }
 
-/** `stale`: the exercise was passed, and its checks have changed since. */
+/** The status of an exercise. `stale` means that it was passed but its checks have since changed. */
 export type Standing = 'not started' | 'started' | 'passed' | 'stale'
 
-/** `edition` is the version of the checks now. `hasAnswer` is true if the learner has written anything. */
+/**
+ * Returns an exercise's status, given the current checks version and whether the learner has begun an answer.
+ */
 export function standingOf(
   progress: ExerciseProgress | undefined,
   edition: string,
@@ -256,7 +265,7 @@ export function standingOf(
 ): Standing {
   if (progress === undefined || progress.checks === 0) return hasAnswer ? 'started' : 'not started'
   if (!progress.passed) return 'started'
-  // Results of the first version of the program do not say which checks were passed.
+  // Results saved by the first release don't record which version of the checks was passed.
   const known = progress.passedEditions.length > 0
   return known && !progress.passedEditions.includes(edition) ? 'stale' : 'passed'
 }

@@ -1,4 +1,4 @@
-/** ProgressFile: the learner's progress in the workspace, which several processes may use at the same time. */
+/** Stores the learner's progress in the workspace, where several processes may access it concurrently. */
 
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
@@ -11,15 +11,18 @@ import { workspaceFolder } from './workspace.ts'
 import { writeAtomically } from './writeAtomically.ts'
 
 const FILE = 'progress.json'
-/** A second file with the same text. `splitbrain progress export > progress.json` empties the first one before it runs. */
+/** A backup copy, needed because `splitbrain progress export > progress.json` truncates the main file. */
 const COPY = '.progress.json'
 
-/** While the file cannot be used, `problem` says so, and the progress lives in memory. The next change tries again. */
+/**
+ * File-backed progress. If the file is unusable, `problem` is set and changes are held in memory until a
+ * later change succeeds in saving them.
+ */
 export class ProgressFile {
   progress: Progress = NO_PROGRESS
-  /** Why the progress is not saved, and what to do; null if it is saved. */
+  /** The reason the progress couldn't be saved and a suggested fix, or null if it is saved. */
   problem: string | null = null
-  /** What was wrong with the file when it was opened, and where the old text is; null if nothing was wrong. */
+  /** A notice that the file was corrupt when opened, naming its backup, or null if it was intact. */
   damage: string | null = null
   readonly #folder: string
 
@@ -32,11 +35,11 @@ export class ProgressFile {
       this.progress = progress
       if (state === 'newer') throw newerFile(this.path)
       if (state === 'damaged') this.#repair(text.trim() === '')
-      else if (!existsSync(join(this.#folder, COPY))) this.#keepCopy(text)
+      else if (!existsSync(join(this.#folder, COPY))) this.#writeCopy(text)
     })
   }
 
-  /** What the learner has to know about the file; null if all is well. */
+  /** The combined warnings to show the learner, or null if there are none. */
   get warning(): string | null {
     return [this.problem, this.damage].filter((sentence) => sentence !== null).join(' ') || null
   }
@@ -45,7 +48,9 @@ export class ProgressFile {
     return join(this.#folder, FILE)
   }
 
-  /** Changes the progress that is in the file now. Another process may have written it since this one started. */
+  /**
+   * Applies a change to the latest stored progress, which another process may have updated in the meantime.
+   */
   record(change: (progress: Progress) => Progress): void {
     const changed = change(this.progress)
     if (this.problem === null && progressText(changed) === progressText(this.progress)) return
@@ -54,7 +59,9 @@ export class ProgressFile {
     if (this.progress === before) this.progress = changed
   }
 
-  /** Returns the path of the old text if something in it was not understood. */
+  /**
+   * Merges and writes the progress. Returns the path of a backup if the old file was corrupt, or else null.
+   */
   #save(change: (progress: Progress) => Progress): string | null {
     const write = (text: string | null): string => {
       const latest = text === null ? null : readStoredProgress(text)
@@ -62,11 +69,11 @@ export class ProgressFile {
       const stored = latest?.progress ?? NO_PROGRESS
       this.progress = mergeProgress(stored, change(mergeProgress(this.progress, stored)))
       const next = progressText(this.progress)
-      this.#keepCopy(next)
+      this.#writeCopy(next)
       return next
     }
-    const isWhole = (text: string): boolean => readStoredProgress(text).state === 'whole'
-    return updateFile({ folder: this.#folder }, FILE, write, new Date(), isWhole)
+    const isIntact = (text: string): boolean => readStoredProgress(text).state === 'whole'
+    return updateFile({ folder: this.#folder }, FILE, write, new Date(), isIntact)
   }
 
   #repair(isEmpty: boolean): void {
@@ -85,11 +92,11 @@ export class ProgressFile {
     ].join(' ')
   }
 
-  #keepCopy(text: string): void {
+  #writeCopy(text: string): void {
     try {
       writeAtomically(join(this.#folder, COPY), text)
     } catch {
-      // Only the file itself counts. If that cannot be written either, `problem` says so.
+      // The copy is best-effort. If the main file can't be written either, `problem` reports it.
     }
   }
 

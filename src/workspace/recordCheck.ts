@@ -1,10 +1,10 @@
-/** recordCheck: saves the result of a check that ran outside the screens. */
+/** Saves the result of a check that ran outside the interactive screens. */
 import { checksVersion } from '../exercise/checksVersion.ts'
 import type { CheckReport, Exercise } from '../exercise/exercise.ts'
 import { resultOf, withExercise } from './progress.ts'
 import { ProgressFile } from './progressFile.ts'
 
-/** Returns what the learner has to know about their progress, such as why the result is not saved; null if all is well. */
+/** Records the result. Returns a warning for the learner, such as why it couldn't be saved, or null. */
 export function recordCheck(
   folder: string | undefined,
   exercise: Exercise,

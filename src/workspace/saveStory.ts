@@ -1,4 +1,4 @@
-/** saveStory: saves a story in the workspace under the name that the learner gives it. */
+/** Saves a trace in the workspace under a name chosen by the learner. */
 
 import { type Line, toned } from '../base/view.ts'
 import { displayPath } from './displayPath.ts'
@@ -8,8 +8,8 @@ import { shellWord } from './shellWord.ts'
 import { openWorkspace, workspaceFolder, writeStory } from './workspace.ts'
 
 /**
- * Returns the line to show to the learner. `findFolder` returns the folder of the workspace, or undefined for the default
- * folder. It may throw `WorkspaceProblem`, and the line then says so.
+ * Saves the trace and returns a status line for the learner. `findFolder` returns the workspace folder, or
+ * undefined for the default. If it throws `WorkspaceProblem`, the status line reports the error.
  */
 export function saveStory(findFolder: () => string | undefined, name: string, text: string): Line {
   if (!/^[a-z0-9][\w-]*$/i.test(name))

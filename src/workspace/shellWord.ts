@@ -1,6 +1,9 @@
-/** shellWord: a path as one word of a command that somebody pastes into a shell. */
+/** Quotes a path for a command that the user will paste into a shell. */
 
-/** Quotes a path with blanks or signs of the shell. `~/` stays outside of the quotes, since within them it is no home folder. */
+/**
+ * Quotes a path if it contains spaces or shell metacharacters. A leading `~/` stays unquoted so that it
+ * expands.
+ */
 export function shellWord(path: string): string {
   if (/^[\p{L}\p{M}\p{N}_.,:/@%+=~-]+$/u.test(path)) return path
   const home = path.startsWith('~/') ? '~/' : ''

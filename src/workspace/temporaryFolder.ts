@@ -1,13 +1,15 @@
-/** temporaryFolder: makes a folder for files that this process needs for a moment. */
+/** Creates temporary folders and cleans up those left behind by killed processes. */
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 
-/** In a container that shares the folder with others, the process of a folder can be alive and not be seen. */
-const SURELY_OVER_MS = 3_600_000
+/** The minimum age of a folder to clean up. Its owner may look dead but be running in another container. */
+const MIN_ABANDONED_AGE_MS = 3_600_000
 
-/** The caller removes it. Those of killed processes are removed by the next process that makes one. */
+/**
+ * Creates a temporary folder, which the caller must remove. The first call also cleans up abandoned folders.
+ */
 export function temporaryFolder(): string {
   removeLeftovers()
   return mkdtempSync(join(tmpdir(), `splitbrain-${process.pid}-`))
@@ -19,15 +21,15 @@ function removeLeftovers(): void {
   if (isClean) return
   isClean = true
   for (const name of readdirSync(tmpdir())) {
-    // The first version of the program did not write the number of the process.
+    // Folder names from the first release don't include a process id.
     const [, pid] = /^splitbrain-(?:(\d+)-|types-|mutant-|wrong-)\w{6}$/.exec(name) ?? [null, null]
     if (pid === null || (pid !== undefined && isRunning(Number(pid)))) continue
     const folder = join(tmpdir(), name)
     try {
-      if (Date.now() - statSync(folder).mtimeMs > SURELY_OVER_MS)
+      if (Date.now() - statSync(folder).mtimeMs > MIN_ABANDONED_AGE_MS)
         rmSync(folder, { recursive: true, force: true })
     } catch {
-      // It belongs to another user, or another process has removed it.
+      // The folder belongs to another user, or another process has already removed it.
     }
   }
 }

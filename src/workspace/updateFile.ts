@@ -1,4 +1,4 @@
-/** updateFile: changes a file of the workspace that other processes may change at the same time. */
+/** Updates a workspace file that other processes may be updating concurrently. */
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { decodeText } from '../base/decodeText.ts'
@@ -8,17 +8,19 @@ import { withLock } from './withLock.ts'
 import type { Workspace } from './workspace.ts'
 import { backUp, followLinks, makeFolder, writeAtomically } from './writeAtomically.ts'
 
-/** The text of a file in the workspace; null if there is no such file. Throws `WorkspaceProblem`. */
+/** Reads a workspace file, or returns null if it doesn't exist. Throws `WorkspaceProblem` on failure. */
 export function readWorkspaceFile({ folder }: Workspace, name: string): string | null {
   const file = join(folder, name)
   return explainFileErrors(file, () => readIfExists(file))
 }
 
 /**
- * Calls `change` with the current text, or null if there is no file, and writes the text that it returns. Null changes
- * nothing. Other processes that call this wait, so no change is lost; if one takes too long, `change` is called again.
- * If the new text does not have everything that the old one had, the old text is kept in a file with a dated name, which is
- * returned. Otherwise returns null. Throws `WorkspaceProblem`.
+ * Performs a read-modify-write under a lock, so that no update is lost. `change` receives the current text,
+ * or null if there is no file, and returns the new text, or null to leave the file unchanged. It is called
+ * again if this process loses the lock by holding it too long.
+ *
+ * If `isWhole` reports that the new text would lose data, the old file is backed up under a timestamped name.
+ * Returns the backup's path, or null if none was made. Throws `WorkspaceProblem` on failure.
  */
 export function updateFile(
   { folder }: Workspace,
@@ -28,13 +30,13 @@ export function updateFile(
   isWhole: (before: string, after: string) => boolean = hasSameVersion,
 ): string | null {
   const file = join(folder, name)
-  const tryOnce = (isMine: () => boolean): { readonly backup: string | null } | null => {
-    removeDrafts(followLinks(file))
+  const tryOnce = (isHeld: () => boolean): { readonly backup: string | null } | null => {
+    removeTemporaryFiles(followLinks(file))
     const before = readIfExists(file)
     const text = change(before)
     if (text === null || text === before) return { backup: null }
     const backup = before === null || before.trim() === '' || isWhole(before, text) ? null : backUp(file, now)
-    return writeAtomically(file, text, isMine) ? { backup } : null
+    return writeAtomically(file, text, isHeld) ? { backup } : null
   }
   return explainFileErrors(file, () => {
     makeFolder(dirname(file))
@@ -61,8 +63,8 @@ function readIfExists(file: string): string | null {
   }
 }
 
-/** Removes what killed processes left. Nobody else writes drafts of this file now. */
-function removeDrafts(file: string): void {
+/** Removes temporary files left by killed processes. The caller holds the lock, so none is still in use. */
+function removeTemporaryFiles(file: string): void {
   const [folder, name] = [dirname(file), basename(file)]
   if (!existsSync(folder)) return
   for (const other of readdirSync(folder))
@@ -74,7 +76,7 @@ function hasSameVersion(before: string, after: string): boolean {
   return versionOf(before) === versionOf(after)
 }
 
-/** The number at the beginning of each format; null if the text is damaged. */
+/** Returns the `schemaVersion` of a stored file, or null if the text is corrupt. */
 export function versionOf(text: string): unknown {
   try {
     return (JSON.parse(text) as { schemaVersion?: unknown } | null)?.schemaVersion ?? null

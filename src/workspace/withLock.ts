@@ -1,30 +1,30 @@
-/** withLock: lets one process at a time change a file. A lock that a killed process left behind holds nobody up. */
+/** Implements an inter-process file lock that recovers from locks left behind by killed processes. */
 import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { hostname } from 'node:os'
 import process from 'node:process'
 
-/** A process holds a lock only while it writes a small file. After this time the next one takes the lock away. */
-const LONGEST_MS = 3000
+/** The time after which a waiting process steals the lock. It is only ever held to write a small file. */
+const MAX_HOLD_MS = 3000
 const WAIT_MS = 4
 
 /**
- * Runs `work` while no other process runs anything with this lock. A process that was suspended can lose its lock: `work`
- * calls `isMine` just before it changes anything.
+ * Runs `work` while holding the lock. A suspended process can lose its lock, so `work` must call `isHeld`
+ * just before it makes any change.
  */
-export function withLock<T>(lock: string, work: (isMine: () => boolean) => T): T {
-  const mine = takeLock(lock)
-  const isMine = (): boolean => read(lock)?.id === mine
+export function withLock<T>(lock: string, work: (isHeld: () => boolean) => T): T {
+  const lockId = acquireLock(lock)
+  const isHeld = (): boolean => read(lock)?.id === lockId
   try {
-    return work(isMine)
+    return work(isHeld)
   } finally {
-    if (isMine()) rmSync(lock, { force: true })
+    if (isHeld()) rmSync(lock, { force: true })
   }
 }
 
-/** Waits for the lock, and returns its id. */
-function takeLock(lock: string): string {
+/** Blocks until the lock is acquired and returns its id. */
+function acquireLock(lock: string): string {
   let seen = ''
-  // Not the date: somebody may set the clock back.
+  // Use the monotonic clock, because the system time can be set back.
   let since = performance.now()
   while (!createLock(lock)) {
     const other = read(lock)
@@ -33,33 +33,36 @@ function takeLock(lock: string): string {
       seen = other.id
       since = performance.now()
     }
-    if (isOwnerGone(other.text) || performance.now() - since > LONGEST_MS) removeLock(lock, seen)
+    if (isOwnerGone(other.text) || performance.now() - since > MAX_HOLD_MS) removeLock(lock, seen)
     else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, WAIT_MS)
   }
   return read(lock)?.id ?? ''
 }
 
-/** False if another process has the lock. */
+/** Tries to create the lock file. Returns false if another process holds the lock. */
 function createLock(lock: string): boolean {
   try {
     writeFileSync(lock, `${process.pid} ${hostname()}`, { flag: 'wx' })
     return true
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false
-    // On a full disk the file was created, but its text was not written.
+    // On a full disk, the file may have been created without its contents.
     if ((error as NodeJS.ErrnoException).code === 'ENOSPC') rmSync(lock, { force: true })
     throw error
   }
 }
 
-/** Only one process at a time may remove a lock. A second one could remove the lock that was created since. */
+/**
+ * Removes a stale lock. A second lock guards the removal, or a racing process could delete a newly created
+ * lock.
+ */
 function removeLock(lock: string, id: string): void {
   withLock(`${lock}.removing`, () => {
     if (read(lock)?.id === id) rmSync(lock, { force: true })
   })
 }
 
-/** The text of a lock, and an id that no other lock has; null if it is gone. */
+/** Returns a lock file's contents and a unique id for it, or null if the file doesn't exist. */
 function read(lock: string): { readonly id: string; readonly text: string } | null {
   try {
     const { ino, mtimeMs } = statSync(lock)
@@ -71,7 +74,7 @@ function read(lock: string): { readonly id: string; readonly text: string } | nu
   }
 }
 
-/** True if the owner ran on this machine and was killed. Locks of the first version do not name the machine. */
+/** Returns whether the lock's owner ran on this host and has exited. Older lock files have no host name. */
 function isOwnerGone(text: string): boolean {
   const [pid, host = hostname()] = text.split(' ')
   if (!/^[1-9]\d*$/.test(pid!) || host !== hostname()) return false

@@ -1,4 +1,4 @@
-/** Workspace: the learner's own folder. The program never overwrites a file that the learner has written. */
+/** Manages the learner's workspace folder without ever discarding a file that the learner wrote. */
 import { constants, copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
@@ -11,7 +11,7 @@ import { displayPath } from './displayPath.ts'
 import { explainFileErrors, WorkspaceProblem } from './fileErrors.ts'
 import { backUp, makeFolder, writeAtomically } from './writeAtomically.ts'
 
-/** This folder, or else `SPLITBRAIN_WORKSPACE`, or else `~/splitbrain`. */
+/** Resolves the workspace folder from `folder`, then `SPLITBRAIN_WORKSPACE`, then `~/splitbrain`. */
 export function workspaceFolder(folder?: string): string {
   return resolve(folder ?? (process.env['SPLITBRAIN_WORKSPACE'] || join(homedir(), 'splitbrain')))
 }
@@ -20,7 +20,7 @@ export interface Workspace {
   readonly folder: string
 }
 
-/** Creates the folders and the files for the editor that are missing. Throws `WorkspaceProblem`. */
+/** Creates any missing folders and editor configuration files. Throws `WorkspaceProblem` on failure. */
 export function openWorkspace(folder: string): Workspace {
   return explainFileErrors(folder, () => {
     makeFolder(join(folder, 'answers'))
@@ -30,12 +30,15 @@ export function openWorkspace(folder: string): Workspace {
   })
 }
 
-/** The learner's answer to an exercise. If the answer has several files, this is the first. */
+/** Returns the path of the learner's answer to an exercise, or of its entry file if it has several. */
 export function answerFile({ folder }: Workspace, exercise: Exercise): string {
   return join(folder, 'answers', exercise.id, 'start.ts')
 }
 
-/** Writes a story to a new file, and returns its path. Returns null if the name is in use. Throws `WorkspaceProblem`. */
+/**
+ * Writes a trace to a new file and returns its path, or null if the name is taken. Throws `WorkspaceProblem`
+ * on failure.
+ */
 export function writeStory({ folder }: Workspace, name: string, text: string): string | null {
   const file = join(folder, 'stories', `${name}.story`)
   return explainFileErrors(file, () => {
@@ -46,7 +49,10 @@ export function writeStory({ folder }: Workspace, name: string, text: string): s
   })
 }
 
-/** Copies the start files on the first visit, and returns the path of the first. Throws `WorkspaceProblem`. */
+/**
+ * Copies the starter files on first use and returns the entry file's path. Throws `WorkspaceProblem` on
+ * failure.
+ */
 export function openAnswer(workspace: Workspace, exercise: Exercise): string {
   const file = answerFile(workspace, exercise)
   return explainFileErrors(file, () => {
@@ -58,7 +64,8 @@ export function openAnswer(workspace: Workspace, exercise: Exercise): string {
         `your answer is in ${displayPath(join(dirname(file), other))}, and only ${basename(file)} is checked`,
         `rename the file to ${basename(file)}`,
       )
-    // If `start.ts` exists, do not restore the other files: the learner may have deleted them.
+    // If `start.ts` exists, don't restore the other files, because the learner may have deleted them on
+    // purpose.
     if (!existsSync(file))
       for (const source of [...startFiles(exercise), ...firstScenarios(exercise)])
         copyIfMissing(source, dirname(file))
@@ -66,7 +73,7 @@ export function openAnswer(workspace: Workspace, exercise: Exercise): string {
   })
 }
 
-/** Copies the first scenarios of the exercise if the learner has none. Throws `WorkspaceProblem`. */
+/** Copies the starter scenarios if the learner has no scenarios. Throws `WorkspaceProblem` on failure. */
 export function openScenarios(workspace: Workspace, exercise: Exercise): void {
   const folder = dirname(answerFile(workspace, exercise))
   if (scenariosIn(folder).length > 0) return
@@ -84,7 +91,7 @@ function copyIfMissing({ name, path }: AnswerFile, folder: string): void {
   if (!existsSync(target)) copyFileSync(path, target, constants.COPYFILE_EXCL)
 }
 
-/** True if the learner has changed any of the start files, or has written a file such as `start.js` instead. */
+/** Returns whether the learner has edited a starter file or written a misnamed one, such as `start.js`. */
 export function hasAnswer(workspace: Workspace, exercise: Exercise): boolean {
   const file = answerFile(workspace, exercise)
   if (misnamedAnswer(exercise, file) !== null) return true
@@ -104,8 +111,8 @@ function textOf(file: string): string | null {
 }
 
 /**
- * Restores the start files. Each file that the learner has changed first gets a dated name, such as
- * `start.2026-11-22T21-15-00.ts`. Returns the first of these paths; null if no file was changed.
+ * Restores the starter files, first backing up each edited file under a timestamped name such as
+ * `start.2026-11-22T21-15-00.ts`. Returns the path of the first backup, or null if no file was edited.
  */
 export function resetAnswer(workspace: Workspace, exercise: Exercise, now: Date): string | null {
   const folder = dirname(answerFile(workspace, exercise))
@@ -113,10 +120,10 @@ export function resetAnswer(workspace: Workspace, exercise: Exercise, now: Date)
     makeFolder(folder)
     const changed = startFiles(exercise).filter(({ name, path }) => {
       const own = join(folder, name)
-      // An answer that cannot be read must not pass for one that is not there.
+      // Let read errors propagate, so that an unreadable answer isn't mistaken for a missing one.
       return existsSync(own) && readFileSync(own, 'utf8') !== textOf(path)
     })
-    // First all the backups, so that a full disk changes nothing.
+    // Make all backups first, so that a full disk leaves the answer untouched.
     const backups = changed.map(({ name }) => backUp(join(folder, name), now))
     for (const { name, path } of changed) writeAtomically(join(folder, name), readFileSync(path, 'utf8'))
     for (const start of startFiles(exercise)) copyIfMissing(start, folder)
@@ -124,7 +131,7 @@ export function resetAnswer(workspace: Workspace, exercise: Exercise, now: Date)
   })
 }
 
-/** The options with which the editor and `tsc` check an answer. */
+/** Returns the compiler options that the editor and `tsc` use to check an answer. */
 export function answerCompilerOptions(): { readonly [option: string]: unknown } {
   const declarations = import.meta.url.endsWith('.ts') ? '../../.build/answer.d.ts' : './answer.d.ts'
   return {
@@ -146,7 +153,7 @@ export function answerCompilerOptions(): { readonly [option: string]: unknown } 
 
 const GLOBALS = 'globals.d.ts'
 
-/** Writes the declarations of the globals of an answer to a folder, and returns the path of the file. */
+/** Writes the type declarations for an answer's globals to `folder` and returns the file's path. */
 export function writeGlobals(folder: string): string {
   const file = join(folder, GLOBALS)
   if (textOf(file) !== GLOBALS_TEXT) writeAtomically(file, GLOBALS_TEXT)
@@ -158,14 +165,16 @@ declare const console: {
 ${['log', 'info', 'warn', 'error', 'debug'].map((name) => `  ${name}(...parts: unknown[]): void\n`).join('')}}
 `
 
-/** The dated backups that `resetAnswer` makes. */
+/** A glob for the timestamped backups that `resetAnswer` creates. */
 const BACKUPS = '**/*.????-??-??T??-??-??*.ts'
 
 function tsconfigText(): string {
   return `${JSON.stringify({ compilerOptions: answerCompilerOptions(), include: ['answers', GLOBALS], exclude: [BACKUPS] }, null, 2)}\n`
 }
 
-/** Updates the path of the declarations, which lie in this installation. Does not touch a file that the learner has changed. */
+/**
+ * Creates tsconfig.json or updates its path to this installation's types, unless the learner has edited it.
+ */
 function writeTsconfig(file: string): void {
   const text = tsconfigText()
   const before = existsSync(file) ? readFileSync(file, 'utf8') : null

@@ -1,4 +1,4 @@
-/** writeAtomically: replaces the text of a file as a whole. */
+/** Provides atomic file replacement, backups and folder creation. */
 import {
   closeSync,
   copyFileSync,
@@ -16,9 +16,9 @@ import { dirname, extname, resolve } from 'node:path'
 import process from 'node:process'
 
 /**
- * After a loss of power or on a full disk the file has either the whole new text or the whole old text. A symbolic link stays
- * one: the file that it leads to changes. If `isStillWanted` returns false just before the change, nothing changes, and the
- * result is false.
+ * Replaces a file's contents so that, even after a power failure or on a full disk, it holds either the old
+ * or the new text in full. For a symbolic link, the target is replaced. If `isStillWanted` returns false just
+ * before the rename, the file is left unchanged and the result is false.
  */
 export function writeAtomically(
   file: string,
@@ -26,23 +26,25 @@ export function writeAtomically(
   isStillWanted: () => boolean = () => true,
 ): boolean {
   const target = followLinks(file)
-  const draft = draftOf(target, process.pid)
+  const temporary = temporaryPath(target, process.pid)
   try {
-    writeAndSync(draft, text)
+    writeAndSync(temporary, text)
     if (!isStillWanted()) {
-      rmSync(draft, { force: true })
+      rmSync(temporary, { force: true })
       return false
     }
-    renameSync(draft, target)
+    renameSync(temporary, target)
     return true
   } catch (error) {
-    rmSync(draft, { force: true })
+    rmSync(temporary, { force: true })
     throw error
   }
 }
 
-/** Where a process writes the new text of a file. A killed process leaves it behind. */
-export function draftOf(target: string, pid: number): string {
+/**
+ * Returns the temporary path for a process's new version of a file. A killed process leaves the file behind.
+ */
+export function temporaryPath(target: string, pid: number): string {
   return `${target}.${pid}.new`
 }
 
@@ -50,14 +52,14 @@ function writeAndSync(file: string, text: string): void {
   const opened = openSync(file, 'w')
   try {
     writeFileSync(opened, text)
-    // Without this, the new name can reach the disk before the text does.
+    // Without an fsync, the rename could reach the disk before the contents do.
     fsyncSync(opened)
   } finally {
     closeSync(opened)
   }
 }
 
-/** The file itself, or the one that a symbolic link leads to, even if that one does not exist yet. */
+/** Resolves symbolic links in a path, even if the final target doesn't exist yet. */
 export function followLinks(file: string): string {
   try {
     return realpathSync(file)
@@ -76,7 +78,7 @@ function linkTarget(file: string): string | null {
   }
 }
 
-/** Copies a file to a dated name beside it, and returns the path of the copy. */
+/** Copies a file to a timestamped name in the same folder and returns the copy's path. */
 export function backUp(file: string, now: Date): string {
   const backup = datedName(file, now)
   try {
@@ -88,7 +90,7 @@ export function backUp(file: string, now: Date): string {
   return backup
 }
 
-/** An unused path for a backup of the file: `start.2026-11-22T21-15-00.ts`. */
+/** Returns an unused path for a backup, such as `start.2026-11-22T21-15-00.ts`. */
 function datedName(file: string, now: Date): string {
   const stamp = now.toISOString().slice(0, 19).replaceAll(':', '-')
   const end = extname(file)
@@ -99,7 +101,9 @@ function datedName(file: string, now: Date): string {
   }
 }
 
-/** Creates a folder and its parents. `mkdirSync` with `recursive: true` never returns for a folder under /proc. */
+/**
+ * Creates a folder and its parents. A recursive `mkdirSync` is avoided because it hangs on paths under /proc.
+ */
 export function makeFolder(folder: string): void {
   const missing: string[] = []
   for (let at = folder; !existsSync(at); at = dirname(at)) missing.unshift(at)
