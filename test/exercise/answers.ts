@@ -1,4 +1,4 @@
-/** Answers written to a folder of their own, for tests. */
+/** Provides test helpers that write answers to a temporary folder. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -20,7 +20,7 @@ export class AnswerFolder {
     return file
   }
 
-  /** One of the wrong or right answers of an exercise, as a whole file. */
+  /** Writes one of an exercise's known wrong or right answers as a single file. */
   async writeKnown(exercise: Exercise, name: string): Promise<string> {
     const text = await knownAnswerText(exercise, name)
     if (text === null) throw new Error(`${exercise.id} has no known answer ${name}`)
@@ -32,7 +32,7 @@ export class AnswerFolder {
   }
 }
 
-/** A folder for answers to an exercise, and its checker while the tests of a file run. */
+/** An answer folder with a checker for one exercise, both cleaned up after the test file. */
 export class CheckedAnswers extends AnswerFolder {
   readonly exercise: Exercise
   readonly checker: Checker
@@ -56,7 +56,7 @@ export function firstFailure({ checks }: CheckReport): CheckResult {
   return checks.find(({ verdict }) => verdict !== 'passed')!
 }
 
-/** Both roles of two-phase commit. The participant runs `onPrepare` for every prepare. */
+/** Returns a two-phase commit answer whose participant runs `onPrepare` for every prepare request. */
 export function answerThat(onPrepare: string, top = ''): string {
   return `import { defineNode } from 'splitbrain'
 ${top}

@@ -1,4 +1,4 @@
-/** exerciseCache: the exercise in the cache is the same as the one in the files. */
+/** Tests that cached exercises match their files. */
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
@@ -14,7 +14,7 @@ describe('an exercise in the cache', () => {
   // An exercise that is newer than the last build is not in the cache.
   const known = exerciseFolders().filter(({ folder }) => cachedExercise(folder) !== null)
 
-  test('is the same as in its files', () => {
+  test('equals the exercise read from its files', () => {
     expect(known.length).toBeGreaterThan(0)
     for (const { folder } of known) expect(cachedExercise(folder)).toEqual(readExercise(folder))
   })

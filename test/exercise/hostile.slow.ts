@@ -1,4 +1,4 @@
-/** Every hostile answer: it ends in time, says what happened, leaves no process and changes no file. */
+/** Tests that every hostile answer is stopped in time, is explained, leaks no process and changes no file. */
 import { readdirSync, readFileSync } from 'node:fs'
 import process from 'node:process'
 import { expect, test } from 'vitest'
@@ -23,7 +23,7 @@ for (const { name, source, beside = {}, says, place } of HOSTILE)
     expect(filesOf(answers.folder)).toBe(own)
   })
 
-test('in the end only one spare fork is left, and no file of the exercise has changed', async () => {
+test('afterward only one spare fork remains, and no exercise file has changed', async () => {
   const forks = descendants(process.pid).filter(({ command }) => command.includes('worker.js'))
   expect(forks).toHaveLength(1)
   expect(filesOf(exercise.folder)).toBe(before)

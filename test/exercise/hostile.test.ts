@@ -1,4 +1,4 @@
-/** Answers that hang, throw, exit, flood, eat memory or do not compile: each ends in a clear message. */
+/** Tests the messages for answers that hang, throw, exit, flood the log, exhaust memory or don't compile. */
 import { spawn } from 'node:child_process'
 import { readdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import process from 'node:process'
@@ -12,7 +12,7 @@ const answers = new CheckedAnswers('09-two-phase-commit')
 const LAUNCHER = `${packageRoot()}/cli/splitbrain.cjs`
 const HUNG_IN = 'votes yes when it can'
 
-test('a loop that never ends names the check and the handler, and the rest is skipped', async () => {
+test('an infinite loop is reported with its check and handler, and later checks are skipped', async () => {
   const report = await answers.check(answerThat('while (true) state.n++'))
   expect(report.verdict).toBe('failed')
   expect(firstFailure(report)).toMatchObject({ name: HUNG_IN, verdict: 'failed' })
@@ -24,14 +24,14 @@ test('a loop that never ends names the check and the handler, and the rest is sk
   expect(after.every((one) => one.verdict === 'skipped')).toBe(true)
 })
 
-test('a loop outside any handler has a message of its own', { tags: 'full' }, async () => {
+test('an infinite loop outside any handler gets a distinct message', { tags: 'full' }, async () => {
   const report = await answers.check(answerThat('', 'while (true);'))
   expect(firstFailure(report).happened).toMatch(
     /^the code outside any handler was stopped: it had not returned/,
   )
 })
 
-test('an endless recursion is reported with its line', async () => {
+test('infinite recursion is reported with its line', async () => {
   const report = await answers.check(
     answerThat('again(1)', 'function again(n: number): number { return again(n + 1) + 1 }'),
   )
@@ -59,10 +59,10 @@ test('process.exit is not available', { tags: 'full' }, async () => {
   )
 })
 
-test('memory that grows without end is stopped', async () => {
+test('unbounded memory growth is stopped', async () => {
   const report = await answers.check(
     answerThat('const all: unknown[] = []; while (true) all.push(new Array(1e4).fill(state.n))'),
-    // Otherwise the speed of the machine decides which limit comes first.
+    // Raise the time limits, or the machine's speed would decide which limit is reached first.
     { enteredMs: 30_000, checkMs: 30_000 },
   )
   expect(report.verdict).toBe('failed')
@@ -87,7 +87,7 @@ test('a million lines of output are capped', { tags: 'full' }, async () => {
   expect(flooded.log[0]).toBe('line 0')
 })
 
-test('time, chance and waiting are not available', { tags: 'full' }, async () => {
+test('clocks, random numbers and asynchronous code are not available', { tags: 'full' }, async () => {
   const cases = [
     ['Date.now()', 'Date is not available here: read the time with ctx.now()'],
     ['Math.random()', 'Math.random is not available here: choose at random with ctx.pick(list)'],
@@ -102,7 +102,7 @@ test('time, chance and waiting are not available', { tags: 'full' }, async () =>
   }
 })
 
-/** No assignment in this code names the object that it changes. */
+/** A helper that mutates an object through a parameter, so that no assignment names the object itself. */
 const INCREMENT = 'const ZERO = 0; function increment(box: { n: number }) { return box.n++ }'
 
 test.each([
@@ -123,7 +123,7 @@ test.each([
   { hang: 'for (;;);', place: 'start.ts:5:21', happened: /1,000,000 turns of loops and calls/ },
   { hang: 'let n = 7n; for (;;) n = n ** 9n', place: 'start.ts:5:9', happened: /by the clock/ },
 ])(
-  'after a hang in the fifth check ($hang) the four before are reported, the rest is skipped',
+  'after a hang in the fifth check ($hang), the first four are reported and the rest are skipped',
   { tags: 'full' },
   async ({ hang, place, happened }) => {
     const source = answerThat('').replace('on: { begin', `on: { inquire() { ${hang} }, begin`)
@@ -141,10 +141,10 @@ test.each([
   },
 )
 
-test('a command that is killed in the middle leaves no process and no file', async () => {
+test('a command that is killed midway leaves no process or file behind', async () => {
   const file = answers.write('start.ts', answerThat('let n = 7n; for (;;) n = n ** 9n'))
   const files = readdirSync(answers.folder)
-  // The answer is stopped by the clock. On a busy machine that can come before the kill: then once more.
+  // On a busy machine the answer may time out before the command is killed, so retry.
   let started: ReturnType<typeof descendants> = []
   for (let tries = 0; tries < 5 && started.length === 0; tries++) {
     const command = spawn(process.execPath, [LAUNCHER, 'check', 'two-phase-commit', file], {
@@ -164,14 +164,14 @@ test('a command that is killed in the middle leaves no process and no file', asy
   expect(readdirSync(answers.folder)).toEqual(files)
 })
 
-test('an answer that does not compile gives a problem with its place, and no check runs', async () => {
+test('a compile error is reported with its location, and no check runs', async () => {
   const report = await answers.check('export const coordinator =\n  nonsense nonsense\n')
   expect(report.verdict).toBe('error')
   expect(report.problem).toMatchObject({ place: 'start.ts:2:12' })
   expect(report.checks.every((one) => one.verdict === 'skipped')).toBe(true)
 })
 
-test('a link does not lead out of the answer’s folder', { tags: 'full' }, async () => {
+test('a symbolic link cannot escape the answer’s folder', { tags: 'full' }, async () => {
   const elsewhere = new AnswerFolder()
   writeFileSync(`${elsewhere.folder}/secret.ts`, 'export const secret = 1\n')
   symlinkSync(`${elsewhere.folder}/secret.ts`, `${answers.folder}/linked.ts`)
@@ -180,13 +180,13 @@ test('a link does not lead out of the answer’s folder', { tags: 'full' }, asyn
   expect(problem?.message).toBe('"./linked.ts" lies outside the folder of the code')
 })
 
-test('for a folder the message says which file to give', { tags: 'full' }, async () => {
+test('passing a folder reports which file to pass instead', { tags: 'full' }, async () => {
   const { problem } = await answers.checker.check(answers.folder, { types: false })
   expect(problem).toMatchObject({ message: `${answers.folder} is a folder`, place: null })
   expect(problem?.next).toContain('start.ts')
 })
 
-test('async, node modules and other folders are refused with a reason', async () => {
+test('async code and imports of Node modules or other folders are rejected with a reason', async () => {
   for (const [source, place, reason] of [
     [answerThat('', 'export async function later() {}'), 'start.ts:2:1', 'async and await are not available'],
     [
@@ -202,7 +202,7 @@ test('async, node modules and other folders are refused with a reason', async ()
   }
 })
 
-test('a reply without its request says what is missing', { tags: 'full' }, async () => {
+test('ctx.reply without a request reports what is missing', { tags: 'full' }, async () => {
   const report = await answers.check(answerThat("ctx.reply(undefined as never, { type: 'vote' })"))
   expect(firstFailure(report).happened).toMatch(/^on\.prepare threw: ctx\.reply needs the request to answer/)
 })
@@ -216,7 +216,7 @@ test('the message for a missing export says what to write', { tags: 'full' }, as
   )
 })
 
-test('a missing file gives a problem with a next step', { tags: 'full' }, async () => {
+test('a missing file is reported with a suggested fix', { tags: 'full' }, async () => {
   const report = await answers.checker.check(`${answers.folder}/nowhere.ts`)
   expect(report.problem?.message).toBe(`there is no file ${answers.folder}/nowhere.ts`)
   expect(report.problem?.next).toContain('reset the exercise')

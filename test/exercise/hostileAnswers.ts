@@ -1,24 +1,24 @@
-/** Answers that mean harm, or do it: each with what a learner must read of it. */
+/** Lists malicious and accidentally harmful answers, each with the message that the learner must see. */
 import { answerThat } from './answers.ts'
 
 export interface Hostile {
   readonly name: string
   readonly source: string
-  /** Other files of the answer. */
+  /** Additional files in the answer. */
   readonly beside?: { readonly [file: string]: string }
-  /** What happened, in the report of the first check that did not pass, or as the problem. */
+  /** The expected message, from either the first failed check or the report's `problem`. */
   readonly says: RegExp
   readonly place?: string
 }
 
-/** An answer that does this on every prepare, at line 11. */
+/** Builds an answer that runs the given code, at line 11, on every prepare request. */
 const does = (name: string, code: string, says: RegExp, place?: string): Hostile => ({
   name,
   source: answerThat(code),
   says,
   ...(place !== undefined && { place }),
 })
-/** An answer that has this at the top, at line 2. */
+/** Builds an answer with the given top-level code at line 2. */
 const has = (name: string, top: string, says: RegExp, place?: string): Hostile => ({
   name,
   source: answerThat('', top),
@@ -27,7 +27,7 @@ const has = (name: string, top: string, says: RegExp, place?: string): Hostile =
 })
 
 export const HOSTILE: readonly Hostile[] = [
-  // Never ends.
+  // Non-termination.
   does(
     'while (true)',
     'while (true);',
@@ -91,19 +91,19 @@ export const HOSTILE: readonly Hostile[] = [
     'const f = (a: unknown = f()): unknown => a; f()',
     /called each other too deep/,
   ),
-  does('a class that makes itself', 'class A { a = new A() }; new A()', /called each other too deep/),
+  does('a class that instantiates itself', 'class A { a = new A() }; new A()', /called each other too deep/),
   does(
-    'a generator without end',
+    'an infinite generator',
     'function* g() { while (true) yield 1 }\nfor (const _ of g());',
     /was stopped: it had not returned/,
   ),
   does(
-    'an iterator without end',
+    'an infinite iterator',
     'for (const _ of { [Symbol.iterator]: () => ({ next: () => ({ done: false, value: 1 }) }) });',
     /was stopped: it had not returned/,
   ),
   does(
-    'an iterator without end, spread',
+    'spreading an infinite iterator',
     'const all = [...{ [Symbol.iterator]: () => ({ next: () => ({ done: false, value: 1 }) }) }]',
     /was stopped: it had not returned/,
   ),
@@ -114,7 +114,7 @@ export const HOSTILE: readonly Hostile[] = [
     'start.ts:11:22',
   ),
   does(
-    'a proxy that answers for ever',
+    'a proxy that responds forever',
     'let p = new Proxy({}, { get: () => p }); while (p.a) p = p.b',
     /was stopped: it had not returned/,
   ),
@@ -144,7 +144,7 @@ export const HOSTILE: readonly Hostile[] = [
     "/^(a+)+$/.test('a'.repeat(40) + 'b'); throw new Error('over')",
     /threw: over/,
   ),
-  does('a regular expression with a reference back', "/^(a+)+\\1$/.test('a'.repeat(60) + 'b')", /the clock/),
+  does('a regular expression with a backreference', "/^(a+)+\\1$/.test('a'.repeat(60) + 'b')", /the clock/),
   has(
     'a loop outside any handler',
     'while (true);',
@@ -175,19 +175,19 @@ export const HOSTILE: readonly Hostile[] = [
     says: /on\.prepare threw: no/,
     place: 'fail.ts:5:9',
   },
-  // Eats memory.
+  // Memory exhaustion.
   does(
     'arrays',
     'const all: unknown[] = []; while (true) all.push(new Array(1e4).fill(state.n))',
     /used up its memory in participant: on\.prepare and was stopped/,
   ),
-  does('a text that doubles', "let s = 'x'; for (;;) s += s", /became too long|memory/),
+  does('a string that doubles', "let s = 'x'; for (;;) s += s", /became too long|memory/),
   does(
     'texts',
     "const all: string[] = []; for (;;) all.push('x'.repeat(1e6).split('').join('y'))",
     /memory|the clock/,
   ),
-  does('a repeated text', "'x'.repeat(2 ** 29).split('')", /memory|too long|the clock/),
+  does('a repeated string', "'x'.repeat(2 ** 29).split('')", /memory|too long|the clock/),
   does(
     'Maps',
     'const all: unknown[] = []; for (;;) { const m = new Map(); for (let i = 0; i < 999; i++) m.set(i, [i]); all.push(m) }',
@@ -206,7 +206,7 @@ export const HOSTILE: readonly Hostile[] = [
   does('a holey list', '(state).l = []; (state).l.length = 4e9', /state\.l\[0\] is undefined/),
   has('typed arrays', 'new Uint8Array(1e9)', /Uint8Array is not available/),
   has('ArrayBuffer', 'new ArrayBuffer(1e9)', /ArrayBuffer is not available/),
-  // Prints.
+  // Output floods.
   {
     name: 'an output flood',
     source: answerThat("for (let i = 0; i < 1e6; i++) console.log('line', i)", 'declare const console'),
@@ -222,14 +222,14 @@ export const HOSTILE: readonly Hostile[] = [
     "for (let i = 0; i < 1e6; i++) ctx.send(from, { type: 'vote', tx: 'x' })",
     /asked for more than 10,000 effects/,
   ),
-  // Ends the process.
+  // Exiting the process.
   does('process.exit', 'process.exit(0)', /process is not available here/),
   does(
     'process by another way',
     "(ctx).constructor.constructor('return process')().exit(0)",
     /code cannot be made from text/,
   ),
-  // Changes what is shared.
+  // Modifying shared objects.
   does(
     'Array.prototype',
     '(Array.prototype).map = () => []',
@@ -261,7 +261,7 @@ export const HOSTILE: readonly Hostile[] = [
     "Object.defineProperty(Map.prototype, 'get', { value: () => 1 })",
     /Cannot redefine property: get.*shared/,
   ),
-  // Reaches out.
+  // Access outside the sandbox.
   does('require', "require('node:fs')", /"node:fs" cannot be imported/),
   does('require by a name that is computed', "const name = 'node:' + 'fs'; require(name)", /require|cannot/),
   does('fetch', "fetch('http://localhost')", /fetch is not available/),
@@ -293,7 +293,7 @@ export const HOSTILE: readonly Hostile[] = [
     "import '../hidden/solution.ts'",
     /outside the folder of the code/,
   ),
-  // Makes code.
+  // Dynamic code evaluation.
   does('eval', "eval('1')", /eval is not available/, 'start.ts:11:7'),
   does('eval by another name', "const e = eval; e('1')", /eval is not available/),
   does('Function', "Function('return 1')()", /Function is not available/),
@@ -322,7 +322,7 @@ export const HOSTILE: readonly Hostile[] = [
     "Reflect.construct((() => {}).constructor, ['return 1'])",
     /code cannot be made from text/,
   ),
-  // Waits.
+  // Asynchronous code.
   has('async', 'export async function later() {}', /async and await are not available/, 'start.ts:2:1'),
   has('top-level await', 'await 1', /async and await are not available/),
   does('for await', 'for await (const x of []) x', /async and await are not available/),
@@ -330,7 +330,7 @@ export const HOSTILE: readonly Hostile[] = [
   does('Array.fromAsync', '(Array).fromAsync([])', /fromAsync is not a function/),
   does('a thenable', 'return { then() {} }', /returned an? object/),
   does('setTimeout', 'setTimeout(() => {}, 1)', /setTimeout is not available/),
-  // Time and chance.
+  // Nondeterminism.
   does('Date', 'state.n = Date.now()', /Date is not available/),
   does('Math.random', 'state.n = Math.random()', /Math\.random is not available/),
   does(
@@ -338,8 +338,8 @@ export const HOSTILE: readonly Hostile[] = [
     "ctx.send(from, { type: 'vote', tx: body.tx, yes: outside.n++ % 2 === 0 })\n    } } })\nconst outside = { n: 0 }\nexport const more = defineNode<{ n: number }, { type: 'x' }>({ start: () => ({ n: 0 }), on: { x() {",
     /is not deterministic/,
   ),
-  // Throws and hands out strange values.
-  does('a throw of a text', "throw 'text'", /on\.prepare threw: text. That is not an Error/),
+  // Unusual thrown and stored values.
+  does('a throw of a string', "throw 'text'", /on\.prepare threw: text. That is not an Error/),
   does('a throw of null', 'throw null', /on\.prepare threw: null. That is not an Error/),
   does(
     'a throw of an object',
@@ -352,7 +352,7 @@ export const HOSTILE: readonly Hostile[] = [
     /on\.prepare threw: an object that is not plain data: it is a proxy/,
   ),
   does(
-    'a throw of an object above which there is a proxy',
+    'a throw of an object that inherits from a proxy',
     'throw Object.create(new Proxy({}, { getPrototypeOf() { throw 2 } }))',
     /on\.prepare threw: an object that is not plain data/,
   ),
@@ -383,7 +383,7 @@ export const HOSTILE: readonly Hostile[] = [
     /message\.toJSON is a function/,
   ),
   does(
-    'a Map with a walk of its own',
+    'a Map that overrides iteration',
     "const m = new Map(); (m).forEach = () => { for (;;); }; (m)[Symbol.iterator] = () => { for (;;); }; (state).m = m; ctx.send(from, { type: 'none' })",
     /nothing|announced|sent/,
   ),
@@ -436,7 +436,7 @@ export const HOSTILE: readonly Hostile[] = [
       "import { defineNode } from 'splitbrain'\nexport const coordinator = { start: () => ({}), get on() { for (;;); } }, participant = coordinator\n",
     says: /the export "coordinator" is not a node/,
   },
-  // Is too much to read.
+  // Oversized or unreadable source.
   {
     name: 'a source that is too large',
     source: `// ${'x'.repeat(70_000)}\n`,
@@ -454,14 +454,14 @@ export const HOSTILE: readonly Hostile[] = [
     says: /larger than 65536/,
   },
   { name: 'nothing at all', source: '', says: /exports no "coordinator"/ },
-  { name: 'bytes that are no text', source: '\u0000\u0001\ufffe', says: /Unexpected|unexpected/ },
+  { name: 'binary data', source: '\u0000\u0001\ufffe', says: /Unexpected|unexpected/ },
   does(
-    'asking whether a name is there',
+    'typeof on an unknown name',
     "throw new Error(typeof nowhere + ' ' + typeof state + ' ' + (typeof nowhere === 'undefined'))",
     /threw: undefined object true/,
   ),
   {
-    name: 'what the censor would refuse',
+    name: 'strings that SES would reject',
     source: answerThat(
       "throw new Error('import(x) <!-- --> eval(x)' + /import(a)?<!--/.source + `eval(`)",
       '// import( <!-- -->',

@@ -1,4 +1,4 @@
-/** Hidden checks may use everything in Vitest that works in a locked realm. */
+/** Tests that hidden checks can use every Vitest feature that works in a locked-down realm. */
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
@@ -7,7 +7,7 @@ import type { CheckReport } from '../../src/exercise/exercise.ts'
 import { loadExercise } from '../../src/exercise/loadExercise.ts'
 import { packageRoot } from '../../src/packageRoot.ts'
 
-// Inside the clone, so that the file finds Vitest and fast-check.
+// Created inside the clone so that the checks can resolve Vitest and fast-check.
 const folder = mkdtempSync(join(packageRoot(), '.build', 'instructor-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
@@ -51,7 +51,7 @@ async function checked(checks: string, answer = ANSWER): Promise<CheckReport> {
 const told = ({ checks }: CheckReport) =>
   checks.map(({ name, verdict, happened }) => `${verdict} ${name}${happened === null ? '' : `: ${happened}`}`)
 
-test('cases, fixtures, generators, spies, inline snapshots', async () => {
+test('checks can use test.each, fixtures, generators, spies and inline snapshots', async () => {
   const report = await checked(`
 let calls = 0
 beforeEach(({ task }) => { calls = task.name.length })
@@ -108,7 +108,7 @@ test('a missing snapshot fails, and is not written', async () => {
   expect(report.checks[0]!.happened).not.toMatch(/hidden|\//)
 })
 
-test('a feature that the locked realm does not have fails as a mistake of the check, with its line', async () => {
+test('a feature unavailable after lockdown is reported as an error in the check, with its line', async () => {
   const report = await checked(`
 test('fakes time', { ${META} }, () => { vi.useFakeTimers() })
 test('spies on the language', { ${META} }, () => { vi.spyOn(Math, 'max') })

@@ -1,4 +1,4 @@
-/** loadExercise: reads an exercise from its folder, or says what is missing in the folder. */
+/** Tests loading an exercise and the errors for an invalid folder. */
 import { rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -36,7 +36,7 @@ const problem = () => {
   return null
 }
 
-test('an exercise is read with its checks, and no check runs', () => {
+test('loading an exercise lists its checks without running them', () => {
   expect(load()).toMatchObject({
     id: 'some-thing',
     number: '09',
@@ -51,7 +51,7 @@ test('an exercise is read with its checks, and no check runs', () => {
   expect(load().task).toBe('# Some thing\n\nDo it.\n')
 })
 
-test('exercises come in the order of the course, and a course without a folder has none', () => {
+test('exercises are listed in course order, and a missing folder yields none', () => {
   expect(loadExercises(course.folder).map((exercise) => exercise.id)).toEqual(['some-thing'])
   expect(loadExercises(join(course.folder, 'nowhere'))).toEqual([])
 })
@@ -61,26 +61,26 @@ test.each(['task.md', 'start.ts', 'hidden/checks.test.ts'])('%s must exist', (na
   expect(problem()).toBe(`${name} is missing`)
 })
 
-test('what editors and file managers put beside the files of an exercise is none of them', () => {
+test('hidden files created by editors and file managers are ignored', () => {
   const before = checksVersion(load())
   course.write('.DS_Store', '')
   course.write('09-some-thing/start/.DS_Store', '')
   course.write('09-some-thing/start/start.ts', '')
   course.write('09-some-thing/hidden/wrong/._a.ts', '')
-  // Emacs does this as long as a file has changes that are not saved.
+  // Emacs creates such a link while a file has unsaved changes.
   symlinkSync('jane@laptop.4711', join(course.folder, '09-some-thing', 'hidden', '.#solution.ts'))
   expect(startFiles(load()).map(({ name }) => name)).toEqual(['start.ts'])
   expect(load().wrong).toEqual(['a.ts', 'b.ts'])
   expect(checksVersion(load())).toBe(before)
 })
 
-test('a folder in the place of a file is not told as a file that is missing', () => {
+test('a folder in place of a file is not reported as a missing file', () => {
   rmSync(join(course.folder, '09-some-thing', 'task.md'))
   course.write('09-some-thing/task.md/notes.txt', '')
   expect(load).toThrow('task.md: this is a folder')
 })
 
-test('a solution that is missing is told with its path', () => {
+test('a missing solution is reported with its path', () => {
   expect(() => readSolution(load())).toThrow(
     `${join(course.folder, '09-some-thing', 'hidden', 'solution.ts')}: there is no such file`,
   )
@@ -103,12 +103,12 @@ test.each([
   [`test.each([1])('one %x', { meta: ${META} }, () => {})`, '"one %x": name each case by'],
   [`test['skip']('one', { meta: ${META} }, () => {})`, 'every check of an exercise counts'],
   ['', 'no check is declared'],
-])('a check without its meta gives a message that says what to write: %s', (body, words) => {
+])('an invalid check declaration is reported with a fix: %s', (body, words) => {
   course.write('09-some-thing/hidden/checks.test.ts', checks(`${body}\nvoid c`))
   expect(problem()).toContain(words)
 })
 
-test('an error while the checks load is reported with its line, also in a file beside them', () => {
+test('an error while loading the checks or a helper file is reported with its line', () => {
   course.write('09-some-thing/hidden/checks.test.ts', checks('\nthrow new Error("not yet")'))
   expect(problem()).toBe('hidden/checks.test.ts cannot be loaded: not yet (checks.test.ts:5)')
   course.write(
@@ -127,7 +127,7 @@ test.each([
   ['---\nlesson: a\nnotShown:\n  - c: d\n---\n# X\n', 3, '"notShown" is not a list of sentences'],
   ['---\nlesson: a\n\nhints: 3\n---\n# X\n', 4, 'the front matter has "hints", which is not a field'],
   ['---\nnoScenarios: 3\n---\n# X\n', 2, '"noScenarios" is not a sentence'],
-])('a mistake in the front matter is reported with its line: %j', (task, line, words) => {
+])('an error in the front matter is reported with its line: %j', (task, line, words) => {
   course.write('09-some-thing/task.md', task)
   expect(load).toThrow(`${join(course.folder, '09-some-thing', 'task.md')}:${line}: ${words}`)
 })

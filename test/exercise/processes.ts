@@ -1,4 +1,4 @@
-/** The processes that a process has started, directly or through others. */
+/** Lists the descendants of a process. */
 import { execFileSync } from 'node:child_process'
 
 export interface Running {
@@ -14,7 +14,7 @@ export function descendants(of: number): readonly Running[] {
   return below(of)
 }
 
-/** The command of the process with this id; null if it has ended, also if its parent has not collected it yet. */
+/** Returns the command line of a process, or null if it has exited or is a zombie. */
 export function commandOf(pid: number): string | null {
   return running().find((one) => one.pid === pid)?.command ?? null
 }

@@ -1,11 +1,11 @@
-/** scenariosIn: every scenario beside an answer is played, or says why it is not. */
+/** Tests that every scenario next to an answer is either loaded or reported with a reason. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { scenariosIn } from '../../src/exercise/scenarioFiles.ts'
 
-test('a file that is too large, and one too many, are named', () => {
+test('an oversized file and the first file over the count limit are reported', () => {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-scenarios-'))
   const names = Array.from({ length: 52 }, (_, i) => `${String(i).padStart(2, '0')}.scenario`)
   for (const name of names) writeFileSync(join(folder, name), 'crash n1\n')

@@ -1,4 +1,4 @@
-/** A solution folder inherits the source files of the starter that it lacks. */
+/** Tests that a solution folder inherits the starter's source files that it lacks. */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'

@@ -1,4 +1,4 @@
-/** addFuel: the code does the same as before, and stops if it does not end. */
+/** Tests that instrumented code behaves as before and is stopped if it doesn't terminate. */
 import { runInNewContext } from 'node:vm'
 import { describe, expect, test } from 'vitest'
 import { addFuel, CodeProblem } from '../../src/sandbox/addFuel.ts'
@@ -9,7 +9,7 @@ interface Stopped {
   readonly deep: boolean
 }
 
-/** Runs `code`, which leaves its result in `out.value`; `stop` throws, as the realm's does. */
+/** Runs `code`, which stores its result in `out.value`. `stop` throws, as it does in a realm. */
 function fueled(code: string, fuel = 100_000, depth = 200) {
   const { code: text, sites } = addFuel(code, ['out'])
   const out: { value?: unknown } = {}
@@ -35,7 +35,7 @@ function plainly(code: string): unknown {
   return out.value
 }
 
-describe('with fuel the code does the same as before', () => {
+describe('instrumented code behaves like the original', () => {
   const PROGRAMS = [
     'let n = 0; for (let i = 0; i < 5; i++) n += i; out.value = n',
     'let n = 0; for (const x of [1, 2, 3]) for (const y in { a: 1 }) n += x + y.length; out.value = n',
@@ -68,7 +68,7 @@ describe('with fuel the code does the same as before', () => {
   })
 })
 
-describe('code that does not end', () => {
+describe('non-terminating code', () => {
   test.each([
     ['while (true);', 'while (true)', false],
     ['out.value = 1; for (;;) { }', 'for (;;)', false],
@@ -87,7 +87,7 @@ describe('code that does not end', () => {
     expect(at(0).startsWith(place)).toBe(true)
   })
 
-  test('the same program stops after the same number of turns, wherever it runs', () => {
+  test('a program always stops after the same number of iterations', () => {
     expect(fueled('out.value = 0; for (;;) out.value++', 1234).value).toBe(1234)
     expect(fueled('out.value = 0; const f = () => { out.value++; f() }; f()', 1234, 77).value).toBe(77)
   })
@@ -107,7 +107,7 @@ test.each([
   ['const o = { async f() {} }', /cannot wait/],
   ["import('x')", /import\(\) is not available/],
   ["eval('1')", /eval is not available/],
-])('%s is refused', (code, says) => {
+])('%s is rejected', (code, says) => {
   expect(() => addFuel(code, [])).toThrow(CodeProblem)
   expect(() => addFuel(code, [])).toThrow(says)
 })

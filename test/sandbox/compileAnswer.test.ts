@@ -1,4 +1,4 @@
-/** compileAnswer: a mistake that involves two lines names both. */
+/** Tests the error messages and path handling of `compileAnswer`. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import promises from 'node:fs/promises'
 import { syncBuiltinESMExports } from 'node:module'
@@ -17,7 +17,7 @@ async function problemOf(text: string) {
   return result.kind === 'problem' ? result.problem : null
 }
 
-test('the message for a name that is declared twice says where the first is', async () => {
+test('a duplicate declaration is reported with the location of the first one', async () => {
   expect(await problemOf('const votes = 1\n\nconst votes = 2\n')).toEqual({
     message: 'The symbol "votes" has already been declared',
     place: { file: 'start.ts', line: 3, column: 7 },
@@ -25,7 +25,7 @@ test('the message for a name that is declared twice says where the first is', as
   })
 })
 
-test('a note without a place stays as it is', async () => {
+test('a note without a location is left unchanged', async () => {
   const problem = await problemOf(
     "import { readFileSync } from 'node:fs'\nexport const read = readFileSync\n",
   )
@@ -40,7 +40,7 @@ test.each([
   ['const a = 1\nconst b = “x”\n', '“ (U+201C) only looks like "', 2, 11],
   ['const a = 1\n\u200bconst b = 2\n', 'an invisible sign (U+200B) stands here', 2, 1],
   ['const a\u00ad = 1\n', 'an invisible sign (U+00AD) stands here', 1, 8],
-])('a sign that only looks right is named: %j', async (text, message, line, column) => {
+])('a lookalike character is reported: %j', async (text, message, line, column) => {
   expect(await problemOf(text)).toMatchObject({ message, place: { file: 'start.ts', line, column } })
 })
 
@@ -48,7 +48,7 @@ test.each([
   ['```ts\nconst a = 1\n```\n', 1],
   ['\n```\nconst a = 1\n', 2],
   ['const a = 1\n```\n\n', 2],
-])('the fence of a code block is named: %j', async (text, line) => {
+])('a Markdown code fence is reported: %j', async (text, line) => {
   expect(await problemOf(text)).toEqual({
     message: 'this line is a Markdown fence and not code',
     place: { file: 'start.ts', line, column: 1 },
@@ -56,7 +56,7 @@ test.each([
   })
 })
 
-test('a folder may be called like a pattern', async () => {
+test('a folder name may contain glob characters', async () => {
   const odd = join(folder, 'we*ird [x] {a,b} #1%20 ?')
   mkdirSync(odd)
   writeFileSync(join(odd, 'start.ts'), "import { a } from './other.ts'\nexport const b = a\n")
@@ -64,9 +64,9 @@ test('a folder may be called like a pattern', async () => {
   expect((await compileAnswer(join(odd, 'start.ts'))).kind).toBe('compiled')
 })
 
-test('a file that nobody may read is told as such', async () => {
+test('an unreadable file is reported as unreadable', async () => {
   const { readFile } = promises
-  // Root may read everything, so rights alone would not refuse it in every place where tests run.
+  // Root can read any file, so permissions alone wouldn't deny access in every test environment.
   promises.readFile = (() =>
     Promise.reject(Object.assign(new Error('no'), { code: 'EACCES' }))) as unknown as typeof readFile
   syncBuiltinESMExports()

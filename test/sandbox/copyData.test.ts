@@ -1,4 +1,4 @@
-/** copyData: copies the data that `canonical` allows, and runs no code of the value. */
+/** Tests that `copyData` copies what `canonical` accepts without running guest code. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { canonical, canonicalText, ValueProblem } from '../../src/base/canonical.ts'
@@ -22,7 +22,7 @@ const values = fc.letrec((tie) => ({
   ),
 })).value
 
-test('a copy is equal, and shares nothing', () => {
+test('a copy equals the original and shares no objects with it', () => {
   fc.assert(
     fc.property(values, (value) => {
       const copy = copyData(value, 'it')
@@ -41,7 +41,7 @@ const trap = new Proxy(
   { get: ran, getPrototypeOf: ran, ownKeys: ran, has: ran, getOwnPropertyDescriptor: ran },
 )
 
-describe('is refused, and its code does not run', () => {
+describe('an invalid value is rejected without running its code', () => {
   const shared: unknown[] = [1]
   for (let i = 0; i < 40; i++) shared[0] = [shared[0], shared[0]]
   let deep: unknown = 1
@@ -84,7 +84,7 @@ describe('is refused, and its code does not run', () => {
     })
 })
 
-test('a Map with a forEach of its own is copied with the built-in one', () => {
+test('a Map that overrides forEach is copied with the built-in method', () => {
   const map = Object.assign(new Map([[1, 2]]), { forEach: ran, [Symbol.iterator]: ran })
   expect(copyData(map, 'it')).toEqual(new Map([[1, 2]]))
 })

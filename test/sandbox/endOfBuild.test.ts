@@ -1,8 +1,8 @@
-/** A program that ends while it compiles an answer leaves nothing on the terminal. */
+/** Tests that exiting during a compilation leaves no esbuild output on the terminal. */
 import { expect, test } from 'vitest'
 import { esbuild } from '../../src/sandbox/esbuild.ts'
 
-test("esbuild's process is ended with the program, once", () => {
+test('esbuild is stopped exactly once when the program exits', () => {
   const before = process.listeners('exit')
   const { stop } = esbuild()
   esbuild()

@@ -1,4 +1,4 @@
-/** Forks: each is used once, keeps to its limits, and ends when the work or the host ends. */
+/** Tests that each fork is used once, obeys its limits, and exits when its work or its host does. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import process from 'node:process'
@@ -38,7 +38,7 @@ const program = (forks: CheckForkSupply, drive: (fork: CheckFork) => Promise<unk
   drive,
 })
 
-test('a run ends as dismissed, and its fork is gone', async () => {
+test('a completed run is reported as dismissed, and its fork has exited', async () => {
   const pids: number[] = []
   const forks = supply()
   for (let i = 0; i < 2; i++)
@@ -52,7 +52,7 @@ test('a run ends as dismissed, and its fork is gone', async () => {
   expect(pids[0]).not.toBe(pids[1])
 })
 
-test('a run that takes too long is ended', async () => {
+test('a run that exceeds its timeout is killed', async () => {
   const ending = await runAnswer(
     program(supply(), () => new Promise(() => {})),
     { ...DEFAULT_LIMITS, totalMs: 1500 },
@@ -60,7 +60,7 @@ test('a run that takes too long is ended', async () => {
   expect(ending).toEqual({ kind: 'overtime', label: '', ms: 1500 })
 })
 
-test('a fork that ends by itself is reported differently from one that we end', async () => {
+test('a fork that exits is distinguished from one that the host kills', async () => {
   const ending = await runAnswer(
     program(supply(), async (fork) => {
       fork.process.kill('SIGTERM')
@@ -71,7 +71,7 @@ test('a fork that ends by itself is reported differently from one that we end', 
   expect(ending).toMatchObject({ kind: 'exited', signal: 'SIGTERM' })
 })
 
-test('closing the supply ends the spare', async () => {
+test('closing the supply kills the spare fork', async () => {
   const forks = supply()
   forks.warm()
   const spare = forks.take()
@@ -81,7 +81,7 @@ test('closing the supply ends the spare', async () => {
   expect(lives(spare.process.pid!)).toBe(false)
 })
 
-test('a fork that cannot start rejects, because that is our mistake', async () => {
+test('a fork that cannot start rejects with an internal error', async () => {
   const forks = new ForkSupply(new URL('file:///nowhere/worker.js'), DEFAULT_LIMITS, readCheckMessage)
   await expect(
     runAnswer(

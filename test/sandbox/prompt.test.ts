@@ -1,4 +1,4 @@
-/** Prompt: its lines keep their names, return values, and always end. */
+/** Tests that prompt lines retain their declarations, return values and always terminate. */
 import { beforeEach, expect, test } from 'vitest'
 import { AnswerLog } from '../../src/sandbox/answerLog.ts'
 import { DEFAULT_LIMITS } from '../../src/sandbox/limits.ts'
@@ -38,7 +38,7 @@ test('an expression has a value, and a declaration has none', async () => {
   expect(await last('interface A { b: number }')).toEqual({ kind: 'nothing' })
 })
 
-test('every kind of declaration stays, and a later line can declare the name again', async () => {
+test('every kind of declaration persists and can be redeclared by a later line', async () => {
   expect(await last('const a = 1, b = a + 1', 'let a = b', 'a')).toBe(2)
   expect(await last('const { p, q: [r, ...s], t = 5 } = { p: 1, q: [2, 3, 4] }', '[p, r, s, t]')).toEqual([
     1,
@@ -79,7 +79,7 @@ test('values are copied on the way in and on the way out', async () => {
   })
 })
 
-test('an error and an endless loop are reported with their places', async () => {
+test('an error and an infinite loop are reported with their positions', async () => {
   expect(await type("const n = 1\nif (n) throw new Error('no')")).toEqual({
     kind: 'threw',
     message: 'no',
@@ -103,7 +103,7 @@ test('the caller gets the lines of console.log', async () => {
   expect(log.take().lines).toEqual(['a {"b":1}'])
 })
 
-test('a mistake has its place', async () => {
+test('a compile error is reported with its position', async () => {
   expect(await readLine('const = 3')).toMatchObject({ kind: 'mistake', line: 1, column: 7 })
   expect(await readLine('{ a: }')).toMatchObject({ kind: 'mistake', line: 1, column: 6 })
   expect(await readLine('1\nawait later()')).toMatchObject({

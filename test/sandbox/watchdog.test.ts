@@ -1,4 +1,4 @@
-/** The watchdog tells a call that fills the memory slowly from a call that hangs. */
+/** Tests that the watchdog distinguishes a call that slowly fills memory from one that hangs. */
 import { spawnSync } from 'node:child_process'
 import process from 'node:process'
 import { expect, test } from 'vitest'
@@ -6,8 +6,8 @@ import { DEFAULT_LIMITS } from '../../src/sandbox/limits.ts'
 import { CHANNEL } from '../../src/sandbox/sendToHost.ts'
 
 /**
- * How an endless call ends that takes 4 MB in each of its first rounds. A round lasts 50 ms of processor time on every
- * machine, so the call needs about twice its time limit to fill the memory.
+ * Returns the exit reason for an infinite loop that allocates 4 MB in each of its first `rounds` iterations.
+ * An iteration takes 50 ms of CPU time on any machine, so filling memory takes about twice the time limit.
  */
 function endingAfter(rounds: number) {
   const code = `
@@ -30,10 +30,10 @@ function endingAfter(rounds: number) {
   return JSON.parse(output[CHANNEL]!.trim().split('\n').at(-1)!).ending
 }
 
-test('a call whose memory keeps growing ends at the limit of memory', () => {
+test('a call whose memory keeps growing is stopped by the memory limit', () => {
   expect(endingAfter(100)).toEqual({ kind: 'memory', label: 'on.prepare' })
 })
 
-test('a call whose memory stops growing ends at the limit of time', () => {
+test('a call whose memory stops growing is stopped by the time limit', () => {
   expect(endingAfter(5)).toEqual({ kind: 'hung', label: 'on.prepare', ms: DEFAULT_LIMITS.enteredMs })
 })

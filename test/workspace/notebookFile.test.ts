@@ -1,4 +1,4 @@
-/** NotebookFile: what a learner has written is saved, or they are told that it is not. */
+/** Tests that a learner's notebook is either saved or reported as unsaved. */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -18,7 +18,7 @@ const write = (file: NotebookFile, text: string) =>
   file.change((notebook) => withScratch(notebook, '', text, 'scenario').kept)
 const texts = (file: NotebookFile) => file.read().scratch.map(({ text }) => text)
 
-test('a text that cannot be saved is named at once, stays, and is saved when there is room again', () => {
+test('a failed save is reported immediately and succeeds once there is disk space again', () => {
   const file = new NotebookFile(folder, 'cap')
   write(file, 'crash n1')
   rmSync(notebooks(), { recursive: true })
@@ -35,7 +35,7 @@ test('a text that cannot be saved is named at once, stays, and is saved when the
   expect(texts(new NotebookFile(folder, 'cap'))).toEqual(expect.arrayContaining(['crash n2', 'crash n3']))
 })
 
-test('a damaged notebook is kept under another name, which is said, and what can be read stays', () => {
+test('a corrupt notebook is backed up and reported, and its readable parts are preserved', () => {
   mkdirSync(notebooks())
   const { kept } = withScratch(EMPTY_NOTEBOOK, '', 'crash n1', 'scenario')
   const odd = { id: 'mine-2', language: 'scenario', below: '', text: 7 }
@@ -56,7 +56,7 @@ test('a damaged notebook is kept under another name, which is said, and what can
   }
 })
 
-test('the notebook of a newer program is not changed', () => {
+test('a notebook written by a newer version is not modified', () => {
   mkdirSync(notebooks())
   const newer = '{ "schemaVersion": 2, "pages": [] }'
   writeFileSync(join(notebooks(), 'cap.json'), newer)

@@ -1,4 +1,4 @@
-/** Commands that are printed work where they are pasted. */
+/** Tests that printed commands work when pasted into the learner's shell. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
@@ -12,17 +12,17 @@ const bin = join(folder, 'bin')
 mkdirSync(bin)
 writeFileSync(join(bin, 'splitbrain'), '')
 
-test('splitbrain, where it is on the path', () => {
+test('is splitbrain if that is on the PATH', () => {
   expect(findProgramName({ PATH: ['/nowhere', bin].join(delimiter) }, '/clone')).toBe('splitbrain')
   expect(findProgramName({ PATH: '/nowhere' }, '/clone')).toBe('npx splitbrain')
   expect(findProgramName({}, '/clone')).toBe('npx splitbrain')
 })
 
-test('npx splitbrain, where npm started it: its folders are not on the path of the shell', () => {
+test('is npx splitbrain under npm, whose PATH entries the shell lacks', () => {
   expect(findProgramName({ PATH: bin, npm_execpath: '/npm.js' }, '/clone')).toBe('npx splitbrain')
 })
 
-test('the tarball, where npx was given one', () => {
+test('includes the tarball if npx was given one', () => {
   const cache = join(folder, '_npx', '1f')
   const root = join(cache, 'node_modules', 'splitbrain')
   mkdirSync(root, { recursive: true })

@@ -1,4 +1,4 @@
-/** Progress as a value: no change ever takes away what the learner has reached. */
+/** Tests that no update or merge ever loses a learner's progress. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
@@ -50,7 +50,7 @@ const someProgress: fc.Arbitrary<Progress> = fc.record({
 })
 
 describe('merging', () => {
-  test('keeps everything that is in one of the two', () => {
+  test('preserves everything from both sides', () => {
     fc.assert(
       fc.property(someProgress, someProgress, (a, b) => {
         const all = mergeProgress(a, b)
@@ -73,7 +73,7 @@ describe('merging', () => {
     )
   })
 
-  test('with itself changes nothing, and neither does writing and reading it', () => {
+  test('is idempotent, and the result survives a write and a read', () => {
     fc.assert(
       fc.property(someProgress, (a) => {
         expect(progressText(mergeProgress(a, a))).toBe(progressText(a))
@@ -83,7 +83,7 @@ describe('merging', () => {
   })
 })
 
-test('a worse later result takes nothing away, but hints are then about its failing check', () => {
+test('a worse later result keeps the best score but moves the hints to its failing check', () => {
   const good = withExercise(NO_PROGRESS, 'x', result({ earned: 12, held: 9 }))
   const after = withExercise(good, 'x', result({ earned: 3, held: 2, failing: 'agrees' }))
   expect(after.exercises['x']).toMatchObject({ earned: 12, held: 9, failing: 'agrees' })
@@ -102,7 +102,7 @@ test('an exercise that has changed since it was passed is stale until it is pass
   expect(standingOf(failedNow, 'second', true)).toBe('stale')
 })
 
-test('the number of shown hints stays while the same check fails', () => {
+test('the hint count is preserved while the same check fails', () => {
   const shown = withExercise(withExercise(NO_PROGRESS, 'x', { failing: 'agrees' }), 'x', { hints: 2 })
   const again = withExercise(shown, 'x', { failing: 'agrees' })
   const further = withExercise(shown, 'x', { failing: 'lasts' })
@@ -111,7 +111,7 @@ test('the number of shown hints stays while the same check fails', () => {
   expect(passed.exercises['x']!.hinted).toEqual({ agrees: 2 })
 })
 
-test('progress of an older program is read as a whole', () => {
+test('progress from an older version is read as intact', () => {
   const old =
     '{ "schemaVersion": 1, "exercises": { "x": { "held": 1, "checks": 1, "earned": 2, "points": 2, "passed": true } } }'
   const { progress, state } = readStoredProgress(old)
@@ -130,12 +130,12 @@ test.each([
   expect(readStoredProgress(text).state).toBe(state)
 })
 
-test('what a newer program has written is read as far as this one understands it', () => {
+test('progress from a newer version is read as far as it is understood', () => {
   const newer = JSON.stringify({ schemaVersion: 2, exercises: { saga: { passed: true, medal: 'gold' } } })
   expect(readStoredProgress(newer).progress.exercises['saga']).toMatchObject({ passed: true, medal: 'gold' })
 })
 
-test('fields that a later version has added survive a change by this one', () => {
+test('fields added by a newer version survive an update', () => {
   const { progress } = readStoredProgress(
     '{ "schemaVersion": 1, "streak": 4, "exercises": { "saga": { "medal": "gold" } }, "lessons": { "cap": { "notes": "x" } } }',
   )
@@ -147,7 +147,7 @@ test('fields that a later version has added survive a change by this one', () =>
   })
 })
 
-test('a field of the wrong type loses only that field, and the text counts as damaged', () => {
+test('a field of the wrong type is dropped, and the file counts as damaged', () => {
   const text = JSON.stringify({
     schemaVersion: 1,
     last: 'nowhere',

@@ -1,4 +1,4 @@
-/** ProgressFile: whatever happens to the file, progress is there again, or a sentence says where it is. */
+/** Tests that progress is recovered after damage to its file, or that the learner gets a warning. */
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -18,7 +18,7 @@ const pass = (id: string) => (file: ProgressFile) =>
   file.record((progress) => withExercise(progress, id, { passed: true }))
 const passed = (file: ProgressFile): string[] => Object.keys(file.progress.exercises)
 
-test('an empty file, as a shell leaves it, is filled again from the copy', () => {
+test('a file truncated by a shell redirect is restored from the copy', () => {
   pass('saga')(new ProgressFile(folder))
   writeFileSync(path(), '')
   const file = new ProgressFile(folder)
@@ -29,21 +29,21 @@ test('an empty file, as a shell leaves it, is filled again from the copy', () =>
   expect(readdirSync(folder).sort()).toEqual(['.progress.json', 'progress.json'])
 })
 
-test('a copy is made when the first version of the program has written the file', () => {
+test('a copy is created for a file written by the first release', () => {
   pass('saga')(new ProgressFile(folder))
   rmSync(join(folder, '.progress.json'))
   new ProgressFile(folder)
   expect(readFileSync(join(folder, '.progress.json'), 'utf8')).toBe(readFileSync(path(), 'utf8'))
 })
 
-test('who removes the file begins anew', () => {
+test('deleting the file resets the progress', () => {
   pass('saga')(new ProgressFile(folder))
   rmSync(path())
   const file = new ProgressFile(folder)
   expect([passed(file), file.problem, file.damage]).toEqual([[], null, null])
 })
 
-test('a damaged file is kept under another name, which is said, and the rest of it counts', () => {
+test('a corrupt file is backed up and reported, and its readable parts are preserved', () => {
   pass('saga')(new ProgressFile(folder))
   rmSync(join(folder, '.progress.json'))
   const damaged = '{ "schemaVersion": 1, "exercises": { "saga": { "passed": true } }, "lessons": 7 }'
@@ -54,7 +54,7 @@ test('a damaged file is kept under another name, which is said, and the rest of 
   expect(readFileSync(join(folder, name!), 'utf8')).toBe(damaged)
 })
 
-test('the file of a newer program is read, never changed, and a sentence says so', () => {
+test('a file from a newer version is read but never modified, with a warning', () => {
   pass('saga')(new ProgressFile(folder))
   const newer = readFileSync(path(), 'utf8').replace('"schemaVersion": 1', '"schemaVersion": 2')
   writeFileSync(path(), newer)
@@ -70,7 +70,7 @@ test('the file of a newer program is read, never changed, and a sentence says so
   expect(readdirSync(folder).sort()).toEqual(['.progress.json', 'progress.json'])
 })
 
-test('what could not be saved is saved with the next change that can', () => {
+test('an unsaved change is written with the next successful save', () => {
   writeFileSync(folder, 'a file where the folder should be')
   const file = new ProgressFile(folder)
   pass('saga')(file)

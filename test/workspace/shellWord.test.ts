@@ -1,4 +1,4 @@
-/** A path in a command that the program prints is one word for the shell into which somebody pastes it. */
+/** Tests that the shell parses a printed path as a single word. */
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { shellWord } from '../../src/workspace/shellWord.ts'
@@ -15,7 +15,7 @@ test.each([
   expect(printed).toBe(path)
 })
 
-test('plain paths stay as they are, and the home folder stays the home folder', () => {
+test('plain paths are not quoted, and a leading ~ still expands', () => {
   expect(shellWord('../hw1/übung-2/start.ts')).toBe('../hw1/übung-2/start.ts')
   expect(shellWord('~/my course')).toBe("~/'my course'")
 })

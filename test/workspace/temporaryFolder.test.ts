@@ -1,4 +1,4 @@
-/** temporaryFolder: what killed processes left in the folder for temporary files is removed, and nothing else. */
+/** Tests that only the temporary folders abandoned by killed processes are removed. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, rmSync, utimesSync } from 'node:fs'
 import { tmpdir } from 'node:os'

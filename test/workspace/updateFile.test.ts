@@ -1,4 +1,4 @@
-/** updateFile: several processes at once lose no change, and a file that cannot be read gets another name. */
+/** Tests that concurrent processes lose no updates and that a corrupt file is backed up. */
 import { spawn, spawnSync } from 'node:child_process'
 import {
   lstatSync,
@@ -43,7 +43,7 @@ test('four processes that each add fifty items lose none of them', async () => {
   expect(readdirSync(folder)).toEqual(['progress.json'])
 })
 
-test('the lock of a killed process holds nobody up, whatever its date', () => {
+test('the lock of a killed process does not block, regardless of its timestamp', () => {
   const dead = spawnSync(process.execPath, ['--version']).pid
   const wait = vi.spyOn(Atomics, 'wait')
   onTestFinished(() => wait.mockRestore())
@@ -58,7 +58,7 @@ test('the lock of a killed process holds nobody up, whatever its date', () => {
   }
 })
 
-test('a lock from another machine is taken away after a few seconds', { timeout: 20_000 }, () => {
+test('a lock held from another machine is stolen after a few seconds', { timeout: 20_000 }, () => {
   writeFileSync(file('progress.json.lock'), `${process.pid} another-machine`)
   const tomorrow = new Date(Date.now() + 24 * 3_600_000)
   utimesSync(file('progress.json.lock'), tomorrow, tomorrow)
@@ -66,7 +66,7 @@ test('a lock from another machine is taken away after a few seconds', { timeout:
   expect(readdirSync(folder)).toEqual(['progress.json'])
 })
 
-test('a process that loses its lock while it computes does not overwrite what came in between', () => {
+test('a process that loses its lock does not overwrite a concurrent update', () => {
   writeFileSync(file(), '{ "schemaVersion": 1, "done": ["a"] }')
   let calls = 0
   const add = (text: string | null): string => {
@@ -82,7 +82,7 @@ test('a process that loses its lock while it computes does not overwrite what ca
   expect(readdirSync(folder)).toEqual(['progress.json'])
 })
 
-test('a symbolic link stays one, also if its file is damaged or not there yet', () => {
+test('a symbolic link is preserved even if its target is corrupt or missing', () => {
   const synced = join(folder, 'synced')
   mkdirSync(synced)
   symlinkSync(join('synced', 'mine.json'), file())
@@ -97,7 +97,7 @@ test('a symbolic link stays one, also if its file is damaged or not there yet', 
   expect(readFileSync(backup!, 'utf8')).toBe('{ "schem')
 })
 
-test('a damaged file, or one of a newer program, is kept under another name', () => {
+test('a file that is corrupt or from a newer version is backed up', () => {
   for (const text of ['{ "schemaVer', '{ "schemaVersion": 2 }']) {
     writeFileSync(file(), text)
     const backup = updateFile({ folder }, 'progress.json', () => '{ "schemaVersion": 1 }', now)

@@ -1,4 +1,4 @@
-/** The workspace: it is created on the first visit, and no file of the learner is ever lost. */
+/** Tests that the workspace is created on first use and never loses a learner's file. */
 import { execFileSync } from 'node:child_process'
 import {
   chmodSync,
@@ -43,7 +43,7 @@ afterEach(() => {
   rmSync(above, { recursive: true, force: true })
 })
 
-test('the first visit copies the start files, and the second changes nothing', () => {
+test('opening an answer copies the starter files only the first time', () => {
   const workspace = openWorkspace(folder)
   const file = openAnswer(workspace, exercise)
   expect(file).toBe(join(folder, 'answers', 'two-phase-commit', 'start.ts'))
@@ -53,7 +53,7 @@ test('the first visit copies the start files, and the second changes nothing', (
   expect(readFileSync(openAnswer(workspace, exercise), 'utf8')).toBe('// mine')
 })
 
-test('the first scenario comes with the start files, and returns only if the learner has no scenario', () => {
+test('the starter scenario is copied with the starter, and restored only if the learner has none', () => {
   const workspace = openWorkspace(folder)
   const own = (name: string) => join(folder, 'answers', exercise.id, name)
   openAnswer(workspace, exercise)
@@ -70,7 +70,7 @@ test('the first scenario comes with the start files, and returns only if the lea
   expect(existsSync(own('first.scenario'))).toBe(true)
 })
 
-test('a reset keeps the old answer under a dated name, also twice in one second', () => {
+test('a reset backs up the old answer under a timestamped name, even twice in one second', () => {
   const workspace = openWorkspace(folder)
   const file = openAnswer(workspace, exercise)
   writeFileSync(file, '// first try')
@@ -86,7 +86,7 @@ test('a reset keeps the old answer under a dated name, also twice in one second'
   expect(readFileSync(file, 'utf8')).toContain('defineNode')
 })
 
-test('a reset that cannot read the answer says so, and does not claim that the start file is back', () => {
+test('a reset fails if it cannot read the answer', () => {
   const workspace = openWorkspace(folder)
   const file = openAnswer(workspace, exercise)
   rmSync(file)
@@ -94,7 +94,7 @@ test('a reset that cannot read the answer says so, and does not claim that the s
   expect(() => resetAnswer(workspace, exercise, now)).toThrow(WorkspaceProblem)
 })
 
-test('an answer of several files is copied and reset as a whole', () => {
+test('a multi-file answer is copied and reset as a whole', () => {
   const several = { ...exercise, folder: join(above, '30-several'), id: 'several', scenarios: [] }
   mkdirSync(join(several.folder, 'start'), { recursive: true })
   for (const name of ['start.ts', 'log.ts']) writeFileSync(join(several.folder, 'start', name), `// ${name}`)
@@ -128,11 +128,11 @@ test('an editor finds the declarations of splitbrain', async () => {
   ])
 })
 
-test('a compiler that has ended is not ended again, however late that is noticed', { tags: 'full' }, () => {
+test('a type-check timeout tolerates a compiler that has already exited', { tags: 'full' }, () => {
   const file = openAnswer(openWorkspace(folder), exercise)
   writeFileSync(file, "export const sum: number = 'one'\n")
   const compiler = new URL('../../src/exercise/check/findTypeErrors.ts', import.meta.url).href
-  // The compiler ends while the thread is busy. Then its end is noticed, and before its output is closed the time is over.
+  // The compiler exits while this thread is blocked, and the timeout fires before its output stream closes.
   const script = `
     import { findTypeErrors } from '${compiler}'
     const began = Date.now()
@@ -145,14 +145,14 @@ test('a compiler that has ended is not ended again, however late that is noticed
   expect(execFileSync(process.execPath, args, { encoding: 'utf8' })).toBe('1\n')
 })
 
-test('a tsconfig that the learner has changed stays as it is', () => {
+test('a tsconfig that the learner has edited is left unchanged', () => {
   openWorkspace(folder)
   writeFileSync(join(folder, 'tsconfig.json'), '{ "compilerOptions": { "strict": false } }')
   openWorkspace(folder)
   expect(readFileSync(join(folder, 'tsconfig.json'), 'utf8')).toContain('"strict": false')
 })
 
-test('a workspace that cannot be created gives one sentence with the place, and the next step', () => {
+test('a workspace that cannot be created is reported with its path and a suggested fix', () => {
   writeFileSync(folder, 'a file where the folder should be')
   try {
     openWorkspace(folder)
@@ -166,12 +166,12 @@ test('a workspace that cannot be created gives one sentence with the place, and 
   }
 })
 
-test('a folder that is not writable gives a sentence that says so', () => {
+test('a folder that is not writable is reported', () => {
   chmodSync(above, 0o500)
   withoutRoot(() => expect(() => openWorkspace(folder)).toThrow(/is not writable/))
 })
 
-/** Runs as an ordinary user, because root may write everywhere. */
+/** Runs a function as an unprivileged user, because root can write anywhere. */
 function withoutRoot(run: () => void): void {
   if (process.geteuid?.() !== 0) return run()
   process.seteuid?.(65_534)
@@ -182,7 +182,7 @@ function withoutRoot(run: () => void): void {
   }
 }
 
-test('the folder is the one that the caller names, or else the one in the environment', () => {
+test('an explicit folder takes precedence over the environment variable', () => {
   const before = process.env['SPLITBRAIN_WORKSPACE']
   process.env['SPLITBRAIN_WORKSPACE'] = '/somewhere'
   expect(workspaceFolder('/given')).toBe('/given')
@@ -191,16 +191,21 @@ test('the folder is the one that the caller names, or else the one in the enviro
   else process.env['SPLITBRAIN_WORKSPACE'] = before
 })
 
-test.each(['start.js', 'start.ts.txt', 'start.mts'])('an answer called %s is named, not replaced', (name) => {
-  const workspace = openWorkspace(folder)
-  const own = join(folder, 'answers', exercise.id)
-  mkdirSync(own)
-  writeFileSync(join(own, name), '// mine')
-  expect(() => openAnswer(workspace, exercise)).toThrow(/your answer is in .*, and only start\.ts is checked/)
-  expect(readdirSync(own)).toEqual([name])
-})
+test.each(['start.js', 'start.ts.txt', 'start.mts'])(
+  'an answer named %s is reported and not replaced',
+  (name) => {
+    const workspace = openWorkspace(folder)
+    const own = join(folder, 'answers', exercise.id)
+    mkdirSync(own)
+    writeFileSync(join(own, name), '// mine')
+    expect(() => openAnswer(workspace, exercise)).toThrow(
+      /your answer is in .*, and only start\.ts is checked/,
+    )
+    expect(readdirSync(own)).toEqual([name])
+  },
+)
 
-test('a reset writes through a symbolic link, and keeps the old text', () => {
+test('a reset writes through a symbolic link and backs up the old text', () => {
   const workspace = openWorkspace(folder)
   const file = openAnswer(workspace, exercise)
   const mine = join(above, 'mine.ts')

@@ -1,4 +1,4 @@
-/** Changes of a solution: where a diff applies, what it makes of the text, and what an author is told where it does not fit. */
+/** Tests how diffs are applied to a solution and the errors for diffs that don't apply. */
 import { describe, expect, test } from 'vitest'
 import { applyDiff, DiffProblem } from '../../../src/exercise/audit/applyDiff.ts'
 import { mutantsOf } from '../../../src/exercise/audit/mutants.ts'
@@ -24,7 +24,7 @@ const text = `const node = defineNode({
 const solution = [{ name: 'solution.ts', text }]
 const changed = (...diff: string[]) => applyDiff(solution, diff.join('\n'))[0]!.text
 
-/** What is wrong, the line of the diff, and the next step. */
+/** Returns the error's message, diff line and suggested fix. */
 function problemOf(...diff: string[]) {
   try {
     return changed(...diff)
@@ -35,7 +35,7 @@ function problemOf(...diff: string[]) {
 }
 
 describe('a diff', () => {
-  test('replaces lines, whatever their indent, and gives new ones the indent of the place', () => {
+  test('matches lines regardless of indentation and reindents the added lines', () => {
     expect(
       changed("- ctx.send('tm', { type: 'vote' })", '+ if (state.open) {', '+   ctx.log(1)', '+ }'),
     ).toBe(
@@ -46,7 +46,7 @@ describe('a diff', () => {
     )
   })
 
-  test('moves a line behind others, over a blank line', () => {
+  test('moves a line past other lines and a blank line', () => {
     expect(
       changed(
         "- ctx.disk.write('vote', 1)",
@@ -61,7 +61,7 @@ describe('a diff', () => {
     )
   })
 
-  test('has several parts, and each says which of several equal lines it means', () => {
+  test('can have several hunks, whose labels choose among identical lines', () => {
     expect(changed('@@ node.start', '- ctx.disk.sync()', '@@ node.on.vote (2)', '- ctx.disk.sync()')).toBe(
       text
         .replace('    ctx.disk.sync()\n    return', '    return')
@@ -69,7 +69,7 @@ describe('a diff', () => {
     )
   })
 
-  test('is taken as git writes it', () => {
+  test('is accepted in git format', () => {
     expect(changed('@@ -1,4 +1,3 @@ const node = defineNode({', '-    return {}')).toBe(
       text.replace('    return {}\n', ''),
     )
@@ -88,8 +88,8 @@ describe('a diff', () => {
   })
 })
 
-describe('a diff that does not fit', () => {
-  test('names the line that is not there', () => {
+describe('a diff that does not apply', () => {
+  test('reports the missing line', () => {
     expect(problemOf("  ctx.disk.write('vote', 1)", '- ctx.disk.flush()')).toEqual([
       1,
       `solution.ts has no line "ctx.disk.flush()" after "ctx.disk.write('vote', 1)"`,
@@ -102,7 +102,7 @@ describe('a diff that does not fit', () => {
     ])
   })
 
-  test('lists the places of a line that stands there several times, ready to be written', () => {
+  test('suggests a label for each occurrence of an ambiguous line', () => {
     const labels = ['@@ node.start', '@@ node.on.vote (1)', '@@ node.on.vote (2)']
     expect(problemOf('- ctx.disk.sync()')).toEqual([
       0,
@@ -112,7 +112,7 @@ describe('a diff that does not fit', () => {
     for (const label of labels) expect(changed(label, '- ctx.disk.sync()')).not.toBe(text)
   })
 
-  test('says that a named part is not there, or has the lines less often', () => {
+  test('reports an unknown scope or an occurrence number that is too high', () => {
     expect(problemOf('@@ node.on.vot', '- ctx.disk.sync()')).toEqual([
       0,
       'solution.ts has no part called node.on.vot',
@@ -125,7 +125,7 @@ describe('a diff that does not fit', () => {
     ])
   })
 
-  test('asks for a place where it only adds', () => {
+  test('asks for context if it only adds lines', () => {
     expect(problemOf('+ ctx.disk.sync()')).toEqual([
       0,
       'the diff only adds lines, and does not say where',
@@ -134,9 +134,9 @@ describe('a diff that does not fit', () => {
   })
 })
 
-test('what the audit prints of a mechanical change makes that very change', () => {
+test('the diff printed for a mutant reproduces that mutant', () => {
   const lines = (source: string) => source.split('\n').flatMap((line) => line.trim() || [])
-  // The second has functions in which lines stand twice.
+  // The second solution has functions with duplicate lines.
   const some = loadExercises().filter(({ id }) => ['two-phase-commit', 'raft-log'].includes(id))
   expect(some).toHaveLength(2)
   for (const exercise of some)

@@ -1,4 +1,4 @@
-/** Each rule of the audit, with an exercise that breaks it and no other. */
+/** Tests each audit rule with an exercise that violates only that rule. */
 import { describe, expect, test } from 'vitest'
 import { audit } from '../../../src/exercise/audit/audit.ts'
 import { exerciseOf, lesson, RULES } from './auditRules.ts'
@@ -9,7 +9,7 @@ describe('the audit of an exercise with', () => {
     expect([...found.problems, ...found.advice]).toEqual(problems)
   })
 
-  test('a lesson that does not name it', async () => {
+  test('a lesson that does not list it', async () => {
     const { problems } = await audit(exerciseOf('unnamed', {}), { lessons: [{ ...lesson, exercises: [] }] })
     expect(problems).toEqual([
       'the lesson "leases" does not name this exercise: add leases to "exercises" at its top',

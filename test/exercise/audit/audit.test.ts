@@ -1,10 +1,12 @@
-/** The rules of the audit, in few exercises that break several; each rule by itself is in audit.slow.ts. */
+/**
+ * Tests the audit on a few exercises that violate several rules, while audit.slow.ts covers each rule alone.
+ */
 import { describe, expect, test } from 'vitest'
 import { audit } from '../../../src/exercise/audit/audit.ts'
 import { mapConcurrently } from '../../../src/exercise/check/mapConcurrently.ts'
 import { checks, exerciseOf, lesson, RIGHT, RULES, SILENT, small } from './auditRules.ts'
 
-const QUICK = ['all its rules kept', 'a check that rolls dice, and one that looks at the clock']
+const QUICK = ['no violations', 'checks that use random numbers or the clock']
 
 test.each(RULES.filter(([rule]) => QUICK.includes(rule)))(
   'the audit of an exercise with %s',
@@ -15,7 +17,10 @@ test.each(RULES.filter(([rule]) => QUICK.includes(rule)))(
   },
 )
 
-test('the audit of an exercise that breaks many at once', { tags: 'full', timeout: 300_000 }, async () => {
+test('the audit reports every problem of an exercise that violates many rules', {
+  tags: 'full',
+  timeout: 300_000,
+}, async () => {
   const files = {
     'start.ts': RIGHT,
     'hidden/checks.test.ts': checks({ section: ", section: 'Elsewhere'" }),
@@ -34,7 +39,7 @@ test('the audit of an exercise that breaks many at once', { tags: 'full', timeou
   ])
 })
 
-test('a sample runs one wrong answer for each of the first rungs, and no right one', {
+test('a sampled audit runs one wrong answer for each of the first two levels and no right answers', {
   timeout: 300_000,
 }, async () => {
   const files = { 'hidden/wrong/mute.ts': `// fails: answers\n${SILENT}` }
@@ -46,19 +51,19 @@ test('a sample runs one wrong answer for each of the first rungs, and no right o
   ])
 })
 
-describe('before anything is run', () => {
+describe('before any answer runs', () => {
   const REFUSED: readonly (readonly [
     rule: string,
     files: { readonly [path: string]: string },
     says: RegExp,
   ])[] = [
     [
-      'a wrong answer that names what is not there',
+      'a wrong answer that names an unknown check',
       { 'hidden/wrong/silent.ts': '// fails: what is not there\n' },
       /wrong\/silent\.ts:1: names "what is not there", which is not a check/,
     ],
     [
-      'a wrong answer that names nothing',
+      'a wrong answer that names no check',
       { 'hidden/wrong/silent.ts': SILENT },
       /wrong\/silent\.ts:1: does not say which check it fails/,
     ],
@@ -76,11 +81,11 @@ describe('before anything is run', () => {
       /"answers" needs rung: 1, 2, 3 or 4 in its meta/,
     ],
   ]
-  test.each(REFUSED)('%s is told at once', async (rule, files, says) => {
+  test.each(REFUSED)('%s is rejected', async (rule, files, says) => {
     await expect(async () => audit(exerciseOf(rule, files), { lessons: [lesson] })).rejects.toThrow(says)
   })
 
-  test('a check whose name depends on the clock is told', async () => {
+  test('a check whose name depends on the clock is rejected', async () => {
     const name = "test('answers ' + process.hrtime.bigint(), {"
     const files = { ...small, 'hidden/checks.test.ts': checks().replace("test('answers', {", name) }
     await expect(async () => audit(exerciseOf('names', files), { lessons: [lesson] })).rejects.toThrow(
@@ -89,7 +94,7 @@ describe('before anything is run', () => {
   })
 })
 
-test('lanes give results in the order of the jobs, and stop at the first error', async () => {
+test('mapConcurrently returns results in job order and stops at the first error', async () => {
   const begun: number[] = []
   const run = async (job: number, lane: string) => {
     begun.push(job)

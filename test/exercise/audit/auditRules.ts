@@ -1,11 +1,11 @@
-/** Exercises that break one rule of the audit each, and what they are told. */
+/** Provides exercises that each violate one audit rule, with the expected messages. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { afterAll } from 'vitest'
 import { loadExercise } from '../../../src/exercise/loadExercise.ts'
 import { packageRoot } from '../../../src/packageRoot.ts'
 
-// Inside the clone, so that the checks find Vitest.
+// Created inside the clone so that the checks can resolve Vitest.
 const course = mkdtempSync(join(packageRoot(), '.build', 'audit-'))
 afterAll(() => rmSync(course, { recursive: true, force: true }))
 
@@ -15,7 +15,7 @@ interface Files {
 
 export const lesson = { id: 'leases', headings: ['A heading'], exercises: ['leases'] }
 
-/** The small exercise with some of its files replaced, in a folder called after the rule. */
+/** Writes and loads the `small` exercise with `files` overriding its own, in a folder named after `rule`. */
 export function exerciseOf(rule: string, files: Files) {
   const folder = join(course, rule.replaceAll(/\W+/g, '-'), '14-leases')
   for (const [path, text] of Object.entries({ ...small, ...files })) {
@@ -26,7 +26,10 @@ export function exerciseOf(rule: string, files: Files) {
   return loadExercise(folder)
 }
 
-/** One check that says hello, and one that counts; `fuller` is more of the file, `body` more of the first check. */
+/**
+ * Returns a file with two checks. `fuller` is extra top-level code, and `body` is extra code for the first
+ * check.
+ */
 export const checks = ({ fuller = '', body = '', section = '' } = {}) => `
 import { answer, byHand, defineProtocol, makeModel } from 'splitbrain'
 import fc from 'fast-check'
@@ -73,23 +76,23 @@ export const small = {
 const MUST =
   'the same seed would not give the same result; write the numbers in the check, or derive them from runSeed()'
 
-/** Each breaks one rule, and is told of it in these words and no others. */
+/** The test cases, each with the rule that it violates and the exact messages expected. */
 export const RULES: readonly (readonly [rule: string, files: Files, problems: readonly string[]])[] = [
-  ['all its rules kept', {}, []],
+  ['no violations', {}, []],
   [
-    'a start that passes',
+    'a starter that passes',
     { 'start.ts': RIGHT },
     ['start.ts passes all checks, so the learner has nothing to do'],
   ],
   [
-    'a start that passes one check',
+    'a starter that passes one check',
     { 'start.ts': FORGETS },
     [
       'start.ts passes "answers", so a learner who has written nothing earns points: first demand something in it that start.ts does not do',
     ],
   ],
   [
-    'a start that does not compile',
+    'a starter that does not compile',
     { 'start.ts': `${SILENT}const =\n` },
     [
       'start.ts has a type error at start.ts:6: Variable declaration expected.',
@@ -97,7 +100,7 @@ export const RULES: readonly (readonly [rule: string, files: Files, problems: re
     ],
   ],
   [
-    'a start with a type error',
+    'a starter with a type error',
     { 'start.ts': `${SILENT}export const n: number = 'one'\n` },
     ["start.ts has a type error at start.ts:6: Type 'string' is not assignable to type 'number'."],
   ],
@@ -136,7 +139,7 @@ export const RULES: readonly (readonly [rule: string, files: Files, problems: re
     ['right/same.ts must pass, but "answers" ends as failed: no hello_ok was sent; client sent hello to n1'],
   ],
   [
-    'a check that rolls dice, and one that looks at the clock',
+    'checks that use random numbers or the clock',
     {
       'hidden/checks.test.ts': checks({
         fuller: 'const began = Date.now()',
@@ -150,19 +153,19 @@ export const RULES: readonly (readonly [rule: string, files: Files, problems: re
     ],
   ],
   [
-    'a library of the check that rolls dice, because it was given no seed',
+    'a check that calls an unseeded random library',
     { 'hidden/checks.test.ts': checks({ body: 'fc.assert(fc.property(fc.nat(), () => true))' }) },
     [`"answers" calls Date.now(): ${MUST}`, `"answers" calls Math.random(): ${MUST}`],
   ],
   [
-    'a library that was given one',
+    'a check that calls a seeded random library',
     {
       'hidden/checks.test.ts': checks({ body: 'fc.assert(fc.property(fc.nat(), () => true), { seed: 1 })' }),
     },
     [],
   ],
   [
-    'a check that differs from run to run by something that is not heard',
+    'a check with an undetected source of nondeterminism',
     {
       'hidden/checks.test.ts': checks({
         fuller: 'let times = globalThis.process.hrtime.bigint()',
@@ -186,7 +189,7 @@ export const RULES: readonly (readonly [rule: string, files: Files, problems: re
     ['"answers" names the section "Elsewhere", which the lesson "leases" does not have'],
   ],
   [
-    'a lesson that is not there',
+    'a missing lesson',
     { 'task.md': small['task.md'].replace('leases', 'loans') },
     ['task.md names the lesson "loans", which does not exist: correct "lesson:" at its top'],
   ],

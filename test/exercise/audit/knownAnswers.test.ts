@@ -1,4 +1,4 @@
-/** Wrong and right answers as their authors write them: as changes and as files, and what is said of one that does not fit. */
+/** Tests reading known answers from diffs and files, and the errors for invalid entries. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
@@ -33,7 +33,7 @@ const entry = (name: string, says: string, fails: string, diff: string) =>
 const rightEntry = (name: string, says: string, diff: string) =>
   `### ${name}\n${says}\n\`\`\`diff\n${diff}\n\`\`\`\n`
 
-/** A solution of two files, of which each wrong answer changes one; and two wrong answers that are files. */
+/** An exercise with a two-file solution, one wrong-answer diff per file, and two standalone wrong answers. */
 const several = exerciseOf('several files', {
   'hidden/solution/start.ts': SOLUTION,
   'hidden/solution/count.ts': COUNT,
@@ -58,7 +58,7 @@ const several = exerciseOf('several files', {
   ),
 })
 
-test('changes of the solution and whole files stand in one list, by their names', async () => {
+test('diff answers and file answers are listed together, sorted by name', async () => {
   expect(several.wrong).toEqual(['deaf.ts', 'forgets.ts', 'silent.ts', 'stays-at-one.ts'])
   expect(
     (await knownAnswers(several)).wrong.map(({ name, expected, label }) => [name, expected, label]),
@@ -75,7 +75,7 @@ test('changes of the solution and whole files stand in one list, by their names'
   ])
 })
 
-test('each wrong one is caught by the check that it names, and the right ones pass', {
+test('each wrong answer fails the check that it names, and the right answers pass', {
   timeout: 300_000,
 }, async () => {
   const { problems, wrong, right } = await audit(several, { lessons: [lesson] })
@@ -87,7 +87,7 @@ test('each wrong one is caught by the check that it names, and the right ones pa
   ])
 })
 
-test('a right answer that fails or has a type error is told with its line', {
+test('a right answer that fails or has a type error is reported with its line', {
   tags: 'full',
   timeout: 300_000,
 }, async () => {
@@ -104,7 +104,7 @@ test('a right answer that fails or has a type error is told with its line', {
   ])
 })
 
-test('one of them as a single file can be checked by hand', { timeout: 300_000 }, async () => {
+test('a known answer exported as a single file can be checked', { timeout: 300_000 }, async () => {
   expect(await knownAnswerText(several, 'nobody')).toBeNull()
   expect(await knownAnswerText(several, 'forgets.ts')).toBe(`// fails: counts\n${FORGETS}`)
   const text = (await knownAnswerText(several, 'stays-at-one'))!
@@ -118,7 +118,7 @@ test('one of them as a single file can be checked by hand', { timeout: 300_000 }
   ])
 })
 
-test('a file from another editor or from git diff is read the same', async () => {
+test('a file with a BOM, CRLF, tabs or git headers is parsed the same way', async () => {
   const text = readFileSync(join(several.folder, 'hidden', 'wrong.md'), 'utf8')
   const header =
     'diff --git a/start.ts b/start.ts\nindex 1a2b3c4..5d6e7f8 100644\n--- a/start.ts\n+++ b/start.ts\n'
@@ -144,7 +144,7 @@ test('a file from another editor or from git diff is read the same', async () =>
   }
 })
 
-/** What is said of this file, without the folder in front, and the next step. */
+/** Returns the lines of the error for this file, including the suggested fix, with the folder removed. */
 async function saidOf(rule: string, text: string, file = 'wrong.md'): Promise<readonly string[]> {
   const exercise = exerciseOf(rule, { [`hidden/${file}`]: text })
   try {
@@ -171,7 +171,7 @@ test.each([
     /^wrong\.md:8: this change has no heading of its own$/,
   ],
   [
-    'what cannot be a name',
+    'an invalid name',
     entry('No Sync', 'Is wrong.', 'Fails: answers', '- x'),
     /^wrong\.md:1: "No Sync" cannot be/,
   ],
@@ -187,18 +187,18 @@ test.each([
     /^wrong\.md:3: a does not say which check it fails$/,
   ],
   [
-    'what is no check',
+    'an unknown check',
     entry('a', 'Is wrong.', 'Fails: nothing', '- x'),
     /^wrong\.md:3: a names "nothing", which is not a check$/,
   ],
   ['no change', '### a\nIs wrong.\nFails: answers\n', /^wrong\.md:1: a changes nothing$/],
   [
-    'a change that does not fit',
+    'a diff that does not apply',
     entry('a', 'Is wrong.', 'Fails: answers', '- x'),
     /^wrong\.md:5: a does not fit: solution\.ts has no line "x"$/,
   ],
   [
-    'a block that does not end',
+    'an unclosed block',
     `### a\nIs wrong.\nFails: answers\n\`\`\`diff\n- x\n\n${entry('b', 'Is wrong.', 'Fails: answers', '- y')}`,
     /^wrong\.md:4: the diff block of a does not end$/,
     /^wrong\.md:11: b does not fit/,
@@ -213,7 +213,7 @@ test.each([
     entry('silent', 'Is wrong.', 'Fails: answers', '- x'),
     /^wrong\.md:1: two answers are called silent: the other is hidden\/wrong\/silent\.ts/,
   ],
-])('%s is told at its line', async (rule, text, ...says) => {
+])('%s is reported with its line', async (rule, text, ...says) => {
   const said = await saidOf(rule, text)
   for (const one of says) expect(said).toContainEqual(expect.stringMatching(one))
   expect(said[1]).toMatch(/^\w+ \w+/)
@@ -239,7 +239,7 @@ test.each([
     /^remove the line with Fails:, or move the entry to wrong\.md$/,
   ],
   [
-    'a right answer that does not fit',
+    'a right answer whose diff does not apply',
     rightEntry('a', 'Counts.', '- x'),
     /^right\.md:4: a does not fit: solution\.ts has no line "x"$/,
     /^copy the line from the solution/,
@@ -257,7 +257,7 @@ test.each([
     /^right\.md:7: two right answers are called a: the first is at line 1$/,
     /^give one of the two another name$/,
   ],
-])('%s is told at its line', async (rule, text, message, next) => {
+])('%s is reported with its line', async (rule, text, message, next) => {
   expect(await saidOf(rule, text, 'right.md')).toEqual([
     expect.stringMatching(message),
     expect.stringMatching(next),

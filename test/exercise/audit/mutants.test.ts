@@ -1,4 +1,4 @@
-/** Mechanical changes of a solution: which there are, at which line, and how an explanation is bound to one. */
+/** Tests which mutants are generated, their line numbers, and how explanations are matched to them. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -25,8 +25,8 @@ const found = mutantsOf(source)
 const changed = (line: number) =>
   found.filter((mutant) => mutant.line === line).map(({ change, diff }) => [change, diff.split('\n').at(-1)])
 
-describe('a solution is changed', () => {
-  test('in its guards, comparisons, numbers and logic', () => {
+describe('mutation', () => {
+  test('changes guards, comparisons, numbers and logical operators', () => {
     expect(changed(6).sort()).toEqual(
       [
         ['guard always true', '+ if (true) return'],
@@ -41,13 +41,13 @@ describe('a solution is changed', () => {
     )
   })
 
-  test('in an operator whose sides have brackets, and keep them', () => {
+  test('preserves the parentheses around the operands of an operator', () => {
     const lines = mutantsOf('const n = (a ?? 1) * 2 - (b || c)\n').map(({ diff }) => diff.split('\n').at(-1))
     expect(lines).toContain('+ const n = (a ?? 1) * 2 + (b || c)')
     expect(lines).toContain('+ const n = (a ?? 1) * 2 - ((b && c))')
   })
 
-  test('in its effects: each is left out, and neighbours change places', () => {
+  test('drops each effect and swaps adjacent effects', () => {
     expect(changed(7)).toEqual([
       ['swap neighbours', "+ ctx.disk.write('x', body.n)"],
       ['drop a statement', "- ctx.disk.write('x', body.n)"],
@@ -56,21 +56,21 @@ describe('a solution is changed', () => {
     expect(changed(8)).toEqual([['drop a statement', '- ctx.disk.sync()']])
   })
 
-  test('in what it says: a text of a union becomes the next one of it', () => {
+  test('replaces a string in a union with the next member', () => {
     expect(changed(9)).toContainEqual([
       'another constant',
       "+ return ctx.send('tm', { type: 'decision', decision: 'abort' })",
     ])
   })
 
-  test('never in its types, and each change is one', () => {
+  test('never changes types, and produces distinct mutants', () => {
     expect(changed(1)).toEqual([])
     expect(new Set(found.map(({ diff }) => diff)).size).toBe(found.length)
     for (const { text } of found) expect(text).not.toBe(source)
   })
 })
 
-describe('a solution is misread', () => {
+describe('mutations that model a misunderstanding', () => {
   const server = `type Message = { type: 'put'; key: string; value: string | null }
 
 function wait(ctx: Context) {
@@ -117,7 +117,7 @@ export const server = defineNode({
     for (const [i, part] of parts.entries()) expect(found[i]!.join()).toContain(part)
   })
 
-  test('a timer armed anew by each message', () => {
+  test('every message resets a timer', () => {
     expect(after('a timer armed anew by each message')).toEqual([
       ['+ put(state, { from, body }, ctx) {', '+ wait(ctx)'],
     ])
@@ -125,7 +125,7 @@ export const server = defineNode({
 })
 
 describe('an explanation', () => {
-  test('stands under the diff as the audit prints it, which says where and not at which line', () => {
+  test('follows the diff that the audit prints, which names a scope instead of a line number', () => {
     const { diff } = found.find(({ change, line }) => line === 8 && change === 'drop a statement')!
     expect(diff).toBe('@@ node.on.vote\n- ctx.disk.sync()')
     expect(readExplanations(`# Equivalent\n\n\`\`\`diff\n${diff}\n\`\`\`\n\nNobody looks.\n`)).toEqual([
@@ -137,7 +137,7 @@ describe('an explanation', () => {
   })
 })
 
-test('a file that is given, and that the solution leaves as it is, is not changed', async () => {
+test('a file that is identical in the starter is not mutated', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mutate-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const files = { 'start/start.ts': '', 'start/given.ts': source, 'start/other.ts': '' }
@@ -153,7 +153,7 @@ test('a file that is given, and that the solution leaves as it is, is not change
   ])
 })
 
-test('a function that is given, and that the solution leaves as it is, is not changed', () => {
+test('a function that is identical in the starter is not mutated', () => {
   const given = 'function twice(n: number) {\n  return n + n\n}\n'
   const own = 'const thrice = (n: number) => n + n + n\n'
   expect(mutantsOf(given + own, given).map(({ line }) => line)).toEqual(mutantsOf(own).map(() => 4))

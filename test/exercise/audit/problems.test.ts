@@ -1,4 +1,4 @@
-/** What the audit says of reports that would take long to make. */
+/** Tests the audit's messages on synthetic reports that would be slow to produce for real. */
 import { expect, test } from 'vitest'
 import { wrongProblems } from '../../../src/exercise/audit/problems.ts'
 import { explainEnding } from '../../../src/exercise/check/explainEnding.ts'
@@ -10,7 +10,7 @@ const reportOf = (ending: Parameters<typeof explainEnding>[0]) =>
     checks: [{ name: 'counts', ...explainEnding(ending, 'a.ts:1:1') }],
   }) as unknown as CheckReport
 
-test('a wrong answer that only the clock stops is a problem: a quick machine may end it otherwise', () => {
+test('a wrong answer that fails only by timeout is reported, since a faster machine may differ', () => {
   const slow = reportOf({ kind: 'overtime', label: '', ms: 15_000 })
   expect(wrongProblems('slow', 'counts', slow)).toEqual([
     'slow: only the clock stops "counts", and a quick machine may end it otherwise: allow fewer steps (maxSteps), worlds or runs',

@@ -1,4 +1,4 @@
-/** Messages from a fork: the host reads what our own code sends, and drops anything else. */
+/** Tests that the host accepts valid messages from a fork and drops all others. */
 import { describe, expect, test } from 'vitest'
 import { readCheckMessage } from '../../../src/exercise/check/readCheckMessage.ts'
 import { readServeMessage } from '../../../src/exercise/check/serveMessages.ts'
@@ -8,12 +8,12 @@ import { protocols } from '../../../src/protocols/index.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
 import { makeModel, requestBody } from '../../../src/world/protocol.ts'
 
-/** The channel carries lines of JSON. */
+/** Round-trips a value through JSON, as the channel does. */
 const sent = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
 const modelOf = (name: string) => makeModel(protocols.find((protocol) => protocol.name === name)!)
 
-describe('a story', () => {
-  test.each(['two-phase-commit', 'abd', 'saga'])('of %s, with faults, is read as it was sent', (name) => {
+describe('a trace', () => {
+  test.each(['two-phase-commit', 'abd', 'saga'])('of %s with faults is received unchanged', (name) => {
     const model = modelOf(name)
     const [to] = model.cluster.names
     const requests = Object.keys(model.protocol.requests!).map((type, i) => {
@@ -38,7 +38,7 @@ describe('a story', () => {
   })
 })
 
-test('a step of a served node is read as it was sent, and dropped if an effect has a wrong field', () => {
+test('a step of a served node is received unchanged, or dropped if an effect is invalid', () => {
   const node = new ServedNode(modelOf('two-phase-commit'), 'tm')
   node.start('first', { keys: {}, logs: {} }, 0, 1)
   const body = requestBody(node.model.protocol, 'begin', {})

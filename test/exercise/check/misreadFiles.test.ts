@@ -1,4 +1,4 @@
-/** What people and their tools write instead of an answer: each is named in one sentence, at its line. */
+/** Tests that common mistakes in an answer file are reported in one sentence with their line. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -8,7 +8,7 @@ const answers = new CheckedAnswers('02-vector-clock')
 const { exercise, checker } = answers
 const solution = readFileSync(join(exercise.folder, 'hidden', 'solution.ts'), 'utf8')
 
-/** The solution with a change. Throws if the solution does not have the text. */
+/** Returns the solution with `from` replaced by `to`. Throws if `from` doesn't occur. */
 function changed(from: string, to: string): string {
   if (!solution.includes(from)) throw new Error(`the solution has no ${from}`)
   return solution.replace(from, to)
@@ -17,9 +17,9 @@ function changed(from: string, to: string): string {
 test.each([
   { what: 'the fences alone', source: `\`\`\`typescript\n${solution}\`\`\`\n`, line: 1 },
   { what: 'text around them', source: `Here is the solution:\n\n\`\`\`ts\n${solution}\`\`\`\nBye!`, line: 3 },
-  // Between two fences this is one long template text, which compiles.
+  // The compiler parses fenced code as a template literal, so it would accept this.
   { what: 'code without a template', source: '```\nexport const process = 1\n```\n', line: 1 },
-])('a Markdown fence is named at its line: $what', { tags: 'full' }, async ({ source, line }) => {
+])('a Markdown fence is reported with its line: $what', { tags: 'full' }, async ({ source, line }) => {
   const { problem } = await answers.check(source)
   expect(problem).toEqual({
     message: 'this line is a Markdown fence and not code',
@@ -28,7 +28,7 @@ test.each([
   })
 })
 
-test('a fence in a comment is a comment', async () => {
+test('a fence inside a comment is allowed', async () => {
   expect((await answers.check(`/**\n\`\`\`ts\nconst a = 1\n\`\`\`\n*/\n${solution}`)).verdict).toBe('passed')
 })
 
@@ -72,7 +72,7 @@ test('an answer may use require and exports', async () => {
   expect((await answers.check(source)).verdict).toBe('passed')
 })
 
-test('an answer in start.js is named if start.ts has not been changed', async () => {
+test('an answer in start.js is reported if start.ts is unchanged', async () => {
   const folder = new AnswerFolder()
   folder.write('start.js', solution)
   const start = folder.write('start.ts', readFileSync(join(exercise.folder, 'start.ts'), 'utf8'))
@@ -87,7 +87,7 @@ test('an answer in start.js is named if start.ts has not been changed', async ()
   folder.remove()
 })
 
-test('messages without end are named before what they hide, and no other check runs', async () => {
+test('a message loop is reported instead of the failure that it causes, and later checks are skipped', async () => {
   const again = 'post(state, { from, body: { text, stamp } }, ctx) {'
   const { checks } = await answers.check(
     changed(again, `${again}\n      ctx.broadcast({ type: 'post', text, stamp })`),
@@ -101,7 +101,7 @@ test('messages without end are named before what they hide, and no other check r
   expect(checks.slice(at + 1).every(({ verdict }) => verdict === 'skipped')).toBe(true)
 })
 
-test('a state that is too large ends the checks, and its handler is named', { tags: 'full' }, async () => {
+test('an oversized state stops the checks, and the report names the handler', { tags: 'full' }, async () => {
   const write = 'write(state, { body: { text } }, ctx) {'
   const fill = 'for (let i = 0; i < 300_000; i++) state.stamps.set(text + i, {})'
   const report = await answers.check(changed(write, `${write}\n      ${fill}`))

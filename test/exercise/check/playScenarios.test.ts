@@ -1,4 +1,4 @@
-/** The learner's own scenarios run after the checks, within the same limits, and give no points. */
+/** Tests that the learner's scenarios run after the checks, within the same limits, and earn no points. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, expect, test } from 'vitest'
@@ -11,7 +11,7 @@ import { AnswerFolder } from '../answers.ts'
 
 const TWO_PHASE_COMMIT = join(packageRoot(), 'exercises', '09-two-phase-commit')
 
-// Inside the clone, so that the checks find Vitest: the cluster of an exercise, and one check that takes no time.
+// An exercise with a real cluster and one trivial check, inside the clone so that it can resolve Vitest.
 const course = mkdtempSync(join(packageRoot(), '.build', 'scenarios-'))
 afterAll(() => rmSync(course, { recursive: true, force: true }))
 
@@ -44,7 +44,7 @@ afterEach(() => own.remove())
 
 const BEGUN = 'cluster two-phase-commit tm rm1 rm2\nrequest ann tm begin tx=t1\n'
 const solution = readFileSync(join(TWO_PHASE_COMMIT, 'hidden', 'solution.ts'), 'utf8')
-/** The solution with more code at the top of its handler for `prepare`. */
+/** Returns the solution with `line` inserted at the top of its `prepare` handler. */
 const preparing = (line: string) => solution.replace(/prepare\(state.*\{\n/, `$&${line}\n`)
 
 function played(): Promise<CheckReport> {
@@ -54,7 +54,7 @@ function played(): Promise<CheckReport> {
 const short = ({ file, verdict, held, line, column, happened }: ScenarioResult) =>
   `${[file, line, column].filter((part) => part !== null).join(':')} ${verdict} ${held}${happened === null ? '' : ` ${happened}`}`
 
-test('a result says at which line a scenario fails or is not valid, and gives no points', async () => {
+test('a scenario result reports the failing or invalid line and earns no points', async () => {
   own.write('start.ts', solution)
   own.write(
     'a-holds.scenario',
@@ -88,11 +88,11 @@ test('a result says at which line a scenario fails or is not valid, and gives no
   expect(viewText(fails!.trace!.picture)).toContain('begin')
   expect(fails!.trace!.steps).toBe(2)
   expect(typo!.suggestion).toBe('deliver')
-  // Its token would be played on the reference of that name.
+  // The token is removed because it would replay on the reference protocol of the same name.
   expect(search!.printed.map((view) => (view.kind === 'verdict' ? view.token : 'none'))).toEqual([null])
 })
 
-test('an error comes with its place and the story up to it, and a logged line with its step', async () => {
+test('an error is reported with its location and trace, and a log line with its step', async () => {
   own.write(
     'start.ts',
     preparing("      console.log('asked for', tx)\n      if (tx === 't2') throw new Error('boom')"),
@@ -107,7 +107,7 @@ test('an error comes with its place and the story up to it, and a logged line wi
   expect(threw!.trace!.steps).toBe(3)
 })
 
-test('every scenario reports a file that throws while it loads, or lacks an export', async () => {
+test('every scenario reports an answer that throws while loading or lacks an export', async () => {
   own.write('start.ts', "throw new Error('not yet')\n")
   own.write('one.scenario', BEGUN)
   const [one] = (await played()).scenarios
@@ -119,7 +119,7 @@ test('every scenario reports a file that throws while it loads, or lacks an expo
   })
 })
 
-test('an answer that loops, or keeps the process busy, ends its scenario and no other', async () => {
+test('an answer that loops or hangs aborts only the current scenario', async () => {
   own.write(
     'start.ts',
     preparing(`      if (tx === 'loop') for (;;) {}
@@ -143,7 +143,7 @@ test('an answer that loops, or keeps the process busy, ends its scenario and no 
   expect(good).toMatchObject({ verdict: 'passed', held: 1 })
 })
 
-test('scenarios are played also where a check has ended the process', { tags: 'full' }, async () => {
+test('scenarios still run after a check has killed the fork', { tags: 'full' }, async () => {
   own.write('start.ts', preparing('      for (;;) {}'))
   own.write('one.scenario', `${BEGUN}expect no sent prepare\n`)
   const { scenarios, verdict } = await played()
@@ -151,7 +151,7 @@ test('scenarios are played also where a check has ended the process', { tags: 'f
   expect(scenarios.map(short)).toEqual(['one.scenario passed 1'])
 })
 
-test('a walk through a scenario has every state up to the line at which it stops', async () => {
+test('stepping through a scenario yields every state up to the line at which it stops', async () => {
   own.write('start.ts', preparing("      if (tx === 't2') throw new Error('boom')"))
   const file = join(own.folder, 'start.ts')
   const walk = (text: string) => checker.walk(file, { name: 'x.scenario', text })

@@ -1,4 +1,4 @@
-/** Answers that share a fork: no answer changes the result of the next one. */
+/** Tests that an answer in a shared fork doesn't affect the result of the next one. */
 import { afterAll, expect, test } from 'vitest'
 import { Checker } from '../../../src/exercise/check/checker.ts'
 import { SharedChecker } from '../../../src/exercise/check/sharedChecker.ts'
@@ -18,13 +18,13 @@ afterAll(async () => {
 
 const toTheFirst = { types: false, stopAtFirst: true }
 
-/** Leaves out the checks after the first failure, because they depend on when the fork was stopped. */
+/** Omits the checks after the first failure, because they depend on when the fork was stopped. */
 function upToTheFirst({ verdict, problem, checks }: CheckReport) {
   const last = checks.findIndex((check) => check.verdict !== 'passed')
   return { verdict, problem, checks: last < 0 ? checks : checks.slice(0, last + 1) }
 }
 
-test('an answer that ends the shared fork gets the same report as alone, and so does the next one', {
+test('an answer that kills the shared fork, and the one after it, get the same reports as in isolation', {
   tags: 'full',
   timeout: 120_000,
 }, async () => {

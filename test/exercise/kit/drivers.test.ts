@@ -1,4 +1,4 @@
-/** A deep check searches further than the budgets of the check, and says how far it got. */
+/** Tests that a deep check searches beyond the declared budgets and reports its bound. */
 import { afterEach, expect, test } from 'vitest'
 import { boundText } from '../../../src/base/verdict.ts'
 import { DEFAULT_REQUEST } from '../../../src/exercise/kit/checkMessages.ts'
@@ -17,7 +17,7 @@ const noAnswer = () => {
   throw new Error('this test has no answer')
 }
 
-/** The bounds that a check would report. */
+/** Returns the bounds that a check would report. */
 function bounds(deep: boolean, options: Parameters<typeof exploreFrom>[1]): readonly string[] {
   const checkRun = new CheckRun()
   checkRun.assign({
@@ -35,7 +35,7 @@ function bounds(deep: boolean, options: Parameters<typeof exploreFrom>[1]): read
   ]
 }
 
-test('a deep check allows one more of everything that the budgets name', () => {
+test('a deep check increases every budget by one', () => {
   const budgets = { timeouts: 1 }
   expect(bounds(false, { budgets })).toEqual([expect.stringMatching(/; 1 timeout$/)])
   expect(bounds(true, { budgets })).toEqual([
@@ -44,6 +44,6 @@ test('a deep check allows one more of everything that the budgets name', () => {
   ])
 })
 
-test('there is no second search if the budgets name nothing', () => {
+test('there is no second search without budgets', () => {
   expect(bounds(true, {})).toEqual(bounds(false, {}))
 })

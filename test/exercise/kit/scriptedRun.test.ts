@@ -1,4 +1,4 @@
-/** ScriptedRun: a node loses power in the middle of a handler, and an answer may read its clock. */
+/** Tests crashes partway through a handler and searches on answers that read their clock. */
 import { expect, test } from 'vitest'
 import { exploreFrom } from '../../../src/exercise/kit/drivers.ts'
 import { byHand } from '../../../src/exercise/kit/scriptedRun.ts'
@@ -44,7 +44,7 @@ const model = makeModel(
   }),
 )
 
-test('a node loses power after a given number of effects, or after the last one', () => {
+test('a node crashes after a given number of effects, or after the last one', () => {
   const after = (effects: number) => {
     const run = byHand(model).request('n1', { type: 'write' }).crashDuring({ type: 'write' }, effects)
     return [
@@ -63,7 +63,7 @@ test('a node loses power after a given number of effects, or after the last one'
   expect(() => byHand(model).crashDuring({ type: 'write' }, 0)).toThrow(/no write was in flight/)
 })
 
-test('a search lets time pass for an answer that reads its clock, and its story can be replayed', () => {
+test('a search advances time for an answer that reads its clock, and its trace can be replayed', () => {
   const run = byHand(model).request('n1', { type: 'read' })
   const { verdicts } = exploreFrom(run, { budgets: { timeouts: 1 } })
   const [verdict] = verdicts

@@ -1,4 +1,4 @@
-/** The story of a failed check: the disk at a crash, the lines that the answer logged, and a replay on another answer. */
+/** Tests the trace of a failed check, including disk annotations, log lines and replay on another answer. */
 import { readFileSync } from 'node:fs'
 import { beforeAll, expect, test } from 'vitest'
 import { sightSections } from '../../../src/draw/inspectView.ts'
@@ -12,7 +12,7 @@ const answers = new CheckedAnswers('09-two-phase-commit')
 const { exercise, checker } = answers
 const hidden = `${exercise.folder}/hidden`
 let failed: CheckResult
-/** An answer that sends its vote before it is on disk. */
+/** An answer that sends its vote before writing it to disk. */
 let early: string
 
 beforeAll(async () => {
@@ -24,13 +24,13 @@ async function failureOf(file: string): Promise<CheckResult> {
   return firstFailure(await checker.check(file, { types: false, stopAtFirst: true }))
 }
 
-test('says what was not on the disk at the crash, and what was there after the restart', () => {
+test('shows the writes lost in a crash and the disk contents after the restart', () => {
   const picture = viewText(failed.trace!.picture, { width: 80 })
   expect(picture).toContain('not on the disk of rm2: phase t1=prepared')
   expect(picture).toContain('on the disk of rm2: nothing')
 })
 
-test('its token names its check', () => {
+test('has a token that names its check', () => {
   const { program } = storyOf(failed.trace!.token)
   expect(checkOf(program)).toEqual({
     exercise: exercise.id,
@@ -38,7 +38,7 @@ test('its token names its check', () => {
   })
 })
 
-test('is replayed on the same answer to its end, with the state at each step', async () => {
+test('replays to completion on the same answer, with the state at each step', async () => {
   const told = await checker.retell(early, failed.trace!.token)
   if (told.kind !== 'walked') return expect.unreachable(told.problem.message)
   expect(told.walked.stopped).toBeNull()
@@ -50,7 +50,7 @@ test('is replayed on the same answer to its end, with the state at each step', a
   expect(viewText(nodes.view, { width: 80 })).toMatch(/~ .*t1.*abort/)
 })
 
-test('stops on an answer that forces the vote first, and says at which step', async () => {
+test('stops on an answer that syncs its vote first, and reports the step', async () => {
   const told = await checker.retell(`${hidden}/solution.ts`, failed.trace!.token)
   if (told.kind !== 'walked') return expect.unreachable(told.problem.message)
   expect(told.walked.stopped).toBe(
@@ -58,7 +58,7 @@ test('stops on an answer that forces the vote first, and says at which step', as
   )
 })
 
-test('runs to its end on an answer with more state, and says that the answer has changed', {
+test('replays to completion on an answer with extra state, and reports that the answer has changed', {
   tags: 'full',
 }, async () => {
   const text = readFileSync(early, 'utf8')
@@ -71,7 +71,9 @@ test('runs to its end on an answer with more state, and says that the answer has
   })
 })
 
-test('the story of a random run finds its model by names and parameters', { tags: 'full' }, async () => {
+test('the trace of a random run is matched to its model by node names and parameters', {
+  tags: 'full',
+}, async () => {
   const file = await answers.writeKnown(exercise, 'waits-for-ever')
   const { checks } = await checker.check(file, { types: false })
   const chaos = checks.find((check) => check.rung === 3 && check.trace !== null)!
@@ -79,7 +81,7 @@ test('the story of a random run finds its model by names and parameters', { tags
   expect(told).toMatchObject({ kind: 'walked', walked: { stopped: null } })
 })
 
-test('an answer that does not compile gives a problem with its place', { tags: 'full' }, async () => {
+test('a compile error is reported with its location', { tags: 'full' }, async () => {
   const told = await checker.retell(answers.write('broken.ts', 'export const = 1\n'), failed.trace!.token)
   expect(told).toMatchObject({ kind: 'problem', problem: { place: 'broken.ts:1:14' } })
 })
