@@ -1,27 +1,39 @@
-/** The reference solution of an exercise: its files, its text, and copies of it with changes. */
-import { cpSync, writeFileSync } from 'node:fs'
+/** Reads an exercise's reference solution and makes modified copies of it. */
+import { cpSync, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '../base/decodeText.ts'
 import { readCourseFile } from '../courseFiles.ts'
-import { type AnswerFile, answerFiles } from './answerFiles.ts'
+import { type AnswerFile, answerFiles, entryFirst, startFiles } from './answerFiles.ts'
 import type { Exercise } from './exercise.ts'
 
 export interface SourceFile {
-  /** `solution.ts`, or `start.ts` and others where the solution is a folder. */
+  /** `solution.ts` for a single-file solution, or a name such as `start.ts` if the solution is a folder. */
   readonly name: string
   readonly text: string
 }
 
-/** `hidden/solution.ts` alone, or all files in `hidden/solution/`, `start.ts` first. */
+/** Lists the solution's own and inherited files, with the entry file first. */
 export function solutionFiles({ folder }: Pick<Exercise, 'folder'>): readonly AnswerFile[] {
-  return answerFiles(join(folder, 'hidden'), 'solution')
+  return entryFirst([...answerFiles(join(folder, 'hidden'), 'solution'), ...inheritedFiles({ folder })])
+}
+
+/**
+ * Lists the source files in `start/` that `hidden/solution/` lacks. The list is empty unless both the starter
+ * and the solution are folders.
+ */
+export function inheritedFiles({ folder }: Pick<Exercise, 'folder'>): readonly AnswerFile[] {
+  const solution = join(folder, 'hidden', 'solution')
+  if (!existsSync(solution) || !existsSync(join(folder, 'start'))) return []
+  return startFiles({ folder }).filter(
+    ({ name }) => /\.[cm]?[jt]s$/.test(name) && !existsSync(join(solution, name)),
+  )
 }
 
 export function readSolution(exercise: Pick<Exercise, 'folder'>): readonly SourceFile[] {
   return solutionFiles(exercise).map(({ name, path }) => ({ name, text: decodeText(readCourseFile(path)) }))
 }
 
-/** The text of the solution. If there are several files, each follows a comment with its name. */
+/** Returns the solution's source. If there are several files, each is preceded by a comment with its name. */
 export function solutionText(exercise: Exercise): string {
   const files = readSolution(exercise)
   if (files.length === 1) return files[0]!.text
@@ -29,8 +41,8 @@ export function solutionText(exercise: Exercise): string {
 }
 
 /**
- * Copies the solution and the code beside it to the folder `copy`, replaces these files in it, and returns the path of the
- * file to check.
+ * Copies the solution, its inherited files and the other code in `hidden/` to the folder `copy`, then
+ * overwrites the given `files`. Returns the path of the copy's entry file.
  */
 export function copySolution(
   { folder }: Pick<Exercise, 'folder'>,
@@ -41,6 +53,8 @@ export function copySolution(
   const isOther = (path: string): boolean =>
     path.endsWith('.md') || ['wrong', 'right'].some((name) => path === join(hidden, name))
   cpSync(hidden, join(copy, 'hidden'), { recursive: true, filter: (path) => !isOther(path) })
+  for (const { name, path } of inheritedFiles({ folder }))
+    writeFileSync(join(copy, 'hidden', 'solution', name), readCourseFile(path))
   const copied = solutionFiles({ folder: copy })
   for (const { name, text } of files) writeFileSync(copied.find((file) => file.name === name)!.path, text)
   return copied[0]!.path
