@@ -23,6 +23,16 @@ const rules: BreakerRules = {
   isFailure: () => true,
 }
 
+type Config = {
+  readonly calls: number
+  readonly percent: number
+  readonly probes: number
+  readonly waitMs: number
+  readonly patienceMs: number
+  readonly pages: number
+  readonly refreshMs: number
+}
+
 type ToShop =
   | { readonly type: 'checkout'; readonly order: string }
   | { readonly type: 'suggest'; readonly order: string }
@@ -48,19 +58,19 @@ interface State {
 
 function shop(rule: BreakerRules) {
   /** Asks for suggestions, or answers without them if the breaker says so. */
-  function ask(state: State, order: string, client: Client | null, ctx: Context): void {
-    const { calls = 0, probes, patienceMs } = ctx.config
-    if (!rule.mayAsk(state.breaker, state.probesSent, Number(probes)))
+  function ask(state: State, order: string, client: Client | null, ctx: Context<Config>): void {
+    const { calls, probes, patienceMs } = ctx.config
+    if (!rule.mayAsk(state.breaker, state.probesSent, probes))
       return answer(order, client, 'without suggestions', ctx)
-    if (state.breaker === 'half-open') state.probesSent = Math.min(Number(probes), state.probesSent + 1)
+    if (state.breaker === 'half-open') state.probesSent = Math.min(probes, state.probesSent + 1)
     state.calls[order] = { client, isCurrent: true }
-    ctx.arm('patience', Number(patienceMs), order)
+    ctx.arm('patience', patienceMs, order)
     ctx.output({ type: 'asks', order, calls })
     ctx.send(ctx.peers[0]!, { type: 'ask', order })
   }
 
   /** Ends a call, and counts its outcome. Once there are enough outcomes, the breaker may change. */
-  function end(state: State, order: string, isSuccess: boolean, ctx: Context): void {
+  function end(state: State, order: string, isSuccess: boolean, ctx: Context<Config>): void {
     const call = state.calls[order]
     if (call === undefined) return
     delete state.calls[order]
@@ -68,27 +78,27 @@ function shop(rule: BreakerRules) {
     ctx.output({ type: isSuccess ? 'succeeded' : 'failed', order })
     answer(order, call.client, isSuccess ? 'all' : 'without suggestions', ctx)
     if (!rule.counts(call.isCurrent) || !(isSuccess || rule.isFailure(state.breaker))) return
-    const enough = Number(state.breaker === 'closed' ? ctx.config['calls'] : ctx.config['probes'])
+    const enough = state.breaker === 'closed' ? ctx.config.calls : ctx.config.probes
     state.outcomes = [...state.outcomes, isSuccess].slice(-enough)
-    const mode = nextMode(state.breaker, state.outcomes, { enough, percent: Number(ctx.config['percent']) })
+    const mode = nextMode(state.breaker, state.outcomes, { enough, percent: ctx.config.percent })
     if (mode !== null) become(state, mode, ctx)
   }
 
-  function become(state: State, mode: Mode, ctx: Context): void {
+  function become(state: State, mode: Mode, ctx: Context<Config>): void {
     state.breaker = mode
     state.outcomes = []
     state.probesSent = 0
     for (const [order, call] of Object.entries(state.calls))
       state.calls[order] = { ...call, isCurrent: false }
-    if (mode === 'open') ctx.arm('wait', Number(ctx.config['waitMs']))
+    if (mode === 'open') ctx.arm('wait', ctx.config.waitMs)
     else ctx.disarm('wait')
-    ctx.output({ type: mode, probes: ctx.config['probes'] ?? 0 })
+    ctx.output({ type: mode, probes: ctx.config.probes })
   }
 
-  return defineNode<State, ToShop>({
+  return defineNode<State, ToShop, Config>({
     start(ctx) {
       if (ctx.boot === 'restart') ctx.output({ type: 'new breaker' })
-      for (let page = 1; page <= Number(ctx.config['pages']); page++) refreshLater(`page ${page}`, ctx)
+      for (let page = 1; page <= ctx.config.pages; page++) refreshLater(`page ${page}`, ctx)
       return { breaker: 'closed', outcomes: [], probesSent: 0, calls: {} }
     },
     on: {
@@ -106,13 +116,13 @@ function shop(rule: BreakerRules) {
   })
 }
 
-function answer(order: string, client: Client | null, harvest: string, ctx: Context): void {
+function answer(order: string, client: Client | null, harvest: string, ctx: Context<Config>): void {
   if (client === null) ctx.output({ type: 'shows', page: order, harvest })
   else ctx.reply(client, { type: 'checkout_ok', order, harvest })
 }
 
-function refreshLater(page: string, ctx: Context): void {
-  ctx.arm('refresh', Number(ctx.config['refreshMs']), page)
+function refreshLater(page: string, ctx: Context<Config>): void {
+  ctx.arm('refresh', ctx.config.refreshMs, page)
 }
 
 const advice = defineNode<object, { readonly type: 'ask'; readonly order: string }>({

@@ -12,6 +12,8 @@ const rules = {
   late: (act: { answerWithout(): void; wait(): void }): void => act.answerWithout(),
 }
 
+type Config = { readonly patienceMs: number; readonly needed: readonly string[] }
+
 type ToShop =
   | { readonly type: 'checkout'; readonly order: string }
   | { readonly type: 'suggest'; readonly order: string }
@@ -22,13 +24,13 @@ interface State {
 }
 
 const shop = (rule: typeof rules) =>
-  defineNode<State, ToShop>({
+  defineNode<State, ToShop, Config>({
     start: () => ({ open: {} }),
     on: {
       checkout(state, { from, op, body: { order } }, ctx) {
         state.open[order] = { from, op, missing: ctx.peers }
         ctx.broadcast({ type: 'ask', order })
-        ctx.arm('patience', Number(ctx.config['patienceMs']), order)
+        ctx.arm('patience', ctx.config.patienceMs, order)
       },
       suggest(state, { from, body: { order } }, ctx) {
         const asked = state.open[order]
@@ -45,9 +47,8 @@ const shop = (rule: typeof rules) =>
         const order = String(arg)
         const asked = state.open[order]
         if (asked === undefined) return
-        const wait = () => ctx.arm('patience', Number(ctx.config['patienceMs']), order)
-        const needed = ctx.config['needed'] as readonly string[]
-        if (asked.missing.some((name) => needed.includes(name))) return wait()
+        const wait = () => ctx.arm('patience', ctx.config.patienceMs, order)
+        if (asked.missing.some((name) => ctx.config.needed.includes(name))) return wait()
         rule.late({
           answerWithout() {
             delete state.open[order]

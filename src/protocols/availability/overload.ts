@@ -4,7 +4,7 @@ import { type Mode, nextMode } from './breakerState.ts'
 type Limit = number | 'none'
 
 /** What an operator can change while the service runs. */
-export interface Habits {
+export type Habits = {
   /** How often a caller asks at most, the first time included. */
   readonly attempts: number
   /** How many retries there may be for each call, on average. */
@@ -18,7 +18,7 @@ export interface Habits {
   readonly skips: 'nothing' | 'hopeless'
 }
 
-export interface Load {
+export type Load = {
   readonly callsPerSecond: number
   readonly serviceMs: number
   readonly timeoutMs: number

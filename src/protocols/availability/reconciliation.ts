@@ -35,13 +35,15 @@ const payments = defineNode<
   },
 })
 
+type Config = { readonly nightMs: number }
+
 type ToStock =
   | { readonly type: 'ship'; readonly order: string }
   | { readonly type: 'all paid'; readonly orders: readonly string[] }
 
 function stock(rule: typeof rules) {
-  const tonight = (ctx: Context) => ctx.arm('night', Number(ctx.config['nightMs']))
-  return defineNode<{ errors: string[] }, ToStock>({
+  const tonight = (ctx: Context<Config>) => ctx.arm('night', ctx.config.nightMs)
+  return defineNode<{ errors: string[] }, ToStock, Config>({
     start(ctx) {
       // It may have lost power before it could say so.
       for (const order of ctx.disk.keys()) ctx.output({ type: 'shipped', order })

@@ -8,6 +8,8 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { answered } from '../shared/clients.ts'
 import { type Habits, IDLE, type Load, type Overload, playSecond, type Second } from './overload.ts'
 
+type Config = Habits & Load
+
 interface State {
   habits: Habits
   now: Overload
@@ -19,9 +21,9 @@ interface State {
 /** A change of some habits; null leaves one as it is. */
 type Change = { readonly type: 'change' } & { readonly [name in keyof Habits]: Habits[name] | null }
 
-const service = defineNode<State, Change>({
+const service = defineNode<State, Change, Config>({
   start(ctx) {
-    const { attempts, budget, breaker, limit, queue, skips } = ctx.config as unknown as Habits
+    const { attempts, budget, breaker, limit, queue, skips } = ctx.config
     ctx.arm('second', 1000)
     return {
       habits: { attempts, budget, breaker, limit, queue, skips },
@@ -43,7 +45,7 @@ const service = defineNode<State, Change>({
   },
   timers: {
     second(state, ctx) {
-      const load = ctx.config as unknown as Load
+      const load = ctx.config
       const fromMs = state.startedMs + 1000 * state.seconds.length
       const second = playSecond(state.now, fromMs * 1000, load, state.habits)
       state.seconds.push(second)
@@ -52,6 +54,7 @@ const service = defineNode<State, Change>({
       ctx.arm('second', 1000)
     },
   },
+  view: ({ seconds, now }) => ({ ...seconds.at(-1), queue: now.vain + now.waiting.length - now.taken }),
 })
 
 /** What is wrong with these habits, or null. */
@@ -158,7 +161,7 @@ export const retryStorm = defineProtocol({
     skips: { default: 'nothing', says: 'hopeless: the service skips what it cannot finish in time' },
   },
   assign(names, config) {
-    const problem = problemIn(config as unknown as Habits) ?? problemWith(config as unknown as Load)
+    const problem = problemIn(config as Config) ?? problemWith(config as Config)
     if (problem !== null) throw new RangeError(problem)
     return Object.fromEntries(names.map((name) => [name, { role: 'service', peers: [], config }]))
   },
@@ -170,9 +173,5 @@ export const retryStorm = defineProtocol({
     },
   },
   properties: [answered, recovers, staysDown],
-  view(state) {
-    const { seconds, now } = state as unknown as State
-    return { ...(seconds.at(-1) ?? {}), queue: now.vain + now.waiting.length - now.taken }
-  },
   label: (body) => (body.type === 'second' ? '' : body.type),
 })

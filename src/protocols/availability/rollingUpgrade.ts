@@ -24,13 +24,15 @@ const OLD: typeof rules = {
   reads: ({ cents }) => (cents === undefined ? null : euros(cents)),
 }
 
+type Config = { readonly version: 'old' | 'new' }
+
 type Show = { readonly type: 'show' }
 type Ask = { readonly type: 'ask' }
 
 /** A server that knows half of the prices, and asks the other server for the rest. */
 function server(rule: typeof rules) {
-  const versionOf = (ctx: Context) => (ctx.config['version'] === 'old' ? OLD : rule)
-  return defineNode<{ waiting: Message<Show>[] }, Show | Ask | Price>({
+  const versionOf = (ctx: Context<Config>) => (ctx.config.version === 'old' ? OLD : rule)
+  return defineNode<{ waiting: Message<Show>[] }, Show | Ask | Price, Config>({
     start: () => ({ waiting: [] }),
     on: {
       show(state, message, ctx) {

@@ -15,6 +15,8 @@ const rules = {
 type Ask = { readonly type: 'login' | 'show' }
 type Served = { readonly type: 'served'; readonly user: string; readonly isKnown: boolean }
 
+type BalancerConfig = { readonly patienceMs: number }
+
 interface Users {
   /** The copy of each user, as its place in the list of all copies. */
   copyOf: { [user: string]: number }
@@ -22,7 +24,11 @@ interface Users {
   open: { [user: string]: { readonly message: Message<Ask>; readonly asked: number } }
 }
 
-const balancer = defineNode<Users, { readonly type: 'login' } | { readonly type: 'show' } | Served>({
+const balancer = defineNode<
+  Users,
+  { readonly type: 'login' } | { readonly type: 'show' } | Served,
+  BalancerConfig
+>({
   start: () => ({ copyOf: {}, open: {} }),
   on: { login: begin, show: begin, served: end },
   timers: {
@@ -34,7 +40,7 @@ const balancer = defineNode<Users, { readonly type: 'login' } | { readonly type:
   },
 })
 
-function begin(state: Users, message: Message<Ask>, ctx: Context): void {
+function begin(state: Users, message: Message<Ask>, ctx: Context<BalancerConfig>): void {
   const user = message.from
   state.copyOf[user] ??= Object.keys(state.copyOf).length % ctx.peers.length
   state.open[user] = { message, asked: 0 }
@@ -42,14 +48,14 @@ function begin(state: Users, message: Message<Ask>, ctx: Context): void {
 }
 
 /** Passes the request to the copy of this user. Once all copies have been asked, one of them will answer. */
-function pass(state: Users, user: string, ctx: Context): void {
+function pass(state: Users, user: string, ctx: Context<BalancerConfig>): void {
   const { message, asked } = state.open[user]!
   state.open[user] = { message, asked: asked + 1 }
   ctx.send(ctx.peers[state.copyOf[user]!]!, { type: 'serve', user, asks: message.body.type })
-  if (asked + 1 < ctx.peers.length) ctx.arm('patience', Number(ctx.config['patienceMs']), user)
+  if (asked + 1 < ctx.peers.length) ctx.arm('patience', ctx.config.patienceMs, user)
 }
 
-function end(state: Users, { body: { user, isKnown } }: Message<Served>, ctx: Context): void {
+function end(state: Users, { body: { user, isKnown } }: Message<Served>, ctx: Context<BalancerConfig>): void {
   const request = state.open[user]
   if (request === undefined) return
   delete state.open[user]
@@ -62,12 +68,12 @@ type ToCopy =
   | { readonly type: 'found'; readonly user: string; readonly isKnown: boolean }
 
 const copy = (rule: typeof rules) =>
-  defineNode<{ users: string[] }, ToCopy>({
+  defineNode<{ users: string[] }, ToCopy, { readonly store: string }>({
     start: () => ({ users: [] }),
     on: {
       serve(state, { from, body: { user, asks } }, ctx) {
         if (rule.place() === 'store')
-          return ctx.send(String(ctx.config['store']), { type: asks === 'login' ? 'keep' : 'find', user })
+          return ctx.send(ctx.config.store, { type: asks === 'login' ? 'keep' : 'find', user })
         if (asks === 'login' && !state.users.includes(user)) state.users = [...state.users, user].sort()
         ctx.send(from, { type: 'served', user, isKnown: state.users.includes(user) })
       },

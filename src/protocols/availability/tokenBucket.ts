@@ -27,21 +27,23 @@ const rules = {
 
 const REFUSAL = { type: 'error', code: 11, text: 'too many calls' }
 
+type Config = { readonly burst: number; readonly everyMs: number }
+
 interface State {
   contentMs: number
   lastMs: number
 }
 
 const limiter = (rule: typeof rules) =>
-  defineNode<State, { readonly type: 'call' }>({
+  defineNode<State, { readonly type: 'call' }, Config>({
     start: (ctx) => ({
-      contentMs: Number(ctx.config['burst']) * Number(ctx.config['everyMs']),
+      contentMs: ctx.config.burst * ctx.config.everyMs,
       lastMs: ctx.now(),
     }),
     on: {
       call(state, message, ctx) {
-        const everyMs = Number(ctx.config['everyMs'])
-        const fullMs = everyMs * Number(ctx.config['burst'])
+        const { burst, everyMs } = ctx.config
+        const fullMs = everyMs * burst
         const nowMs = ctx.now()
         const contentMs = rule.refill({ ...state, fullMs, everyMs, nowMs })
         const isAdmitted = contentMs >= everyMs

@@ -82,6 +82,7 @@ function server(rule: typeof rules) {
       },
       write: (state, { body: { copy } }, ctx) => keep(state, copy, ctx),
     },
+    view: ({ copy }) => ({ holds: copy.value ?? EMPTY_TEXT }),
   })
 }
 
@@ -109,5 +110,4 @@ export const readRepair = defineProtocol({
     if (body.type === 'get_ok') return String(body['value'] ?? EMPTY_TEXT)
     return body.type === 'put' ? `put ${String(body['value'])}` : body.type
   },
-  view: (state) => ({ holds: (state as unknown as State).copy.value ?? EMPTY_TEXT }),
 })

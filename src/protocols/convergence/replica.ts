@@ -45,6 +45,12 @@ export type Gossip<S> = { readonly type: 'state'; readonly state: S; readonly he
 
 type Request = { readonly type: 'put' | 'add' | 'subtract' | 'remove' }
 
+type Config = {
+  readonly gossipMs: number
+  /** Set only for a type with a `collect` function. */
+  readonly collectMs: number
+}
+
 interface Copy<S> {
   state: S
   heard: readonly Update[]
@@ -52,8 +58,8 @@ interface Copy<S> {
   knows: { [peer: string]: S }
 }
 
-export function replica<S>(kind: ReplicatedType<S>, rule: GossipRules) {
-  const update = (copy: Copy<S>, message: Message<Request>, ctx: Context) => {
+export function replica<S extends Json>(kind: ReplicatedType<S>, rule: GossipRules) {
+  const update = (copy: Copy<S>, message: Message<Request>, ctx: Context<Config>) => {
     const { op, from, body } = message
     const id = op === null ? `${from}.0` : `${op.client}.${op.n}`
     if (!copy.heard.some((one) => one.id === id)) {
@@ -66,26 +72,26 @@ export function replica<S>(kind: ReplicatedType<S>, rule: GossipRules) {
     }
     ctx.reply(message, { type: `${body.type}_ok` })
   }
-  const keep = ({ state, heard, knows }: Copy<S>, ctx: Context) => {
+  const keep = ({ state, heard, knows }: Copy<S>, ctx: Context<Config>) => {
     ctx.disk.write('copy', { state, heard, knows })
     ctx.disk.sync()
     show({ state, heard }, ctx)
   }
-  const show = ({ state, heard }: Pick<Copy<S>, 'state' | 'heard'>, ctx: Context) =>
+  const show = ({ state, heard }: Pick<Copy<S>, 'state' | 'heard'>, ctx: Context<Config>) =>
     ctx.output({
       type: 'holds',
       value: kind.shows(state),
       heard,
       ...(kind.notes !== undefined && { notes: kind.notes(state) }),
     })
-  const sendState = ({ state, heard }: Copy<S>, ctx: Context) =>
-    ctx.broadcast({ type: 'state', state, heard } as never)
-  const armTimers = (ctx: Context) => {
-    if (rule.again()) ctx.arm('gossip', Number(ctx.config['gossipMs']))
-    if (kind.collect !== undefined) ctx.arm('collect', Number(ctx.config['collectMs']))
+  const sendState = ({ state, heard }: Copy<S>, ctx: Context<Config>) =>
+    ctx.broadcast({ type: 'state', state, heard })
+  const armTimers = (ctx: Context<Config>) => {
+    if (rule.again()) ctx.arm('gossip', ctx.config.gossipMs)
+    if (kind.collect !== undefined) ctx.arm('collect', ctx.config.collectMs)
   }
 
-  return defineNode<Copy<S>, Gossip<S> | Request | { readonly type: 'get' }>({
+  return defineNode<Copy<S>, Gossip<S> | Request | { readonly type: 'get' }, Config>({
     start(ctx) {
       const copy = ctx.disk.read<Copy<S>>('copy') ?? {
         state: kind.first(ctx),
@@ -97,10 +103,10 @@ export function replica<S>(kind: ReplicatedType<S>, rule: GossipRules) {
       return copy
     },
     on: {
-      put: update as never,
-      add: update as never,
-      subtract: update as never,
-      remove: update as never,
+      put: update,
+      add: update,
+      subtract: update,
+      remove: update,
       get: (copy, message, ctx) => ctx.reply(message, { type: 'get_ok', value: kind.shows(copy.state) }),
       state(copy, { from, body }, ctx) {
         copy.state = kind.merge(copy.state, body.state)
@@ -112,14 +118,15 @@ export function replica<S>(kind: ReplicatedType<S>, rule: GossipRules) {
     timers: {
       gossip(copy, ctx) {
         sendState(copy, ctx)
-        ctx.arm('gossip', Number(ctx.config['gossipMs']))
+        ctx.arm('gossip', ctx.config.gossipMs)
       },
       collect(copy, ctx) {
         copy.state = kind.collect!(copy.state, copy.knows, ctx)
         keep(copy, ctx)
-        ctx.arm('collect', Number(ctx.config['collectMs']))
+        ctx.arm('collect', ctx.config.collectMs)
       },
     },
+    view: (copy) => ({ holds: kind.shows(copy.state) }),
   })
 }
 
@@ -132,7 +139,10 @@ function mergeUpdates(mine: readonly Update[], theirs: readonly Update[]): reado
 const gossipMs: Parameter = { default: 100, says: 'how often a replica sends its state to the others' }
 
 /** The fields that all protocols of replicas share. */
-export function replicas<S>(shows: (state: S) => Json, params: { readonly [name: string]: Parameter } = {}) {
+export function replicas<S extends Json>(
+  shows: (state: S) => Json,
+  params: { readonly [name: string]: Parameter } = {},
+) {
   const words = (value: Json) =>
     Array.isArray(value) ? value.join(' ') || EMPTY_TEXT : String(value ?? EMPTY_TEXT)
   return {
@@ -145,6 +155,5 @@ export function replicas<S>(shows: (state: S) => Json, params: { readonly [name:
       const what = body['element'] ?? body['by'] ?? body['value']
       return what === undefined ? body.type : `${body.type} ${String(what)}`
     },
-    view: (state) => ({ holds: shows((state as unknown as Copy<S>).state) }),
   } satisfies Partial<ProtocolDefinition>
 }

@@ -1,67 +1,64 @@
 /** Flawed rules for replicas that answer at once, and for a shop that depends on another service. */
-import type { RuleOverride } from '../../world/model.ts'
-import type { Stamped } from './lastWriterWins.ts'
-import type { TaggedSet } from './orSet.ts'
+import type { Protocol, RuleOverride } from '../../world/model.ts'
+import { overrideOf } from '../shared/overrideOf.ts'
+import { growingCounter, upAndDownCounter } from './counters.ts'
+import { lastWriterWins } from './lastWriterWins.ts'
+import { orSet } from './orSet.ts'
+import { readRepair } from './readRepair.ts'
+import type { GossipRules } from './replica.ts'
+import { tombstones } from './tombstones.ts'
 
-const of = (
-  protocol: string,
-  rule: string,
-  name: string,
-  says: string,
-  is: RuleOverride['is'],
-): RuleOverride => ({ protocol, rule, name, says, is })
-
-const replicated = ['last-writer-wins', 'g-counter', 'pn-counter', 'or-set', 'tombstones']
-const counters = ['g-counter', 'pn-counter']
+const replicated: readonly Protocol<GossipRules>[] = [
+  lastWriterWins,
+  growingCounter,
+  upAndDownCounter,
+  orSet,
+  tombstones,
+]
+const counters = [growingCounter, upAndDownCounter]
 
 export const flawedReplicas: readonly RuleOverride[] = [
   ...replicated.map((protocol) =>
-    of(protocol, 'again', 'never', 'a replica sends its state only once after each change', () => false),
+    overrideOf(protocol)(
+      'again',
+      'never',
+      'a replica sends its state only once after each change',
+      () => false,
+    ),
   ),
-  of(
-    'last-writer-wins',
+  overrideOf(lastWriterWins)(
     'wins',
     'last-to-arrive',
     'the value that arrives last replaces the own one',
     () => true,
   ),
-  of(
-    'last-writer-wins',
+  overrideOf(lastWriterWins)(
     'wins',
     'first-come',
     'a replica keeps the first value that it gets',
-    (_: Stamped, mine: Stamped) => mine.value === null,
+    (_, mine) => mine.value === null,
   ),
-  of(
-    'last-writer-wins',
+  overrideOf(lastWriterWins)(
     'wins',
     'no-tie-break',
     'each replica keeps its own value if two writes have the same count',
-    (theirs: Stamped, mine: Stamped) => theirs.at > mine.at,
+    (theirs, mine) => theirs.at > mine.at,
   ),
   ...counters.flatMap((protocol) => [
-    of(protocol, 'own', 'shared', 'all replicas change the same number', () => 'all'),
-    of(protocol, 'both', 'sum', 'two counts of the same replica are added', (a: number, b: number) => a + b),
+    overrideOf(protocol)('own', 'shared', 'all replicas change the same number', () => 'all'),
+    overrideOf(protocol)('both', 'sum', 'two counts of the same replica are added', (a, b) => a + b),
   ]),
-  of(
-    'or-set',
-    'tag',
-    'by-value',
-    'all adds of an element have the same tag',
-    (_: string, element: string) => element,
-  ),
-  of(
-    'or-set',
+  overrideOf(orSet)('tag', 'by-value', 'all adds of an element have the same tag', (_, element) => element),
+  overrideOf(orSet)(
     'remove',
     'forget',
     'a remove deletes the tags and leaves no note',
-    ({ added, removed }: TaggedSet, gone: readonly string[]): TaggedSet => ({
+    ({ added, removed }, gone) => ({
       added: Object.fromEntries(Object.entries(added).filter(([tag]) => !gone.includes(tag))),
       removed,
     }),
   ),
-  of('tombstones', 'mayGo', 'by-age', 'tombstones are removed after some time', () => true),
-  of('tombstones', 'mayGo', 'never', 'tombstones stay for ever', () => false),
-  of('read-repair', 'behind', 'answer-only', 'a read does not repair old copies', () => {}),
-  of('fallback', 'late', 'wait', 'the shop waits for the suggestions', (act: { wait(): void }) => act.wait()),
+  overrideOf(tombstones)('mayGo', 'by-age', 'tombstones are removed after some time', () => true),
+  overrideOf(tombstones)('mayGo', 'never', 'tombstones stay for ever', () => false),
+  overrideOf(readRepair)('behind', 'answer-only', 'a read does not repair old copies', () => {}),
 ]

@@ -23,7 +23,7 @@ const valueText = (value: Json): string =>
 const follow = (fold: Fold, seen: Parameters<AnyProperty['see']>[1]): Fold => {
   if (seen.kind !== 'output' || seen.body.type !== 'holds') return fold
   const { value = null, heard } = seen.body
-  return { ...fold, [seen.node]: { value, heard: heard as unknown as readonly Update[] } }
+  return { ...fold, [seen.node]: { value, heard: heard as readonly Update[] } }
 }
 
 const ids = (heard: readonly Update[]) => heard.map((one) => one.id).join(' ')

@@ -8,7 +8,7 @@ import { defineProtocol } from '../../world/protocol.ts'
  * The input of one epidemic. At first one site knows the update. In each round every site contacts one other site, and sends
  * what it knew when the round began.
  */
-export interface EpidemicInput {
+export type EpidemicInput = {
   readonly n: number
   readonly way: 'push' | 'pull' | 'push-pull'
   /** `random`: any other site. `neighbour`: one of the two next to it on a ring. `neighbours`: both of these. */
@@ -156,12 +156,14 @@ function stopTelling(
   }
 }
 
+type Config = EpidemicInput & { readonly runs: number; readonly diceSeed: number }
+
 interface Runs {
   epidemics: Epidemic[]
 }
 
 /** Runs one epidemic after the other. The parameter `diceSeed` seeds them, because `ctx.pick` would make thousands of choices. */
-const crowd = defineNode<Runs, never>({
+const crowd = defineNode<Runs, never, Config>({
   start(ctx) {
     mustBeEpidemic(ctx.config)
     ctx.arm('run', 1)
@@ -170,20 +172,18 @@ const crowd = defineNode<Runs, never>({
   on: {},
   timers: {
     run(state, ctx) {
-      const input = ctx.config as unknown as EpidemicInput
-      const ended = runEpidemic(
-        input,
-        randomStream(Number(ctx.config['diceSeed']), `run ${state.epidemics.length}`),
-      )
+      const input = ctx.config
+      const ended = runEpidemic(input, randomStream(ctx.config.diceSeed, `run ${state.epidemics.length}`))
       state.epidemics.push(ended)
       ctx.output({
         type: 'ended',
         rounds: ended.last,
         left: Math.round(ended.residue * input.n * (1 - input.down)),
       })
-      if (state.epidemics.length < Number(ctx.config['runs'])) ctx.arm('run', 1)
+      if (state.epidemics.length < ctx.config.runs) ctx.arm('run', 1)
     },
   },
+  view: ({ epidemics }) => ({ runs: epidemics.length }),
 })
 
 const everyoneHears: AnyProperty = property<{ readonly left: number }>({
@@ -259,6 +259,5 @@ export const epidemic = defineProtocol({
     runs: { default: 20, says: 'how many epidemics, one after the other' },
     diceSeed: { default: 1, says: 'the seed of all random choices' },
   },
-  view: (state) => ({ runs: (state as unknown as Runs).epidemics.length }),
   properties: [everyoneHears, epidemicEnds],
 })

@@ -5,7 +5,7 @@
 
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { ownValue } from '../../base/ownValue.ts'
-import { type Context, defineNode, type Message } from '../../node/node.ts'
+import { type Context, defineNode, type Message, type StateView } from '../../node/node.ts'
 import type { Parameter, ProtocolDefinition } from '../../world/model.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { isLater, type Stamped } from '../convergence/lastWriterWins.ts'
@@ -50,6 +50,14 @@ type Exchange =
   /** Rows, and the keys of the rows that the sender needs. */
   | { readonly type: 'rows'; readonly rows: Rows; readonly wants: readonly string[] }
 
+type Config = {
+  readonly way: string
+  readonly gossipMs: number
+  readonly collectMs: number
+  readonly where: readonly number[]
+  readonly sites: readonly string[]
+}
+
 interface Site {
   rows: Rows
   /** The requests of clients that this site has carried out. A request that arrives twice is carried out once. */
@@ -60,10 +68,10 @@ const NEVER: Stamped = { value: null, at: 0, by: '' }
 
 function site(rule: GossipRules) {
   const { keep, change, startExchange: tell, digest, rows } = copyHandlers<Site>(rule)
-  return defineNode<Site, Exchange | Request>({
+  return defineNode<Site, Exchange | Request, Config>({
     start(ctx) {
-      ctx.arm('gossip', Number(ctx.config['gossipMs']))
-      if (rule.mayForget()) ctx.arm('collect', Number(ctx.config['collectMs']))
+      ctx.arm('gossip', ctx.config.gossipMs)
+      if (rule.mayForget()) ctx.arm('collect', ctx.config.collectMs)
       return announceCopy(readCopy(ctx), ctx)
     },
     on: {
@@ -80,18 +88,19 @@ function site(rule: GossipRules) {
     },
     timers: {
       gossip(state, ctx) {
-        const names = ctx.config['sites'] as readonly string[]
-        const where = names.map((_, i) => (ctx.config['where'] as readonly number[])[i] ?? i)
+        const names = ctx.config.sites
+        const where = names.map((_, i) => ctx.config.where[i] ?? i)
         const partners = rule.partners(names.indexOf(ctx.self), where)
-        if (partners.length > 0) tell(state, names[ctx.pick(partners)]!, String(ctx.config['way']), ctx)
-        if (rule.again()) ctx.arm('gossip', Number(ctx.config['gossipMs']))
+        if (partners.length > 0) tell(state, names[ctx.pick(partners)]!, ctx.config.way, ctx)
+        if (rule.again()) ctx.arm('gossip', ctx.config.gossipMs)
       },
       collect(state, ctx) {
         state.rows = Object.fromEntries(Object.entries(state.rows).filter(([, row]) => row.value !== null))
         keep(state, ctx)
-        ctx.arm('collect', Number(ctx.config['collectMs']))
+        ctx.arm('collect', ctx.config.collectMs)
       },
     },
+    view: siteView,
   })
 }
 
@@ -133,7 +142,7 @@ export function copyHandlers<S extends Site>(rule: Pick<GossipRules, 'wins' | 'r
     /** Begins an exchange. `way` is push (send own rows), pull (ask for newer rows) or push-pull (both). */
     startExchange({ rows }: S, to: string, way: string, ctx: Context): void {
       if (way === 'push') {
-        if (Object.keys(rows).length > 0) ctx.send(to, { type: 'rows', rows, wants: [] } as never)
+        if (Object.keys(rows).length > 0) ctx.send(to, { type: 'rows', rows, wants: [] })
         return
       }
       const versions = Object.fromEntries(Object.entries(rows).map(([key, { at, by }]) => [key, { at, by }]))
@@ -147,13 +156,12 @@ export function copyHandlers<S extends Site>(rule: Pick<GossipRules, 'wins' | 'r
       )
       const wants = body.push ? lacks : []
       if (news.length + wants.length > 0)
-        ctx.send(from, { type: 'rows', rows: Object.fromEntries(news), wants } as never)
+        ctx.send(from, { type: 'rows', rows: Object.fromEntries(news), wants })
     },
     rows(state: S, { from, body }: Message<Extract<Exchange, { type: 'rows' }>>, ctx: Context): void {
       merge(state, body.rows, ctx)
       const wanted = Object.entries(state.rows).filter(([key]) => body.wants.includes(key))
-      if (wanted.length > 0)
-        ctx.send(from, { type: 'rows', rows: Object.fromEntries(wanted), wants: [] } as never)
+      if (wanted.length > 0) ctx.send(from, { type: 'rows', rows: Object.fromEntries(wanted), wants: [] })
     },
   }
 }
@@ -166,6 +174,10 @@ export function readCopy(ctx: Context): Site {
 export function announceCopy<S extends Site>(state: S, ctx: Context): S {
   ctx.output({ type: 'holds', value: liveRows(state.rows), heard: [] })
   return state
+}
+
+export function siteView({ rows }: Site): StateView {
+  return { holds: liveRows(rows) }
 }
 
 function liveRows(rows: Rows): readonly string[] {
@@ -204,7 +216,6 @@ export function sites(params: { readonly [name: string]: Parameter }) {
       if (body.type === 'put') return `${body['key']}=${body['value']}`
       return body.type === 'delete' ? `delete ${body['key']}` : body.type
     },
-    view: (state) => ({ holds: liveRows((state as unknown as Site).rows) }),
     properties: gossipProperties(),
   } satisfies Partial<ProtocolDefinition>
 }

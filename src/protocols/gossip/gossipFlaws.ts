@@ -1,6 +1,8 @@
 /** Flawed rules for gossip. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
+import { gossip } from './gossip.ts'
+import { rumor } from './rumor.ts'
 
 /** How many sites the rule `nearest` contacts. */
 const NEAREST = 2
@@ -11,40 +13,27 @@ const byDistance = (own: number, where: readonly number[]) => (i: number, j: num
 const others = (own: number, where: readonly number[]) => where.flatMap((_, i) => (i === own ? [] : i))
 
 export const flawedGossip: readonly RuleOverride[] = [
-  overrideOf('gossip')(
+  overrideOf(gossip)(
     'partners',
     'children',
     'the sites form a tree, and each contacts only its children',
-    (own: number, where: readonly number[]) =>
-      [2 * own + 1, 2 * own + 2].filter((child) => child < where.length),
+    (own, where) => [2 * own + 1, 2 * own + 2].filter((child) => child < where.length),
   ),
-  overrideOf('gossip')(
-    'partners',
-    'nearest',
-    'a site contacts only the two nearest sites',
-    (own: number, where: readonly number[]) =>
-      others(own, where).sort(byDistance(own, where)).slice(0, NEAREST),
+  overrideOf(gossip)('partners', 'nearest', 'a site contacts only the two nearest sites', (own, where) =>
+    others(own, where).sort(byDistance(own, where)).slice(0, NEAREST),
   ),
-  overrideOf('gossip')(
-    'partners',
-    'nearest-one',
-    'a site contacts only the nearest site',
-    (own: number, where: readonly number[]) => others(own, where).sort(byDistance(own, where)).slice(0, 1),
+  overrideOf(gossip)('partners', 'nearest-one', 'a site contacts only the nearest site', (own, where) =>
+    others(own, where).sort(byDistance(own, where)).slice(0, 1),
   ),
-  overrideOf('gossip')(
+  overrideOf(gossip)(
     'partners',
     'always-the-same',
     'a site always contacts the same other site',
-    (own: number, where: readonly number[]) => [(own + 1) % where.length],
+    (own, where) => [(own + 1) % where.length],
   ),
-  overrideOf('gossip')(
-    'wins',
-    'last-to-arrive',
-    'the row that arrives last replaces the own one',
-    () => true,
-  ),
-  overrideOf('gossip')('remains', 'nothing', 'a deleted row leaves no death certificate', () => null),
-  overrideOf('gossip')('mayForget', 'by-age', 'death certificates are removed after some time', () => true),
-  overrideOf('gossip')('again', 'never', 'a site gossips only once', () => false),
-  overrideOf('rumor')('backstop', 'none', 'there are only rumours, and no anti-entropy', () => false),
+  overrideOf(gossip)('wins', 'last-to-arrive', 'the row that arrives last replaces the own one', () => true),
+  overrideOf(gossip)('remains', 'nothing', 'a deleted row leaves no death certificate', () => null),
+  overrideOf(gossip)('mayForget', 'by-age', 'death certificates are removed after some time', () => true),
+  overrideOf(gossip)('again', 'never', 'a site gossips only once', () => false),
+  overrideOf(rumor)('backstop', 'none', 'there are only rumours, and no anti-entropy', () => false),
 ]

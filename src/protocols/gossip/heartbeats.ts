@@ -23,6 +23,8 @@ interface Heard {
   gaps: readonly number[]
 }
 
+type Config = { readonly beatMs: number; readonly patienceMs: number; readonly phi: number }
+
 interface State {
   members: { [name: string]: Heard }
 }
@@ -32,19 +34,17 @@ const GAPS = 100
 
 function member(rule: HeartbeatRules) {
   /** Arms the timer that ends the trust in `name`, unless a heartbeat comes before. */
-  function wait(name: string, { mistakes, gaps }: Heard, ctx: Context): void {
-    const phi = Number(ctx.config['phi'])
+  function wait(name: string, { mistakes, gaps }: Heard, ctx: Context<Config>): void {
+    const { phi } = ctx.config
     const silenceMs =
-      phi > 0 && gaps.length > 0
-        ? silenceOf(phi, gaps)
-        : rule.patienceMs(Number(ctx.config['patienceMs']), mistakes)
+      phi > 0 && gaps.length > 0 ? silenceOf(phi, gaps) : rule.patienceMs(ctx.config.patienceMs, mistakes)
     if (silenceMs !== null) ctx.arm('silence', silenceMs, name)
   }
 
-  return defineNode<State, { readonly type: 'beat' } | { readonly type: 'stop' }>({
+  return defineNode<State, { readonly type: 'beat' } | { readonly type: 'stop' }, Config>({
     start(ctx) {
       if (ctx.boot === 'restart') ctx.output({ type: 'begin' })
-      ctx.arm('beat', Number(ctx.config['beatMs']))
+      ctx.arm('beat', ctx.config.beatMs)
       const unheard = (): Heard => ({ isDead: false, mistakes: 0, lastMs: ctx.now(), gaps: [] })
       const members = Object.fromEntries(ctx.peers.map((name) => [name, unheard()]))
       for (const name of ctx.peers) wait(name, members[name]!, ctx)
@@ -74,7 +74,7 @@ function member(rule: HeartbeatRules) {
     timers: {
       beat(_state, ctx) {
         ctx.broadcast({ type: 'beat' })
-        ctx.arm('beat', Number(ctx.config['beatMs']))
+        ctx.arm('beat', ctx.config.beatMs)
       },
       silence({ members }, ctx, name) {
         members[String(name)]!.isDead = true

@@ -6,7 +6,7 @@ import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { isLater, type Stamped } from '../convergence/lastWriterWins.ts'
 import { loadOf } from '../shared/load.ts'
-import { announceCopy, copyHandlers, type Rows, readCopy, sites } from './gossip.ts'
+import { announceCopy, copyHandlers, type Rows, readCopy, sites, siteView } from './gossip.ts'
 
 interface RumorRules {
   wins(theirs: Stamped, mine: Stamped): boolean
@@ -26,6 +26,13 @@ type RumorMessage =
   /** The answer to a rumour: the keys that the receiver knew already. */
   | { readonly type: 'known'; readonly keys: readonly string[] }
 
+type Config = {
+  readonly k: number
+  readonly loses: string
+  readonly rumorMs: number
+  readonly gossipMs: number
+}
+
 interface State {
   rows: Rows
   done: readonly string[]
@@ -35,13 +42,13 @@ interface State {
 
 function site(rule: RumorRules) {
   const copy = copyHandlers<State>(rule)
-  const markHot = (state: State, keys: readonly string[], ctx: Context) => {
+  const markHot = (state: State, keys: readonly string[], ctx: Context<Config>) => {
     for (const key of keys) state.hot[key] = 0
-    if (keys.length > 0) ctx.arm('rumor', Number(ctx.config['rumorMs']))
+    if (keys.length > 0) ctx.arm('rumor', ctx.config.rumorMs)
   }
-  return defineNode<State, RumorMessage>({
+  return defineNode<State, RumorMessage, Config>({
     start(ctx) {
-      if (rule.backstop()) ctx.arm('gossip', Number(ctx.config['gossipMs']))
+      if (rule.backstop()) ctx.arm('gossip', ctx.config.gossipMs)
       return announceCopy({ ...readCopy(ctx), hot: {} }, ctx)
     },
     on: {
@@ -67,21 +74,22 @@ function site(rule: RumorRules) {
         const told = Object.keys(state.hot).map((key) => [key, state.rows[key]!] as const)
         if (told.length === 0) return
         ctx.send(ctx.pick(ctx.peers), { type: 'rumor', rows: Object.fromEntries(told) })
-        ctx.arm('rumor', Number(ctx.config['rumorMs']))
+        ctx.arm('rumor', ctx.config.rumorMs)
       },
       gossip(state, ctx) {
         if (Object.keys(state.rows).length > 0)
           ctx.send(ctx.pick(ctx.peers), { type: 'rumor', rows: state.rows })
-        ctx.arm('gossip', Number(ctx.config['gossipMs']))
+        ctx.arm('gossip', ctx.config.gossipMs)
       },
     },
+    view: siteView,
   })
 }
 
 /** True if the site stops sending a rumour that another site knew already: after k such answers, or with probability 1/k. */
-function losesInterest({ hot }: State, key: string, ctx: Context): boolean {
-  const k = Number(ctx.config['k'])
-  if (ctx.config['loses'] === 'coin') return ctx.pick(Array.from({ length: k }, (_, i) => i === 0))
+function losesInterest({ hot }: State, key: string, ctx: Context<Config>): boolean {
+  const { k } = ctx.config
+  if (ctx.config.loses === 'coin') return ctx.pick(Array.from({ length: k }, (_, i) => i === 0))
   hot[key] = hot[key]! + 1
   return hot[key]! >= k
 }

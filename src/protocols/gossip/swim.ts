@@ -48,6 +48,14 @@ type ToMember =
   | { readonly type: 'ask'; readonly member: string; readonly news: Members }
   | { readonly type: 'stop' }
 
+type Config = {
+  readonly periodMs: number
+  readonly ackMs: number
+  readonly relays: number
+  readonly suspicionMs: number
+  readonly periods: number
+}
+
 interface State {
   members: { [name: string]: News }
   /** When the status of each member changed, by the own clock. */
@@ -60,7 +68,7 @@ interface State {
 }
 
 function member(rule: SwimRules) {
-  function hear(state: State, news: Members, ctx: Context): void {
+  function hear(state: State, news: Members, ctx: Context<Config>): void {
     for (const [name, one] of Object.entries(news)) {
       const own = state.members[name]
       if (own === undefined) continue
@@ -75,32 +83,32 @@ function member(rule: SwimRules) {
     }
   }
 
-  function believe(state: State, name: string, news: News, ctx: Context): void {
+  function believe(state: State, name: string, news: News, ctx: Context<Config>): void {
     const before = state.members[name]!
     state.members[name] = { status: news.status, incarnation: news.incarnation }
     if (name === ctx.self || before.status === news.status) return
     state.sinceMs[name] = ctx.now()
     ctx.output({ type: 'lists', member: name, status: news.status })
-    if (news.status === 'suspect') ctx.arm('suspicion', Number(ctx.config['suspicionMs']), name)
+    if (news.status === 'suspect') ctx.arm('suspicion', ctx.config.suspicionMs, name)
     else ctx.disarm('suspicion', name)
   }
 
   /** Accuses a member with the incarnation that this member knows of it. */
-  function accuse(state: State, name: string, status: Status, ctx: Context): void {
+  function accuse(state: State, name: string, status: Status, ctx: Context<Config>): void {
     const { incarnation } = state.members[name]!
     hear(state, { [name]: { status, incarnation } }, ctx)
   }
 
-  return defineNode<State, ToMember>({
+  return defineNode<State, ToMember, Config>({
     start(ctx) {
       if (ctx.boot === 'restart') ctx.output({ type: 'begin' })
-      ctx.arm('period', Number(ctx.config['periodMs']))
+      ctx.arm('period', ctx.config.periodMs)
       const all = [ctx.self, ...ctx.peers].sort()
       return {
         members: Object.fromEntries(all.map((name) => [name, { status: 'alive', incarnation: 0 }])),
         sinceMs: {},
         pinged: null,
-        periods: Number(ctx.config['periods']) || null,
+        periods: ctx.config.periods || null,
         isStopped: false,
       }
     },
@@ -141,18 +149,19 @@ function member(rule: SwimRules) {
         // Members that are listed as dead are pinged too. Otherwise two groups that were cut off would never meet again.
         state.pinged = ctx.pick(ctx.peers)
         ctx.send(state.pinged, { type: 'ping', origin: ctx.self, news: state.members })
-        ctx.arm('relays', Number(ctx.config['ackMs']))
-        ctx.arm('period', Number(ctx.config['periodMs']))
+        ctx.arm('relays', ctx.config.ackMs)
+        ctx.arm('period', ctx.config.periodMs)
       },
       relays(state, ctx) {
         const { pinged } = state
         if (pinged === null) return
         const others = rule.relays(ctx.peers.filter((name) => name !== pinged))
-        for (const relay of chooseSome(others, Number(ctx.config['relays']), ctx))
+        for (const relay of chooseSome(others, ctx.config.relays, ctx))
           ctx.send(relay, { type: 'ask', member: pinged, news: state.members })
       },
       suspicion: (state, ctx, name) => accuse(state, String(name), 'dead', ctx),
     },
+    view: ({ members }) => ({ members }),
   })
 }
 
@@ -190,5 +199,4 @@ export const swim = defineProtocol({
   properties: membershipProperties,
   load: stopsOne,
   label: (body) => (body.type === 'ask' ? `ask about ${String(body['member'])}` : membershipLabel(body)),
-  view: (state) => ({ members: (state as unknown as State).members }),
 })

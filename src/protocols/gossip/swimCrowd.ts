@@ -5,7 +5,7 @@ import { type AnyProperty, property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 
 /** The input of one crash. In each period every member pings one other, chosen at random. The last one has just crashed. */
-interface CrashInput {
+type CrashInput = {
   readonly n: number
   readonly pings: 'everybody' | 'one-member'
   /** For how many periods a suspect has time to answer. */
@@ -64,12 +64,14 @@ function otherThan(own: number, n: number, dice: RandomStream): number {
   return other < own ? other : other + 1
 }
 
+type Config = CrashInput & { readonly runs: number; readonly diceSeed: number }
+
 interface Crashes {
   crashes: Crash[]
 }
 
 /** Plays one crash after the other. The parameter `diceSeed` seeds them, because `ctx.pick` would make thousands of choices. */
-const crowd = defineNode<Crashes, never>({
+const crowd = defineNode<Crashes, never, Config>({
   start(ctx) {
     ctx.arm('run', 1)
     return { crashes: [] }
@@ -77,14 +79,15 @@ const crowd = defineNode<Crashes, never>({
   on: {},
   timers: {
     run(state, ctx) {
-      const input = ctx.config as unknown as CrashInput
-      const dice = randomStream(Number(ctx.config['diceSeed']), `crash ${state.crashes.length}`)
+      const input = ctx.config
+      const dice = randomStream(ctx.config.diceSeed, `crash ${state.crashes.length}`)
       const crash = runCrash(input, dice)
       state.crashes.push(crash)
       ctx.output({ type: 'known', n: input.n, first: crash.first, last: crash.last })
-      if (state.crashes.length < Number(ctx.config['runs'])) ctx.arm('run', 1)
+      if (state.crashes.length < ctx.config.runs) ctx.arm('run', 1)
     },
   },
+  view: ({ crashes }) => ({ crashes: crashes.length }),
 })
 
 /** The number of periods that is soon, whatever the size of the cluster. */
@@ -171,6 +174,5 @@ export const swimCrowd = defineProtocol({
     runs: { default: 100, says: 'how many crashes, one after the other' },
     diceSeed: { default: 1, says: 'the seed of all random choices' },
   },
-  view: (state) => ({ crashes: (state as unknown as Crashes).crashes.length }),
   properties: [oneKnowsSoon, allKnowSoon, crashIsKnown],
 })

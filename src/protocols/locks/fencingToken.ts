@@ -33,6 +33,14 @@ type ToWorker =
   | { readonly type: 'free' }
   | { readonly type: 'written' | 'refused'; readonly token: number }
 
+type WorkerConfig = {
+  readonly lock: string
+  readonly storage: string
+  readonly termMs: number
+  readonly drift: number
+  readonly retryMs: number
+}
+
 interface WorkerState {
   /** The number of restarts, and of requests since the last one. Together they make ids that are never used twice. */
   life: number
@@ -46,24 +54,24 @@ interface WorkerState {
 }
 
 function worker(rule: FencingTokenRules) {
-  function ask(state: WorkerState, ctx: Context): void {
+  function ask(state: WorkerState, ctx: Context<WorkerConfig>): void {
     const id = `${ctx.self} ${state.life}.${++state.questions}`
     state.lease = null
     state.asked = { id, askedMs: ctx.now() }
-    ctx.send(String(ctx.config['lock']), { type: 'acquire', id })
-    ctx.arm('retry', Number(ctx.config['retryMs']))
+    ctx.send(ctx.config.lock, { type: 'acquire', id })
+    ctx.arm('retry', ctx.config.retryMs)
   }
 
-  function write({ puts, lease }: WorkerState, ctx: Context): void {
-    ctx.send(String(ctx.config['storage']), {
+  function write({ puts, lease }: WorkerState, ctx: Context<WorkerConfig>): void {
+    ctx.send(ctx.config.storage, {
       type: 'write',
       token: lease!.token,
       value: puts[0]!.body.value,
     })
-    ctx.arm('retry', Number(ctx.config['retryMs']))
+    ctx.arm('retry', ctx.config.retryMs)
   }
 
-  return defineNode<WorkerState, ToWorker>({
+  return defineNode<WorkerState, ToWorker, WorkerConfig>({
     start(ctx) {
       const life = (ctx.disk.read<number>('lives') ?? 0) + 1
       ctx.disk.write('lives', life)
@@ -80,7 +88,7 @@ function worker(rule: FencingTokenRules) {
       grant(state, { body: { id, token } }, ctx) {
         if (state.asked?.id !== id) return
         const { termMs, drift } = ctx.config
-        const untilMs = state.asked.askedMs + safeLeaseMs(Number(termMs), Number(drift))
+        const untilMs = state.asked.askedMs + safeLeaseMs(termMs, drift)
         state.asked = null
         if (!rule.mayUse(ctx.now(), untilMs)) return ask(state, ctx)
         state.lease = { id, token }
@@ -92,7 +100,7 @@ function worker(rule: FencingTokenRules) {
       written(state, { body: { token } }, ctx) {
         if (state.lease?.token !== token) return
         ctx.reply(state.puts[0]!, { type: 'put_ok' })
-        ctx.send(String(ctx.config['lock']), { type: 'release', id: state.lease.id })
+        ctx.send(ctx.config.lock, { type: 'release', id: state.lease.id })
         ctx.disarm('retry')
         state.lease = null
         state.puts = state.puts.slice(1)

@@ -5,6 +5,16 @@ import { safeLeaseMs } from './leaseDuration.ts'
 
 type Params = { readonly [name: string]: Json }
 
+export type ServerConfig = { readonly termMs: number }
+
+export type HolderConfig = {
+  readonly server: string
+  readonly others: readonly string[]
+  readonly termMs: number
+  readonly drift: number
+  readonly retryMs: number
+}
+
 export const leaseParams = {
   termMs: { default: 40, says: 'how long a lease lasts by the clock of the server' },
   maxDrift: {

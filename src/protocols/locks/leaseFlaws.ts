@@ -1,40 +1,42 @@
 /** Flawed rules for leases. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
+import { fencingToken } from './fencingToken.ts'
 import { safeLeaseMs } from './leaseDuration.ts'
-import type { LeaseGrant } from './leases.ts'
+import { leases } from './leases.ts'
+import { writeLease } from './writeLease.ts'
 
 /** Half of the shortest term that the lesson has. */
 const PATIENCE_MS = 20
 
-const lease = overrideOf('leases')
-const writeLease = overrideOf('write-lease')
-const fencingToken = overrideOf('fencing-token')
+const lease = overrideOf(leases)
+const writer = overrideOf(writeLease)
+const fencing = overrideOf(fencingToken)
 
 export const flawedLeases: readonly RuleOverride[] = [
   lease(
     'until',
     'whole-term',
     'the holder uses the whole term of the server',
-    ({ askedMs, termMs }: LeaseGrant) => askedMs + termMs,
+    ({ askedMs, termMs }) => askedMs + termMs,
   ),
   lease(
     'until',
     'one-clock',
     'the holder allows only for the drift of its own clock',
-    ({ askedMs, termMs, drift }: LeaseGrant) => askedMs + termMs * (1 - drift),
+    ({ askedMs, termMs, drift }) => askedMs + termMs * (1 - drift),
   ),
   lease(
     'until',
     'from-arrival',
     'the holder counts the term from the arrival of the grant',
-    ({ grantedMs, termMs, drift }: LeaseGrant) => grantedMs + safeLeaseMs(termMs, drift),
+    ({ grantedMs, termMs, drift }) => grantedMs + safeLeaseMs(termMs, drift),
   ),
   lease(
     'mayRead',
     'to-the-end',
     'the holder still uses the lease at the very moment of its end',
-    (nowMs: number, untilMs: number) => nowMs <= untilMs,
+    (nowMs, untilMs) => nowMs <= untilMs,
   ),
   lease('notes', 'never', 'the server does not remember who has a copy', () => false),
   lease(
@@ -55,7 +57,7 @@ export const flawedLeases: readonly RuleOverride[] = [
     'answered',
     'everyone',
     'a grant answers all waiting reads, even if its lease is over',
-    (_isLive: boolean, _waitedThen: number, waitNow: number) => waitNow,
+    (_isLive, _waitedThen, waitNow) => waitNow,
   ),
   lease('mayWrite', 'at-once', 'the server writes at once, and tells the caches afterwards', () => true),
   lease('mayGrant', 'always', 'the server grants leases while a write waits', () => true),
@@ -66,40 +68,30 @@ export const flawedLeases: readonly RuleOverride[] = [
     'a restarted server writes at once, although old leases may still be in use',
     () => 0,
   ),
-  lease(
-    'recoverMs',
-    'half-a-term',
-    'a restarted server waits for only half a term',
-    (termMs: number) => termMs / 2,
-  ),
-  writeLease(
+  lease('recoverMs', 'half-a-term', 'a restarted server waits for only half a term', (termMs) => termMs / 2),
+  writer(
     'until',
     'from-arrival',
     'the holder counts the term from the arrival of the grant',
-    ({ grantedMs, termMs, drift }: LeaseGrant) => grantedMs + safeLeaseMs(termMs, drift),
+    ({ grantedMs, termMs, drift }) => grantedMs + safeLeaseMs(termMs, drift),
   ),
-  writeLease('mayUse', 'always', 'a holder uses its lease without looking at its clock', () => true),
-  writeLease('mayGrant', 'always', 'the server grants the lease to everybody who asks', () => true),
-  writeLease(
+  writer('mayUse', 'always', 'a holder uses its lease without looking at its clock', () => true),
+  writer('mayGrant', 'always', 'the server grants the lease to everybody who asks', () => true),
+  writer(
     'keepsQuestions',
     'always',
     'a request that comes too early is stored, and granted when the lease is free',
     () => true,
   ),
-  writeLease('accepts', 'always', 'the server accepts every write, without checking the lease', () => true),
-  fencingToken(
-    'accepts',
-    'always',
-    'the storage accepts every write, without comparing the tokens',
-    () => true,
-  ),
-  fencingToken(
+  writer('accepts', 'always', 'the server accepts every write, without checking the lease', () => true),
+  fencing('accepts', 'always', 'the storage accepts every write, without comparing the tokens', () => true),
+  fencing(
     'mayUse',
     'always',
     'a worker uses its lock without looking at its clock (safe: the storage compares the tokens)',
     () => true,
   ),
-  fencingToken(
+  fencing(
     'keepsQuestions',
     'always',
     'a request that comes too early is stored, and granted when the lock is free',

@@ -1,5 +1,6 @@
 /** leaseLock: a lock that gives out one lease at a time. Each lease has a larger number than the one before. */
 import type { Context, Message } from '../../node/node.ts'
+import type { ServerConfig } from './leaseCluster.ts'
 
 /** The rules of the lock. */
 export interface LockRules {
@@ -37,26 +38,30 @@ export function leaseLock(
   rule: LockRules,
   sendGrant: (ctx: Context, to: string, lease: Lease) => void,
 ): {
-  start(ctx: Context): LockState
-  acquire(state: LockState, message: Message<Acquire>, ctx: Context): void
+  start(ctx: Context<ServerConfig>): LockState
+  acquire(state: LockState, message: Message<Acquire>, ctx: Context<ServerConfig>): void
   /** Ends a lease, because its term is over or its holder gives it back. */
-  end(state: LockState, ctx: Context, id: string): void
-  recovered(state: LockState, ctx: Context): void
+  end(state: LockState, ctx: Context<ServerConfig>, id: string): void
+  recovered(state: LockState, ctx: Context<ServerConfig>): void
 } {
-  function grant(state: LockState, { from, body: { id } }: Message<Acquire>, ctx: Context): void {
+  function grant(
+    state: LockState,
+    { from, body: { id } }: Message<Acquire>,
+    ctx: Context<ServerConfig>,
+  ): void {
     // Forced to disk before the grant, so that no number is used twice, not even after a crash.
     const number = (ctx.disk.read<number>('grants') ?? 0) + 1
     ctx.disk.write('grants', number)
     ctx.disk.sync()
     state.lease = { id, holder: from, number }
     state.waiting = state.waiting.filter((message) => message.from !== from)
-    ctx.arm('expiry', Number(ctx.config['termMs']), id)
+    ctx.arm('expiry', ctx.config.termMs, id)
     ctx.output({ type: 'granted', number, to: from })
     sendGrant(ctx, from, state.lease)
   }
 
   /** Tells the next holder that the lock is free. The holder has to ask again, and another one may be faster. */
-  function callNext(state: LockState, ctx: Context): void {
+  function callNext(state: LockState, ctx: Context<ServerConfig>): void {
     const [next, ...others] = state.waiting
     if (next === undefined || state.lease !== null || state.isRecovering) return
     if (rule.keepsQuestions()) return grant(state, next, ctx)
@@ -67,7 +72,7 @@ export function leaseLock(
   return {
     start(ctx) {
       const isRecovering = ctx.boot === 'restart'
-      if (isRecovering) ctx.arm('recovered', Number(ctx.config['termMs']))
+      if (isRecovering) ctx.arm('recovered', ctx.config.termMs)
       return { lease: null, waiting: [], isRecovering }
     },
     acquire(state, message, ctx) {

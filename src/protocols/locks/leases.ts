@@ -7,7 +7,7 @@ import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type Message } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { linearizableRegister } from '../shared/clients.ts'
-import { leaseCluster, leaseParams } from './leaseCluster.ts'
+import { type HolderConfig, leaseCluster, leaseParams, type ServerConfig } from './leaseCluster.ts'
 import { safeLeaseMs } from './leaseDuration.ts'
 import {
   neverWaits,
@@ -98,18 +98,20 @@ interface ServerState {
 }
 
 function server(rule: LeaseRules) {
-  const termMs = (ctx: Context) => Number(ctx.config['termMs'])
-
-  function grant(state: ServerState, { from, body: { id } }: Message<Fetch>, ctx: Context): void {
+  function grant(
+    state: ServerState,
+    { from, body: { id } }: Message<Fetch>,
+    ctx: Context<ServerConfig>,
+  ): void {
     if (rule.notes()) state.leases[id] = from
-    if (rule.expires()) ctx.arm('expiry', termMs(ctx), id)
+    if (rule.expires()) ctx.arm('expiry', ctx.config.termMs, id)
     if (state.writes.length > 0) ctx.output({ type: 'overtaken' })
-    const endsMs = rule.isDated() ? { endsMs: ctx.now() + termMs(ctx) } : {}
+    const endsMs = rule.isDated() ? { endsMs: ctx.now() + ctx.config.termMs } : {}
     ctx.send(from, { type: 'grant', id, ...readStored(ctx), ...endsMs })
   }
 
   /** Carries out the writes that no longer have to wait, and then grants leases to those who asked. */
-  function carryOutWrites(state: ServerState, ctx: Context): void {
+  function carryOutWrites(state: ServerState, ctx: Context<ServerConfig>): void {
     while (
       state.writes.length > 0 &&
       !state.isRecovering &&
@@ -129,21 +131,21 @@ function server(rule: LeaseRules) {
     for (const fetch of waiting) grant(state, fetch, ctx)
   }
 
-  function recall(state: ServerState, ctx: Context): void {
+  function recall(state: ServerState, ctx: Context<ServerConfig>): void {
     for (const id of Object.keys(state.leases).sort()) ctx.send(state.leases[id]!, { type: 'recall', id })
   }
 
-  function end(state: ServerState, id: string, ctx: Context): void {
+  function end(state: ServerState, id: string, ctx: Context<ServerConfig>): void {
     if (state.leases[id] === undefined) return
     delete state.leases[id]
     carryOutWrites(state, ctx)
   }
 
-  return defineNode<ServerState, ToServer>({
+  return defineNode<ServerState, ToServer, ServerConfig>({
     start(ctx) {
       if (ctx.boot === 'restart') ctx.output({ type: 'back' })
-      const isRecovering = ctx.boot === 'restart' && rule.recoverMs(termMs(ctx)) > 0
-      if (isRecovering) ctx.arm('recovered', rule.recoverMs(termMs(ctx)))
+      const isRecovering = ctx.boot === 'restart' && rule.recoverMs(ctx.config.termMs) > 0
+      if (isRecovering) ctx.arm('recovered', rule.recoverMs(ctx.config.termMs))
       return { leases: {}, writes: [], fetches: [], isRecovering }
     },
     on: {
@@ -195,19 +197,24 @@ interface HolderState {
 }
 
 function holder(rule: LeaseRules) {
-  function ask(state: HolderState, ctx: Context): void {
+  function ask(state: HolderState, ctx: Context<HolderConfig>): void {
     const id = `${ctx.self} ${state.life}.${++state.questions}`
     state.asked = { id, askedMs: ctx.now(), reads: state.reads.length }
-    ctx.send(String(ctx.config['server']), { type: 'fetch', id })
-    ctx.arm('retry', Number(ctx.config['retryMs']))
+    ctx.send(ctx.config.server, { type: 'fetch', id })
+    ctx.arm('retry', ctx.config.retryMs)
   }
 
-  function answer(read: Message<Get>, { value, version }: Copy, isOwnCopy: boolean, ctx: Context): void {
+  function answer(
+    read: Message<Get>,
+    { value, version }: Copy,
+    isOwnCopy: boolean,
+    ctx: Context<HolderConfig>,
+  ): void {
     if (isOwnCopy) ctx.output({ type: 'read', version })
     ctx.reply(read, { type: 'get_ok', value })
   }
 
-  return defineNode<HolderState, ToHolder>({
+  return defineNode<HolderState, ToHolder, HolderConfig>({
     start(ctx) {
       const life = (ctx.disk.read<number>('lives') ?? 0) + 1
       ctx.disk.write('lives', life)
@@ -229,8 +236,8 @@ function holder(rule: LeaseRules) {
         const untilMs = rule.until({
           askedMs: state.asked.askedMs,
           grantedMs,
-          termMs: Number(ctx.config['termMs']),
-          drift: Number(ctx.config['drift']),
+          termMs: ctx.config.termMs,
+          drift: ctx.config.drift,
           endsMs,
         })
         const count = rule.answered(rule.mayRead(grantedMs, untilMs), state.asked.reads, state.reads.length)

@@ -15,6 +15,12 @@ interface LockFailoverRules {
 
 const rules: LockFailoverRules = { awaitsCopy: () => true }
 
+type Config = {
+  readonly termMs: number
+  /** The master's replica, or null on the replica itself. */
+  readonly replica: string | null
+}
+
 interface Server {
   lock: { readonly id: string; readonly worker: string; readonly untilMs: number } | null
   isMaster: boolean
@@ -25,19 +31,19 @@ type ToServer =
   | { readonly type: 'copy'; readonly id: string; readonly worker: string }
   | { readonly type: 'promote' }
 
-const untilMs = (ctx: Context) => ctx.now() + Number(ctx.config['termMs'])
+const untilMs = (ctx: Context<Config>) => ctx.now() + ctx.config.termMs
 
 /** Stores the lock for a worker. Returns false if another one has it. */
-function take(state: Server, id: string, worker: string, ctx: Context): boolean {
+function take(state: Server, id: string, worker: string, ctx: Context<Config>): boolean {
   if (state.lock !== null && state.lock.id !== id && ctx.now() < state.lock.untilMs) return false
   state.lock = { id, worker, untilMs: untilMs(ctx) }
   return true
 }
 
 const server = (rule: LockFailoverRules) =>
-  defineNode<Server, ToServer>({
+  defineNode<Server, ToServer, Config>({
     start(ctx) {
-      const isMaster = ctx.config['replica'] !== null || ctx.disk.read('promoted') === true
+      const isMaster = ctx.config.replica !== null || ctx.disk.read('promoted') === true
       // Its memory is empty after a restart, and a worker may still have the lock.
       const unknown = { id: 'unknown', worker: 'unknown', untilMs: untilMs(ctx) }
       return { lock: ctx.boot === 'restart' ? unknown : null, isMaster }
@@ -47,7 +53,7 @@ const server = (rule: LockFailoverRules) =>
         if (!state.isMaster) return
         if (!take(state, id, from, ctx)) return ctx.send(from, { type: 'no', id })
         const { replica } = ctx.config
-        if (replica !== null) ctx.send(String(replica), { type: 'copy', id, worker: from })
+        if (replica !== null) ctx.send(replica, { type: 'copy', id, worker: from })
         if (replica === null || !rule.awaitsCopy()) ctx.send(from, { type: 'yes', id })
       },
       del(state, { body: { id } }) {

@@ -15,6 +15,13 @@ type ToWorker =
   | { readonly type: 'value'; readonly token: number; readonly value: number | null }
   | { readonly type: 'written' | 'refused'; readonly token: number }
 
+type WorkerConfig = {
+  readonly lock: string
+  readonly store: string
+  readonly times: number
+  readonly retryMs: number
+}
+
 interface Worker {
   /** The number of restarts, and of requests for the lock since the last one. Together they make ids that are never used twice. */
   life: number
@@ -27,15 +34,15 @@ interface Worker {
   left: number
 }
 
-const idOf = ({ life, asked }: Worker, ctx: Context) => `${ctx.self} ${life}.${asked}`
+const idOf = ({ life, asked }: Worker, ctx: Context<WorkerConfig>) => `${ctx.self} ${life}.${asked}`
 
 /** Takes the lock for each update, and never looks at a clock. Without an answer it asks again. */
-const worker = defineNode<Worker, ToWorker>({
+const worker = defineNode<Worker, ToWorker, WorkerConfig>({
   start(ctx) {
     const life = (ctx.disk.read<number>('lives') ?? 0) + 1
     ctx.disk.write('lives', life)
     ctx.disk.sync()
-    const left = Number(ctx.config['times'])
+    const left = ctx.config.times
     const state: Worker = { life, asked: 0, token: null, value: null, left }
     // It does not know any more what it has done, so it begins again.
     if (ctx.boot === 'restart') ctx.output({ type: 'worked', left })
@@ -55,7 +62,7 @@ const worker = defineNode<Worker, ToWorker>({
     },
     written(state, { body: { token } }, ctx) {
       if (token !== state.token) return
-      ctx.send(String(ctx.config['lock']), { type: 'release', id: idOf(state, ctx) })
+      ctx.send(ctx.config.lock, { type: 'release', id: idOf(state, ctx) })
       state.left--
       ctx.output({ type: 'worked', left: state.left })
       if (state.left > 0) return lock(state, ctx)
@@ -73,17 +80,17 @@ const worker = defineNode<Worker, ToWorker>({
   },
 })
 
-function lock(state: Worker, ctx: Context): void {
+function lock(state: Worker, ctx: Context<WorkerConfig>): void {
   Object.assign(state, { asked: state.asked + 1, token: null, value: null })
-  ctx.send(String(ctx.config['lock']), { type: 'acquire', id: idOf(state, ctx) })
-  ctx.arm('retry', Number(ctx.config['retryMs']))
+  ctx.send(ctx.config.lock, { type: 'acquire', id: idOf(state, ctx) })
+  ctx.arm('retry', ctx.config.retryMs)
 }
 
 /** Reads, or writes what it has made of that. */
-function goOn({ token, value }: Worker, ctx: Context): void {
-  const store = String(ctx.config['store'])
+function goOn({ token, value }: Worker, ctx: Context<WorkerConfig>): void {
+  const { store } = ctx.config
   ctx.send(store, value === null ? { type: 'read', token } : { type: 'write', token, value })
-  ctx.arm('retry', Number(ctx.config['retryMs']))
+  ctx.arm('retry', ctx.config.retryMs)
 }
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */

@@ -9,6 +9,13 @@ export const lockWorkerParams = {
   retryMs: { default: 50, says: 'how long a worker waits at least before it tries again' },
 }
 
+type Config = {
+  readonly times: number
+  readonly termMs: number
+  readonly workMs: number
+  readonly retryMs: number
+}
+
 type Answer = { readonly type: 'yes' | 'no'; readonly id: string }
 
 interface LockWorker {
@@ -24,9 +31,9 @@ interface LockWorker {
   left: number
 }
 
-const idOf = ({ life, attempts }: LockWorker, ctx: Context) => `${ctx.self} ${life}.${attempts}`
+const idOf = ({ life, attempts }: LockWorker, ctx: Context<Config>) => `${ctx.self} ${life}.${attempts}`
 
-function isAnswer(state: LockWorker, { id }: Answer, ctx: Context): boolean {
+function isAnswer(state: LockWorker, { id }: Answer, ctx: Context<Config>): boolean {
   return state.phase === 'asking' && id === idOf(state, ctx)
 }
 
@@ -35,13 +42,13 @@ function isAnswer(state: LockWorker, { id }: Answer, ctx: Context): boolean {
  * clock. It works for `workMs`, and then gives the lock back, late or not.
  */
 export const lockWorker = (quorum: (servers: number) => number) =>
-  defineNode<LockWorker, Answer>({
+  defineNode<LockWorker, Answer, Config>({
     start(ctx) {
       const life = (ctx.disk.read<number>('lives') ?? 0) + 1
       ctx.disk.write('lives', life)
       ctx.disk.sync()
       ctx.arm('attempt', 0)
-      const left = Number(ctx.config['times'])
+      const left = ctx.config.times
       // It does not know any more what it has done, so it begins again.
       if (ctx.boot === 'restart') ctx.output({ type: 'worked', left })
       return { life, attempts: 0, askedMs: 0, yes: [], no: [], phase: 'idle', left }
@@ -51,12 +58,12 @@ export const lockWorker = (quorum: (servers: number) => number) =>
         if (!isAnswer(state, body, ctx) || state.yes.includes(from)) return
         state.yes = [...state.yes, from].sort()
         if (state.yes.length < quorum(ctx.peers.length)) return
-        const untilMs = state.askedMs + Number(ctx.config['termMs'])
+        const untilMs = state.askedMs + ctx.config.termMs
         const fromMs = ctx.now()
         if (fromMs >= untilMs) return giveBack(state, ctx)
         state.phase = 'holding'
         ctx.output({ type: 'holds', fromMs, untilMs })
-        ctx.arm('done', Number(ctx.config['workMs']))
+        ctx.arm('done', ctx.config.workMs)
         ctx.disarm('attempt')
       },
       no(state, { from, body }, ctx) {
@@ -88,7 +95,7 @@ export const lockWorker = (quorum: (servers: number) => number) =>
   })
 
 /** At all servers but those that have said no, because a yes may have been lost. */
-function giveBack(state: LockWorker, ctx: Context): void {
+function giveBack(state: LockWorker, ctx: Context<Config>): void {
   state.phase = 'idle'
   for (const server of ctx.peers)
     if (!state.no.includes(server)) ctx.send(server, { type: 'del', id: idOf(state, ctx) })
@@ -96,8 +103,8 @@ function giveBack(state: LockWorker, ctx: Context): void {
 }
 
 /** At a random time, so that two workers that disturb each other do not go on doing so. */
-function tryLater(ctx: Context): void {
-  const retryMs = Number(ctx.config['retryMs'])
+function tryLater(ctx: Context<Config>): void {
+  const { retryMs } = ctx.config
   ctx.arm('attempt', [retryMs, 2 * retryMs])
 }
 

@@ -1,12 +1,13 @@
 /** numberedLock: the node that gives out a lock with growing numbers, its fencing tokens. */
 import { defineNode } from '../../node/node.ts'
+import type { ServerConfig } from './leaseCluster.ts'
 import { type Acquire, type LockRules, type LockState, leaseLock } from './leaseLock.ts'
 
 export function numberedLock(rule: LockRules) {
   const lease = leaseLock(rule, (ctx, to, { id, number }) =>
     ctx.send(to, { type: 'grant', id, token: number }),
   )
-  return defineNode<LockState, Acquire | { readonly type: 'release'; readonly id: string }>({
+  return defineNode<LockState, Acquire | { readonly type: 'release'; readonly id: string }, ServerConfig>({
     start: lease.start,
     on: {
       acquire: lease.acquire,

@@ -29,15 +29,15 @@ interface Server {
 }
 
 const server = (rule: RedlockRules) =>
-  defineNode<Server, { readonly type: 'set' | 'del'; readonly id: string }>({
+  defineNode<Server, { readonly type: 'set' | 'del'; readonly id: string }, { readonly termMs: number }>({
     start(ctx) {
       if (ctx.boot === 'first') return { lock: null }
-      return { lock: { id: 'unknown', untilMs: ctx.now() + rule.recoverMs(Number(ctx.config['termMs'])) } }
+      return { lock: { id: 'unknown', untilMs: ctx.now() + rule.recoverMs(ctx.config.termMs) } }
     },
     on: {
       set(state, { from, body: { id } }, ctx) {
         if (state.lock !== null && ctx.now() < state.lock.untilMs) return ctx.send(from, { type: 'no', id })
-        state.lock = { id, untilMs: ctx.now() + Number(ctx.config['termMs']) }
+        state.lock = { id, untilMs: ctx.now() + ctx.config.termMs }
         ctx.send(from, { type: 'yes', id })
       },
       del(state, { body: { id } }) {

@@ -28,6 +28,8 @@ export type Commit = {
   readonly write: { readonly row: string; readonly value: number; readonly read: number } | null
 }
 
+type DatabaseConfig = { readonly rows: Rows; readonly replicas: readonly string[] }
+
 interface Database {
   /** The number of starts. */
   connection: number
@@ -43,8 +45,8 @@ interface Stored {
   readonly committed: { readonly [app: string]: number }
 }
 
-const readStored = (ctx: Context): Stored =>
-  ctx.disk.read<Stored>('stored') ?? { rows: ctx.config['rows'] as Rows, committed: {} }
+const readStored = (ctx: Context<DatabaseConfig>): Stored =>
+  ctx.disk.read<Stored>('stored') ?? { rows: ctx.config.rows, committed: {} }
 
 function answer(
   { from, body: { tx, row } }: Message<Lock | Read>,
@@ -56,7 +58,7 @@ function answer(
 }
 
 /** Locks the row for the open transaction of the app, at once or when the other one ends. */
-function lock(state: Database, message: Message<Lock>, ctx: Context): void {
+function lock(state: Database, message: Message<Lock>, ctx: Context<DatabaseConfig>): void {
   const { from, body } = message
   const holder = Object.keys(state.open).find((app) => state.open[app]!.locked.includes(body.row))
   if (holder !== undefined && holder !== from) {
@@ -69,14 +71,14 @@ function lock(state: Database, message: Message<Lock>, ctx: Context): void {
 }
 
 /** Ends the transaction of an app, so that others get its rows. */
-function end(state: Database, app: string, ctx: Context): void {
+function end(state: Database, app: string, ctx: Context<DatabaseConfig>): void {
   delete state.open[app]
   const waiting = state.waiting.filter(({ from }) => from !== app)
   state.waiting = []
   for (const message of waiting) lock(state, message, ctx)
 }
 
-export const rowDatabase = defineNode<Database, Lock | Read | Commit>({
+export const rowDatabase = defineNode<Database, Lock | Read | Commit, DatabaseConfig>({
   start(ctx) {
     const connection = (ctx.disk.read<number>('starts') ?? 0) + 1
     ctx.disk.write('starts', connection)
@@ -125,18 +127,22 @@ function writeRow(rows: Rows, { row, value }: Write): Rows {
   return { ...rows, [row]: { value, version: rows[row]!.version + 1 } }
 }
 
-function announce({ row, value, read }: Write, before: Rows, after: Rows, ctx: Context): void {
+function announce(
+  { row, value, read }: Write,
+  before: Rows,
+  after: Rows,
+  ctx: Context<DatabaseConfig>,
+): void {
   const notZero = Object.keys(after).filter((one) => after[one]!.value !== 0).length
   ctx.output({ type: 'wrote', row, value, read, before: before[row]!.value, notZero })
-  for (const replica of ctx.config['replicas'] as readonly string[])
-    ctx.send(replica, { type: 'copy', row, ...after[row]! })
+  for (const replica of ctx.config.replicas) ctx.send(replica, { type: 'copy', row, ...after[row]! })
 }
 
 type Copy = { readonly type: 'copy'; readonly row: string } & Row
 
 /** Answers reads with what it has. It never asks the database. */
-export const rowReplica = defineNode<{ rows: Rows }, Read | Copy>({
-  start: (ctx) => ({ rows: ctx.config['rows'] as Rows }),
+export const rowReplica = defineNode<{ rows: Rows }, Read | Copy, { readonly rows: Rows }>({
+  start: (ctx) => ({ rows: ctx.config.rows }),
   on: {
     read: ({ rows }, message, ctx) => answer(message, rows, ctx),
     copy(state, { body: { row, value, version } }) {

@@ -21,6 +21,17 @@ type Answer =
     } & Row)
   | { readonly type: 'committed' | 'aborted'; readonly tx: number }
 
+type Config = {
+  readonly database: string
+  readonly replica: string | null
+  readonly job: string
+  readonly way: string
+  readonly reads: readonly string[]
+  readonly own: string
+  readonly times: number
+  readonly retryMs: number
+}
+
 interface App {
   /** The number of the transaction. No number is used twice. */
   tx: number
@@ -37,12 +48,12 @@ interface App {
 export type Decide = (read: Rows, own: string) => number | null
 
 export function transactionApp(rule: RowLocksRules, jobs: { readonly [job: string]: Decide }) {
-  function begin(state: App, ctx: Context): void {
+  function begin(state: App, ctx: Context<Config>): void {
     const tx = (ctx.disk.read<number>('tx') ?? 0) + 1
     ctx.disk.write('tx', tx)
     ctx.disk.sync()
-    const [rows, own] = [ctx.config['reads'] as readonly string[], String(ctx.config['own'])]
-    const locked = ctx.config['way'] === 'pessimistic' ? rule.locked(rows, own) : []
+    const { reads: rows, own } = ctx.config
+    const locked = ctx.config.way === 'pessimistic' ? rule.locked(rows, own) : []
     const reads = rows.filter((row) => rule.readsReplica() || !locked.includes(row))
     const plan = [
       ...locked.map((row): Lock => ({ type: 'lock', tx, row, connection: null })),
@@ -53,18 +64,18 @@ export function transactionApp(rule: RowLocksRules, jobs: { readonly [job: strin
   }
 
   /** Sends the next statement, or the same one again. */
-  function goOn(state: App, ctx: Context): void {
+  function goOn(state: App, ctx: Context<Config>): void {
     if (state.plan === null) return begin(state, ctx)
     const { tx, connection, read, plan } = state
     const { database, replica, retryMs } = ctx.config
     const [next] = plan
-    ctx.arm('retry', Number(retryMs))
-    if (next?.type === 'lock') return ctx.send(String(database), { ...next, connection })
+    ctx.arm('retry', retryMs)
+    if (next?.type === 'lock') return ctx.send(database, { ...next, connection })
     if (next?.type === 'read') return ctx.send(String(rule.readsReplica() ? replica : database), next)
-    const [rows, own] = [ctx.config['reads'] as readonly string[], String(ctx.config['own'])]
-    const compared = ctx.config['way'] === 'pessimistic' ? [] : rule.compared(rows, own)
-    const value = jobs[String(ctx.config['job'])]!(read, own)
-    ctx.send(String(database), {
+    const { reads: rows, own } = ctx.config
+    const compared = ctx.config.way === 'pessimistic' ? [] : rule.compared(rows, own)
+    const value = jobs[ctx.config.job]!(read, own)
+    ctx.send(database, {
       type: 'commit',
       tx,
       connection,
@@ -73,9 +84,9 @@ export function transactionApp(rule: RowLocksRules, jobs: { readonly [job: strin
     })
   }
 
-  return defineNode<App, Answer>({
+  return defineNode<App, Answer, Config>({
     start(ctx) {
-      const state: App = { tx: 0, connection: null, read: {}, plan: [], left: Number(ctx.config['times']) }
+      const state: App = { tx: 0, connection: null, read: {}, plan: [], left: ctx.config.times }
       // It does not know any more what it has done, so it begins again.
       if (ctx.boot === 'restart') ctx.output({ type: 'worked', left: state.left })
       begin(state, ctx)

@@ -6,7 +6,7 @@ import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type Message } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { linearizableRegister } from '../shared/clients.ts'
-import { leaseCluster, leaseParams } from './leaseCluster.ts'
+import { type HolderConfig, leaseCluster, leaseParams, type ServerConfig } from './leaseCluster.ts'
 import { safeLeaseMs } from './leaseDuration.ts'
 import { type Acquire, type LockRules, type LockState, leaseLock, lockRules } from './leaseLock.ts'
 import { fencedMonotonic, holdersProgress, singleGrant } from './leaseProperties.ts'
@@ -53,7 +53,7 @@ function server(rule: WriteLeaseRules) {
   const lock = leaseLock(rule, (ctx, to, { id, number }) =>
     ctx.send(to, { type: 'grant', id, number, value: readStored(ctx).value }),
   )
-  return defineNode<LockState, Acquire | Write>({
+  return defineNode<LockState, Acquire | Write, ServerConfig>({
     start: lock.start,
     on: {
       acquire: lock.acquire,
@@ -103,32 +103,32 @@ interface HolderState {
 }
 
 function holder(rule: WriteLeaseRules) {
-  const mayUse = ({ lease }: HolderState, ctx: Context): boolean =>
+  const mayUse = ({ lease }: HolderState, ctx: Context<HolderConfig>): boolean =>
     lease !== null && rule.mayUse(ctx.now(), lease.untilMs)
 
-  function ask(state: HolderState, ctx: Context): void {
+  function ask(state: HolderState, ctx: Context<HolderConfig>): void {
     const id = `${ctx.self} ${state.life}.${++state.questions}`
     state.lease = null
     state.asked = { id, askedMs: ctx.now() }
-    ctx.send(String(ctx.config['server']), { type: 'acquire', id })
-    ctx.arm('retry', Number(ctx.config['retryMs']))
+    ctx.send(ctx.config.server, { type: 'acquire', id })
+    ctx.arm('retry', ctx.config.retryMs)
   }
 
   /** Sends the open write, perhaps again. The server recognises a copy by its number. */
-  function write(state: HolderState, ctx: Context): void {
+  function write(state: HolderState, ctx: Context<HolderConfig>): void {
     const { life, writes: n, lease, open } = state
-    ctx.send(String(ctx.config['server']), {
+    ctx.send(ctx.config.server, {
       type: 'write',
       number: lease!.number,
       life,
       n,
       value: open!.body.value,
     })
-    ctx.arm('retry', Number(ctx.config['retryMs']))
+    ctx.arm('retry', ctx.config.retryMs)
   }
 
   /** Carries out the waiting requests, as long as the lease lasts. */
-  function serveWaiting(state: HolderState, ctx: Context): void {
+  function serveWaiting(state: HolderState, ctx: Context<HolderConfig>): void {
     while (state.open === null && state.waiting.length > 0) {
       if (!mayUse(state, ctx)) return state.asked === null ? ask(state, ctx) : undefined
       const message = state.waiting[0]!
@@ -144,13 +144,13 @@ function holder(rule: WriteLeaseRules) {
     }
   }
 
-  function serve(state: HolderState, message: Message<Put | Get>, ctx: Context): void {
+  function serve(state: HolderState, message: Message<Put | Get>, ctx: Context<HolderConfig>): void {
     state.waiting = [...state.waiting, message]
     ctx.output({ type: 'waits' })
     serveWaiting(state, ctx)
   }
 
-  return defineNode<HolderState, ToHolder>({
+  return defineNode<HolderState, ToHolder, HolderConfig>({
     start(ctx) {
       const life = (ctx.disk.read<number>('lives') ?? 0) + 1
       ctx.disk.write('lives', life)
@@ -168,8 +168,8 @@ function holder(rule: WriteLeaseRules) {
         const untilMs = rule.until({
           askedMs: state.asked.askedMs,
           grantedMs: ctx.now(),
-          termMs: Number(termMs),
-          drift: Number(drift),
+          termMs,
+          drift,
           endsMs: null,
         })
         state.asked = null

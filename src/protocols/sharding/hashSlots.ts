@@ -109,6 +109,11 @@ const client = (is: Rules) => {
   })
 }
 
+type ServerConfig = {
+  /** The server that initially owns every slot. */
+  readonly first: string
+}
+
 interface Server {
   data: { [key: string]: string }
   /** The owners of the slots that the first server does not own. */
@@ -137,12 +142,12 @@ function moveNextKey(state: Server, slot: number, ctx: Context): void {
 }
 
 /** Follows the specification. The answer depends on the owner of the slot, on whether it moves, and on which keys are here. */
-function answerCommand(is: Rules, state: Server, asked: Command, ctx: Context): ServerAnswer {
+function answerCommand(is: Rules, state: Server, asked: Command, ctx: Context<ServerConfig>): ServerAnswer {
   const keys = asked.type === 'get' ? [asked.key] : asked.keys
   const [key] = keys as [string]
   const slot = commonSlot(keys)
   if (slot === null) return { type: 'crossslot', key }
-  const owner = state.owners[slot] ?? String(ctx.config['first'])
+  const owner = state.owners[slot] ?? ctx.config.first
   const isOwn = owner === ctx.self
   if (!isOwn && !(state.importing.includes(slot) && is.servesImporting(asked.asking)))
     return { type: 'moved', key, to: owner }
@@ -155,10 +160,10 @@ function answerCommand(is: Rules, state: Server, asked: Command, ctx: Context): 
 }
 
 const server = (is: Rules) =>
-  defineNode<Server, ToServer>({
+  defineNode<Server, ToServer, ServerConfig>({
     start: (ctx) =>
       ctx.disk.read<Server>('server') ?? {
-        data: ctx.config['first'] === ctx.self ? { '{ann}name': 'Ann', '{ann}town': 'Rome' } : {},
+        data: ctx.config.first === ctx.self ? { '{ann}name': 'Ann', '{ann}town': 'Rome' } : {},
         owners: {},
         migrating: {},
         importing: [],
@@ -169,7 +174,7 @@ const server = (is: Rules) =>
       move(state, message, ctx) {
         const { key, to } = message.body
         const slot = keySlot(key)
-        const owner = state.owners[slot] ?? String(ctx.config['first'])
+        const owner = state.owners[slot] ?? ctx.config.first
         if (owner !== ctx.self || slot in state.migrating || !ctx.peers.includes(to)) return ctx.refuse()
         state.migrating[slot] = to
         keep(state, ctx)

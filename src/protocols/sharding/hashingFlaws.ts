@@ -1,23 +1,22 @@
 /** Flawed rules for the hash ring and for the slots of Redis Cluster. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
-import { firstPointFrom, type RingPoint, wrapIndex } from './hashRing.ts'
+import { firstPointFrom, wrapIndex } from './hashRing.ts'
+import { hashSlots } from './hashSlots.ts'
+import { keyPlacement } from './keyPlacement.ts'
 
-const ring = overrideOf('key-placement')
-const slots = overrideOf('hash-slots')
+const ring = overrideOf(keyPlacement)
+const slots = overrideOf(hashSlots)
 
 export const flawedHashing: readonly RuleOverride[] = [
-  ring(
-    'next',
-    'no-wrap',
-    'a key after the last point of the ring has no node',
-    (index: number, size: number) => (index < size ? index : null),
+  ring('next', 'no-wrap', 'a key after the last point of the ring has no node', (index, size) =>
+    index < size ? index : null,
   ),
   ring(
     'copies',
     'next-points',
     'a key is stored at the next points clockwise, even if they belong to the same node',
-    (points: readonly RingPoint[], at: number, most: number) =>
+    (points, at, most) =>
       Array.from(
         { length: most },
         (_, i) => points[wrapIndex(firstPointFrom(points, at) + i, points.length)]!.owner,

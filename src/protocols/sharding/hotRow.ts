@@ -2,22 +2,24 @@
 import { defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 
+type Config = { readonly holdMs: number; readonly batch: number; readonly clients: number }
+
 interface State {
   /** Requests that have been served since the start. */
   served: number
 }
 
-const row = defineNode<State, never>({
+const row = defineNode<State, never, Config>({
   start(ctx) {
-    ctx.arm('released', Number(ctx.config['holdMs']))
+    ctx.arm('released', ctx.config.holdMs)
     return { served: 0 }
   },
   on: {},
   timers: {
     /** The lock is free. The next turn serves one batch of the waiting clients, and each of them asks again. */
     released(state, ctx) {
-      state.served += Math.min(Number(ctx.config['batch']), Number(ctx.config['clients']))
-      ctx.arm('released', Number(ctx.config['holdMs']))
+      state.served += Math.min(ctx.config.batch, ctx.config.clients)
+      ctx.arm('released', ctx.config.holdMs)
     },
   },
 })

@@ -9,6 +9,7 @@ import { SCHEMES, WEIGHTED } from './placementSchemes.ts'
 import {
   countLoads,
   keysLostWith,
+  type PlacementConfig,
   placesOf,
   type Survey,
   spreadOf,
@@ -47,18 +48,16 @@ type Places = readonly (readonly (string | null)[])[]
 type Table = Pick<State, 'table'>
 
 /** Makes the table for these nodes from the previous one. Returns no table if the scheme has no partitions. */
-function tableFor(nodes: readonly string[], { table }: Table, ctx: Context): Table {
-  if (ctx.config['scheme'] !== 'partitions') return {}
-  return { table: assignPartitions(table ?? new Array(Number(ctx.config['parts'])).fill(null), nodes) }
+function tableFor(nodes: readonly string[], { table }: Table, ctx: Context<PlacementConfig>): Table {
+  if (ctx.config.scheme !== 'partitions') return {}
+  return { table: assignPartitions(table ?? new Array(ctx.config.parts).fill(null), nodes) }
 }
 
 const map = (is: Rules) => {
-  const everywhere = (nodes: readonly string[], table: Table, ctx: Context): Places =>
-    Array.from({ length: Number(ctx.config['sets']) }, (_, set) =>
-      placesOf({ ...is, ...table }, nodes, set, ctx),
-    )
+  const everywhere = (nodes: readonly string[], table: Table, ctx: Context<PlacementConfig>): Places =>
+    Array.from({ length: ctx.config.sets }, (_, set) => placesOf({ ...is, ...table }, nodes, set, ctx))
   /** Counts keys and requests of every set, and announces both. */
-  function survey(nodes: readonly string[], places: Places, ctx: Context): State {
+  function survey(nodes: readonly string[], places: Places, ctx: Context<PlacementConfig>): State {
     const sets = places.map((ofSet, set) => countLoads(is, nodes, ofSet, set, ctx))
     for (const { nowhere, keysAt, requestsAt } of sets)
       ctx.output({ type: 'spread', nowhere, keys: spreadOf(keysAt), requests: spreadOf(requestsAt) })
@@ -66,11 +65,11 @@ const map = (is: Rules) => {
     return { nodes: [...nodes], keysAt, requestsAt, moved: 0, points: visiblePoints(is, nodes, ctx), sets }
   }
   /** Computes the node of every key again, and announces how many keys have moved. */
-  function change(state: State, nodes: readonly string[], node: string, ctx: Context): void {
+  function change(state: State, nodes: readonly string[], node: string, ctx: Context<PlacementConfig>): void {
     const table = tableFor(nodes, state, ctx)
     const [before, after] = [everywhere(state.nodes, state, ctx), everywhere(nodes, table, ctx)]
     const { sets, ...counts } = survey(nodes, after, ctx)
-    const isKept = Number(ctx.config['copies']) > 0 && !nodes.includes(node)
+    const isKept = ctx.config.copies > 0 && !nodes.includes(node)
     for (const [set, places] of after.entries()) {
       const moves = places.flatMap((next, i) => (next === before[set]![i] ? [] : [[before[set]![i], next]]))
       const needless = moves.filter((move) => !move.includes(node)).length
@@ -80,10 +79,10 @@ const map = (is: Rules) => {
     }
     Object.assign(state, counts, { moved: sets[0]!.moved, sets }, table)
   }
-  return defineNode<State, Change>({
+  return defineNode<State, Change, PlacementConfig>({
     start(ctx) {
       mustBeMap(ctx.config)
-      const names = Array.from({ length: Number(ctx.config['nodes']) }, (_, i) => `n${i + 1}`)
+      const names = Array.from({ length: ctx.config.nodes }, (_, i) => `n${i + 1}`)
       const table = tableFor(names, {}, ctx)
       return { ...survey(names, everywhere(names, table, ctx), ctx), ...table }
     },
@@ -105,6 +104,10 @@ const map = (is: Rules) => {
         )
         ctx.reply(message, { type: 'leave_ok', moved: state.moved })
       },
+    },
+    view({ nodes, keysAt, requestsAt, moved, sets }) {
+      const counts = { nodes: nodes.length, keysAt, requestsAt, moved }
+      return sets.length > 1 ? { ...counts, sets } : counts
     },
   })
 }
@@ -196,11 +199,6 @@ export const keyPlacement = defineProtocol({
   requests: {
     join: { to: 'map', fields: { node: 'n11' }, says: 'adds a node' },
     leave: { to: 'map', fields: { node: 'n3' }, says: 'takes a node away' },
-  },
-  view: (state) => {
-    const { nodes, keysAt, requestsAt, moved, sets } = state as unknown as State
-    const counts = { nodes: nodes.length, keysAt, requestsAt, moved }
-    return sets.length > 1 ? { ...counts, sets } : counts
   },
   properties: [placed, monotone, evenKeys, evenRequests, nothingLost, answered],
   label(body) {

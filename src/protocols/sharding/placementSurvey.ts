@@ -4,6 +4,22 @@ import type { Context } from '../../node/node.ts'
 import { firstPointFrom, maxLoad, type RingPoint, wrapIndex } from './hashRing.ts'
 import { type Place, pointsOf, SCHEMES, type SchemeInput } from './placementSchemes.ts'
 
+/** The parameters of the `key-placement` protocol. */
+export type PlacementConfig = {
+  readonly scheme: string
+  readonly nodes: number
+  readonly keys: number
+  readonly points: number
+  readonly skew: number
+  readonly cap: number
+  readonly weights: readonly number[]
+  readonly probes: number
+  readonly parts: number
+  readonly copies: number
+  readonly split: number
+  readonly sets: number
+}
+
 type Rules = Pick<SchemeInput, 'next' | 'table'> & {
   /** The nodes that store a key, `most` of them. `at` is the place of the key on the ring. */
   copies(points: readonly RingPoint[], at: number, most: number): readonly string[]
@@ -22,33 +38,38 @@ export type Survey = {
 }
 
 /** The keys of a set. */
-function keysOf(set: number, ctx: Context): readonly string[] {
+function keysOf(set: number, ctx: Context<PlacementConfig>): readonly string[] {
   const end = setSuffix(set)
-  return Array.from({ length: Number(ctx.config['keys']) }, (_, i) => `key ${i}${end}`)
+  return Array.from({ length: ctx.config.keys }, (_, i) => `key ${i}${end}`)
 }
 
 /** A suffix that makes the keys and node names of a set differ from those of other sets. The first set has none. */
 const setSuffix = (set: number) => (set === 0 ? '' : ` of set ${set + 1}`)
 
 /** The input of the scheme for one set, with the names that are hashed. */
-function schemeInput(is: Rules, nodes: readonly string[], set: number, ctx: Context): SchemeInput {
-  const weights = ctx.config['weights'] as readonly number[]
+function schemeInput(
+  is: Rules,
+  nodes: readonly string[],
+  set: number,
+  ctx: Context<PlacementConfig>,
+): SchemeInput {
+  const { weights } = ctx.config
   const hashed = nodes.map((node) => `${node}${setSuffix(set)}`)
   const weight = new Map(hashed.map((name, i) => [name, weights[Number(nodes[i]!.slice(1)) - 1] ?? 1]))
   return {
     nodes: hashed,
-    points: Number(ctx.config['points']),
+    points: ctx.config.points,
     ...(weights.length > 0 && { weightOf: (name) => weight.get(name)! }),
-    probes: Number(ctx.config['probes']),
+    probes: ctx.config.probes,
     next: is.next,
     ...(is.table && { table: is.table.map((owner) => `${owner}${setSuffix(set)}`) }),
   }
 }
 
-function placeIn(is: Rules, nodes: readonly string[], set: number, ctx: Context): Place {
+function placeIn(is: Rules, nodes: readonly string[], set: number, ctx: Context<PlacementConfig>): Place {
   const input = schemeInput(is, nodes, set, ctx)
   const named = new Map(input.nodes.map((hashed, i) => [hashed, nodes[i]!]))
-  const place = SCHEMES[String(ctx.config['scheme'])]!(input)
+  const place = SCHEMES[ctx.config.scheme]!(input)
   return (key) => named.get(place(key) ?? '') ?? null
 }
 
@@ -57,7 +78,7 @@ export function placesOf(
   is: Rules,
   nodes: readonly string[],
   set: number,
-  ctx: Context,
+  ctx: Context<PlacementConfig>,
 ): readonly (string | null)[] {
   return keysOf(set, ctx).map(placeIn(is, nodes, set, ctx))
 }
@@ -68,10 +89,10 @@ export function keysLostWith(
   nodes: readonly string[],
   node: string,
   set: number,
-  ctx: Context,
+  ctx: Context<PlacementConfig>,
 ): number {
   const points = namedPoints(is, nodes, set, ctx)
-  const copies = Number(ctx.config['copies'])
+  const { copies } = ctx.config
   return keysOf(set, ctx).filter((key) =>
     is.copies(points, hashText(key), copies).every((keeper) => keeper === node),
   ).length
@@ -91,16 +112,16 @@ export function countLoads(
   nodes: readonly string[],
   places: readonly (string | null)[],
   set: number,
-  ctx: Context,
+  ctx: Context<PlacementConfig>,
 ): Survey {
   const zero = () => Object.fromEntries(nodes.map((node) => [node, 0]))
   const [keysAt, requestsAt] = [zero(), zero()]
-  const requests = requestsOf(places.length, Number(ctx.config['skew']))
-  const factor = Number(ctx.config['cap'])
+  const requests = requestsOf(places.length, ctx.config.skew)
+  const factor = ctx.config.cap
   const sum = requests.reduce((a, b) => a + b, 0)
   const cap = factor === 0 ? Number.POSITIVE_INFINITY : maxLoad(sum, nodes.length, factor)
   const bounded = factor === 0 ? null : { keys: keysOf(set, ctx), points: namedPoints(is, nodes, set, ctx) }
-  const split = Number(ctx.config['split'])
+  const { split } = ctx.config
   const pieces = split === 0 ? null : { keys: keysOf(set, ctx), place: placeIn(is, nodes, set, ctx) }
   let nowhere = 0
   for (const [i, node] of places.entries()) {
@@ -148,7 +169,12 @@ export function spreadOf(at: { readonly [node: string]: number }): {
 }
 
 /** The points of the ring for one set, with the usual names of the nodes. */
-function namedPoints(is: Rules, nodes: readonly string[], set: number, ctx: Context): readonly RingPoint[] {
+function namedPoints(
+  is: Rules,
+  nodes: readonly string[],
+  set: number,
+  ctx: Context<PlacementConfig>,
+): readonly RingPoint[] {
   const input = schemeInput(is, nodes, set, ctx)
   const named = new Map(input.nodes.map((hashed, i) => [hashed, nodes[i]!]))
   return pointsOf(input).map(({ at, owner }) => ({ at, owner: named.get(owner)! }))
@@ -158,9 +184,9 @@ function namedPoints(is: Rules, nodes: readonly string[], set: number, ctx: Cont
 export function visiblePoints(
   is: Rules,
   nodes: readonly string[],
-  ctx: Context,
+  ctx: Context<PlacementConfig>,
 ): { at: number; owner: string }[] {
-  if (ctx.config['scheme'] !== 'ring' || nodes.length * Number(ctx.config['points']) > MAX_SHOWN) return []
+  if (ctx.config.scheme !== 'ring' || nodes.length * ctx.config.points > MAX_SHOWN) return []
   const points = namedPoints(is, nodes, 0, ctx)
   return points.length > MAX_SHOWN ? [] : points.map(({ at, owner }) => ({ at: at / 2 ** 32, owner }))
 }
