@@ -1,4 +1,4 @@
-/** Flawed rules for what keeps a service available: circuit breakers, limits, copies, versions. */
+/** Faulty variants of the availability protocols. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { circuitBreaker } from './circuitBreaker.ts'

@@ -1,12 +1,14 @@
-/** The properties of a circuit breaker: it spares a service that fails, and lets calls through again after a repair. */
+/**
+ * The properties of a circuit breaker: it shields a failing service and lets calls through after recovery.
+ */
 import { property } from '../../world/property.ts'
 import type { Mode } from './breakerState.ts'
 
 type Calls = {
   readonly mode: Mode
-  /** How many probes may still be sent while the breaker is half-open. */
+  /** The number of probes that may still be sent while the breaker is half-open. */
   readonly probes: number
-  /** The orders of the calls since the last change that have no outcome yet, and how many of them failed in a row. */
+  /** The order IDs of the pending calls that were sent since the last state transition. */
   readonly asked: readonly string[]
   readonly failures: number
   readonly why: string | null
@@ -42,7 +44,7 @@ export const spares = property<Calls>({
           ...fold,
           probes: Math.max(0, fold.probes - 1),
           asked: [...new Set([...fold.asked, order])].sort(),
-          why: problemOf(fold, seen.node, Number(seen.body['calls'])),
+          why: violationOf(fold, seen.node, Number(seen.body['calls'])),
         }
       case 'succeeded':
       case 'failed':
@@ -59,8 +61,8 @@ export const spares = property<Calls>({
   judge: { kind: 'always', broken: ({ why }) => why },
 })
 
-/** Why this call should not have been sent, or null. `calls` is how many are judged at a time. */
-function problemOf({ mode, probes, failures }: Calls, node: string, calls: number): string | null {
+/** Returns the reason why a call should not have been sent, or null. `calls` is the sliding window size. */
+function violationOf({ mode, probes, failures }: Calls, node: string, calls: number): string | null {
   if (mode === 'open') return `${node} sent a call while its breaker was open`
   if (mode === 'half-open' && probes <= 0) return `${node} sent one probe too many`
   return mode === 'closed' && failures >= calls

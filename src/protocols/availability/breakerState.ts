@@ -1,19 +1,20 @@
-/** The states of a circuit breaker, and when it changes. */
+/** The state machine of a circuit breaker. */
 
-/** `closed` lets all calls through, `open` none, `half-open` a few probes. */
+/** A closed breaker allows all calls, an open one rejects them, and a half-open one allows a few probes. */
 export type Mode = 'closed' | 'open' | 'half-open'
 
 /**
- * What the breaker becomes after these outcomes, true for a success; null if it stays as it is. `enough` is how many outcomes are
- * judged at a time. It opens if `percent` of them or more are failures.
+ * Returns the breaker's next state, or null if it doesn't change. `outcomes` holds the most recent results
+ * (true for a success). Once there are `windowSize` of them, the breaker opens if the failure rate is at
+ * least `percent`.
  */
 export function nextMode(
   mode: Mode,
   outcomes: readonly boolean[],
-  { enough, percent }: { readonly enough: number; readonly percent: number },
+  { windowSize, percent }: { readonly windowSize: number; readonly percent: number },
 ): Mode | null {
-  if (outcomes.length < enough) return null
+  if (outcomes.length < windowSize) return null
   const failed = outcomes.filter((isSuccess) => !isSuccess).length
-  if (100 * failed >= percent * enough) return 'open'
+  if (100 * failed >= percent * windowSize) return 'open'
   return mode === 'closed' ? null : 'closed'
 }

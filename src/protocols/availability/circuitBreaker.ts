@@ -1,6 +1,6 @@
 /**
- * Circuit breaker: a shop that stops asking a service that does not answer, and tries it again later with a few probes
- * (Nygard, Release It!, 2007; the counts are those of Resilience4j).
+ * A shop with a circuit breaker, which stops calling an unresponsive service and later probes it (Nygard,
+ * Release It!, 2007; the counting follows Resilience4j).
  */
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -9,11 +9,14 @@ import { recovers, spares } from './breakerProperties.ts'
 import { type Mode, nextMode } from './breakerState.ts'
 
 interface BreakerRules {
-  /** True if a call may be sent. `probesSent` counts the calls since the breaker became half-open. */
+  /** Returns true if a call may be sent. `probesSent` counts the calls since the breaker became half-open. */
   mayAsk(mode: Mode, probesSent: number, probes: number): boolean
-  /** True if the outcome of a call counts. `isCurrent`: the breaker has not changed since the call was sent. */
+  /**
+   * Returns true if a call's outcome is recorded. `isCurrent` is false if the breaker changed state while the
+   * call was pending.
+   */
   counts(isCurrent: boolean): boolean
-  /** True if a call without an answer is a failure. */
+  /** Returns true if a timeout counts as a failure. */
   isFailure(mode: Mode): boolean
 }
 
@@ -39,29 +42,29 @@ type ToShop =
 
 type Client = { readonly from: string; readonly op: OperationId | null }
 
-/** A checkout or a page that waits for suggestions. */
+/** A pending call for suggestions, made for a checkout or a page refresh. */
 interface Call {
-  /** Who gets the answer; null for a page. */
+  /** The client to reply to, or null for a page refresh. */
   readonly client: Client | null
-  /** False once the breaker has changed since the call was sent. */
+  /** Whether the breaker is still in the state in which the call was sent. */
   readonly isCurrent: boolean
 }
 
 interface State {
   breaker: Mode
-  /** The outcomes since the last change, true for a success; at most as many as are judged. */
+  /** The sliding window of outcomes since the last state transition (true for a success). */
   outcomes: boolean[]
   probesSent: number
-  /** By the order or the page. */
+  /** Pending calls, keyed by order or page. */
   calls: { [order: string]: Call }
 }
 
 function shop(rule: BreakerRules) {
-  /** Asks for suggestions, or answers without them if the breaker says so. */
-  function ask(state: State, order: string, client: Client | null, ctx: Context<Config>): void {
+  /** Requests suggestions, or responds without them if the breaker rejects the call. */
+  function callService(state: State, order: string, client: Client | null, ctx: Context<Config>): void {
     const { calls, probes, patienceMs } = ctx.config
     if (!rule.mayAsk(state.breaker, state.probesSent, probes))
-      return answer(order, client, 'without suggestions', ctx)
+      return respond(order, client, 'without suggestions', ctx)
     if (state.breaker === 'half-open') state.probesSent = Math.min(probes, state.probesSent + 1)
     state.calls[order] = { client, isCurrent: true }
     ctx.arm('patience', patienceMs, order)
@@ -69,22 +72,22 @@ function shop(rule: BreakerRules) {
     ctx.send(ctx.peers[0]!, { type: 'ask', order })
   }
 
-  /** Ends a call, and counts its outcome. Once there are enough outcomes, the breaker may change. */
-  function end(state: State, order: string, isSuccess: boolean, ctx: Context<Config>): void {
+  /** Completes a call and records its outcome, which may change the breaker's state. */
+  function complete(state: State, order: string, isSuccess: boolean, ctx: Context<Config>): void {
     const call = state.calls[order]
     if (call === undefined) return
     delete state.calls[order]
     ctx.disarm('patience', order)
     ctx.output({ type: isSuccess ? 'succeeded' : 'failed', order })
-    answer(order, call.client, isSuccess ? 'all' : 'without suggestions', ctx)
+    respond(order, call.client, isSuccess ? 'all' : 'without suggestions', ctx)
     if (!rule.counts(call.isCurrent) || !(isSuccess || rule.isFailure(state.breaker))) return
-    const enough = state.breaker === 'closed' ? ctx.config.calls : ctx.config.probes
-    state.outcomes = [...state.outcomes, isSuccess].slice(-enough)
-    const mode = nextMode(state.breaker, state.outcomes, { enough, percent: ctx.config.percent })
-    if (mode !== null) become(state, mode, ctx)
+    const windowSize = state.breaker === 'closed' ? ctx.config.calls : ctx.config.probes
+    state.outcomes = [...state.outcomes, isSuccess].slice(-windowSize)
+    const mode = nextMode(state.breaker, state.outcomes, { windowSize, percent: ctx.config.percent })
+    if (mode !== null) transition(state, mode, ctx)
   }
 
-  function become(state: State, mode: Mode, ctx: Context<Config>): void {
+  function transition(state: State, mode: Mode, ctx: Context<Config>): void {
     state.breaker = mode
     state.outcomes = []
     state.probesSent = 0
@@ -102,21 +105,21 @@ function shop(rule: BreakerRules) {
       return { breaker: 'closed', outcomes: [], probesSent: 0, calls: {} }
     },
     on: {
-      checkout: (state, { from, op, body: { order } }, ctx) => ask(state, order, { from, op }, ctx),
-      suggest: (state, { body: { order } }, ctx) => end(state, order, true, ctx),
+      checkout: (state, { from, op, body: { order } }, ctx) => callService(state, order, { from, op }, ctx),
+      suggest: (state, { body: { order } }, ctx) => complete(state, order, true, ctx),
     },
     timers: {
-      patience: (state, ctx, order) => end(state, String(order), false, ctx),
-      wait: (state, ctx) => become(state, 'half-open', ctx),
+      patience: (state, ctx, order) => complete(state, String(order), false, ctx),
+      wait: (state, ctx) => transition(state, 'half-open', ctx),
       refresh(state, ctx, page) {
-        if (state.calls[String(page)] === undefined) ask(state, String(page), null, ctx)
+        if (state.calls[String(page)] === undefined) callService(state, String(page), null, ctx)
         refreshLater(String(page), ctx)
       },
     },
   })
 }
 
-function answer(order: string, client: Client | null, harvest: string, ctx: Context<Config>): void {
+function respond(order: string, client: Client | null, harvest: string, ctx: Context<Config>): void {
   if (client === null) ctx.output({ type: 'shows', page: order, harvest })
   else ctx.reply(client, { type: 'checkout_ok', order, harvest })
 }

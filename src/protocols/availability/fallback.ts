@@ -1,6 +1,7 @@
 /**
- * Fallback: a shop whose checkout shows what other services say. If one of them does not answer, the shop answers without it,
- * unless it needs it: less harvest for the same yield (Fox & Brewer, Harvest, Yield, and Scalable Tolerant Systems, HotOS 1999).
+ * A shop whose checkout includes data from other services. If an optional service times out, the shop
+ * responds without its data, trading harvest for yield (Fox & Brewer, Harvest, Yield, and Scalable Tolerant
+ * Systems, HotOS 1999).
  */
 import { defineNode, type OperationId } from '../../node/node.ts'
 import type { Observation } from '../../world/property.ts'
@@ -8,7 +9,7 @@ import { property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 
 const rules = {
-  /** Called when the other service has not answered in time. */
+  /** Handles the timeout of an optional service. */
   late: (act: { answerWithout(): void; wait(): void }): void => act.answerWithout(),
 }
 
@@ -19,7 +20,7 @@ type ToShop =
   | { readonly type: 'suggest'; readonly order: string }
 
 interface State {
-  /** `missing` are the services that have not answered yet. */
+  /** Pending checkouts by order. `missing` lists the services that have not responded yet. */
   open: { [order: string]: { from: string; op: OperationId | null; missing: readonly string[] } }
 }
 
@@ -33,26 +34,26 @@ const shop = (rule: typeof rules) =>
         ctx.arm('patience', ctx.config.patienceMs, order)
       },
       suggest(state, { from, body: { order } }, ctx) {
-        const asked = state.open[order]
-        if (asked === undefined) return
-        asked.missing = asked.missing.filter((name) => name !== from)
-        if (asked.missing.length > 0) return
+        const pending = state.open[order]
+        if (pending === undefined) return
+        pending.missing = pending.missing.filter((name) => name !== from)
+        if (pending.missing.length > 0) return
         delete state.open[order]
         ctx.disarm('patience', order)
-        ctx.reply(asked, { type: 'checkout_ok', order, harvest: 'all' })
+        ctx.reply(pending, { type: 'checkout_ok', order, harvest: 'all' })
       },
     },
     timers: {
       patience(state, ctx, arg) {
         const order = String(arg)
-        const asked = state.open[order]
-        if (asked === undefined) return
+        const pending = state.open[order]
+        if (pending === undefined) return
         const wait = () => ctx.arm('patience', ctx.config.patienceMs, order)
-        if (asked.missing.some((name) => ctx.config.needed.includes(name))) return wait()
+        if (pending.missing.some((name) => ctx.config.needed.includes(name))) return wait()
         rule.late({
           answerWithout() {
             delete state.open[order]
-            ctx.reply(asked, { type: 'checkout_ok', order, harvest: 'without suggestions' })
+            ctx.reply(pending, { type: 'checkout_ok', order, harvest: 'without suggestions' })
           },
           wait,
         })
@@ -67,19 +68,22 @@ const advice = defineNode<object, { readonly type: 'ask'; readonly order: string
 
 type Orders = { readonly [order: string]: string | null }
 
-/** For each order, the harvest of its answer; null while there is no answer. */
-function follow(orders: Orders, seen: Observation): Orders {
+/** Records the harvest of each order's response, or null while the order is pending. */
+function trackOrders(orders: Orders, seen: Observation): Orders {
   if (seen.kind === 'invoke') return { ...orders, [String(seen.body['order'])]: null }
   if (seen.kind !== 'return') return orders
   return { ...orders, [String(seen.body['order'])]: String(seen.body['harvest']) }
 }
 
-/** Yield is the share of requests that get an answer. Here it must be all of them, without a repair. */
+/**
+ * Yield is the fraction of requests that get a response. This property requires 100%, even while faults
+ * persist.
+ */
 export const yields = property<Orders>({
   name: 'Yield',
   says: 'Yield: every checkout is answered, though what it can do without is down',
   first: {},
-  see: follow,
+  see: trackOrders,
   judge: {
     kind: 'nonBlocking',
     open: (orders, { names }) =>
@@ -94,12 +98,12 @@ export const yields = property<Orders>({
   },
 })
 
-/** Harvest is the share of the data that an answer has. */
+/** Harvest is the fraction of the data that a response includes. */
 export const harvest = property<Orders>({
   name: 'Harvest',
   says: 'Harvest: every answer is whole',
   first: {},
-  see: follow,
+  see: trackOrders,
   judge: {
     kind: 'always',
     broken(orders) {

@@ -1,4 +1,4 @@
-/** Keeping a service available: fallbacks, circuit breakers, rate limits and upgrades. */
+/** Protocols that keep a service available: fallbacks, circuit breakers, rate limits and rolling upgrades. */
 import type { Family } from '../shared/family.ts'
 import { flawedAvailability } from './availabilityFlaws.ts'
 import { circuitBreaker } from './circuitBreaker.ts'

@@ -1,20 +1,24 @@
-/** Overload: plays a service with one server and a queue, and callers who ask again if no answer comes in time. */
+/** A queueing model of a single-server service whose clients retry after a timeout. */
 import { type Mode, nextMode } from './breakerState.ts'
 
 type Limit = number | 'none'
 
-/** What an operator can change while the service runs. */
-export type Habits = {
-  /** How often a caller asks at most, the first time included. */
+/** The settings that an operator can change while the service is running. */
+export type Policy = {
+  /** The maximum number of attempts per call, including the first. */
   readonly attempts: number
-  /** How many retries there may be for each call, on average. */
+  /** The retry budget: the average number of retries allowed per call. */
   readonly budget: Limit
-  /** `on`: callers stop for 5 seconds once half of their last 100 calls have failed, and then try 10. */
+  /**
+   * Whether clients use a circuit breaker. It opens for 5 seconds once half of the last 100 calls have
+   * failed, then allows 10 probes.
+   */
   readonly breaker: 'on' | 'off'
-  /** How many calls a second the service admits, and how many may wait in its queue. */
+  /** The rate limit, in calls per second. */
   readonly limit: Limit
+  /** The maximum queue length. */
   readonly queue: Limit
-  /** `hopeless`: the service does not begin what it cannot finish before its caller gives up. */
+  /** With `hopeless`, the service drops calls that it cannot finish before the client times out. */
   readonly skips: 'nothing' | 'hopeless'
 }
 
@@ -26,30 +30,30 @@ export type Load = {
   readonly stallMs: number
 }
 
-/** What happened in one second. */
-export type Second = {
-  /** Calls that reached the service, with retries. */
+/** The statistics for one second. */
+export type SecondStats = {
+  /** Calls that reached the service, including retries. */
   load: number
-  /** Answers that came in time. */
+  /** Responses that arrived before the timeout. */
   answered: number
-  /** Calls that were refused at once. */
+  /** Calls that were rejected immediately. */
   refused: number
 }
 
-/** Times are in microseconds. */
+/** The state of the simulation. Times are in microseconds. */
 export type Overload = {
-  /** When the next new call comes. */
+  /** The arrival time of the next new call. */
   nextCallUs: number
-  /** Attempts whose callers still wait, oldest first. The first `taken` of them have left the queue. */
+  /** Attempts that have not timed out, oldest first. The first `taken` entries have left the queue. */
   waiting: { readonly sentUs: number; readonly attempt: number }[]
   taken: number
-  /** How many calls nobody waits for any more. They are at the head of the queue, because it is first in, first out. */
+  /** The number of queued calls that have already timed out. The queue is FIFO, so they are at its head. */
   vain: number
-  /** When the server is free again; null if it has nothing to do. */
+  /** The time at which the server becomes free, or null if it is idle. */
   busyUntilUs: number | null
-  /** True if somebody waits for what the server does. */
+  /** Whether a client is still waiting for the call that the server is processing. */
   isUseful: boolean
-  /** What is left of the budget for retries, and of the limit. */
+  /** The tokens left in the retry budget (`retries`) and in the rate limiter (`places`). */
   retries: number
   places: number
   breaker: Mode
@@ -74,13 +78,13 @@ export const IDLE: Overload = {
 }
 
 const SECOND_US = 1_000_000
-/** How many retries and places can be saved up. */
-const MAX_SAVED = 10
+/** The maximum number of tokens that the retry budget and the rate limiter can each accumulate. */
+const MAX_TOKENS = 10
 const BREAKER = { calls: 100, probes: 10, percent: 50, openUs: 5 * SECOND_US }
 
-/** Plays one second, which begins at `fromUs`. Changes the state. */
-export function playSecond(state: Overload, fromUs: number, load: Load, habits: Habits): Second {
-  const second: Second = { load: 0, answered: 0, refused: 0 }
+/** Simulates the second that starts at `fromUs`, updating `state` in place. */
+export function simulateSecond(state: Overload, fromUs: number, load: Load, policy: Policy): SecondStats {
+  const second: SecondStats = { load: 0, answered: 0, refused: 0 }
   const timeoutUs = load.timeoutMs * 1000
 
   function send(attempt: number, nowUs: number): void {
@@ -100,19 +104,19 @@ export function playSecond(state: Overload, fromUs: number, load: Load, habits: 
 
   function isAdmitted(): boolean {
     const queued = state.vain + state.waiting.length - state.taken
-    if (habits.queue !== 'none' && queued >= habits.queue) return false
-    if (habits.limit === 'none') return true
+    if (policy.queue !== 'none' && queued >= policy.queue) return false
+    if (policy.limit === 'none') return true
     if (state.places < 1) return false
     state.places--
     return true
   }
 
-  /** The caller has no answer, and may ask again. */
+  /** Records a failed attempt, and retries if the policy allows it. */
   function fail({ sentUs, attempt }: Overload['waiting'][number], nowUs: number): void {
-    count(false, sentUs, nowUs)
-    if (attempt >= habits.attempts) return
-    if (habits.budget !== 'none' && state.retries < 1) return
-    if (habits.budget !== 'none') state.retries--
+    recordOutcome(false, sentUs, nowUs)
+    if (attempt >= policy.attempts) return
+    if (policy.budget !== 'none' && state.retries < 1) return
+    if (policy.budget !== 'none') state.retries--
     send(attempt + 1, nowUs)
   }
 
@@ -124,7 +128,7 @@ export function playSecond(state: Overload, fromUs: number, load: Load, habits: 
       return
     }
     const doneUs = nowUs + load.serviceMs * 1000
-    if (habits.skips === 'hopeless') {
+    if (policy.skips === 'hopeless') {
       state.vain = 0
       while (doneUs >= (state.waiting[state.taken]?.sentUs ?? doneUs) + timeoutUs) state.taken++
     }
@@ -137,32 +141,32 @@ export function playSecond(state: Overload, fromUs: number, load: Load, habits: 
   }
 
   function mayCall(nowUs: number): boolean {
-    if (habits.breaker === 'off') return true
-    if (state.breaker === 'open' && nowUs >= state.changedUs + BREAKER.openUs) become('half-open', nowUs)
+    if (policy.breaker === 'off') return true
+    if (state.breaker === 'open' && nowUs >= state.changedUs + BREAKER.openUs) transition('half-open', nowUs)
     if (state.breaker === 'half-open') state.probes++
     return state.breaker === 'closed' || (state.breaker === 'half-open' && state.probes <= BREAKER.probes)
   }
 
-  /** Tells the breaker how a call ended. */
-  function count(isSuccess: boolean, sentUs: number, nowUs: number): void {
-    if (habits.breaker === 'off' || sentUs < state.changedUs) return
-    const enough = state.breaker === 'closed' ? BREAKER.calls : BREAKER.probes
-    state.outcomes = [...state.outcomes, isSuccess].slice(-enough)
-    const mode = nextMode(state.breaker, state.outcomes, { enough, percent: BREAKER.percent })
-    if (mode !== null) become(mode, nowUs)
+  /** Reports the outcome of a call to the circuit breaker. */
+  function recordOutcome(isSuccess: boolean, sentUs: number, nowUs: number): void {
+    if (policy.breaker === 'off' || sentUs < state.changedUs) return
+    const windowSize = state.breaker === 'closed' ? BREAKER.calls : BREAKER.probes
+    state.outcomes = [...state.outcomes, isSuccess].slice(-windowSize)
+    const mode = nextMode(state.breaker, state.outcomes, { windowSize, percent: BREAKER.percent })
+    if (mode !== null) transition(mode, nowUs)
   }
 
-  function become(mode: Mode, nowUs: number): void {
+  function transition(mode: Mode, nowUs: number): void {
     Object.assign(state, { breaker: mode, changedUs: nowUs, probes: 0, outcomes: [] })
   }
 
   for (;;) {
     const oldest = state.waiting[0]
-    const lateUs = oldest === undefined ? Number.POSITIVE_INFINITY : oldest.sentUs + timeoutUs
+    const deadlineUs = oldest === undefined ? Number.POSITIVE_INFINITY : oldest.sentUs + timeoutUs
     const doneUs = state.busyUntilUs ?? Number.POSITIVE_INFINITY
-    const nowUs = Math.min(state.nextCallUs, lateUs, doneUs)
+    const nowUs = Math.min(state.nextCallUs, deadlineUs, doneUs)
     if (nowUs >= fromUs + SECOND_US) return second
-    if (nowUs === lateUs) {
+    if (nowUs === deadlineUs) {
       state.waiting.shift()
       if (state.taken === 0) state.vain++
       else if (--state.taken === 0) state.isUseful = false
@@ -171,14 +175,14 @@ export function playSecond(state: Overload, fromUs: number, load: Load, habits: 
       if (state.isUseful) {
         const [call] = state.waiting.splice(--state.taken, 1)
         second.answered++
-        count(true, call!.sentUs, nowUs)
+        recordOutcome(true, call!.sentUs, nowUs)
       }
       serveNext(nowUs)
     } else {
       state.nextCallUs += Math.round(SECOND_US / load.callsPerSecond)
-      if (habits.budget !== 'none') state.retries = Math.min(MAX_SAVED, state.retries + habits.budget)
-      if (habits.limit !== 'none')
-        state.places = Math.min(MAX_SAVED, state.places + habits.limit / load.callsPerSecond)
+      if (policy.budget !== 'none') state.retries = Math.min(MAX_TOKENS, state.retries + policy.budget)
+      if (policy.limit !== 'none')
+        state.places = Math.min(MAX_TOKENS, state.places + policy.limit / load.callsPerSecond)
       send(1, nowUs)
     }
   }

@@ -1,6 +1,6 @@
 /**
- * Reconciliation: one service takes payments, and tells another one to ship. Such a message can get lost, and nobody sees an error. So
- * every night a job compares what was paid with what was shipped.
+ * A payment service that asks a stock service to ship each paid order. The message can be lost without
+ * causing an error, so a nightly reconciliation job compares the paid orders with the shipped ones.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { type Observation, property } from '../../world/property.ts'
@@ -8,7 +8,7 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { answered } from '../shared/clients.ts'
 
 const rules = {
-  /** The orders for which the job raises an alarm. */
+  /** Returns the orders for which the job raises an alarm. */
   finds: (
     paid: readonly string[],
     shipped: readonly string[],
@@ -42,12 +42,12 @@ type ToStock =
   | { readonly type: 'all paid'; readonly orders: readonly string[] }
 
 function stock(rule: typeof rules) {
-  const tonight = (ctx: Context<Config>) => ctx.arm('night', ctx.config.nightMs)
+  const scheduleJob = (ctx: Context<Config>) => ctx.arm('night', ctx.config.nightMs)
   return defineNode<{ errors: string[] }, ToStock, Config>({
     start(ctx) {
-      // It may have lost power before it could say so.
+      // The node may have crashed after the write but before emitting the output.
       for (const order of ctx.disk.keys()) ctx.output({ type: 'shipped', order })
-      tonight(ctx)
+      scheduleJob(ctx)
       return { errors: [] }
     },
     on: {
@@ -64,13 +64,13 @@ function stock(rule: typeof rules) {
     timers: {
       night(_state, ctx) {
         ctx.send(ctx.peers[0]!, { type: 'list' })
-        tonight(ctx)
+        scheduleJob(ctx)
       },
     },
   })
 }
 
-/** The orders that were paid, shipped, and named by an alarm. */
+/** The orders that have been paid, shipped or flagged by an alarm. */
 type Orders = {
   readonly paid: readonly string[]
   readonly shipped: readonly string[]
@@ -80,7 +80,7 @@ type Orders = {
 
 const NONE: Orders = { paid: [], shipped: [], alarm: [], falseAlarm: null }
 
-function follow(orders: Orders, seen: Observation): Orders {
+function trackOrders(orders: Orders, seen: Observation): Orders {
   if (seen.kind !== 'output') return orders
   const { type } = seen.body
   const order = String(seen.body['order'])
@@ -93,7 +93,7 @@ const noticed = property<Orders>({
   name: 'Noticed',
   says: 'Noticed: an order that was paid is shipped, or there is an alarm',
   first: NONE,
-  see: follow,
+  see: trackOrders,
   judge: {
     kind: 'afterRepair',
     open: ({ paid, shipped, alarm }, { names }) =>
@@ -112,7 +112,7 @@ const noFalseAlarm = property<Orders>({
   name: 'NoFalseAlarm',
   says: 'No false alarm: an alarm names an order that has not been shipped',
   first: NONE,
-  see: follow,
+  see: trackOrders,
   judge: {
     kind: 'always',
     broken: ({ falseAlarm }) =>

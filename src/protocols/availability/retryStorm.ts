@@ -1,25 +1,29 @@
 /**
- * Retry storm: a service that stands still for some seconds, and callers whose retries keep it full afterwards (Bronson et al.,
- * Metastable Failures in Distributed Systems, HotOS 2021). Each node stands for a service together with its callers.
+ * A retry storm, in which a service stalls for a few seconds and retries keep it overloaded afterward
+ * (Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021). Each node simulates one service
+ * together with its clients.
  */
 import { defineNode } from '../../node/node.ts'
 import { type Observation, property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { answered } from '../shared/clients.ts'
-import { type Habits, IDLE, type Load, type Overload, playSecond, type Second } from './overload.ts'
+import { IDLE, type Load, type Overload, type Policy, type SecondStats, simulateSecond } from './overload.ts'
 
-type Config = Habits & Load
+type Config = Policy & Load
 
 interface State {
-  habits: Habits
+  habits: Policy
   now: Overload
   startedMs: number
-  /** What happened in each second since the start. They are counted, because the clock may jump. */
-  seconds: Second[]
+  /**
+   * Statistics for each second since startup. Elapsed time is derived from their count, because the clock may
+   * jump.
+   */
+  seconds: SecondStats[]
 }
 
-/** A change of some habits; null leaves one as it is. */
-type Change = { readonly type: 'change' } & { readonly [name in keyof Habits]: Habits[name] | null }
+/** A request to change the policy. A null field keeps its current value. */
+type Change = { readonly type: 'change' } & { readonly [name in keyof Policy]: Policy[name] | null }
 
 const service = defineNode<State, Change, Config>({
   start(ctx) {
@@ -37,7 +41,7 @@ const service = defineNode<State, Change, Config>({
       const { type: _type, ...wanted } = message.body
       const changes = Object.entries(wanted).filter(([, value]) => value !== null)
       const habits = { ...state.habits, ...Object.fromEntries(changes) }
-      const problem = problemIn(habits)
+      const problem = policyError(habits)
       if (problem !== null) return ctx.reply(message, { type: 'error', code: 12, text: problem })
       state.habits = habits
       ctx.reply(message, { type: 'change_ok' })
@@ -47,7 +51,7 @@ const service = defineNode<State, Change, Config>({
     second(state, ctx) {
       const load = ctx.config
       const fromMs = state.startedMs + 1000 * state.seconds.length
-      const second = playSecond(state.now, fromMs * 1000, load, state.habits)
+      const second = simulateSecond(state.now, fromMs * 1000, load, state.habits)
       state.seconds.push(second)
       const isStalled = fromMs < load.stallAtMs + load.stallMs
       ctx.output({ type: 'second', ...second, calls: load.callsPerSecond, isStalled })
@@ -57,8 +61,8 @@ const service = defineNode<State, Change, Config>({
   view: ({ seconds, now }) => ({ ...seconds.at(-1), queue: now.vain + now.waiting.length - now.taken }),
 })
 
-/** What is wrong with these habits, or null. */
-function problemIn({ attempts, budget, breaker, limit, queue, skips }: Habits): string | null {
+/** Returns an error message if the policy is invalid, or null. */
+function policyError({ attempts, budget, breaker, limit, queue, skips }: Policy): string | null {
   if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 10))
     return `attempts is a whole number from 1 to 10, not ${attempts}`
   for (const [name, value] of Object.entries({ budget, limit, queue }))
@@ -68,7 +72,7 @@ function problemIn({ attempts, budget, breaker, limit, queue, skips }: Habits): 
   return skips === 'nothing' || skips === 'hopeless' ? null : `skips is nothing or hopeless, not ${skips}`
 }
 
-function problemWith({ callsPerSecond, serviceMs, timeoutMs, stallAtMs, stallMs }: Load): string | null {
+function loadError({ callsPerSecond, serviceMs, timeoutMs, stallAtMs, stallMs }: Load): string | null {
   for (const [name, value] of Object.entries({ timeoutMs, stallAtMs, stallMs }))
     if (!(Number.isFinite(value) && value >= 0)) return `${name} is a number from 0 on, not ${value}`
   if (!(callsPerSecond >= 1 && callsPerSecond <= 1000))
@@ -76,23 +80,25 @@ function problemWith({ callsPerSecond, serviceMs, timeoutMs, stallAtMs, stallMs 
   return serviceMs >= 1 ? null : `serviceMs is 1 or more, not ${serviceMs}`
 }
 
-/** How one service is doing since its stall ended. */
-type Repaired = {
+/** The health of one service since its stall ended. */
+type Health = {
   readonly seconds: number
-  /** How many seconds in a row 95 percent of the calls were answered in time, and none was. */
+  /**
+   * The number of consecutive seconds in which at least 95% of calls succeeded (`good`) or none did (`bad`).
+   */
   readonly good: number
   readonly bad: number
   readonly wasDown: boolean
   readonly isBack: boolean
 }
-type Services = { readonly [node: string]: Repaired }
+type Services = { readonly [node: string]: Health }
 
-const JUST_REPAIRED: Repaired = { seconds: 0, good: 0, bad: 0, wasDown: false, isBack: false }
+const INITIAL_HEALTH: Health = { seconds: 0, good: 0, bad: 0, wasDown: false, isBack: false }
 
-function follow(services: Services, seen: Observation): Services {
+function trackHealth(services: Services, seen: Observation): Services {
   if (seen.kind !== 'output' || seen.body.type !== 'second' || seen.body['isStalled'] === true)
     return services
-  const before = services[seen.node] ?? JUST_REPAIRED
+  const before = services[seen.node] ?? INITIAL_HEALTH
   const answered = Number(seen.body['answered'])
   const good = answered >= 0.95 * Number(seen.body['calls']) ? before.good + 1 : 0
   const bad = answered === 0 ? before.bad + 1 : 0
@@ -110,7 +116,7 @@ const recovers = property<Services>({
   name: 'Recovers',
   says: 'Recovers: one minute after a stall at the latest, callers get their answers in time for 5 seconds in a row',
   first: {},
-  see: follow,
+  see: trackHealth,
   judge: {
     kind: 'always',
     broken(services) {
@@ -127,7 +133,7 @@ const staysDown = property<Services>({
   says: 'Stays down: a service that has answered nobody for 5 seconds after its stall never comes back',
   byName: true,
   first: {},
-  see: follow,
+  see: trackHealth,
   judge: {
     kind: 'always',
     broken(services) {
@@ -161,7 +167,7 @@ export const retryStorm = defineProtocol({
     skips: { default: 'nothing', says: 'hopeless: the service skips what it cannot finish in time' },
   },
   assign(names, config) {
-    const problem = problemIn(config as Config) ?? problemWith(config as Config)
+    const problem = policyError(config as Config) ?? loadError(config as Config)
     if (problem !== null) throw new RangeError(problem)
     return Object.fromEntries(names.map((name) => [name, { role: 'service', peers: [], config }]))
   },

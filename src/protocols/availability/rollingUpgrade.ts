@@ -1,6 +1,6 @@
 /**
- * Rolling upgrade: two servers, of which one runs the old version and one the new. The new version has another field for prices, so
- * for a while it sends both (expand and contract: Sato, ParallelChange, 2014).
+ * A rolling upgrade with one server on the old version and one on the new. The new version replaces the price
+ * field, so it sends both fields during the transition (expand and contract: Sato, ParallelChange, 2014).
  */
 import { type Context, defineNode, type Message } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -13,9 +13,9 @@ type Fields = Pick<Price, 'cents' | 'amount'>
 const euros = (cents: number) => `EUR ${(cents / 100).toFixed(2)}`
 
 const rules = {
-  /** The fields that the new version sends. */
+  /** Returns the fields that the new version sends. */
   sends: (cents: number): Fields => ({ cents, amount: euros(cents) }),
-  /** The price that the new version reads, or null if it finds none. */
+  /** Returns the price as the new version parses it, or null if the message has none. */
   reads: ({ cents, amount }: Fields): string | null => amount ?? (cents === undefined ? null : euros(cents)),
 }
 
@@ -29,7 +29,7 @@ type Config = { readonly version: 'old' | 'new' }
 type Show = { readonly type: 'show' }
 type Ask = { readonly type: 'ask' }
 
-/** A server that knows half of the prices, and asks the other server for the rest. */
+/** Creates a server that owns half of the prices and requests the rest from its peer. */
 function server(rule: typeof rules) {
   const versionOf = (ctx: Context<Config>) => (ctx.config.version === 'old' ? OLD : rule)
   return defineNode<{ waiting: Message<Show>[] }, Show | Ask | Price, Config>({

@@ -1,6 +1,6 @@
 /**
- * Sessions: copies of one service behind a balancer. A user is served by one copy until it does not answer in time, and then by the
- * next. The copies keep who has logged in in a store that they share.
+ * Service instances behind a load balancer with sticky sessions. A user stays with one instance until it
+ * times out, then moves to the next. The instances keep login sessions in a shared store.
  */
 import { type Context, defineNode, type Message } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
@@ -8,7 +8,7 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { yields } from '../shared/clients.ts'
 
 const rules = {
-  /** Where a copy keeps who has logged in. */
+  /** Returns the location where an instance stores its sessions. */
   place: (): 'store' | 'memory' => 'store',
 }
 
@@ -17,15 +17,15 @@ type Served = { readonly type: 'served'; readonly user: string; readonly isKnown
 
 type BalancerConfig = { readonly patienceMs: number }
 
-interface Users {
-  /** The copy of each user, as its place in the list of all copies. */
+interface BalancerState {
+  /** The instance assigned to each user, as an index into `ctx.peers`. */
   copyOf: { [user: string]: number }
-  /** The requests without an answer, and how many copies have been asked. */
+  /** Pending requests by user, each with the number of instances tried so far. */
   open: { [user: string]: { readonly message: Message<Ask>; readonly asked: number } }
 }
 
 const balancer = defineNode<
-  Users,
+  BalancerState,
   { readonly type: 'login' } | { readonly type: 'show' } | Served,
   BalancerConfig
 >({
@@ -35,27 +35,34 @@ const balancer = defineNode<
     patience(state, ctx, arg) {
       const user = String(arg)
       state.copyOf[user] = (state.copyOf[user]! + 1) % ctx.peers.length
-      pass(state, user, ctx)
+      forward(state, user, ctx)
     },
   },
 })
 
-function begin(state: Users, message: Message<Ask>, ctx: Context<BalancerConfig>): void {
+function begin(state: BalancerState, message: Message<Ask>, ctx: Context<BalancerConfig>): void {
   const user = message.from
   state.copyOf[user] ??= Object.keys(state.copyOf).length % ctx.peers.length
   state.open[user] = { message, asked: 0 }
-  pass(state, user, ctx)
+  forward(state, user, ctx)
 }
 
-/** Passes the request to the copy of this user. Once all copies have been asked, one of them will answer. */
-function pass(state: Users, user: string, ctx: Context<BalancerConfig>): void {
+/**
+ * Forwards the request to the user's instance. After trying the last instance, the balancer waits without a
+ * timeout.
+ */
+function forward(state: BalancerState, user: string, ctx: Context<BalancerConfig>): void {
   const { message, asked } = state.open[user]!
   state.open[user] = { message, asked: asked + 1 }
   ctx.send(ctx.peers[state.copyOf[user]!]!, { type: 'serve', user, asks: message.body.type })
   if (asked + 1 < ctx.peers.length) ctx.arm('patience', ctx.config.patienceMs, user)
 }
 
-function end(state: Users, { body: { user, isKnown } }: Message<Served>, ctx: Context<BalancerConfig>): void {
+function end(
+  state: BalancerState,
+  { body: { user, isKnown } }: Message<Served>,
+  ctx: Context<BalancerConfig>,
+): void {
   const request = state.open[user]
   if (request === undefined) return
   delete state.open[user]
@@ -63,12 +70,12 @@ function end(state: Users, { body: { user, isKnown } }: Message<Served>, ctx: Co
   ctx.reply(request.message, { type: `${request.message.body.type}_ok`, isKnown })
 }
 
-type ToCopy =
+type ToInstance =
   | { readonly type: 'serve'; readonly user: string; readonly asks: Ask['type'] }
   | { readonly type: 'found'; readonly user: string; readonly isKnown: boolean }
 
-const copy = (rule: typeof rules) =>
-  defineNode<{ users: string[] }, ToCopy, { readonly store: string }>({
+const instance = (rule: typeof rules) =>
+  defineNode<{ users: string[] }, ToInstance, { readonly store: string }>({
     start: () => ({ users: [] }),
     on: {
       serve(state, { from, body: { user, asks } }, ctx) {
@@ -126,7 +133,7 @@ export const sessions = defineProtocol({
   says: 'copies of a service behind a balancer, and users who have logged in',
   cluster: ['balancer', 'a', 'b', 'c', 'store'],
   rules,
-  roles: (rule) => ({ balancer, copy: copy(rule), store }),
+  roles: (rule) => ({ balancer, copy: instance(rule), store }),
   params: { patienceMs: { default: 50, says: 'how long the balancer waits for a copy' } },
   assign(names, config) {
     const [first, ...others] = names

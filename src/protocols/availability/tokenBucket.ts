@@ -1,27 +1,29 @@
 /**
- * Token bucket: a limit on how often a service is called. A bucket holds a few tokens and gets a new one at fixed intervals; each
- * call takes one, and is refused if there is none (Linux, net/sched/sch_tbf.c: token bucket filter).
+ * A token bucket rate limiter. The bucket holds a few tokens and gains one at a fixed interval. Each call
+ * consumes a token, and is rejected if none is left (Linux, net/sched/sch_tbf.c: token bucket filter).
  */
 import { defineNode } from '../../node/node.ts'
 import { type AnyProperty, property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { answered } from '../shared/clients.ts'
 
-/** A bucket at the time of a call. Its content is counted in milliseconds: one token is worth `everyMs`. */
+/**
+ * The bucket when a call arrives. Its level is measured in milliseconds, and one token is worth `everyMs`.
+ */
 export interface Bucket {
   readonly contentMs: number
   readonly fullMs: number
   readonly everyMs: number
-  /** The times of the last call and of this one, by the clock of the limiter. */
+  /** The times of the previous call and the current one, on the limiter's clock. */
   readonly lastMs: number
   readonly nowMs: number
 }
 
 const rules = {
-  /** What is in the bucket now. */
+  /** Returns the current level of the bucket. */
   refill: ({ contentMs, fullMs, lastMs, nowMs }: Bucket): number =>
     Math.min(fullMs, contentMs + Math.max(0, nowMs - lastMs)),
-  /** True if a call takes a token. */
+  /** Returns true if the call consumes a token. */
   takes: (isAdmitted: boolean): boolean => isAdmitted,
 }
 
@@ -55,27 +57,30 @@ const limiter = (rule: typeof rules) =>
     },
   })
 
-/** How much of the limit is used up, in milliseconds: each admitted call uses `everyMs`, and time gives it back. */
-type Use = { readonly usedMs: number; readonly atMs: number; readonly why: string | null }
+/** The capacity in use, in milliseconds. Each admitted call adds `everyMs`, which drains as time passes. */
+type Usage = { readonly usedMs: number; readonly atMs: number; readonly why: string | null }
 
-/** A property of the limit. `judge` gets the time that is left before this call, in milliseconds: 0 is just enough for it. */
+/**
+ * Creates a property of the rate limit. `check` receives the capacity that would remain after the call, in
+ * milliseconds; a negative value means that the call exceeds the limit.
+ */
 function limitProperty(
   name: string,
   says: string,
-  judge: (isAdmitted: boolean, leftMs: number) => string | null,
+  check: (isAdmitted: boolean, leftMs: number) => string | null,
 ): AnyProperty {
-  return property<Use>({
+  return property<Usage>({
     name,
     says,
     first: { usedMs: 0, atMs: 0, why: null },
-    see(use, seen) {
-      if (seen.kind !== 'output' || use.why !== null) return use
+    see(usage, seen) {
+      if (seen.kind !== 'output' || usage.why !== null) return usage
       const [nowMs = 0, everyMs = 0, fullMs = 0] = ['nowMs', 'everyMs', 'fullMs'].map((name) =>
         Number(seen.body[name]),
       )
-      const usedMs = Math.max(0, use.usedMs - Math.max(0, nowMs - use.atMs))
+      const usedMs = Math.max(0, usage.usedMs - Math.max(0, nowMs - usage.atMs))
       const isAdmitted = seen.body.type === 'admitted'
-      const why = judge(isAdmitted, fullMs - usedMs - everyMs)
+      const why = check(isAdmitted, fullMs - usedMs - everyMs)
       return { usedMs: isAdmitted ? usedMs + everyMs : usedMs, atMs: nowMs, why }
     },
     judge: { kind: 'always', broken: ({ why }) => why },

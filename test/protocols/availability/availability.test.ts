@@ -4,11 +4,11 @@ import { type Mode, nextMode } from '../../../src/protocols/availability/breaker
 import { circuitBreaker } from '../../../src/protocols/availability/circuitBreaker.ts'
 import { fallback } from '../../../src/protocols/availability/fallback.ts'
 import {
-  type Habits,
   IDLE,
   type Load,
-  playSecond,
-  type Second,
+  type Policy,
+  type SecondStats,
+  simulateSecond,
 } from '../../../src/protocols/availability/overload.ts'
 import { reconciliation } from '../../../src/protocols/availability/reconciliation.ts'
 import { retryStorm } from '../../../src/protocols/availability/retryStorm.ts'
@@ -21,7 +21,7 @@ import { makeModel } from '../../../src/world/protocol.ts'
 import { reading, searched } from '../stories.ts'
 
 const LOAD: Load = { callsPerSecond: 80, serviceMs: 10, timeoutMs: 1000, stallAtMs: 10_000, stallMs: 5000 }
-const USUAL: Habits = {
+const USUAL: Policy = {
   attempts: 3,
   budget: 'none',
   breaker: 'off',
@@ -30,21 +30,21 @@ const USUAL: Habits = {
   skips: 'nothing',
 }
 
-function play(habits: Partial<Habits>, load: Partial<Load> = {}): readonly Second[] {
+function play(policy: Partial<Policy>, load: Partial<Load> = {}): readonly SecondStats[] {
   const state = structuredClone(IDLE)
   const all = { ...LOAD, ...load }
-  return Array.from({ length: 120 }, (_, i) => playSecond(state, i * 1e6, all, { ...USUAL, ...habits }))
+  return Array.from({ length: 120 }, (_, i) => simulateSecond(state, i * 1e6, all, { ...USUAL, ...policy }))
 }
 
 /** Seconds after the stall until 95 percent of the calls are answered in time for 5 seconds in a row; -1 for never. */
-function secondsBack(seconds: readonly Second[], stallMs = LOAD.stallMs): number {
+function secondsBack(seconds: readonly SecondStats[], stallMs = LOAD.stallMs): number {
   const good = seconds.slice((LOAD.stallAtMs + stallMs) / 1000).map(({ answered }) => answered >= 76)
   return good.findIndex((_, i) => i + 5 <= good.length && good.slice(i, i + 5).every(Boolean))
 }
 
 describe('a retry storm', () => {
   // Computed with a separate model: 100 calls a second can be answered, 80 come, evenly.
-  test.each<[string, Partial<Habits>, number, number]>([
+  test.each<[string, Partial<Policy>, number, number]>([
     ['after a stall of one second all is well', {}, 1000, 0],
     ['after two seconds it never ends', {}, 2000, -1],
     ['after five seconds it never ends', {}, 5000, -1],
@@ -54,8 +54,8 @@ describe('a retry storm', () => {
     ['a service that skips what it cannot finish in time', { skips: 'hopeless' }, 5000, 0],
     ['a circuit breaker', { breaker: 'on' }, 5000, 2],
     ['a limit of 90 calls a second', { limit: 90 }, 5000, 36],
-  ])('%s', (_, habits, stallMs, seconds) => {
-    expect(secondsBack(play(habits, { stallMs }), stallMs)).toBe(seconds)
+  ])('%s', (_, policy, stallMs, seconds) => {
+    expect(secondsBack(play(policy, { stallMs }), stallMs)).toBe(seconds)
   })
 
   test('triples the load, and answers nobody', () => {
@@ -87,7 +87,7 @@ describe('a breaker that looks at 100 calls, and opens at 50 percent', () => {
     let mode: Mode | null = null
     while (mode === null) {
       ends.push(false)
-      mode = nextMode('closed', ends.slice(-100), { enough: 100, percent: 50 })
+      mode = nextMode('closed', ends.slice(-100), { windowSize: 100, percent: 50 })
     }
     return ends.length - before.length
   }
