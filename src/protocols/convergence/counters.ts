@@ -1,6 +1,6 @@
 /**
- * Counters that lose no change: each replica has a number that only it changes (Shapiro, Preguica, Baquero &
- * Zawirski, INRIA RR-7506, 2011, section 3.1: G-Counter and PN-Counter).
+ * Counter CRDTs, in which each replica updates only its own entry so that no update is lost (Shapiro,
+ * Preguica, Baquero & Zawirski, INRIA RR-7506, 2011, section 3.1: G-Counter and PN-Counter).
  */
 import { defineProtocol } from '../../world/protocol.ts'
 import { type GossipRules, gossipRules, type ReplicatedType, replica, replicas } from './replica.ts'
@@ -9,9 +9,9 @@ import { convergence, noLostCount, strongConvergence } from './replicaProperties
 export type Counts = { readonly [replica: string]: number }
 
 interface CounterRules extends GossipRules {
-  /** The name of the number that a replica adds to. No other replica may change it. */
+  /** Returns the key of the entry that a replica increments. No other replica may update that entry. */
   own(self: string): string
-  /** Merges two counts of one replica. The larger one is later, because counts only grow. */
+  /** Merges two values of the same entry. Entries only grow, so the larger value is the newer one. */
   both(mine: number, theirs: number): number
 }
 
@@ -30,17 +30,17 @@ const plus = (counts: Counts, name: string, by: number): Counts => ({
 const sum = (counts: Counts) => Object.values(counts).reduce((all, one) => all + one, 0)
 
 const growOnly = (rule: CounterRules): ReplicatedType<Counts> => ({
-  first: () => ({}),
+  initial: () => ({}),
   change: (counts, body, { self }) => plus(counts, rule.own(self), Number(body['by'])),
   merge: (mine, theirs) => mergeCounts(mine, theirs, rule.both),
-  shows: sum,
+  query: sum,
 })
 
-/** What was added and what was subtracted, each in a counter that only grows. */
-type UpAndDown = { readonly up: Counts; readonly down: Counts }
+/** The state of a PN-Counter: one G-Counter for increments and one for decrements. */
+type PnCounts = { readonly up: Counts; readonly down: Counts }
 
-const upAndDown = (rule: CounterRules): ReplicatedType<UpAndDown> => ({
-  first: () => ({ up: {}, down: {} }),
+const positiveNegative = (rule: CounterRules): ReplicatedType<PnCounts> => ({
+  initial: () => ({ up: {}, down: {} }),
   change(counts, body, { self }) {
     const side = body.type === 'add' ? 'up' : 'down'
     return { ...counts, [side]: plus(counts[side], rule.own(self), Number(body['by'])) }
@@ -49,17 +49,17 @@ const upAndDown = (rule: CounterRules): ReplicatedType<UpAndDown> => ({
     up: mergeCounts(mine.up, theirs.up, rule.both),
     down: mergeCounts(mine.down, theirs.down, rule.both),
   }),
-  shows: difference,
+  query: difference,
 })
 
-const difference = ({ up, down }: UpAndDown) => sum(up) - sum(down)
+const difference = ({ up, down }: PnCounts) => sum(up) - sum(down)
 
 const source =
   'Shapiro, Preguica, Baquero & Zawirski, A comprehensive study of Convergent and Commutative Replicated Data Types, INRIA RR-7506, 2011'
 const add = { to: 'replica', fields: { by: 1 }, says: 'adds to the counter, here' }
 const get = { to: 'replica', fields: {}, says: 'reads the sum, here' }
 
-export const growingCounter = defineProtocol({
+export const gCounter = defineProtocol({
   name: 'g-counter',
   source: `${source}: G-Counter`,
   says: 'a counter that only grows: a number for each replica, and their sum',
@@ -71,13 +71,13 @@ export const growingCounter = defineProtocol({
   properties: [strongConvergence, convergence, noLostCount],
 })
 
-export const upAndDownCounter = defineProtocol({
+export const pnCounter = defineProtocol({
   name: 'pn-counter',
   source: `${source}: PN-Counter`,
   says: 'a counter that goes both ways: two that only grow, and their difference',
   cluster: ['a', 'b'],
   rules,
-  roles: (rule) => ({ replica: replica(upAndDown(rule), rule) }),
+  roles: (rule) => ({ replica: replica(positiveNegative(rule), rule) }),
   ...replicas(difference),
   requests: {
     add,

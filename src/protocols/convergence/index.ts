@@ -1,6 +1,6 @@
 /** Eventually consistent replicas: CRDTs, tombstones and read repair. */
 import type { Family } from '../shared/family.ts'
-import { growingCounter, upAndDownCounter } from './counters.ts'
+import { gCounter, pnCounter } from './counters.ts'
 import { lastWriterWins } from './lastWriterWins.ts'
 import { orSet } from './orSet.ts'
 import { readRepair } from './readRepair.ts'
@@ -8,6 +8,6 @@ import { flawedReplicas } from './replicaFlaws.ts'
 import { tombstones } from './tombstones.ts'
 
 export const convergenceFamily: Family = {
-  protocols: [lastWriterWins, growingCounter, upAndDownCounter, orSet, tombstones, readRepair],
+  protocols: [lastWriterWins, gCounter, pnCounter, orSet, tombstones, readRepair],
   flaws: [...flawedReplicas],
 }

@@ -1,14 +1,17 @@
-/** Last writer wins: a register with a copy at every replica, which keeps the latest write (Shapiro, Preguica, Baquero & Zawirski, INRIA RR-7506, 2011, section 3.2.1). */
+/**
+ * A last-writer-wins register, in which each replica retains the write with the highest timestamp (Shapiro,
+ * Preguica, Baquero & Zawirski, INRIA RR-7506, 2011, section 3.2.1).
+ */
 import { defineProtocol } from '../../world/protocol.ts'
 import { loadOf } from '../shared/load.ts'
 import { type GossipRules, gossipRules, type ReplicatedType, replica, replicas } from './replica.ts'
 import { convergence, noLostCount, strongConvergence } from './replicaProperties.ts'
 
-/** A value with its stamp. `at` is a count of writes; if two counts are equal, the name of the writing replica decides. */
+/** A value with a logical timestamp. `at` counts writes, and the writer's name (`by`) breaks ties. */
 export type Stamped = { readonly value: string | number | null; readonly at: number; readonly by: string }
 
 interface RegisterRules extends GossipRules {
-  /** True if the value that has arrived replaces the own one. */
+  /** Returns true if the incoming value replaces the local one. */
   wins(theirs: Stamped, mine: Stamped): boolean
 }
 
@@ -18,19 +21,19 @@ export function isLater(theirs: Stamped, mine: Stamped): boolean {
   return theirs.at > mine.at || (theirs.at === mine.at && theirs.by > mine.by)
 }
 
-const kind = (rule: RegisterRules): ReplicatedType<Stamped> => ({
-  first: () => ({ value: null, at: 0, by: '' }),
+const registerType = (rule: RegisterRules): ReplicatedType<Stamped> => ({
+  initial: () => ({ value: null, at: 0, by: '' }),
   change: (state, body, { self }) => ({
-    // `add` is what a client does that reads a number, adds to it and writes the result.
+    // `add` models a client's read-modify-write.
     value: body.type === 'add' ? Number(state.value ?? 0) + Number(body['by']) : String(body['value']),
     at: state.at + 1,
     by: self,
   }),
   merge: (mine, theirs) => (rule.wins(theirs, mine) ? theirs : mine),
-  shows,
+  query,
 })
 
-const shows = (state: Stamped) => state.value
+const query = (state: Stamped) => state.value
 
 export const lastWriterWins = defineProtocol({
   name: 'last-writer-wins',
@@ -39,18 +42,18 @@ export const lastWriterWins = defineProtocol({
   says: 'a register with a copy at every replica; the later of two writes stays',
   cluster: ['a', 'b'],
   rules,
-  roles: (rule) => ({ replica: replica(kind(rule), rule) }),
-  ...replicas(shows),
+  roles: (rule) => ({ replica: replica(registerType(rule), rule) }),
+  ...replicas(query),
   requests: {
     put: { to: 'replica', fields: { value: 'A' }, says: 'writes the value' },
     add: { to: 'replica', fields: { by: 1 }, says: 'reads a number here, adds to it, and writes it' },
     get: { to: 'replica', fields: {}, says: 'reads the value, here' },
   },
-  // All values are texts, or all are numbers, because `add` needs a number.
-  load: (dice, cluster, forMs) => {
-    const isText = dice.chance(0.5)
+  // A run uses either strings or numbers, never both, because `add` needs a number.
+  load: (rng, cluster, forMs) => {
+    const isText = rng.chance(0.5)
     const draw = (i: number) => (isText ? { type: 'put', value: `v${i}` } : { type: 'add', by: 1 })
-    return loadOf(6, (_dice, i) => draw(i))(dice, cluster, forMs)
+    return loadOf(6, (_rng, i) => draw(i))(rng, cluster, forMs)
   },
   properties: [strongConvergence, convergence, noLostCount],
 })

@@ -1,29 +1,30 @@
 /**
- * The observed-remove set: every add has a tag of its own, and a remove removes only the tags that it has seen (Shapiro,
- * Preguica, Baquero & Zawirski, INRIA RR-7506, 2011, section 3.3.5; here with states instead of operations).
+ * The observed-remove set, in which every add gets a unique tag and a remove deletes only the tags it has
+ * observed (Shapiro, Preguica, Baquero & Zawirski, INRIA RR-7506, 2011, section 3.3.5). This version is
+ * state-based rather than operation-based.
  */
 import { defineProtocol } from '../../world/protocol.ts'
 import { type GossipRules, gossipRules, type ReplicatedType, replica, replicas } from './replica.ts'
 import { replicatedSet } from './replicaProperties.ts'
 
-/** The element of each tag, and the tags that were removed. Both only grow. */
+/** The added elements by tag, and the tags that have been removed. Both are grow-only. */
 export type TaggedSet = {
   readonly added: { readonly [tag: string]: string }
   readonly removed: readonly string[]
 }
 
 interface SetRules extends GossipRules {
-  /** The tag of an add. No replica may ever have used it before. */
+  /** Returns the tag for an add. It must be unique across all replicas. */
   tag(id: string, element: string): string
-  /** The state after a remove. `gone` has the known tags of the element. */
-  remove(state: TaggedSet, gone: readonly string[]): TaggedSet
+  /** Returns the state after a remove. `observed` lists the element's tags that this replica knows about. */
+  remove(state: TaggedSet, observed: readonly string[]): TaggedSet
 }
 
 const rules: SetRules = {
   ...gossipRules,
   tag: (id) => id,
-  // The removed tags are stored for ever, because an older copy that still has them may arrive later.
-  remove: ({ added, removed }, gone) => ({ added, removed: union(removed, gone) }),
+  // Removed tags are stored forever, because an older state that contains them may still arrive.
+  remove: ({ added, removed }, observed) => ({ added, removed: union(removed, observed) }),
 }
 
 export const mergeTagged = (mine: TaggedSet, theirs: TaggedSet): TaggedSet => ({
@@ -34,21 +35,21 @@ export const mergeTagged = (mine: TaggedSet, theirs: TaggedSet): TaggedSet => ({
 const union = (mine: readonly string[], theirs: readonly string[]) =>
   [...new Set([...mine, ...theirs])].sort()
 
-const kind = (rule: SetRules): ReplicatedType<TaggedSet> => ({
-  first: () => ({ added: {}, removed: [] }),
+const setType = (rule: SetRules): ReplicatedType<TaggedSet> => ({
+  initial: () => ({ added: {}, removed: [] }),
   change(state, body, { id }) {
     const element = String(body['element'])
     if (body.type === 'add') return { ...state, added: { ...state.added, [rule.tag(id, element)]: element } }
-    const gone = Object.keys(state.added).filter((tag) => state.added[tag] === element)
-    return rule.remove(state, gone)
+    const observed = Object.keys(state.added).filter((tag) => state.added[tag] === element)
+    return rule.remove(state, observed)
   },
   merge: mergeTagged,
-  shows: elements,
+  query: elements,
 })
 
 export function elements({ added, removed }: TaggedSet): readonly string[] {
-  const standing = Object.entries(added).filter(([tag]) => !removed.includes(tag))
-  return [...new Set(standing.map(([, element]) => element))].sort()
+  const live = Object.entries(added).filter(([tag]) => !removed.includes(tag))
+  return [...new Set(live.map(([, element]) => element))].sort()
 }
 
 export const orSet = defineProtocol({
@@ -58,7 +59,7 @@ export const orSet = defineProtocol({
   says: 'a set with a copy at every replica; a remove removes only the adds that it has seen',
   cluster: ['a', 'b'],
   rules,
-  roles: (rule) => ({ replica: replica(kind(rule), rule) }),
+  roles: (rule) => ({ replica: replica(setType(rule), rule) }),
   ...replicas(elements),
   requests: {
     add: { to: 'replica', fields: { element: 'milk' }, says: 'adds the element, here' },

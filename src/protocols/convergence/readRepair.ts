@@ -1,6 +1,6 @@
 /**
- * Read repair: a read asks several replicas, sees which of them have an old copy, and sends them the newest one (DeCandia et al.,
- * Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007, section 5).
+ * Read repair, in which a read queries several replicas and sends the newest value to the stale ones
+ * (DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007, section 5).
  */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
@@ -9,7 +9,7 @@ import { isLater, type Stamped } from './lastWriterWins.ts'
 import { convergence } from './replicaProperties.ts'
 
 const rules = {
-  /** Called when a read has found a replica with an old copy. */
+  /** Handles a stale replica that a read has detected. */
   behind: (repair: () => void): void => repair(),
 }
 
@@ -29,12 +29,12 @@ interface Read {
 
 interface State {
   copy: Stamped
-  /** The last read of a client. It stays after the answer, because other replicas may still send their copies. */
+  /** The most recent client read. It outlives the reply, because more replicas may still respond. */
   read: Read | null
 }
 
 function server(rule: typeof rules) {
-  function keep(state: State, copy: Stamped, ctx: Context): void {
+  function storeIfNewer(state: State, copy: Stamped, ctx: Context): void {
     if (!isLater(copy, state.copy)) return
     state.copy = copy
     ctx.disk.write('copy', copy)
@@ -42,8 +42,11 @@ function server(rule: typeof rules) {
     ctx.output({ type: 'holds', value: copy.value, heard: [] })
   }
 
-  /** Called for each copy that arrives. The second copy answers the client. Replicas with an old copy get the newest one. */
-  function useCopies(state: State, ctx: Context): void {
+  /**
+   * Runs after each replica's response. Replies to the client once two values are known, and repairs stale
+   * replicas.
+   */
+  function replyAndRepair(state: State, ctx: Context): void {
     const { read } = state
     if (read === null) return
     const copies = Object.entries(read.copies)
@@ -53,7 +56,9 @@ function server(rule: typeof rules) {
     for (const [name, copy] of copies)
       if (copies.length > 1 && isLater(newest, copy))
         rule.behind(() =>
-          name === ctx.self ? keep(state, newest, ctx) : ctx.send(name, { type: 'write', copy: newest }),
+          name === ctx.self
+            ? storeIfNewer(state, newest, ctx)
+            : ctx.send(name, { type: 'write', copy: newest }),
         )
   }
 
@@ -65,7 +70,7 @@ function server(rule: typeof rules) {
     },
     on: {
       put(state, message, ctx) {
-        keep(state, { value: message.body.value, at: state.copy.at + 1, by: ctx.self }, ctx)
+        storeIfNewer(state, { value: message.body.value, at: state.copy.at + 1, by: ctx.self }, ctx)
         ctx.broadcast({ type: 'write', copy: state.copy })
         ctx.reply(message, { type: 'put_ok' })
       },
@@ -78,9 +83,9 @@ function server(rule: typeof rules) {
       copy(state, { from, body: { id, copy } }, ctx) {
         if (state.read?.id !== id) return
         state.read = { ...state.read, copies: { ...state.read.copies, [from]: copy } }
-        useCopies(state, ctx)
+        replyAndRepair(state, ctx)
       },
-      write: (state, { body: { copy } }, ctx) => keep(state, copy, ctx),
+      write: (state, { body: { copy } }, ctx) => storeIfNewer(state, copy, ctx),
     },
     view: ({ copy }) => ({ holds: copy.value ?? EMPTY_TEXT }),
   })

@@ -1,21 +1,15 @@
-/** Flawed rules for replicas that answer at once, and for a shop that depends on another service. */
+/** Faulty variants of the CRDTs, tombstones and read repair. */
 import type { Protocol, RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
-import { growingCounter, upAndDownCounter } from './counters.ts'
+import { gCounter, pnCounter } from './counters.ts'
 import { lastWriterWins } from './lastWriterWins.ts'
 import { orSet } from './orSet.ts'
 import { readRepair } from './readRepair.ts'
 import type { GossipRules } from './replica.ts'
 import { tombstones } from './tombstones.ts'
 
-const replicated: readonly Protocol<GossipRules>[] = [
-  lastWriterWins,
-  growingCounter,
-  upAndDownCounter,
-  orSet,
-  tombstones,
-]
-const counters = [growingCounter, upAndDownCounter]
+const replicated: readonly Protocol<GossipRules>[] = [lastWriterWins, gCounter, pnCounter, orSet, tombstones]
+const counters = [gCounter, pnCounter]
 
 export const flawedReplicas: readonly RuleOverride[] = [
   ...replicated.map((protocol) =>
@@ -53,8 +47,8 @@ export const flawedReplicas: readonly RuleOverride[] = [
     'remove',
     'forget',
     'a remove deletes the tags and leaves no note',
-    ({ added, removed }, gone) => ({
-      added: Object.fromEntries(Object.entries(added).filter(([tag]) => !gone.includes(tag))),
+    ({ added, removed }, observed) => ({
+      added: Object.fromEntries(Object.entries(added).filter(([tag]) => !observed.includes(tag))),
       removed,
     }),
   ),

@@ -1,8 +1,9 @@
 /**
- * The properties of replicas that answer at once: they agree in the end, no update is lost, and no removed element comes back.
+ * The properties of eventually consistent replicas: they converge, no update is lost, and no removed element
+ * reappears.
  *
- * A replica announces `{ type: 'holds', value, heard }` when its copy changes and after a restart. `heard` lists the updates that it
- * knows (`Update`).
+ * A replica emits `{ type: 'holds', value, heard }` whenever its state changes and after a restart. `heard`
+ * lists the updates that it has received (see `Update`).
  */
 
 import { canonicalText, type Json } from '../../base/canonical.ts'
@@ -20,7 +21,7 @@ const valueText = (value: Json): string =>
       ? '(empty)'
       : String(value ?? EMPTY_TEXT)
 
-const follow = (fold: Fold, seen: Parameters<AnyProperty['see']>[1]): Fold => {
+const trackReplicas = (fold: Fold, seen: Parameters<AnyProperty['see']>[1]): Fold => {
   if (seen.kind !== 'output' || seen.body.type !== 'holds') return fold
   const { value = null, heard } = seen.body
   return { ...fold, [seen.node]: { value, heard: heard as readonly Update[] } }
@@ -32,7 +33,7 @@ export const strongConvergence = property<Fold>({
   name: 'StrongConvergence',
   says: 'Strong convergence: replicas that have heard of the same updates hold the same',
   first: {},
-  see: follow,
+  see: trackReplicas,
   judge: {
     kind: 'always',
     broken(fold) {
@@ -54,7 +55,7 @@ export const convergence = property<Fold>({
   name: 'Convergence',
   says: 'Convergence: when updates have stopped and everything is repaired, all replicas come to hold the same',
   first: {},
-  see: follow,
+  see: trackReplicas,
   judge: {
     kind: 'afterRepair',
     open(fold, { names }) {
@@ -72,7 +73,7 @@ export const convergence = property<Fold>({
   },
 })
 
-/** For a counter. */
+/** The `NoLostUpdate` property for counters. */
 export const noLostCount = replicaProperty(
   'NoLostUpdate',
   'No lost update: every increment that a replica has heard of counts there',
@@ -85,7 +86,7 @@ export const noLostCount = replicaProperty(
   },
 )
 
-/** For a set. */
+/** The `NoLostUpdate` property for sets. */
 const noLostAdd = replicaProperty(
   'NoLostUpdate',
   'No lost update: an element is there if some add of it was seen by no remove',
@@ -109,7 +110,10 @@ export const noResurrection = replicaProperty(
   },
 )
 
-/** Shows that tombstones are removed at all. Needs `notes` in each output. */
+/**
+ * Checks that tombstones can be garbage-collected at all. Each output must report its tombstone count in
+ * `notes`.
+ */
 export const tombstonesGo = property<{
   readonly had: boolean
   readonly notes: { readonly [node: string]: number }
@@ -128,12 +132,15 @@ export const tombstonesGo = property<{
   },
 })
 
-/** The properties of a replicated set. */
+/** Returns the properties of a replicated set. */
 export function replicatedSet(): readonly AnyProperty[] {
   return [strongConvergence, convergence, noLostAdd, noResurrection]
 }
 
-/** The elements of a set after these updates: those with an add that no remove had seen. */
+/**
+ * Returns the elements that a set should contain after these updates: those with an add that no remove
+ * observed.
+ */
 export function presentElements(heard: readonly Update[]): readonly Json[] {
   const isSeen = (add: Update) =>
     heard.some((one) => one.f === 'remove' && one.what === add.what && one.seen.includes(add.id))
@@ -143,18 +150,18 @@ export function presentElements(heard: readonly Update[]): readonly Json[] {
 function replicaProperty(
   name: string,
   sentence: string,
-  wrong: (node: string, holds: Holds) => string | null,
+  violation: (node: string, holds: Holds) => string | null,
 ): AnyProperty {
   return property<Fold>({
     name,
     says: sentence,
     first: {},
-    see: follow,
+    see: trackReplicas,
     judge: {
       kind: 'always',
       broken(fold) {
         for (const [node, holds] of Object.entries(fold)) {
-          const why = wrong(node, holds)
+          const why = violation(node, holds)
           if (why !== null) return why
         }
         return null

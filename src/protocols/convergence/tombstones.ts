@@ -1,6 +1,6 @@
 /**
- * Tombstones: the last write of a row wins, and a delete is a write too, which leaves a tombstone. A replica removes a tombstone when
- * all others have it. (Cassandra removes tombstones by age; see its documentation, Tombstones.)
+ * Last-writer-wins rows in which a delete writes a tombstone. A replica garbage-collects a tombstone once all
+ * its peers have it. (Cassandra collects tombstones by age instead; see Tombstones in its documentation.)
  */
 import { ownValue } from '../../base/ownValue.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -8,12 +8,15 @@ import { isLater } from './lastWriterWins.ts'
 import { type GossipRules, gossipRules, type ReplicatedType, replica, replicas } from './replica.ts'
 import { convergence, noResurrection, strongConvergence, tombstonesGo } from './replicaProperties.ts'
 
-/** A row, or the tombstone of one. */
+/** A live row or a tombstone. */
 export type Row = { readonly isDead: boolean; readonly at: number; readonly by: string }
 export type Rows = { readonly [element: string]: Row }
 
 interface TombstoneRules extends GossipRules {
-  /** True if a tombstone may be removed. `has` says for each other replica if its last known state has the tombstone. */
+  /**
+   * Returns true if a tombstone may be collected. `has` records, for each peer, whether its last known state
+   * contains the tombstone.
+   */
   mayGo(has: readonly boolean[]): boolean
 }
 
@@ -30,28 +33,29 @@ export function mergeRows(mine: Rows, theirs: Rows): Rows {
   return merged
 }
 
-/** Every replica has `milk` at the start. */
-const BEFORE = { id: 'before', f: 'add', what: 'milk', seen: [] }
+/** The initial update: every replica starts with the row `milk`. */
+const INITIAL_UPDATE = { id: 'before', f: 'add', what: 'milk', seen: [] }
 
-const kind = (rule: TombstoneRules): ReplicatedType<Rows> => ({
-  first: () => ({ milk: { isDead: false, at: 1, by: '' } }),
-  before: [BEFORE],
-  // Does not count the writes of the row: that count would begin again after a tombstone, and a new row would lose to an old tombstone.
+const tableType = (rule: TombstoneRules): ReplicatedType<Rows> => ({
+  initial: () => ({ milk: { isDead: false, at: 1, by: '' } }),
+  before: [INITIAL_UPDATE],
+  // The timestamp counts all updates, not just this row's. A per-row count would restart when the tombstone
+  // is collected, so a new row could lose to an old tombstone on another replica.
   change: (rows, body, { self, after }) => ({
     ...rows,
     [String(body['element'])]: { isDead: body.type === 'remove', at: after + 1, by: self },
   }),
   merge: mergeRows,
-  shows: liveRows,
-  notes: (rows) => Object.values(rows).filter((row) => row.isDead).length,
+  query: liveRows,
+  countTombstones: (rows) => Object.values(rows).filter((row) => row.isDead).length,
   collect(rows, knows, ctx) {
-    // The other replica must have this tombstone or a later one. A tombstone of an earlier delete does not count.
-    const isOn = (element: string, row: Row, peer: string) => {
+    // The peer must have this tombstone or a later one. A tombstone from an earlier delete doesn't count.
+    const peerHas = (element: string, row: Row, peer: string) => {
       const theirs = ownValue(knows[peer] ?? {}, element)
       return theirs?.isDead === true && !wins(row, theirs)
     }
     const stays = ([element, row]: [string, Row]) =>
-      !row.isDead || !rule.mayGo(ctx.peers.map((peer) => isOn(element, row, peer)))
+      !row.isDead || !rule.mayGo(ctx.peers.map((peer) => peerHas(element, row, peer)))
     return Object.fromEntries(Object.entries(rows).filter(stays))
   },
 })
@@ -68,9 +72,9 @@ export const tombstones = defineProtocol({
   says: 'rows with a copy at every replica; a delete writes a tombstone, which is removed later',
   cluster: ['a', 'b'],
   rules,
-  roles: (rule) => ({ replica: replica(kind(rule), rule) }),
+  roles: (rule) => ({ replica: replica(tableType(rule), rule) }),
   ...replicas(liveRows, { collectMs: { default: 250, says: 'how often old tombstones are removed' } }),
-  // Messages arrive in order. Otherwise an old copy could arrive after the tombstone was removed.
+  // Without FIFO delivery, an old state could arrive after the tombstone has been collected.
   wire: 'fifo',
   requests: {
     add: { to: 'replica', fields: { element: 'milk' }, says: 'writes the row, here' },

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { fallback } from '../../../src/protocols/availability/fallback.ts'
-import { growingCounter, mergeCounts, upAndDownCounter } from '../../../src/protocols/convergence/counters.ts'
+import { gCounter, mergeCounts, pnCounter } from '../../../src/protocols/convergence/counters.ts'
 import { isLater, lastWriterWins } from '../../../src/protocols/convergence/lastWriterWins.ts'
 import { elements, mergeTagged, orSet, type TaggedSet } from '../../../src/protocols/convergence/orSet.ts'
 import { readRepair } from '../../../src/protocols/convergence/readRepair.ts'
@@ -62,8 +62,8 @@ const CRASH = { ...ANY_TIME, crashes: 1 }
 describe('replicas agree', () => {
   test.each<[string, Protocol, Cut]>([
     ['last writer wins', lastWriterWins, { asks: PUTS, budgets: CRASH, ...SET }],
-    ['a counter', growingCounter, { asks: ADDS, budgets: CRASH, ...SET }],
-    ['a counter up and down', upAndDownCounter, { asks: UP_AND_DOWN, budgets: ANY_TIME, ...SET }],
+    ['a counter', gCounter, { asks: ADDS, budgets: CRASH, ...SET }],
+    ['a counter up and down', pnCounter, { asks: UP_AND_DOWN, budgets: ANY_TIME, ...SET }],
     ['a set', orSet, { asks: MILK, budgets: ANY_TIME, ...SET }],
   ])('%s: at once where they have heard the same, and in the end', { tags: 'full' }, (_, protocol, cut) => {
     expect(verdict(protocol, 'StrongConvergence', cut)).toBe('held')
@@ -100,10 +100,10 @@ describe('what is lost', () => {
   })
 
   test.each<[Protocol, readonly ClientRequest[], string, string]>([
-    [growingCounter, ADDS, 'own=shared', 'broken in 3'],
-    [growingCounter, ADDS, 'both=sum', 'broken in 4'],
-    [upAndDownCounter, UP_AND_DOWN, 'own=shared', 'broken in 3'],
-    [upAndDownCounter, UP_AND_DOWN, 'both=sum', 'broken in 4'],
+    [gCounter, ADDS, 'own=shared', 'broken in 3'],
+    [gCounter, ADDS, 'both=sum', 'broken in 4'],
+    [pnCounter, UP_AND_DOWN, 'own=shared', 'broken in 3'],
+    [pnCounter, UP_AND_DOWN, 'both=sum', 'broken in 4'],
   ])('$name: a number of its own for each replica counts all, $2 does not', (protocol, asks, flaw, said) => {
     const cut = { asks, budgets: { crashes: 1, timeouts: 1 } }
     expect(verdict(protocol, 'NoLostUpdate', cut)).toBe('held')
