@@ -1,74 +1,88 @@
-/** Epidemic: runs gossip in rounds many times, to measure how an update spreads through a thousand sites (Demers et al., PODC 1987, sections 1.3 and 1.4). */
+/**
+ * A round-based gossip simulation that measures how an update spreads through thousands of sites (Demers et
+ * al., PODC 1987, sections 1.3 and 1.4).
+ */
 import { type RandomStream, randomStream } from '../../base/random.ts'
 import { defineNode } from '../../node/node.ts'
 import { type AnyProperty, property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 
 /**
- * The input of one epidemic. At first one site knows the update. In each round every site contacts one other site, and sends
- * what it knew when the round began.
+ * The parameters of one epidemic. Initially, one site has the update. In each round, every site contacts a
+ * partner, and the exchange uses their states from the start of the round.
  */
 export type EpidemicInput = {
   readonly n: number
   readonly way: 'push' | 'pull' | 'push-pull'
-  /** `random`: any other site. `neighbour`: one of the two next to it on a ring. `neighbours`: both of these. */
+  /**
+   * The choice of partner: any other site (`random`), one of the two adjacent sites on a ring (`neighbour`),
+   * or both of them (`neighbours`).
+   */
   readonly contacts: 'random' | 'neighbour' | 'neighbours'
   /**
-   * When a site stops sending the update. A contact is useless if the other site knew the update already. `never`: this is
-   * anti-entropy. `counter`: after k useless contacts in a row. `coin`: with probability 1/k after each useless contact.
-   * `blind-counter` and `blind-coin`: the same, but every contact counts as useless.
+   * The rule by which a site loses interest in the update. A contact is unnecessary if the partner already
+   * has the update.
+   *
+   * With `never`, the protocol is anti-entropy. With `counter`, a site stops after `k` consecutive
+   * unnecessary contacts, and with `coin` it stops with probability 1/k after each one. The blind variants
+   * get no feedback and treat every contact as unnecessary.
    */
   readonly stops: 'never' | 'counter' | 'coin' | 'blind-counter' | 'blind-coin'
   readonly k: number
-  /** The share of contacts that fail, and the share of sites that are down, from 0 to 1. */
+  /** The fraction of contacts that fail (`loss`) and of sites that are down (`down`), from 0 to 1. */
   readonly loss: number
   readonly down: number
-  /** After this many rounds each site also compares its copy with a random one, again and again; 0 for never. */
+  /** The number of rounds between backup anti-entropy exchanges, or 0 to disable them. */
   readonly backstop: number
-  /** The number of rounds. 0 or undefined: until nobody sends the update, or everybody knows it. */
+  /** The maximum number of rounds. If 0 or undefined, the epidemic runs to completion. */
   readonly rounds?: number
 }
 
 export interface Epidemic {
-  /** How many sites know the update, at the beginning and after each round. */
+  /** The number of sites that have the update, initially and after each round. */
   readonly curve: readonly number[]
-  /** The share of the running sites that never hear of the update, from 0 to 1. */
+  /** The fraction of live sites that never receive the update, from 0 to 1. */
   readonly residue: number
-  /** How often the update was sent, divided by the number of sites. */
+  /** The average number of times that a site sent the update. */
   readonly traffic: number
-  /** The last round in which a site heard of the update: `t_last`. */
+  /** The last round in which the update reached a new site (`t_last` in the paper). */
   readonly last: number
 }
 
 const MAX_ROUNDS = 20_000
 
-/** Runs one epidemic until nobody sends the update any more, or until every running site knows it. */
-export function runEpidemic(input: EpidemicInput, dice: RandomStream): Epidemic {
+/**
+ * Runs one epidemic until no site is spreading the update or, with anti-entropy, until every live site has
+ * it.
+ */
+export function runEpidemic(input: EpidemicInput, rng: RandomStream): Epidemic {
   const { n, way, stops, backstop } = input
-  const mostRounds = input.rounds || MAX_ROUNDS
-  const isUp = upSites(input, dice)
+  const maxRounds = input.rounds || MAX_ROUNDS
+  const isUp = upSites(input, rng)
   const up = isUp.filter(Boolean).length
   const knows = new Array<boolean>(n).fill(false)
-  const isHot = new Array<boolean>(n).fill(false)
-  const useless = new Array<number>(n).fill(0)
-  knows[0] = isHot[0] = true
+  const isInfective = new Array<boolean>(n).fill(false)
+  const unnecessary = new Array<number>(n).fill(0)
+  knows[0] = isInfective[0] = true
   const curve = [1]
   let sent = 0
   let last = 0
-  const goesOn = () =>
-    curve.at(-1)! < up ? backstop > 0 || isHot.includes(true) : stops !== 'never' && isHot.includes(true)
-  while (goesOn() && curve.length <= mostRounds) {
+  const isActive = () =>
+    curve.at(-1)! < up
+      ? backstop > 0 || isInfective.includes(true)
+      : stops !== 'never' && isInfective.includes(true)
+  while (isActive() && curve.length <= maxRounds) {
     const had = knows.slice()
-    const round = new Round(input, dice, isUp)
+    const round = new Round(input, rng, isUp)
     const pushed: Push[] = []
     for (const [from, to] of round.contacts()) {
-      if (way !== 'pull' && isHot[from]) pushed.push({ from, to, isNews: !had[to] })
-      if (way !== 'push' && isHot[to]) pushed.push({ from: to, to: from, isNews: !had[from] })
+      if (way !== 'pull' && isInfective[from]) pushed.push({ from, to, isNews: !had[to] })
+      if (way !== 'push' && isInfective[to]) pushed.push({ from: to, to: from, isNews: !had[from] })
     }
     sent += pushed.length
     for (const { to } of pushed) knows[to] = true
-    stopTelling(input, pushed, isHot, useless, dice)
-    for (let i = 0; i < n; i++) if (knows[i] && !had[i]) isHot[i] = true
+    loseInterest(input, pushed, isInfective, unnecessary, rng)
+    for (let i = 0; i < n; i++) if (knows[i] && !had[i]) isInfective[i] = true
     if (backstop > 0 && curve.length % backstop === 0)
       for (const [from, to] of round.comparisons()) if (had[from] || had[to]) knows[from] = knows[to] = true
     curve.push(knows.filter(Boolean).length)
@@ -83,49 +97,49 @@ interface Push {
   readonly isNews: boolean
 }
 
-/** The contacts of one round, without those that fail. */
+/** Generates the successful contacts of one round. */
 class Round {
   private readonly input: EpidemicInput
-  private readonly dice: RandomStream
+  private readonly rng: RandomStream
   private readonly isUp: readonly boolean[]
 
-  constructor(input: EpidemicInput, dice: RandomStream, isUp: readonly boolean[]) {
+  constructor(input: EpidemicInput, rng: RandomStream, isUp: readonly boolean[]) {
     this.input = input
-    this.dice = dice
+    this.rng = rng
     this.isUp = isUp
   }
 
   *contacts(): Generator<readonly [number, number]> {
     const { n, contacts } = this.input
-    for (let own = 0; own < n; own++) {
-      if (contacts === 'random') yield* this.reachable(own, this.randomOther(own))
-      else if (contacts === 'neighbour') yield* this.reachable(own, (own + this.dice.choose([1, n - 1])) % n)
-      else for (const next of [1, n - 1]) yield* this.reachable(own, (own + next) % n)
+    for (let site = 0; site < n; site++) {
+      if (contacts === 'random') yield* this.reachable(site, this.randomOther(site))
+      else if (contacts === 'neighbour') yield* this.reachable(site, (site + this.rng.choose([1, n - 1])) % n)
+      else for (const next of [1, n - 1]) yield* this.reachable(site, (site + next) % n)
     }
   }
 
-  /** Anti-entropy: each site compares its copy with a random other one. */
+  /** Yields the anti-entropy contacts, in which each site picks a random partner. */
   *comparisons(): Generator<readonly [number, number]> {
-    for (let own = 0; own < this.input.n; own++) yield* this.reachable(own, this.randomOther(own))
+    for (let site = 0; site < this.input.n; site++) yield* this.reachable(site, this.randomOther(site))
   }
 
-  private randomOther(own: number): number {
-    const other = this.dice.integer(0, this.input.n - 2)
-    return other < own ? other : other + 1
+  private randomOther(site: number): number {
+    const other = this.rng.integer(0, this.input.n - 2)
+    return other < site ? other : other + 1
   }
 
   private *reachable(from: number, to: number): Generator<readonly [number, number]> {
     if (!this.isUp[from] || !this.isUp[to]) return
-    if (this.input.loss > 0 && this.dice.chance(this.input.loss)) return
+    if (this.input.loss > 0 && this.rng.chance(this.input.loss)) return
     yield [from, to]
   }
 }
 
-/** Chooses which sites are up. The first site always is, because it knows the update. */
-function upSites({ n, down }: EpidemicInput, dice: RandomStream): readonly boolean[] {
+/** Chooses which sites are up. Site 0 is always up, because it starts with the update. */
+function upSites({ n, down }: EpidemicInput, rng: RandomStream): readonly boolean[] {
   const isUp = new Array<boolean>(n).fill(true)
   for (let left = Math.round(n * down); left > 0; ) {
-    const one = dice.integer(1, n - 1)
+    const one = rng.integer(1, n - 1)
     if (!isUp[one]) continue
     isUp[one] = false
     left--
@@ -134,25 +148,26 @@ function upSites({ n, down }: EpidemicInput, dice: RandomStream): readonly boole
 }
 
 /**
- * Stops sites after useless contacts. If several sites pulled from one site in a round, they count as one contact, which was
- * useful if any of them needed the update (footnote to the paper's Table 3).
+ * Applies the loss-of-interest rule to this round's senders. Several pulls from the same site count as a
+ * single contact, which was necessary if any recipient needed the update (footnote to Table 3 of the paper).
  */
-function stopTelling(
+function loseInterest(
   { stops, k }: EpidemicInput,
-  told: readonly Push[],
-  isHot: boolean[],
-  useless: number[],
-  dice: RandomStream,
+  pushes: readonly Push[],
+  isInfective: boolean[],
+  unnecessary: number[],
+  rng: RandomStream,
 ): void {
   if (stops === 'never') return
   const useful = new Map<number, boolean>()
-  for (const { from, isNews } of told) useful.set(from, (useful.get(from) ?? false) || isNews)
+  for (const { from, isNews } of pushes) useful.set(from, (useful.get(from) ?? false) || isNews)
   for (const [from, isUseful] of useful) {
     const isBlind = stops === 'blind-counter' || stops === 'blind-coin'
     const counts = isBlind || !isUseful
-    useless[from] = counts ? useless[from]! + 1 : 0
-    const isOver = stops === 'coin' || stops === 'blind-coin' ? dice.integer(1, k) === 1 : useless[from]! >= k
-    if (counts && isOver) isHot[from] = false
+    unnecessary[from] = counts ? unnecessary[from]! + 1 : 0
+    const isOver =
+      stops === 'coin' || stops === 'blind-coin' ? rng.integer(1, k) === 1 : unnecessary[from]! >= k
+    if (counts && isOver) isInfective[from] = false
   }
 }
 
@@ -162,10 +177,13 @@ interface Runs {
   epidemics: Epidemic[]
 }
 
-/** Runs one epidemic after the other. The parameter `diceSeed` seeds them, because `ctx.pick` would make thousands of choices. */
+/**
+ * A node that runs epidemics in sequence. It seeds its own generator from `diceSeed`, because `ctx.pick`
+ * would create thousands of choice points.
+ */
 const crowd = defineNode<Runs, never, Config>({
   start(ctx) {
-    mustBeEpidemic(ctx.config)
+    validateParams(ctx.config)
     ctx.arm('run', 1)
     return { epidemics: [] }
   },
@@ -209,17 +227,17 @@ const epidemicEnds: AnyProperty = property<boolean>({
   judge: { kind: 'eventually', met: (hasEnded) => hasEnded, why: 'no epidemic ever ends' },
 })
 
-const WORDS: { readonly [param: string]: readonly string[] } = {
+const ALLOWED_VALUES: { readonly [param: string]: readonly string[] } = {
   way: ['push', 'pull', 'push-pull'],
   contacts: ['random', 'neighbour', 'neighbours'],
   stops: ['never', 'counter', 'coin', 'blind-counter', 'blind-coin'],
 }
 
-/** Throws `RangeError` if a parameter makes no sense. */
-function mustBeEpidemic(given: { readonly [name: string]: unknown }): void {
-  for (const [param, words] of Object.entries(WORDS))
-    if (!words.includes(String(given[param])))
-      throw new RangeError(`${param} is one of ${words.join(', ')}, not ${String(given[param])}`)
+/** Throws `RangeError` if a parameter is invalid. */
+function validateParams(given: { readonly [name: string]: unknown }): void {
+  for (const [param, allowed] of Object.entries(ALLOWED_VALUES))
+    if (!allowed.includes(String(given[param])))
+      throw new RangeError(`${param} is one of ${allowed.join(', ')}, not ${String(given[param])}`)
   const { n, k, runs, loss, down, backstop, rounds } = given as { readonly [name: string]: number }
   if (!Number.isInteger(n) || n! < 2 || n! > 5000) throw new RangeError(`n is 2 to 5,000 sites, not ${n}`)
   if (!Number.isInteger(runs) || runs! < 1 || runs! > 500)
@@ -243,7 +261,7 @@ export const epidemic = defineProtocol({
   rules: {},
   roles: () => ({ crowd }),
   assign(names, given) {
-    mustBeEpidemic(given)
+    validateParams(given)
     return Object.fromEntries(names.map((name) => [name, { role: 'crowd', peers: [], config: given }]))
   },
   params: {

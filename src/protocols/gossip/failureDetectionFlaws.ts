@@ -1,4 +1,4 @@
-/** Flawed rules for failure detectors and for the news about members. */
+/** Faulty variants of the heartbeat and SWIM failure detectors. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { heartbeats } from './heartbeats.ts'
@@ -7,7 +7,7 @@ import { swim } from './swim.ts'
 
 const RANK: { readonly [status in Status]: number } = { alive: 0, suspect: 1, dead: 2 }
 
-const of = overrideOf(swim)
+const swimFlaw = overrideOf(swim)
 
 export const flawedFailureDetection: readonly RuleOverride[] = [
   overrideOf(heartbeats)(
@@ -17,37 +17,43 @@ export const flawedFailureDetection: readonly RuleOverride[] = [
     (firstMs) => firstMs,
   ),
   overrideOf(heartbeats)('patienceMs', 'for-ever', 'a member never lists another one as dead', () => null),
-  of(
+  swimFlaw(
     'wins',
     'no-incarnations',
     'dead beats suspect, and suspect beats alive, whatever the incarnations',
-    (news, own) => RANK[news.status] > RANK[own.status],
+    (update, current) => RANK[update.status] > RANK[current.status],
   ),
-  of(
+  swimFlaw(
     'wins',
     'alive-wins-a-tie',
     'alive beats suspect and dead of the same incarnation',
-    (news, own) =>
-      news.incarnation > own.incarnation ||
-      (news.incarnation === own.incarnation && (RANK[news.status] + 2) % 3 > (RANK[own.status] + 2) % 3),
+    (update, current) =>
+      update.incarnation > current.incarnation ||
+      (update.incarnation === current.incarnation &&
+        (RANK[update.status] + 2) % 3 > (RANK[current.status] + 2) % 3),
   ),
-  of(
+  swimFlaw(
     'wins',
     'only-higher',
     'news wins only with a higher incarnation, suspicions too',
-    (news, own) => news.incarnation > own.incarnation,
+    (update, current) => update.incarnation > current.incarnation,
   ),
-  of(
+  swimFlaw(
     'wins',
     'dead-is-final',
     'a member that was once listed as dead stays dead',
-    (news, own) =>
-      own.status !== 'dead' &&
-      (news.status === 'dead' ||
-        news.incarnation > own.incarnation ||
-        (news.incarnation === own.incarnation && RANK[news.status] > RANK[own.status])),
+    (update, current) =>
+      current.status !== 'dead' &&
+      (update.status === 'dead' ||
+        update.incarnation > current.incarnation ||
+        (update.incarnation === current.incarnation && RANK[update.status] > RANK[current.status])),
   ),
-  of('relays', 'nobody', 'a member asks nobody else to ping', () => []),
-  of('unanswered', 'dead', 'a member that does not answer once is listed as dead at once', () => 'dead'),
-  of('mayRefute', 'friends-too', 'every member that lists another one as alive defends it', () => true),
+  swimFlaw('relays', 'nobody', 'a member asks nobody else to ping', () => []),
+  swimFlaw(
+    'unanswered',
+    'dead',
+    'a member that does not answer once is listed as dead at once',
+    () => 'dead',
+  ),
+  swimFlaw('mayRefute', 'friends-too', 'every member that lists another one as alive defends it', () => true),
 ]

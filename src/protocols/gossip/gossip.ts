@@ -1,6 +1,7 @@
 /**
- * Anti-entropy by gossip: from time to time a site chooses another one at random, compares digests with it, and exchanges the
- * rows that differ (Demers et al., Epidemic Algorithms for Replicated Database Maintenance, PODC 1987, sections 1.3 and 2).
+ * Anti-entropy, in which each site periodically picks a random partner, compares digests and exchanges the
+ * rows that differ (Demers et al., Epidemic Algorithms for Replicated Database Maintenance, PODC 1987,
+ * sections 1.3 and 2).
  */
 
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
@@ -12,21 +13,23 @@ import { isLater, type Stamped } from '../convergence/lastWriterWins.ts'
 import { loadOf } from '../shared/load.ts'
 import { gossipProperties } from './gossipProperties.ts'
 
-/** The value of each key, and when it was written. Null is a death certificate: the key was deleted. */
+/** Timestamped values by key. A null value is a death certificate, which marks the key as deleted. */
 export type Rows = { readonly [key: string]: Stamped }
 
 type Versions = { readonly [key: string]: Pick<Stamped, 'at' | 'by'> }
 
 export interface GossipRules {
-  /** The sites that the site `own` may contact, as indexes in the cluster. `where` has the position of each site. */
+  /**
+   * Returns the indexes of the sites that site `own` may contact. `where` holds the position of each site.
+   */
   partners(own: number, where: readonly number[]): readonly number[]
-  /** True if the row that has arrived replaces the own one. */
+  /** Returns true if the incoming row replaces the local one. */
   wins(theirs: Stamped, mine: Stamped): boolean
-  /** The row that remains after a delete; null for none. */
+  /** Returns the row that a delete leaves behind, or null to leave nothing. */
   remains(certificate: Stamped): Stamped | null
-  /** True if the timer `collect` removes death certificates. */
+  /** Returns true if the `collect` timer discards death certificates. */
   mayForget(): boolean
-  /** True if a site gossips again and again. */
+  /** Returns true if a site gossips periodically rather than only once. */
   again(): boolean
 }
 
@@ -45,9 +48,12 @@ type Change =
 type Request = Change | { readonly type: 'get'; readonly key: string }
 
 type Exchange =
-  /** The versions that the sender has, to get newer rows. With `push` the receiver also says which rows it needs. */
+  /**
+   * The sender's row versions. The receiver replies with any newer rows and, if `push` is set, requests the
+   * rows that it lacks.
+   */
   | { readonly type: 'digest'; readonly versions: Versions; readonly push: boolean }
-  /** Rows, and the keys of the rows that the sender needs. */
+  /** Rows for the receiver, and the keys that the sender wants in return. */
   | { readonly type: 'rows'; readonly rows: Rows; readonly wants: readonly string[] }
 
 type Config = {
@@ -60,19 +66,19 @@ type Config = {
 
 interface Site {
   rows: Rows
-  /** The requests of clients that this site has carried out. A request that arrives twice is carried out once. */
+  /** The IDs of the client requests that this site has applied, used for deduplication. */
   done: readonly string[]
 }
 
-const NEVER: Stamped = { value: null, at: 0, by: '' }
+const UNWRITTEN: Stamped = { value: null, at: 0, by: '' }
 
 function site(rule: GossipRules) {
-  const { keep, change, startExchange: tell, digest, rows } = copyHandlers<Site>(rule)
+  const { persist, change, startExchange, digest, rows } = siteHandlers<Site>(rule)
   return defineNode<Site, Exchange | Request, Config>({
     start(ctx) {
       ctx.arm('gossip', ctx.config.gossipMs)
       if (rule.mayForget()) ctx.arm('collect', ctx.config.collectMs)
-      return announceCopy(readCopy(ctx), ctx)
+      return emitRows(loadSite(ctx), ctx)
     },
     on: {
       put(state, message, ctx) {
@@ -91,12 +97,12 @@ function site(rule: GossipRules) {
         const names = ctx.config.sites
         const where = names.map((_, i) => ctx.config.where[i] ?? i)
         const partners = rule.partners(names.indexOf(ctx.self), where)
-        if (partners.length > 0) tell(state, names[ctx.pick(partners)]!, ctx.config.way, ctx)
+        if (partners.length > 0) startExchange(state, names[ctx.pick(partners)]!, ctx.config.way, ctx)
         if (rule.again()) ctx.arm('gossip', ctx.config.gossipMs)
       },
       collect(state, ctx) {
         state.rows = Object.fromEntries(Object.entries(state.rows).filter(([, row]) => row.value !== null))
-        keep(state, ctx)
+        persist(state, ctx)
         ctx.arm('collect', ctx.config.collectMs)
       },
     },
@@ -104,42 +110,45 @@ function site(rule: GossipRules) {
   })
 }
 
-/** The handlers of a copy, which `gossip` and `rumor` share: change it, store it, and exchange rows with another site. */
-export function copyHandlers<S extends Site>(rule: Pick<GossipRules, 'wins' | 'remains'>) {
-  const keep = (state: S, ctx: Context) => {
+/** Returns the handlers that `gossip` and `rumor` share for updating, persisting and exchanging rows. */
+export function siteHandlers<S extends Site>(rule: Pick<GossipRules, 'wins' | 'remains'>) {
+  const persist = (state: S, ctx: Context) => {
     ctx.disk.write('copy', { rows: state.rows, done: state.done })
     ctx.disk.sync()
-    announceCopy(state, ctx)
+    emitRows(state, ctx)
   }
   const merge = (state: S, theirs: Rows, ctx: Context) => {
     const won = Object.entries(theirs).filter(([key, row]) =>
-      rule.wins(row, ownValue(state.rows, key) ?? NEVER),
+      rule.wins(row, ownValue(state.rows, key) ?? UNWRITTEN),
     )
     if (won.length === 0) return
     state.rows = { ...state.rows, ...Object.fromEntries(won) }
-    keep(state, ctx)
+    persist(state, ctx)
   }
   return {
-    keep,
+    persist,
     merge,
-    /** Carries out the request of a client: writes the value, or deletes the key if it is null. Returns the changed keys. */
+    /** Applies a client's write, or a delete if `value` is null. Returns the keys that changed. */
     change(state: S, message: Message<Change>, value: string | null, ctx: Context): readonly string[] {
       const { op, from, body } = message
       const { key } = body
       const id = op === null ? `${from}.0` : `${op.client}.${op.n}`
       const isNew = !state.done.includes(id)
       if (isNew) {
-        const row = { value, at: (ownValue(state.rows, key) ?? NEVER).at + 1, by: ctx.self }
+        const row = { value, at: (ownValue(state.rows, key) ?? UNWRITTEN).at + 1, by: ctx.self }
         const left = value === null ? rule.remains(row) : row
         const others = Object.entries(state.rows).filter(([other]) => other !== key)
         state.rows = Object.fromEntries(left === null ? others : [...others, [key, left]])
         state.done = [...state.done, id].sort()
-        keep(state, ctx)
+        persist(state, ctx)
       }
       ctx.reply(message, { type: `${body.type}_ok` })
       return isNew ? [key] : []
     },
-    /** Begins an exchange. `way` is push (send own rows), pull (ask for newer rows) or push-pull (both). */
+    /**
+     * Starts an exchange. `way` is `push` (send local rows), `pull` (request newer rows) or `push-pull`
+     * (both).
+     */
     startExchange({ rows }: S, to: string, way: string, ctx: Context): void {
       if (way === 'push') {
         if (Object.keys(rows).length > 0) ctx.send(to, { type: 'rows', rows, wants: [] })
@@ -149,14 +158,14 @@ export function copyHandlers<S extends Site>(rule: Pick<GossipRules, 'wins' | 'r
       ctx.send(to, { type: 'digest', versions, push: way === 'push-pull' })
     },
     digest(state: S, { from, body }: Message<Extract<Exchange, { type: 'digest' }>>, ctx: Context): void {
-      const theirs = (key: string): Stamped => ({ ...NEVER, ...ownValue(body.versions, key) })
-      const news = Object.entries(state.rows).filter(([key, row]) => rule.wins(row, theirs(key)))
-      const lacks = Object.keys(body.versions).filter((key) =>
-        rule.wins(theirs(key), ownValue(state.rows, key) ?? NEVER),
+      const theirs = (key: string): Stamped => ({ ...UNWRITTEN, ...ownValue(body.versions, key) })
+      const newer = Object.entries(state.rows).filter(([key, row]) => rule.wins(row, theirs(key)))
+      const missing = Object.keys(body.versions).filter((key) =>
+        rule.wins(theirs(key), ownValue(state.rows, key) ?? UNWRITTEN),
       )
-      const wants = body.push ? lacks : []
-      if (news.length + wants.length > 0)
-        ctx.send(from, { type: 'rows', rows: Object.fromEntries(news), wants })
+      const wants = body.push ? missing : []
+      if (newer.length + wants.length > 0)
+        ctx.send(from, { type: 'rows', rows: Object.fromEntries(newer), wants })
     },
     rows(state: S, { from, body }: Message<Extract<Exchange, { type: 'rows' }>>, ctx: Context): void {
       merge(state, body.rows, ctx)
@@ -166,12 +175,12 @@ export function copyHandlers<S extends Site>(rule: Pick<GossipRules, 'wins' | 'r
   }
 }
 
-export function readCopy(ctx: Context): Site {
+export function loadSite(ctx: Context): Site {
   return ctx.disk.read<Site>('copy') ?? { rows: {}, done: [] }
 }
 
-/** Announces the rows of a copy that are not deleted, as `key=value`, sorted. Returns the state. */
-export function announceCopy<S extends Site>(state: S, ctx: Context): S {
+/** Emits the live rows as a sorted list of `key=value` strings, and returns `state`. */
+export function emitRows<S extends Site>(state: S, ctx: Context): S {
   ctx.output({ type: 'holds', value: liveRows(state.rows), heard: [] })
   return state
 }
@@ -187,9 +196,9 @@ function liveRows(rows: Rows): readonly string[] {
     .map((key) => `${key}=${rows[key]!.value}`)
 }
 
-const words = (list: readonly string[]) => list.join(' ') || EMPTY_TEXT
+const formatList = (list: readonly string[]) => list.join(' ') || EMPTY_TEXT
 
-/** The text of rows in a picture. A death certificate is a cross. */
+/** Formats rows for a diagram, marking death certificates with a dagger. */
 function rowsText(rows: Rows): string {
   return Object.keys(rows)
     .sort()
@@ -197,17 +206,17 @@ function rowsText(rows: Rows): string {
     .join(' ')
 }
 
-/** The fields that `gossip` and `rumor` share. */
+/** Returns the definition fields that `gossip` and `rumor` share. */
 export function sites(params: { readonly [name: string]: Parameter }) {
   return {
     params,
     assign: (names, given) => assignAlike('site', names, { ...given, sites: names }),
     label(body) {
-      if (body.type === 'holds') return `holds ${words(body['value'] as readonly string[])}`
-      if (body.type === 'digest') return `has ${words(Object.keys(body['versions'] as Versions).sort())}`
+      if (body.type === 'holds') return `holds ${formatList(body['value'] as readonly string[])}`
+      if (body.type === 'digest') return `has ${formatList(Object.keys(body['versions'] as Versions).sort())}`
       if (body.type === 'rows') {
         const wants = body['wants'] as readonly string[]
-        return [rowsText(body['rows'] as Rows), ...(wants.length > 0 ? [`want ${words(wants)}`] : [])]
+        return [rowsText(body['rows'] as Rows), ...(wants.length > 0 ? [`want ${formatList(wants)}`] : [])]
           .filter((part) => part !== '')
           .join(', ')
       }
@@ -245,8 +254,8 @@ export const gossip = defineProtocol({
     delete: { to: 'site', fields: { key: 'x' }, says: 'deletes the key, here' },
     get: { to: 'site', fields: { key: 'x' }, says: 'reads the value, here' },
   },
-  // No value is written twice, so a value that appears again is the old one.
-  load: loadOf(8, (dice, i) =>
-    dice.chance(0.3) ? { type: 'delete', key: 'x' } : { type: 'put', key: 'x', value: `v${i}` },
+  // Every written value is unique, so a value that reappears must have been resurrected.
+  load: loadOf(8, (rng, i) =>
+    rng.chance(0.3) ? { type: 'delete', key: 'x' } : { type: 'put', key: 'x', value: `v${i}` },
   ),
 })

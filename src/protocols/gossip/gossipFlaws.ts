@@ -1,10 +1,10 @@
-/** Flawed rules for gossip. */
+/** Faulty variants of anti-entropy and rumor mongering. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { gossip } from './gossip.ts'
 import { rumor } from './rumor.ts'
 
-/** How many sites the rule `nearest` contacts. */
+/** The number of sites that the `nearest` variant contacts. */
 const NEAREST = 2
 
 const byDistance = (own: number, where: readonly number[]) => (i: number, j: number) =>

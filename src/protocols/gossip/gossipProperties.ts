@@ -1,8 +1,8 @@
 /**
- * The properties of gossip: news can reach every site that is up, and a deleted row does not come back.
+ * The properties of gossip: an update can reach every live site, and a deleted row never reappears.
  *
- * A site announces `{ type: 'holds', value }` when its copy changes and after a restart. `value` lists its rows that are not
- * deleted, each as `key=value`.
+ * A site emits `{ type: 'holds', value }` whenever its rows change and after a restart. `value` lists the
+ * live rows as `key=value` strings.
  */
 import { type AnyProperty, type Observation, property } from '../../world/property.ts'
 import { convergence } from '../convergence/replicaProperties.ts'
@@ -14,7 +14,7 @@ const rowsIn = (seen: Observation): { readonly node: string; readonly rows: read
     ? { node: seen.node, rows: seen.body['value'] as readonly Row[] }
     : null
 
-/** A site that is down must not keep the news from any other site. */
+/** A crashed site must not prevent an update from reaching the other sites. */
 export const spread = property<{ readonly [node: string]: readonly Row[] }>({
   name: 'Spread',
   says: 'Spread: where one site holds something, every other that is up can come to hold something, without a repair',
@@ -45,12 +45,12 @@ interface SiteRows {
 }
 
 /**
- * A row that a site has deleted or replaced does not come back there. A row is known by its key and value, so the property
- * ignores rows that clients have put twice.
+ * A row that a site has deleted or overwritten never reappears on that site. Rows are identified by key and
+ * value, so rows that clients have written more than once are ignored.
  */
 export const noResurrection = property<{
   readonly sites: SiteRows
-  /** How often each row was put: 1, or 2 for more than once. */
+  /** The number of times that each row was written, capped at 2. */
   readonly puts: { readonly [row: Row]: number }
   readonly back: string
 }>({
@@ -82,7 +82,7 @@ export const noResurrection = property<{
   judge: { kind: 'always', broken: ({ back }) => (back === '' ? null : back) },
 })
 
-/** Three properties of anti-entropy: `Convergence`, `Spread` and `NoResurrection`. */
+/** Returns the properties of anti-entropy: `Convergence`, `Spread` and `NoResurrection`. */
 export function gossipProperties(): readonly AnyProperty[] {
   return [convergence, spread, noResurrection]
 }

@@ -1,6 +1,7 @@
 /**
- * Heartbeats: each member tells all others again and again that it is up, and lists a member as dead after a long silence. With each
- * mistake it waits longer (Chandra & Toueg, Unreliable Failure Detectors for Reliable Distributed Systems, Journal of the ACM 43(2), 1996).
+ * A heartbeat failure detector, which declares a member dead after a timeout and increases the timeout after
+ * each false suspicion (Chandra & Toueg, Unreliable Failure Detectors for Reliable Distributed Systems,
+ * Journal of the ACM 43(2), 1996).
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
@@ -8,60 +9,63 @@ import { stopsOne } from '../shared/load.ts'
 import { membershipProperties } from './membershipProperties.ts'
 
 interface HeartbeatRules {
-  /** How long a silence may last. `mistakes` says how often the member was listed as dead and then heard again. Null: for ever. */
+  /**
+   * Returns the timeout for a member, or null to wait forever. `mistakes` is the number of times that the
+   * member was wrongly declared dead.
+   */
   patienceMs(firstMs: number, mistakes: number): number | null
 }
 
 const rules: HeartbeatRules = { patienceMs: (firstMs, mistakes) => firstMs * (mistakes + 1) }
 
-/** What a member knows about another one. */
-interface Heard {
+/** The detector's state for one peer. */
+interface Peer {
   isDead: boolean
   mistakes: number
   lastMs: number
-  /** The last times between two heartbeats. */
+  /** The most recent heartbeat inter-arrival times. */
   gaps: readonly number[]
 }
 
 type Config = { readonly beatMs: number; readonly patienceMs: number; readonly phi: number }
 
 interface State {
-  members: { [name: string]: Heard }
+  members: { [name: string]: Peer }
 }
 
-/** How many gaps the mean is taken of. */
-const GAPS = 100
+/** The number of inter-arrival times used to compute the mean. */
+const WINDOW_SIZE = 100
 
 function member(rule: HeartbeatRules) {
-  /** Arms the timer that ends the trust in `name`, unless a heartbeat comes before. */
-  function wait(name: string, { mistakes, gaps }: Heard, ctx: Context<Config>): void {
+  /** Arms the timer that declares `name` dead unless a heartbeat arrives first. */
+  function armTimeout(name: string, { mistakes, gaps }: Peer, ctx: Context<Config>): void {
     const { phi } = ctx.config
-    const silenceMs =
-      phi > 0 && gaps.length > 0 ? silenceOf(phi, gaps) : rule.patienceMs(ctx.config.patienceMs, mistakes)
-    if (silenceMs !== null) ctx.arm('silence', silenceMs, name)
+    const timeoutMs =
+      phi > 0 && gaps.length > 0 ? phiTimeoutMs(phi, gaps) : rule.patienceMs(ctx.config.patienceMs, mistakes)
+    if (timeoutMs !== null) ctx.arm('silence', timeoutMs, name)
   }
 
   return defineNode<State, { readonly type: 'beat' } | { readonly type: 'stop' }, Config>({
     start(ctx) {
       if (ctx.boot === 'restart') ctx.output({ type: 'begin' })
       ctx.arm('beat', ctx.config.beatMs)
-      const unheard = (): Heard => ({ isDead: false, mistakes: 0, lastMs: ctx.now(), gaps: [] })
-      const members = Object.fromEntries(ctx.peers.map((name) => [name, unheard()]))
-      for (const name of ctx.peers) wait(name, members[name]!, ctx)
+      const newPeer = (): Peer => ({ isDead: false, mistakes: 0, lastMs: ctx.now(), gaps: [] })
+      const members = Object.fromEntries(ctx.peers.map((name) => [name, newPeer()]))
+      for (const name of ctx.peers) armTimeout(name, members[name]!, ctx)
       return { members }
     },
     on: {
       beat({ members }, { from }, ctx) {
-        const heard = members[from]
-        if (heard === undefined) return
-        heard.gaps = [...heard.gaps, Math.max(1, ctx.now() - heard.lastMs)].slice(-GAPS)
-        heard.lastMs = ctx.now()
-        if (heard.isDead) {
-          heard.isDead = false
-          heard.mistakes++
+        const peer = members[from]
+        if (peer === undefined) return
+        peer.gaps = [...peer.gaps, Math.max(1, ctx.now() - peer.lastMs)].slice(-WINDOW_SIZE)
+        peer.lastMs = ctx.now()
+        if (peer.isDead) {
+          peer.isDead = false
+          peer.mistakes++
           ctx.output({ type: 'lists', member: from, status: 'alive' })
         }
-        wait(from, heard, ctx)
+        armTimeout(from, peer, ctx)
       },
       stop(state, message, ctx) {
         ctx.reply(message, { type: 'stop_ok' })
@@ -85,10 +89,11 @@ function member(rule: HeartbeatRules) {
 }
 
 /**
- * The silence after which phi has this value, if gaps are exponentially distributed: a gap is longer than this in one of 10^phi cases
- * (Hayashibara et al., The φ Accrual Failure Detector, 2004; Cassandra takes the exponential distribution).
+ * Returns the time without a heartbeat after which the suspicion level reaches `phi`, meaning that only one
+ * in 10^phi inter-arrival times is longer (Hayashibara et al., The φ Accrual Failure Detector, 2004). Like
+ * Cassandra, this assumes an exponential distribution.
  */
-function silenceOf(phi: number, gaps: readonly number[]): number {
+function phiTimeoutMs(phi: number, gaps: readonly number[]): number {
   const mean = gaps.reduce((sum, gap) => sum + gap, 0) / gaps.length
   return Math.round(phi * Math.LN10 * mean)
 }
@@ -116,7 +121,7 @@ export const heartbeats = defineProtocol({
   label: membershipLabel,
 })
 
-/** The words for what a member announces. */
+/** Returns the diagram label for a failure detector's message or output. */
 export function membershipLabel(body: { readonly type: string; readonly [field: string]: unknown }): string {
   if (body.type === 'lists') return `${String(body['member'])} is ${String(body['status'])}`
   return body.type === 'begin' ? 'all are alive' : body.type

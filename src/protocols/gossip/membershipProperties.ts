@@ -1,8 +1,9 @@
 /**
- * The properties of failure detectors: each member that is up finds the dead ones, and trusts the others.
+ * The completeness and accuracy properties of failure detectors.
  *
- * A member announces `{ type: 'lists', member, status }` when it changes its mind about another one, `{ type: 'stop' }` when it stops for
- * good, and `{ type: 'begin' }` after a restart, when it lists all others as alive again.
+ * A member emits `{ type: 'lists', member, status }` when it changes a peer's status, and `{ type: 'stop' }`
+ * when it stops permanently. After a restart it emits `{ type: 'begin' }`, which resets all its peers to
+ * alive.
  */
 import {
   type AnyProperty,
@@ -12,24 +13,27 @@ import {
   property,
 } from '../../world/property.ts'
 
-/** What a member believes about another one. A suspect is accused, and can still defend itself. */
+/** A peer's status in a membership list. A suspected member can still refute the suspicion. */
 export type Status = 'alive' | 'suspect' | 'dead'
 
 type Lists = {
   readonly stopped: readonly string[]
-  /** What each member believes about each other one. A missing entry means alive. */
+  /** The membership list of each member. A missing entry means alive. */
   readonly lists: { readonly [member: string]: { readonly [other: string]: Status } }
-  /** How often a member that is up was listed as dead since the last fault, by `accuser accused`. */
+  /** The number of false positives since the last fault, keyed by `"<observer> <member>"`. */
   readonly mistakes: { readonly [pair: string]: number }
 }
 
-/** So many mistakes about one member without a fault mean that they never end. */
-const MANY = 5
+/**
+ * A detector that makes this many mistakes about one member, with no fault in between, is assumed never to
+ * stabilize.
+ */
+const MAX_MISTAKES = 5
 
 const first: Lists = { stopped: [], lists: {}, mistakes: {} }
 
 function see(fold: Lists, seen: Observation): Lists {
-  // After a fault, a detector may need new mistakes to learn how slow the others are.
+  // After a fault, a detector may need to make more mistakes before its timeouts adapt.
   if (seen.kind === 'disturbance') return seen.what === 'timeout' ? fold : { ...fold, mistakes: {} }
   if (seen.kind !== 'output') return fold
   const { node, body } = seen
@@ -45,22 +49,22 @@ function see(fold: Lists, seen: Observation): Lists {
   const lists = { ...fold.lists, [node]: { ...fold.lists[node], [member]: status } }
   if (status !== 'dead' || fold.stopped.includes(member)) return { ...fold, lists }
   const pair = `${node} ${member}`
-  const count = Math.min(MANY, (fold.mistakes[pair] ?? 0) + 1)
+  const count = Math.min(MAX_MISTAKES, (fold.mistakes[pair] ?? 0) + 1)
   return { ...fold, lists, mistakes: { ...fold.mistakes, [pair]: count } }
 }
 
-/** What each member that is up still has to learn about each other one for which `judge` gives a reason. */
-function openAbout(
+/** Returns an obligation for each pair of a live member and a peer for which `check` reports a problem. */
+function obligations(
   { stopped, lists }: Lists,
   { names }: Cluster,
-  judge: (node: string, member: string, status: Status) => string | null,
+  check: (node: string, member: string, status: Status) => string | null,
 ): readonly Obligation[] {
   return names
     .filter((node) => !stopped.includes(node))
     .flatMap((node) =>
       names.flatMap((member) => {
         const status = lists[node]?.[member] ?? 'alive'
-        const why = member === node ? null : judge(node, member, status)
+        const why = member === node ? null : check(node, member, status)
         return why === null
           ? []
           : [{ node, what: `${node} is right about ${member}`, why, state: `lists ${member} as ${status}` }]
@@ -76,7 +80,7 @@ const deadIsFound = property<Lists>({
   judge: {
     kind: 'afterRepair',
     open: (fold, cluster) =>
-      openAbout(fold, cluster, (node, member, status) =>
+      obligations(fold, cluster, (node, member, status) =>
         fold.stopped.includes(member) && status !== 'dead'
           ? `${member} has stopped, and in the end ${node} still lists it as ${status}`
           : null,
@@ -92,7 +96,7 @@ const liveIsTrusted = property<Lists>({
   judge: {
     kind: 'afterRepair',
     open: (fold, cluster) =>
-      openAbout(fold, cluster, (node, member, status) => {
+      obligations(fold, cluster, (node, member, status) => {
         if (fold.stopped.includes(member)) return null
         return status === 'alive' ? null : `${member} is up, and in the end ${node} lists it as ${status}`
       }),
@@ -101,21 +105,21 @@ const liveIsTrusted = property<Lists>({
 
 const mistakesEnd = property<Lists>({
   name: 'MistakesEnd',
-  says: `Mistakes end: without a fault, nobody lists the same member as dead ${MANY} times while it is up`,
+  says: `Mistakes end: without a fault, nobody lists the same member as dead ${MAX_MISTAKES} times while it is up`,
   first,
   see,
   judge: {
     kind: 'always',
     broken({ mistakes }) {
-      const pair = Object.keys(mistakes).find((one) => mistakes[one] === MANY)
+      const pair = Object.keys(mistakes).find((one) => mistakes[one] === MAX_MISTAKES)
       if (pair === undefined) return null
-      const [accuser, accused] = pair.split(' ')
-      return `${accuser} has listed ${accused} as dead ${MANY} times, and ${accused} was always up`
+      const [observer, member] = pair.split(' ')
+      return `${observer} has listed ${member} as dead ${MAX_MISTAKES} times, and ${member} was always up`
     },
   },
 })
 
-/** No detector can promise this on a network that is sometimes slow. */
+/** Strong accuracy, which no failure detector can guarantee when message delays are unbounded. */
 export const noFalseAlarm = property<Lists & { readonly alarm: string | null }>({
   name: 'NoFalseAlarm',
   says: 'No false alarm: nobody ever lists a member as dead that is up',

@@ -1,19 +1,19 @@
 /**
- * Rumour mongering: a site sends a new row to random other sites, and stops when enough of them knew it already. Anti-entropy then
- * reaches the sites that were left out (Demers et al., PODC 1987, sections 1.4 and 1.5).
+ * Rumor mongering, in which a site sends a new row to random peers until enough of them already have it.
+ * Anti-entropy then reaches the sites that the rumor missed (Demers et al., PODC 1987, sections 1.4 and 1.5).
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { isLater, type Stamped } from '../convergence/lastWriterWins.ts'
 import { loadOf } from '../shared/load.ts'
-import { announceCopy, copyHandlers, type Rows, readCopy, sites, siteView } from './gossip.ts'
+import { emitRows, loadSite, type Rows, siteHandlers, sites, siteView } from './gossip.ts'
 
 interface RumorRules {
   wins(theirs: Stamped, mine: Stamped): boolean
   remains(certificate: Stamped): Stamped | null
   /**
-   * True if a site also sends all its rows to a random other site from time to time (anti-entropy by push). The message is a
-   * rumour, so a row that the receiver had missed becomes a rumour again there.
+   * Returns true if a site also periodically pushes all its rows to a random peer (anti-entropy). The rows
+   * are sent as a rumor, so any row that the receiver had missed becomes a hot rumor again.
    */
   backstop(): boolean
 }
@@ -23,7 +23,7 @@ const rules: RumorRules = { wins: isLater, remains: (certificate) => certificate
 type RumorMessage =
   | { readonly type: 'put'; readonly key: string; readonly value: string }
   | { readonly type: 'rumor'; readonly rows: Rows }
-  /** The answer to a rumour: the keys that the receiver knew already. */
+  /** The feedback to a rumor, listing the keys that the receiver already had. */
   | { readonly type: 'known'; readonly keys: readonly string[] }
 
 type Config = {
@@ -36,12 +36,12 @@ type Config = {
 interface State {
   rows: Rows
   done: readonly string[]
-  /** The rumours that this site still sends, each with the number of sites that knew it already. */
+  /** The hot rumors, each with its count of unnecessary contacts. */
   hot: { [key: string]: number }
 }
 
 function site(rule: RumorRules) {
-  const copy = copyHandlers<State>(rule)
+  const handlers = siteHandlers<State>(rule)
   const markHot = (state: State, keys: readonly string[], ctx: Context<Config>) => {
     for (const key of keys) state.hot[key] = 0
     if (keys.length > 0) ctx.arm('rumor', ctx.config.rumorMs)
@@ -49,18 +49,18 @@ function site(rule: RumorRules) {
   return defineNode<State, RumorMessage, Config>({
     start(ctx) {
       if (rule.backstop()) ctx.arm('gossip', ctx.config.gossipMs)
-      return announceCopy({ ...readCopy(ctx), hot: {} }, ctx)
+      return emitRows({ ...loadSite(ctx), hot: {} }, ctx)
     },
     on: {
       put(state, message, ctx) {
-        markHot(state, copy.change(state, message, message.body.value, ctx), ctx)
+        markHot(state, handlers.change(state, message, message.body.value, ctx), ctx)
       },
       rumor(state, { from, body }, ctx) {
         const before = state.rows
-        copy.merge(state, body.rows, ctx)
-        const news = Object.keys(body.rows).filter((key) => state.rows[key] !== before[key])
-        const known = Object.keys(body.rows).filter((key) => !news.includes(key))
-        markHot(state, news, ctx)
+        handlers.merge(state, body.rows, ctx)
+        const updated = Object.keys(body.rows).filter((key) => state.rows[key] !== before[key])
+        const known = Object.keys(body.rows).filter((key) => !updated.includes(key))
+        markHot(state, updated, ctx)
         if (known.length > 0) ctx.send(from, { type: 'known', keys: known })
       },
       known(state, { body: { keys } }, ctx) {
@@ -71,9 +71,9 @@ function site(rule: RumorRules) {
     },
     timers: {
       rumor(state, ctx) {
-        const told = Object.keys(state.hot).map((key) => [key, state.rows[key]!] as const)
-        if (told.length === 0) return
-        ctx.send(ctx.pick(ctx.peers), { type: 'rumor', rows: Object.fromEntries(told) })
+        const hotRows = Object.keys(state.hot).map((key) => [key, state.rows[key]!] as const)
+        if (hotRows.length === 0) return
+        ctx.send(ctx.pick(ctx.peers), { type: 'rumor', rows: Object.fromEntries(hotRows) })
         ctx.arm('rumor', ctx.config.rumorMs)
       },
       gossip(state, ctx) {
@@ -86,7 +86,10 @@ function site(rule: RumorRules) {
   })
 }
 
-/** True if the site stops sending a rumour that another site knew already: after k such answers, or with probability 1/k. */
+/**
+ * Handles one unnecessary contact. Returns true if the site stops spreading the rumor, which happens after
+ * `k` such contacts (counter) or with probability 1/k (coin).
+ */
 function losesInterest({ hot }: State, key: string, ctx: Context<Config>): boolean {
   const { k } = ctx.config
   if (ctx.config.loses === 'coin') return ctx.pick(Array.from({ length: k }, (_, i) => i === 0))
@@ -114,5 +117,5 @@ export const rumor = defineProtocol({
   requests: {
     put: { to: 'site', fields: { key: 'x', value: 'A' }, says: 'writes the value, here' },
   },
-  load: loadOf(8, (_dice, i) => ({ type: 'put', key: 'x', value: `v${i}` })),
+  load: loadOf(8, (_rng, i) => ({ type: 'put', key: 'x', value: `v${i}` })),
 })

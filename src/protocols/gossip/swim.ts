@@ -1,7 +1,8 @@
 /**
- * SWIM: in each period a member pings one other, chosen at random. If no answer comes, it asks others to ping it too, and then
- * suspects it. All messages carry what the sender believes about everybody (Das, Gupta & Motivala, SWIM: Scalable
- * Weakly-consistent Infection-style Process Group Membership Protocol, DSN 2002).
+ * The SWIM membership protocol. In each period a member pings a random peer. If no ack arrives, it probes the
+ * peer indirectly through other members, and then suspects it. Every message piggybacks the sender's
+ * membership list (Das, Gupta & Motivala, SWIM: Scalable Weakly-consistent Infection-style Process Group
+ * Membership Protocol, DSN 2002).
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
@@ -9,40 +10,40 @@ import { stopsOne } from '../shared/load.ts'
 import { membershipLabel } from './heartbeats.ts'
 import { membershipProperties, type Status } from './membershipProperties.ts'
 
-/** News about a member. Only the member itself can raise its incarnation. */
-export type News = {
+/** A membership update. Only the member itself may increment its incarnation number. */
+export type MemberUpdate = {
   readonly status: Status
   readonly incarnation: number
 }
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `failureDetectionFlaws.ts` replace. */
 interface SwimRules {
-  /** True if the news replaces what a member believes. */
-  wins(news: News, own: News): boolean
-  /** The members that are asked to ping for another one. */
+  /** Returns true if an update overrides the current entry. */
+  wins(update: MemberUpdate, current: MemberUpdate): boolean
+  /** Returns the members that may be asked to send an indirect ping. */
   relays(others: readonly string[]): readonly string[]
-  /** What a member is after a period without an answer. */
+  /** Returns the status of a member that has not acknowledged a ping by the end of the period. */
   unanswered(): Status
-  /** True if the member `self` may answer an accusation of `accused`. */
+  /** Returns true if `self` may refute a suspicion about `accused`. */
   mayRefute(self: string, accused: string): boolean
 }
 
 const RANK: { readonly [status in Status]: number } = { alive: 0, suspect: 1, dead: 2 }
 
 const rules: SwimRules = {
-  wins: (news, own) =>
-    news.incarnation > own.incarnation ||
-    (news.incarnation === own.incarnation && RANK[news.status] > RANK[own.status]),
+  wins: (update, current) =>
+    update.incarnation > current.incarnation ||
+    (update.incarnation === current.incarnation && RANK[update.status] > RANK[current.status]),
   relays: (others) => others,
   unanswered: () => 'suspect',
   mayRefute: (self, accused) => self === accused,
 }
 
-/** What a member believes about each other one, and about itself. */
-type Members = { readonly [name: string]: News }
+/** A membership list, which includes the local member. */
+type Members = { readonly [name: string]: MemberUpdate }
 
 type ToMember =
-  /** `origin` is the member that wants to know. It is not the sender if it has asked for help. */
+  /** `origin` is the member that started the probe. For an indirect ping, it differs from the sender. */
   | { readonly type: 'ping'; readonly origin: string; readonly news: Members }
   | { readonly type: 'ack'; readonly origin: string; readonly member: string; readonly news: Members }
   | { readonly type: 'ask'; readonly member: string; readonly news: Members }
@@ -57,46 +58,46 @@ type Config = {
 }
 
 interface State {
-  members: { [name: string]: News }
-  /** When the status of each member changed, by the own clock. */
+  members: { [name: string]: MemberUpdate }
+  /** The local time at which each member's status last changed. */
   sinceMs: { [name: string]: number }
-  /** The member that was pinged in this period and has not answered. */
+  /** The target of this period's ping, until it acknowledges. */
   pinged: string | null
-  /** The number of periods that are left; null: no end. */
+  /** The number of protocol periods remaining, or null for no limit. */
   periods: number | null
   isStopped: boolean
 }
 
 function member(rule: SwimRules) {
-  function hear(state: State, news: Members, ctx: Context<Config>): void {
-    for (const [name, one] of Object.entries(news)) {
-      const own = state.members[name]
-      if (own === undefined) continue
-      if (one.status !== 'alive' && rule.mayRefute(ctx.self, name) && own.status === 'alive')
-        believe(
+  function mergeUpdates(state: State, news: Members, ctx: Context<Config>): void {
+    for (const [name, entry] of Object.entries(news)) {
+      const current = state.members[name]
+      if (current === undefined) continue
+      if (entry.status !== 'alive' && rule.mayRefute(ctx.self, name) && current.status === 'alive')
+        applyUpdate(
           state,
           name,
-          { status: 'alive', incarnation: Math.max(own.incarnation, one.incarnation + 1) },
+          { status: 'alive', incarnation: Math.max(current.incarnation, entry.incarnation + 1) },
           ctx,
         )
-      else if (name !== ctx.self && rule.wins(one, own)) believe(state, name, one, ctx)
+      else if (name !== ctx.self && rule.wins(entry, current)) applyUpdate(state, name, entry, ctx)
     }
   }
 
-  function believe(state: State, name: string, news: News, ctx: Context<Config>): void {
+  function applyUpdate(state: State, name: string, update: MemberUpdate, ctx: Context<Config>): void {
     const before = state.members[name]!
-    state.members[name] = { status: news.status, incarnation: news.incarnation }
-    if (name === ctx.self || before.status === news.status) return
+    state.members[name] = { status: update.status, incarnation: update.incarnation }
+    if (name === ctx.self || before.status === update.status) return
     state.sinceMs[name] = ctx.now()
-    ctx.output({ type: 'lists', member: name, status: news.status })
-    if (news.status === 'suspect') ctx.arm('suspicion', ctx.config.suspicionMs, name)
+    ctx.output({ type: 'lists', member: name, status: update.status })
+    if (update.status === 'suspect') ctx.arm('suspicion', ctx.config.suspicionMs, name)
     else ctx.disarm('suspicion', name)
   }
 
-  /** Accuses a member with the incarnation that this member knows of it. */
-  function accuse(state: State, name: string, status: Status, ctx: Context<Config>): void {
+  /** Marks a member as suspect or dead at its last known incarnation. */
+  function declare(state: State, name: string, status: Status, ctx: Context<Config>): void {
     const { incarnation } = state.members[name]!
-    hear(state, { [name]: { status, incarnation } }, ctx)
+    mergeUpdates(state, { [name]: { status, incarnation } }, ctx)
   }
 
   return defineNode<State, ToMember, Config>({
@@ -115,12 +116,12 @@ function member(rule: SwimRules) {
     on: {
       ping(state, { from, body: { origin, news } }, ctx) {
         if (state.isStopped) return
-        hear(state, news, ctx)
+        mergeUpdates(state, news, ctx)
         ctx.send(from, { type: 'ack', origin, member: ctx.self, news: state.members })
       },
       ack(state, { body: { origin, member, news } }, ctx) {
         if (state.isStopped) return
-        hear(state, news, ctx)
+        mergeUpdates(state, news, ctx)
         if (origin !== ctx.self) ctx.send(origin, { type: 'ack', origin, member, news: state.members })
         else if (state.pinged === member) {
           state.pinged = null
@@ -129,7 +130,7 @@ function member(rule: SwimRules) {
       },
       ask(state, { from, body: { member, news } }, ctx) {
         if (state.isStopped) return
-        hear(state, news, ctx)
+        mergeUpdates(state, news, ctx)
         ctx.send(member, { type: 'ping', origin: from, news: state.members })
       },
       stop(state, message, ctx) {
@@ -142,11 +143,11 @@ function member(rule: SwimRules) {
     },
     timers: {
       period(state, ctx) {
-        if (state.pinged !== null) accuse(state, state.pinged, rule.unanswered(), ctx)
+        if (state.pinged !== null) declare(state, state.pinged, rule.unanswered(), ctx)
         state.pinged = null
         if (state.periods === 0) return
         if (state.periods !== null) state.periods--
-        // Members that are listed as dead are pinged too. Otherwise two groups that were cut off would never meet again.
+        // Dead members are pinged too. Otherwise the two sides of a network partition would never reconnect.
         state.pinged = ctx.pick(ctx.peers)
         ctx.send(state.pinged, { type: 'ping', origin: ctx.self, news: state.members })
         ctx.arm('relays', ctx.config.ackMs)
@@ -156,23 +157,23 @@ function member(rule: SwimRules) {
         const { pinged } = state
         if (pinged === null) return
         const others = rule.relays(ctx.peers.filter((name) => name !== pinged))
-        for (const relay of chooseSome(others, ctx.config.relays, ctx))
+        for (const relay of sample(others, ctx.config.relays, ctx))
           ctx.send(relay, { type: 'ask', member: pinged, news: state.members })
       },
-      suspicion: (state, ctx, name) => accuse(state, String(name), 'dead', ctx),
+      suspicion: (state, ctx, name) => declare(state, String(name), 'dead', ctx),
     },
     view: ({ members }) => ({ members }),
   })
 }
 
-function chooseSome(names: readonly string[], count: number, ctx: Context): readonly string[] {
+function sample(names: readonly string[], count: number, ctx: Context): readonly string[] {
   if (names.length <= count) return names
   if (count <= 0) return []
-  const one = ctx.pick(names)
+  const entry = ctx.pick(names)
   return [
-    one,
-    ...chooseSome(
-      names.filter((name) => name !== one),
+    entry,
+    ...sample(
+      names.filter((name) => name !== entry),
       count - 1,
       ctx,
     ),

@@ -1,67 +1,70 @@
-/** SwimCrowd: crashes one member of a SWIM cluster many times, to measure when the first and the last of the others know it. */
+/** A simulation of SWIM that measures how long it takes to detect a crash and to inform every member. */
 import { type RandomStream, randomStream } from '../../base/random.ts'
 import { defineNode } from '../../node/node.ts'
 import { type AnyProperty, property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 
-/** The input of one crash. In each period every member pings one other, chosen at random. The last one has just crashed. */
+/**
+ * The parameters of one trial. The last of the `n` members has just crashed, and the others ping random peers
+ * once per period.
+ */
 type CrashInput = {
   readonly n: number
   readonly pings: 'everybody' | 'one-member'
-  /** For how many periods a suspect has time to answer. */
+  /** The suspicion timeout, in protocol periods. */
   readonly suspicion: number
 }
 
-/** Periods are counted from the crash. Null: not within `MAX_PERIODS`. */
+/** The result of one trial, in periods since the crash. Null means not within `MAX_PERIODS`. */
 export interface Crash {
-  /** When the first member notices that the dead one does not answer. */
+  /** The period in which a member first detects the crash. */
   readonly first: number | null
-  /** When the last member lists it as dead. */
+  /** The period in which the last member marks the crashed one as dead. */
   readonly last: number | null
 }
 
 const MAX_PERIODS = 100
 
-/** What a member believes about the dead one. The higher number wins. */
+/** The statuses that a member can assign to the crashed one. A higher value overrides a lower one. */
 const ALIVE = 0
 const SUSPECT = 1
 const DEAD = 2
 
-/** Plays the periods after one crash, until all members that are up list the dead one as dead. */
-export function runCrash({ n, pings, suspicion }: CrashInput, dice: RandomStream): Crash {
+/** Simulates the periods after a crash, until every live member has marked the crashed one as dead. */
+export function runCrash({ n, pings, suspicion }: CrashInput, rng: RandomStream): Crash {
   const up = n - 1
   const pinging = pings === 'everybody' ? up : 1
-  let beliefs = new Array<number>(up).fill(ALIVE)
+  let statuses = new Array<number>(up).fill(ALIVE)
   const suspectedAt = new Array<number | null>(up).fill(null)
   let first: number | null = null
   for (let period = 1; period <= MAX_PERIODS; period++) {
-    const next = beliefs.slice()
-    for (let own = 0; own < pinging; own++) {
-      const other = otherThan(own, n, dice)
+    const next = statuses.slice()
+    for (let member = 0; member < pinging; member++) {
+      const other = otherThan(member, n, rng)
       if (other === up) {
         first ??= period
-        next[own] = Math.max(next[own]!, SUSPECT)
+        next[member] = Math.max(next[member]!, SUSPECT)
       } else {
-        // The ping and its answer both carry news.
-        const news = Math.max(beliefs[own]!, beliefs[other]!)
-        next[own] = Math.max(next[own]!, news)
-        next[other] = Math.max(next[other]!, news)
+        // Both the ping and its ack piggyback membership updates.
+        const merged = Math.max(statuses[member]!, statuses[other]!)
+        next[member] = Math.max(next[member]!, merged)
+        next[other] = Math.max(next[other]!, merged)
       }
     }
-    for (let own = 0; own < up; own++) {
-      if (next[own] === ALIVE) continue
-      suspectedAt[own] ??= period
-      if (period - suspectedAt[own]! >= suspicion) next[own] = DEAD
+    for (let member = 0; member < up; member++) {
+      if (next[member] === ALIVE) continue
+      suspectedAt[member] ??= period
+      if (period - suspectedAt[member]! >= suspicion) next[member] = DEAD
     }
-    beliefs = next
-    if (beliefs.every((belief) => belief === DEAD)) return { first, last: period }
+    statuses = next
+    if (statuses.every((status) => status === DEAD)) return { first, last: period }
   }
   return { first, last: null }
 }
 
-function otherThan(own: number, n: number, dice: RandomStream): number {
-  const other = dice.integer(0, n - 2)
-  return other < own ? other : other + 1
+function otherThan(member: number, n: number, rng: RandomStream): number {
+  const other = rng.integer(0, n - 2)
+  return other < member ? other : other + 1
 }
 
 type Config = CrashInput & { readonly runs: number; readonly diceSeed: number }
@@ -70,7 +73,10 @@ interface Crashes {
   crashes: Crash[]
 }
 
-/** Plays one crash after the other. The parameter `diceSeed` seeds them, because `ctx.pick` would make thousands of choices. */
+/**
+ * A node that runs trials in sequence. It seeds its own generator from `diceSeed`, because `ctx.pick` would
+ * create thousands of choice points.
+ */
 const crowd = defineNode<Crashes, never, Config>({
   start(ctx) {
     ctx.arm('run', 1)
@@ -80,8 +86,8 @@ const crowd = defineNode<Crashes, never, Config>({
   timers: {
     run(state, ctx) {
       const input = ctx.config
-      const dice = randomStream(ctx.config.diceSeed, `crash ${state.crashes.length}`)
-      const crash = runCrash(input, dice)
+      const rng = randomStream(ctx.config.diceSeed, `crash ${state.crashes.length}`)
+      const crash = runCrash(input, rng)
       state.crashes.push(crash)
       ctx.output({ type: 'known', n: input.n, first: crash.first, last: crash.last })
       if (state.crashes.length < ctx.config.runs) ctx.arm('run', 1)
@@ -90,8 +96,10 @@ const crowd = defineNode<Crashes, never, Config>({
   view: ({ crashes }) => ({ crashes: crashes.length }),
 })
 
-/** The number of periods that is soon, whatever the size of the cluster. */
-const SOON = 10
+/**
+ * The deadline for the `OneKnowsSoon` and `AllKnowSoon` properties, in periods, regardless of cluster size.
+ */
+const DEADLINE_PERIODS = 10
 
 function knownSoon(
   name: string,
@@ -107,7 +115,7 @@ function knownSoon(
     see(fold, seen) {
       if (fold.late !== null || seen.kind !== 'output' || seen.body.type !== 'known') return fold
       const periods = seen.body[who] as number | null
-      if (periods !== null && periods <= SOON) return fold
+      if (periods !== null && periods <= DEADLINE_PERIODS) return fold
       return { late: late(Number(seen.body['n']), periods ?? `more than ${MAX_PERIODS}`) }
     },
     judge: { kind: 'always', broken: (fold) => fold.late },
@@ -117,14 +125,14 @@ function knownSoon(
 const oneKnowsSoon = knownSoon(
   'OneKnowsSoon',
   'first',
-  `One knows soon: at most ${SOON} periods after a crash some member has noticed it`,
+  `One knows soon: at most ${DEADLINE_PERIODS} periods after a crash some member has noticed it`,
   (n, periods) => `in a cluster of ${n} the first member noticed a crash after ${periods} periods`,
 )
 
 const allKnowSoon = knownSoon(
   'AllKnowSoon',
   'last',
-  `All know soon: at most ${SOON} periods after a crash all other members list the dead one as dead`,
+  `All know soon: at most ${DEADLINE_PERIODS} periods after a crash all other members list the dead one as dead`,
   (n, periods) => `in a cluster of ${n} the last member knew of a crash after ${periods} periods`,
 )
 
@@ -142,17 +150,17 @@ const crashIsKnown: AnyProperty = property<boolean>({
   },
 })
 
-/** Throws `RangeError` if a parameter makes no sense. */
-function mustBeCrowd(given: { readonly [name: string]: unknown }): void {
+/** Throws `RangeError` if a parameter is invalid. */
+function validateParams(given: { readonly [name: string]: unknown }): void {
   const { n, pings, suspicion, runs } = given
-  const isWhole = (value: unknown, least: number, most: number): boolean =>
-    Number.isInteger(value) && Number(value) >= least && Number(value) <= most
-  if (!isWhole(n, 3, 5000)) throw new RangeError(`n is 3 to 5,000 members, not ${n}`)
+  const isIntegerIn = (value: unknown, min: number, max: number): boolean =>
+    Number.isInteger(value) && Number(value) >= min && Number(value) <= max
+  if (!isIntegerIn(n, 3, 5000)) throw new RangeError(`n is 3 to 5,000 members, not ${n}`)
   if (pings !== 'everybody' && pings !== 'one-member')
     throw new RangeError(`pings is everybody or one-member, not ${pings}`)
-  if (!isWhole(suspicion, 0, MAX_PERIODS))
+  if (!isIntegerIn(suspicion, 0, MAX_PERIODS))
     throw new RangeError(`suspicion is 0 to ${MAX_PERIODS} periods, not ${suspicion}`)
-  if (!isWhole(runs, 1, 500)) throw new RangeError(`runs is 1 to 500, not ${runs}`)
+  if (!isIntegerIn(runs, 1, 500)) throw new RangeError(`runs is 1 to 500, not ${runs}`)
 }
 
 export const swimCrowd = defineProtocol({
@@ -164,7 +172,7 @@ export const swimCrowd = defineProtocol({
   rules: {},
   roles: () => ({ crowd }),
   assign(names, given) {
-    mustBeCrowd(given)
+    validateParams(given)
     return Object.fromEntries(names.map((name) => [name, { role: 'crowd', peers: [], config: given }]))
   },
   params: {
