@@ -1,13 +1,19 @@
-/** fencedStorage: one value, and the largest fencing token that the storage has seen. It refuses requests with a smaller one. */
+/**
+ * A storage node that holds one value and rejects requests whose fencing token is lower than the highest it
+ * has seen.
+ */
 import type { Json } from '../../base/canonical.ts'
 import { type Context, defineNode } from '../../node/node.ts'
 
 export type StorageRules = {
-  /** True if the storage accepts a request with this token. `highest` is the largest token that it has seen. */
+  /**
+   * Returns true if the storage accepts a request with this token. `highest` is the highest token seen so
+   * far.
+   */
   accepts(token: number, highest: number): boolean
-  /** True if a read counts: after it the storage refuses older tokens, as after a write. */
+  /** Returns true if reads, like writes, raise the highest token and so fence off older holders. */
   marksReads(): boolean
-  /** Forces to disk that a read has counted, before the reader gets its answer. */
+  /** Makes a read's token durable before the storage replies. */
   forceMark(ctx: Context): void
 }
 
@@ -24,15 +30,18 @@ type ToStorage =
 interface StoredValue {
   readonly value: Json
   readonly highest: number
-  /** The tokens that have written. A worker without an answer sends its write again. */
+  /** The tokens whose writes have been applied, used to deduplicate retries. */
   readonly written: readonly number[]
 }
 
 const EMPTY: StoredValue = { value: null, highest: 0, written: [] }
 
-/** There is one write for each token, so the storage can ignore a second copy. */
+/**
+ * Creates the storage node. Each token is used for at most one write, so the token also identifies
+ * duplicates.
+ */
 export function fencedStorage(rule: StorageRules) {
-  function refuse(ctx: Context, from: string, token: number): void {
+  function reject(ctx: Context, from: string, token: number): void {
     ctx.output({ type: 'fenced', token })
     ctx.send(from, { type: 'refused', token })
   }
@@ -42,7 +51,7 @@ export function fencedStorage(rule: StorageRules) {
     on: {
       read(_state, { from, body: { token } }, ctx) {
         const stored = readStored(ctx)
-        if (!rule.accepts(token, stored.highest)) return refuse(ctx, from, token)
+        if (!rule.accepts(token, stored.highest)) return reject(ctx, from, token)
         if (rule.marksReads() && token > stored.highest) {
           ctx.disk.write('stored', { ...stored, highest: token })
           rule.forceMark(ctx)
@@ -52,8 +61,8 @@ export function fencedStorage(rule: StorageRules) {
       write(_state, { from, body: { token, value } }, ctx) {
         const { value: before, highest, written } = readStored(ctx)
         if (written.includes(token)) return ctx.send(from, { type: 'written', token })
-        if (!rule.accepts(token, highest)) return refuse(ctx, from, token)
-        // Forced to disk, because a storage that forgets the largest token would accept an older one after a crash.
+        if (!rule.accepts(token, highest)) return reject(ctx, from, token)
+        // The highest token must be durable, or the storage would accept a stale token after a crash.
         ctx.disk.write('stored', { value, highest: Math.max(token, highest), written: [...written, token] })
         ctx.disk.sync()
         ctx.output({ type: 'wrote', number: token, before, value })

@@ -1,7 +1,7 @@
 /**
- * Fencing token: a lock gives out leases with growing numbers. The storage knows nothing about leases, and refuses a write with
- * a smaller number than one that it has seen (Kleppmann, How to do distributed locking, 2016). Chubby calls such a number a
- * sequencer (Burrows 2006, section 2.4).
+ * A lock service whose leases carry increasing fencing tokens. The storage knows nothing about leases; it
+ * simply rejects a write whose token is lower than one it has seen (Kleppmann, How to do distributed locking,
+ * 2016). Chubby calls the token a sequencer (Burrows 2006, section 2.4).
  */
 import { type Context, defineNode, type Message } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -12,11 +12,13 @@ import { type LockRules, lockRules } from './leaseLock.ts'
 import { fencedMonotonic, holdersProgress, singleGrant } from './leaseProperties.ts'
 import { numberedLock } from './numberedLock.ts'
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `leaseFlaws.ts` replace. */
 interface FencingTokenRules extends LockRules {
-  /** True if the storage accepts a write with this token. `highest` is the largest token that it has seen. */
+  /**
+   * Returns true if the storage accepts a write with this token. `highest` is the highest token seen so far.
+   */
   accepts(token: number, highest: number): boolean
-  /** True if a worker may send its write. Its lease ends at `untilMs`. */
+  /** Returns true if a worker may send its write under a lease that expires at `untilMs`. */
   mayUse(nowMs: number, untilMs: number): boolean
 }
 
@@ -42,19 +44,22 @@ type WorkerConfig = {
 }
 
 interface WorkerState {
-  /** The number of restarts, and of requests since the last one. Together they make ids that are never used twice. */
+  /**
+   * The boot count (`life`) and the number of requests since boot (`questions`), which form unique request
+   * IDs.
+   */
   life: number
   questions: number
-  /** The writes of clients, oldest first. The worker does the first one now. */
+  /** Queued client writes, oldest first. The first is in progress. */
   puts: Message<Put>[]
-  /** The request for a lease that has no answer yet. */
+  /** The pending lease request. */
   asked: { readonly id: string; readonly askedMs: number } | null
-  /** The lease under which the first write was sent. */
+  /** The lease under which the current write was sent. */
   lease: { readonly id: string; readonly token: number } | null
 }
 
 function worker(rule: FencingTokenRules) {
-  function ask(state: WorkerState, ctx: Context<WorkerConfig>): void {
+  function requestLease(state: WorkerState, ctx: Context<WorkerConfig>): void {
     const id = `${ctx.self} ${state.life}.${++state.questions}`
     state.lease = null
     state.asked = { id, askedMs: ctx.now() }
@@ -83,19 +88,19 @@ function worker(rule: FencingTokenRules) {
       put(state, message, ctx) {
         state.puts = [...state.puts, message]
         ctx.output({ type: 'waits' })
-        if (state.puts.length === 1) ask(state, ctx)
+        if (state.puts.length === 1) requestLease(state, ctx)
       },
       grant(state, { body: { id, token } }, ctx) {
         if (state.asked?.id !== id) return
         const { termMs, drift } = ctx.config
         const untilMs = state.asked.askedMs + safeLeaseMs(termMs, drift)
         state.asked = null
-        if (!rule.mayUse(ctx.now(), untilMs)) return ask(state, ctx)
+        if (!rule.mayUse(ctx.now(), untilMs)) return requestLease(state, ctx)
         state.lease = { id, token }
         write(state, ctx)
       },
       free(state, _message, ctx) {
-        if (state.asked !== null) ask(state, ctx)
+        if (state.asked !== null) requestLease(state, ctx)
       },
       written(state, { body: { token } }, ctx) {
         if (state.lease?.token !== token) return
@@ -104,17 +109,18 @@ function worker(rule: FencingTokenRules) {
         ctx.disarm('retry')
         state.lease = null
         state.puts = state.puts.slice(1)
-        if (state.puts.length > 0) ask(state, ctx)
+        if (state.puts.length > 0) requestLease(state, ctx)
         else ctx.output({ type: 'served' })
       },
       refused(state, { body: { token } }, ctx) {
-        if (state.lease?.token === token) ask(state, ctx)
+        if (state.lease?.token === token) requestLease(state, ctx)
       },
     },
     timers: {
-      // Sends the write again with the same token, even if the lease is over, because only the storage knows whether it was written.
+      // Resend the write with the same token even if the lease has expired, because only the storage knows
+      // whether it was applied.
       retry(state, ctx) {
-        if (state.lease === null) ask(state, ctx)
+        if (state.lease === null) requestLease(state, ctx)
         else write(state, ctx)
       },
     },

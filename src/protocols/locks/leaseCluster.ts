@@ -1,4 +1,4 @@
-/** leaseCluster: the roles and parameters of protocols with leases, which have a server and several holders. */
+/** The roles and parameters shared by the lease protocols that have one server and several holders. */
 import type { Json } from '../../base/canonical.ts'
 import type { Assignment } from '../../world/model.ts'
 import { safeLeaseMs } from './leaseDuration.ts'
@@ -24,8 +24,8 @@ export const leaseParams = {
 }
 
 /**
- * The first name is the server, and all others are holders. Throws `RangeError` with the message `missing` if there is no holder,
- * and for a drift that is not a fraction.
+ * Assigns the server role to the first name and the holder role to the rest. Throws `RangeError` with the
+ * message `missing` if there is no holder. Also throws `RangeError` if `maxDrift` is outside [0, 1).
  */
 export function leaseCluster(
   names: readonly string[],

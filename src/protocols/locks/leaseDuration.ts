@@ -1,10 +1,13 @@
-/** safeLeaseMs: how long a holder may use a lease if its clock is slow and the clock of the server is fast. */
+/** Computes how long a lease is safe to use when clocks drift. */
 
 /**
- * How long a holder may use a lease, by its own clock, counted from the moment when it *asked*. At the server the lease ends
- * `termMs` after the grant, by the clock of the server. Both clocks run at 1 - drift to 1 + drift of true time. So the term of the
- * server lasts at least termMs / (1 + drift), and the result at most result / (1 - drift). The grant comes after the request, so the
- * holder always stops first. Throws `RangeError` for a drift outside [0, 1).
+ * Returns how long a holder may use a lease, measured on its own clock from the time it sent the *request*.
+ * Throws `RangeError` if `drift` is outside [0, 1).
+ *
+ * The server expires the lease `termMs` after granting it. Each clock runs at between `1 - drift` and `1 +
+ * drift` times real time, so in real time the server's term lasts at least `termMs / (1 + drift)` and the
+ * holder's at most `result / (1 - drift)`. These bounds are equal and the request precedes the grant, so the
+ * holder always stops first.
  */
 export function safeLeaseMs(termMs: number, drift: number): number {
   if (!(drift >= 0 && drift < 1))

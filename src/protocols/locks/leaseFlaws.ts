@@ -1,4 +1,4 @@
-/** Flawed rules for leases. */
+/** Faulty variants of the lease and fencing token protocols. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { fencingToken } from './fencingToken.ts'
@@ -6,8 +6,8 @@ import { safeLeaseMs } from './leaseDuration.ts'
 import { leases } from './leases.ts'
 import { writeLease } from './writeLease.ts'
 
-/** Half of the shortest term that the lesson has. */
-const PATIENCE_MS = 20
+/** Half of the shortest lease term used in the lesson. */
+const SHORT_TIMEOUT_MS = 20
 
 const lease = overrideOf(leases)
 const writer = overrideOf(writeLease)
@@ -43,7 +43,7 @@ export const flawedLeases: readonly RuleOverride[] = [
     'patienceMs',
     'short',
     'a write waits only for a short time, even if a lease has not ended',
-    () => PATIENCE_MS,
+    () => SHORT_TIMEOUT_MS,
   ),
   lease('mayRead', 'always', 'a cache uses its copy until the server recalls it', () => true),
   lease('mayRead', 'never', 'every read asks the server', () => false),

@@ -1,24 +1,29 @@
-/** leaseLock: a lock that gives out one lease at a time. Each lease has a larger number than the one before. */
+/** A lock service that grants one lease at a time and numbers the leases in increasing order. */
 import type { Context, Message } from '../../node/node.ts'
 import type { ServerConfig } from './leaseCluster.ts'
 
-/** The rules of the lock. */
 export interface LockRules {
-  /** True if a lease is granted now. `isFree` is false if another holder may still have one. */
+  /**
+   * Returns true if a lease may be granted now. `isFree` is false if an earlier lease may still be in use.
+   */
   mayGrant(isFree: boolean): boolean
-  /** True if a request that cannot be granted yet is stored and granted later. */
+  /**
+   * Returns true if a queued request is granted once the lock is free. Otherwise the requester is told to
+   * retry.
+   */
   keepsQuestions(): boolean
 }
 
 export const lockRules = {
   mayGrant: (isFree: boolean) => isFree,
-  // A holder counts the time from its request. If the request has waited for a whole term, its lease would be over at once.
+  // A holder measures the term from its request, so a request that was queued for a full term would yield an
+  // expired lease.
   keepsQuestions: () => false,
 }
 
 export type Acquire = { readonly type: 'acquire'; readonly id: string }
 
-/** The current lease, by the clock of the lock. */
+/** A lease that has not yet expired on the lock service's clock. */
 interface Lease {
   readonly id: string
   readonly holder: string
@@ -27,20 +32,26 @@ interface Lease {
 
 export interface LockState {
   lease: Lease | null
-  /** The requests that wait for the end of the lease, oldest first, one for each holder. */
+  /** Requests waiting for the lock, oldest first, with at most one per holder. */
   waiting: Message<Acquire>[]
-  /** True for one term after a restart, because a lease that the lock has forgotten may still be in use. */
+  /**
+   * Whether the service restarted less than one term ago, in which case a forgotten lease may still be in
+   * use.
+   */
   isRecovering: boolean
 }
 
-/** The handlers of the lock. `sendGrant` sends the lease to its holder, in the message of the protocol. */
+/**
+ * Returns the lock's handlers. `sendGrant` sends a lease to its holder in the calling protocol's message
+ * format.
+ */
 export function leaseLock(
   rule: LockRules,
   sendGrant: (ctx: Context, to: string, lease: Lease) => void,
 ): {
   start(ctx: Context<ServerConfig>): LockState
   acquire(state: LockState, message: Message<Acquire>, ctx: Context<ServerConfig>): void
-  /** Ends a lease, because its term is over or its holder gives it back. */
+  /** Ends a lease that has expired or been released. */
   end(state: LockState, ctx: Context<ServerConfig>, id: string): void
   recovered(state: LockState, ctx: Context<ServerConfig>): void
 } {
@@ -49,7 +60,7 @@ export function leaseLock(
     { from, body: { id } }: Message<Acquire>,
     ctx: Context<ServerConfig>,
   ): void {
-    // Forced to disk before the grant, so that no number is used twice, not even after a crash.
+    // Persist the number before granting the lease, so that it is never reused after a crash.
     const number = (ctx.disk.read<number>('grants') ?? 0) + 1
     ctx.disk.write('grants', number)
     ctx.disk.sync()
@@ -60,8 +71,10 @@ export function leaseLock(
     sendGrant(ctx, from, state.lease)
   }
 
-  /** Tells the next holder that the lock is free. The holder has to ask again, and another one may be faster. */
-  function callNext(state: LockState, ctx: Context<ServerConfig>): void {
+  /**
+   * Notifies the next waiter that the lock is free. The waiter must request it again, and may lose the race.
+   */
+  function notifyNext(state: LockState, ctx: Context<ServerConfig>): void {
     const [next, ...others] = state.waiting
     if (next === undefined || state.lease !== null || state.isRecovering) return
     if (rule.keepsQuestions()) return grant(state, next, ctx)
@@ -84,13 +97,13 @@ export function leaseLock(
       ctx.disarm('expiry', id)
       ctx.output({ type: 'ended', number: state.lease.number })
       state.lease = null
-      callNext(state, ctx)
+      notifyNext(state, ctx)
     },
     recovered(state, ctx) {
       state.isRecovering = false
-      // Any lease from before the crash has ended by now.
+      // Every lease granted before the crash has now expired.
       ctx.output({ type: 'ended', number: ctx.disk.read<number>('grants') ?? 0 })
-      callNext(state, ctx)
+      notifyNext(state, ctx)
     },
   }
 }

@@ -1,9 +1,9 @@
-/** The properties of leases: no cache reads an old copy, and writes do not wait for ever. */
+/** The safety and liveness properties of leases. */
 import { property } from '../../world/property.ts'
 
-type Copies = { readonly written: number; readonly stale: string | null }
+type Versions = { readonly written: number; readonly stale: string | null }
 
-export const noStaleReadUnderLease = property<Copies>({
+export const noStaleReadUnderLease = property<Versions>({
   name: 'NoStaleReadUnderLease',
   says: 'No stale read under a lease: what a cache reads from its own copy is the newest version that was written',
   first: { written: 0, stale: null },
@@ -19,7 +19,7 @@ export const noStaleReadUnderLease = property<Copies>({
 
 type Waiting = { readonly server: string; readonly writes: number }
 
-/** The server forgets the waiting writes when it restarts, so they do not count after that. */
+/** Every waiting write is eventually applied. Writes that the server loses in a restart are exempt. */
 export const progress = property<Waiting>({
   name: 'Progress',
   says: 'Progress: a write that waits is carried out in the end, once all is repaired and no more faults come',
@@ -39,7 +39,7 @@ export const progress = property<Waiting>({
   },
 })
 
-/** A write waits only for the leases that existed when it arrived, so it waits for one term at most. */
+/** A write waits only for the leases that existed when it arrived, which bounds its delay to one term. */
 export const noOvertaking = property<boolean>({
   name: 'NoOvertaking',
   says: 'No overtaking: no lease is granted while a write waits, so that the write waits for one term at most',
@@ -51,7 +51,7 @@ export const noOvertaking = property<boolean>({
   },
 })
 
-/** Shows that some cache reads from its copy. Otherwise the other properties would prove little. */
+/** Checks that some read is served from a cache, so that the other properties don't hold vacuously. */
 export const readsFromCopy = property<boolean>({
   name: 'ReadsFromCopy',
   says: 'in some run a cache reads from its own copy after something was written',
@@ -62,14 +62,14 @@ export const readsFromCopy = property<boolean>({
 })
 
 type Reads = {
-  /** The cache of each read that has no answer yet. */
+  /** The cache that each pending read was sent to. */
   readonly open: { readonly [op: string]: string }
-  /** For each cache, the number of reads that it could not answer from its copy. */
+  /** The number of misses at each cache. */
   readonly asked: { readonly [cache: string]: number }
   readonly twice: string | null
 }
 
-/** The reason to have a cache. The property assumes that the reads at a cache come one after the other. */
+/** Only the first read at each cache may miss. This assumes that a cache's reads don't overlap. */
 export const readsLocally = property<Reads>({
   name: 'ReadsLocally',
   says: 'Reads locally: of the reads at a cache only the first has to ask the server',
@@ -92,7 +92,7 @@ function countRead(fold: Reads, cache: string, by: number): Reads {
   return { ...fold, asked, twice: asked[cache]! > 1 ? `${cache} had to ask for a second read as well` : null }
 }
 
-/** The reason to choose a short term: a late write finds no lease. */
+/** Illustrates the benefit of a short term: the leases have expired by the time a later write arrives. */
 export const neverWaits = property<boolean>({
   name: 'NeverWaits',
   says: 'Never waits: no write has to wait for a lease',
@@ -119,10 +119,10 @@ export const fencedMonotonic = property<Fence>({
   judge: { kind: 'always', broken: ({ older }) => older },
 })
 
-type Out = { readonly number: number; readonly twice: string | null }
+type Outstanding = { readonly number: number; readonly twice: string | null }
 
-/** Judges only the server. A holder may believe that it still has a lease. */
-export const singleGrant = property<Out>({
+/** Checks only the server's view. A holder may still believe that its expired lease is valid. */
+export const singleGrant = property<Outstanding>({
   name: 'SingleGrant',
   says: 'Single grant: the server never has two leases out that have not ended by its own clock',
   first: { number: 0, twice: null },
@@ -137,7 +137,10 @@ export const singleGrant = property<Out>({
   judge: { kind: 'always', broken: ({ twice }) => twice },
 })
 
-/** The fold has the holders whose clients wait. A holder forgets them when it restarts. */
+/**
+ * Every request is eventually served. The state is the set of holders with pending requests; a restart clears
+ * a holder's entry.
+ */
 export const holdersProgress = property<{ readonly [holder: string]: boolean }>({
   name: 'Progress',
   says: 'Progress: what a holder was asked for is done in the end, once all is repaired and no more faults come',

@@ -1,7 +1,7 @@
 /**
- * Leases on one value: a cache with a lease reads its copy without asking the server. A write waits until every holder has
- * approved or its lease has ended (Gray and Cheriton, Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache Consistency, SOSP
- * 1989).
+ * Read leases on a single value. A cache that holds a lease serves reads without contacting the server, and a
+ * write waits until every holder has approved it or the holder's lease has expired (Gray and Cheriton,
+ * Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache Consistency, SOSP 1989).
  */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type Message } from '../../node/node.ts'
@@ -18,59 +18,61 @@ import {
   readsLocally,
 } from './leaseProperties.ts'
 
-/** A lease that has arrived. `askedMs` and `grantedMs` are by the clock of the holder. */
+/** A lease as its holder receives it. `askedMs` and `grantedMs` are read from the holder's clock. */
 export interface LeaseGrant {
   readonly askedMs: number
   readonly grantedMs: number
   readonly termMs: number
   readonly drift: number
-  /** Its end by the clock of the server; null if the server sends no date. */
+  /** The expiry time on the server's clock, or null if the server doesn't send one. */
   readonly endsMs: number | null
 }
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `leaseFlaws.ts` replace. */
 interface LeaseRules {
-  /** The time, by its own clock, until which a holder may use the lease. */
+  /** Returns the time on the holder's clock until which it may use the lease. */
   until(lease: LeaseGrant): number
-  /** True if a grant carries the date of its end, by the clock of the server. */
+  /** Returns true if a grant carries an absolute expiry time from the server's clock. */
   isDated(): boolean
-  /** True if a holder answers from its copy. Its lease ends at `untilMs`. */
+  /** Returns true if a holder may serve a read from its cache, under a lease that expires at `untilMs`. */
   mayRead(nowMs: number, untilMs: number): boolean
   /**
-   * How many waiting reads a grant answers. `waitedThen` were there when the holder asked, `waitNow` are there now. `isLive` is
-   * false if the lease is over already.
+   * Returns the number of pending reads that a grant may serve. `pendingAtRequest` reads were waiting when
+   * the holder requested the lease, and `pendingNow` are waiting now. `isLive` is false if the lease has
+   * already expired.
    */
-  answered(isLive: boolean, waitedThen: number, waitNow: number): number
-  /** True if a write is carried out now. `leases` is the number of leases that have not ended. */
+  answered(isLive: boolean, pendingAtRequest: number, pendingNow: number): number
+  /** Returns true if a write may be applied now. `leases` is the number of outstanding leases. */
   mayWrite(leases: number): boolean
-  /** True if a lease is granted now. `waiting` is the number of writes that wait. */
+  /** Returns true if a lease may be granted now. `waiting` is the number of pending writes. */
   mayGrant(waiting: number): boolean
-  /** True if the server remembers who has a lease. */
+  /** Returns true if the server records its leaseholders. */
   notes(): boolean
-  /** True if a lease ends by itself at the server. */
+  /** Returns true if the server expires leases at the end of their term. */
   expires(): boolean
-  /** The longest time that a write waits, even if a lease has not ended; null: until all leases have ended. */
+  /** Returns the maximum time that a write waits for outstanding leases, or null for no limit. */
   patienceMs(): number | null
-  /** How long writes must wait after a restart of the server. */
+  /** Returns how long the server delays writes after a restart. */
   recoverMs(termMs: number): number
 }
 
 const rules: LeaseRules = {
-  // Counts from the request and not from the answer, because the term of the server began between the two.
+  // Measure from the request rather than the reply, because the server's term began somewhere between the
+  // two.
   until: ({ askedMs, termMs, drift, endsMs }) => endsMs ?? askedMs + safeLeaseMs(termMs, drift),
-  // Clocks agree on a duration, except for their drift. They may not agree on a date.
+  // Clocks agree on durations to within their drift, but they may disagree on absolute times.
   isDated: () => false,
-  // Reads the clock at each use, because a timer may be late.
+  // Check the clock on every read, because an expiry timer could fire late.
   mayRead: (nowMs, untilMs) => nowMs < untilMs,
-  // If the lease is over, a newer value may have been written before the later reads began.
-  answered: (isLive, waitedThen, waitNow) => (isLive ? waitNow : waitedThen),
+  // If the lease has expired, a newer value may have been written before the later reads began.
+  answered: (isLive, pendingAtRequest, pendingNow) => (isLive ? pendingNow : pendingAtRequest),
   mayWrite: (leases) => leases === 0,
-  // If leases were granted while a write waits, the write could wait for ever.
+  // Granting leases while a write is waiting could starve the write.
   mayGrant: (waiting) => waiting === 0,
   notes: () => true,
   expires: () => true,
   patienceMs: () => null,
-  // The server has forgotten its leases, but all of them end within one term.
+  // A restarted server has forgotten its leases, but they all expire within one term.
   recoverMs: (termMs) => termMs,
 }
 
@@ -88,11 +90,11 @@ type ToServer =
   | { readonly type: 'approve'; readonly id: string }
 
 interface ServerState {
-  /** The holder of each lease, by the id of the lease. */
+  /** The holder of each outstanding lease, by lease ID. */
   leases: { [id: string]: string }
-  /** Writes that wait, oldest first. */
+  /** Pending writes, oldest first. */
   writes: Message<{ readonly type: 'put'; readonly value: string }>[]
-  /** Requests for a lease that wait until the writes are done. */
+  /** Lease requests that are deferred until the pending writes complete. */
   fetches: Message<Fetch>[]
   isRecovering: boolean
 }
@@ -110,8 +112,8 @@ function server(rule: LeaseRules) {
     ctx.send(from, { type: 'grant', id, ...readStored(ctx), ...endsMs })
   }
 
-  /** Carries out the writes that no longer have to wait, and then grants leases to those who asked. */
-  function carryOutWrites(state: ServerState, ctx: Context<ServerConfig>): void {
+  /** Applies the writes that are no longer blocked. If none remain, grants the deferred lease requests. */
+  function applyWrites(state: ServerState, ctx: Context<ServerConfig>): void {
     while (
       state.writes.length > 0 &&
       !state.isRecovering &&
@@ -138,7 +140,7 @@ function server(rule: LeaseRules) {
   function end(state: ServerState, id: string, ctx: Context<ServerConfig>): void {
     if (state.leases[id] === undefined) return
     delete state.leases[id]
-    carryOutWrites(state, ctx)
+    applyWrites(state, ctx)
   }
 
   return defineNode<ServerState, ToServer, ServerConfig>({
@@ -151,7 +153,7 @@ function server(rule: LeaseRules) {
     on: {
       put(state, message, ctx) {
         state.writes = [...state.writes, message]
-        carryOutWrites(state, ctx)
+        applyWrites(state, ctx)
         if (state.writes.length > 0) ctx.output({ type: 'waits' })
         const patienceMs = rule.patienceMs()
         if (patienceMs !== null)
@@ -171,7 +173,7 @@ function server(rule: LeaseRules) {
       expiry: (state, ctx, id) => end(state, String(id), ctx),
       recovered(state, ctx) {
         state.isRecovering = false
-        carryOutWrites(state, ctx)
+        applyWrites(state, ctx)
       },
     },
   })
@@ -187,30 +189,33 @@ type ToHolder =
   | { readonly type: 'recall'; readonly id: string }
 
 interface HolderState {
-  /** The number of restarts, and of requests since the last one. Together they make ids that are never used twice. */
+  /**
+   * The boot count (`life`) and the number of requests since boot (`questions`), which form unique request
+   * IDs.
+   */
   life: number
   questions: number
-  /** The request that has no answer yet. A grant for any other request is old. */
+  /** The pending lease request. A grant for any other request is stale. */
   asked: { readonly id: string; readonly askedMs: number; readonly reads: number } | null
   lease: (Copy & { readonly id: string; readonly untilMs: number }) | null
   reads: Message<Get>[]
 }
 
 function holder(rule: LeaseRules) {
-  function ask(state: HolderState, ctx: Context<HolderConfig>): void {
+  function requestLease(state: HolderState, ctx: Context<HolderConfig>): void {
     const id = `${ctx.self} ${state.life}.${++state.questions}`
     state.asked = { id, askedMs: ctx.now(), reads: state.reads.length }
     ctx.send(ctx.config.server, { type: 'fetch', id })
     ctx.arm('retry', ctx.config.retryMs)
   }
 
-  function answer(
+  function serveRead(
     read: Message<Get>,
     { value, version }: Copy,
-    isOwnCopy: boolean,
+    isCacheHit: boolean,
     ctx: Context<HolderConfig>,
   ): void {
-    if (isOwnCopy) ctx.output({ type: 'read', version })
+    if (isCacheHit) ctx.output({ type: 'read', version })
     ctx.reply(read, { type: 'get_ok', value })
   }
 
@@ -224,10 +229,11 @@ function holder(rule: LeaseRules) {
     on: {
       get(state, message, ctx) {
         const { lease } = state
-        if (lease !== null && rule.mayRead(ctx.now(), lease.untilMs)) return answer(message, lease, true, ctx)
+        if (lease !== null && rule.mayRead(ctx.now(), lease.untilMs))
+          return serveRead(message, lease, true, ctx)
         state.lease = null
         state.reads = [...state.reads, message]
-        if (state.asked === null) ask(state, ctx)
+        if (state.asked === null) requestLease(state, ctx)
       },
       grant(state, { body: { id, value, version, endsMs = null } }, ctx) {
         if (state.asked?.id !== id) return
@@ -241,20 +247,20 @@ function holder(rule: LeaseRules) {
           endsMs,
         })
         const count = rule.answered(rule.mayRead(grantedMs, untilMs), state.asked.reads, state.reads.length)
-        for (const read of state.reads.slice(0, count)) answer(read, { value, version }, false, ctx)
+        for (const read of state.reads.slice(0, count)) serveRead(read, { value, version }, false, ctx)
         state.reads = state.reads.slice(count)
         state.asked = null
         state.lease = { id, value, version, untilMs }
-        if (state.reads.length > 0) ask(state, ctx)
+        if (state.reads.length > 0) requestLease(state, ctx)
       },
       recall(state, { from, body: { id } }, ctx) {
         if (state.lease?.id === id) state.lease = null
-        // The grant may still be in flight. A new request makes it old.
-        if (state.asked?.id === id) ask(state, ctx)
+        // The grant may still be in flight. Sending a new request ensures that it will be ignored.
+        if (state.asked?.id === id) requestLease(state, ctx)
         ctx.send(from, { type: 'approve', id })
       },
     },
-    timers: { retry: (state, ctx) => ask(state, ctx) },
+    timers: { retry: (state, ctx) => requestLease(state, ctx) },
   })
 }
 
@@ -286,7 +292,7 @@ export const leases = defineProtocol({
     readsLocally,
     neverWaits,
   ],
-  // A traitor approves the first lease of another holder.
+  // A Byzantine holder forges an approval for another holder's first lease.
   lies: (_said, { config }) =>
     (config['others'] as readonly string[]).map((other) => ({ type: 'approve', id: `${other} 1.1` })),
   label(body) {

@@ -1,15 +1,16 @@
 /**
- * Lock failover: a lock in one server, and a copy in a replica that takes over when somebody thinks that the master is gone. Redis copies
- * after it has answered, so the lock can be lost (Redis documentation, Distributed Locks with Redis).
+ * A lock on a master server with a replica that is promoted when the master is suspected to have failed.
+ * Redis replicates asynchronously, so a failover can lose the lock (Redis documentation, Distributed Locks
+ * with Redis).
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { singleBelief, workersProgress } from './lockProperties.ts'
 import { lockLabel, lockWorker, lockWorkerParams } from './lockWorker.ts'
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `lockFlaws.ts` replace. */
 interface LockFailoverRules {
-  /** True if the master says yes only when the replica has a copy of the lock. */
+  /** Returns true if the master grants the lock only after the replica has acknowledged it. */
   awaitsCopy(): boolean
 }
 
@@ -33,8 +34,8 @@ type ToServer =
 
 const untilMs = (ctx: Context<Config>) => ctx.now() + ctx.config.termMs
 
-/** Stores the lock for a worker. Returns false if another one has it. */
-function take(state: Server, id: string, worker: string, ctx: Context<Config>): boolean {
+/** Acquires the lock for a worker. Returns false if it is held under another ID. */
+function tryAcquire(state: Server, id: string, worker: string, ctx: Context<Config>): boolean {
   if (state.lock !== null && state.lock.id !== id && ctx.now() < state.lock.untilMs) return false
   state.lock = { id, worker, untilMs: untilMs(ctx) }
   return true
@@ -44,14 +45,14 @@ const server = (rule: LockFailoverRules) =>
   defineNode<Server, ToServer, Config>({
     start(ctx) {
       const isMaster = ctx.config.replica !== null || ctx.disk.read('promoted') === true
-      // Its memory is empty after a restart, and a worker may still have the lock.
+      // A restart loses the lock state, but a worker may still hold the lock.
       const unknown = { id: 'unknown', worker: 'unknown', untilMs: untilMs(ctx) }
       return { lock: ctx.boot === 'restart' ? unknown : null, isMaster }
     },
     on: {
       set(state, { from, body: { id } }, ctx) {
         if (!state.isMaster) return
-        if (!take(state, id, from, ctx)) return ctx.send(from, { type: 'no', id })
+        if (!tryAcquire(state, id, from, ctx)) return ctx.send(from, { type: 'no', id })
         const { replica } = ctx.config
         if (replica !== null) ctx.send(replica, { type: 'copy', id, worker: from })
         if (replica === null || !rule.awaitsCopy()) ctx.send(from, { type: 'yes', id })
@@ -59,9 +60,10 @@ const server = (rule: LockFailoverRules) =>
       del(state, { body: { id } }) {
         if (state.lock?.id === id) state.lock = null
       },
-      // A replica that has taken over stores no more copies, so the old master cannot say yes any more.
+      // A promoted replica stops acknowledging replication, which prevents the old master from granting the
+      // lock.
       copy(state, { from, body: { id, worker } }, ctx) {
-        if (!state.isMaster && take(state, id, worker, ctx)) ctx.send(from, { type: 'copied', id })
+        if (!state.isMaster && tryAcquire(state, id, worker, ctx)) ctx.send(from, { type: 'copied', id })
       },
       copied(state, { body: { id } }, ctx) {
         if (state.lock?.id === id) ctx.send(state.lock.worker, { type: 'yes', id })
@@ -99,9 +101,9 @@ export const lockFailover = defineProtocol({
     }
   },
   requests: { promote: { to: 'server', fields: {}, says: 'takes over as the master' } },
-  load: (dice, { names }, forMs) =>
-    dice.chance(0.5)
-      ? [{ atMs: dice.integer(0, forMs), client: 'sentinel', to: names.at(-1)!, body: { type: 'promote' } }]
+  load: (rng, { names }, forMs) =>
+    rng.chance(0.5)
+      ? [{ atMs: rng.integer(0, forMs), client: 'sentinel', to: names.at(-1)!, body: { type: 'promote' } }]
       : [],
   properties: [singleBelief, workersProgress],
   label: lockLabel,

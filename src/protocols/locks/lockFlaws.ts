@@ -1,4 +1,4 @@
-/** Flawed rules for locks, and for updates under a lock. */
+/** Faulty variants of the distributed locks and row locks. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { lockFailover } from './lockFailover.ts'

@@ -1,10 +1,10 @@
-/** The properties of updates under a lock: none is lost, and each is made in the end. */
+/** The safety and liveness properties of updates made under a lock. */
 import type { Body } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
 
 /**
- * Needs outputs `wrote` with the new `value`, the one `before`, and the one that was `read`. Without `read`, the update has added one
- * to what it has read.
+ * Requires `wrote` outputs with the new value (`value`), the overwritten value (`before`) and the value that
+ * the writer read (`read`). If `read` is missing, the update is assumed to be an increment by one.
  */
 export const noLostUpdate = property<string | null>({
   name: 'NoLostUpdate',
@@ -19,7 +19,10 @@ export const noLostUpdate = property<string | null>({
   judge: { kind: 'always', broken: (lost) => lost },
 })
 
-/** Needs outputs `wrote` that say how many rows are `notZero`. Each row is a doctor, and 1 means that he is on call. */
+/**
+ * Requires `wrote` outputs whose `notZero` field counts the nonzero rows. Each row represents a doctor, and 1
+ * means on call.
+ */
 export const noWriteSkew = property<boolean>({
   name: 'NoWriteSkew',
   says: 'No write skew: a rule about several rows holds, although each transaction writes only one; here, somebody is on call',
@@ -29,7 +32,9 @@ export const noWriteSkew = property<boolean>({
   judge: { kind: 'always', broken: (fold) => (fold ? 'nobody is on call' : null) },
 })
 
-/** Needs outputs `worked` of workers that have the lock `left` times more to take. */
+/**
+ * Requires `worked` outputs whose `left` field is the number of times that the worker still needs the lock.
+ */
 export const workersProgress = property<{ readonly [worker: string]: number }>({
   name: 'Progress',
   says: 'Progress: every worker does what it needs the lock for in the end, once all is repaired and no more faults come',
@@ -52,14 +57,15 @@ export const workersProgress = property<{ readonly [worker: string]: number }>({
   },
 })
 
-/** What a picture says of an output `worked`. */
+/** Returns the diagram label for a `worked` output. */
 export const doneLabel = ({ left }: Body): string => (left === 0 ? 'done' : `${String(left)} more to do`)
 
 type Beliefs = { readonly until: { readonly [worker: string]: number }; readonly two: string | null }
 
 /**
- * Needs outputs `holds` with the times `fromMs` and `untilMs` of the worker's own clock, and `worked` when it gives the lock back. It compares
- * the clocks of workers, so they have to be right. A worker that is paused goes on believing, and no lock can help that.
+ * Mutual exclusion from the workers' point of view. A worker emits `holds` with `fromMs` and `untilMs` from
+ * its own clock, and `worked` when it releases the lock. The property compares times across workers, so their
+ * clocks must be accurate. No lock can stop a paused worker from believing that it is still the holder.
  */
 export const singleBelief = property<Beliefs>({
   name: 'SingleBelief',

@@ -1,6 +1,7 @@
 /**
- * Lock store: workers take a lock, read a number, and write it plus one. The lock ends by itself after a time, so two workers can
- * believe that they have it. The store has to refuse the older one (Kleppmann, How to do distributed locking, 2016).
+ * Workers that increment a stored number under a lock. The lock expires, so two workers can both believe that
+ * they hold it, and the store must fence off the earlier one (Kleppmann, How to do distributed locking,
+ * 2016).
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -23,20 +24,26 @@ type WorkerConfig = {
 }
 
 interface Worker {
-  /** The number of restarts, and of requests for the lock since the last one. Together they make ids that are never used twice. */
+  /**
+   * The boot count (`life`) and the number of lock requests since boot (`asked`), which form unique request
+   * IDs.
+   */
   life: number
   asked: number
-  /** The number of the lock, or null while the worker waits for it. */
+  /** The fencing token, or null while the worker is waiting for the lock. */
   token: number | null
-  /** What it wants to write: what it has read, plus one. Null before it has read. */
+  /** The incremented value to write, or null until the read completes. */
   value: number | null
-  /** How many updates it still has to make. */
+  /** The number of updates remaining. */
   left: number
 }
 
 const idOf = ({ life, asked }: Worker, ctx: Context<WorkerConfig>) => `${ctx.self} ${life}.${asked}`
 
-/** Takes the lock for each update, and never looks at a clock. Without an answer it asks again. */
+/**
+ * A worker that acquires the lock for each update and retries on timeout. It never checks whether the lock
+ * has expired.
+ */
 const worker = defineNode<Worker, ToWorker, WorkerConfig>({
   start(ctx) {
     const life = (ctx.disk.read<number>('lives') ?? 0) + 1
@@ -44,56 +51,57 @@ const worker = defineNode<Worker, ToWorker, WorkerConfig>({
     ctx.disk.sync()
     const left = ctx.config.times
     const state: Worker = { life, asked: 0, token: null, value: null, left }
-    // It does not know any more what it has done, so it begins again.
+    // A restart loses the worker's progress, so it starts over.
     if (ctx.boot === 'restart') ctx.output({ type: 'worked', left })
-    lock(state, ctx)
+    acquireLock(state, ctx)
     return state
   },
   on: {
     grant(state, { body: { id, token } }, ctx) {
       if (id !== idOf(state, ctx) || state.token !== null) return
       state.token = token
-      goOn(state, ctx)
+      sendRequest(state, ctx)
     },
     value(state, { body: { token, value } }, ctx) {
       if (token !== state.token || state.value !== null) return
       state.value = (value ?? 0) + 1
-      goOn(state, ctx)
+      sendRequest(state, ctx)
     },
     written(state, { body: { token } }, ctx) {
       if (token !== state.token) return
       ctx.send(ctx.config.lock, { type: 'release', id: idOf(state, ctx) })
       state.left--
       ctx.output({ type: 'worked', left: state.left })
-      if (state.left > 0) return lock(state, ctx)
-      // A late copy of the last grant has another id, so it does not begin an update.
+      if (state.left > 0) return acquireLock(state, ctx)
+      // Advance the request ID so that a late duplicate of the last grant doesn't start another update.
       Object.assign(state, { asked: state.asked + 1, token: null, value: null })
       ctx.disarm('retry')
     },
-    // Somebody has a newer lock, so what was read here may be old. The worker begins again when its timer fires.
+    // Another worker has a newer token, so the value read may be stale. Start over when the retry timer
+    // fires.
     refused(state, { body: { token } }) {
       if (token === state.token) Object.assign(state, { token: null, value: null })
     },
   },
   timers: {
-    retry: (state, ctx) => (state.token === null ? lock(state, ctx) : goOn(state, ctx)),
+    retry: (state, ctx) => (state.token === null ? acquireLock(state, ctx) : sendRequest(state, ctx)),
   },
 })
 
-function lock(state: Worker, ctx: Context<WorkerConfig>): void {
+function acquireLock(state: Worker, ctx: Context<WorkerConfig>): void {
   Object.assign(state, { asked: state.asked + 1, token: null, value: null })
   ctx.send(ctx.config.lock, { type: 'acquire', id: idOf(state, ctx) })
   ctx.arm('retry', ctx.config.retryMs)
 }
 
-/** Reads, or writes what it has made of that. */
-function goOn({ token, value }: Worker, ctx: Context<WorkerConfig>): void {
+/** Sends the next request to the store: first the read, then the write. */
+function sendRequest({ token, value }: Worker, ctx: Context<WorkerConfig>): void {
   const { store } = ctx.config
   ctx.send(store, value === null ? { type: 'read', token } : { type: 'write', token, value })
   ctx.arm('retry', ctx.config.retryMs)
 }
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `lockFlaws.ts` replace. */
 interface LockStoreRules extends LockRules, StorageRules {}
 
 const rules: LockStoreRules = { ...lockRules, ...storageRules, keepsQuestions: () => true }

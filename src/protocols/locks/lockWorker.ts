@@ -1,4 +1,4 @@
-/** lockWorker: a worker that asks servers for a lock, and has it if enough of them say yes in time. */
+/** A worker that requests a lock from several servers and holds it if a quorum grants it in time. */
 import { type Body, type Context, defineNode } from '../../node/node.ts'
 import { doneLabel } from './lockProperties.ts'
 
@@ -16,65 +16,66 @@ type Config = {
   readonly retryMs: number
 }
 
-type Answer = { readonly type: 'yes' | 'no'; readonly id: string }
+type Reply = { readonly type: 'yes' | 'no'; readonly id: string }
 
 interface LockWorker {
-  /** The number of restarts, and of attempts since the last one. Together they make ids that are never used twice. */
+  /** The boot count (`life`) and the number of attempts since boot, which form unique request IDs. */
   life: number
   attempts: number
   askedMs: number
-  /** The servers that have answered the last attempt. */
+  /** The servers that have granted (`yes`) or denied (`no`) the current attempt. */
   yes: string[]
   no: string[]
   phase: 'idle' | 'asking' | 'holding'
-  /** How often it still needs the lock. */
+  /** The number of times that the worker still needs the lock. */
   left: number
 }
 
 const idOf = ({ life, attempts }: LockWorker, ctx: Context<Config>) => `${ctx.self} ${life}.${attempts}`
 
-function isAnswer(state: LockWorker, { id }: Answer, ctx: Context<Config>): boolean {
+function isCurrentReply(state: LockWorker, { id }: Reply, ctx: Context<Config>): boolean {
   return state.phase === 'asking' && id === idOf(state, ctx)
 }
 
 /**
- * Its peers are the servers. `quorum` says how many of so many have to say yes. A worker counts the time of the lock from its question, by its own
- * clock. It works for `workMs`, and then gives the lock back, late or not.
+ * Creates a worker whose peers are the lock servers. `quorum` maps the number of servers to the number of
+ * grants required. The worker measures the lock's validity on its own clock, starting from its request. It
+ * works for `workMs` and then releases the lock, even if the lock has expired by then.
  */
 export const lockWorker = (quorum: (servers: number) => number) =>
-  defineNode<LockWorker, Answer, Config>({
+  defineNode<LockWorker, Reply, Config>({
     start(ctx) {
       const life = (ctx.disk.read<number>('lives') ?? 0) + 1
       ctx.disk.write('lives', life)
       ctx.disk.sync()
       ctx.arm('attempt', 0)
       const left = ctx.config.times
-      // It does not know any more what it has done, so it begins again.
+      // A restart loses the worker's progress, so it starts over.
       if (ctx.boot === 'restart') ctx.output({ type: 'worked', left })
       return { life, attempts: 0, askedMs: 0, yes: [], no: [], phase: 'idle', left }
     },
     on: {
       yes(state, { from, body }, ctx) {
-        if (!isAnswer(state, body, ctx) || state.yes.includes(from)) return
+        if (!isCurrentReply(state, body, ctx) || state.yes.includes(from)) return
         state.yes = [...state.yes, from].sort()
         if (state.yes.length < quorum(ctx.peers.length)) return
         const untilMs = state.askedMs + ctx.config.termMs
         const fromMs = ctx.now()
-        if (fromMs >= untilMs) return giveBack(state, ctx)
+        if (fromMs >= untilMs) return release(state, ctx)
         state.phase = 'holding'
         ctx.output({ type: 'holds', fromMs, untilMs })
         ctx.arm('done', ctx.config.workMs)
         ctx.disarm('attempt')
       },
       no(state, { from, body }, ctx) {
-        if (!isAnswer(state, body, ctx) || state.no.includes(from)) return
+        if (!isCurrentReply(state, body, ctx) || state.no.includes(from)) return
         state.no = [...state.no, from].sort()
-        if (state.no.length > ctx.peers.length - quorum(ctx.peers.length)) giveBack(state, ctx)
+        if (state.no.length > ctx.peers.length - quorum(ctx.peers.length)) release(state, ctx)
       },
     },
     timers: {
       attempt(state, ctx) {
-        if (state.phase === 'asking') giveBack(state, ctx)
+        if (state.phase === 'asking') release(state, ctx)
         Object.assign(state, {
           attempts: state.attempts + 1,
           askedMs: ctx.now(),
@@ -83,32 +84,34 @@ export const lockWorker = (quorum: (servers: number) => number) =>
           phase: 'asking',
         })
         ctx.broadcast({ type: 'set', id: idOf(state, ctx) })
-        tryLater(ctx)
+        scheduleRetry(ctx)
       },
       done(state, ctx) {
         state.left--
         ctx.output({ type: 'worked', left: state.left })
-        giveBack(state, ctx)
+        release(state, ctx)
         if (state.left === 0) ctx.disarm('attempt')
       },
     },
   })
 
-/** At all servers but those that have said no, because a yes may have been lost. */
-function giveBack(state: LockWorker, ctx: Context<Config>): void {
+/**
+ * Releases the lock on every server that has not denied it, because a grant may have been lost in transit.
+ */
+function release(state: LockWorker, ctx: Context<Config>): void {
   state.phase = 'idle'
   for (const server of ctx.peers)
     if (!state.no.includes(server)) ctx.send(server, { type: 'del', id: idOf(state, ctx) })
-  tryLater(ctx)
+  scheduleRetry(ctx)
 }
 
-/** At a random time, so that two workers that disturb each other do not go on doing so. */
-function tryLater(ctx: Context<Config>): void {
+/** Schedules the next attempt after a random delay, so that competing workers don't keep colliding. */
+function scheduleRetry(ctx: Context<Config>): void {
   const { retryMs } = ctx.config
   ctx.arm('attempt', [retryMs, 2 * retryMs])
 }
 
-/** What pictures say of a worker. */
+/** Returns the diagram label for a lock message or output. */
 export function lockLabel(body: Body): string {
   if (body.type === 'holds') return `has it until ${String(body['untilMs'])} ms`
   return body.type === 'worked' ? doneLabel(body) : body.type

@@ -1,4 +1,4 @@
-/** numberedLock: the node that gives out a lock with growing numbers, its fencing tokens. */
+/** A lock service node that issues an increasing fencing token with each grant. */
 import { defineNode } from '../../node/node.ts'
 import type { ServerConfig } from './leaseCluster.ts'
 import { type Acquire, type LockRules, type LockState, leaseLock } from './leaseLock.ts'

@@ -1,19 +1,23 @@
 /**
- * Redlock: a worker has the lock if a majority of independent servers have stored its id. Each server forgets the id after a time, which
- * it counts by its own clock (Redis documentation, Distributed Locks with Redis). With one server it is the plain lock in Redis.
+ * The Redlock algorithm, in which a worker holds the lock once a majority of independent servers have stored
+ * its ID. Each server expires the ID on its own clock (Redis documentation, Distributed Locks with Redis).
+ * With one server, this is the single-instance Redis lock.
  */
 import { defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { singleBelief, workersProgress } from './lockProperties.ts'
 import { lockLabel, lockWorker, lockWorkerParams } from './lockWorker.ts'
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `lockFlaws.ts` replace. */
 interface RedlockRules {
-  /** True if a server deletes the lock `held` for the worker that had the lock `id`. */
+  /** Returns true if a release request for `id` may delete the lock stored under `held`. */
   mayDelete(held: string, id: string): boolean
-  /** How long a restarted server gives the lock to nobody. Its memory is empty, and a worker may still have the lock. */
+  /**
+   * Returns how long a restarted server denies all requests. It has lost its state, and a worker may still
+   * hold the lock.
+   */
   recoverMs(termMs: number): number
-  /** How many of the servers have to say yes. */
+  /** Returns the number of servers that must grant the lock. */
   quorum(servers: number): number
 }
 
@@ -24,7 +28,10 @@ const rules: RedlockRules = {
 }
 
 interface Server {
-  /** Until when, by the clock of the server. Like Redis, it stores a date and not a duration. */
+  /**
+   * The current lock. As in Redis, its expiry is an absolute time on the server's clock rather than a
+   * duration.
+   */
   lock: { readonly id: string; readonly untilMs: number } | null
 }
 
@@ -58,12 +65,12 @@ export const redlock = defineProtocol({
     ...lockWorkerParams,
   },
   assign(names, { workers = 2, ...config }) {
-    const [asking, servers] = [names.slice(0, Number(workers)), names.slice(Number(workers))]
-    if (asking.length === 0 || servers.length === 0)
+    const [workerNames, servers] = [names.slice(0, Number(workers)), names.slice(Number(workers))]
+    if (workerNames.length === 0 || servers.length === 0)
       throw new RangeError('redlock needs workers and servers, such as: workers=2 ann bob s1 s2 s3')
     return Object.fromEntries([
-      ...asking.map((name) => [name, { role: 'worker', peers: servers, config }]),
-      ...servers.map((name) => [name, { role: 'server', peers: asking, config }]),
+      ...workerNames.map((name) => [name, { role: 'worker', peers: servers, config }]),
+      ...servers.map((name) => [name, { role: 'server', peers: workerNames, config }]),
     ])
   },
   properties: [singleBelief, workersProgress],

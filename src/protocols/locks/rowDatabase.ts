@@ -1,45 +1,46 @@
-/** rowDatabase: a database with locks and versions for its rows, and a replica that gets its writes later. */
+/** A database with row locks and row versions, and an asynchronous read replica. */
 import { type Context, defineNode, type Message } from '../../node/node.ts'
 
-/** A row, and how often it was written. */
+/** A row's value and its version, which counts the writes to it. */
 export type Row = { readonly value: number; readonly version: number }
 export type Rows = { readonly [row: string]: Row }
 
 /**
- * The transactions of an app have growing numbers. The first lock begins one. Its answer has the number of the connection, which breaks when
- * the database restarts.
+ * A request to lock a row. Each app numbers its transactions in increasing order, and a transaction begins
+ * with its first lock request. The reply carries a connection number, which becomes invalid when the database
+ * restarts.
  */
 export type Lock = {
   readonly type: 'lock'
   readonly tx: number
   readonly row: string
-  /** Null for the first lock. */
+  /** The connection number, or null in a transaction's first lock request. */
   readonly connection: number | null
 }
 export type Read = { readonly type: 'read'; readonly tx: number; readonly row: string }
 export type Commit = {
   readonly type: 'commit'
   readonly tx: number
-  /** Null if the transaction has locked nothing. */
+  /** The connection number, or null if the transaction holds no locks. */
   readonly connection: number | null
-  /** The rows that must still have these versions. */
+  /** The row versions to validate before committing. */
   readonly versions: { readonly [row: string]: number }
-  /** What to write, and what the app has read in this row; null for nothing. */
+  /** The row to write, with the value that the app had read from it. Null for a read-only transaction. */
   readonly write: { readonly row: string; readonly value: number; readonly read: number } | null
 }
 
 type DatabaseConfig = { readonly rows: Rows; readonly replicas: readonly string[] }
 
 interface Database {
-  /** The number of starts. */
+  /** The current connection number, which is the boot count. */
   connection: number
-  /** The open transaction of each app, with the rows that it has locked. It is gone after a restart. */
+  /** Each app's open transaction and the rows that it has locked. Lost on restart. */
   open: { [app: string]: { readonly tx: number; readonly locked: readonly string[] } }
-  /** Requests for a row that another app has locked, oldest first. */
+  /** Lock requests that are blocked by another app, oldest first. */
   waiting: Message<Lock>[]
 }
 
-/** What is on the disk: the rows, and the last transaction of each app that has committed. */
+/** The durable state: the rows and each app's last committed transaction. */
 interface Stored {
   readonly rows: Rows
   readonly committed: { readonly [app: string]: number }
@@ -48,7 +49,7 @@ interface Stored {
 const readStored = (ctx: Context<DatabaseConfig>): Stored =>
   ctx.disk.read<Stored>('stored') ?? { rows: ctx.config.rows, committed: {} }
 
-function answer(
+function sendRow(
   { from, body: { tx, row } }: Message<Lock | Read>,
   rows: Rows,
   ctx: Context,
@@ -57,7 +58,9 @@ function answer(
   ctx.send(from, { type: 'row', tx, row, connection, ...rows[row]! })
 }
 
-/** Locks the row for the open transaction of the app, at once or when the other one ends. */
+/**
+ * Locks a row for the app's open transaction, or queues the request if another transaction holds the lock.
+ */
 function lock(state: Database, message: Message<Lock>, ctx: Context<DatabaseConfig>): void {
   const { from, body } = message
   const holder = Object.keys(state.open).find((app) => state.open[app]!.locked.includes(body.row))
@@ -67,10 +70,10 @@ function lock(state: Database, message: Message<Lock>, ctx: Context<DatabaseConf
   }
   const { tx, locked } = state.open[from]!
   state.open[from] = { tx, locked: [...new Set([...locked, body.row])].sort() }
-  answer(message, readStored(ctx).rows, ctx, state.connection)
+  sendRow(message, readStored(ctx).rows, ctx, state.connection)
 }
 
-/** Ends the transaction of an app, so that others get its rows. */
+/** Ends an app's transaction, releases its locks and retries the blocked requests. */
 function end(state: Database, app: string, ctx: Context<DatabaseConfig>): void {
   delete state.open[app]
   const waiting = state.waiting.filter(({ from }) => from !== app)
@@ -89,10 +92,10 @@ export const rowDatabase = defineNode<Database, Lock | Read | Commit, DatabaseCo
     lock(state, message, ctx) {
       const { from, body } = message
       const { committed } = readStored(ctx)
-      // A late copy.
+      // Ignore a late duplicate.
       if (body.tx <= (committed[from] ?? 0)) return
       if (body.connection === null && body.tx > (state.open[from]?.tx ?? 0)) {
-        // An app that begins a transaction has given up the one before.
+        // Starting a new transaction aborts the app's previous one.
         end(state, from, ctx)
         state.open[from] = { tx: body.tx, locked: [] }
       }
@@ -100,20 +103,20 @@ export const rowDatabase = defineNode<Database, Lock | Read | Commit, DatabaseCo
       if (isOpen) lock(state, message, ctx)
       else ctx.send(from, { type: 'aborted', tx: body.tx })
     },
-    read: (_state, message, ctx) => answer(message, readStored(ctx).rows, ctx),
+    read: (_state, message, ctx) => sendRow(message, readStored(ctx).rows, ctx),
     commit(state, { from, body: { tx, connection, versions, write } }, ctx) {
       const { rows, committed } = readStored(ctx)
       if (committed[from] === tx) return ctx.send(from, { type: 'committed', tx })
       const isOpen = state.open[from]?.tx === tx
       const isStale = Object.keys(versions).some((row) => rows[row]!.version !== versions[row])
-      // A database that has restarted has lost the locks together with the transaction. So nobody writes without them.
+      // A restart discards open transactions along with their locks, so those transactions must abort.
       const hasLocks = connection === null || (isOpen && connection === state.connection)
       if (!hasLocks || isStale) ctx.send(from, { type: 'aborted', tx })
       else {
         const after = write === null ? rows : writeRow(rows, write)
         ctx.disk.write('stored', { rows: after, committed: { ...committed, [from]: tx } })
         ctx.disk.sync()
-        if (write !== null) announce(write, rows, after, ctx)
+        if (write !== null) publishWrite(write, rows, after, ctx)
         ctx.send(from, { type: 'committed', tx })
       }
       if (isOpen) end(state, from, ctx)
@@ -127,7 +130,7 @@ function writeRow(rows: Rows, { row, value }: Write): Rows {
   return { ...rows, [row]: { value, version: rows[row]!.version + 1 } }
 }
 
-function announce(
+function publishWrite(
   { row, value, read }: Write,
   before: Rows,
   after: Rows,
@@ -140,11 +143,11 @@ function announce(
 
 type Copy = { readonly type: 'copy'; readonly row: string } & Row
 
-/** Answers reads with what it has. It never asks the database. */
+/** A replica that serves reads from its local, possibly stale, rows. */
 export const rowReplica = defineNode<{ rows: Rows }, Read | Copy, { readonly rows: Rows }>({
   start: (ctx) => ({ rows: ctx.config.rows }),
   on: {
-    read: ({ rows }, message, ctx) => answer(message, rows, ctx),
+    read: ({ rows }, message, ctx) => sendRow(message, rows, ctx),
     copy(state, { body: { row, value, version } }) {
       if (version > state.rows[row]!.version) state.rows = { ...state.rows, [row]: { value, version } }
     },

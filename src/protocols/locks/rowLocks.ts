@@ -1,6 +1,7 @@
 /**
- * Row locks: transactions that read rows of a database, decide, and write one of them. The pessimistic way locks what it reads until it
- * commits. The optimistic way lets the database compare versions at the end (Kung & Robinson 1981).
+ * Transactions that read several rows and then write one. Pessimistic concurrency control locks the rows
+ * until commit, while optimistic concurrency control validates their versions at commit (Kung & Robinson
+ * 1981).
  */
 import { defineProtocol } from '../../world/protocol.ts'
 import { doneLabel, noLostUpdate, noWriteSkew, workersProgress } from './lockProperties.ts'
@@ -10,9 +11,12 @@ import { type Decide, type RowLocksRules, transactionApp } from './transactionAp
 const rules: RowLocksRules = { locked: (rows) => rows, compared: (rows) => rows, readsReplica: () => false }
 
 const jobs: { readonly [job: string]: Decide } = {
-  /** Adds one to a counter that all apps share. */
+  /** Increments a counter that all apps share. */
   count: (read, own) => read[own]!.value + 1,
-  /** Each app is a doctor on call, with a row that is 1. It goes home if somebody else stays. */
+  /**
+   * Takes a doctor off call if another one is still on call. Each app is a doctor, whose row is 1 while on
+   * call.
+   */
   'go-home': (read, own) =>
     Object.keys(read).some((row) => row !== own && read[row]!.value === 1) ? 0 : null,
 }

@@ -1,18 +1,21 @@
-/** transactionApp: a program that reads rows in a transaction, decides, and writes its own row. */
+/** An application that runs transactions, each of which reads several rows and then writes its own. */
 import { type Context, defineNode } from '../../node/node.ts'
 import type { Lock, Read, Row, Rows } from './rowDatabase.ts'
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `lockFlaws.ts` replace. */
 export interface RowLocksRules {
-  /** Pessimistic: the rows that a transaction locks, in this order. It reads `rows`, sorted by name, and writes `own`. */
+  /**
+   * Returns the rows that a pessimistic transaction locks, in order. It reads `rows` (sorted by name) and
+   * writes `own`.
+   */
   locked(rows: readonly string[], own: string): readonly string[]
-  /** Optimistic: the rows that must have the same version at the end as when they were read. */
+  /** Returns the rows whose versions an optimistic transaction validates at commit. */
   compared(rows: readonly string[], own: string): readonly string[]
-  /** True if a transaction reads at the replica. It locks and writes at the database in any case. */
+  /** Returns true if reads go to the replica. Locks and writes always go to the primary. */
   readsReplica(): boolean
 }
 
-type Answer =
+type Reply =
   | ({
       readonly type: 'row'
       readonly tx: number
@@ -33,18 +36,23 @@ type Config = {
 }
 
 interface App {
-  /** The number of the transaction. No number is used twice. */
+  /** The current transaction number. Numbers are never reused. */
   tx: number
-  /** The connection on which it has locked rows, or null. */
+  /** The connection on which the transaction holds its locks, or null. */
   connection: number | null
   read: Rows
-  /** The statements that it still has to send before it commits. Null after an abort: it begins again when its timer fires. */
+  /**
+   * The statements to send before committing. Null after an abort, until the retry timer restarts the
+   * transaction.
+   */
   plan: (Lock | Read)[] | null
-  /** How many transactions it still has to make. */
+  /** The number of transactions remaining. */
   left: number
 }
 
-/** Returns what to write into the own row, after all rows were read, or null for nothing. */
+/**
+ * Computes the new value of the app's own row from the rows that were read, or returns null to write nothing.
+ */
 export type Decide = (read: Rows, own: string) => number | null
 
 export function transactionApp(rule: RowLocksRules, jobs: { readonly [job: string]: Decide }) {
@@ -60,11 +68,11 @@ export function transactionApp(rule: RowLocksRules, jobs: { readonly [job: strin
       ...reads.map((row): Read => ({ type: 'read', tx, row })),
     ]
     Object.assign(state, { tx, connection: null, read: {}, plan })
-    goOn(state, ctx)
+    sendNext(state, ctx)
   }
 
-  /** Sends the next statement, or the same one again. */
-  function goOn(state: App, ctx: Context<Config>): void {
+  /** Sends the next statement, or resends the pending one. */
+  function sendNext(state: App, ctx: Context<Config>): void {
     if (state.plan === null) return begin(state, ctx)
     const { tx, connection, read, plan } = state
     const { database, replica, retryMs } = ctx.config
@@ -84,10 +92,10 @@ export function transactionApp(rule: RowLocksRules, jobs: { readonly [job: strin
     })
   }
 
-  return defineNode<App, Answer, Config>({
+  return defineNode<App, Reply, Config>({
     start(ctx) {
       const state: App = { tx: 0, connection: null, read: {}, plan: [], left: ctx.config.times }
-      // It does not know any more what it has done, so it begins again.
+      // A restart loses the app's progress, so it starts over.
       if (ctx.boot === 'restart') ctx.output({ type: 'worked', left: state.left })
       begin(state, ctx)
       return state
@@ -99,7 +107,7 @@ export function transactionApp(rule: RowLocksRules, jobs: { readonly [job: strin
         state.read = { ...state.read, [row]: { value, version } }
         state.plan = plan
         state.connection ??= connection
-        goOn(state, ctx)
+        sendNext(state, ctx)
       },
       committed(state, { body: { tx } }, ctx) {
         if (tx !== state.tx || state.left === 0) return
@@ -112,6 +120,6 @@ export function transactionApp(rule: RowLocksRules, jobs: { readonly [job: strin
         if (tx === state.tx && state.left > 0) state.plan = null
       },
     },
-    timers: { retry: goOn },
+    timers: { retry: sendNext },
   })
 }

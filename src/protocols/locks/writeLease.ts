@@ -1,6 +1,6 @@
 /**
- * A write lease: only one holder at a time may write, and it reads its own copy. The server refuses writes under an older lease
- * (Gray and Cheriton 1989 mention leases for caches that do not write through).
+ * An exclusive write lease, whose holder may write and may serve reads from its cache. The server rejects
+ * writes made under an earlier lease. Gray and Cheriton (1989) mention such leases for write-back caches.
  */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type Message } from '../../node/node.ts'
@@ -12,13 +12,16 @@ import { type Acquire, type LockRules, type LockState, leaseLock, lockRules } fr
 import { fencedMonotonic, holdersProgress, singleGrant } from './leaseProperties.ts'
 import type { LeaseGrant } from './leases.ts'
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules that the faulty variants in `leaseFlaws.ts` replace. */
 interface WriteLeaseRules extends LockRules {
-  /** The time, by its own clock, until which a holder may use the lease. */
+  /** Returns the time on the holder's clock until which it may use the lease. */
   until(lease: LeaseGrant): number
-  /** True if a holder uses its lease. The lease ends at `untilMs`. */
+  /** Returns true if a holder may use a lease that expires at `untilMs`. */
   mayUse(nowMs: number, untilMs: number): boolean
-  /** True if the server accepts a write. `isCurrent` says if the write is under the current lease. */
+  /**
+   * Returns true if the server accepts a write. `isCurrent` is true if the write was made under the current
+   * lease.
+   */
   accepts(isCurrent: boolean): boolean
 }
 
@@ -26,11 +29,12 @@ const rules: WriteLeaseRules = {
   ...lockRules,
   until: ({ askedMs, termMs, drift }) => askedMs + safeLeaseMs(termMs, drift),
   mayUse: (nowMs, untilMs) => nowMs < untilMs,
-  // The holder has checked its clock before it sent the write, but the message may have been in flight for a long time.
+  // The holder checked its clock before sending the write, but the message may have been delayed in the
+  // network.
   accepts: (isCurrent) => isCurrent,
 }
 
-/** A write under the lease `number`. `life` counts the restarts of the holder, and `n` its writes since the last one. */
+/** A write under lease `number`. `life` is the holder's boot count, and `n` numbers its writes since boot. */
 type Write = {
   readonly type: 'write'
   readonly number: number
@@ -39,7 +43,7 @@ type Write = {
   readonly value: string
 }
 
-/** The disk of the server: the value, and the last write of each holder, so that no write takes effect twice. */
+/** The server's durable state: the value and, for deduplication, each holder's last write. */
 interface StoredValue {
   readonly value: string | null
   readonly last: { readonly [holder: string]: { readonly life: number; readonly n: number } }
@@ -59,9 +63,9 @@ function server(rule: WriteLeaseRules) {
       acquire: lock.acquire,
       write(state, { from, body: { number, life, n, value } }, ctx) {
         const { value: old, last } = readStored(ctx)
-        const mine = last[from]
-        // This write has arrived before: the message was copied, or the answer was lost.
-        if (mine?.life === life && n <= mine.n)
+        const previous = last[from]
+        // The write was already applied: either the message was duplicated or the reply was lost.
+        if (previous?.life === life && n <= previous.n)
           return ctx.send(from, { type: 'written', number, n, value: old })
         if (!rule.accepts(state.lease?.number === number))
           return ctx.send(from, { type: 'refused', number, n })
@@ -89,15 +93,21 @@ type ToHolder =
   | { readonly type: 'refused'; readonly number: number; readonly n: number }
 
 interface HolderState {
-  /** The number of restarts, and of requests since the last one. Together they make ids that are never used twice. */
+  /**
+   * The boot count (`life`) and the number of requests since boot (`questions`), which form unique request
+   * IDs.
+   */
   life: number
   questions: number
-  /** The request that has no answer yet. */
+  /** The pending lease request. */
   asked: { readonly id: string; readonly askedMs: number } | null
   lease: { readonly number: number; readonly untilMs: number; readonly value: string | null } | null
-  /** The requests of clients that have not begun, oldest first. */
+  /** Queued client requests, oldest first. */
   waiting: Message<Put | Get>[]
-  /** The number of writes since the last restart, and the one without an answer. There is only one at a time, to keep them in order. */
+  /**
+   * The number of writes since boot. Only one write (`open`) is in flight at a time, which keeps writes in
+   * order.
+   */
   writes: number
   open: Message<Put> | null
 }
@@ -106,7 +116,7 @@ function holder(rule: WriteLeaseRules) {
   const mayUse = ({ lease }: HolderState, ctx: Context<HolderConfig>): boolean =>
     lease !== null && rule.mayUse(ctx.now(), lease.untilMs)
 
-  function ask(state: HolderState, ctx: Context<HolderConfig>): void {
+  function requestLease(state: HolderState, ctx: Context<HolderConfig>): void {
     const id = `${ctx.self} ${state.life}.${++state.questions}`
     state.lease = null
     state.asked = { id, askedMs: ctx.now() }
@@ -114,7 +124,7 @@ function holder(rule: WriteLeaseRules) {
     ctx.arm('retry', ctx.config.retryMs)
   }
 
-  /** Sends the open write, perhaps again. The server recognises a copy by its number. */
+  /** Sends or resends the pending write. The server detects duplicates by their sequence number. */
   function write(state: HolderState, ctx: Context<HolderConfig>): void {
     const { life, writes: n, lease, open } = state
     ctx.send(ctx.config.server, {
@@ -127,10 +137,10 @@ function holder(rule: WriteLeaseRules) {
     ctx.arm('retry', ctx.config.retryMs)
   }
 
-  /** Carries out the waiting requests, as long as the lease lasts. */
+  /** Serves queued requests while the lease is valid, and requests a new lease otherwise. */
   function serveWaiting(state: HolderState, ctx: Context<HolderConfig>): void {
     while (state.open === null && state.waiting.length > 0) {
-      if (!mayUse(state, ctx)) return state.asked === null ? ask(state, ctx) : undefined
+      if (!mayUse(state, ctx)) return state.asked === null ? requestLease(state, ctx) : undefined
       const message = state.waiting[0]!
       state.waiting = state.waiting.slice(1)
       if (message.body.type === 'get') {
@@ -176,11 +186,11 @@ function holder(rule: WriteLeaseRules) {
         state.lease = { number, value, untilMs }
         if (state.open === null) return serveWaiting(state, ctx)
         if (mayUse(state, ctx)) write(state, ctx)
-        else ask(state, ctx)
+        else requestLease(state, ctx)
       },
-      // The old request came too early. The time of the lease counts from a new one.
+      // Send a new request, because the lease term is measured from the time of the request.
       free(state, _message, ctx) {
-        if (state.asked !== null) ask(state, ctx)
+        if (state.asked !== null) requestLease(state, ctx)
       },
       written(state, { body: { number, n, value } }, ctx) {
         if (state.open === null || state.writes !== n) return
@@ -193,13 +203,13 @@ function holder(rule: WriteLeaseRules) {
       },
       refused(state, { body: { number, n } }, ctx) {
         if (state.open === null || state.writes !== n || state.lease?.number !== number) return
-        ask(state, ctx)
+        requestLease(state, ctx)
       },
     },
     timers: {
       retry(state, ctx) {
         if (state.open !== null && mayUse(state, ctx)) write(state, ctx)
-        else ask(state, ctx)
+        else requestLease(state, ctx)
       },
     },
   })
