@@ -1,9 +1,13 @@
-/** Fixed partitions: the hashes are divided into equal parts once, and a table says which node has each part (DeCandia and others 2007, section 6.2). */
+/**
+ * Fixed partitioning, in which the hash space is split into equal partitions and a table maps each partition
+ * to a node (DeCandia et al. 2007, section 6.2).
+ */
 import { hashText } from '../../base/random.ts'
 
 /**
- * Makes the table for these nodes from the previous one. Partitions without a node go to the node that has the fewest. Then the
- * fullest node gives partitions to the emptiest one until they differ by at most one. No other partition moves.
+ * Rebalances the partition table `before` across `nodes`. Each unowned partition goes to the least loaded
+ * node. Partitions then move from the most loaded node to the least loaded until their counts differ by at
+ * most one. No other partition moves.
  */
 export function assignPartitions(
   before: readonly (string | null)[],
@@ -29,7 +33,7 @@ export function assignPartitions(
   }
 }
 
-/** The index of the partition that a key is in. */
+/** Returns the index of the partition that contains a key. */
 export function partitionOf(key: string, partitions: number): number {
   return Math.floor((hashText(key) / 2 ** 32) * partitions)
 }

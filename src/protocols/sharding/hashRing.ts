@@ -1,22 +1,26 @@
-/** Consistent hashing: every node has points on a ring of 2^32 places, and a key belongs to the next point (Karger and others 1997). */
+/**
+ * Consistent hashing, in which each node owns points on a ring of 2^32 positions and a key belongs to the
+ * next point clockwise (Karger et al. 1997).
+ */
 import { hashText } from '../../base/random.ts'
 
-/** A point on the ring. `at` is from 0 to 2^32 - 1. The points of a node are its virtual nodes. */
+/** A virtual node: a point on the ring at position `at`, from 0 to 2^32 - 1. */
 export interface RingPoint {
   readonly at: number
   readonly owner: string
 }
 
 /**
- * The points of all nodes, in the order of the ring. Points at the same place are in the order of names. `each` is the number of
- * points of a node, or a function of its name, so that a larger node gets more (DeCandia and others 2007).
+ * Returns the points of all nodes, sorted by position and then by owner. `perNode` is the number of points
+ * for each node. It can be a function of the node's name, so that larger nodes get more points (DeCandia et
+ * al. 2007).
  */
 export function ringPoints(
   nodes: readonly string[],
-  each: number | ((node: string) => number),
+  perNode: number | ((node: string) => number),
 ): readonly RingPoint[] {
   const all = nodes.flatMap((owner) =>
-    Array.from({ length: typeof each === 'number' ? each : each(owner) }, (_, i) => ({
+    Array.from({ length: typeof perNode === 'number' ? perNode : perNode(owner) }, (_, i) => ({
       at: hashText(`${owner}#${i}`),
       owner,
     })),
@@ -24,7 +28,7 @@ export function ringPoints(
   return all.sort((a, b) => a.at - b.at || (a.owner < b.owner ? -1 : 1))
 }
 
-/** The index of the first point at or after a place; the number of points if there is none. */
+/** Returns the index of the first point at or after position `at`, or `points.length` if there is none. */
 export function firstPointFrom(points: readonly RingPoint[], at: number): number {
   let low = 0
   let high = points.length
@@ -36,23 +40,23 @@ export function firstPointFrom(points: readonly RingPoint[], at: number): number
   return low
 }
 
-/** After the last point of the ring comes the first. */
+/** Wraps an index around the end of the ring. */
 export function wrapIndex(index: number, size: number): number {
   return index % size
 }
 
-/** The first `most` different nodes clockwise from a place. */
-export function preferenceList(points: readonly RingPoint[], at: number, most: number): readonly string[] {
-  const met = new Set<string>()
+/** Returns the first `count` distinct nodes clockwise from position `at`. */
+export function preferenceList(points: readonly RingPoint[], at: number, count: number): readonly string[] {
+  const owners = new Set<string>()
   const from = firstPointFrom(points, at)
-  for (let i = 0; i < points.length && met.size < most; i++)
-    met.add(points[wrapIndex(from + i, points.length)]!.owner)
-  return [...met]
+  for (let i = 0; i < points.length && owners.size < count; i++)
+    owners.add(points[wrapIndex(from + i, points.length)]!.owner)
+  return [...owners]
 }
 
 /**
- * The node of a key on a ring with few points. The key has several places on the ring, its probes. The place that is nearest to
- * the next point decides (Appleton & O'Reilly 2015). If two are equally near, the earlier one decides.
+ * Returns a key's node under multi-probe consistent hashing (Appleton & O'Reilly 2015). The key is hashed to
+ * several positions, and the probe that is closest to its next point wins. Ties go to the earlier probe.
  */
 export function multiProbe(points: readonly RingPoint[], key: string, probes: number): string {
   let nearest = 2 ** 32
@@ -60,16 +64,18 @@ export function multiProbe(points: readonly RingPoint[], key: string, probes: nu
   for (let i = 0; i < probes; i++) {
     const at = hashText(`${key}?${i}`)
     const point = points[wrapIndex(firstPointFrom(points, at), points.length)]!
-    const far = (point.at - at + 2 ** 32) % 2 ** 32
-    if (far < nearest) {
-      nearest = far
+    const distance = (point.at - at + 2 ** 32) % 2 ** 32
+    if (distance < nearest) {
+      nearest = distance
       owner = point.owner
     }
   }
   return owner
 }
 
-/** The most that a node may have with bounded loads: `factor` times the mean, rounded up (Mirrokni and others 2018). */
+/**
+ * Returns a node's capacity under bounded loads: `factor` times the mean, rounded up (Mirrokni et al. 2018).
+ */
 export function maxLoad(items: number, nodes: number, factor: number): number {
   return Math.ceil((factor * items) / nodes)
 }

@@ -1,4 +1,4 @@
-/** Redis Cluster: a client reads keys while their slot moves from one server to another (MOVED, ASK). */
+/** Redis Cluster's MOVED and ASK redirections, which let a client read keys while their slot is migrating. */
 
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { ownValue } from '../../base/ownValue.ts'
@@ -13,12 +13,12 @@ type OpenCommand = {
   readonly op: OperationId | null
   readonly keys: readonly string[]
 }
-/** The command of a client: it reads one key or several. */
+/** A command that reads one or more keys. */
 type Command =
   | { readonly type: 'get'; readonly key: string; readonly asking: boolean }
   | { readonly type: 'mget'; readonly keys: readonly string[]; readonly asking: boolean }
-/** The answer to a command. `key` is the first key of the command. */
-type ServerAnswer =
+/** The reply to a command. `key` is the command's first key. */
+type ServerReply =
   | { readonly type: 'value'; readonly key: string; readonly value: string | null }
   | { readonly type: 'values'; readonly key: string; readonly values: readonly (string | null)[] }
   | { readonly type: 'moved'; readonly key: string; readonly to: string }
@@ -27,8 +27,8 @@ type ServerAnswer =
 type ToClient =
   | { readonly type: 'get'; readonly key: string }
   | { readonly type: 'mget'; readonly key: string; readonly other: string }
-  | ServerAnswer
-type Refusal = Extract<ServerAnswer, { type: 'crossslot' | 'tryagain' }>
+  | ServerReply
+type Refusal = Extract<ServerReply, { type: 'crossslot' | 'tryagain' }>
 type ToServer =
   | Command
   | { readonly type: 'move'; readonly key: string; readonly to: string }
@@ -40,68 +40,74 @@ type ToServer =
   | { readonly type: 'owned'; readonly slot: number }
 
 const rules = {
-  /** The server that a client asks from now on, after MOVED; null if it gives up. */
+  /** Returns the server that the client uses for the slot after a MOVED redirection, or null to give up. */
   onMoved: (to: string): string | null => to,
-  /** True if ASK changes the table of the client. It must not, because the rest of the slot may still be where it was. */
+  /**
+   * Returns true if ASK updates the client's slot map. It must not, because the slot's other keys may not
+   * have migrated yet.
+   */
   askIsMoved: (): boolean => false,
-  /** True if a server answers for a slot that is moving to it. */
+  /** Returns true if a server serves a command for a slot that it is importing. */
   servesImporting: (asking: boolean): boolean => asking,
-  /** True if a server answers with some of the keys of a command while the others are on another server. */
+  /**
+   * Returns true if a server serves a multi-key command even though some of the keys are on another server.
+   */
   servesHalf: (): boolean => false,
 }
 type Rules = typeof rules
 
 interface Client {
-  /** Its copy of the table: the slots that are not on the first server any more. */
+  /** The cached slot map. Slots that are not listed belong to the first server. */
   slots: { [slot: number]: string }
   open: Map<string, OpenCommand>
 }
 
-/** The errors that an application gets, in the words of Redis. They are definite: the command had no effect. */
+/** The Redis errors that are passed on to the application. Both guarantee that the command had no effect. */
 const REFUSALS = {
   crossslot: { code: 12, text: 'CROSSSLOT' },
   tryagain: { code: 11, text: 'TRYAGAIN' },
 } as const
 
-const client = (is: Rules) => {
-  const ask = (state: Client, ctx: Context, to: string, key: string, asking: boolean) => {
+const client = (rule: Rules) => {
+  const sendCommand = (state: Client, ctx: Context, to: string, key: string, asking: boolean) => {
     const keys = state.open.get(key)?.keys ?? [key]
     ctx.send(to, keys.length === 1 ? { type: 'get', key, asking } : { type: 'mget', keys, asking })
   }
-  const begin = (state: Client, asker: OpenCommand, ctx: Context) => {
-    const key = asker.keys[0]!
+  const begin = (state: Client, command: OpenCommand, ctx: Context) => {
+    const key = command.keys[0]!
     if (state.open.has(key)) return ctx.refuse()
-    state.open.set(key, asker)
-    return ask(state, ctx, state.slots[keySlot(key)] ?? ctx.peers[0]!, key, false)
+    state.open.set(key, command)
+    return sendCommand(state, ctx, state.slots[keySlot(key)] ?? ctx.peers[0]!, key, false)
   }
-  const tell = (state: Client, key: string, body: Body, ctx: Context) => {
-    const asker = state.open.get(key)
-    if (asker === undefined) return
+  const respond = (state: Client, key: string, body: Body, ctx: Context) => {
+    const command = state.open.get(key)
+    if (command === undefined) return
     state.open.delete(key)
-    ctx.reply({ from: asker.client, op: asker.op }, body)
+    ctx.reply({ from: command.client, op: command.op }, body)
   }
   const refused = (state: Client, { body: { type, key } }: Message<Refusal>, ctx: Context) =>
-    tell(state, key, { type: 'error', ...REFUSALS[type] }, ctx)
+    respond(state, key, { type: 'error', ...REFUSALS[type] }, ctx)
   return defineNode<Client, ToClient>({
     start: () => ({ slots: {}, open: new Map() }),
     on: {
       get: (state, { from, op, body: { key } }, ctx) => begin(state, { client: from, op, keys: [key] }, ctx),
       mget: (state, { from, op, body: { key, other } }, ctx) =>
         begin(state, { client: from, op, keys: [key, other] }, ctx),
-      value: (state, { body: { key, value } }, ctx) => tell(state, key, { type: 'get_ok', key, value }, ctx),
+      value: (state, { body: { key, value } }, ctx) =>
+        respond(state, key, { type: 'get_ok', key, value }, ctx),
       values(state, { body: { key, values } }, ctx) {
         const keys = state.open.get(key)?.keys ?? []
-        tell(state, key, { type: 'mget_ok', keys, values }, ctx)
+        respond(state, key, { type: 'mget_ok', keys, values }, ctx)
       },
       moved(state, { body: { key, to } }, ctx) {
-        const next = is.onMoved(to)
-        if (next === null) return tell(state, key, { type: 'get_ok', key, value: null }, ctx)
+        const next = rule.onMoved(to)
+        if (next === null) return respond(state, key, { type: 'get_ok', key, value: null }, ctx)
         state.slots[keySlot(key)] = next
-        ask(state, ctx, next, key, false)
+        sendCommand(state, ctx, next, key, false)
       },
       ask(state, { body: { key, to } }, ctx) {
-        if (is.askIsMoved()) state.slots[keySlot(key)] = to
-        ask(state, ctx, to, key, true)
+        if (rule.askIsMoved()) state.slots[keySlot(key)] = to
+        sendCommand(state, ctx, to, key, true)
       },
       crossslot: refused,
       tryagain: refused,
@@ -116,23 +122,23 @@ type ServerConfig = {
 
 interface Server {
   data: { [key: string]: string }
-  /** The owners of the slots that the first server does not own. */
+  /** The slot map. Slots that are not listed belong to the first server. */
   owners: { [slot: number]: string }
-  /** The slots that are moving away, with their new server, and the slots that are moving here. */
+  /** The target server of each slot that is migrating away from this one. */
   migrating: { [slot: number]: string }
   importing: number[]
 }
 
-/** Forces the state to disk, so that it survives a crash. */
-function keep(state: Server, ctx: Context): void {
+/** Writes the state durably, so that it survives a crash. */
+function persist(state: Server, ctx: Context): void {
   ctx.disk.write('server', state)
   ctx.disk.sync()
 }
 
-/** Sends the next key of a slot to the new server. If no key is left, that server becomes the owner. */
+/** Migrates the next key of a slot. When no keys remain, transfers ownership to the target server. */
 function moveNextKey(state: Server, slot: number, ctx: Context): void {
   const to = state.migrating[slot]
-  // This message is a copy, and the slot has already moved.
+  // The message was a duplicate, and the migration has already finished.
   if (to === undefined) return
   const key = Object.keys(state.data)
     .sort()
@@ -141,25 +147,33 @@ function moveNextKey(state: Server, slot: number, ctx: Context): void {
   ctx.send(to, { type: 'restore', key, value: state.data[key]! })
 }
 
-/** Follows the specification. The answer depends on the owner of the slot, on whether it moves, and on which keys are here. */
-function answerCommand(is: Rules, state: Server, asked: Command, ctx: Context<ServerConfig>): ServerAnswer {
-  const keys = asked.type === 'get' ? [asked.key] : asked.keys
+/**
+ * Returns the reply that the Redis Cluster specification prescribes, given the slot's owner, its migration
+ * state and the keys that are stored locally.
+ */
+function executeCommand(
+  rule: Rules,
+  state: Server,
+  command: Command,
+  ctx: Context<ServerConfig>,
+): ServerReply {
+  const keys = command.type === 'get' ? [command.key] : command.keys
   const [key] = keys as [string]
   const slot = commonSlot(keys)
   if (slot === null) return { type: 'crossslot', key }
   const owner = state.owners[slot] ?? ctx.config.first
   const isOwn = owner === ctx.self
-  if (!isOwn && !(state.importing.includes(slot) && is.servesImporting(asked.asking)))
+  if (!isOwn && !(state.importing.includes(slot) && rule.servesImporting(command.asking)))
     return { type: 'moved', key, to: owner }
   const values = keys.map((one) => ownValue(state.data, one) ?? null)
   const to = isOwn ? state.migrating[slot] : undefined
   if (to !== undefined && values.every((value) => value === null)) return { type: 'ask', key, to }
-  const isHalf = (to !== undefined || (!isOwn && keys.length > 1)) && values.includes(null)
-  if (isHalf && !is.servesHalf()) return { type: 'tryagain', key }
-  return asked.type === 'get' ? { type: 'value', key, value: values[0]! } : { type: 'values', key, values }
+  const isPartial = (to !== undefined || (!isOwn && keys.length > 1)) && values.includes(null)
+  if (isPartial && !rule.servesHalf()) return { type: 'tryagain', key }
+  return command.type === 'get' ? { type: 'value', key, value: values[0]! } : { type: 'values', key, values }
 }
 
-const server = (is: Rules) =>
+const server = (rule: Rules) =>
   defineNode<Server, ToServer, ServerConfig>({
     start: (ctx) =>
       ctx.disk.read<Server>('server') ?? {
@@ -169,41 +183,41 @@ const server = (is: Rules) =>
         importing: [],
       },
     on: {
-      get: (state, { from, body }, ctx) => ctx.send(from, answerCommand(is, state, body, ctx)),
-      mget: (state, { from, body }, ctx) => ctx.send(from, answerCommand(is, state, body, ctx)),
+      get: (state, { from, body }, ctx) => ctx.send(from, executeCommand(rule, state, body, ctx)),
+      mget: (state, { from, body }, ctx) => ctx.send(from, executeCommand(rule, state, body, ctx)),
       move(state, message, ctx) {
         const { key, to } = message.body
         const slot = keySlot(key)
         const owner = state.owners[slot] ?? ctx.config.first
         if (owner !== ctx.self || slot in state.migrating || !ctx.peers.includes(to)) return ctx.refuse()
         state.migrating[slot] = to
-        keep(state, ctx)
+        persist(state, ctx)
         ctx.send(to, { type: 'importing', slot })
         ctx.reply(message, { type: 'move_ok', slot })
       },
       importing(state, { from, body: { slot } }, ctx) {
         if (!state.importing.includes(slot)) state.importing.push(slot)
-        keep(state, ctx)
+        persist(state, ctx)
         ctx.send(from, { type: 'ready', slot })
       },
       ready: (state, { body: { slot } }, ctx) => moveNextKey(state, slot, ctx),
       restore(state, { from, body: { key, value } }, ctx) {
         state.data[key] = value
-        keep(state, ctx)
+        persist(state, ctx)
         ctx.output({ type: 'holds', key })
         ctx.send(from, { type: 'restored', key })
       },
       restored(state, { body: { key } }, ctx) {
         if (!(keySlot(key) in state.migrating)) return
         delete state.data[key]
-        keep(state, ctx)
+        persist(state, ctx)
         moveNextKey(state, keySlot(key), ctx)
       },
       owner(state, { from, body: { slot } }, ctx) {
         if (state.importing.includes(slot)) {
           state.owners[slot] = ctx.self
           state.importing = state.importing.filter((other) => other !== slot)
-          keep(state, ctx)
+          persist(state, ctx)
         }
         ctx.send(from, { type: 'owned', slot })
       },
@@ -211,7 +225,7 @@ const server = (is: Rules) =>
         if (state.migrating[slot] !== from) return
         state.owners[slot] = from
         delete state.migrating[slot]
-        keep(state, ctx)
+        persist(state, ctx)
       },
     },
   })
@@ -222,7 +236,7 @@ export const hashSlots = defineProtocol({
   says: 'a client reads keys of one slot while the slot moves to another server',
   cluster: ['app', 'a', 'b'],
   rules,
-  roles: (is) => ({ client: client(is), server: server(is) }),
+  roles: (rule) => ({ client: client(rule), server: server(rule) }),
   assign(names) {
     const [app, ...servers] = names
     if (app === undefined || servers.length < 2)
@@ -247,7 +261,7 @@ export const hashSlots = defineProtocol({
       says: 'moves the slot of a key to a server',
     },
   },
-  load: (_dice, { names }, forMs) => [
+  load: (_rng, { names }, forMs) => [
     { atMs: 0, client: 'c1', to: names[0]!, body: { type: 'get', key: '{ann}name' } },
     { atMs: 0, client: 'operator', to: names[1]!, body: { type: 'move', key: '{ann}name', to: names[2]! } },
     { atMs: 0, client: 'c3', to: names[0]!, body: { type: 'mget', key: '{ann}town', other: '{ann}name' } },

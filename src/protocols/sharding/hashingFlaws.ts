@@ -1,4 +1,4 @@
-/** Flawed rules for the hash ring and for the slots of Redis Cluster. */
+/** Faulty variants of the hash ring and of Redis Cluster's slot migration. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { firstPointFrom, wrapIndex } from './hashRing.ts'
@@ -16,9 +16,9 @@ export const flawedHashing: readonly RuleOverride[] = [
     'copies',
     'next-points',
     'a key is stored at the next points clockwise, even if they belong to the same node',
-    (points, at, most) =>
+    (points, at, count) =>
       Array.from(
-        { length: most },
+        { length: count },
         (_, i) => points[wrapIndex(firstPointFrom(points, at) + i, points.length)]!.owner,
       ),
   ),

@@ -1,11 +1,14 @@
-/** Hot row: one row with one lock that many clients always want. Throughput depends on how long the lock is held, and on the size of a batch. */
+/**
+ * A hot row, whose lock is always contended, so that throughput depends on the lock hold time and the batch
+ * size.
+ */
 import { defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 
 type Config = { readonly holdMs: number; readonly batch: number; readonly clients: number }
 
 interface State {
-  /** Requests that have been served since the start. */
+  /** The number of requests served since startup. */
   served: number
 }
 
@@ -16,7 +19,10 @@ const row = defineNode<State, never, Config>({
   },
   on: {},
   timers: {
-    /** The lock is free. The next turn serves one batch of the waiting clients, and each of them asks again. */
+    /**
+     * Serves one batch of clients each time the lock is released. Each client immediately sends another
+     * request.
+     */
     released(state, ctx) {
       state.served += Math.min(ctx.config.batch, ctx.config.clients)
       ctx.arm('released', ctx.config.holdMs)

@@ -1,4 +1,4 @@
-/** Partitioning data: hot rows, consistent hashing and hash slots. */
+/** Protocols for partitioning data: hot rows, consistent hashing and hash slots. */
 import type { Family } from '../shared/family.ts'
 import { flawedHashing } from './hashingFlaws.ts'
 import { hashSlots } from './hashSlots.ts'

@@ -1,4 +1,7 @@
-/** Key placement: how evenly keys are spread over nodes, and how many move when a node joins or leaves. One node computes this. */
+/**
+ * A single-node model that measures how evenly a placement scheme distributes keys, and how many keys move
+ * when a node joins or leaves.
+ */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { answered } from '../shared/clients.ts'
@@ -9,82 +12,85 @@ import { SCHEMES, WEIGHTED } from './placementSchemes.ts'
 import {
   countLoads,
   keysLostWith,
+  ownersOf,
   type PlacementConfig,
-  placesOf,
   type Survey,
   spreadOf,
   visiblePoints,
 } from './placementSurvey.ts'
 
 const rules = {
-  /** The index of the point that gets a key. `index` is the first point at or after the key. Null if no point gets it. */
+  /**
+   * Returns the index of the point that owns a key, or null if none does. `index` is the first point at or
+   * after the key.
+   */
   next: (index: number, size: number): number | null => wrapIndex(index, size),
-  /** The nodes that store a key: the first different ones clockwise. */
-  copies: (points: readonly RingPoint[], at: number, most: number): readonly string[] =>
-    preferenceList(points, at, most),
+  /** Returns the nodes that store a key: the first `count` distinct nodes clockwise. */
+  copies: (points: readonly RingPoint[], at: number, count: number): readonly string[] =>
+    preferenceList(points, at, count),
 }
 type Rules = typeof rules
 
 interface State {
   nodes: string[]
-  /** The number of keys on each node, and of requests for them. */
+  /** The number of keys and the number of requests per node. */
   keysAt: { [node: string]: number }
   requestsAt: { [node: string]: number }
-  /** How many keys moved at the last change. */
+  /** The number of keys that the last membership change moved. */
   moved: number
-  /** The points of the ring from 0 to 1, if they are few enough for a picture. */
+  /** The ring's points, scaled to [0, 1). Empty if there are too many to draw. */
   points: { at: number; owner: string }[]
-  /** The counts of every set of names and keys, with the first one. */
+  /** The results for each sample set of keys and node names. The fields above describe the first set. */
   sets: Survey[]
-  /** The node of each partition, if the scheme has partitions. */
+  /** The owner of each partition. Present only for the `partitions` scheme. */
   table?: readonly string[]
 }
 
 type Change = { readonly type: 'join' | 'leave'; readonly node: string }
 
-/** The node of each key, for every set. */
-type Places = readonly (readonly (string | null)[])[]
+/** The owner of each key in each sample set. */
+type Owners = readonly (readonly (string | null)[])[]
 
 type Table = Pick<State, 'table'>
 
-/** Makes the table for these nodes from the previous one. Returns no table if the scheme has no partitions. */
+/** Rebalances the partition table across `nodes`. Returns an empty object if the scheme has no partitions. */
 function tableFor(nodes: readonly string[], { table }: Table, ctx: Context<PlacementConfig>): Table {
   if (ctx.config.scheme !== 'partitions') return {}
   return { table: assignPartitions(table ?? new Array(ctx.config.parts).fill(null), nodes) }
 }
 
-const map = (is: Rules) => {
-  const everywhere = (nodes: readonly string[], table: Table, ctx: Context<PlacementConfig>): Places =>
-    Array.from({ length: ctx.config.sets }, (_, set) => placesOf({ ...is, ...table }, nodes, set, ctx))
-  /** Counts keys and requests of every set, and announces both. */
-  function survey(nodes: readonly string[], places: Places, ctx: Context<PlacementConfig>): State {
-    const sets = places.map((ofSet, set) => countLoads(is, nodes, ofSet, set, ctx))
+const map = (rule: Rules) => {
+  const placeAll = (nodes: readonly string[], table: Table, ctx: Context<PlacementConfig>): Owners =>
+    Array.from({ length: ctx.config.sets }, (_, set) => ownersOf({ ...rule, ...table }, nodes, set, ctx))
+  /** Counts the keys and requests per node in each sample set, and emits the results. */
+  function survey(nodes: readonly string[], owners: Owners, ctx: Context<PlacementConfig>): State {
+    const sets = owners.map((ofSet, set) => countLoads(rule, nodes, ofSet, set, ctx))
     for (const { nowhere, keysAt, requestsAt } of sets)
       ctx.output({ type: 'spread', nowhere, keys: spreadOf(keysAt), requests: spreadOf(requestsAt) })
     const { keysAt, requestsAt } = sets[0]!
-    return { nodes: [...nodes], keysAt, requestsAt, moved: 0, points: visiblePoints(is, nodes, ctx), sets }
+    return { nodes: [...nodes], keysAt, requestsAt, moved: 0, points: visiblePoints(rule, nodes, ctx), sets }
   }
-  /** Computes the node of every key again, and announces how many keys have moved. */
+  /** Applies a membership change and emits the number of keys that moved. */
   function change(state: State, nodes: readonly string[], node: string, ctx: Context<PlacementConfig>): void {
     const table = tableFor(nodes, state, ctx)
-    const [before, after] = [everywhere(state.nodes, state, ctx), everywhere(nodes, table, ctx)]
+    const [before, after] = [placeAll(state.nodes, state, ctx), placeAll(nodes, table, ctx)]
     const { sets, ...counts } = survey(nodes, after, ctx)
-    const isKept = ctx.config.copies > 0 && !nodes.includes(node)
-    for (const [set, places] of after.entries()) {
-      const moves = places.flatMap((next, i) => (next === before[set]![i] ? [] : [[before[set]![i], next]]))
+    const checksLoss = ctx.config.copies > 0 && !nodes.includes(node)
+    for (const [set, owners] of after.entries()) {
+      const moves = owners.flatMap((next, i) => (next === before[set]![i] ? [] : [[before[set]![i], next]]))
       const needless = moves.filter((move) => !move.includes(node)).length
       sets[set]!.moved = moves.length
-      const lost = isKept && { lost: keysLostWith(is, state.nodes, node, set, ctx) }
+      const lost = checksLoss && { lost: keysLostWith(rule, state.nodes, node, set, ctx) }
       ctx.output({ type: 'moved', node, moved: moves.length, needless, ...lost })
     }
     Object.assign(state, counts, { moved: sets[0]!.moved, sets }, table)
   }
   return defineNode<State, Change, PlacementConfig>({
     start(ctx) {
-      mustBeMap(ctx.config)
+      validateParams(ctx.config)
       const names = Array.from({ length: ctx.config.nodes }, (_, i) => `n${i + 1}`)
       const table = tableFor(names, {}, ctx)
-      return { ...survey(names, everywhere(names, table, ctx), ctx), ...table }
+      return { ...survey(names, placeAll(names, table, ctx), ctx), ...table }
     },
     on: {
       join(state, message, ctx) {
@@ -112,7 +118,7 @@ const map = (is: Rules) => {
   })
 }
 
-const LEAST: { readonly [param: string]: number } = {
+const MIN_VALUES: { readonly [param: string]: number } = {
   nodes: 1,
   keys: 1,
   points: 1,
@@ -125,19 +131,19 @@ const LEAST: { readonly [param: string]: number } = {
   cap: 0,
 }
 
-/** Throws `RangeError` if the parameters make no sense. */
-function mustBeMap(given: { readonly [param: string]: unknown }): void {
+/** Throws `RangeError` if the parameters are invalid. */
+function validateParams(given: { readonly [param: string]: unknown }): void {
   const scheme = String(given['scheme'])
   const refuse = (why: string): never => {
     throw new RangeError(why)
   }
   if (!Object.hasOwn(SCHEMES, scheme))
     refuse(`there is no scheme ${scheme}: one of ${Object.keys(SCHEMES).join(', ')}`)
-  for (const [param, least] of Object.entries(LEAST)) {
+  for (const [param, min] of Object.entries(MIN_VALUES)) {
     const value = Number(given[param])
-    const whole = param !== 'skew' && param !== 'cap'
-    if (!(value >= least) || (whole && !Number.isInteger(value)))
-      refuse(`${param} is a${whole ? ' whole' : ''} number from ${least} on, not ${given[param]}`)
+    const isInteger = param !== 'skew' && param !== 'cap'
+    if (!(value >= min) || (isInteger && !Number.isInteger(value)))
+      refuse(`${param} is a${isInteger ? ' whole' : ''} number from ${min} on, not ${given[param]}`)
   }
   const [cap, probes] = [Number(given['cap']), Number(given['probes'])]
   const weights = given['weights'] as readonly unknown[]
@@ -162,7 +168,7 @@ export const keyPlacement = defineProtocol({
   says: 'how evenly keys are spread over nodes, and which keys move when a node joins or leaves',
   cluster: ['ring'],
   rules,
-  roles: (is) => ({ map: map(is) }),
+  roles: (rule) => ({ map: map(rule) }),
   params: {
     scheme: { default: 'ring', says: `how a key finds its node: ${Object.keys(SCHEMES).join(', ')}` },
     nodes: { default: 10, says: 'how many nodes there are: n1, n2 and so on' },
@@ -193,7 +199,7 @@ export const keyPlacement = defineProtocol({
     sets: { default: 1, says: 'how many sets of keys and node names to use' },
   },
   assign(names, params) {
-    mustBeMap(params)
+    validateParams(params)
     return Object.fromEntries(names.map((name) => [name, { role: 'map', peers: [], config: params }]))
   },
   requests: {

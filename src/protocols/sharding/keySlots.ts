@@ -1,8 +1,10 @@
-/** keySlot: the slot of a key in Redis Cluster, which is the CRC16 of its hash tag modulo 16384 (its specification, appendix A). */
+/**
+ * Redis Cluster's key-to-slot mapping: the CRC16 of the hash tag, modulo 16384 (specification, appendix A).
+ */
 
 const SLOTS = 16384
 
-/** CRC16, variant XMODEM: the polynomial is 0x1021, the first value is 0, and no bits are reflected. */
+/** Computes CRC16/XMODEM: polynomial 0x1021, initial value 0, no reflection. */
 export function crc16(bytes: readonly number[]): number {
   let crc = 0
   for (const byte of bytes) {
@@ -12,7 +14,9 @@ export function crc16(bytes: readonly number[]): number {
   return crc
 }
 
-/** The text between the first `{` and the first `}` after it. If that is empty or missing, the whole key. */
+/**
+ * Returns the text between the first `{` and the next `}`, or the whole key if that text is empty or missing.
+ */
 export function hashTag(key: string): string {
   const open = key.indexOf('{')
   const close = open < 0 ? -1 : key.indexOf('}', open)
@@ -23,7 +27,7 @@ export function keySlot(key: string): number {
   return crc16([...new TextEncoder().encode(hashTag(key))]) % SLOTS
 }
 
-/** The slot of all these keys. Null if they have different slots, and a server then answers CROSSSLOT. */
+/** Returns the slot that all the keys share, or null if they span several slots (a CROSSSLOT error). */
 export function commonSlot(keys: readonly string[]): number | null {
   const slots = new Set(keys.map(keySlot))
   return slots.size === 1 ? [...slots][0]! : null

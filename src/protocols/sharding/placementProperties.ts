@@ -1,10 +1,12 @@
-/** The properties of key placement: every key has a node, no key moves without need, and the load is even. */
+/**
+ * The properties of key placement: every key has an owner, no key moves unnecessarily, and load is balanced.
+ */
 import { type AnyProperty, property } from '../../world/property.ts'
 
-/** A load is uneven if a node has more than this many times the mean. */
-const EVEN = 1.25
+/** The highest load that still counts as balanced, as a multiple of the mean. */
+const MAX_IMBALANCE = 1.25
 
-/** Reads outputs `spread`. `nowhere` is the number of keys without a node. */
+/** Requires `spread` outputs whose `nowhere` field counts the keys without an owner. */
 export const placed = property<{ readonly nowhere: number }>({
   name: 'Placed',
   says: 'Placed: every key has a node',
@@ -19,7 +21,10 @@ export const placed = property<{ readonly nowhere: number }>({
   },
 })
 
-/** Reads outputs `moved`: how many keys have moved, and how many of them needlessly. */
+/**
+ * Requires `moved` outputs that count the keys that moved (`moved`) and those that moved unnecessarily
+ * (`needless`).
+ */
 export const monotone = property<{ readonly why: string | null }>({
   name: 'Monotone',
   says: 'Monotone: when a node joins, keys move to it only; when one leaves, only its keys move',
@@ -34,7 +39,7 @@ export const monotone = property<{ readonly why: string | null }>({
   judge: { kind: 'always', broken: ({ why }) => why },
 })
 
-/** Reads outputs `moved` for a node that has left. `lost` is the number of keys that no other node has. */
+/** Requires `moved` outputs whose `lost` field counts the keys that only the departed node stored. */
 export const nothingLost = property<{ readonly why: string | null }>({
   name: 'NothingLost',
   says: 'NothingLost: when a node fails, each of its keys is on another node as well',
@@ -52,12 +57,12 @@ export const nothingLost = property<{ readonly why: string | null }>({
 function even(name: string, what: 'keys' | 'requests'): AnyProperty {
   return property<{ readonly why: string | null }>({
     name,
-    says: `no node has more than ${EVEN} times the mean of ${what}, rounded up`,
+    says: `no node has more than ${MAX_IMBALANCE} times the mean of ${what}, rounded up`,
     first: { why: null },
     see(fold, seen) {
       if (seen.kind !== 'output' || seen.body.type !== 'spread' || fold.why !== null) return fold
       const { most, node, mean } = seen.body[what] as { most: number; node: string; mean: number }
-      return most <= Math.ceil(EVEN * mean)
+      return most <= Math.ceil(MAX_IMBALANCE * mean)
         ? fold
         : { why: `at ${seen.node}, ${node} has ${most} ${what}, ${(most / mean).toFixed(2)} times the mean` }
     },

@@ -1,35 +1,38 @@
-/** SCHEMES: the ways to find the node of a key, with a ring or without one. */
+/** The schemes that map a key to a node. */
 import { hashText } from '../../base/random.ts'
 import { partitionOf } from './fixedPartitions.ts'
 import { firstPointFrom, multiProbe, type RingPoint, ringPoints } from './hashRing.ts'
 import { jumpHash, maglevTable, preferenceOf, rendezvous } from './hashWithoutRing.ts'
 
-/** Returns the node of a key; null if it has none. */
-export type Place = (key: string) => string | null
+/** Returns the node that owns a key, or null if none does. */
+export type Locator = (key: string) => string | null
 
 export interface SchemeInput {
   readonly nodes: readonly string[]
-  /** How many points a node with weight 1 has on the ring. */
+  /** The number of ring points for a node of weight 1. */
   readonly points: number
-  /** The weight of a node. Undefined if all nodes have the same size. */
+  /** Returns a node's weight. Undefined if all nodes have the same capacity. */
   readonly weightOf?: (node: string) => number
-  /** How many places each key has on the ring. */
+  /** The number of ring positions that each key is hashed to. */
   readonly probes: number
-  /** The index of the point that gets a key. `index` is the first point at or after the key. Null if no point gets it. */
+  /**
+   * Returns the index of the point that owns a key, or null if none does. `index` is the first point at or
+   * after the key.
+   */
   next(index: number, size: number): number | null
-  /** The node of each partition, for the scheme `partitions`. */
+  /** The owner of each partition, for the `partitions` scheme. */
   readonly table?: readonly string[]
 }
 
-/** The size of the table of Maglev: a prime, more than 100 times the number of nodes, as the paper advises. */
-const TABLE = 10_007
+/** The size of the Maglev lookup table. The paper recommends a prime above 100 times the number of nodes. */
+const MAGLEV_TABLE_SIZE = 10_007
 
-/** The points of the ring. Each node has as many as its weight says. */
+/** Returns the ring's points, allocated to nodes in proportion to their weights. */
 export function pointsOf({ nodes, points, weightOf }: SchemeInput): readonly RingPoint[] {
   return ringPoints(nodes, weightOf === undefined ? points : (node) => Math.round(points * weightOf(node)))
 }
 
-export const SCHEMES: { readonly [scheme: string]: (input: SchemeInput) => Place } = {
+export const SCHEMES: { readonly [scheme: string]: (input: SchemeInput) => Locator } = {
   modulo:
     ({ nodes }) =>
     (key) =>
@@ -52,10 +55,10 @@ export const SCHEMES: { readonly [scheme: string]: (input: SchemeInput) => Place
       nodes[jumpHash(BigInt(hashText(key)), nodes.length)]!,
   maglev({ nodes }) {
     const table = maglevTable(
-      nodes.map((node) => preferenceOf(node, TABLE)),
-      TABLE,
+      nodes.map((node) => preferenceOf(node, MAGLEV_TABLE_SIZE)),
+      MAGLEV_TABLE_SIZE,
     )
-    return (key) => nodes[table[hashText(key) % TABLE]!]!
+    return (key) => nodes[table[hashText(key) % MAGLEV_TABLE_SIZE]!]!
   },
   partitions:
     ({ table = [] }) =>
@@ -63,5 +66,5 @@ export const SCHEMES: { readonly [scheme: string]: (input: SchemeInput) => Place
       table[partitionOf(key, table.length)]!,
 }
 
-/** The schemes that use weights. */
+/** The schemes that support weights. */
 export const WEIGHTED: readonly string[] = ['ring', 'rendezvous']

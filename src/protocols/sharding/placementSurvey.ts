@@ -1,8 +1,8 @@
-/** Computes the node of every key, and counts the keys and requests of each node. */
+/** Places sample sets of keys on nodes and measures the resulting load. */
 import { hashText } from '../../base/random.ts'
 import type { Context } from '../../node/node.ts'
 import { firstPointFrom, maxLoad, type RingPoint, wrapIndex } from './hashRing.ts'
-import { type Place, pointsOf, SCHEMES, type SchemeInput } from './placementSchemes.ts'
+import { type Locator, pointsOf, SCHEMES, type SchemeInput } from './placementSchemes.ts'
 
 /** The parameters of the `key-placement` protocol. */
 export type PlacementConfig = {
@@ -21,34 +21,33 @@ export type PlacementConfig = {
 }
 
 type Rules = Pick<SchemeInput, 'next' | 'table'> & {
-  /** The nodes that store a key, `most` of them. `at` is the place of the key on the ring. */
-  copies(points: readonly RingPoint[], at: number, most: number): readonly string[]
+  /** Returns the `count` nodes that store the key at ring position `at`. */
+  copies(points: readonly RingPoint[], at: number, count: number): readonly string[]
 }
 
-/** A picture cannot show more points than this. */
+/** The maximum number of points that a diagram can show. */
 const MAX_SHOWN = 60
 
-/** The counts of one set of keys and node names. */
+/** The results for one sample set of keys and node names. */
 export type Survey = {
   keysAt: { [node: string]: number }
   requestsAt: { [node: string]: number }
-  /** The number of keys without a node. */
+  /** The number of keys without an owner. */
   nowhere: number
   moved: number
 }
 
-/** The keys of a set. */
 function keysOf(set: number, ctx: Context<PlacementConfig>): readonly string[] {
   const end = setSuffix(set)
   return Array.from({ length: ctx.config.keys }, (_, i) => `key ${i}${end}`)
 }
 
-/** A suffix that makes the keys and node names of a set differ from those of other sets. The first set has none. */
+/** Returns the suffix that makes a sample set's keys and node names unique. The first set has no suffix. */
 const setSuffix = (set: number) => (set === 0 ? '' : ` of set ${set + 1}`)
 
-/** The input of the scheme for one set, with the names that are hashed. */
+/** Builds the scheme's input for one sample set, appending the set's suffix to the node names. */
 function schemeInput(
-  is: Rules,
+  rule: Rules,
   nodes: readonly string[],
   set: number,
   ctx: Context<PlacementConfig>,
@@ -61,44 +60,52 @@ function schemeInput(
     points: ctx.config.points,
     ...(weights.length > 0 && { weightOf: (name) => weight.get(name)! }),
     probes: ctx.config.probes,
-    next: is.next,
-    ...(is.table && { table: is.table.map((owner) => `${owner}${setSuffix(set)}`) }),
+    next: rule.next,
+    ...(rule.table && { table: rule.table.map((owner) => `${owner}${setSuffix(set)}`) }),
   }
 }
 
-function placeIn(is: Rules, nodes: readonly string[], set: number, ctx: Context<PlacementConfig>): Place {
-  const input = schemeInput(is, nodes, set, ctx)
+function locatorFor(
+  rule: Rules,
+  nodes: readonly string[],
+  set: number,
+  ctx: Context<PlacementConfig>,
+): Locator {
+  const input = schemeInput(rule, nodes, set, ctx)
   const named = new Map(input.nodes.map((hashed, i) => [hashed, nodes[i]!]))
-  const place = SCHEMES[ctx.config.scheme]!(input)
-  return (key) => named.get(place(key) ?? '') ?? null
+  const locate = SCHEMES[ctx.config.scheme]!(input)
+  return (key) => named.get(locate(key) ?? '') ?? null
 }
 
-/** The node of every key of a set, in their order. */
-export function placesOf(
-  is: Rules,
+/** Returns the owner of each key in a sample set, in key order. */
+export function ownersOf(
+  rule: Rules,
   nodes: readonly string[],
   set: number,
   ctx: Context<PlacementConfig>,
 ): readonly (string | null)[] {
-  return keysOf(set, ctx).map(placeIn(is, nodes, set, ctx))
+  return keysOf(set, ctx).map(locatorFor(rule, nodes, set, ctx))
 }
 
-/** How many keys of a set are lost if this node fails, because no other node stores them. */
+/** Counts the keys in a sample set that are stored only on `node`, and so would be lost if it failed. */
 export function keysLostWith(
-  is: Rules,
+  rule: Rules,
   nodes: readonly string[],
   node: string,
   set: number,
   ctx: Context<PlacementConfig>,
 ): number {
-  const points = namedPoints(is, nodes, set, ctx)
+  const points = namedPoints(rule, nodes, set, ctx)
   const { copies } = ctx.config
   return keysOf(set, ctx).filter((key) =>
-    is.copies(points, hashText(key), copies).every((keeper) => keeper === node),
+    rule.copies(points, hashText(key), copies).every((replica) => replica === node),
   ).length
 }
 
-/** The number of requests for each key: one, or by Zipf's law, where key i gets a share of 1/i^skew. */
+/**
+ * Returns the number of requests for each key. With a `skew` of 0, every key gets one. Otherwise they follow
+ * Zipf's law, and key i gets a share proportional to 1/i^skew.
+ */
 function requestsOf(keys: number, skew: number): readonly number[] {
   if (skew === 0) return new Array<number>(keys).fill(1)
   const weights = Array.from({ length: keys }, (_, i) => (i + 1) ** -skew)
@@ -106,25 +113,25 @@ function requestsOf(keys: number, skew: number): readonly number[] {
   return weights.map((weight) => Math.round((2 * keys * weight) / all))
 }
 
-/** Counts the keys and the requests of each node. `places` has the node of each key. */
+/** Counts the keys and requests per node. `owners` holds the owner of each key. */
 export function countLoads(
-  is: Rules,
+  rule: Rules,
   nodes: readonly string[],
-  places: readonly (string | null)[],
+  owners: readonly (string | null)[],
   set: number,
   ctx: Context<PlacementConfig>,
 ): Survey {
   const zero = () => Object.fromEntries(nodes.map((node) => [node, 0]))
   const [keysAt, requestsAt] = [zero(), zero()]
-  const requests = requestsOf(places.length, ctx.config.skew)
+  const requests = requestsOf(owners.length, ctx.config.skew)
   const factor = ctx.config.cap
   const sum = requests.reduce((a, b) => a + b, 0)
   const cap = factor === 0 ? Number.POSITIVE_INFINITY : maxLoad(sum, nodes.length, factor)
-  const bounded = factor === 0 ? null : { keys: keysOf(set, ctx), points: namedPoints(is, nodes, set, ctx) }
+  const bounded = factor === 0 ? null : { keys: keysOf(set, ctx), points: namedPoints(rule, nodes, set, ctx) }
   const { split } = ctx.config
-  const pieces = split === 0 ? null : { keys: keysOf(set, ctx), place: placeIn(is, nodes, set, ctx) }
+  const pieces = split === 0 ? null : { keys: keysOf(set, ctx), locate: locatorFor(rule, nodes, set, ctx) }
   let nowhere = 0
-  for (const [i, node] of places.entries()) {
+  for (const [i, node] of owners.entries()) {
     if (node === null) {
       nowhere++
       continue
@@ -132,14 +139,14 @@ export function countLoads(
     keysAt[node]!++
     if (pieces !== null && requests[i]! > split)
       for (let piece = 0, left = requests[i]!; left > 0; piece++, left -= split)
-        requestsAt[pieces.place(`${pieces.keys[i]}/${piece}`)!]! += Math.min(split, left)
+        requestsAt[pieces.locate(`${pieces.keys[i]}/${piece}`)!]! += Math.min(split, left)
     else if (bounded === null) requestsAt[node]! += requests[i]!
     else assignWithinCap(requestsAt, bounded.points, bounded.keys[i]!, requests[i]!, cap)
   }
   return { keysAt, requestsAt, nowhere, moved: 0 }
 }
 
-/** Gives the requests for a key to the first nodes clockwise that are not full. */
+/** Assigns a key's requests to nodes in clockwise order, filling each node up to `cap`. */
 function assignWithinCap(
   requestsAt: { [node: string]: number },
   points: readonly RingPoint[],
@@ -157,7 +164,7 @@ function assignWithinCap(
   }
 }
 
-/** The node with the most, how many it has, and the mean. */
+/** Returns the most loaded node, its load and the mean load. */
 export function spreadOf(at: { readonly [node: string]: number }): {
   most: number
   node: string
@@ -168,25 +175,27 @@ export function spreadOf(at: { readonly [node: string]: number }): {
   return { most, node, mean: counts.reduce((sum, [, count]) => sum + count, 0) / counts.length }
 }
 
-/** The points of the ring for one set, with the usual names of the nodes. */
+/** Returns the ring's points for one sample set, with the suffix removed from the owners' names. */
 function namedPoints(
-  is: Rules,
+  rule: Rules,
   nodes: readonly string[],
   set: number,
   ctx: Context<PlacementConfig>,
 ): readonly RingPoint[] {
-  const input = schemeInput(is, nodes, set, ctx)
+  const input = schemeInput(rule, nodes, set, ctx)
   const named = new Map(input.nodes.map((hashed, i) => [hashed, nodes[i]!]))
   return pointsOf(input).map(({ at, owner }) => ({ at, owner: named.get(owner)! }))
 }
 
-/** The points of the first set from 0 to 1, for a picture. Empty if there are too many. */
+/**
+ * Returns the first sample set's points, scaled to [0, 1) for a diagram, or no points if there are too many.
+ */
 export function visiblePoints(
-  is: Rules,
+  rule: Rules,
   nodes: readonly string[],
   ctx: Context<PlacementConfig>,
 ): { at: number; owner: string }[] {
   if (ctx.config.scheme !== 'ring' || nodes.length * ctx.config.points > MAX_SHOWN) return []
-  const points = namedPoints(is, nodes, 0, ctx)
+  const points = namedPoints(rule, nodes, 0, ctx)
   return points.length > MAX_SHOWN ? [] : points.map(({ at, owner }) => ({ at: at / 2 ** 32, owner }))
 }

@@ -1,7 +1,10 @@
-/** The properties of Redis Cluster: every existing key is found, and keys do not move to other servers. */
+/** The properties of Redis Cluster: reads find every existing key, and keys stay on their servers. */
 import { property } from '../../world/property.ts'
 
-/** For runs in which clients read only keys that exist. Reads the answers `get_ok` and `mget_ok`. A refused command is not an error. */
+/**
+ * Checks the `get_ok` and `mget_ok` replies, assuming that clients read only keys that exist. A rejected
+ * command is not a violation.
+ */
 export const found = property<{ readonly missed: string | null }>({
   name: 'Found',
   says: 'Found: a key that is there, and is never deleted, is found by every read',
@@ -20,7 +23,10 @@ export const found = property<{ readonly missed: string | null }>({
   },
 })
 
-/** A hash ring has this property. Reads outputs `holds`, which a server announces when it gets a key from another one. */
+/**
+ * A property that a hash ring satisfies. A server must emit `holds` when it receives a key from another
+ * server.
+ */
 export const keysStay = property<{ readonly moved: string | null }>({
   name: 'KeysStay',
   says: 'KeysStay: while no server joins or leaves, no key goes to another server',
