@@ -1,37 +1,37 @@
-/** Child: runs an external program in its own process group, and exchanges lines with it. */
+/** Runs an external program in its own process group and exchanges lines of text with it. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import process from 'node:process'
 import { StringDecoder } from 'node:string_decoder'
 import { killLeftoverProcesses } from './leftoverProcesses.ts'
 import { Lines } from './lines.ts'
 
-/** Callbacks of a child process. */
+/** Callbacks for the events of a child process. */
 export interface Listener {
   line(text: string): void
-  /** The program broke the protocol of lines. Says how, in one sentence. */
-  odd(problem: string): void
-  /** The program and everything that it started have ended. */
-  ended(how: Ended): void
+  /** Called with a one-sentence description when the program violates the line protocol. */
+  violation(problem: string): void
+  /** Called once the program and all its descendants have exited. */
+  ended(status: ExitStatus): void
 }
 
-export interface Ended {
+export interface ExitStatus {
   readonly code: number | null
   readonly signal: string | null
-  /** The last output without the end of a line, or an empty text. */
-  readonly open: string
+  /** Any trailing output that was not terminated by a newline. */
+  readonly partialLine: string
 }
 
-/** How much input may wait for a program that does not read. */
-const MAX_WAITING = 8_000_000
-/** How much of the end of its standard error is kept. */
-const KEPT_STDERR = 100_000
+/** The maximum amount of input to buffer for a program that is not reading. */
+const MAX_BUFFERED_INPUT = 8_000_000
+/** The number of trailing characters of stderr to retain. */
+const MAX_STDERR_CHARS = 100_000
 
-/** How long its pipes may stay open after it has ended, and how long it may run after it has closed its standard output. */
-const AFTER_EXIT_MS = 1000
-/** Within this time the event loop has seen what had happened before. */
-const NEWS_MS = 50
+/** The grace period between a program exiting and its pipes closing, in either order. */
+const EXIT_GRACE_MS = 1000
+/** The time allowed for the event loop to deliver an exit event that is already pending. */
+const EVENT_DELAY_MS = 50
 
-/** All running process groups. None of them outlives this process. */
+/** All running children. They are killed when this process exits. */
 const alive = new Set<Child>()
 process.on('exit', () => {
   killLeftoverProcesses([...alive].map(({ mark }) => mark))
@@ -40,43 +40,45 @@ process.on('exit', () => {
 
 export class Child {
   stderr = ''
-  /** Settles when it has ended. */
-  readonly gone: Promise<void>
-  /** The waiting input of each sender, in characters. */
-  private readonly waiting = new Map<string, number>()
-  private leave: () => void = () => {}
+  /** Resolves when the process has exited. */
+  readonly exited: Promise<void>
+  /** The amount of buffered input per sender, in characters. */
+  private readonly buffered = new Map<string, number>()
+  private resolveExited: () => void = () => {}
   private readonly process: ChildProcess
   private readonly lines: Lines
-  private isOver = false
-  /** A stopped process cannot read, so its waiting input is not an error. */
+  private hasExited = false
+  /** Whether the process is suspended, in which case unread input is not an error. */
   private isStopped = false
-  private silentSince: NodeJS.Timeout | undefined
+  private stdoutClosedTimer: NodeJS.Timeout | undefined
 
-  /** Runs a command of the shell. `mark` is a variable of its environment, NAME=VALUE, which only its processes have. */
+  /**
+   * Runs a shell command. `mark` is a unique `NAME=VALUE` environment entry that identifies its processes.
+   */
   constructor(
     command: string,
     readonly mark: string,
     private readonly listener: Listener,
   ) {
     const [name, ...value] = mark.split('=')
-    this.process = spawn('/bin/sh', ['-c', inPlaceOfTheShell(command)], {
+    this.process = spawn('/bin/sh', ['-c', withExec(command)], {
       detached: true,
       stdio: ['pipe', 'pipe', 'pipe'],
       env: { ...process.env, [name!]: value.join('=') },
     })
     alive.add(this)
-    this.gone = new Promise((resolve) => {
-      this.leave = resolve
+    this.exited = new Promise((resolve) => {
+      this.resolveExited = resolve
     })
     this.lines = new Lines(listener)
     const { stdin, stdout, stderr } = this.process
     stdin!.on('error', () => {})
-    stdout!.on('data', (chunk: Buffer) => this.lines.take(chunk))
-    stdout!.on('end', () => this.closedOutput())
+    stdout!.on('data', (chunk: Buffer) => this.lines.write(chunk))
+    stdout!.on('end', () => this.onStdoutClosed())
     stdout!.on('error', () => {})
     const errors = new StringDecoder('utf8')
     stderr!.on('data', (chunk: Buffer) => {
-      this.stderr = (this.stderr + errors.write(chunk)).slice(-KEPT_STDERR)
+      this.stderr = (this.stderr + errors.write(chunk)).slice(-MAX_STDERR_CHARS)
     })
     stderr!.on('error', () => {})
     this.process.on('error', (error) => {
@@ -84,47 +86,48 @@ export class Child {
       this.end(null, null)
     })
     this.process.on('close', (code, signal) => this.end(code, signal))
-    // Processes that it started must not hold its pipes open. Those that left the group are not waited for.
+    // Kill any descendants so that they don't hold the pipes open, but don't wait forever for those that left
+    // the group.
     this.process.on('exit', (code, signal) => {
-      clearTimeout(this.silentSince)
+      clearTimeout(this.stdoutClosedTimer)
       this.kill()
-      setTimeout(() => this.end(code, signal), AFTER_EXIT_MS).unref()
+      setTimeout(() => this.end(code, signal), EXIT_GRACE_MS).unref()
     })
   }
 
-  /** True once it has printed something. */
+  /** Whether the program has written anything to stdout. */
   get hasPrinted(): boolean {
-    return this.lines.hasBegun
+    return this.lines.hasOutput
   }
 
-  /** The line that it has begun to print. */
-  get open(): string {
-    return this.lines.open
+  /** The incomplete last line of output. */
+  get partialLine(): string {
+    return this.lines.partialLine
   }
 
-  /** Writes a line from `from` to it. */
+  /** Writes a line to the program's stdin. `from` names the sender in error messages. */
   send(line: string, from: string): void {
     const stdin = this.process.stdin!
-    if (this.isOver || !stdin.writable) return
-    if (stdin.writableLength > MAX_WAITING) {
-      if (!this.isStopped) this.listener.odd(this.unread())
+    if (this.hasExited || !stdin.writable) return
+    if (stdin.writableLength > MAX_BUFFERED_INPUT) {
+      if (!this.isStopped) this.listener.violation(this.unread())
       return
     }
-    if (stdin.writableLength === 0) this.waiting.clear()
-    this.waiting.set(from, (this.waiting.get(from) ?? 0) + line.length)
+    if (stdin.writableLength === 0) this.buffered.clear()
+    this.buffered.set(from, (this.buffered.get(from) ?? 0) + line.length)
     stdin.write(line)
   }
 
   private unread(): string {
-    const [[from, most]] = [...this.waiting].sort(([, a], [, b]) => b - a) as [[string, number]]
-    const all = [...this.waiting.values()].reduce((sum, one) => sum + one, 0)
-    const whose = most > all / 2 ? `, most of them from ${from}` : ''
-    return `does not read its standard input as fast as others write: ${MAX_WAITING / 1_000_000} MB wait for it${whose}`
+    const [[from, largest]] = [...this.buffered].sort(([, a], [, b]) => b - a) as [[string, number]]
+    const all = [...this.buffered.values()].reduce((sum, one) => sum + one, 0)
+    const whose = largest > all / 2 ? `, most of them from ${from}` : ''
+    return `does not read its standard input as fast as others write: ${MAX_BUFFERED_INPUT / 1_000_000} MB wait for it${whose}`
   }
 
-  /** Turns reading of its output on or off. Unread output waits in its pipe. */
-  take(isTaken: boolean): void {
-    if (isTaken) this.process.stdout!.resume()
+  /** Pauses or resumes reading the program's stdout. Unread output stays in the pipe. */
+  setReading(isReading: boolean): void {
+    if (isReading) this.process.stdout!.resume()
     else this.process.stdout!.pause()
   }
 
@@ -133,12 +136,12 @@ export class Child {
     this.signal('SIGSTOP')
   }
 
-  goOn(): void {
+  resume(): void {
     this.isStopped = false
     this.signal('SIGCONT')
   }
 
-  /** Kills it and everything that it started. */
+  /** Kills the program and all its descendants. */
   kill(): void {
     killLeftoverProcesses([this.mark])
     this.signal('SIGKILL')
@@ -150,48 +153,51 @@ export class Child {
     try {
       process.kill(-pid, name)
     } catch {
-      // It has already ended.
+      // The process has already exited.
     }
   }
 
-  /** Whoever ends closes it as well. */
-  private closedOutput(): void {
+  /**
+   * Reports a program that closes stdout but keeps running. Exiting also closes stdout, hence the grace
+   * period.
+   */
+  private onStdoutClosed(): void {
     const { exitCode, signalCode } = this.process
     if (exitCode !== null || signalCode !== null) return
-    this.silentSince = setTimeout(() => {
-      // On a busy machine the news of its end may wait behind this timer.
-      this.silentSince = setTimeout(
-        () => this.listener.odd('closed its standard output and went on'),
-        NEWS_MS,
+    this.stdoutClosedTimer = setTimeout(() => {
+      // On a busy machine, the exit event may be queued behind this timer.
+      this.stdoutClosedTimer = setTimeout(
+        () => this.listener.violation('closed its standard output and went on'),
+        EVENT_DELAY_MS,
       )
-    }, AFTER_EXIT_MS)
+    }, EXIT_GRACE_MS)
   }
 
   private end(code: number | null, signal: string | null): void {
-    if (this.isOver) return
-    this.isOver = true
-    clearTimeout(this.silentSince)
-    // Its remaining processes end with it.
+    if (this.hasExited) return
+    this.hasExited = true
+    clearTimeout(this.stdoutClosedTimer)
+    // Kill any remaining descendants.
     this.kill()
     alive.delete(this)
     for (const pipe of [this.process.stdout!, this.process.stderr!]) pipe.destroy()
-    this.listener.ended({ code, signal, open: this.lines.open })
-    this.leave()
+    this.listener.ended({ code, signal, partialLine: this.lines.partialLine })
+    this.resolveExited()
   }
 }
 
 /**
- * Where the command is one program and its arguments, that program takes the place of the shell: then how it ends and
- * what it closes is seen, and not how the shell does.
+ * Prefixes a simple command with `exec`, so that the program replaces the shell. This lets the caller observe
+ * the program's own exit status and closed pipes rather than the shell's.
  */
-export function inPlaceOfTheShell(command: string): string {
+export function withExec(command: string): string {
   const [first = ''] = command.trim().split(/\s/)
-  const isOne = !/[;&|(){}\n]/.test(command) && !first.includes('=') && !OF_THE_SHELL.includes(first)
-  return isOne ? `exec ${command}` : command
+  const isSimple = !/[;&|(){}\n]/.test(command) && !first.includes('=') && !SHELL_BUILTINS.includes(first)
+  return isSimple ? `exec ${command}` : command
 }
 
-/** First words that are shell syntax and no program. */
-const OF_THE_SHELL =
+/** Shell keywords and built-ins, which cannot be passed to `exec`. */
+const SHELL_BUILTINS =
   '! . : [ alias bg break case cd command continue eval exec exit export false fg for if jobs read readonly return set shift source test time times trap true type ulimit umask unalias unset until wait while'.split(
     ' ',
   )

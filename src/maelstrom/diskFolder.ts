@@ -1,4 +1,4 @@
-/** DiskFolder: the disk of a node as a file. Each sync writes one line, which is on the medium before `sync` returns. */
+/** Stores a node's disk in a file. Each sync appends one line and fsyncs it before returning. */
 import {
   closeSync,
   existsSync,
@@ -16,26 +16,26 @@ import { imageAfter } from '../node/diskImage.ts'
 import type { DiskImage } from '../node/input.ts'
 import type { DiskEffect } from '../world/disk.ts'
 
-/** The node that the disk belongs to. */
+/** The node that owns a disk. */
 interface DiskOwner {
   readonly program: string
   readonly node: string
 }
 
-/** Thrown for a folder that belongs to another node or cannot be used. The message begins with its path. */
+/** Thrown if a disk folder belongs to another node or is unusable. The message starts with the path. */
 export class DiskProblem extends Error {
   override readonly name = 'DiskProblem'
 }
 
-/** With more lines than this, the file is rewritten as one line when the disk is opened. */
+/** A file with more lines than this is compacted into a single line when it is opened. */
 const MAX_LINES = 256
 
 const EMPTY: DiskImage = { keys: {}, logs: {} }
 
 /**
- * What was written and not synced is kept in memory only, and gone when the process ends, however it ends: as after a
- * loss of power. All that lies between two syncs survives together or not at all. A line that a crash cut off was never
- * synced; it is removed when the disk is opened.
+ * A file-backed disk. Unsynced writes are held only in memory, so they are lost whenever the process exits,
+ * as in a power failure. The writes between two syncs become durable atomically. A line that was truncated by
+ * a crash was never synced, and is discarded when the disk is opened.
  */
 export class DiskFolder {
   private unsynced: DiskEffect[] = []
@@ -43,36 +43,38 @@ export class DiskFolder {
   private constructor(
     private readonly file: number,
     private readonly path: string,
-    /** The contents of the disk. */
+    /** The contents of the disk when it was opened. */
     readonly image: DiskImage,
-    /** True if this node has started on this disk before. */
+    /** Whether the node has booted from this disk before. */
     readonly isUsed: boolean,
-    /** When it started first, in milliseconds since 1970. */
+    /** The time of the node's first boot, in milliseconds since the Unix epoch. */
     readonly beganMs: number,
   ) {}
 
-  /** Opens the disk of a node in its folder, making what is missing. Throws `DiskProblem`. */
+  /** Opens a node's disk, creating the folder and file if necessary. Throws `DiskProblem` on failure. */
   static open(folder: string, owner: DiskOwner, nowMs: number): DiskFolder {
     const path = join(folder, FILE)
     return guarded(path, () => {
       makeFolder(folder)
       const { head, image, length, lines } = readDisk(path, owner)
       const beganMs = head?.beganMs ?? nowMs
-      if (head === null || lines > MAX_LINES) writeAnew(path, { ...owner, beganMs }, image)
+      if (head === null || lines > MAX_LINES) writeSnapshot(path, { ...owner, beganMs }, image)
       else truncateSync(path, length)
       return new DiskFolder(openSync(path, 'a'), path, image, head !== null, beganMs)
     })
   }
 
-  /** Carries one effect out. A sync returns when all is on the medium; it throws `DiskProblem` where that fails. */
-  carryOut(effect: DiskEffect): void {
+  /**
+   * Applies an effect. A sync returns only once the writes are durable, and throws `DiskProblem` on failure.
+   */
+  apply(effect: DiskEffect): void {
     if (effect.kind !== 'sync') {
       this.unsynced.push(effect)
       return
     }
     if (this.unsynced.length === 0) return
     guarded(this.path, () => {
-      writeAllOf(this.file, lineOf(this.unsynced))
+      writeAll(this.file, encodeLine(this.unsynced))
       fsyncSync(this.file)
     })
     this.unsynced = []
@@ -84,17 +86,17 @@ export class DiskFolder {
 }
 
 /**
- * Makes a folder and what is missing above it, one after the other: where the system says that a folder is not there which
- * is, as in /proc, Node's own way to make all of them never ends.
+ * Creates a folder and any missing parents, one level at a time. Node's recursive `mkdirSync` loops forever
+ * when the OS returns ENOENT even though the parent exists, as it does in /proc.
  */
 export function makeFolder(folder: string): void {
   if (existsSync(folder)) return
-  const above = dirname(folder)
-  if (above !== folder) makeFolder(above)
+  const parent = dirname(folder)
+  if (parent !== folder) makeFolder(parent)
   try {
     mkdirSync(folder)
   } catch (error) {
-    // Another node may have made it meanwhile.
+    // Another node may have created it concurrently.
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
   }
 }
@@ -106,7 +108,7 @@ interface Head extends DiskOwner {
   readonly beganMs: number
 }
 
-/** What lies there, up to the first line that is not whole. */
+/** Reads the disk file, ignoring an incomplete last line. */
 function readDisk(path: string, owner: DiskOwner) {
   const bytes = readBytes(path)
   const nothing = { head: null, image: EMPTY, length: 0, lines: 0 }
@@ -114,7 +116,7 @@ function readDisk(path: string, owner: DiskOwner) {
   let [at, lines, head, image]: [number, number, Head | null, DiskImage] = [0, 0, null, EMPTY]
   const effects: DiskEffect[] = []
   for (let end = bytes.indexOf(NEWLINE); end >= 0; end = bytes.indexOf(NEWLINE, at)) {
-    const value = valueIn(bytes.toString('utf8', at, end))
+    const value = decodeLine(bytes.toString('utf8', at, end))
     if (value === null) {
       if (end + 1 === bytes.length && head !== null) break
       throw new DiskProblem(
@@ -130,7 +132,7 @@ function readDisk(path: string, owner: DiskOwner) {
     lines++
     at = end + 1
   }
-  // Without one complete line, the folder was made but the node never started.
+  // If there is no complete line, the folder was created but the node never started.
   return head === null ? nothing : { head, image: imageAfter(image, effects), length: at, lines }
 }
 
@@ -145,18 +147,18 @@ function headOf(value: unknown, path: string, owner: DiskOwner): Head {
   return { program: owner.program, node: owner.node, beganMs }
 }
 
-/** A whole disk as one line, put into place at once. */
-function writeAnew(path: string, head: Head, image: DiskImage): void {
-  const made = `${path}.new`
-  const file = openSync(made, 'w')
-  writeAllOf(file, lineOf({ schemaVersion: SCHEMA, ...head, image }))
+/** Atomically replaces the file with a single line that holds the entire disk image. */
+function writeSnapshot(path: string, head: Head, image: DiskImage): void {
+  const temporary = `${path}.new`
+  const file = openSync(temporary, 'w')
+  writeAll(file, encodeLine({ schemaVersion: SCHEMA, ...head, image }))
   fsyncSync(file)
   closeSync(file)
-  renameSync(made, path)
+  renameSync(temporary, path)
   syncFolder(dirname(path))
 }
 
-/** The name of a new file is on the medium only when its folder is. */
+/** Fsyncs a folder, which is required to make a new file's directory entry durable. */
 function syncFolder(folder: string): void {
   const file = openSync(folder, 'r')
   try {
@@ -168,19 +170,19 @@ function syncFolder(folder: string): void {
 
 const NEWLINE = 10
 
-/** A checksum, and JSON. */
-function lineOf(value: unknown): Buffer {
+/** Encodes a value as a line containing a checksum followed by JSON. */
+function encodeLine(value: unknown): Buffer {
   const text = JSON.stringify(value)
   return Buffer.from(`${hashText(text).toString(16).padStart(8, '0')} ${text}\n`)
 }
 
-/** Null if the line was damaged or cut off. */
-function valueIn(line: string): unknown {
+/** Decodes a line, or returns null if it is corrupt or truncated. */
+function decodeLine(line: string): unknown {
   const text = line.slice(9)
   return hashText(text).toString(16).padStart(8, '0') === line.slice(0, 8) ? JSON.parse(text) : null
 }
 
-function writeAllOf(file: number, bytes: Buffer): void {
+function writeAll(file: number, bytes: Buffer): void {
   for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at)
 }
 
@@ -202,13 +204,13 @@ function guarded<T>(path: string, run: () => T): T {
   }
 }
 
-/** An error of the system as one sentence that begins with the path, or null for other errors. */
+/** Describes an OS error in one sentence that starts with the path. Returns null for any other error. */
 export function systemProblem(path: string, error: unknown): string | null {
   const { code } = error as NodeJS.ErrnoException
-  return code === undefined ? null : `${path}: ${WHY[code] ?? `the system says ${code}`}`
+  return code === undefined ? null : `${path}: ${ERRNO_MESSAGES[code] ?? `the system says ${code}`}`
 }
 
-const WHY: { readonly [code: string]: string } = {
+const ERRNO_MESSAGES: { readonly [code: string]: string } = {
   EACCES: 'you may not write there',
   EPERM: 'you may not write there',
   EROFS: 'you may not write there',

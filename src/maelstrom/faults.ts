@@ -1,30 +1,36 @@
-/** planFaults: the faults for external programs, with their times and nodes, drawn from a seed. */
+/** Generates a seeded schedule of faults to inject into a cluster of external programs. */
 import { type RandomStream, randomStream } from '../base/random.ts'
 
 export const FAULTS = ['partition', 'loss', 'kill', 'pause', 'members'] as const
 export type FaultKind = (typeof FAULTS)[number]
 
-/** Times are milliseconds since the first request. */
+/** A scheduled fault. Times are in milliseconds since the first request. */
 export type PlannedFault = { readonly fromMs: number; readonly untilMs: number } & (
   | { readonly kind: 'partition'; readonly groups: readonly (readonly string[])[] }
-  /** The chance of each message between nodes to be lost. */
+  /** Drops each message between nodes with probability `chance`. */
   | { readonly kind: 'loss'; readonly chance: number }
-  /** Killed, and started anew at the end. */
+  /** Kills the nodes, and restarts them when the fault ends. */
   | { readonly kind: 'kill'; readonly nodes: readonly string[] }
   | { readonly kind: 'pause'; readonly nodes: readonly string[] }
-  /** No fault, but what makes others dangerous: an operator wants these members from now on, one of them new. */
+  /**
+   * A membership change that replaces one member. It is not a fault itself, but it makes faults more
+   * dangerous.
+   */
   | { readonly kind: 'members'; readonly members: readonly string[] }
 )
 
-/** The part of a run with faults. The rest is for the recovery. */
-const DISTURBED = 0.8
-/** How long a fault lasts, and the pause before the next of its kind, if the run is long enough. */
-const LASTS_MS = [400, 1500] as const
-const QUIET_MS = [300, 1200] as const
+/** The fraction of a run during which faults occur. The remainder is left for recovery. */
+const FAULT_FRACTION = 0.8
+/**
+ * The ranges for a fault's duration and for the gap until the next fault of its kind. Short runs may truncate
+ * them.
+ */
+const DURATION_MS = [400, 1500] as const
+const GAP_MS = [300, 1200] as const
 
 /**
- * Each kind has a stream of its own: another kind more does not change when the others come. Every kind comes at least
- * once. The same seed gives the same plan.
+ * Returns a schedule that contains each requested kind of fault at least once. The result is determined by
+ * the seed. Each kind uses its own random stream, so adding a kind doesn't affect the timing of the others.
  */
 export function planFaults(
   kinds: readonly FaultKind[],
@@ -32,64 +38,64 @@ export function planFaults(
   seed: number,
   forMs: number,
 ): readonly PlannedFault[] {
-  const endMs = forMs * DISTURBED
+  const endMs = forMs * FAULT_FRACTION
   const plan = FAULTS.filter((kind) => kinds.includes(kind)).flatMap((kind) => {
-    const dice = randomStream(seed, `fault:${kind}`)
-    const found: PlannedFault[] = []
+    const rng = randomStream(seed, `fault:${kind}`)
+    const faults: PlannedFault[] = []
     let members = names.slice(0, Math.floor(names.length / 2) + 1)
-    let atMs = Math.min(dice.integer(...QUIET_MS), endMs / 4)
-    while (found.length === 0 || atMs < endMs - LASTS_MS[0]) {
-      const untilMs = Math.min(atMs + dice.integer(...LASTS_MS), endMs)
+    let atMs = Math.min(rng.integer(...GAP_MS), endMs / 4)
+    while (faults.length === 0 || atMs < endMs - DURATION_MS[0]) {
+      const untilMs = Math.min(atMs + rng.integer(...DURATION_MS), endMs)
       const times = { fromMs: Math.round(atMs), untilMs: Math.round(untilMs) }
       if (kind === 'members') {
-        members = withOneReplaced(members, names, dice)
-        found.push({ ...times, kind, members })
-      } else found.push({ ...times, ...drawn(kind, names, dice) })
-      atMs = untilMs + dice.integer(...QUIET_MS)
+        members = withOneReplaced(members, names, rng)
+        faults.push({ ...times, kind, members })
+      } else faults.push({ ...times, ...randomFault(kind, names, rng) })
+      atMs = untilMs + rng.integer(...GAP_MS)
     }
-    return found
+    return faults
   })
   return plan.sort((a, b) => a.fromMs - b.fromMs)
 }
 
-/** A majority of the nodes are members; another node takes the place of one of them. */
-function withOneReplaced(members: readonly string[], names: readonly string[], dice: RandomStream) {
+/** Replaces a random member with a random spare node, if there is one. */
+function withOneReplaced(members: readonly string[], names: readonly string[], rng: RandomStream) {
   const spare = names.filter((name) => !members.includes(name))
   if (spare.length === 0) return [...members]
-  const [gone, come] = [dice.choose(members), dice.choose(spare)]
-  return names.filter((name) => name === come || (members.includes(name) && name !== gone))
+  const [removed, added] = [rng.choose(members), rng.choose(spare)]
+  return names.filter((name) => name === added || (members.includes(name) && name !== removed))
 }
 
-function drawn(kind: Exclude<FaultKind, 'members'>, names: readonly string[], dice: RandomStream) {
-  const order = shuffled(names, dice)
+function randomFault(kind: Exclude<FaultKind, 'members'>, names: readonly string[], rng: RandomStream) {
+  const order = shuffled(names, rng)
   const minority = Math.max(1, Math.floor((names.length - 1) / 2))
   switch (kind) {
     case 'partition': {
-      const first = dice.integer(1, Math.max(1, names.length - 1))
+      const first = rng.integer(1, Math.max(1, names.length - 1))
       return { kind, groups: [order.slice(0, first).sort(), order.slice(first).sort()] }
     }
     case 'loss':
-      return { kind, chance: dice.integer(5, 30) / 100 }
+      return { kind, chance: rng.integer(5, 30) / 100 }
     case 'kill': {
-      // A loss of power hits all nodes at once.
-      const many = dice.chance(0.4) ? names.length : dice.integer(1, minority)
-      return { kind, nodes: order.slice(0, many).sort() }
+      // Simulate a power failure, which kills all nodes at once.
+      const count = rng.chance(0.4) ? names.length : rng.integer(1, minority)
+      return { kind, nodes: order.slice(0, count).sort() }
     }
     case 'pause':
-      return { kind, nodes: order.slice(0, dice.integer(1, minority)).sort() }
+      return { kind, nodes: order.slice(0, rng.integer(1, minority)).sort() }
   }
 }
 
-function shuffled(names: readonly string[], dice: RandomStream): string[] {
+function shuffled(names: readonly string[], rng: RandomStream): string[] {
   const order = [...names]
   for (let i = order.length - 1; i > 0; i--) {
-    const j = dice.integer(0, i)
+    const j = rng.integer(0, i)
     ;[order[i], order[j]] = [order[j]!, order[i]!]
   }
   return order
 }
 
-/** `partition n1 n2 | n3`, `kill n2`. */
+/** Formats a fault, for example as `partition n1 n2 | n3` or `kill n2`. */
 export function faultText(fault: PlannedFault): string {
   switch (fault.kind) {
     case 'partition':

@@ -1,4 +1,4 @@
-/** foreignRun: tests external programs. Clients send requests while faults happen, and the answers are judged. */
+/** Tests external programs by sending client requests while injecting faults, then checking the history. */
 import { randomStream } from '../base/random.ts'
 import { count } from '../base/verdict.ts'
 import { byInvoke, type HistoryOperation } from '../history/history.ts'
@@ -10,78 +10,94 @@ import type { NodeLife } from './member.ts'
 import { isDefinite, shown, type WireBody } from './message.ts'
 import { Network, type ProtocolViolation, type Reply } from './network.ts'
 import { Operator } from './operator.ts'
-import type { SecondAnswer } from './requests.ts'
+import type { DuplicateReply } from './requests.ts'
 import type { Spread } from './spread.ts'
 import type { Workload } from './workload.ts'
 import { WORKLOADS } from './workloads.ts'
 
 export interface ForeignOptions {
-  /** A command of the shell; each node is one process of it. */
+  /** The shell command that starts one node. */
   readonly command: string
   readonly nodes: number
-  /** True for the names n0, n1, ..., as Maelstrom's --node-count gives them. Default: n1, n2, ... */
+  /** Whether nodes are named n0, n1, ..., as with Maelstrom's `--node-count`. Default: n1, n2, ... */
   readonly fromZero?: boolean
-  /** A name of `WORKLOADS`. */
+  /** A key of `WORKLOADS`. */
   readonly workload: string
   /** The isolation level for transactions. Default: `serializable`. */
   readonly level?: LevelName
   readonly faults: readonly FaultKind[]
   readonly seed: number
-  /** How long clients send requests. */
+  /** The duration of the request phase. */
   readonly forMs: number
-  /** Requests a second, of all clients together. */
+  /** The total request rate across all clients, per second. */
   readonly rate: number
-  /** How long a message between nodes, or to a service, takes on average: a whole number. Default: 5. */
+  /** The mean latency of messages between nodes and to services, as an integer. Default: 5. */
   readonly latencyMs?: number
-  /** How long a node may take to answer `init`. */
+  /** The timeout for a node's reply to `init`. */
   readonly patienceMs: number
-  /** How long it may take at the end until all nodes answer, and have all that they must have. It begins anew while they get closer. */
+  /**
+   * The time allowed at the end for all nodes to respond and converge. It restarts whenever they make
+   * progress.
+   */
   readonly settleMs: number
 }
 
 export interface ForeignReport {
   readonly verdict: HistoryVerdict | IsolationVerdict
-  /** Set if a node broke the protocol, which ended the run. */
+  /** The protocol violation that ended the run, if any. */
   readonly misdeed: ProtocolViolation | null
   readonly history: readonly HistoryOperation[]
-  /** How many failed because all nodes were down. */
+  /** The number of requests that failed because all nodes were down. */
   readonly refused: number
-  /** The number of errors by code. `none` for errors without a code. */
+  /** The number of errors by code. Errors without a code are counted under `none`. */
   readonly errors: { readonly [code: string]: number }
   readonly faults: readonly PlannedFault[]
-  /** How many changes of the members the operator wanted, and how many were confirmed. */
+  /** The number of membership changes that were requested and confirmed. */
   readonly changes: Operator['changes']
   readonly messages: Network['counts']
-  /** Of a set that all nodes share: how long its members took to be in all reads. Null unless all held. */
+  /**
+   * For set workloads, the time that elements took to become visible to all reads. Null unless the check
+   * passed.
+   */
   readonly spread: Spread | null
-  /** How much later than planned a message has arrived, at most. More than a few milliseconds mean a busy machine. */
+  /**
+   * The most that any message was delayed beyond its schedule. More than a few milliseconds indicates a busy
+   * machine.
+   */
   readonly lateMs: number
-  /** The unknown receiver of the first message that had none. */
+  /** An example of a nonexistent node that a message was sent to, or null. */
   readonly astrayTo: string | null
-  /** The nodes that did not answer the last request. */
+  /** The nodes that did not respond to the final request. */
   readonly silent: readonly string[]
   readonly nodes: readonly NodeLife[]
   readonly ms: number
 }
 
-/** How long a message takes if nothing else is said. */
+/** The default mean message latency. */
 export const USUAL_LATENCY_MS = 5
-/** How long a client waits for an answer. Then the outcome of its request is unknown. */
-const CLIENT_WAITS_MS = 1000
-/** It waits longer where messages take long: for at least so many of them, one after another. */
-const CLIENT_WAITS_FOR = 20
-/** Nodes that still get what they lack have at most so many times `settleMs`. */
-const MAX_SETTLES = 6
-/** The pause between two rounds of last requests, and between those that read on where the last ones ended. */
-const LOOK_MS = 200
-const READ_ON_MS = 20
+/** The minimum client timeout. The outcome of a request that times out is unknown. */
+const MIN_CLIENT_TIMEOUT_MS = 1000
+/** The client timeout is also at least this multiple of the message latency. */
+const CLIENT_TIMEOUT_LATENCIES = 20
+/**
+ * The limit on the total settling time, as a multiple of `settleMs`, even if nodes are still making progress.
+ */
+const MAX_SETTLE_FACTOR = 6
+/**
+ * The pause between rounds of final requests. Workloads that page through their results use the shorter one.
+ */
+const FINAL_RETRY_MS = 200
+const FINAL_PAGE_MS = 20
 
-/** Rejects only for a bug in this program. All processes have ended when it settles. */
+/**
+ * Runs the test. Rejects only on an internal error. All child processes have exited by the time the promise
+ * settles.
+ */
 export async function foreignRun(options: ForeignOptions): Promise<ForeignReport> {
   const run = new ForeignRun(WORKLOADS[options.workload]!, options)
   const { network } = run
   try {
-    const misdeed = await Promise.race([network.misdeed, run.all().then(() => null)])
+    const misdeed = await Promise.race([network.firstViolation, run.execute().then(() => null)])
     return run.report(misdeed)
   } finally {
     run.stop()
@@ -90,19 +106,19 @@ export async function foreignRun(options: ForeignOptions): Promise<ForeignReport
 }
 
 class ForeignRun {
-  private isOver = false
+  private isStopped = false
   private readonly history: HistoryOperation[] = []
   private readonly errors: Record<string, number> = {}
   private readonly plan: readonly PlannedFault[]
-  private readonly clientWaitsMs: number
-  private readonly begun: PlannedFault[] = []
+  private readonly clientTimeoutMs: number
+  private readonly injected: PlannedFault[] = []
   private last: readonly HistoryOperation[] = []
   private silent: string[] = []
   private refused = 0
-  /** When each event of the history happened, by its place. */
+  /** The time of each history event, by index. */
   private readonly times: number[] = []
   private readonly asked = new Map<string, number>()
-  /** What each node has carried out. */
+  /** The operations that each node has completed successfully. */
   private readonly answers: ReadonlyMap<string, HistoryOperation[]>
 
   readonly network: Network
@@ -116,25 +132,25 @@ class ForeignRun {
     const names = nodeNames(nodes, options.fromZero)
     this.answers = new Map(names.map((name) => [name, []]))
     this.network = new Network(command, names, seed, patienceMs, workload.before ?? null, latencyMs)
-    this.clientWaitsMs = Math.max(CLIENT_WAITS_MS, CLIENT_WAITS_FOR * latencyMs)
+    this.clientTimeoutMs = Math.max(MIN_CLIENT_TIMEOUT_MS, CLIENT_TIMEOUT_LATENCIES * latencyMs)
     this.operator = new Operator(this.network)
     this.plan = planFaults(faults, this.network.names, seed, forMs)
   }
 
-  async all(): Promise<void> {
+  async execute(): Promise<void> {
     await Promise.all(this.network.names.map((name) => this.network.start(name)))
-    await Promise.all([this.load(), this.disturb()])
+    await Promise.all([this.load(), this.injectFaults()])
     await this.operator.finish(this.options.settleMs)
-    await this.look()
+    await this.sendFinalRequests()
   }
 
   stop(): void {
-    this.isOver = true
+    this.isStopped = true
     this.operator.stop()
   }
 
   report(misdeed: ProtocolViolation | null): ForeignReport {
-    const { history, errors, begun, network } = this
+    const { history, errors, injected, network } = this
     const verdict = misdeed === null ? this.verdict() : verdictOn(misdeed)
     return {
       verdict,
@@ -142,7 +158,7 @@ class ForeignRun {
       history: [...history].sort(byInvoke),
       refused: this.refused,
       errors,
-      faults: begun,
+      faults: injected,
       changes: this.operator.changes,
       messages: network.counts,
       spread: verdict.kind === 'held' ? (this.workload.spread?.(history, this.times) ?? null) : null,
@@ -162,9 +178,14 @@ class ForeignRun {
       const why = `${this.silent.join(', ')} did not carry out ${this.workload.last.type} within ${this.options.settleMs / 1000} s after everything was healed`
       return { kind: 'broken', property: 'Answers', why, witness: [] }
     }
-    const [twice, ...others] = this.network.secondAnswers
-    if (twice !== undefined)
-      return { kind: 'broken', property: 'AnswersOnce', why: twiceText(twice, others.length), witness: [] }
+    const [duplicate, ...others] = this.network.duplicateReplies
+    if (duplicate !== undefined)
+      return {
+        kind: 'broken',
+        property: 'AnswersOnce',
+        why: duplicateText(duplicate, others.length),
+        witness: [],
+      }
     if (!this.history.some(({ outcome }) => outcome === 'ok'))
       return { kind: 'gaveUp', property, why: 'no request was carried out, so nothing was shown' }
     const { changes, refusal } = this.operator
@@ -173,29 +194,30 @@ class ForeignRun {
     return verdict
   }
 
-  /** Sends requests at the given rate, each from a client that waits for no other answer. */
+  /** Sends requests at the configured rate, each from an idle client. */
   private async load(): Promise<void> {
     const { forMs, rate, seed } = this.options
     const { names } = this.network
-    const dice = randomStream(seed, 'load')
-    // A client stays with its node, as in Maelstrom: some promises hold only for those who do.
+    const rng = randomStream(seed, 'load')
+    // As in Maelstrom, each client is pinned to one node, because some guarantees hold only for sticky
+    // clients.
     const free = [...names, ...names].map((home, i) => ({ home, client: `c${i + 1}` }))
     const open = new Set<Promise<void>>()
-    const beganMs = this.network.nowMs
-    for (let i = 1; !this.isOver; i++) {
-      const dueMs = beganMs + (i * 1000) / rate
-      if (dueMs > beganMs + forMs) break
+    const startMs = this.network.nowMs
+    for (let i = 1; !this.isStopped; i++) {
+      const dueMs = startMs + (i * 1000) / rate
+      if (dueMs > startMs + forMs) break
       await pause(dueMs - this.network.nowMs)
-      const wanted = dice.choose(names)
+      const wanted = rng.choose(names)
       const one = free.find(({ home }) => home === wanted) ?? free[0]
-      // If its node is down, the client asks another one.
-      const up = this.network.upFrom(one?.home ?? wanted)
-      const request = this.workload.draw(dice, i, this.answers.get(up))
-      // All clients are waiting, so this request is left out.
+      // Fail over to another node if the client's own node is down.
+      const up = this.network.firstReadyFrom(one?.home ?? wanted)
+      const request = this.workload.draw(rng, i, this.answers.get(up))
+      // Skip this request if every client is busy.
       if (one === undefined) continue
       free.splice(free.indexOf(one), 1)
       const { client } = one
-      const asked: Promise<void> = this.ask(client, client, up, request).then(({ reply }) => {
+      const asked: Promise<void> = this.send(client, client, up, request).then(({ reply }) => {
         if (reply.kind === 'refused') this.refused++
         open.delete(asked)
         free.push(one)
@@ -205,29 +227,31 @@ class ForeignRun {
     await Promise.all(open)
   }
 
-  private async disturb(): Promise<void> {
-    const beganMs = this.network.nowMs
+  private async injectFaults(): Promise<void> {
+    const startMs = this.network.nowMs
     await Promise.all(
       this.plan.map(async (fault) => {
-        await pause(beganMs + fault.fromMs - this.network.nowMs)
-        if (this.isOver) return
-        this.begun.push(fault)
+        await pause(startMs + fault.fromMs - this.network.nowMs)
+        if (this.isStopped) return
+        this.injected.push(fault)
         if (fault.kind === 'members') return this.operator.change(fault.members)
         const end = this.network.begin(fault)
-        await pause(beganMs + fault.untilMs - this.network.nowMs)
+        await pause(startMs + fault.untilMs - this.network.nowMs)
         await end()
       }),
     )
   }
 
-  /** Sends the last requests until every node has answered and the judge is satisfied. */
-  private async look(): Promise<void> {
+  /**
+   * Repeats the final requests until every node has responded and the check passes, or until time runs out.
+   */
+  private async sendFinalRequests(): Promise<void> {
     const { names } = this.network
     const { settles, oneIsEnough = false } = this.workload
     const { settleMs } = this.options
-    const latestMs = this.network.nowMs + MAX_SETTLES * settleMs
+    const latestMs = this.network.nowMs + MAX_SETTLE_FACTOR * settleMs
     let untilMs = this.network.nowMs + settleMs
-    let most = Number.NEGATIVE_INFINITY
+    let bestProgress = Number.NEGATIVE_INFINITY
     const found = new Map<string, HistoryOperation>()
     const replied = new Set<string>()
     for (;;) {
@@ -236,12 +260,12 @@ class ForeignRun {
       await Promise.all(
         missing.map(async (name) => {
           const client = `c${2 * names.length + names.indexOf(name) + 1}`
-          // A last read is reported as the state of the node.
+          // Record a final read under the node's name, because it represents that node's state.
           const process = settles ? name : client
           const more = this.workload.lastOf?.(this.history, this.answers.get(name)!) ?? null
           asksMore ||= more !== null
           const request = more ?? this.workload.last
-          const { operation, reply } = await this.ask(process, client, name, request)
+          const { operation, reply } = await this.send(process, client, name, request)
           if (operation.outcome === 'ok') found.set(name, operation)
           if (reply.kind === 'answer') replied.add(name)
         }),
@@ -249,48 +273,48 @@ class ForeignRun {
       this.last = [...found.values()]
       const answered = oneIsEnough && found.size > 0 ? replied : found
       this.silent = names.filter((name) => !answered.has(name))
-      const isWell = !asksMore && this.silent.length === 0 && (!settles || this.verdict().kind === 'held')
-      const progress = this.workload.progress?.(this.history, this.last) ?? most
-      // Nodes that still get what they lack are slow, and not wrong.
-      if (progress > most) untilMs = Math.min(this.network.nowMs + settleMs, latestMs)
-      most = Math.max(most, progress)
-      if (isWell || this.isOver || this.network.nowMs >= untilMs) return
-      await pause(this.workload.lastOf === undefined ? LOOK_MS : READ_ON_MS)
+      const isDone = !asksMore && this.silent.length === 0 && (!settles || this.verdict().kind === 'held')
+      const progress = this.workload.progress?.(this.history, this.last) ?? bestProgress
+      // Extend the deadline for nodes that are still catching up; they are slow rather than incorrect.
+      if (progress > bestProgress) untilMs = Math.min(this.network.nowMs + settleMs, latestMs)
+      bestProgress = Math.max(bestProgress, progress)
+      if (isDone || this.isStopped || this.network.nowMs >= untilMs) return
+      await pause(this.workload.lastOf === undefined ? FINAL_RETRY_MS : FINAL_PAGE_MS)
     }
   }
 
-  /** `process` is the name of the client in the history. */
-  private async ask(process: string, client: string, to: string, request: WireBody) {
+  /** Sends a request and records it in the history under the name `process`. */
+  private async send(process: string, client: string, to: string, request: WireBody) {
     const n = (this.asked.get(process) ?? 0) + 1
     this.asked.set(process, n)
-    const invoke = this.happens()
+    const invoke = this.recordEvent()
     const at = this.history.length
     const open = this.workload.call(request, null)
     if (typeof open === 'string') throw new Error(open)
     const unknown: HistoryOperation = { process, n, invoke, return: null, outcome: 'info', ...open }
     this.history.push(unknown)
-    const reply = await this.network.ask(client, to, request, this.clientWaitsMs)
-    const operation = this.isOver ? unknown : this.told(unknown, to, request, reply)
+    const reply = await this.network.send(client, to, request, this.clientTimeoutMs)
+    const operation = this.isStopped ? unknown : this.complete(unknown, to, request, reply)
     this.history[at] = operation
     if (operation.outcome === 'ok') this.answers.get(to)!.push(operation)
     return { operation, reply }
   }
 
-  /** The place of an event that happens now. */
-  private happens(): number {
+  /** Records the time of a new history event and returns its index. */
+  private recordEvent(): number {
     return this.times.push(this.network.nowMs) - 1
   }
 
-  private told(unknown: HistoryOperation, to: string, request: WireBody, reply: Reply): HistoryOperation {
+  private complete(unknown: HistoryOperation, to: string, request: WireBody, reply: Reply): HistoryOperation {
     if (reply.kind === 'silence') return unknown
-    const failed: HistoryOperation = { ...unknown, return: this.happens(), outcome: 'fail' }
+    const failed: HistoryOperation = { ...unknown, return: this.recordEvent(), outcome: 'fail' }
     if (reply.kind === 'refused') return failed
     const { body } = reply
     let answer = body
     if (body.type === 'error') {
       const code = body['code'] ?? null
       if (code !== null && !Number.isInteger(code))
-        return this.isNone(to, unknown, `its "code" is no integer: ${shown(body)}`)
+        return this.rejectReply(to, unknown, `its "code" is no integer: ${shown(body)}`)
       const name = code === null ? 'none' : String(code)
       this.errors[name] = (this.errors[name] ?? 0) + 1
       const meant = this.workload.means?.(request, code) ?? null
@@ -298,17 +322,19 @@ class ForeignRun {
       answer = meant
     }
     if (answer.type !== `${request.type}_ok`)
-      return this.isNone(
+      return this.rejectReply(
         to,
         unknown,
         `${request.type} is answered with ${request.type}_ok or error, not ${shown(body)}`,
       )
     const call = this.workload.call(request, answer)
-    return typeof call === 'string' ? this.isNone(to, unknown, call) : { ...failed, outcome: 'ok', ...call }
+    return typeof call === 'string'
+      ? this.rejectReply(to, unknown, call)
+      : { ...failed, outcome: 'ok', ...call }
   }
 
-  private isNone(node: string, unknown: HistoryOperation, why: string): HistoryOperation {
-    this.network.accuse(node, `gave an answer that is none: ${why}`)
+  private rejectReply(node: string, unknown: HistoryOperation, why: string): HistoryOperation {
+    this.network.reportViolation(node, `gave an answer that is none: ${why}`)
     return unknown
   }
 }
@@ -317,7 +343,7 @@ export function nodeNames(count: number, fromZero = false): readonly string[] {
   return Array.from({ length: count }, (_, i) => `n${fromZero ? i : i + 1}`)
 }
 
-function twiceText({ node, client, first, second }: SecondAnswer, others: number): string {
+function duplicateText({ node, client, first, second }: DuplicateReply, others: number): string {
   const [before, after] = [first, second].map(({ in_reply_to: _, msg_id: __, ...body }) => shown(body))
   const told = before === after ? `both times with ${before}` : `with ${before} and then with ${after}`
   const more = others === 0 ? '' : `; so it was with ${count(others, 'other answer')}`
@@ -334,7 +360,7 @@ function verdictOn({ property, why, atMs, mayBeSlow }: ProtocolViolation): Histo
   }
 }
 
-/** `412 operations, 31 of unknown outcome`. */
+/** Summarizes a history, for example as `412 operations, 31 of unknown outcome`. */
 export function operationsText(history: readonly HistoryOperation[]): string {
   const unknown = history.filter(({ outcome }) => outcome === 'info').length
   const failed = history.filter(({ outcome }) => outcome === 'fail').length

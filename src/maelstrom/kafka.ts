@@ -1,34 +1,40 @@
-/** kafka: the workload of logs (Maelstrom's doc/workloads.md). Clients send messages to keys and read them in order. */
+/**
+ * Maelstrom's Kafka workload (doc/workloads.md), in which clients append to keyed logs and poll them in
+ * order.
+ */
 import type { Json } from '../base/canonical.ts'
 import type { RandomStream } from '../base/random.ts'
 import type { History } from '../history/history.ts'
 import { orderedLogs, unreadMessages } from '../history/orderedLogs.ts'
 import type { Call } from '../history/read.ts'
-import { someKey } from './keys.ts'
+import { randomKey } from './keys.ts'
 import { shown } from './message.ts'
 import type { Workload } from './workload.ts'
 
-/** How many of the last answers of a node tell where to read on. */
-const RECENT = 500
-/** How many keys one poll reads at the end: some nodes ask a service for every message. */
-const AT_ONCE = 10
+/** The number of a node's most recent replies that are used to choose the next poll offset. */
+const RECENT_REPLIES = 500
+/**
+ * The maximum number of keys in a final poll. It is small because some nodes call a service for every
+ * message.
+ */
+const MAX_FINAL_POLL_KEYS = 10
 
 export const kafka: Workload = {
   says: 'every message has one place in its log, and who reads on misses none',
-  draw(dice, i, answers = []) {
-    const key = String(someKey(dice, i))
-    const kind = dice.integer(1, 10)
+  draw(rng, i, answers = []) {
+    const key = String(randomKey(rng, i))
+    const kind = rng.integer(1, 10)
     if (kind <= 5) return { type: 'send', key, msg: i }
-    const keys = [...new Set([key, String(someKey(dice, i))])]
+    const keys = [...new Set([key, String(randomKey(rng, i))])]
     if (kind === 10) return { type: 'list_committed_offsets', keys }
-    const seen = lastSeen(answers.slice(-RECENT))
+    const seen = lastSeen(answers.slice(-RECENT_REPLIES))
     if (kind === 9 && seen.has(key)) return { type: 'commit_offsets', offsets: { [key]: seen.get(key)! } }
-    return { type: 'poll', offsets: Object.fromEntries(keys.map((one) => [one, offsetFor(one, seen, dice)])) }
+    return { type: 'poll', offsets: Object.fromEntries(keys.map((one) => [one, offsetFor(one, seen, rng)])) }
   },
   last: { type: 'poll', offsets: { 0: 0 } },
   lastOf(history, answers) {
     const seen = lastSeen(answers)
-    const keys = [...new Set(unreadMessages(history).map(({ key }) => key!))].slice(0, AT_ONCE)
+    const keys = [...new Set(unreadMessages(history).map(({ key }) => key!))].slice(0, MAX_FINAL_POLL_KEYS)
     const offsets = keys.map((key) => [key, (seen.get(key) ?? -1) + 1])
     return keys.length === 0 ? null : { type: 'poll', offsets: Object.fromEntries(offsets) }
   },
@@ -67,14 +73,14 @@ export const kafka: Workload = {
   judge: orderedLogs,
 }
 
-/** Mostly where the last poll ended; sometimes from the beginning or from an offset that was read before. */
-function offsetFor(key: string, seen: ReadonlyMap<string, number>, dice: RandomStream): number {
+/** Chooses a poll offset: usually the next unread one, but sometimes 0 or an offset that was already read. */
+function offsetFor(key: string, seen: ReadonlyMap<string, number>, rng: RandomStream): number {
   const last = seen.get(key)
-  if (last === undefined || dice.chance(0.1)) return 0
-  return dice.chance(0.1) ? dice.integer(0, last) : last + 1
+  if (last === undefined || rng.chance(0.1)) return 0
+  return rng.chance(0.1) ? rng.integer(0, last) : last + 1
 }
 
-/** The last offset that a poll has found in each key. A node need not know any later one yet. */
+/** Returns the highest polled offset for each key. The node may not know about any later offset yet. */
 function lastSeen(answers: History): ReadonlyMap<string, number> {
   const seen = new Map<string, number>()
   for (const { f, result } of answers)
@@ -84,9 +90,12 @@ function lastSeen(answers: History): ReadonlyMap<string, number> {
   return seen
 }
 
-function isMapOf(value: Json, isOne: (one: Json) => boolean): boolean {
+function isMapOf(value: Json, isValid: (one: Json) => boolean): boolean {
   return (
-    typeof value === 'object' && value !== null && !Array.isArray(value) && Object.values(value).every(isOne)
+    typeof value === 'object' &&
+    value !== null &&
+    !Array.isArray(value) &&
+    Object.values(value).every(isValid)
   )
 }
 

@@ -1,16 +1,18 @@
-/** keys: the keys that requests use at a time. They are integers, as in Maelstrom, because typed programs expect that. */
+/**
+ * Chooses request keys. They are integers, as in Maelstrom, because statically typed programs expect that.
+ */
 import type { RandomStream } from '../base/random.ts'
 
-/** The number of requests for each key. Short histories are judged faster. */
+/** The average number of requests per key. Short histories are faster to check. */
 const REQUESTS_PER_KEY = 40
-const KEYS_AT_ONCE = 3
+const ACTIVE_KEYS = 3
 
-/** The newest key at the i-th request; they count from 0. */
+/** Returns the highest key in use at request `i`. Keys start at 0. */
 export function newestKey(i: number): number {
-  return KEYS_AT_ONCE * (1 + Math.floor(i / (REQUESTS_PER_KEY * KEYS_AT_ONCE))) - 1
+  return ACTIVE_KEYS * (1 + Math.floor(i / (REQUESTS_PER_KEY * ACTIVE_KEYS))) - 1
 }
 
-/** One of those that are in use at the i-th request. */
-export function someKey(dice: RandomStream, i: number): number {
-  return newestKey(i) - dice.integer(0, KEYS_AT_ONCE - 1)
+/** Returns a random key from those in use at request `i`. */
+export function randomKey(rng: RandomStream, i: number): number {
+  return newestKey(i) - rng.integer(0, ACTIVE_KEYS - 1)
 }

@@ -1,24 +1,25 @@
-/** killLeftoverProcesses: finds processes by a variable of their environment, and ends them. */
+/** Finds and kills leftover processes, which are identified by an environment variable. */
 import { spawn } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import process from 'node:process'
 
-/** The most rounds of search. A process may start others meanwhile, but not for ever. */
+/** The maximum number of scans. More than one is needed because processes can fork during a scan. */
 const MAX_ROUNDS = 50
 
 /**
- * Ends all that have one of these marks (NAME=VALUE) in their environment, and what those have started: processes that
- * left the group of their parent and stayed, with `setsid` or as a daemon. Where the system has no /proc it ends nothing.
+ * Kills every process that has one of the `marks` (`NAME=VALUE`) in its environment, along with its
+ * descendants. This catches processes that escaped their process group by calling `setsid` or daemonizing.
+ * Does nothing on systems without /proc.
  */
 export function killLeftoverProcesses(marks: readonly string[]): void {
   for (let round = 0; round < MAX_ROUNDS; round++) {
     const found = markedProcesses(marks)
     if (found.length === 0) return
-    for (const pid of found) end(pid)
+    for (const pid of found) kill(pid)
   }
 }
 
-/** The ids of the marked processes and of the processes that they started. */
+/** Returns the PIDs of the marked processes and their descendants. */
 function markedProcesses(marks: readonly string[]): readonly number[] {
   const wanted = marks.map((mark) => `\0${mark}\0`)
   if (wanted.length === 0) return []
@@ -38,8 +39,11 @@ function markedProcesses(marks: readonly string[]): readonly number[] {
   return [...found]
 }
 
-/** Starts a watchdog that ends marked processes and removes a folder if this process is killed. Returns a function that dismisses it. */
-export function endWithUs(markBegins: string, folder: string): () => void {
+/**
+ * Starts a watchdog that kills the marked processes and removes `folder` if this process dies. Returns a
+ * function that stops the watchdog.
+ */
+export function startWatchdog(markPrefix: string, folder: string): () => void {
   const script = `
     trap '' INT TERM HUP
     read -r _
@@ -50,7 +54,7 @@ export function endWithUs(markBegins: string, folder: string): () => void {
       done
     done
     rm -rf "$2"`
-  const guard = spawn('/bin/sh', ['-c', script, 'splitbrain-guard', markBegins, folder], {
+  const guard = spawn('/bin/sh', ['-c', script, 'splitbrain-guard', markPrefix, folder], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
   })
@@ -71,10 +75,10 @@ function processIds(): readonly number[] {
   }
 }
 
-/** Null if the process has ended, or is a zombie. */
+/** Returns the parent PID, or null if the process has exited or is a zombie. */
 function parentOf(pid: number): number | null {
   const status = textOf(`/proc/${pid}/stat`)
-  // The name of the program may contain any character. The state and the parent follow it.
+  // The command name can contain any character, so parse the state and parent PID from after the last `)`.
   const [state, parent] = status.slice(status.lastIndexOf(')') + 2).split(' ')
   return state === undefined || state === '' || state === 'Z' || state === 'X' ? null : Number(parent)
 }
@@ -87,10 +91,10 @@ function textOf(file: string): string {
   }
 }
 
-function end(pid: number): void {
+function kill(pid: number): void {
   try {
     process.kill(pid, 'SIGKILL')
   } catch {
-    // It has already ended.
+    // The process has already exited.
   }
 }

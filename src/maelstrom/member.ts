@@ -1,54 +1,54 @@
-/** Member: a node of a cluster of external programs, across all its restarts. */
+/** Tracks one node in a cluster of external programs across its restarts. */
 import type { Child } from './child.ts'
 import { readEnvelope } from './message.ts'
 
-/** A line on its way to a node. */
+/** A serialized message in flight to a node. */
 export interface MessageInFlight {
   readonly src: string
   readonly dest: string
   readonly line: string
 }
 
-/** The report on a node. */
+/** A summary of one node's activity during a run. */
 export interface NodeLife {
   readonly node: string
-  /** How often we started it and how often we killed it. */
+  /** The number of times that the node was started and killed. */
   readonly starts: number
   readonly kills: number
-  /** How many lines it printed, and of the last when and what. */
+  /** The number of lines that the node printed. */
   readonly lines: number
   readonly lastLine: Printed | null
-  /** The beginning of a line that it did not end. */
+  /** The start of the node's last line, if that line was not terminated. */
   readonly openLine: string
-  /** True if that is a whole message, and only the end of the line is missing. */
+  /** Whether the unterminated line is a complete message that lacks only its newline. */
   readonly openIsMessage: boolean
-  /** The number of messages to clients that answer no request, and the last of them. */
+  /** The number of messages to clients that matched no request. `lastUnasked` is the most recent one. */
   readonly unasked: number
   readonly lastUnasked: string | null
-  /** The end of its standard error. */
+  /** The tail of the node's stderr. */
   readonly stderr: string
 }
 
 interface Printed {
   readonly atMs: number
-  /** The beginning of it. */
+  /** The start of the line. */
   readonly text: string
 }
 
-/** How much of a printed line is kept. */
-const KEPT_LINE = 200
-/** How much of its standard error is kept. */
-const KEPT_STDERR = 100_000
+/** The number of leading characters of a line to retain. */
+const MAX_LINE_CHARS = 200
+/** The number of trailing characters of stderr to retain. */
+const MAX_STDERR_CHARS = 100_000
 
 export class Member {
   child: Child | null = null
-  /** The process before it, which was killed. */
+  /** The node's previous process, which may still be exiting. */
   former: Child | null = null
-  /** It has answered `init`. */
+  /** Whether the node has replied to `init`. */
   isReady = false
-  /** Messages of other nodes reach it. */
-  hears = false
-  /** Messages that arrived before that. */
+  /** Whether messages from other nodes are being delivered to it. */
+  isReceiving = false
+  /** Messages that are buffered until delivery starts. */
   early: MessageInFlight[] = []
   starts = 0
   kills = 0
@@ -60,46 +60,46 @@ export class Member {
 
   constructor(readonly name: string) {}
 
-  /** Gives up waiting for an answer to `init`. */
+  /** Cancels the wait for the reply to `init`. */
   cancel: () => void = () => {}
 
-  printed(text: string, atMs: number): void {
+  recordLine(text: string, atMs: number): void {
     this.lines++
-    this.lastLine = { atMs, text: text.slice(0, KEPT_LINE) }
+    this.lastLine = { atMs, text: text.slice(0, MAX_LINE_CHARS) }
   }
 
-  answeredNothing(line: string): void {
+  recordUnsolicited(line: string): void {
     this.unasked++
-    this.lastUnasked = line.slice(0, KEPT_LINE)
+    this.lastUnasked = line.slice(0, MAX_LINE_CHARS)
   }
 
-  /** Settles when its process has ended. Null if there was none. */
-  lose(): Child | null {
+  /** Detaches the current process and returns it, or returns null if there is none. */
+  detach(): Child | null {
     const { child } = this
     if (child === null) return null
-    this.stderr = (this.stderr + child.stderr).slice(-KEPT_STDERR)
+    this.stderr = (this.stderr + child.stderr).slice(-MAX_STDERR_CHARS)
     this.child = null
     this.former = child
     this.isReady = false
-    this.hears = false
+    this.isReceiving = false
     this.early = []
     return child
   }
 
   get life(): NodeLife {
     const { name, child, starts, kills, lines, lastLine, unasked, lastUnasked } = this
-    const open = child?.open ?? ''
+    const partialLine = child?.partialLine ?? ''
     return {
       node: name,
       starts,
       kills,
       lines,
       lastLine,
-      openLine: open.slice(0, KEPT_LINE),
-      openIsMessage: open !== '' && typeof readEnvelope(open) !== 'string',
+      openLine: partialLine.slice(0, MAX_LINE_CHARS),
+      openIsMessage: partialLine !== '' && typeof readEnvelope(partialLine) !== 'string',
       unasked,
       lastUnasked,
-      stderr: (this.stderr + (child?.stderr ?? '')).slice(-KEPT_STDERR),
+      stderr: (this.stderr + (child?.stderr ?? '')).slice(-MAX_STDERR_CHARS),
     }
   }
 }

@@ -1,7 +1,10 @@
-/** Maelstrom's messages: one JSON object a line with src, dest and body (github.com/jepsen-io/maelstrom, doc/protocol.md). */
+/**
+ * Parses and formats Maelstrom messages, which are JSON lines with `src`, `dest` and `body`
+ * (github.com/jepsen-io/maelstrom, doc/protocol.md).
+ */
 import type { Json } from '../base/canonical.ts'
 
-/** The payload: a `type`, for a request a `msg_id`, for an answer the `in_reply_to` of its request. */
+/** A message body. It has a `type`, plus `msg_id` in a request or `in_reply_to` in a reply. */
 export type WireBody = { readonly type: string } & { readonly [field: string]: Json }
 
 export interface WireMessage {
@@ -10,7 +13,7 @@ export interface WireMessage {
   readonly body: WireBody
 }
 
-/** The codes of errors that Maelstrom defines (resources/errors.edn). */
+/** The error codes that Maelstrom defines (resources/errors.edn). */
 export const ERROR = {
   timeout: 0,
   nodeNotFound: 1,
@@ -25,16 +28,16 @@ export const ERROR = {
   txnConflict: 30,
 } as const
 
-/** After these the operation may still take effect. So it may after a code that nobody has defined. */
+/** Error codes after which the operation may still take effect. Unknown codes are treated the same way. */
 const INDEFINITE: readonly number[] = [ERROR.timeout, ERROR.crash]
 
-/** True if an error says for certain that the operation never takes effect. */
+/** Returns true if an error code guarantees that the operation will never take effect. */
 export function isDefinite(code: Json | undefined): boolean {
   const known: readonly number[] = Object.values(ERROR)
   return typeof code === 'number' && known.includes(code) && !INDEFINITE.includes(code)
 }
 
-/** From whom a line is and to whom. Two nodes may say to each other what they like: nothing else is known of the body. */
+/** A message whose body has not been validated. Nodes may use any body format among themselves. */
 export interface Envelope {
   readonly src: string
   readonly dest: string
@@ -42,13 +45,14 @@ export interface Envelope {
 }
 
 /**
- * A line with `src`, `dest` and `body`, or in one sentence why it is none. Where it is read `exactly`, integers that no
- * double holds, such as ids of 64 bits, are raw numbers (`digits`); otherwise they are rounded.
+ * Parses a line that has `src`, `dest` and `body`, or returns a one-sentence error. If `exactly` is set,
+ * integers that a double cannot represent, such as 64-bit IDs, are preserved as raw JSON numbers instead of
+ * being rounded.
  */
 export function readEnvelope(line: string, exactly = false): Envelope | string {
   let value: unknown
   try {
-    value = exactly && /\d{16}|\d[eE]/.test(line) ? JSON.parse(line, keepDigits) : JSON.parse(line)
+    value = exactly && /\d{16}|\d[eE]/.test(line) ? JSON.parse(line, preserveRawNumbers) : JSON.parse(line)
   } catch {
     return 'it is no JSON'
   }
@@ -63,11 +67,14 @@ export function readEnvelope(line: string, exactly = false): Envelope | string {
   return { src: src as string, dest: dest as string, body }
 }
 
-/** A line as a message of the protocol, with a type, or in one sentence why it is none. `exactly` as above. */
+/**
+ * Like `readEnvelope`, but also validates the nesting depth and the body's `type`, `msg_id` and
+ * `in_reply_to`.
+ */
 export function readMessage(line: string, exactly = false): WireMessage | string {
-  const deep = depthOf(line)
-  if (deep > MAX_DEPTH)
-    return `its values lie ${deep} deep in each other, and no more than ${MAX_DEPTH} are read`
+  const nesting = depthOf(line)
+  if (nesting > MAX_DEPTH)
+    return `its values lie ${nesting} deep in each other, and no more than ${MAX_DEPTH} are read`
   const envelope = readEnvelope(line, exactly)
   if (typeof envelope === 'string') return envelope
   const { body } = envelope
@@ -78,45 +85,48 @@ export function readMessage(line: string, exactly = false): WireMessage | string
   return { ...envelope, body: body as WireBody }
 }
 
-/** The deepest nesting that is read. */
+/** The maximum nesting depth of a message. */
 const MAX_DEPTH = 1000
 
-/** How deep lists and objects lie in each other, as far as a line is JSON. */
+/** Returns the nesting depth of a JSON line, or 0 if the line is too short to exceed `MAX_DEPTH`. */
 function depthOf(line: string): number {
-  let [depth, deepest, inText] = [0, 0, false]
+  let [depth, deepest, inString] = [0, 0, false]
   if (line.length < MAX_DEPTH) return 0
   for (let i = 0; i < line.length; i++) {
     const char = line[i]
-    if (inText && char === '\\') i++
-    else if (char === '"') inText = !inText
-    else if (inText) continue
+    if (inString && char === '\\') i++
+    else if (char === '"') inString = !inString
+    else if (inString) continue
     else if (char === '[' || char === '{') deepest = Math.max(deepest, ++depth)
     else if (char === ']' || char === '}') depth--
   }
   return deepest
 }
 
-/** Newer parts of JSON: the source text of a number, and raw numbers (Node 22 and later). */
-const EXACT = JSON as unknown as {
+/** The raw JSON API, which is available in Node 22 and later. */
+const RAW_JSON = JSON as unknown as {
   rawJSON(text: string): Json
   isRawJSON(value: unknown): value is { readonly rawJSON: string }
 }
 
-/** Reads what a double would round, and what is too large for one, as raw numbers, which are written as they were read. */
-const keepDigits = ((_key: string, value: unknown, { source = '' }: { readonly source?: string }) =>
+/**
+ * A reviver that preserves unsafe integers and overflowing numbers as raw JSON, so that they serialize
+ * unchanged.
+ */
+const preserveRawNumbers = ((_key: string, value: unknown, { source = '' }: { readonly source?: string }) =>
   typeof value === 'number' &&
   (!Number.isFinite(value) || (/^-?\d+$/.test(source) && !Number.isSafeInteger(value)))
-    ? EXACT.rawJSON(source)
+    ? RAW_JSON.rawJSON(source)
     : value) as (key: string, value: unknown) => unknown
 
 function isInteger(value: unknown): boolean {
-  return Number.isSafeInteger(value) || (EXACT.isRawJSON(value) && /^-?\d+$/.test(value.rawJSON))
+  return Number.isSafeInteger(value) || (RAW_JSON.isRawJSON(value) && /^-?\d+$/.test(value.rawJSON))
 }
 
-/** The digits of a raw number in a value; null if none is in it. */
+/** Returns the source text of the first raw number in a value, or null if there is none. */
 export function rawNumberIn(value: Json): string | null {
   if (typeof value !== 'object' || value === null) return null
-  if (EXACT.isRawJSON(value)) return value.rawJSON
+  if (RAW_JSON.isRawJSON(value)) return value.rawJSON
   for (const one of Object.values(value)) {
     const found = rawNumberIn(one)
     if (found !== null) return found
@@ -124,32 +134,31 @@ export function rawNumberIn(value: Json): string | null {
   return null
 }
 
-/** A value with the digits of each raw number as a text, which can be compared and shown like any other. */
-export function digits(value: Json): Json {
+/** Replaces each raw number with its source text, so that the value can be compared and printed normally. */
+export function rawNumbersToStrings(value: Json): Json {
   if (typeof value !== 'object' || value === null) return value
-  if (EXACT.isRawJSON(value)) return value.rawJSON
-  if (Array.isArray(value)) return value.map(digits)
-  return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, digits(one)]))
+  if (RAW_JSON.isRawJSON(value)) return value.rawJSON
+  if (Array.isArray(value)) return value.map(rawNumbersToStrings)
+  return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, rawNumbersToStrings(one)]))
 }
 
-/** A message as one line, with the newline at its end. */
+/** Serializes a message as a newline-terminated line. */
 export function messageLine({ src, dest, body }: WireMessage): string {
   return `${JSON.stringify({ src, dest, body })}\n`
 }
 
-/** The body of an error. */
 export function errorBody(code: number, text: string): WireBody {
   return { type: 'error', code, text }
 }
 
-/** A line for a sentence: unchanged if it is readable, otherwise as a JSON string. */
-export function lineShown(line: string, most = 120): string {
+/** Formats a line for an error message, truncating it and quoting it unless it looks like printable JSON. */
+export function lineShown(line: string, maxLength = 120): string {
   const isPlain = /^[{[][^\u0000-\u001f\u007f-\u009f]*$/.test(line)
-  return isPlain ? cut(line, most) : shown(line, most)
+  return isPlain ? truncate(line, maxLength) : shown(line, maxLength)
 }
 
-/** A value, or the beginning of it. */
-export function shown(value: unknown, most = 80): string {
+/** Formats a value as JSON for an error message, truncated to `maxLength` characters. */
+export function shown(value: unknown, maxLength = 80): string {
   let text: string
   try {
     text = value === undefined ? 'nothing' : JSON.stringify(value)
@@ -157,11 +166,11 @@ export function shown(value: unknown, most = 80): string {
     if (!(error instanceof RangeError)) throw error
     return 'a value that lies too deep in others'
   }
-  return cut(text, most)
+  return truncate(text, maxLength)
 }
 
-function cut(text: string, most: number): string {
-  return text.length > most ? `${text.slice(0, most - 1)}…` : text
+function truncate(text: string, maxLength: number): string {
+  return text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text
 }
 
 function isRecord(value: unknown): value is { readonly [field: string]: Json } {

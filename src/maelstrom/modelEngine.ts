@@ -1,9 +1,11 @@
-/** modelEngine: runs a node of a built-in protocol in this process. */
+/** Runs a node of a built-in protocol in the current process. */
 import type { Model } from '../world/model.ts'
 import { ServedNode } from './servedNode.ts'
 import type { Engine } from './server.ts'
 
-/** `modelOf` fills the protocol in for these nodes. What it throws is what `prepare` rejects with. */
+/**
+ * Creates the engine. `modelOf` builds the model for the given node names; if it throws, `prepare` rejects.
+ */
 export function modelEngine(modelOf: (names: readonly string[]) => Model): Engine {
   let node: ServedNode | null = null
   const running = (): ServedNode => {
@@ -20,7 +22,7 @@ export function modelEngine(modelOf: (names: readonly string[]) => Model): Engin
   }
 }
 
-/** Throws `RangeError` if the protocol relies on a network that cannot exist. */
+/** Returns the model, or throws `RangeError` if it assumes a network that cannot exist in practice. */
 export function mustBeServable(model: Model): Model {
   if (model.options.wire === 'set')
     throw new RangeError(

@@ -1,45 +1,50 @@
-/** Operator: changes the members of the cluster while clients work, one replacement at a time. */
+/**
+ * A simulated operator that changes the cluster membership, one node at a time, while clients are running.
+ */
 import { setTimeout as pause } from 'node:timers/promises'
 import { shown } from './message.ts'
 import type { Network } from './network.ts'
 
-/** The name under which the operator asks. */
+/** The client name that the operator uses. */
 const OPERATOR = 'operator'
-const WAITS_MS = 500
+const REQUEST_TIMEOUT_MS = 500
 const RETRY_MS = 50
 
 export class Operator {
-  /** How many changes were wanted, and how many of them a node has confirmed. */
+  /** The number of changes that were requested and confirmed. */
   readonly changes = { wanted: 0, done: 0 }
-  /** What a node said last instead of a confirmation. */
+  /** A description of the most recent rejection. */
   refusal = 'no node answered'
-  private asking: Promise<void> = Promise.resolve()
-  private isOver = false
+  private pending: Promise<void> = Promise.resolve()
+  private isStopped = false
 
   constructor(private readonly network: Network) {}
 
-  /** Asks one node after another for these members, until one confirms them or others are wanted. */
+  /**
+   * Requests a membership change from each node in turn, until one confirms it or a newer change supersedes
+   * it.
+   */
   change(members: readonly string[]): void {
-    this.asking = this.ask(members, ++this.changes.wanted)
+    this.pending = this.send(members, ++this.changes.wanted)
   }
 
-  /** Settles when the last change is confirmed, or after this time. */
-  async finish(mostMs: number): Promise<void> {
-    const late = new AbortController()
-    await Promise.race([this.asking, pause(mostMs, null, { signal: late.signal }).catch(() => null)])
-    late.abort()
+  /** Waits up to `timeoutMs` for the last change to be confirmed, then stops. */
+  async finish(timeoutMs: number): Promise<void> {
+    const timeout = new AbortController()
+    await Promise.race([this.pending, pause(timeoutMs, null, { signal: timeout.signal }).catch(() => null)])
+    timeout.abort()
     this.stop()
   }
 
   stop(): void {
-    this.isOver = true
+    this.isStopped = true
   }
 
-  private async ask(members: readonly string[], n: number): Promise<void> {
+  private async send(members: readonly string[], n: number): Promise<void> {
     const { names } = this.network
-    for (let i = 0; n === this.changes.wanted && !this.isOver; i++) {
-      const to = this.network.upFrom(names[i % names.length]!)
-      const reply = await this.network.ask(OPERATOR, to, { type: 'change', members }, WAITS_MS)
+    for (let i = 0; n === this.changes.wanted && !this.isStopped; i++) {
+      const to = this.network.firstReadyFrom(names[i % names.length]!)
+      const reply = await this.network.send(OPERATOR, to, { type: 'change', members }, REQUEST_TIMEOUT_MS)
       if (reply.kind === 'answer' && reply.body.type === 'change_ok') {
         this.changes.done++
         return

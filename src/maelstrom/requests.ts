@@ -1,25 +1,28 @@
-/** Requests: the open requests of clients, and the answers that match none of them. */
+/** Matches replies to pending client requests, and detects duplicate replies. */
 import type { Json } from '../base/canonical.ts'
 import type { WireBody } from './message.ts'
 
-/** A second answer to a request. */
-export interface SecondAnswer {
+/** A second reply to the same request. */
+export interface DuplicateReply {
   readonly node: string
   readonly client: string
   readonly first: WireBody
   readonly second: WireBody
 }
 
-/** A message to a client. `late`: the client has stopped waiting. `unasked`: it answers no request. */
+/**
+ * The classification of a message to a client. A `late` reply came after the timeout, and an `unasked` one
+ * matches no request.
+ */
 export type Arrival = 'answer' | 'second' | 'late' | 'unasked'
 
-/** How many answers are remembered, to detect second answers. */
-const REMEMBERED = 1000
+/** The number of recent replies that are retained to detect duplicates. */
+const MAX_RECENT_REPLIES = 1000
 
 export class Requests {
-  readonly secondAnswers: SecondAnswer[] = []
+  readonly duplicateReplies: DuplicateReply[] = []
   private readonly ids = new Map<string, number>()
-  /** By client and id of the request. */
+  /** Reply callbacks, keyed by client and request ID. */
   private readonly waiting = new Map<string, (body: WireBody) => void>()
   private readonly answered = new Map<string, WireBody>()
 
@@ -27,15 +30,15 @@ export class Requests {
     return this.ids.has(name)
   }
 
-  /** The id of a request that is about to be sent; `take` gets its answer. */
-  open(client: string, take: (body: WireBody) => void): number {
+  /** Registers a new request and returns its ID. `onReply` is called with the reply. */
+  open(client: string, onReply: (body: WireBody) => void): number {
     const id = (this.ids.get(client) ?? 0) + 1
     this.ids.set(client, id)
-    this.waiting.set(keyOf(client, id), take)
+    this.waiting.set(keyOf(client, id), onReply)
     return id
   }
 
-  /** The client stops waiting. */
+  /** Stops waiting for the reply to a request. */
   close(client: string, id: number): void {
     this.waiting.delete(keyOf(client, id))
   }
@@ -43,16 +46,16 @@ export class Requests {
   arrived(node: string, client: string, body: WireBody): Arrival {
     const id = body['in_reply_to'] ?? null
     const key = keyOf(client, id)
-    const take = this.waiting.get(key)
-    if (take !== undefined) {
+    const onReply = this.waiting.get(key)
+    if (onReply !== undefined) {
       this.answered.set(key, body)
-      if (this.answered.size > REMEMBERED) this.answered.delete(this.answered.keys().next().value!)
-      take(body)
+      if (this.answered.size > MAX_RECENT_REPLIES) this.answered.delete(this.answered.keys().next().value!)
+      onReply(body)
       return 'answer'
     }
     const first = this.answered.get(key)
     if (first !== undefined) {
-      this.secondAnswers.push({ node, client, first, second: body })
+      this.duplicateReplies.push({ node, client, first, second: body })
       return 'second'
     }
     return typeof id === 'number' && id > 0 && id <= this.ids.get(client)! ? 'late' : 'unasked'

@@ -1,40 +1,43 @@
-/** serve: runs a node as a process, with a real clock, real randomness, a disk and a trace. */
+/** Runs a node as a process with a real clock, real randomness, a disk and a trace file. */
 import { randomInt } from 'node:crypto'
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { DiskFolder, DiskProblem, makeFolder, systemProblem } from './diskFolder.ts'
 import { headOf, isTrace, TRACE_SCHEMA, type TraceHead, TraceProblem } from './servedTrace.ts'
-import { type Engine, Server, type Surroundings } from './server.ts'
+import { type Engine, Server, type ServerEnvironment } from './server.ts'
 
 interface ServeOptions {
-  /** The program of the node: see `TraceHead`. */
+  /** The program that the node runs (see `TraceHead`). */
   readonly program: string
   readonly settings: string
   readonly role: string | null
-  /** The folder for disks, with a folder for each node. Null for a node without a disk. */
+  /** The parent folder of the per-node disk folders, or null to run without a disk. */
   readonly disk: string | null
-  /** Where the trace goes; `{node}` in it becomes the name of the node. Null for none. */
+  /** The path of the trace file, or null for no trace. `{node}` is replaced by the node's name. */
   readonly trace: string | null
   keepsRefused(): boolean
   send(line: string): void
   log(text: string): void
 }
 
-/** Serves until the lines end. Rejects with `DiskProblem`, `TraceProblem` or what the engine throws. */
+/**
+ * Serves requests until `lines` ends. Rejects with `DiskProblem`, `TraceProblem` or any error from the
+ * engine.
+ */
 export async function serve(
   engine: Engine,
   lines: AsyncIterable<string>,
   options: ServeOptions,
 ): Promise<void> {
-  const around = new RealWorld(options, () => server.wake().catch(stop))
-  const server: Server = new Server(engine, around, options.keepsRefused)
+  const environment = new ProcessEnvironment(options, () => server.wake().catch(stop))
+  const server: Server = new Server(engine, environment, options.keepsRefused)
   let stop: (error: unknown) => void = () => {}
   const stopped = new Promise<never>((_, reject) => {
     stop = reject
   })
   const all = async () => {
     for await (const line of lines) {
-      // A line is read while the one before is carried out; what goes wrong ends all.
+      // Keep reading while earlier lines are being processed. Any error stops the server.
       server.line(line).catch(stop)
     }
     await server.line('')
@@ -42,15 +45,15 @@ export async function serve(
   try {
     await Promise.race([all(), stopped, ...(engine.failure === undefined ? [] : [engine.failure])])
   } finally {
-    around.close()
+    environment.close()
   }
 }
 
-class RealWorld implements Surroundings {
+class ProcessEnvironment implements ServerEnvironment {
   private beganMs = wallMs()
   private disk: DiskFolder | null = null
   private file: string | null = null
-  private alarm: NodeJS.Timeout | undefined
+  private timer: NodeJS.Timeout | undefined
 
   constructor(
     private readonly options: ServeOptions,
@@ -67,12 +70,15 @@ class RealWorld implements Surroundings {
     return this.disk
   }
 
-  /** A restart continues its own trace. Any other file is not overwritten. */
+  /**
+   * Opens the trace file. A restarted node appends to its own trace, and unrelated files are never
+   * overwritten.
+   */
   openTrace(self: string, names: readonly string[], isUsed: boolean): void {
     const { trace } = this.options
     if (trace === null) return
     const file = trace.replaceAll('{node}', self)
-    this.writing(file, () => this.beginOrGoOn(file, self, names, isUsed))
+    this.writing(file, () => this.createOrResumeTrace(file, self, names, isUsed))
     this.file = file
   }
 
@@ -90,7 +96,7 @@ class RealWorld implements Surroundings {
     }
   }
 
-  private beginOrGoOn(file: string, self: string, names: readonly string[], isUsed: boolean): void {
+  private createOrResumeTrace(file: string, self: string, names: readonly string[], isUsed: boolean): void {
     const { program, settings, role } = this.options
     const head: TraceHead = { served: TRACE_SCHEMA, program, settings, role, node: self, names }
     const before = existsSync(file) ? readFileSync(file, 'utf8') : ''
@@ -105,7 +111,7 @@ class RealWorld implements Surroundings {
       this.options.log(`the trace begins with this start: what led to the disk is not in it`)
     makeFolder(dirname(file))
     if (!isUsed || owner === null) beginTrace(file, head)
-    // A line that a crash cut off ends here.
+    // Discard a last line that was truncated by a crash.
     else if (!before.endsWith('\n')) writeFileSync(file, before.slice(0, before.lastIndexOf('\n') + 1))
   }
 
@@ -126,18 +132,18 @@ class RealWorld implements Surroundings {
   }
 
   wakeAt(atUs: number | null): void {
-    clearTimeout(this.alarm)
+    clearTimeout(this.timer)
     if (atUs !== null)
-      this.alarm = setTimeout(this.wake, Math.min(LONGEST_MS, Math.max(0, (atUs - this.nowUs()) / 1000)))
+      this.timer = setTimeout(this.wake, Math.min(MAX_TIMEOUT_MS, Math.max(0, (atUs - this.nowUs()) / 1000)))
   }
 
   close(): void {
-    clearTimeout(this.alarm)
+    clearTimeout(this.timer)
     this.disk?.close()
   }
 }
 
-/** Also fails if two nodes begin the same file at once. */
+/** Writes the trace header. Throws `TraceProblem` if another node creates the same file concurrently. */
 function beginTrace(file: string, head: TraceHead): void {
   const text = `${JSON.stringify(head)}\n`
   try {
@@ -148,10 +154,10 @@ function beginTrace(file: string, head: TraceHead): void {
   }
 }
 
-/** The longest that a timer of the system can wait. */
-const LONGEST_MS = 2 ** 31 - 1
+/** The maximum delay that `setTimeout` supports. */
+const MAX_TIMEOUT_MS = 2 ** 31 - 1
 
-/** The time of day that this process goes by, in milliseconds since 1970: it never goes back. */
+/** Returns a monotonic wall-clock time, in milliseconds since the Unix epoch. */
 function wallMs(): number {
   return performance.timeOrigin + performance.now()
 }

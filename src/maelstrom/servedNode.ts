@@ -1,4 +1,4 @@
-/** ServedNode: a single node without a world. It takes an event, a time and a seed, and returns effects. */
+/** Runs a single node outside the simulator, mapping an event, a time and a seed to a list of effects. */
 import { createHash } from 'node:crypto'
 import { canonicalText, type Json } from '../base/canonical.ts'
 import { randomStream } from '../base/random.ts'
@@ -11,7 +11,7 @@ import type { Model } from '../world/model.ts'
 import { type Arm, firstToFire } from '../world/timers.ts'
 import { downNode, type NodeSlot } from '../world/world.ts'
 
-/** A timer and when it is due, in microseconds since the node first started. */
+/** A timer and its deadline, in microseconds since the node first started. */
 export interface Alarm {
   readonly timer: string
   readonly arg: Json
@@ -20,20 +20,26 @@ export interface Alarm {
 
 /** The result of one event. */
 export interface ServedStep {
-  /** The event was not possible, and nothing happened. `isKnown`: there is a handler for it. */
+  /**
+   * Set if the node refused the event, which then had no effect. `isKnown` is true if the node has a handler
+   * for it.
+   */
   readonly refused: { readonly isKnown: boolean } | null
   readonly effects: readonly Effect[]
   readonly threw: HandlerError | null
-  /** The timer that is due first from here on. */
+  /** The next timer that is due, if any. */
   readonly next: Alarm | null
-  /** A short hash of the effects and errors. A replay compares it to see whether the program has changed. */
+  /**
+   * A short hash of the effects and any error. Replay compares it to detect changes in the program's
+   * behavior.
+   */
   readonly hash: string
 }
 
-/** The same events at the same times with the same seeds lead to the same effects. */
+/** A deterministic node: the same events, times and seeds always produce the same effects. */
 export class ServedNode {
   slot: NodeSlot = downNode(EMPTY_DISK)
-  /** All that the last event did. */
+  /** The full outcome of the last event, or null if it was refused. */
   outcome: LocalOutcome | null = null
   private armed = 0
 
@@ -42,22 +48,22 @@ export class ServedNode {
     readonly name: string,
   ) {}
 
-  /** Boots it on a disk. Whatever ran before is gone. */
+  /** Boots the node from a disk image, discarding any previous state. */
   start(boot: 'first' | 'restart', disk: DiskImage, atUs: number, seed: number): ServedStep {
     this.slot = downNode({ current: disk, survivors: [disk] })
     return this.take({ kind: 'start', boot }, atUs, seed)
   }
 
   take(event: Event, atUs: number, seed: number): ServedStep {
-    const dice = randomStream(seed, 'served')
+    const rng = randomStream(seed, 'served')
     const picks: number[] = []
     const draw = (arity: number): number => {
-      const index = dice.integer(0, arity - 1)
+      const index = rng.integer(0, arity - 1)
       picks.push(index)
       return index
     }
     const arm: Arm = ([minMs, maxMs]) => {
-      const dueUs = atUs + dice.integer(Math.round(minMs * 1000), Math.round(maxMs * 1000))
+      const dueUs = atUs + rng.integer(Math.round(minMs * 1000), Math.round(maxMs * 1000))
       return { dueUs, fromUs: dueUs, order: this.armed++ }
     }
     const step: typeof stepTwice = (input) => stepTwice({ ...input, picks, draw })

@@ -1,18 +1,18 @@
-/** Traces of served nodes: a file of JSON lines, first which node of which program, then each event of its life. */
+/** Parses the trace of a served node: a JSON Lines file with a header followed by one line per event. */
 import * as v from 'valibot'
 import { anyObject } from '../base/schema.ts'
 import type { TracedEvent } from './server.ts'
 
 export const TRACE_SCHEMA = 1
 
-/** The node of the trace, and the program that it ran. */
+/** The trace header, which identifies the node and its program. */
 export interface TraceHead {
   readonly served: typeof TRACE_SCHEMA
-  /** The name of a protocol, `exercise:` and the id of an exercise, or `file`. */
+  /** A protocol name, `exercise:` followed by an exercise ID, or `file`. */
   readonly program: string
-  /** The words after `cluster`: rules and settings. */
+  /** The rule overrides and settings, in the syntax of the `cluster` command. */
   readonly settings: string
-  /** Of a file that exports several nodes, which one; null otherwise. */
+  /** The selected export if the program is a file that exports several nodes, and null otherwise. */
   readonly role: string | null
   readonly node: string
   readonly names: readonly string[]
@@ -23,30 +23,35 @@ export interface ServedTrace {
   readonly events: readonly TracedEvent[]
 }
 
-/** Thrown for an invalid trace. Names the line. */
+/** Thrown for an invalid trace. The message identifies the offending line. */
 export class TraceProblem extends Error {
   override readonly name = 'TraceProblem'
 }
 
-/** True if a text begins like a trace. */
+/** Returns true if `text` starts with a trace header. */
 export function isTrace(text: string): boolean {
   return /^\s*\{"served":/.test(text)
 }
 
-/** Reads the first line of a trace. Null if that line was cut off. Throws `TraceProblem`. */
+/**
+ * Parses the header of a trace. Returns null if it is truncated, and throws `TraceProblem` if it is invalid.
+ */
 export function headOf(text: string): TraceHead | null {
   const [first] = text.split('\n', 1)
-  return first === text ? null : headIn(valueIn(first!, 0))
+  return first === text ? null : validateHead(parseLine(first!, 0))
 }
 
-/** A last line that is cut off, as a process leaves it that is killed, is left out. Throws `TraceProblem`. */
+/**
+ * Parses a trace, ignoring a truncated last line such as a killed process leaves. Throws `TraceProblem` if it
+ * is invalid.
+ */
 export function readTrace(text: string): ServedTrace {
   const lines = text.split('\n')
-  // What follows the last newline is empty, or was never finished.
+  // The text after the last newline is either empty or incomplete.
   lines.pop()
-  const values = lines.map(valueIn)
+  const values = lines.map(parseLine)
   if (values[0] === undefined) throw new TraceProblem('the trace has no whole line')
-  const head = headIn(values[0])
+  const head = validateHead(values[0])
   const events = values.slice(1).map((value, i) => {
     if (!isEvent(value)) throw new TraceProblem(`line ${i + 2} is no event of a served node`)
     return value
@@ -55,7 +60,7 @@ export function readTrace(text: string): ServedTrace {
   return { head, events }
 }
 
-function valueIn(line: string, i: number): unknown {
+function parseLine(line: string, i: number): unknown {
   try {
     return JSON.parse(line)
   } catch {
@@ -63,7 +68,7 @@ function valueIn(line: string, i: number): unknown {
   }
 }
 
-function headIn(value: unknown): TraceHead {
+function validateHead(value: unknown): TraceHead {
   const served = v.is(v.looseObject({ served: v.unknown() }), value) ? value.served : undefined
   if (served !== TRACE_SCHEMA)
     throw new TraceProblem(

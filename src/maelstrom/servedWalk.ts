@@ -1,4 +1,4 @@
-/** servedWalk: replays the trace of a served node, event by event, on the current program. */
+/** Replays the trace of a served node against the current version of its program. */
 import { byText, canonicalJson } from '../base/canonical.ts'
 import type { TimelineRow, TimelineView } from '../base/view.ts'
 import { type StepDetails, saysOf, sightOf } from '../draw/inspect.ts'
@@ -16,18 +16,18 @@ import type { TracedEvent } from './server.ts'
 export interface ServedWalk {
   readonly picture: TimelineView
   readonly steps: readonly Step[]
-  /** Everything that can be shown of the node after a step. 0 is before the first step. */
+  /** Returns the node's details after a step. Step 0 is the initial state. */
   sightAt(at: number): StepDetails
-  /** What `sightAt` says of the step that led there. */
+  /** Returns the description of a step, as included in `sightAt`. */
   saysAt(at: number): string
-  /** The first event, from 1, at which the program behaves differently now. Null if there is none. */
+  /** The 1-based index of the first event at which the program now behaves differently, or null. */
   readonly changedAt: number | null
 }
 
 /**
- * Only this node is there: what it was sent stands in the trace, and what it sends goes nowhere. The same
- * `ServedNode` that was served gets the same events, times and seeds. Where `places` are given it can be looked at only
- * there: a long life with a long log is more than fits into memory at every place.
+ * Replays a node in isolation, feeding a `ServedNode` the recorded events, times and seeds. Incoming messages
+ * come from the trace, and outgoing messages are not delivered. If `places` is given, only those steps can be
+ * inspected, because the states of a long trace may not all fit in memory.
  */
 export function servedWalk(
   model: Model,
@@ -35,15 +35,19 @@ export function servedWalk(
   events: readonly TracedEvent[],
   places: readonly number[] | null = null,
 ): ServedWalk {
-  const alone: Model = { ...model, cluster: { names: [name], roleOf: model.cluster.roleOf }, properties: [] }
+  const isolated: Model = {
+    ...model,
+    cluster: { names: [name], roleOf: model.cluster.roleOf },
+    properties: [],
+  }
   const node = new ServedNode(model, name)
   const worlds = new Map<number, World>()
   const seen = places && new Set(places.flatMap((at) => [at - 1, at]))
-  const keep = (at: number, atUs: number) => {
+  const snapshot = (at: number, atUs: number) => {
     if (seen?.has(at) ?? true) worlds.set(at, worldOf(node, atUs))
   }
-  keep(0, 0)
-  const moments: StepRecord[] = []
+  snapshot(0, 0)
+  const records: StepRecord[] = []
   let changedAt: number | null = null
   for (const [i, { atUs, seed, event, hash, disk }] of events.entries()) {
     const step =
@@ -51,21 +55,21 @@ export function servedWalk(
         ? node.start(event.boot, disk, atUs, seed)
         : node.take(frozen(event), atUs, seed)
     if (step.hash !== hash) changedAt ??= i + 1
-    moments.push(momentOf(node, event, atUs))
-    keep(i + 1, atUs)
+    records.push(recordOf(node, event, atUs))
+    snapshot(i + 1, atUs)
   }
   const saysAt = (at: number) =>
-    isFirst(events[at - 1]) ? `${name} starts for the first time` : saysOf(moments[at - 1] ?? null)
+    isFirst(events[at - 1]) ? `${name} starts for the first time` : saysOf(records[at - 1] ?? null)
   return {
     picture: withSent(
       model,
       name,
-      withStarts(timelineOf(alone, moments, { labels: 'time' }), events),
-      moments,
+      withStarts(timelineOf(isolated, records, { labels: 'time' }), events),
+      records,
     ),
-    steps: stepsOf(alone, moments),
+    steps: stepsOf(isolated, records),
     sightAt(at) {
-      const sight = sightOf(alone, worlds.get(at)!, worlds.get(at - 1) ?? null, moments[at - 1] ?? null)
+      const sight = sightOf(isolated, worlds.get(at)!, worlds.get(at - 1) ?? null, records[at - 1] ?? null)
       return { ...sight, says: saysAt(at) }
     },
     saysAt,
@@ -77,7 +81,7 @@ function isFirst(traced: TracedEvent | undefined): boolean {
   return traced?.event.kind === 'start' && traced.event.boot === 'first'
 }
 
-/** To a world every start is one after a crash. */
+/** Relabels the first boot, which the timeline would otherwise show as a restart after a crash. */
 function withStarts(view: TimelineView, events: readonly TracedEvent[]): TimelineView {
   const rows = view.rows.map((row): TimelineRow => {
     const { step, what } = row
@@ -87,7 +91,7 @@ function withStarts(view: TimelineView, events: readonly TracedEvent[]): Timelin
   return { ...view, rows }
 }
 
-/** As a handler gets it: in canonical order, and frozen. */
+/** Canonicalizes and freezes a message body, as handlers expect. */
 function frozen(event: Event): Event {
   return event.kind === 'receive' ? { ...event, body: canonicalJson(event.body) as typeof event.body } : event
 }
@@ -108,7 +112,7 @@ function worldOf({ name, slot }: ServedNode, timeUs: number): World {
   }
 }
 
-function momentOf({ name, outcome }: ServedNode, event: Event, timeUs: number): StepRecord {
+function recordOf({ name, outcome }: ServedNode, event: Event, timeUs: number): StepRecord {
   const effects = outcome?.effects ?? []
   const sent = (outcome?.sent ?? []).map(
     (parcel, i): Envelope => ({ ...parcel, id: i, sentUs: timeUs, dueUs: timeUs }),
@@ -139,22 +143,22 @@ function choiceOf(name: string, event: Event): Choice {
   }
 }
 
-/** More clients than these share a lane. */
+/** With more clients than this, all clients share one lane. */
 const MAX_CLIENTS = 2
 const CLIENTS = 'clients'
 
 /**
- * The same with an arrow for each message that the node sent, which nobody is there to receive, and in whole
- * milliseconds. The node has the first lane.
+ * Adds an arrow for each message that the node sent, since the replay has no deliveries to draw. Also rounds
+ * times to whole milliseconds and puts the node in the first lane.
  */
 function withSent(
   model: Model,
   name: string,
   view: TimelineView,
-  moments: readonly StepRecord[],
+  records: readonly StepRecord[],
 ): TimelineView {
   const sentIn = (step: number) =>
-    moments[step]!.sent.map(({ from, to, body }): TimelineRow => {
+    records[step]!.sent.map(({ from, to, body }): TimelineRow => {
       return {
         label: '',
         step,
@@ -169,9 +173,9 @@ function withSent(
   const clients = [...others].filter((other) => !names.includes(other)).sort(byText)
   const lane = (of: string) => (clients.length > MAX_CLIENTS && clients.includes(of) ? CLIENTS : of)
   const rows = all.map(({ label, step, what }): TimelineRow => {
-    const inWhole = label === '' ? '' : `${Math.round(moments[step]!.timeUs / 1000)} ms`
+    const rounded = label === '' ? '' : `${Math.round(records[step]!.timeUs / 1000)} ms`
     const moved = what.kind === 'message' ? { ...what, from: lane(what.from), to: lane(what.to) } : what
-    return { label: inWhole, step, what: moved }
+    return { label: rounded, step, what: moved }
   })
   const lanes = [name, ...names.filter((other) => other !== name && others.has(other)), ...clients.map(lane)]
   return { ...view, lanes: [...new Set(lanes)], rows }

@@ -1,26 +1,29 @@
-/** Services that Maelstrom offers to nodes by name (doc/services.md): maps, and a source of timestamps. */
+/** The key-value stores and the timestamp oracle that Maelstrom provides to nodes (doc/services.md). */
 import { canonicalText, type Json } from '../base/canonical.ts'
 import type { RandomStream } from '../base/random.ts'
 import { ERROR, errorBody, shown, type WireBody } from './message.ts'
 
-/** A map may return an older value, chosen at random, if its consistency model allows it. */
+/**
+ * The built-in services. A store returns randomly chosen stale values whenever its consistency model allows
+ * them.
+ */
 export class Services {
   private readonly maps: { readonly [name: string]: Linearizable | Sequential | LastWriteWins }
   private ts = 0
 
-  constructor(dice: RandomStream) {
+  constructor(rng: RandomStream) {
     this.maps = {
       'lin-kv': new Linearizable(),
-      'seq-kv': new Sequential(dice),
-      'lww-kv': new LastWriteWins(dice),
+      'seq-kv': new Sequential(rng),
+      'lww-kv': new LastWriteWins(rng),
     }
   }
 
-  isOne(name: string): boolean {
+  has(name: string): boolean {
     return name === ORACLE || Object.hasOwn(this.maps, name)
   }
 
-  /** Answers a request of `client` to the service of this name. */
+  /** Handles a request from `client` to the named service. */
   answer(name: string, client: string, request: WireBody): WireBody {
     if (name === ORACLE && request.type === 'ts') return { type: 'ts_ok', ts: this.ts++ }
     if (name === ORACLE || !REQUESTS.includes(request.type))
@@ -37,8 +40,8 @@ interface Store {
   set(key: string, value: Json): void
 }
 
-/** Carries a request out on one state. */
-function carryOut(store: Store, { type, ...request }: WireBody): WireBody {
+/** Executes a request against one state of a store. */
+function execute(store: Store, { type, ...request }: WireBody): WireBody {
   const key = canonicalText(request['key'] ?? null)
   const value = store.get(key)
   const missing = errorBody(ERROR.keyDoesNotExist, `there is no ${key}`)
@@ -63,30 +66,33 @@ class Linearizable {
   private readonly map = new Map<string, Json>()
 
   answer(_client: string, request: WireBody): WireBody {
-    return carryOut(this.map, request)
+    return execute(this.map, request)
   }
 }
 
-/** How many old states a client may still see. */
-const REMEMBERED = 32
+/** The number of recent states that remain visible to clients. */
+const VISIBLE_STATES = 32
 
 /**
- * What changes nothing may be answered from any state of the last few that is not older than what this client has seen; what
- * changes something happens to the newest. So all is in one order, and each client goes forward in it.
+ * A sequentially consistent store. A request that changes nothing may be served from any recent state that is
+ * at least as new as the last one the client saw. Updates apply to the newest state. All operations therefore
+ * fit one total order that respects each client's order.
  */
 class Sequential {
-  /** Each value of a key with the number of the state that it came with, oldest first. */
+  /**
+   * The versions of each key, oldest first. `since` is the number of the state that introduced the version.
+   */
   private readonly versions = new Map<string, { readonly since: number; readonly value: Json }[]>()
   private readonly seen = new Map<string, number>()
   private newest = 0
 
-  constructor(private readonly dice: RandomStream) {}
+  constructor(private readonly rng: RandomStream) {}
 
   answer(client: string, request: WireBody): WireBody {
-    const oldest = Math.max(this.seen.get(client) ?? 0, this.newest - REMEMBERED + 1)
-    const at = this.dice.integer(oldest, this.newest)
+    const oldest = Math.max(this.seen.get(client) ?? 0, this.newest - VISIBLE_STATES + 1)
+    const at = this.rng.integer(oldest, this.newest)
     let changes = false
-    const answer = carryOut(
+    const answer = execute(
       {
         get: (key) => this.valueAt(at, key),
         set: (key, value) => {
@@ -97,7 +103,7 @@ class Sequential {
       request,
     )
     this.seen.set(client, changes ? ++this.newest : at)
-    return changes ? carryOut(this.now, request) : answer
+    return changes ? execute(this.now, request) : answer
   }
 
   private readonly now: Store = {
@@ -106,8 +112,8 @@ class Sequential {
       const all = this.versions.get(key) ?? []
       this.versions.set(key, all)
       all.push({ since: this.newest, value })
-      // Nobody sees any more what was overwritten before the oldest state that is remembered.
-      while (all.length > 1 && all[1]!.since <= this.newest - REMEMBERED) all.shift()
+      // Discard versions that were overwritten before the oldest visible state.
+      while (all.length > 1 && all[1]!.since <= this.newest - VISIBLE_STATES) all.shift()
     },
   }
 
@@ -128,25 +134,28 @@ interface Replica {
 
 const REPLICAS = 5
 
-/** Replicas that answer without asking each other. Of two values for one key the later by their clocks stays when they meet. */
+/**
+ * An eventually consistent store whose replicas serve requests independently. On merge, the later timestamp
+ * wins.
+ */
 class LastWriteWins {
   private readonly replicas: readonly Replica[] = Array.from({ length: REPLICAS }, () => ({
     clock: 0,
     map: new Map(),
   }))
 
-  constructor(private readonly dice: RandomStream) {}
+  constructor(private readonly rng: RandomStream) {}
 
   answer(_client: string, request: WireBody): WireBody {
-    merge(this.dice.choose(this.replicas), this.dice.choose(this.replicas))
-    const replica = this.dice.choose(this.replicas)
+    merge(this.rng.choose(this.replicas), this.rng.choose(this.replicas))
+    const replica = this.rng.choose(this.replicas)
     const store: Store = {
       get: (key) => replica.map.get(key)?.value,
       set: (key, value) => {
         replica.map.set(key, { ts: replica.clock++, value })
       },
     }
-    return carryOut(store, request)
+    return execute(store, request)
   }
 }
 

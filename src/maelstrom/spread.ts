@@ -1,16 +1,18 @@
-/** spreadOf: how long the members of a set took until every read had them. Maelstrom calls these times stable latencies. */
+/**
+ * Measures how long set elements take to become visible to every read, which Maelstrom calls stable latency.
+ */
 import { canonicalText, type Json } from '../base/canonical.ts'
 import type { History } from '../history/history.ts'
 
-/** Milliseconds from the moment when a member was known to be in the set to the last read that lacked it. */
+/** The median and maximum time from an element's acknowledgment to the last read that missed it. */
 export interface Spread {
   readonly medianMs: number
   readonly mostMs: number
 }
 
 /**
- * Of acknowledged members. `times` are those of the events of the history, by their places. Null if there is no such member.
- * Reads alone tell: where there are few of them, a member may have been missing for longer.
+ * Returns the stable latency of the acknowledged elements, or null if there are none. `times` holds the time
+ * of each history event, by index. The result is based only on reads, so sparse reads can underestimate it.
  */
 export function spreadOf(history: History, times: readonly number[]): Spread | null {
   const members = new Map<string, { readonly since: number; missing: number }>()

@@ -1,36 +1,42 @@
-/** transactional: the workloads of transactions, txn-list-append and txn-rw-register (Maelstrom's doc/workloads.md). */
+/** Maelstrom's transactional workloads, `txn-list-append` and `txn-rw-register` (doc/workloads.md). */
 import { canonicalText, type Json } from '../base/canonical.ts'
 import type { RandomStream } from '../base/random.ts'
 import type { Call } from '../history/read.ts'
 import { isolated } from '../history/transactions/isolated.ts'
 import type { TransactionModel } from '../history/transactions/transaction.ts'
-import { someKey } from './keys.ts'
+import { randomKey } from './keys.ts'
 import { shown, type WireBody } from './message.ts'
 import type { Workload } from './workload.ts'
 
 const WRITE = { 'list-append': 'append', 'rw-register': 'w' } as const
-/** As histories of transactions call the steps. */
+/** Maps Maelstrom's micro-operation names to those used in transaction histories. */
 const VERBS: { readonly [word: string]: string } = { r: 'read', append: 'append', w: 'write' }
 
 const MAX_STEPS = 4
 
-/** `[f, key, value]`; what a read found is null in the question. */
+/** A micro-operation. In a request, the value of a read is null. */
 type MicroOp = readonly [f: string, key: Json, value: Json]
 
-/** Of writes to registers without a read before them nobody knows the order; too many leave open what happened. */
-const BLIND = 0.1
+/**
+ * The probability of a blind register write. Blind writes have no known order, so too many make the check
+ * inconclusive.
+ */
+const BLIND_WRITE_CHANCE = 0.1
 
-/** Transactions of up to four steps on a few keys. No value is written twice. */
+/**
+ * Returns a workload of transactions with up to four micro-operations on a few keys. Every written value is
+ * unique.
+ */
 export function transactional(model: TransactionModel): Workload {
   return {
     says: 'the transactions keep their isolation level',
-    draw(dice, i) {
+    draw(rng, i) {
       const steps: MicroOp[] = []
-      for (let left = dice.integer(1, MAX_STEPS); left > 0; left--) {
-        const next = step(dice, i, steps.length)
+      for (let left = rng.integer(1, MAX_STEPS); left > 0; left--) {
+        const next = step(rng, i, steps.length)
         const [f, key] = next
         const isBlind = f === 'w' && !steps.some(([, before]) => before === key)
-        if (isBlind && !dice.chance(BLIND)) steps.push(['r', key, null])
+        if (isBlind && !rng.chance(BLIND_WRITE_CHANCE)) steps.push(['r', key, null])
         steps.push(next)
       }
       return { type: 'txn', txn: steps.slice(0, MAX_STEPS) }
@@ -43,34 +49,36 @@ export function transactional(model: TransactionModel): Workload {
     judge: (history, _last, level) => isolated(history, { model, level }),
   }
 
-  function step(dice: RandomStream, i: number, at: number): MicroOp {
-    const key = someKey(dice, i)
-    return dice.chance(0.5) ? ['r', key, null] : [WRITE[model], key, i * 2 * MAX_STEPS + at]
+  function step(rng: RandomStream, i: number, at: number): MicroOp {
+    const key = randomKey(rng, i)
+    return rng.chance(0.5) ? ['r', key, null] : [WRITE[model], key, i * 2 * MAX_STEPS + at]
   }
 }
 
 function callOf(model: TransactionModel, { txn }: WireBody, answer: WireBody | null): Call | string {
-  const asked = txn as readonly MicroOp[]
+  const requested = txn as readonly MicroOp[]
   const call = (steps: Json): Call => ({ f: 'txn', key: null, value: steps, result: null })
-  if (answer === null) return call(asked.map(([f, key, value]) => [VERBS[f]!, canonicalText(key), value]))
-  const told = answer['txn']
-  if (!Array.isArray(told) || told.length !== asked.length)
-    return `its "txn" has not the ${asked.length} steps that were asked for: ${shown(told)}`
+  if (answer === null) return call(requested.map(([f, key, value]) => [VERBS[f]!, canonicalText(key), value]))
+  const returned = answer['txn']
+  if (!Array.isArray(returned) || returned.length !== requested.length)
+    return `its "txn" has not the ${requested.length} steps that were asked for: ${shown(returned)}`
   const steps: Json[] = []
-  for (const [i, [f, key, value]] of asked.entries()) {
-    const [ofF, ofKey, found, ...more]: readonly Json[] = Array.isArray(told[i]) ? told[i] : []
-    const isThis = ofF === f && canonicalText(ofKey) === canonicalText(key) && more.length === 0
-    if (!isThis || (f !== 'r' && canonicalText(found) !== canonicalText(value)))
-      return `step ${i + 1} of its "txn" is ${shown(told[i])}, and ${shown(asked[i])} was asked for`
+  for (const [i, [f, key, value]] of requested.entries()) {
+    const [returnedF, returnedKey, found, ...more]: readonly Json[] = Array.isArray(returned[i])
+      ? returned[i]
+      : []
+    const matches = returnedF === f && canonicalText(returnedKey) === canonicalText(key) && more.length === 0
+    if (!matches || (f !== 'r' && canonicalText(found) !== canonicalText(value)))
+      return `step ${i + 1} of its "txn" is ${shown(returned[i])}, and ${shown(requested[i])} was asked for`
     const result = found ?? null
     if (f === 'r' && model === 'list-append' && result !== null && !Array.isArray(result))
-      return `step ${i + 1} of its "txn" reads no list: ${shown(told[i])}`
+      return `step ${i + 1} of its "txn" reads no list: ${shown(returned[i])}`
     steps.push([VERBS[f]!, canonicalText(key), f === 'r' ? withoutZero(result) : value])
   }
   return call(steps)
 }
 
-/** In Go a number that nobody has set is 0. No client writes 0, so a node that reads it means null. Maelstrom accepts it as well. */
+/** Treats 0 as null, as Maelstrom does. An unset number is 0 in Go, and no client ever writes 0. */
 function withoutZero(result: Json): Json {
   return result === 0 ? null : result
 }

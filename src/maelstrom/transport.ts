@@ -1,59 +1,65 @@
-/** Transport: delays messages, loses some of them, and keeps groups of nodes apart. */
+/** Simulates an unreliable network with message delays, message loss and partitions. */
 import type { RandomStream } from '../base/random.ts'
 
-/** The delay of messages differs by at most this much from its mean, so that messages overtake each other. */
-const DELAY_DIFFERS_MS = 5
-/** With more messages than this in flight, the output of nodes is not read for a while. */
-const MAX_UNDER_WAY = 20_000
+/** The maximum deviation of a message's delay from the mean. Jitter causes messages to be reordered. */
+const MAX_JITTER_MS = 5
+/** The backpressure threshold: with this many messages in flight, reading from the nodes is paused. */
+const MAX_IN_FLIGHT = 20_000
 
 export class Transport {
-  /** The chance that a message between nodes is lost. */
+  /** The probability that a message between nodes is dropped. */
   loss = 0
-  /** Nodes of different groups do not hear each other. */
+  /** The current network partition. Nodes in different groups cannot communicate. */
   groups: readonly (readonly string[])[] = []
-  /** How much later than planned a message has arrived, at most: a busy machine delays messages and nodes. */
+  /**
+   * The most that any message was delayed beyond its schedule. A busy machine slows down both messages and
+   * nodes.
+   */
   lateMs = 0
   private readonly timers = new Set<NodeJS.Timeout>()
-  private underWay = 0
+  private inFlight = 0
 
   constructor(
-    private readonly dice: RandomStream,
-    /** How long a message between nodes, or to a service, takes on average. */
+    private readonly rng: RandomStream,
+    /** The mean latency of messages between nodes and to services. */
     private readonly latencyMs: number,
-    /** Called with false when too much is in flight, and with true when there is room again. */
-    private readonly takeAll: (isTaken: boolean) => void,
+    /** Called with false to apply backpressure, and with true to release it. */
+    private readonly setReading: (isReading: boolean) => void,
   ) {}
 
-  /** True if a message that is sent now is lost. */
-  loses(from: string, to: string): boolean {
-    return this.dice.chance(this.loss) || this.isCut(from, to)
+  /** Returns true if a message sent now should be dropped. */
+  drops(from: string, to: string): boolean {
+    return this.rng.chance(this.loss) || this.isPartitioned(from, to)
   }
 
-  isCut(from: string, to: string): boolean {
+  isPartitioned(from: string, to: string): boolean {
     const groupOf = (name: string) => this.groups.findIndex((group) => group.includes(name))
     return groupOf(from) !== groupOf(to)
   }
 
-  /** Calls `arrive` after the delay of a message. */
-  carry(arrive: () => void, delayMs = this.delayMs()): void {
-    this.underWay++
-    if (this.underWay === MAX_UNDER_WAY) this.takeAll(false)
+  /** Calls `arrive` after a message delay. */
+  schedule(arrive: () => void, delayMs = this.delayMs()): void {
+    this.inFlight++
+    if (this.inFlight === MAX_IN_FLIGHT) this.setReading(false)
     const dueMs = performance.now() + delayMs
     this.wait(delayMs, () => {
       this.lateMs = Math.max(this.lateMs, Math.round(performance.now() - dueMs))
-      if (this.underWay-- === MAX_UNDER_WAY / 2) this.takeAll(true)
+      if (this.inFlight-- === MAX_IN_FLIGHT / 2) this.setReading(true)
       arrive()
     })
   }
 
-  /** The way to a service is a little shorter than that to a node: many programs ask a service for one thing after another. */
-  carryToService(arrive: () => void): void {
-    const awayMs = Math.max(0, this.latencyMs - DELAY_DIFFERS_MS)
-    if (awayMs === 0) arrive()
-    else this.carry(arrive, awayMs)
+  /**
+   * Like `schedule`, but with a slightly shorter delay, because many programs make long sequences of service
+   * calls.
+   */
+  scheduleToService(arrive: () => void): void {
+    const delayMs = Math.max(0, this.latencyMs - MAX_JITTER_MS)
+    if (delayMs === 0) arrive()
+    else this.schedule(arrive, delayMs)
   }
 
-  /** Returns a function that cancels it. */
+  /** Starts a timer and returns a function that cancels it. */
   wait(ms: number, work: () => void): () => void {
     const timer = setTimeout(() => {
       this.timers.delete(timer)
@@ -66,13 +72,13 @@ export class Transport {
     }
   }
 
-  /** Nothing arrives any more. */
+  /** Cancels all timers, so that no more messages are delivered. */
   close(): void {
     for (const timer of this.timers) clearTimeout(timer)
   }
 
   private delayMs(): number {
-    const differs = Math.min(DELAY_DIFFERS_MS, this.latencyMs)
-    return this.latencyMs + this.dice.integer(-differs, differs)
+    const jitterMs = Math.min(MAX_JITTER_MS, this.latencyMs)
+    return this.latencyMs + this.rng.integer(-jitterMs, jitterMs)
   }
 }

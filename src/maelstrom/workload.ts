@@ -1,4 +1,6 @@
-/** Workload: the requests of clients, how answers are read, and how the history is judged. */
+/**
+ * A workload defines the requests that clients send, how replies are parsed and how the history is checked.
+ */
 import type { Json } from '../base/canonical.ts'
 import type { RandomStream } from '../base/random.ts'
 import type { History } from '../history/history.ts'
@@ -11,28 +13,39 @@ import type { Spread } from './spread.ts'
 
 export interface Workload {
   readonly says: string
-  /** The message for each node after `init`, by name. */
+  /** Builds the setup message that each node receives after `init`. */
   before?(names: readonly string[]): WireBody
-  /** The i-th request, from 1. `answers` are those that its node has given so far. */
-  draw(dice: RandomStream, i: number, answers?: History): WireBody
-  /** The last request to each node, after all faults have ended. */
+  /**
+   * Generates request number `i`, counting from 1. `answers` holds the target node's successful operations so
+   * far.
+   */
+  draw(rng: RandomStream, i: number, answers?: History): WireBody
+  /** The final request, sent to each node after all faults have healed. */
   readonly last: WireBody
-  /** What to ask a node instead, while the history or the answers of this node leave something to ask. */
+  /** Returns a request to send instead of `last` while the node still has unread data, and null otherwise. */
   lastOf?(history: History, answers: History): WireBody | null
-  /** What was asked and told; `answer` is null if there was none. A sentence where the answer is none of these. */
+  /**
+   * Converts a request and its reply (null if there was none) into a call. Returns an error message if the
+   * reply is malformed.
+   */
   call(request: WireBody, answer: WireBody | null): Call | string
-  /** An error that tells something all the same: the answer that it amounts to. */
+  /** Returns the successful reply that an error code is equivalent to, or null if it is a real error. */
   means?(request: WireBody, code: Json): WireBody | null
-  /** True if `judge` needs the last answer of every node, and it may take a while until they are as they must be. */
+  /** Whether `judge` needs a final reply from every node, and the nodes may need time to converge. */
   readonly settles: boolean
-  /** True if it is enough that one node carries `last` out at the end; the others may refuse it. */
+  /** Whether the final request needs to succeed on only one node. The others may reject it. */
   readonly oneIsEnough?: true
-  /** True if it is of transactions, which are judged by an isolation level. */
+  /** Whether the workload is transactional, and so is checked against an isolation level. */
   readonly hasLevel?: true
-  /** A number that grows while the nodes still get what they lack. Then they have more time at the end. */
+  /**
+   * Returns a number that increases while the nodes are converging. Each increase extends the final deadline.
+   */
   progress?(history: History, last: History): number
-  /** How long the members of a set took to be everywhere; `times` are those of the events, in milliseconds, by their places. */
+  /**
+   * Returns the stable latency of a set's elements. `times` holds each history event's time in milliseconds,
+   * by index.
+   */
   spread?(history: History, times: readonly number[]): Spread | null
-  /** `last` are the answers to `last`, one of each node. */
+  /** Checks the history. `last` holds each node's reply to the final request. */
   judge(history: History, last: History, level: LevelName): HistoryVerdict | IsolationVerdict
 }

@@ -1,4 +1,4 @@
-/** WORKLOADS: the workloads for external programs (Maelstrom's doc/workloads.md). */
+/** The Maelstrom workloads that external programs can be tested with (doc/workloads.md). */
 import type { Json } from '../base/canonical.ts'
 import { echoed, eventualCounter, eventualSet, uniqueIds } from '../history/convergent.ts'
 import type { History } from '../history/history.ts'
@@ -6,13 +6,13 @@ import { linearizable } from '../history/linearizable.ts'
 import { keyValue } from '../history/models.ts'
 import type { Call } from '../history/read.ts'
 import { kafka } from './kafka.ts'
-import { newestKey, someKey } from './keys.ts'
+import { newestKey, randomKey } from './keys.ts'
 import { ERROR, shown, type WireBody } from './message.ts'
 import { spreadOf } from './spread.ts'
 import { transactional } from './transactional.ts'
 import type { Workload } from './workload.ts'
 
-/** In the end each node has the sum. */
+/** The fields shared by the counter workloads, in which every node must eventually report the sum. */
 const counter = {
   says: 'in the end each node has the sum of all that was added',
   last: { type: 'read' },
@@ -31,7 +31,7 @@ const counter = {
 export const WORKLOADS: { readonly [name: string]: Workload } = {
   echo: {
     says: 'each answer is what was sent',
-    draw: (_dice, i) => ({ type: 'echo', echo: `please echo ${i}` }),
+    draw: (_rng, i) => ({ type: 'echo', echo: `please echo ${i}` }),
     last: { type: 'echo', echo: 'are you there' },
     call: (request, answer) =>
       field(request, answer, 'echo', (result) => ({ f: 'echo', key: null, value: request['echo']!, result })),
@@ -50,8 +50,9 @@ export const WORKLOADS: { readonly [name: string]: Workload } = {
   broadcast: {
     says: 'in the end each node has all messages that were acknowledged',
     before: (names) => ({ type: 'topology', topology: grid(names) }),
-    // As many reads as broadcasts, as in Maelstrom: the messages for each operation can be compared.
-    draw: (dice, i) => (dice.chance(0.5) ? { type: 'broadcast', message: i } : { type: 'read' }),
+    // Use equal numbers of reads and broadcasts, as Maelstrom does, so that messages per operation are
+    // comparable.
+    draw: (rng, i) => (rng.chance(0.5) ? { type: 'broadcast', message: i } : { type: 'read' }),
     last: { type: 'read' },
     call(request, answer) {
       const value = request['message'] ?? null
@@ -65,11 +66,11 @@ export const WORKLOADS: { readonly [name: string]: Workload } = {
   },
   'g-counter': {
     ...counter,
-    draw: (dice) => (dice.chance(0.7) ? { type: 'add', delta: dice.integer(1, 5) } : { type: 'read' }),
+    draw: (rng) => (rng.chance(0.7) ? { type: 'add', delta: rng.integer(1, 5) } : { type: 'read' }),
   },
   'g-set': {
     says: 'in the end each node has all that was added',
-    draw: (dice, i) => (dice.chance(0.7) ? { type: 'add', element: i } : { type: 'read' }),
+    draw: (rng, i) => (rng.chance(0.7) ? { type: 'add', element: i } : { type: 'read' }),
     last: { type: 'read' },
     call(request, answer) {
       if (request.type === 'add') return { f: 'add', key: null, value: request['element']!, result: null }
@@ -83,18 +84,18 @@ export const WORKLOADS: { readonly [name: string]: Workload } = {
   kafka,
   'pn-counter': {
     ...counter,
-    draw: (dice) => (dice.chance(0.7) ? { type: 'add', delta: dice.integer(-5, 5) } : { type: 'read' }),
+    draw: (rng) => (rng.chance(0.7) ? { type: 'add', delta: rng.integer(-5, 5) } : { type: 'read' }),
   },
   'lin-kv': {
     says: 'reads, writes and compare-and-set on keys are linearizable',
-    draw(dice, i) {
-      const key = someKey(dice, i)
-      const kind = dice.integer(1, 10)
-      // What was written long ago must be there as well.
-      if (kind === 1) return { type: 'read', key: dice.integer(0, newestKey(i)) }
+    draw(rng, i) {
+      const key = randomKey(rng, i)
+      const kind = rng.integer(1, 10)
+      // Also read old keys, to check that earlier writes have not been lost.
+      if (kind === 1) return { type: 'read', key: rng.integer(0, newestKey(i)) }
       if (kind <= 5) return { type: 'read', key }
       if (kind <= 8) return { type: 'write', key, value: i }
-      return { type: 'cas', key, from: i - dice.integer(1, 12), to: i }
+      return { type: 'cas', key, from: i - rng.integer(1, 12), to: i }
     },
     last: { type: 'read', key: 0 },
     call(request, answer) {
@@ -104,7 +105,7 @@ export const WORKLOADS: { readonly [name: string]: Workload } = {
         return { f: 'cas', key, value: [request['from']!, request['to']!], result: null }
       return field(request, answer, 'value', (result) => ({ f: 'read', key, value: null, result }))
     },
-    // That there is no such key is what the read has found.
+    // A read of a missing key is a successful read of null.
     means: (request, code) =>
       request.type === 'read' && code === ERROR.keyDoesNotExist ? { type: 'read_ok', value: null } : null,
     settles: false,
@@ -116,7 +117,7 @@ export const WORKLOADS: { readonly [name: string]: Workload } = {
   'txn-rw-register': transactional('rw-register'),
 }
 
-/** The call with a field of the answer; without an answer it is null. */
+/** Builds a call from one field of the reply. The field is taken as null if there was no reply. */
 function field(
   request: WireBody,
   answer: WireBody | null,
@@ -128,12 +129,12 @@ function field(
   return result === undefined ? `${request.type}_ok has no "${name}": ${shown(answer)}` : call(result)
 }
 
-/** How many members all reads together have found. */
+/** Returns the total number of elements in the final reads. */
 function membersRead(_history: History, last: History): number {
   return last.reduce((sum, { result }) => sum + (Array.isArray(result) ? result.length : 0), 0)
 }
 
-/** The result of a read that is a list. */
+/** Returns a parser for a read whose result must be a list. */
 function listed(name: string): (result: Json) => Call | string {
   return (result) =>
     Array.isArray(result) || result === null
@@ -141,16 +142,19 @@ function listed(name: string): (result: Json) => Call | string {
       : `its "${name}" is no list: ${shown(result)}`
 }
 
-/** Nodes in rows, each with the neighbours beside, above and below it. */
+/**
+ * Returns a grid topology, in which each node's neighbors are the nodes to its left and right, above and
+ * below.
+ */
 export function grid(names: readonly string[]): { readonly [name: string]: readonly string[] } {
-  const wide = Math.ceil(Math.sqrt(names.length))
+  const width = Math.ceil(Math.sqrt(names.length))
   const at = (row: number, column: number): readonly string[] => {
-    const name = names[row * wide + column]
-    return column < 0 || column >= wide || row < 0 || name === undefined ? [] : [name]
+    const name = names[row * width + column]
+    return column < 0 || column >= width || row < 0 || name === undefined ? [] : [name]
   }
   return Object.fromEntries(
     names.map((name, i) => {
-      const [row, column] = [Math.floor(i / wide), i % wide]
+      const [row, column] = [Math.floor(i / width), i % width]
       const beside = [...at(row, column - 1), ...at(row, column + 1)]
       return [name, [...beside, ...at(row - 1, column), ...at(row + 1, column)]]
     }),

@@ -10,7 +10,7 @@ test('a program that has ended is not accused of having closed its output only',
     `SPLITBRAIN_DISK=${process.pid}-child-test`,
     {
       line: (text) => heard.push(text),
-      odd: (problem) => heard.push(problem),
+      violation: (problem) => heard.push(problem),
       ended: ({ code }) => heard.push(`exit code ${code}`),
     },
   )
@@ -20,6 +20,6 @@ test('a program that has ended is not accused of having closed its output only',
   await new Promise((resolve) => setImmediate(resolve))
   const untilMs = performance.now() + 2000
   while (performance.now() < untilMs);
-  await child.gone
+  await child.exited
   expect(heard).toEqual(['exit code 3'])
 })

@@ -20,7 +20,7 @@ let made = 0
 function diskAfter(...effects: readonly DiskEffect[]): string {
   const own = join(folder, String(++made))
   const disk = DiskFolder.open(own, OWNER, 1000)
-  for (const effect of effects) disk.carryOut(effect)
+  for (const effect of effects) disk.apply(effect)
   disk.close()
   return own
 }
@@ -55,9 +55,9 @@ test('what was not synced is gone with the process', () => {
 test('a sync is on the medium when it returns', () => {
   const own = join(folder, 'now')
   const disk = opened(own)
-  disk.carryOut(append(7))
+  disk.apply(append(7))
   expect(readFileSync(file(own), 'utf8')).not.toContain('7')
-  disk.carryOut(SYNC)
+  disk.apply(SYNC)
   expect(readFileSync(file(own), 'utf8')).toContain('"record":7')
 })
 
@@ -69,8 +69,8 @@ test.each([
   appendFileSync(file(own), rest)
   const disk = opened(own)
   expect(disk.image.logs).toEqual({ log: [1] })
-  disk.carryOut(append(2))
-  disk.carryOut(SYNC)
+  disk.apply(append(2))
+  disk.apply(SYNC)
   expect(opened(own).image.logs).toEqual({ log: [1, 2] })
 })
 
@@ -112,7 +112,7 @@ test('a long disk is written anew when it is opened, and is the same', () => {
   const own = diskAfter(...Array.from({ length: 300 }, (_, i) => [append(i), SYNC]).flat())
   const before = opened(own)
   expect(readFileSync(file(own), 'utf8').trimEnd().split('\n')).toHaveLength(1)
-  before.carryOut(append(-1))
-  before.carryOut(SYNC)
+  before.apply(append(-1))
+  before.apply(SYNC)
   expect(opened(own).image.logs['log']).toEqual([...Array.from({ length: 300 }, (_, i) => i), -1])
 })

@@ -5,20 +5,23 @@ import { Lines } from '../../src/maelstrom/lines.ts'
 /** What is heard of chunks, and the rest. */
 function heard(...chunks: readonly (string | Buffer)[]) {
   const told: string[] = []
-  const lines = new Lines({ line: (text) => told.push(text), odd: (problem) => told.push(`odd: ${problem}`) })
-  for (const chunk of chunks) lines.take(Buffer.from(chunk))
-  return { told, open: lines.open, hasBegun: lines.hasBegun }
+  const lines = new Lines({
+    line: (text) => told.push(text),
+    violation: (problem) => told.push(`odd: ${problem}`),
+  })
+  for (const chunk of chunks) lines.write(Buffer.from(chunk))
+  return { told, open: lines.partialLine, hasOutput: lines.hasOutput }
 }
 
 test('end where they end, however the bytes come', () => {
   const bytes = Buffer.from('{"a":"ä€😀"}\r\n\n  \nnext\nre')
   const whole = heard(bytes)
-  expect(whole).toEqual({ told: ['{"a":"ä€😀"}\r', 'next'], open: 're', hasBegun: true })
+  expect(whole).toEqual({ told: ['{"a":"ä€😀"}\r', 'next'], open: 're', hasOutput: true })
   expect(heard(...Array.from(bytes, (byte) => Buffer.from([byte])))).toEqual(whole)
 })
 
 test('that have not begun are nothing', () => {
-  expect(heard()).toEqual({ told: [], open: '', hasBegun: false })
+  expect(heard()).toEqual({ told: [], open: '', hasOutput: false })
 })
 
 test('of bytes that are no UTF-8 are told with what is near, and the next is read', () => {

@@ -1,11 +1,11 @@
 /** Messages of Maelstrom's protocol: read strictly, and told in one sentence what is wrong with a line. */
 import { describe, expect, test } from 'vitest'
 import {
-  digits,
   ERROR,
   isDefinite,
   lineShown,
   messageLine,
+  rawNumbersToStrings,
   readEnvelope,
   readMessage,
   shown,
@@ -44,7 +44,7 @@ describe('a number that no double holds', () => {
       const read = readMessage(line('1').replace('[1,', `[${value},`), true)
       if (typeof read === 'string') throw new Error(read)
       expect(messageLine(read)).toContain(`"value":[${value},1.5]`)
-      expect(digits(read.body['value']!)).toEqual([value, 1.5])
+      expect(rawNumbersToStrings(read.body['value']!)).toEqual([value, 1.5])
     },
   )
 

@@ -21,7 +21,7 @@ test('each message to a client is told by the request that it answers', () => {
     expect(requests.arrived('n1', 'c1', answer(id))).not.toBe('answer')
   expect(requests.arrived('n1', 'c1', answer(99))).toBe('unasked')
   expect(taken).toEqual([answer(1)])
-  expect(requests.secondAnswers).toEqual([
+  expect(requests.duplicateReplies).toEqual([
     { node: 'n2', client: 'c1', first: answer(1), second: { ...answer(1), echo: 'other' } },
   ])
   expect([requests.isClient('c1'), requests.isClient('c2')]).toEqual([true, false])

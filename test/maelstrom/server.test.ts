@@ -4,7 +4,12 @@ import { readMessage } from '../../src/maelstrom/message.ts'
 import { modelEngine } from '../../src/maelstrom/modelEngine.ts'
 import { headOf, isTrace, readTrace } from '../../src/maelstrom/servedTrace.ts'
 import { servedWalk } from '../../src/maelstrom/servedWalk.ts'
-import { Server, type ServerDisk, type Surroundings, type TracedEvent } from '../../src/maelstrom/server.ts'
+import {
+  Server,
+  type ServerDisk,
+  type ServerEnvironment,
+  type TracedEvent,
+} from '../../src/maelstrom/server.ts'
 import { imageAfter } from '../../src/node/diskImage.ts'
 import type { DiskImage } from '../../src/node/input.ts'
 import { defineNode } from '../../src/node/node.ts'
@@ -83,7 +88,7 @@ const protocolOf = (step = 1, refusals: 'consume' | 'stay' = 'consume'): Protoco
   })
 
 /** A world of which the test holds the clock, the dice and the disk. */
-class Stage implements Surroundings {
+class Stage implements ServerEnvironment {
   readonly sent: { readonly src: string; readonly dest: string; readonly body: object }[] = []
   readonly said: string[] = []
   readonly traced: TracedEvent[] = []
@@ -98,9 +103,9 @@ class Stage implements Surroundings {
     const { image, isUsed } = this
     this.isUsed = true
     this.unsynced = []
-    return { image, isUsed, carryOut: (effect) => this.carryOut(effect) }
+    return { image, isUsed, apply: (effect) => this.apply(effect) }
   }
-  private carryOut(effect: DiskEffect): void {
+  private apply(effect: DiskEffect): void {
     if (effect.kind !== 'sync') this.unsynced.push(effect)
     else this.image = imageAfter(this.image, this.unsynced.splice(0))
   }

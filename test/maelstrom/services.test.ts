@@ -78,7 +78,7 @@ test('lin-tso counts up', () => {
 
 test('there are four, and no others', () => {
   const names = ['lin-kv', 'seq-kv', 'lww-kv', 'lin-tso', 'n1', 'constructor', 'toString']
-  expect(names.filter((name) => services().isOne(name))).toEqual(names.slice(0, 4))
+  expect(names.filter((name) => services().has(name))).toEqual(names.slice(0, 4))
 })
 
 describe('how old an answer may be', () => {
