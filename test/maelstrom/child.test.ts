@@ -1,9 +1,9 @@
-/** The end of a program, seen by an event loop that had no time for it. */
+/** Tests how `Child` reports an exit that happens while the event loop is blocked. */
 import { setTimeout as wait } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { Child } from '../../src/maelstrom/child.ts'
 
-test('a program that has ended is not accused of having closed its output only', async () => {
+test('a program that has exited is not reported as having only closed stdout', async () => {
   const heard: string[] = []
   const child = new Child(
     'exec >&-; echo closed >&2; sleep 0.3; exit 3',
@@ -16,7 +16,7 @@ test('a program that has ended is not accused of having closed its output only',
   )
   while (child.stderr === '') await wait(10)
   await wait(50)
-  // Timers come first in the round of the event loop after this one.
+  // Block during the check phase, so that timers run first in the next iteration of the event loop.
   await new Promise((resolve) => setImmediate(resolve))
   const untilMs = performance.now() + 2000
   while (performance.now() < untilMs);

@@ -1,4 +1,4 @@
-/** The disk of a served node: what was synced is there again, what was not is not, and damage is told. */
+/** Tests that a served node's disk retains synced writes, loses unsynced ones and reports corruption. */
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -16,25 +16,25 @@ const append = (record: number): DiskEffect => ({ kind: 'append', log: 'log', re
 const cut = (length: number): DiskEffect => ({ kind: 'truncate', log: 'log', length })
 
 let made = 0
-/** A disk on which this was done before its process died. */
+/** Applies the effects to a new disk, closes it as a crash would, and returns its folder. */
 function diskAfter(...effects: readonly DiskEffect[]): string {
-  const own = join(folder, String(++made))
-  const disk = DiskFolder.open(own, OWNER, 1000)
+  const path = join(folder, String(++made))
+  const disk = DiskFolder.open(path, OWNER, 1000)
   for (const effect of effects) disk.apply(effect)
   disk.close()
-  return own
+  return path
 }
-const file = (own: string) => join(own, 'disk.jsonl')
-const opened = (own: string, owner = OWNER) => DiskFolder.open(own, owner, 2000)
+const file = (path: string) => join(path, 'disk.jsonl')
+const opened = (path: string, owner = OWNER) => DiskFolder.open(path, owner, 2000)
 
-test('a new disk is empty, and remembers when its node first started', () => {
-  const own = diskAfter()
-  expect(opened(own)).toMatchObject({ image: { keys: {}, logs: {} }, isUsed: true, beganMs: 1000 })
+test('a new disk is empty and records when its node first started', () => {
+  const path = diskAfter()
+  expect(opened(path)).toMatchObject({ image: { keys: {}, logs: {} }, isUsed: true, beganMs: 1000 })
   expect(DiskFolder.open(join(folder, 'another'), OWNER, 5)).toMatchObject({ isUsed: false, beganMs: 5 })
 })
 
-test('what was synced is there again', () => {
-  const own = diskAfter(
+test('synced writes survive a restart', () => {
+  const path = diskAfter(
     write('vote', 1),
     append(1),
     append(2),
@@ -44,75 +44,75 @@ test('what was synced is there again', () => {
     write('vote', 2),
     SYNC,
   )
-  expect(opened(own).image).toEqual({ keys: { vote: 2 }, logs: { log: [1, 3] } })
+  expect(opened(path).image).toEqual({ keys: { vote: 2 }, logs: { log: [1, 3] } })
 })
 
-test('what was not synced is gone with the process', () => {
-  const own = diskAfter(append(1), SYNC, append(2), write('vote', 1))
-  expect(opened(own).image).toEqual({ keys: {}, logs: { log: [1] } })
+test('unsynced writes are lost when the process exits', () => {
+  const path = diskAfter(append(1), SYNC, append(2), write('vote', 1))
+  expect(opened(path).image).toEqual({ keys: {}, logs: { log: [1] } })
 })
 
-test('a sync is on the medium when it returns', () => {
-  const own = join(folder, 'now')
-  const disk = opened(own)
+test('writes reach the file by the time sync returns', () => {
+  const path = join(folder, 'now')
+  const disk = opened(path)
   disk.apply(append(7))
-  expect(readFileSync(file(own), 'utf8')).not.toContain('7')
+  expect(readFileSync(file(path), 'utf8')).not.toContain('7')
   disk.apply(SYNC)
-  expect(readFileSync(file(own), 'utf8')).toContain('"record":7')
+  expect(readFileSync(file(path), 'utf8')).toContain('"record":7')
 })
 
 test.each([
-  ['a line that was cut off', '0badf00d [{"kind":"app'],
-  ['a last line that is not as it was written', '0badf00d [{"kind":"append","log":"log","record":9}]\n'],
-])('%s was never synced, and what comes after is whole', (_what, rest) => {
-  const own = diskAfter(append(1), SYNC)
-  appendFileSync(file(own), rest)
-  const disk = opened(own)
+  ['a truncated line', '0badf00d [{"kind":"app'],
+  ['a corrupt last line', '0badf00d [{"kind":"append","log":"log","record":9}]\n'],
+])('%s is discarded, and later writes are intact', (_what, rest) => {
+  const path = diskAfter(append(1), SYNC)
+  appendFileSync(file(path), rest)
+  const disk = opened(path)
   expect(disk.image.logs).toEqual({ log: [1] })
   disk.apply(append(2))
   disk.apply(SYNC)
-  expect(opened(own).image.logs).toEqual({ log: [1, 2] })
+  expect(opened(path).image.logs).toEqual({ log: [1, 2] })
 })
 
-describe('refused', () => {
-  test('damage in the middle, with its line', () => {
-    const own = diskAfter(append(1), SYNC, append(2), SYNC)
-    const text = readFileSync(file(own), 'utf8')
-    writeFileSync(file(own), text.replace('"record":1', '"record":5'))
-    expect(() => opened(own)).toThrow('line 2 is damaged, and more was written after it')
+describe('opening a disk rejects', () => {
+  test('corruption in the middle of the file, naming the line', () => {
+    const path = diskAfter(append(1), SYNC, append(2), SYNC)
+    const text = readFileSync(file(path), 'utf8')
+    writeFileSync(file(path), text.replace('"record":1', '"record":5'))
+    expect(() => opened(path)).toThrow('line 2 is damaged, and more was written after it')
   })
 
   test('the disk of another node or program', () => {
-    const own = diskAfter()
-    expect(() => opened(own, { ...OWNER, node: 'n2' })).toThrow(
+    const path = diskAfter()
+    expect(() => opened(path, { ...OWNER, node: 'n2' })).toThrow(
       'is the disk of n1 of raft-kv, not of n2 of raft-kv',
     )
-    expect(() => opened(own, { ...OWNER, program: 'abd' })).toThrow('not of n1 of abd')
+    expect(() => opened(path, { ...OWNER, program: 'abd' })).toThrow('not of n1 of abd')
   })
 
-  test('a file of somebody else, which stays as it is', () => {
-    const own = diskAfter()
-    writeFileSync(file(own), 'my notes\n')
-    expect(() => opened(own)).toThrow('is not a disk of splitbrain')
-    expect(readFileSync(file(own), 'utf8')).toBe('my notes\n')
+  test('an unrelated file, leaving it unchanged', () => {
+    const path = diskAfter()
+    writeFileSync(file(path), 'my notes\n')
+    expect(() => opened(path)).toThrow('is not a disk of splitbrain')
+    expect(readFileSync(file(path), 'utf8')).toBe('my notes\n')
   })
 
-  test('a place where no folder can be', () => {
+  test('a path where no folder can be created', () => {
     writeFileSync(join(folder, 'a-file'), '')
     expect(() => opened(join(folder, 'a-file', 'n1'))).toThrow('a part of its path is a file')
     symlinkSync(join(folder, 'nowhere', 'deeper'), join(folder, 'link'))
     expect(() => opened(join(folder, 'link', 'n1'))).toThrow('a part of its path is not there')
-    // Where the system has no such folder it may not be made.
+    // On systems without /proc, creating the folder fails with a permission error instead.
     expect(() => opened('/proc/splitbrain/n1')).toThrow(/is not there|may not write/)
     expect(() => opened(join(folder, 'x'.repeat(300)))).toThrow('its name is too long')
   })
 })
 
-test('a long disk is written anew when it is opened, and is the same', () => {
-  const own = diskAfter(...Array.from({ length: 300 }, (_, i) => [append(i), SYNC]).flat())
-  const before = opened(own)
-  expect(readFileSync(file(own), 'utf8').trimEnd().split('\n')).toHaveLength(1)
+test('a long file is compacted on open without changing its contents', () => {
+  const path = diskAfter(...Array.from({ length: 300 }, (_, i) => [append(i), SYNC]).flat())
+  const before = opened(path)
+  expect(readFileSync(file(path), 'utf8').trimEnd().split('\n')).toHaveLength(1)
   before.apply(append(-1))
   before.apply(SYNC)
-  expect(opened(own).image.logs['log']).toEqual([...Array.from({ length: 300 }, (_, i) => i), -1])
+  expect(opened(path).image.logs['log']).toEqual([...Array.from({ length: 300 }, (_, i) => i), -1])
 })

@@ -1,4 +1,6 @@
-/** Plans of faults: the same for the same seed, of every kind that was asked for, and over before the end. */
+/**
+ * Tests that fault schedules are deterministic, include every requested kind and finish before the run does.
+ */
 import { describe, expect, test } from 'vitest'
 import { FAULTS, faultText, planFaults } from '../../src/maelstrom/faults.ts'
 import { grid } from '../../src/maelstrom/workloads.ts'
@@ -6,19 +8,19 @@ import { grid } from '../../src/maelstrom/workloads.ts'
 const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5']
 const seeds = Array.from({ length: 200 }, (_, i) => i)
 
-test('the same seed gives the same plan, and another seed another', () => {
+test('the same seed gives the same plan, and different seeds give different plans', () => {
   const plan = (seed: number) => JSON.stringify(planFaults(FAULTS, NAMES, seed, 10_000))
   expect(plan(7)).toBe(plan(7))
   expect(new Set(seeds.map(plan)).size).toBe(seeds.length)
 })
 
-test('another kind does not change when the others come', () => {
+test('adding a kind of fault does not change the timing of the others', () => {
   const kills = (plan: ReturnType<typeof planFaults>) => plan.filter(({ kind }) => kind === 'kill')
   expect(kills(planFaults(FAULTS, NAMES, 3, 10_000))).toEqual(planFaults(['kill'], NAMES, 3, 10_000))
 })
 
 test.each([500, 1000, 3000, 20_000])(
-  'in %d ms every kind comes, ends, and never overlaps itself',
+  'in %d ms, every kind of fault occurs, ends in time and never overlaps itself',
   (forMs) => {
     for (const seed of seeds)
       for (const kind of FAULTS) {
@@ -35,10 +37,10 @@ test.each([500, 1000, 3000, 20_000])(
   },
 )
 
-describe('whom they meet', () => {
+describe('the affected nodes', () => {
   const all = seeds.flatMap((seed) => planFaults(FAULTS, NAMES, seed, 10_000))
 
-  test('a partition has two sides, and everybody is on one', () => {
+  test('a partition splits all nodes into two nonempty groups', () => {
     for (const fault of all)
       if (fault.kind === 'partition') {
         expect(fault.groups.flat().sort()).toEqual(NAMES)
@@ -46,7 +48,7 @@ describe('whom they meet', () => {
       }
   })
 
-  test('a kill hits a minority, or all; a pause a minority', () => {
+  test('a kill affects a minority or all nodes, and a pause affects a minority', () => {
     const sizes = (kind: 'kill' | 'pause') =>
       new Set(all.flatMap((fault) => (fault.kind === kind ? [fault.nodes.length] : [])))
     expect([...sizes('kill')].sort()).toEqual([1, 2, 5])
@@ -65,12 +67,12 @@ describe('whom they meet', () => {
     }
   })
 
-  test('one node alone can be met by all of them', () => {
+  test('faults can be planned for a single node', () => {
     expect(planFaults(FAULTS, ['n1'], 1, 5000).map(({ kind }) => kind)).toContain('kill')
   })
 })
 
-test('a plan in words', () => {
+test('faultText describes a fault', () => {
   const times = { fromMs: 1, untilMs: 2 }
   expect(faultText({ ...times, kind: 'partition', groups: [['n1'], ['n2', 'n3']] })).toBe(
     'partition n1 | n2 n3',
@@ -80,7 +82,7 @@ test('a plan in words', () => {
   expect(faultText({ ...times, kind: 'members', members: ['n1', 'n2'] })).toBe('members n1 n2')
 })
 
-test('a topology is a grid: neighbours are neighbours of each other, and all are reached', () => {
+test('the grid topology is symmetric and connected', () => {
   for (let n = 1; n <= 25; n++) {
     const names = Array.from({ length: n }, (_, i) => `n${i + 1}`)
     const topology = grid(names)

@@ -1,4 +1,4 @@
-/** What programs of several languages log when they end: the line that says why is found above the stack. */
+/** Tests that the crash reason is found above the stack trace in the stderr of several languages. */
 import { describe, expect, test } from 'vitest'
 import { lastLines, lastWords } from '../../src/maelstrom/lastWords.ts'
 
@@ -37,7 +37,7 @@ describe.each([
   ],
   ['any other', `Error handling is on\nreceived read\nfatal: the end\n`, 'fatal: the end'],
 ])('%s', (_language, log, words) => {
-  test('says why it ended, in the excerpt too', () => {
+  test('finds the crash reason and includes it in the excerpt', () => {
     expect(lastWords(log)).toBe(words)
     const lines = lastLines(log, 8)
     expect(lines.length).toBeLessThanOrEqual(8)
@@ -45,6 +45,6 @@ describe.each([
   })
 })
 
-test('a program that logged nothing said nothing', () => {
+test('returns nothing for empty stderr', () => {
   expect([lastWords(''), lastLines('\n', 8)]).toEqual(['', ['']])
 })

@@ -1,4 +1,7 @@
-/** `serve` and `simulate --exec` as a shell sees them: processes, disks, traces, signals and exit codes. */
+/**
+ * Tests `serve` and `simulate --exec` from the command line: processes, disks, traces, signals and exit
+ * codes.
+ */
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -44,12 +47,12 @@ interface Answer {
 
 let clients = 0
 
-/** A served node at the other end of two pipes. */
-class Talk {
+/** A served node that the test talks to over stdin and stdout. */
+class ServedProcess {
   readonly process: ChildProcessWithoutNullStreams
   err = ''
   private ids = 0
-  /** Each has a client of its own: ids begin anew. */
+  /** Each instance uses a new client name, because its message IDs restart from 1. */
   private readonly client = `c${++clients}`
   private readonly answers: Answer[] = []
   private heard: () => void = () => {}
@@ -65,7 +68,7 @@ class Talk {
     })
   }
 
-  /** The answer to a request. */
+  /** Sends a request and waits for the reply. */
   async ask(body: { readonly type: string; readonly [field: string]: unknown }): Promise<Answer['body']> {
     const id = ++this.ids
     this.process.stdin.write(
@@ -84,8 +87,8 @@ class Talk {
     return this.ask({ type: 'init', node_id: 'n1', node_ids: names.length > 0 ? names : ['n1'] })
   }
 
-  /** Asks again while the node is not ready for it. */
-  async until(body: Parameters<Talk['ask']>[0], type: string): Promise<Answer['body']> {
+  /** Retries a request until the reply has the given type. */
+  async until(body: Parameters<ServedProcess['ask']>[0], type: string): Promise<Answer['body']> {
     for (;;) {
       const answer = await this.ask(body)
       if (answer.type === type) return answer
@@ -98,35 +101,35 @@ class Talk {
   }
 
   async kill(): Promise<void> {
-    const gone = this.ended()
+    const exited = this.ended()
     this.process.kill('SIGKILL')
-    await gone
+    await exited
   }
 }
 
 describe('a served protocol', () => {
-  test('survives kill -9 with what it has synced, and its trace tells both lives again', async () => {
+  test('retains synced data across kill -9, and its trace replays both runs', async () => {
     const trace = join(folder, 'life-{node}.jsonl')
     const words = ['raft-kv', '--disk', join(folder, 'disk'), '--trace', trace]
-    const first = new Talk(...words)
+    const first = new ServedProcess(...words)
     expect(await first.init()).toMatchObject({ type: 'init_ok' })
     await first.until({ type: 'write', key: 'x', value: [1, { a: 'b' }] }, 'write_ok')
     await first.kill()
-    const second = new Talk(...words)
+    const second = new ServedProcess(...words)
     expect(await second.init()).toMatchObject({ type: 'init_ok' })
     expect(await second.until({ type: 'read', key: 'x' }, 'read_ok')).toMatchObject({
       value: [1, { a: 'b' }],
     })
-    const gone = second.ended()
+    const exited = second.ended()
     second.process.stdin.end()
-    expect(await gone).toBe(0)
+    expect(await exited).toBe(0)
 
     const file = join(folder, 'life-n1.jsonl')
-    const told = splitbrain('replay', file, '--exact')
-    expect([told.code, told.err]).toEqual([0, ''])
-    expect(told.out).toContain('first start')
-    expect(told.out).toContain('restart')
-    expect(told.out).toContain('leader of T2')
+    const result = splitbrain('replay', file, '--exact')
+    expect([result.code, result.err]).toEqual([0, ''])
+    expect(result.out).toContain('first start')
+    expect(result.out).toContain('restart')
+    expect(result.out).toContain('leader of T2')
     const changed = readFileSync(file, 'utf8').replace(/"hash":"[^"]*"/, '"hash":"00000000"')
     const other = written('changed.jsonl', changed)
     expect(splitbrain('replay', other).out).toContain('raft-kv has changed since this trace was written')
@@ -135,19 +138,19 @@ describe('a served protocol', () => {
     expect(splitbrain('debug', file, '--at', '1', '--plain').out).toContain('n1 starts for the first time')
   })
 
-  test('that is called like an exercise says how the answer is served', () => {
+  test('explains how to serve the answer if an exercise has the same name', () => {
     expect(splitbrain('serve', 'two-phase-commit').err).toContain(
       'To run your answer: npx splitbrain serve 09-two-phase-commit',
     )
     expect(splitbrain('serve', 'raft-kv').err).toBe('')
   })
 
-  test('without a disk forgets', async () => {
-    const first = new Talk('raft-kv')
+  test('loses its state without a disk', async () => {
+    const first = new ServedProcess('raft-kv')
     await first.init()
     await first.until({ type: 'write', key: 'x', value: 1 }, 'write_ok')
     await first.kill()
-    const second = new Talk('raft-kv')
+    const second = new ServedProcess('raft-kv')
     await second.init()
     expect(await second.until({ type: 'read', key: 'x' }, 'error')).toMatchObject({
       in_reply_to: expect.any(Number),
@@ -155,17 +158,17 @@ describe('a served protocol', () => {
     await second.kill()
   })
 
-  test('with too few nodes, or on the disk of another, says so and ends', async () => {
-    const alone = new Talk('two-phase-commit')
+  test('exits with an error if there are too few nodes or the disk belongs to another program', async () => {
+    const alone = new ServedProcess('two-phase-commit')
     const ended = alone.ended()
     alone.process.stdin.write(
       '{"src":"c","dest":"n1","body":{"type":"init","msg_id":1,"node_id":"n1","node_ids":["n1"]}}\n',
     )
     expect(await ended).toBe(2)
-    const first = new Talk('raft-kv', '--disk', join(folder, 'shared'))
+    const first = new ServedProcess('raft-kv', '--disk', join(folder, 'shared'))
     await first.init()
     await first.kill()
-    const second = new Talk('raft-log', '--disk', join(folder, 'shared'))
+    const second = new ServedProcess('raft-log', '--disk', join(folder, 'shared'))
     const refused = second.ended()
     void second.init()
     expect(await refused).toBe(3)
@@ -173,35 +176,35 @@ describe('a served protocol', () => {
   })
 })
 
-describe('a trace', () => {
+describe('a trace file', () => {
   test.each([
     [
-      'of another node',
+      'that belongs to another node',
       'other.jsonl',
       '{"served":1,"program":"raft-kv","settings":"","role":null,"node":"n2","names":["n1","n2"]}\n',
       'is the trace of n2: put {node} into the name',
     ],
     [
-      'that is something else',
+      'that is not a trace',
       'notes.txt',
       'my notes\n',
       'is something else than a trace, and is not written over',
     ],
-  ])('%s stays as it is', async (_what, name, text, message) => {
+  ])('%s is left unchanged', async (_what, name, text, message) => {
     const file = written(name, text)
-    const talk = new Talk('raft-kv', '--trace', file)
-    const ended = talk.ended()
-    void talk.init()
-    expect([await ended, talk.err]).toEqual([3, expect.stringContaining(message)])
+    const served = new ServedProcess('raft-kv', '--trace', file)
+    const ended = served.ended()
+    void served.init()
+    expect([await ended, served.err]).toEqual([3, expect.stringContaining(message)])
     expect(readFileSync(file, 'utf8')).toBe(text)
   })
 
-  test('that cannot be written ends the node', async () => {
-    const talk = new Talk('raft-kv', '--trace', join(folder, '{node}'))
+  test('that cannot be written stops the node', async () => {
+    const served = new ServedProcess('raft-kv', '--trace', join(folder, '{node}'))
     mkdirSync(join(folder, 'n1'))
-    const ended = talk.ended()
-    void talk.init()
-    expect([await ended, talk.err]).toEqual([3, expect.stringContaining('it is a folder')])
+    const ended = served.ended()
+    void served.init()
+    expect([await ended, served.err]).toEqual([3, expect.stringContaining('it is a folder')])
   })
 })
 
@@ -217,10 +220,11 @@ describe('Raft as processes', () => {
     expect(code).toBe(0)
   })
 
-  test('that does not sync its log loses what it has acknowledged when all are killed', {
+  test('loses acknowledged writes when all nodes are killed if it does not fsync its log', {
     timeout: 180_000,
   }, () => {
-    // All are killed when something was acknowledged, and there is time to start and to ask again, on a busy machine too.
+    // Pick seeds that kill all nodes after some writes were acknowledged, and leave time to restart and read
+    // even on a busy machine.
     const seeds = Array.from({ length: 1000 }, (_, seed) => seed).filter((seed) =>
       planFaults(['kill'], ['n1', 'n2', 'n3'], seed, 8000).some(
         (fault) =>
@@ -240,7 +244,7 @@ describe('Raft as processes', () => {
 describe('simulate --exec', () => {
   const echo = (how: string) => `"${NODE}" "${ECHO}" ${how}`
 
-  test('held is 0, broken is 1 with the witness and what met them, nothing shown is 4', () => {
+  test('exits with 0 if the property holds, and with 1 and the witness and faults if it is violated', () => {
     const held = simulate(echo('well'), '--workload', 'echo', '--faults', 'pause', '--seed', '5')
     expect(held).toMatchObject({ code: 0, out: expect.stringContaining('Echo held') })
     expect(held.out).toContain('External programs do not replay exactly: seed 5')
@@ -251,7 +255,7 @@ describe('simulate --exec', () => {
     expect(simulate(serving('two-phase-commit'), '--workload', 'lin-kv', '--settle', '0.3').code).toBe(1)
   })
 
-  test('says how a run ended that was ended, with what the node logged', () => {
+  test('reports why a run was aborted, with the log of the node', () => {
     const { code, out } = simulate(echo('crashes'), '--workload', 'echo', '--seconds', '20')
     expect(code).toBe(1)
     expect(out).toContain('StaysUp is broken: n2 ended by itself with exit code 3')
@@ -259,7 +263,7 @@ describe('simulate --exec', () => {
     expect(out).toContain('The end of the log of n2:\nfatal: something is wrong')
   })
 
-  test('judges transactions by a level, and shows the cycle', () => {
+  test('checks transactions against an isolation level and shows the cycle', () => {
     const txn = `"${NODE}" "${TXN}" each`
     const words = ['--workload', 'txn-rw-register', '--rate', '80']
     const serial = simulate(txn, ...words)
@@ -272,7 +276,7 @@ describe('simulate --exec', () => {
     ])
   })
 
-  test('tells what those printed that do not answer', () => {
+  test('shows the output of nodes that do not respond', () => {
     const { code, out } = simulate(echo('half'), '--workload', 'echo', '--settle', '0.3', '--seconds', '3')
     expect([code, out]).toEqual([1, expect.stringContaining('Answers is broken: n2 did not carry out echo')])
     const flat = out.replaceAll('\n', ' ')
@@ -281,7 +285,7 @@ describe('simulate --exec', () => {
     expect(simulate(echo('twice'), '--workload', 'echo').out).toContain('AnswersOnce is broken')
   })
 
-  test('a program that counts from n0 is told of --node-count, with which it holds', () => {
+  test('suggests --node-count for a program that expects n0, which then passes', () => {
     const counts = written(
       'counts.mjs',
       `import { createInterface } from 'node:readline'
@@ -309,7 +313,7 @@ createInterface({ input: process.stdin }).on('line', (line) => {
     ])
   })
 
-  test('keeps a history that judge reads', () => {
+  test('--keep saves a history that the judge command can read', () => {
     const keep = join(folder, 'kept')
     const words = ['--workload', 'lin-kv', '--faults', 'kill', '--keep', keep]
     const { code } = simulate(serving('raft-key-value'), ...words)
@@ -326,9 +330,9 @@ createInterface({ input: process.stdin }).on('line', (line) => {
     expect([serial, splitbrain('judge', file, '--model', 'list-append').code]).toEqual([0, 0])
   })
 
-  // What kills us at once leaves it to a guard.
+  // SIGKILL cannot be handled, so the watchdog does the cleanup in that case.
   test.each(['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGKILL'] as const)(
-    '%s ends every process, also those that are paused or stay where nobody asks them',
+    '%s kills every process, including those that are paused or ignore the end of input',
     async (signal) => {
       const mark = `signal-${process.pid}-${signal}`
       const words = ['--workload', 'echo', '--faults', 'pause', '--seconds', '60']
@@ -381,13 +385,13 @@ createInterface({ input: process.stdin }).on('line', (line) => {
     [['serve', 'two-phase'], 'did you mean two-phase-commit?'],
     [['serve', 'phase-two', '--role', 'x'], 'is not a protocol, an exercise or a file'],
     [['serve', 'no-such-file.ts'], 'there is no file'],
-  ])('%j is usage', (words, message) => {
+  ])('%j is a usage error', (words, message) => {
     const { code, err } = splitbrain(...words)
     expect([code, err]).toEqual([2, expect.stringContaining(message)])
   })
 })
 
-test('the node of the README keeps its word, and loses what the page says', { timeout: 120_000 }, () => {
+test('the example node in the README passes, and fails if it does not gossip', { timeout: 120_000 }, () => {
   const [, text] = /<!-- example: node\.py -->\n```python\n([\s\S]*?)```/.exec(
     readFileSync(rootFile('src/maelstrom/README.md'), 'utf8'),
   )!
@@ -399,7 +403,7 @@ test('the node of the README keeps its word, and loses what the page says', { ti
     '        for other in ():\n            for other',
   )
   expect(quiet).not.toBe(text)
-  // Where there is no Python, the command is told not to be one.
+  // Without Python, the error must say that the command cannot be run.
   const hasPython = spawnSync('python3', ['--version']).status === 0
   const missing = { code: 2, err: expect.stringContaining('the command cannot be run') }
   const held = { code: 0, out: expect.stringContaining('EventualSet held') }
@@ -412,22 +416,22 @@ describe('a served answer', () => {
   const own = (body: string) =>
     `import { defineNode } from 'splitbrain'\nexport const node = defineNode<{ n: number }, { type: 'echo'; echo: string }>({\n  start: () => ({ n: 0 }),\n  on: {\n    echo(state, message, ctx) {\n      state.n++\n      ${body}\n      ctx.reply(message, { type: 'echo_ok', echo: message.body.echo })\n    },\n  },\n})\n`
 
-  test('of a file runs in the sandbox: it logs, throws at its line, and its life is told again', async () => {
+  test('runs in the sandbox, logs, reports the line of an exception and can be replayed', async () => {
     const file = written(
       'own.ts',
       own("console.log('number', state.n)\n      if (message.body.echo === 'no') throw new Error('never')"),
     )
     const trace = join(folder, 'own.jsonl')
-    const talk = new Talk(file, '--trace', trace)
-    await talk.init('n1', 'n2')
-    expect(await talk.ask({ type: 'echo', echo: 'a' })).toMatchObject({ type: 'echo_ok', echo: 'a' })
-    expect(await talk.ask({ type: 'echo', echo: 'no' })).toMatchObject({ type: 'error', code: 13 })
-    expect(await talk.ask({ type: 'echo', echo: 'b' })).toMatchObject({ type: 'echo_ok', echo: 'b' })
-    const ended = talk.ended()
-    talk.process.stdin.end()
+    const served = new ServedProcess(file, '--trace', trace)
+    await served.init('n1', 'n2')
+    expect(await served.ask({ type: 'echo', echo: 'a' })).toMatchObject({ type: 'echo_ok', echo: 'a' })
+    expect(await served.ask({ type: 'echo', echo: 'no' })).toMatchObject({ type: 'error', code: 13 })
+    expect(await served.ask({ type: 'echo', echo: 'b' })).toMatchObject({ type: 'echo_ok', echo: 'b' })
+    const ended = served.ended()
+    served.process.stdin.end()
     expect(await ended).toBe(0)
-    expect(talk.err).toContain('number 1\n')
-    expect(talk.err).toMatch(/on\.echo threw: never \(own\.ts:8:\d+\)/)
+    expect(served.err).toContain('number 1\n')
+    expect(served.err).toMatch(/on\.echo threw: never \(own\.ts:8:\d+\)/)
     expect(splitbrain('replay', trace, file, '--exact').code).toBe(0)
     expect(splitbrain('replay', trace)).toMatchObject({
       code: 2,
@@ -440,7 +444,7 @@ describe('a served answer', () => {
     })
   })
 
-  test('is looked at where one asks, and not at each of 2,500 places of a log that grows', () => {
+  test('is inspected only at the requested step of a 2,500-step trace with a growing log', () => {
     const file = written('log.ts', own("ctx.disk.append('log', message.body)\n      ctx.disk.sync()"))
     const head = { served: 1, program: 'file', settings: '', role: null, node: 'n1', names: ['n1'] }
     const start = { event: { kind: 'start', boot: 'first' }, disk: { keys: {}, logs: {} } }
@@ -450,41 +454,41 @@ describe('a served answer', () => {
     const events = [start, ...Array.from({ length: 2_500 }, (_, n) => echo(n))]
     const lines = [head, ...events.map((event, i) => ({ atUs: i, seed: 1, hash: '', ...event }))]
     const trace = written('long.jsonl', lines.map((line) => `${JSON.stringify(line)}\n`).join(''))
-    const told = JSON.parse(splitbrain('debug', trace, file, '--json').out)
-    expect(told.steps).toHaveLength(2_501)
-    expect(told.steps[2_500].says).toBe('n1 receives echo echo=a from c1')
-    expect(told.places).toMatchObject([{ at: 2_501, disk: { length: 2_500 } }])
+    const result = JSON.parse(splitbrain('debug', trace, file, '--json').out)
+    expect(result.steps).toHaveLength(2_501)
+    expect(result.steps[2_500].says).toBe('n1 receives echo echo=a from c1')
+    expect(result.places).toMatchObject([{ at: 2_501, disk: { length: 2_500 } }])
     expect(splitbrain('debug', trace, file, '--at', '7').out).toContain('After step 7 of 2501')
   })
 
-  test('that loops is stopped at its line, and the node ends', async () => {
-    const talk = new Talk(written('loop.ts', own('while (state.n === 2) {}')))
-    await talk.init()
-    await talk.ask({ type: 'echo', echo: 'a' })
-    const ended = talk.ended()
-    void talk.ask({ type: 'echo', echo: 'b' })
+  test('is stopped if a handler loops forever, and the line is reported', async () => {
+    const served = new ServedProcess(written('loop.ts', own('while (state.n === 2) {}')))
+    await served.init()
+    await served.ask({ type: 'echo', echo: 'a' })
+    const ended = served.ended()
+    void served.ask({ type: 'echo', echo: 'b' })
     expect(await ended).toBe(1)
-    expect(talk.err).toMatch(/loop\.ts:7:\d+: node: on\.echo was stopped/)
+    expect(served.err).toMatch(/loop\.ts:7:\d+: node: on\.echo was stopped/)
   })
 
-  test('that loops as it starts is told at its line', async () => {
+  test('is stopped if start loops forever, and the line is reported', async () => {
     const text = own('').replace('({ n: 0 })', '{ for (;;) {} }')
-    const talk = new Talk(written('start.ts', text))
-    const ended = talk.ended()
-    void talk.init()
+    const served = new ServedProcess(written('start.ts', text))
+    const ended = served.ended()
+    void served.init()
     expect(await ended).toBe(1)
-    expect(talk.err).toMatch(/start\.ts:3:\d+: node: start was stopped: it had not returned/)
+    expect(served.err).toMatch(/start\.ts:3:\d+: node: start was stopped: it had not returned/)
   })
 
-  test('of an exercise is filled in as its checks fill it in', async () => {
+  test('to an exercise is configured as it is in the checks', async () => {
     const solution = rootFile('exercises/09-two-phase-commit/hidden/solution.ts')
-    const talk = new Talk('two-phase-commit', solution, '--disk', join(folder, 'tm'))
-    await talk.init('n1', 'n2', 'n3')
-    const asked = talk.ask({ type: 'begin', tx: 't1' })
-    talk.process.stdin.write('{"src":"n2","dest":"n1","body":{"type":"vote","tx":"t1","yes":false}}\n')
+    const served = new ServedProcess('two-phase-commit', solution, '--disk', join(folder, 'tm'))
+    await served.init('n1', 'n2', 'n3')
+    const asked = served.ask({ type: 'begin', tx: 't1' })
+    served.process.stdin.write('{"src":"n2","dest":"n1","body":{"type":"vote","tx":"t1","yes":false}}\n')
     expect(await asked).toMatchObject({ type: 'begin_ok', decision: 'abort' })
-    expect(await talk.ask({ type: 'frobnicate' })).toMatchObject({ type: 'error', code: 10 })
-    await talk.kill()
+    expect(await served.ask({ type: 'frobnicate' })).toMatchObject({ type: 'error', code: 10 })
+    await served.kill()
   })
 
   test.each([
@@ -497,7 +501,7 @@ describe('a served answer', () => {
     ],
     ['bad.ts', 'export const node =', 'bad.ts:1:20: Unexpected end of file'],
     ['files.ts', "import fs from 'node:fs'", '"node:fs" cannot be imported'],
-  ])('%s is told before anything is asked', (name, text, message) => {
+  ])('%s is rejected before any request', (name, text, message) => {
     expect(splitbrain('serve', written(name, text))).toMatchObject({
       code: 2,
       err: expect.stringContaining(message),

@@ -1,4 +1,7 @@
-/** Raft with all its parts as five real processes: a member is replaced while clients write, and nodes are killed and cut off. */
+/**
+ * Tests complete Raft as five real processes, with membership changes, kills and partitions during client
+ * writes.
+ */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -27,14 +30,14 @@ function simulate(settings: string, faults: string, seed: number): Report {
   return JSON.parse(done.stdout) as Report
 }
 
-test('stays linearizable, and the members are others in the end', () => {
+test('stays linearizable while the membership changes', () => {
   const { verdict, property, changes } = simulate('', 'partition,kill,members', 1)
   expect([property, verdict]).toEqual(['Linearizable', 'held'])
   expect(changes.done).toBeGreaterThan(0)
 })
 
-/** The seed does not decide when real processes run, so a run can miss what the next one shows. */
-test('does not stay so where reads need no round of heartbeats', { timeout: 120_000 }, () => {
+/** The seed doesn't control process scheduling, so several runs may be needed to expose the bug. */
+test('is not linearizable if reads skip the heartbeat round', { timeout: 120_000 }, () => {
   const isBroken = [1, 2, 3, 4, 5, 6].some((seed) => {
     const { verdict, property } = simulate('rule.readsNeedRound=never', 'members', seed)
     return verdict === 'broken' && property === 'Linearizable'

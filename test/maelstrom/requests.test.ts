@@ -1,10 +1,10 @@
-/** What comes back to clients: an answer, another one, one too late, or one to nothing. */
+/** Tests the classification of replies as expected, duplicate, late or unsolicited. */
 import { expect, test } from 'vitest'
 import { Requests } from '../../src/maelstrom/requests.ts'
 
 const answer = (id: unknown) => ({ type: 'echo_ok', in_reply_to: id as number })
 
-test('each message to a client is told by the request that it answers', () => {
+test('each message to a client is matched to its request', () => {
   const requests = new Requests()
   const taken: unknown[] = []
   const first = requests.open('c1', (body) => {

@@ -1,4 +1,4 @@
-/** A served node: Maelstrom's conversation, its timers, its disk, and its life told again by a trace. */
+/** Tests a served node: the Maelstrom protocol, timers, the disk and trace replay. */
 import { describe, expect, test } from 'vitest'
 import { readMessage } from '../../src/maelstrom/message.ts'
 import { modelEngine } from '../../src/maelstrom/modelEngine.ts'
@@ -28,7 +28,7 @@ type Say =
   | { readonly type: 'tell' }
   | { readonly type: 'storm' }
 
-/** Counts on its disk, and does one of everything that a node can do. */
+/** A node with a durable counter that uses every kind of effect. */
 const everything = (step: number) =>
   defineNode<{ count: number; isBusy: boolean; asked: unknown }, Say>({
     start(ctx) {
@@ -87,17 +87,17 @@ const protocolOf = (step = 1, refusals: 'consume' | 'stay' = 'consume'): Protoco
     properties: [],
   })
 
-/** A world of which the test holds the clock, the dice and the disk. */
-class Stage implements ServerEnvironment {
+/** A fake environment in which the test controls the clock, the seeds and the disk. */
+class FakeEnvironment implements ServerEnvironment {
   readonly sent: { readonly src: string; readonly dest: string; readonly body: object }[] = []
-  readonly said: string[] = []
+  readonly logged: string[] = []
   readonly traced: TracedEvent[] = []
   image: DiskImage = { keys: {}, logs: {} }
   isUsed = false
   us = 0
   alarm: number | null = null
   private unsynced: DiskEffect[] = []
-  private dice = 0
+  private lastSeed = 0
 
   openDisk(): ServerDisk {
     const { image, isUsed } = this
@@ -118,212 +118,215 @@ class Stage implements ServerEnvironment {
     return this.us
   }
   seed(): number {
-    return ++this.dice
+    return ++this.lastSeed
   }
   send(line: string): void {
     this.sent.push(readMessage(line) as (typeof this.sent)[number])
   }
   log(text: string): void {
-    this.said.push(text)
+    this.logged.push(text)
   }
   wakeAt(atUs: number | null): void {
     this.alarm = atUs
   }
 }
 
-function served(protocol: Protocol, stage = new Stage()) {
+function served(protocol: Protocol, env = new FakeEnvironment()) {
   const { refusals = 'consume' } = protocol
   const engine = modelEngine((names) => makeModel(protocol, { names }))
-  const server = new Server(engine, stage, () => refusals === 'stay')
-  const hear = (src: string, body: object) => server.line(JSON.stringify({ src, dest: 'n1', body }))
-  const init = () => hear('c0', { type: 'init', msg_id: 1, node_id: 'n1', node_ids: ['n1', 'n2'] })
-  return { stage, server, hear, init }
+  const server = new Server(engine, env, () => refusals === 'stay')
+  const receive = (src: string, body: object) => server.line(JSON.stringify({ src, dest: 'n1', body }))
+  const init = () => receive('c0', { type: 'init', msg_id: 1, node_id: 'n1', node_ids: ['n1', 'n2'] })
+  return { env, server, receive, init }
 }
 
-/** What was sent, without its sender. */
-const bodies = (stage: Stage) => stage.sent.map(({ dest, body }) => [dest, body])
+/** Returns the destination and body of each sent message. */
+const bodies = (env: FakeEnvironment) => env.sent.map(({ dest, body }) => [dest, body])
 
 describe('init', () => {
-  test('is answered, and what came before it is taken up then', async () => {
-    const { stage, hear, init } = served(protocolOf())
-    await hear('c1', { type: 'count', msg_id: 1 })
-    expect(stage.sent).toEqual([])
+  test('is acknowledged, and messages that arrived earlier are then processed', async () => {
+    const { env, receive, init } = served(protocolOf())
+    await receive('c1', { type: 'count', msg_id: 1 })
+    expect(env.sent).toEqual([])
     await init()
-    expect(stage.sent).toEqual([
+    expect(env.sent).toEqual([
       { src: 'n1', dest: 'c0', body: { type: 'init_ok', in_reply_to: 1 } },
       { src: 'n1', dest: 'c1', body: { type: 'count_ok', count: 1, in_reply_to: 1 } },
     ])
   })
 
   test.each([
-    ['names nobody', { type: 'init', msg_id: 4, node_ids: ['n1'] }],
-    ['names another', { type: 'init', msg_id: 4, node_id: 'n9', node_ids: ['n1'] }],
-    ['has no list', { type: 'init', msg_id: 4, node_id: 'n1', node_ids: 'n1' }],
-  ])('that %s is refused as malformed', async (_what, body) => {
-    const { stage, hear } = served(protocolOf())
-    await hear('c0', body)
-    expect(stage.sent).toMatchObject([{ dest: 'c0', body: { type: 'error', code: 12, in_reply_to: 4 } }])
+    ['has no node_id', { type: 'init', msg_id: 4, node_ids: ['n1'] }],
+    ['has a node_id outside node_ids', { type: 'init', msg_id: 4, node_id: 'n9', node_ids: ['n1'] }],
+    ['has a node_ids field that is not a list', { type: 'init', msg_id: 4, node_id: 'n1', node_ids: 'n1' }],
+  ])('that %s is rejected as malformed', async (_what, body) => {
+    const { env, receive } = served(protocolOf())
+    await receive('c0', body)
+    expect(env.sent).toMatchObject([{ dest: 'c0', body: { type: 'error', code: 12, in_reply_to: 4 } }])
   })
 
-  test('comes once', async () => {
-    const { stage, init } = served(protocolOf())
+  test('is accepted only once', async () => {
+    const { env, init } = served(protocolOf())
     await init()
     await init()
-    expect(stage.sent[1]?.body).toMatchObject({ type: 'error', code: 12, text: 'this is n1 already' })
+    expect(env.sent[1]?.body).toMatchObject({ type: 'error', code: 12, text: 'this is n1 already' })
   })
 
-  test('of too few nodes ends it, in the words of the protocol', async () => {
+  test('fails with the error from the protocol if there are too few nodes', async () => {
     const raft = protocols.find(({ name }) => name === 'two-phase-commit')!
-    const { hear } = served(raft)
-    await expect(hear('c0', { type: 'init', msg_id: 1, node_id: 'n1', node_ids: ['n1'] })).rejects.toThrow(
+    const { receive } = served(raft)
+    await expect(receive('c0', { type: 'init', msg_id: 1, node_id: 'n1', node_ids: ['n1'] })).rejects.toThrow(
       RangeError,
     )
   })
 })
 
 describe('a request', () => {
-  test('is answered with its id, whenever that is', async () => {
-    const { stage, server, hear, init } = served(protocolOf())
+  test('gets a reply with its ID, even from a later handler', async () => {
+    const { env, server, receive, init } = served(protocolOf())
     await init()
-    await hear('c1', { type: 'later', msg_id: 41 })
-    expect(stage.sent).toHaveLength(1)
-    const due = stage.alarm!
-    expect(due - stage.us).toBeGreaterThan(19_000)
-    expect(due - stage.us).toBeLessThan(40_001)
-    stage.us = due
+    await receive('c1', { type: 'later', msg_id: 41 })
+    expect(env.sent).toHaveLength(1)
+    const due = env.alarm!
+    expect(due - env.us).toBeGreaterThan(19_000)
+    expect(due - env.us).toBeLessThan(40_001)
+    env.us = due
     await server.wake()
-    expect(bodies(stage)[1]).toEqual(['c1', { type: 'later_ok', in_reply_to: 41 }])
-    expect(stage.alarm).toBeNull()
+    expect(bodies(env)[1]).toEqual(['c1', { type: 'later_ok', in_reply_to: 41 }])
+    expect(env.alarm).toBeNull()
   })
 
-  test('has its turn between timers that are due again and again', async () => {
-    const { stage, server, hear, init } = served(protocolOf())
+  test('is not starved by a timer that keeps firing', async () => {
+    const { env, server, receive, init } = served(protocolOf())
     await init()
-    await hear('c1', { type: 'storm' })
-    await Promise.all([server.wake(), hear('c1', { type: 'count', msg_id: 2 })])
-    expect(stage.sent[1]?.body).toMatchObject({ type: 'count_ok', in_reply_to: 2 })
-    expect(stage.traced.filter(({ event }) => event.kind === 'timer')).toHaveLength(10)
-    expect(stage.alarm).toBeLessThanOrEqual(stage.us)
+    await receive('c1', { type: 'storm' })
+    await Promise.all([server.wake(), receive('c1', { type: 'count', msg_id: 2 })])
+    expect(env.sent[1]?.body).toMatchObject({ type: 'count_ok', in_reply_to: 2 })
+    expect(env.traced.filter(({ event }) => event.kind === 'timer')).toHaveLength(10)
+    expect(env.alarm).toBeLessThanOrEqual(env.us)
   })
 
-  test('whose handler throws is told so once', async () => {
-    const { stage, hear, init } = served(protocolOf())
+  test('whose handler throws gets an error that names the handler once', async () => {
+    const { env, receive, init } = served(protocolOf())
     await init()
-    await hear('c1', { type: 'throw', msg_id: 2 })
-    expect(stage.sent[1]?.body).toMatchObject({ code: 13, text: 'on.throw threw: no' })
-    expect(stage.said.at(-1)).toBe('on.throw threw: no')
+    await receive('c1', { type: 'throw', msg_id: 2 })
+    expect(env.sent[1]?.body).toMatchObject({ code: 13, text: 'on.throw threw: no' })
+    expect(env.logged.at(-1)).toBe('on.throw threw: no')
   })
 
-  test('for another node is not taken', async () => {
-    const { stage, server, init } = served(protocolOf())
+  test('for another node is rejected', async () => {
+    const { env, server, init } = served(protocolOf())
     await init()
     await server.line('{"src":"c1","dest":"n7","body":{"type":"count","msg_id":2}}')
-    expect(stage.sent[1]?.body).toEqual({
+    expect(env.sent[1]?.body).toEqual({
       type: 'error',
       code: 1,
       text: 'this is n1, not n7',
       in_reply_to: 2,
     })
-    expect(stage.said).toContain('not for this node, but for "n7": {"type":"count","msg_id":2}')
-    expect(stage.traced).toHaveLength(1)
+    expect(env.logged).toContain('not for this node, but for "n7": {"type":"count","msg_id":2}')
+    expect(env.traced).toHaveLength(1)
   })
 
   test.each([
     ['"value":9007199254740993', 2, '9007199254740993'],
     ['"value":[{"a":-1e999}]', 2, '-1e999'],
     ['"value":1', '1180591620717411303424', '1180591620717411303424'],
-  ])('with a number that no double holds is refused, and not rounded: %s, %s', async (value, id, large) => {
-    const { stage, server, init } = served(protocolOf())
-    await init()
-    stage.send = (line) => stage.said.push(line)
-    await server.line(`{"src":"c1","dest":"n1","body":{"type":"count","msg_id":${id},${value}}}`)
-    const text = `it holds a number that no double holds: ${large}`
-    expect(stage.said.at(-1)).toBe(
-      `{"src":"n1","dest":"c1","body":{"type":"error","code":12,"text":"${text}","in_reply_to":${id}}}\n`,
-    )
-    expect(stage.traced).toHaveLength(1)
-  })
+  ])(
+    'with a number that a double cannot represent is rejected rather than rounded: %s, %s',
+    async (value, id, large) => {
+      const { env, server, init } = served(protocolOf())
+      await init()
+      env.send = (line) => env.logged.push(line)
+      await server.line(`{"src":"c1","dest":"n1","body":{"type":"count","msg_id":${id},${value}}}`)
+      const text = `it holds a number that no double holds: ${large}`
+      expect(env.logged.at(-1)).toBe(
+        `{"src":"n1","dest":"c1","body":{"type":"error","code":12,"text":"${text}","in_reply_to":${id}}}\n`,
+      )
+      expect(env.traced).toHaveLength(1)
+    },
+  )
 
   test.each([
     ['topology', { type: 'topology_ok' }],
     ['frobnicate', { type: 'error', code: 10 }],
     ['throw', { type: 'error', code: 13 }],
-  ])('%s is answered %j', async (type, answer) => {
-    const { stage, hear, init } = served(protocolOf())
+  ])('of type %s gets the reply %j', async (type, answer) => {
+    const { env, receive, init } = served(protocolOf())
     await init()
-    await hear('c1', { type, msg_id: 2 })
-    expect(stage.sent[1]?.body).toMatchObject({ ...answer, in_reply_to: 2 })
+    await receive('c1', { type, msg_id: 2 })
+    expect(env.sent[1]?.body).toMatchObject({ ...answer, in_reply_to: 2 })
   })
 
-  test('that the node refuses now is temporarily unavailable', async () => {
-    const { stage, hear, init } = served(protocolOf())
+  test('that the node refuses gets a temporarily-unavailable error', async () => {
+    const { env, receive, init } = served(protocolOf())
     await init()
-    await hear('n2', { type: 'busy' })
-    await hear('c1', { type: 'tell', msg_id: 2 })
-    expect(stage.sent[1]?.body).toMatchObject({ type: 'error', code: 11, in_reply_to: 2 })
+    await receive('n2', { type: 'busy' })
+    await receive('c1', { type: 'tell', msg_id: 2 })
+    expect(env.sent[1]?.body).toMatchObject({ type: 'error', code: 11, in_reply_to: 2 })
   })
 
-  test('that the protocol would leave on the wire waits until it is taken', async () => {
-    const { stage, hear, init } = served(protocolOf(1, 'stay'))
+  test('that the node refuses is redelivered later if the protocol requires it', async () => {
+    const { env, receive, init } = served(protocolOf(1, 'stay'))
     await init()
-    await hear('n2', { type: 'busy' })
-    await hear('c1', { type: 'tell', msg_id: 2 })
-    expect(stage.sent).toHaveLength(1)
-    await hear('n2', { type: 'free' })
-    expect(bodies(stage).slice(1)).toEqual([
+    await receive('n2', { type: 'busy' })
+    await receive('c1', { type: 'tell', msg_id: 2 })
+    expect(env.sent).toHaveLength(1)
+    await receive('n2', { type: 'free' })
+    expect(bodies(env).slice(1)).toEqual([
       ['n2', { type: 'news' }],
       ['c1', { type: 'tell_ok', in_reply_to: 2 }],
     ])
   })
 
-  test('without an id gets no answer, and is carried out', async () => {
-    const { stage, hear, init } = served(protocolOf())
+  test('without an ID is executed but gets no reply', async () => {
+    const { env, receive, init } = served(protocolOf())
     await init()
-    await hear('c1', { type: 'count' })
-    await hear('c1', { type: 'count', msg_id: 5 })
-    expect(bodies(stage).slice(1)).toEqual([['c1', { type: 'count_ok', count: 2, in_reply_to: 5 }]])
+    await receive('c1', { type: 'count' })
+    await receive('c1', { type: 'count', msg_id: 5 })
+    expect(bodies(env).slice(1)).toEqual([['c1', { type: 'count_ok', count: 2, in_reply_to: 5 }]])
   })
 })
 
-test('a line that is no message is told and left out', async () => {
-  const { stage, server, init } = served(protocolOf())
+test('an invalid line is logged and ignored', async () => {
+  const { env, server, init } = served(protocolOf())
   await init()
   await server.line('hello')
-  expect(stage.said.at(-1)).toBe('not a message: it is no JSON: "hello"')
-  expect(stage.sent).toHaveLength(1)
+  expect(env.logged.at(-1)).toBe('not a message: it is no JSON: "hello"')
+  expect(env.sent).toHaveLength(1)
 })
 
-test('a restart finds what was synced', async () => {
-  const { stage, hear, init } = served(protocolOf())
+test('synced data survives a restart', async () => {
+  const { env, receive, init } = served(protocolOf())
   await init()
-  await hear('c1', { type: 'count', msg_id: 1 })
-  await hear('c1', { type: 'count', msg_id: 2 })
-  const again = served(protocolOf(), stage)
+  await receive('c1', { type: 'count', msg_id: 1 })
+  await receive('c1', { type: 'count', msg_id: 2 })
+  const again = served(protocolOf(), env)
   await again.init()
-  await again.hear('c1', { type: 'count', msg_id: 3 })
-  expect(bodies(stage).at(-1)).toEqual(['c1', { type: 'count_ok', count: 3, in_reply_to: 3 }])
-  expect(stage.said).toContain('boot restart')
+  await again.receive('c1', { type: 'count', msg_id: 3 })
+  expect(bodies(env).at(-1)).toEqual(['c1', { type: 'count_ok', count: 3, in_reply_to: 3 }])
+  expect(env.logged).toContain('boot restart')
 })
 
 describe('a trace', () => {
-  async function life() {
-    const { stage, server, hear, init } = served(protocolOf())
+  async function recordTrace() {
+    const { env, server, receive, init } = served(protocolOf())
     await init()
-    await hear('c1', { type: 'later', msg_id: 1 })
-    stage.us = stage.alarm!
+    await receive('c1', { type: 'later', msg_id: 1 })
+    env.us = env.alarm!
     await server.wake()
-    for (let id = 2; id < 8; id++) await hear('c1', { type: 'pick', msg_id: id })
-    await hear('c1', { type: 'count', msg_id: 8 })
-    await hear('c1', { type: 'throw', msg_id: 9 })
-    const again = served(protocolOf(), stage)
+    for (let id = 2; id < 8; id++) await receive('c1', { type: 'pick', msg_id: id })
+    await receive('c1', { type: 'count', msg_id: 8 })
+    await receive('c1', { type: 'throw', msg_id: 9 })
+    const again = served(protocolOf(), env)
     await again.init()
-    await again.hear('c1', { type: 'count', msg_id: 10 })
-    return stage.traced
+    await again.receive('c1', { type: 'count', msg_id: 10 })
+    return env.traced
   }
   const model = (step: number) => makeModel(protocolOf(step), { names: ['n1', 'n2'] })
 
-  test('tells the same life again: picks, timers, throws, and a restart', async () => {
-    const traced = await life()
+  test('replays picks, timers, exceptions and a restart', async () => {
+    const traced = await recordTrace()
     expect(traced.map(({ event }) => event.kind)).toEqual([
       'start',
       'receive',
@@ -338,12 +341,12 @@ describe('a trace', () => {
     expect(sightAt(traced.length).memory.map(({ name, text }) => `${name} ${text}`)).toContain('count 2')
   })
 
-  test('of a program that has changed says from which step on it does something else', async () => {
-    const traced = await life()
+  test('reports the first step at which a changed program diverges', async () => {
+    const traced = await recordTrace()
     expect(servedWalk(model(2), 'n1', traced).changedAt).toBe(10)
   })
 
-  test('is a file of lines; one that was cut off is left out', async () => {
+  test('is parsed line by line, ignoring a truncated last line', async () => {
     const head = {
       served: 1,
       program: 'everything',
@@ -352,7 +355,7 @@ describe('a trace', () => {
       node: 'n1',
       names: ['n1', 'n2'],
     }
-    const lines = [head, ...(await life())].map((line) => `${JSON.stringify(line)}\n`)
+    const lines = [head, ...(await recordTrace())].map((line) => `${JSON.stringify(line)}\n`)
     expect(isTrace(lines.join(''))).toBe(true)
     expect(readTrace(lines.join('')).events).toHaveLength(lines.length - 1)
     expect(readTrace(lines.join('').slice(0, -9)).events).toHaveLength(lines.length - 2)
@@ -372,13 +375,13 @@ test.each(
   protocols.filter(({ wire }) => wire !== 'set').map((protocol) => [protocol.name, protocol] as const),
 )('%s starts as a process', async (_name, protocol) => {
   const [first] = protocol.cluster
-  const stage = new Stage()
-  const { hear } = served(protocol, stage)
-  await hear('c0', { type: 'init', msg_id: 1, node_id: first, node_ids: protocol.cluster })
-  expect(stage.sent[0]).toMatchObject({ src: first, dest: 'c0', body: { type: 'init_ok', in_reply_to: 1 } })
+  const env = new FakeEnvironment()
+  const { receive } = served(protocol, env)
+  await receive('c0', { type: 'init', msg_id: 1, node_id: first, node_ids: protocol.cluster })
+  expect(env.sent[0]).toMatchObject({ src: first, dest: 'c0', body: { type: 'init_ok', in_reply_to: 1 } })
 })
 
-test('a protocol whose messages stay on the wire for ever is not served', async () => {
+test('a protocol whose messages stay in the network forever cannot be served', async () => {
   const { init } = served({ ...protocolOf(), wire: 'set' })
   await expect(init()).rejects.toThrow('made for searches')
 })

@@ -1,4 +1,4 @@
-/** Maelstrom's services: what each answers, and how old an answer may be. */
+/** Tests the replies and consistency guarantees of Maelstrom's services. */
 import { describe, expect, test } from 'vitest'
 import { randomStream } from '../../src/base/random.ts'
 import type { HistoryOperation } from '../../src/history/history.ts'
@@ -19,9 +19,9 @@ const cas = (key: string, from: unknown, to: unknown, more = {}) => ({
   ...more,
 })
 
-// doc/services.md and src/maelstrom/service.clj of Maelstrom.
+// The expected behavior follows doc/services.md and src/maelstrom/service.clj in Maelstrom.
 describe.each(['lin-kv', 'seq-kv', 'lww-kv'])('%s', (name) => {
-  /** Of one client that waits for each answer; replicas may not have heard of it, so it asks until they have. */
+  /** Repeats a request until the reply has the given type, because a replica may be stale. */
   const settled = (offered: Services, request: ReturnType<typeof read>, type: string) => {
     for (let i = 0; i < 1000; i++) {
       const answer = offered.answer(name, 'n1', request)
@@ -30,14 +30,14 @@ describe.each(['lin-kv', 'seq-kv', 'lww-kv'])('%s', (name) => {
     throw new Error(`no ${type}`)
   }
 
-  test('reads what was written; what is not there is error 20', () => {
+  test('reads a written value, and returns error 20 for a missing key', () => {
     const offered = services()
     expect(offered.answer(name, 'n1', read('x'))).toMatchObject({ type: 'error', code: 20 })
     expect(offered.answer(name, 'n1', write('x', [1, { a: null }]))).toEqual({ type: 'write_ok' })
     expect(settled(offered, read('x'), 'read_ok')).toEqual({ type: 'read_ok', value: [1, { a: null }] })
   })
 
-  test('compares and sets, and creates only where it is told to', () => {
+  test('supports compare-and-set, creating a key only on request', () => {
     const offered = services()
     expect(offered.answer(name, 'n1', cas('x', 0, 1))).toMatchObject({ type: 'error', code: 20 })
     const creates = { create_if_not_exists: true }
@@ -47,7 +47,7 @@ describe.each(['lin-kv', 'seq-kv', 'lww-kv'])('%s', (name) => {
     expect(settled(offered, cas('x', 1, 2), 'cas_ok')).toEqual({ type: 'cas_ok' })
   })
 
-  test('keys are any JSON, and each is its own', () => {
+  test('accepts any JSON value as a distinct key', () => {
     const offered = services()
     for (const [i, key] of [1, '1', [1], { a: 1 }, null].entries()) {
       offered.answer(name, 'n1', write(key, `value ${i}`))
@@ -55,12 +55,12 @@ describe.each(['lin-kv', 'seq-kv', 'lww-kv'])('%s', (name) => {
     }
   })
 
-  test('does not know what it does not know', () => {
+  test('rejects an unsupported request', () => {
     expect(services().answer(name, 'n1', { type: 'delete', key: 'x' })).toMatchObject({ code: 10 })
   })
 })
 
-test('lin-kv says what it has where something else was expected', () => {
+test('lin-kv reports the current value when compare-and-set fails', () => {
   const offered = services()
   offered.answer('lin-kv', 'n1', write('x', 1))
   expect(offered.answer('lin-kv', 'n1', cas('x', 7, 2))).toEqual({
@@ -70,28 +70,28 @@ test('lin-kv says what it has where something else was expected', () => {
   })
 })
 
-test('lin-tso counts up', () => {
+test('lin-tso returns increasing timestamps', () => {
   const offered = services()
   expect([1, 2, 3].map(() => offered.answer('lin-tso', 'n1', { type: 'ts' })['ts'])).toEqual([0, 1, 2])
   expect(offered.answer('lin-tso', 'n1', read('x'))).toMatchObject({ code: 10 })
 })
 
-test('there are four, and no others', () => {
+test('exactly four services exist', () => {
   const names = ['lin-kv', 'seq-kv', 'lww-kv', 'lin-tso', 'n1', 'constructor', 'toString']
   expect(names.filter((name) => services().has(name))).toEqual(names.slice(0, 4))
 })
 
-describe('how old an answer may be', () => {
-  /** Three clients, one request after the other, on three keys. */
-  function history(name: string, seed: number, most = 60): HistoryOperation[] {
-    const [offered, dice] = [services(seed), randomStream(seed, 'test')]
+describe('staleness', () => {
+  /** Generates a history of sequential requests from three clients on three keys. */
+  function history(name: string, seed: number, length = 60): HistoryOperation[] {
+    const [offered, rng] = [services(seed), randomStream(seed, 'test')]
     const counts = new Map<string, number>()
-    return Array.from({ length: most }, (_, i) => {
-      const [client, key] = [`c${dice.integer(1, 3)}`, `k${dice.integer(1, 3)}`]
+    return Array.from({ length: length }, (_, i) => {
+      const [client, key] = [`c${rng.integer(1, 3)}`, `k${rng.integer(1, 3)}`]
       const n = (counts.get(client) ?? 0) + 1
       counts.set(client, n)
-      const kind = dice.integer(1, 4)
-      const value = kind === 3 ? [dice.integer(1, 4), dice.integer(1, 4)] : dice.integer(1, 4)
+      const kind = rng.integer(1, 4)
+      const value = kind === 3 ? [rng.integer(1, 4), rng.integer(1, 4)] : rng.integer(1, 4)
       const [from = 0, to = 0] = Array.isArray(value) ? value : []
       const request = kind <= 2 ? read(key) : kind === 3 ? cas(key, from, to) : write(key, value)
       const answer = offered.answer(name, client, request)
@@ -109,34 +109,34 @@ describe('how old an answer may be', () => {
   const kinds = (name: string, judge: (of: HistoryOperation[]) => { readonly kind: string }) =>
     SEEDS.map((seed) => judge(history(name, seed)).kind)
 
-  test('lin-kv: not at all', () => {
+  test('lin-kv is linearizable', () => {
     expect(new Set(kinds('lin-kv', (of) => linearizable(of, keyValue(), limits)))).toEqual(new Set(['held']))
   })
 
-  test('seq-kv: older than the newest, in one order in which each client goes forward', () => {
+  test('seq-kv is sequentially consistent but not linearizable', () => {
     expect(new Set(kinds('seq-kv', (of) => sequential(of, keyValue(), limits)))).toEqual(new Set(['held']))
     expect(kinds('seq-kv', (of) => linearizable(of, keyValue(), limits))).toContain('broken')
   })
 
-  test('lww-kv: in no order at all', () => {
+  test('lww-kv is not sequentially consistent', () => {
     expect(kinds('lww-kv', (of) => sequential(of, keyValue(), limits))).toContain('broken')
   })
 
-  test('seq-kv: who changes something sees what was changed before', () => {
+  test('seq-kv: after a write, a client sees all earlier writes', () => {
     const offered = services()
     for (let i = 0; i < 100; i++) offered.answer('seq-kv', 'n1', write('x', i))
     offered.answer('seq-kv', 'n2', write('mine', 'new'))
     expect(offered.answer('seq-kv', 'n2', read('x'))).toEqual({ type: 'read_ok', value: 99 })
   })
 
-  test('seq-kv: no older than 32 states', () => {
+  test('seq-kv: reads come from the last 32 states', () => {
     const offered = services()
     for (let i = 0; i < 100; i++) offered.answer('seq-kv', 'n1', write('x', i))
     const seen = Array.from({ length: 200 }, (_, i) => offered.answer('seq-kv', `c${i}`, read('x'))['value'])
     expect([Math.min(...(seen as number[])), Math.max(...(seen as number[]))]).toEqual([68, 99])
   })
 
-  test('the same seed gives the same answers', () => {
+  test('the same seed gives the same replies', () => {
     for (const name of ['seq-kv', 'lww-kv']) expect(history(name, 1)).toEqual(history(name, 1))
   })
 })

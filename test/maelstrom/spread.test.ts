@@ -1,9 +1,9 @@
-/** How long a value took to be in every read, by hand. */
+/** Tests stable latency on small handwritten histories. */
 import { expect, test } from 'vitest'
 import type { HistoryOperation } from '../../src/history/history.ts'
 import { spreadOf } from '../../src/maelstrom/spread.ts'
 
-/** Places are the moments themselves, in hundreds of milliseconds. */
+/** History event `i` happens at `100 * i` milliseconds. */
 const times = Array.from({ length: 20 }, (_, place) => 100 * place)
 const operation = (some: Partial<HistoryOperation> & { invoke: number; return: number }) =>
   ({ process: 'c1', n: 1, outcome: 'ok', key: null, value: null, result: null, ...some }) as HistoryOperation
@@ -12,13 +12,13 @@ const broadcast = (value: number, invoke: number) =>
 const read = (result: readonly number[], invoke: number) =>
   operation({ f: 'read', result, invoke, return: invoke + 1 })
 
-test('a value is everywhere after the last read that lacks it, and its time begins with its answer', () => {
+test('latency runs from the acknowledgment to the last read that misses the value', () => {
   const history = [broadcast(7, 0), read([], 2), read([7], 4), read([], 6), read([7], 8)]
   expect(spreadOf(history, times)).toEqual({ medianMs: 500, mostMs: 500 })
   expect(spreadOf([...history].reverse(), times)).toEqual({ medianMs: 500, mostMs: 500 })
 })
 
-test('a read that began before the answer says nothing, and a value without an answer does not count', () => {
+test('ignores unacknowledged values and reads that began before the acknowledgment', () => {
   const lost: HistoryOperation = { ...broadcast(9, 0), outcome: 'info', return: null }
   expect(spreadOf([lost, read([], 2)], times)).toBeNull()
   expect(spreadOf([broadcast(7, 3), read([], 2)], times)).toEqual({ medianMs: 0, mostMs: 0 })

@@ -1,4 +1,4 @@
-/** The workloads of transactions: what is asked, and which answers are none. */
+/** Tests request generation and reply validation in the transactional workloads. */
 import { describe, expect, test } from 'vitest'
 import { randomStream } from '../../src/base/random.ts'
 import { WORKLOADS } from '../../src/maelstrom/workloads.ts'
@@ -9,11 +9,11 @@ const registers = WORKLOADS['txn-rw-register']!
 test.each([
   ['append', lists],
   ['w', registers],
-])('one to four steps on a few keys, and no value twice: %s', (verb, workload) => {
-  const dice = randomStream(1, 'test')
+])('generates one to four micro-operations on a few keys, with unique values: %s', (verb, workload) => {
+  const rng = randomStream(1, 'test')
   const all = Array.from(
     { length: 500 },
-    (_, i) => workload.draw(dice, i + 1)['txn'] as [string, number, number][],
+    (_, i) => workload.draw(rng, i + 1)['txn'] as [string, number, number][],
   )
   expect(new Set(all.map((txn) => txn.length))).toEqual(new Set([1, 2, 3, 4]))
   const steps = all.flat()
@@ -26,7 +26,7 @@ test.each([
   expect(written).not.toContain(0)
 })
 
-describe('an answer', () => {
+describe('a reply', () => {
   const request = {
     type: 'txn',
     txn: [
@@ -36,7 +36,7 @@ describe('an answer', () => {
   } as const
   const call = (txn: unknown) => lists.call(request, { type: 'txn_ok', txn: txn as [] })
 
-  test('fills in what was read; without one nothing of it is known', () => {
+  test('supplies the values that were read, which are unknown without it', () => {
     const asked = [
       ['read', '1', null],
       ['append', '2', 7],
@@ -81,18 +81,18 @@ describe('an answer', () => {
       ],
       'step 1 of its "txn" reads no list: ["r",1,3]',
     ],
-  ])('%j is none', (txn, why) => {
+  ])('%j is rejected', (txn, why) => {
     expect(call(txn)).toBe(why)
   })
 
-  test('of registers reads any value', () => {
+  test('may contain any value for a register read', () => {
     const asked = { type: 'txn', txn: [['r', 1, null]] } as const
     expect(registers.call(asked, { type: 'txn_ok', txn: [['r', 1, 3]] })).toMatchObject({
       value: [['read', '1', 3]],
     })
   })
 
-  test('a register that nobody has written may be read as 0, which no client writes', () => {
+  test('may use 0 for an unwritten register, because no client writes 0', () => {
     const asked = { type: 'txn', txn: [['r', 1, null]] } as const
     expect(registers.call(asked, { type: 'txn_ok', txn: [['r', 1, 0]] })).toMatchObject({
       value: [['read', '1', null]],

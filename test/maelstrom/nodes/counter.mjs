@@ -1,7 +1,10 @@
-/** A counter: tells the others how much was added and taken here; with `doubles` it sends each sum as news. */
+/**
+ * A PN-Counter node. With the argument `doubles`, it wrongly adds incoming totals instead of taking the
+ * maximum.
+ */
 import { node, self, send } from './node.mjs'
 
-/** By node. What is taken grows as well, so that the larger number is the newer one. */
+/** Totals by node. Both maps only grow, so the larger number is always the newer one. */
 const added = /** @type {Record<string, number>} */ ({})
 const taken = /** @type {Record<string, number>} */ ({})
 const doubles = process.argv[2] === 'doubles'

@@ -1,4 +1,4 @@
-/** Echoes; with `lies` it changes every tenth payload, and with others it goes wrong in a way of that name. */
+/** An echo node whose argument selects a fault. For example, `lies` corrupts every tenth payload. */
 import { spawn } from 'node:child_process'
 import { closeSync, writeSync } from 'node:fs'
 import { node, self, send } from './node.mjs'
@@ -6,7 +6,7 @@ import { node, self, send } from './node.mjs'
 const how = process.argv[2] ?? 'well'
 let count = 0
 
-/** What a program of somebody else may do instead of an answer. @type {Record<string, () => void>} */
+/** The ways in which the node can misbehave, by name. @type {Record<string, () => void>} */
 const WRONG = {
   rubbish: () => console.log('Hello from my debugger'),
   crashes: () => {
@@ -19,14 +19,14 @@ const WRONG = {
   endless: () => {
     process.stdout.write('x'.repeat(20_000_000))
   },
-  // It asks for more than a pipe holds, and never reads on.
+  // Sends itself more than a pipe can hold, then stops reading.
   deaf: () => {
     const padding = 'x'.repeat(100_000)
     for (let i = 0; i < 200; i++) send(self.id, { type: 'ping', padding })
     process.stdin.pause()
     setInterval(() => {}, 1000)
   },
-  // The beginning of a line, and no more.
+  // Prints part of a line and hangs.
   half: () => {
     process.stdout.write('{"src":"n2","dest":"c1","bo')
     for (;;);
@@ -62,7 +62,7 @@ const WRONG = {
 
 if (how === 'stays') setInterval(() => {}, 1000)
 
-// In a session of its own, where no signal to this group finds it.
+// Start a process in a new session, where signals to this process group cannot reach it.
 if (how === 'leaves')
   spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)', process.argv[3] ?? ''], {
     detached: true,
@@ -70,7 +70,7 @@ if (how === 'leaves')
   }).unref()
 
 let answers = 0
-/** Before these answer, `init` is not answered. @type {Record<string, () => string[]>} */
+/** The peers that must respond before the node replies to `init`. @type {Record<string, () => string[]>} */
 const ASKED_FIRST = {
   service: () => ['seq-kv'],
   others: () => self.all.filter((name) => name !== self.id),
@@ -100,7 +100,7 @@ node({
   },
   echo({ echo, msg_id: id }, { src }) {
     count++
-    // The first node answers for all, and sees who has asked.
+    // Forward the request with its original `src`, so that the first node replies to the client.
     if (how === 'forwards' && self.id !== self.all[0]) {
       console.log(JSON.stringify({ src, dest: self.all[0], body: { type: 'echo', echo, msg_id: id } }))
       return null

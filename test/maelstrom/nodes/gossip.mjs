@@ -1,7 +1,9 @@
 /**
- * Broadcasts: tells everybody until they have it; with `once` it tells them once, and what is lost is lost. With `slowly` it
- * tells one message after another, and each only once. With `freely` it says it in bodies without a type, whose ids are texts
- * and whose numbers no double holds. With `adds` it is a set.
+ * A broadcast node that gossips its values repeatedly. The argument selects a variant.
+ *
+ * `once` sends each value only once, so dropped messages are never recovered. `slowly` also sends each value
+ * once, but one at a time. `freely` uses bodies with no type, string IDs and integers too large for a double.
+ * `adds` implements the g-set workload.
  */
 import { node, self, send, sendText } from './node.mjs'
 
@@ -12,7 +14,7 @@ const later = []
 const how = process.argv[2]
 const others = () => self.all.filter((name) => name !== self.id)
 /** @param {string} to @param {number[]} messages */
-const tell = (to, messages) =>
+const sendValues = (to, messages) =>
   how === 'freely'
     ? sendText(
         to,
@@ -27,7 +29,7 @@ const gossip = ({ messages }) => {
 const add = (message, answer) => {
   seen.add(message)
   if (how === 'slowly') later.push(message)
-  else for (const name of others()) tell(name, [message])
+  else for (const name of others()) sendValues(name, [message])
   return { type: answer }
 }
 
@@ -36,7 +38,7 @@ node({
   add: ({ element }) => add(element, 'add_ok'),
   gossip,
   nothing(body, { line }) {
-    // What came is what was sent, to the digit.
+    // Accept the message only if the large integer arrived without rounding.
     if (line.includes('"large":9007199254740993')) gossip(body)
   },
   read: () => ({ type: 'read_ok', [how === 'adds' ? 'value' : 'messages']: [...seen] }),
@@ -44,9 +46,9 @@ node({
 if (how === 'slowly')
   setInterval(() => {
     const next = later.shift()
-    if (next !== undefined) for (const name of others()) tell(name, [next])
+    if (next !== undefined) for (const name of others()) sendValues(name, [next])
   }, 300)
 else if (how !== 'once')
   setInterval(() => {
-    for (const name of others()) tell(name, [...seen])
+    for (const name of others()) sendValues(name, [...seen])
   }, 100)

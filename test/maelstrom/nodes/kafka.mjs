@@ -1,6 +1,7 @@
 /**
- * Logs on one node. `well` keeps the promise; `late` reads a message before an earlier one is there; `twice` gives an offset to
- * two; `forgets` loses every tenth message that it has acknowledged.
+ * A single-node log whose argument selects a variant. `well` is correct, `late` exposes a message before an
+ * earlier one, `twice` assigns one offset to two messages, and `forgets` loses every tenth acknowledged
+ * message.
  */
 import { node, send } from './node.mjs'
 

@@ -1,4 +1,7 @@
-/** A map: `local` answers from its own memory and tells nobody; `proxy` asks the service lin-kv for everything. */
+/**
+ * A key-value node. `local` uses unreplicated memory, and `proxy` forwards every request to the lin-kv
+ * service.
+ */
 import { node, send } from './node.mjs'
 
 /** @type {Map<string, unknown>} */

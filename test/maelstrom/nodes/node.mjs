@@ -1,4 +1,7 @@
-/** A small node of Maelstrom's protocol, for tests: `node({ type: (body, message) => answer })`. Knows nothing of splitbrain. */
+/**
+ * A minimal Maelstrom node library for tests, independent of splitbrain: `node({ type: (body, message) =>
+ * reply })`.
+ */
 import { createInterface } from 'node:readline'
 
 export const self = { id: '', all: /** @type {string[]} */ ([]) }

@@ -1,4 +1,7 @@
-/** Transactions: `one` lets the first node carry out all; `each` every node on a database of its own. */
+/**
+ * A transactional node. With `one`, the first node executes every transaction; with `each`, every node has
+ * its own database.
+ */
 import { node, self, send } from './node.mjs'
 
 /** @type {Map<number, any>} */
@@ -8,7 +11,7 @@ const waiting = new Map()
 let ids = 0
 
 /** @param {[string, number, any][]} txn */
-const carriedOut = (txn) =>
+const execute = (txn) =>
   txn.map(([f, key, value]) => {
     if (f === 'r') return [f, key, database.get(key) ?? null]
     database.set(key, f === 'w' ? value : [...(database.get(key) ?? []), value])
@@ -18,7 +21,7 @@ const carriedOut = (txn) =>
 node({
   txn(body, { src }) {
     if (process.argv[2] === 'each' || self.id === self.all[0])
-      return { type: 'txn_ok', txn: carriedOut(body.txn) }
+      return { type: 'txn_ok', txn: execute(body.txn) }
     waiting.set(++ids, { src, id: body.msg_id })
     send(/** @type {string} */ (self.all[0]), { type: 'txn', txn: body.txn, msg_id: ids })
     return null

@@ -1,4 +1,4 @@
-/** What keeps a service available: the numbers of a retry storm, and for each protocol what holds and what a flaw breaks. */
+/** Tests the retry storm model, and the properties and faulty variants of each availability protocol. */
 import { describe, expect, test } from 'vitest'
 import { type Mode, nextMode } from '../../../src/protocols/availability/breakerState.ts'
 import { circuitBreaker } from '../../../src/protocols/availability/circuitBreaker.ts'
@@ -21,7 +21,7 @@ import { makeModel } from '../../../src/world/protocol.ts'
 import { reading, searched } from '../stories.ts'
 
 const LOAD: Load = { callsPerSecond: 80, serviceMs: 10, timeoutMs: 1000, stallAtMs: 10_000, stallMs: 5000 }
-const USUAL: Policy = {
+const DEFAULT_POLICY: Policy = {
   attempts: 3,
   budget: 'none',
   breaker: 'off',
@@ -33,36 +33,42 @@ const USUAL: Policy = {
 function play(policy: Partial<Policy>, load: Partial<Load> = {}): readonly SecondStats[] {
   const state = structuredClone(IDLE)
   const all = { ...LOAD, ...load }
-  return Array.from({ length: 120 }, (_, i) => simulateSecond(state, i * 1e6, all, { ...USUAL, ...policy }))
+  return Array.from({ length: 120 }, (_, i) =>
+    simulateSecond(state, i * 1e6, all, { ...DEFAULT_POLICY, ...policy }),
+  )
 }
 
-/** Seconds after the stall until 95 percent of the calls are answered in time for 5 seconds in a row; -1 for never. */
-function secondsBack(seconds: readonly SecondStats[], stallMs = LOAD.stallMs): number {
+/**
+ * Returns the seconds from the end of the stall until 95% of calls succeed for 5 consecutive seconds, or -1
+ * if they never do.
+ */
+function secondsToRecover(seconds: readonly SecondStats[], stallMs = LOAD.stallMs): number {
   const good = seconds.slice((LOAD.stallAtMs + stallMs) / 1000).map(({ answered }) => answered >= 76)
   return good.findIndex((_, i) => i + 5 <= good.length && good.slice(i, i + 5).every(Boolean))
 }
 
 describe('a retry storm', () => {
-  // Computed with a separate model: 100 calls a second can be answered, 80 come, evenly.
+  // The expected values come from an independent model with a capacity of 100 calls per second and a steady
+  // load of 80.
   test.each<[string, Partial<Policy>, number, number]>([
-    ['after a stall of one second all is well', {}, 1000, 0],
-    ['after two seconds it never ends', {}, 2000, -1],
-    ['after five seconds it never ends', {}, 5000, -1],
-    ['one attempt', { attempts: 1 }, 5000, 16],
-    ['a budget of a tenth', { budget: 0.1 }, 5000, 30],
-    ['a queue of 50', { queue: 50 }, 5000, 1],
-    ['a service that skips what it cannot finish in time', { skips: 'hopeless' }, 5000, 0],
-    ['a circuit breaker', { breaker: 'on' }, 5000, 2],
-    ['a limit of 90 calls a second', { limit: 90 }, 5000, 36],
+    ['recovers immediately after a one-second stall', {}, 1000, 0],
+    ['never recovers after a two-second stall', {}, 2000, -1],
+    ['never recovers after a five-second stall', {}, 5000, -1],
+    ['recovers without retries', { attempts: 1 }, 5000, 16],
+    ['recovers with a 10% retry budget', { budget: 0.1 }, 5000, 30],
+    ['recovers with a queue limit of 50', { queue: 50 }, 5000, 1],
+    ['recovers if the service drops calls that it cannot finish in time', { skips: 'hopeless' }, 5000, 0],
+    ['recovers with a circuit breaker', { breaker: 'on' }, 5000, 2],
+    ['recovers with a rate limit of 90 calls per second', { limit: 90 }, 5000, 36],
   ])('%s', (_, policy, stallMs, seconds) => {
-    expect(secondsBack(play(policy, { stallMs }), stallMs)).toBe(seconds)
+    expect(secondsToRecover(play(policy, { stallMs }), stallMs)).toBe(seconds)
   })
 
-  test('triples the load, and answers nobody', () => {
+  test('triples the load and drops goodput to zero', () => {
     expect(play({})[100]).toEqual({ load: 240, answered: 0, refused: 0 })
   })
 
-  test('a budget of a tenth allows a tenth more calls, and ten that were saved up', () => {
+  test('a 10% retry budget adds at most 10% to the load, plus ten accumulated tokens', () => {
     const load = play({ budget: 0.1 }).reduce((sum, second) => sum + second.load, 0)
     expect(load).toBeGreaterThan(120 * 80)
     expect(load).toBeLessThanOrEqual(120 * 80 * 1.1 + 10)
@@ -76,12 +82,12 @@ describe('a retry storm', () => {
     [{ callsPerSecond: 0 }, 'callsPerSecond is 1 to 1000, not 0'],
     [{ serviceMs: 0 }, 'serviceMs is 1 or more, not 0'],
     [{ stallMs: -1 }, 'stallMs is a number from 0 on, not -1'],
-  ])('%j is no setting', (params, message) => {
+  ])('rejects the invalid parameter %j', (params, message) => {
     expect(() => makeModel(retryStorm, { params })).toThrow(message)
   })
 })
 
-describe('a breaker that looks at 100 calls, and opens at 50 percent', () => {
+describe('a breaker with a window of 100 calls and a threshold of 50%', () => {
   const opensAfter = (before: readonly boolean[]) => {
     const ends = [...before]
     let mode: Mode | null = null
@@ -91,7 +97,7 @@ describe('a breaker that looks at 100 calls, and opens at 50 percent', () => {
     }
     return ends.length - before.length
   }
-  test('opens after 100 failures if it is new, and after 50 if it has seen 100 good calls', () => {
+  test('opens after 100 failures when new, and after 50 when the window is full of successes', () => {
     expect(opensAfter([])).toBe(100)
     expect(opensAfter(Array.from({ length: 100 }, () => true))).toBe(50)
   })
@@ -150,11 +156,11 @@ describe('in every schedule', () => {
     ['reads=new-field', 'Yield', 'broken in 0', rollingUpgrade, shows, {}],
     ['finds=errors', 'Noticed', 'broken in 3', reconciliation, paid, ANY_TIME],
     ['finds=all', 'NoFalseAlarm', 'broken in 5', reconciliation, paid, ANY_TIME],
-  ])('%s breaks %s', (flaw, property, verdict, protocol, input, budgets) => {
+  ])('%s violates %s', (flaw, property, verdict, protocol, input, budgets) => {
     expect(searched(reading(protocol, [flaw], input), property, { budgets })).toBe(verdict)
   })
 
-  test('a shop answers without the services that it does not need, and not without the others', () => {
+  test('the shop responds without optional services but waits for required ones', () => {
     const model = makeModel(fallback, {
       names: ['shop', 'stock', 'advice', 'reviews'],
       params: { needed: ['stock'] },

@@ -1,4 +1,4 @@
-/** Replicas that answer at once: what makes them agree, what they lose, and what each missing condition breaks. */
+/** Tests convergence, lost updates and faulty variants for the eventually consistent replicas. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { fallback } from '../../../src/protocols/availability/fallback.ts'
@@ -17,7 +17,7 @@ import { lead, reading, searched } from '../stories.ts'
 
 const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
 
-/** `a add by=1`, as a client says it: the node, what it asks, and with what. */
+/** A client request: the target node and the message body. */
 type ClientRequest = readonly [string, { readonly type: string; readonly [field: string]: string | number }]
 
 const PUTS: readonly ClientRequest[] = [
@@ -37,7 +37,7 @@ const MILK: readonly ClientRequest[] = [
 const REMOVE: readonly ClientRequest[] = [['a', { type: 'remove', element: 'milk' }]]
 const CHECKOUT: readonly ClientRequest[] = [['shop', { type: 'checkout', order: 'o1' }]]
 
-interface Cut {
+interface Setup {
   readonly flaw?: string
   readonly asks: readonly ClientRequest[]
   readonly budgets?: Partial<Budgets>
@@ -45,8 +45,8 @@ interface Cut {
   readonly mayCrash?: readonly string[]
 }
 
-/** What a search says once the clients have asked, each a client of its own. */
-function verdict(protocol: Protocol, property: string, { flaw, asks, budgets = {}, wire }: Cut): string {
+/** Sends each request from a separate client, then explores the state space and returns the verdict. */
+function verdict(protocol: Protocol, property: string, { flaw, asks, budgets = {}, wire }: Setup): string {
   const model = reading(protocol, flaw === undefined ? [] : [flaw], wire ? { options: { wire } } : {})
   const from = asks.reduce<World>((world, [to, body], i) => {
     const applied = apply(model, world, { kind: 'request', client: `c${i + 1}`, to, body })
@@ -59,43 +59,43 @@ function verdict(protocol: Protocol, property: string, { flaw, asks, budgets = {
 const SET = { wire: 'set' as const }
 const CRASH = { ...ANY_TIME, crashes: 1 }
 
-describe('replicas agree', () => {
-  test.each<[string, Protocol, Cut]>([
+describe('convergence', () => {
+  test.each<[string, Protocol, Setup]>([
     ['last writer wins', lastWriterWins, { asks: PUTS, budgets: CRASH, ...SET }],
-    ['a counter', gCounter, { asks: ADDS, budgets: CRASH, ...SET }],
-    ['a counter up and down', pnCounter, { asks: UP_AND_DOWN, budgets: ANY_TIME, ...SET }],
-    ['a set', orSet, { asks: MILK, budgets: ANY_TIME, ...SET }],
-  ])('%s: at once where they have heard the same, and in the end', { tags: 'full' }, (_, protocol, cut) => {
-    expect(verdict(protocol, 'StrongConvergence', cut)).toBe('held')
-    expect(verdict(protocol, 'Convergence', cut)).toBe('held')
+    ['G-Counter', gCounter, { asks: ADDS, budgets: CRASH, ...SET }],
+    ['PN-Counter', pnCounter, { asks: UP_AND_DOWN, budgets: ANY_TIME, ...SET }],
+    ['OR-Set', orSet, { asks: MILK, budgets: ANY_TIME, ...SET }],
+  ])('%s satisfies strong and eventual convergence', { tags: 'full' }, (_, protocol, setup) => {
+    expect(verdict(protocol, 'StrongConvergence', setup)).toBe('held')
+    expect(verdict(protocol, 'Convergence', setup)).toBe('held')
   })
 
-  test.each<[string, string, Cut]>([
+  test.each<[string, string, Setup]>([
     ['wins=last-to-arrive', 'StrongConvergence', { asks: PUTS }],
     ['wins=no-tie-break', 'StrongConvergence', { asks: PUTS }],
     ['wins=first-come', 'StrongConvergence', { asks: PUTS }],
-  ])('%s breaks %s in 4 steps: two writes, and one message each way', (flaw, property, cut) => {
-    expect(verdict(lastWriterWins, property, { ...cut, flaw })).toBe('broken in 4')
+  ])('%s violates %s in 4 steps: two writes and one message each way', (flaw, property, setup) => {
+    expect(verdict(lastWriterWins, property, { ...setup, flaw })).toBe('broken in 4')
   })
 
   test.each(['wins=no-tie-break', 'wins=first-come'])(
-    '%s never converges, however often all is told: two writes, and a repair',
+    '%s never converges, however often the replicas gossip',
     (flaw) => {
-      const cut = { asks: PUTS, budgets: ANY_TIME, ...SET, flaw }
-      expect(verdict(lastWriterWins, 'Convergence', cut)).toBe('broken in 3')
+      const setup = { asks: PUTS, budgets: ANY_TIME, ...SET, flaw }
+      expect(verdict(lastWriterWins, 'Convergence', setup)).toBe('broken in 3')
     },
   )
 
-  test.each<[string, Cut, string]>([
-    ['a crash before it is sent', { asks: PUTS.slice(0, 1), budgets: CRASH, ...SET }, 'broken in 2'],
-    ['a message that is lost', { asks: PUTS.slice(0, 1), budgets: { drops: 1 } }, 'broken in 3'],
-  ])('where a state is sent once, %s is enough', (_, cut, said) => {
-    expect(verdict(lastWriterWins, 'Convergence', { ...cut, flaw: 'again=never' })).toBe(said)
+  test.each<[string, Setup, string]>([
+    ['a crash before sending', { asks: PUTS.slice(0, 1), budgets: CRASH, ...SET }, 'broken in 2'],
+    ['a lost message', { asks: PUTS.slice(0, 1), budgets: { drops: 1 } }, 'broken in 3'],
+  ])('if the state is sent only once, %s prevents convergence', (_, setup, expected) => {
+    expect(verdict(lastWriterWins, 'Convergence', { ...setup, flaw: 'again=never' })).toBe(expected)
   })
 })
 
-describe('what is lost', () => {
-  test('the last writer wins, and one of two increments is gone: 3 steps', () => {
+describe('lost updates', () => {
+  test('last writer wins loses one of two increments in 3 steps', () => {
     expect(verdict(lastWriterWins, 'NoLostUpdate', { asks: ADDS })).toBe('broken in 3')
   })
 
@@ -104,13 +104,16 @@ describe('what is lost', () => {
     [gCounter, ADDS, 'both=sum', 'broken in 4'],
     [pnCounter, UP_AND_DOWN, 'own=shared', 'broken in 3'],
     [pnCounter, UP_AND_DOWN, 'both=sum', 'broken in 4'],
-  ])('$name: a number of its own for each replica counts all, $2 does not', (protocol, asks, flaw, said) => {
-    const cut = { asks, budgets: { crashes: 1, timeouts: 1 } }
-    expect(verdict(protocol, 'NoLostUpdate', cut)).toBe('held')
-    expect(verdict(protocol, 'NoLostUpdate', { asks, flaw, budgets: { timeouts: 1 } })).toBe(said)
-  })
+  ])(
+    '$name loses no update with one entry per replica, but does with $2',
+    (protocol, asks, flaw, expected) => {
+      const setup = { asks, budgets: { crashes: 1, timeouts: 1 } }
+      expect(verdict(protocol, 'NoLostUpdate', setup)).toBe('held')
+      expect(verdict(protocol, 'NoLostUpdate', { asks, flaw, budgets: { timeouts: 1 } })).toBe(expected)
+    },
+  )
 
-  test.each(['StrongConvergence', 'NoLostUpdate', 'NoResurrection'])('the set keeps %s', (property) => {
+  test.each(['StrongConvergence', 'NoLostUpdate', 'NoResurrection'])('OR-Set satisfies %s', (property) => {
     expect(verdict(orSet, property, { asks: MILK })).toBe('held')
   })
 
@@ -118,29 +121,29 @@ describe('what is lost', () => {
     ['tag=by-value', 'NoLostUpdate', 'broken in 4'],
     ['remove=forget', 'NoResurrection', 'broken in 4'],
     ['remove=forget', 'StrongConvergence', 'broken in 4'],
-  ])('the set: %s breaks %s', (flaw, property, said) => {
-    expect(verdict(orSet, property, { asks: MILK, flaw })).toBe(said)
+  ])('OR-Set: %s violates %s', (flaw, property, expected) => {
+    expect(verdict(orSet, property, { asks: MILK, flaw })).toBe(expected)
   })
 })
 
 describe('tombstones', () => {
-  const cut = { asks: REMOVE, budgets: { timeouts: 5, crashes: 1 } }
+  const setup = { asks: REMOVE, budgets: { timeouts: 5, crashes: 1 } }
 
-  test('what was deleted stays deleted, where a tombstone goes when all have it, on a wire in order', () => {
-    expect(verdict(tombstones, 'NoResurrection', cut)).toBe('held')
+  test('a deleted row stays deleted if delivery is FIFO and tombstones are collected only once every replica has them', () => {
+    expect(verdict(tombstones, 'NoResurrection', setup)).toBe('held')
   })
 
-  test('collected by age, before the other has heard of it: 4 steps', () => {
-    expect(verdict(tombstones, 'NoResurrection', { ...cut, flaw: 'mayGo=by-age' })).toBe('broken in 4')
+  test('collecting a tombstone by age resurrects the row in 4 steps', () => {
+    expect(verdict(tombstones, 'NoResurrection', { ...setup, flaw: 'mayGo=by-age' })).toBe('broken in 4')
   })
 
-  test('an old copy that overtakes it is enough, where messages may: 5 steps', () => {
-    expect(verdict(tombstones, 'NoResurrection', { ...cut, wire: 'bag' })).toBe('broken in 5')
+  test('a reordered old state resurrects the row in 5 steps', () => {
+    expect(verdict(tombstones, 'NoResurrection', { ...setup, wire: 'bag' })).toBe('broken in 5')
   })
 })
 
 describe('read repair', () => {
-  /** `c` has missed the write, and a client reads. */
+  /** Replica `c` misses the write, and then a client reads. */
   const missed = (readings: readonly string[]) => {
     const model = reading(readRepair, readings)
     const from = lead(model, [
@@ -153,7 +156,7 @@ describe('read repair', () => {
     return searched(model, 'Convergence', { from })
   }
 
-  test('a read brings up the one that is behind; without it, it stays behind', () => {
+  test('a read updates a stale replica, which stays stale without read repair', () => {
     expect(missed([])).toBe('held')
     expect(missed(['behind=answer-only'])).toBe('broken in 1')
   })
@@ -162,28 +165,28 @@ describe('read repair', () => {
 describe('a fallback', () => {
   const budgets = { crashes: 1, ...ANY_TIME, mayCrash: ['advice'] }
 
-  test('costs harvest and keeps the yield', () => {
+  test('gives up harvest to preserve yield', () => {
     expect(verdict(fallback, 'Yield', { asks: CHECKOUT, budgets })).toBe('held')
     expect(verdict(fallback, 'Harvest', { asks: CHECKOUT, budgets })).toBe('broken in 3')
   })
 
-  test('without it all of the yield is lost when the other is down', () => {
-    const cut = { asks: CHECKOUT, budgets, flaw: 'late=wait' }
-    expect(verdict(fallback, 'Yield', cut)).toBe('broken in 1')
+  test('is needed to preserve yield when the other service is down', () => {
+    const setup = { asks: CHECKOUT, budgets, flaw: 'late=wait' }
+    expect(verdict(fallback, 'Yield', setup)).toBe('broken in 1')
   })
 })
 
 const names = fc.constantFrom('a', 'b', 'c')
 const counts = fc.dictionary(names, fc.nat(5))
 const tags = fc.constantFrom('a1', 'a2', 'b1', 'b2', 'c1')
-/** A tag stands for the same element everywhere. */
+/** Arbitrary OR-Set states in which a tag always identifies the same element. */
 const tagged: fc.Arbitrary<TaggedSet> = fc
   .record({ tags: fc.uniqueArray(tags), removed: fc.uniqueArray(tags) })
   .map((one) => ({
     added: Object.fromEntries(one.tags.map((tag) => [tag, tag[1] === '1' ? 'milk' : 'eggs'])),
     removed: [...one.removed].sort(),
   }))
-/** What was written at a count by a replica is one thing. */
+/** Arbitrary timestamps. The value is derived from the timestamp, so equal timestamps have equal values. */
 const stamp = fc.record({ at: fc.nat(3), by: names })
 const stamped = stamp.map((one) => ({ ...one, value: `${one.at} ${one.by}` }))
 const rows = fc.dictionary(
@@ -218,7 +221,7 @@ test.each<[string, Lawful<unknown>]>([
   )
 })
 
-test('a set by tags holds what the history of adds and removes leaves', () => {
+test('an OR-Set contains exactly the elements that its history of adds and removes implies', () => {
   const step = fc.record({
     at: fc.constantFrom(0, 1, 2),
     what: fc.constantFrom('add', 'remove', 'merge'),
@@ -252,15 +255,18 @@ test('a set by tags holds what the history of adds and removes leaves', () => {
   )
 })
 
-/** Cut: two replicas, a fifo wire. */
-test('a row that is written again when its tombstone has gone is newer than a tombstone that has not', () => {
+/** Scope: two replicas with FIFO delivery. */
+test('a row rewritten after its tombstone was collected wins over that tombstone on another replica', () => {
   const asks = ['remove', 'add'].map((type) => ({ to: 'a', body: { type, element: 'milk' } }))
   const model = reading(tombstones, [], { clients: { ann: asks } })
   expect(searched(model, 'StrongConvergence', { budgets: { timeouts: 3 } })).toBe('held')
 })
 
-/** Cut: two replicas, a fifo wire; b has deleted the row, a has heard of that, and then of a new row. Steps are our own. */
-test('a tombstone that a replica had of an earlier delete does not let a later one go', () => {
+/**
+ * Scope: two replicas with FIFO delivery. In the scripted prefix, `b` deletes the row, and `a` learns of the
+ * delete and then of a new row.
+ */
+test('a tombstone from an earlier delete does not allow a later one to be collected', () => {
   const ask = (type: string, client: string) => [
     { kind: 'request', client, to: 'b', body: { type, element: 'milk' } } as const,
     `b receives ${type}`,

@@ -1,4 +1,4 @@
-/** Failure detectors: the dead are found, the living are trusted in the end, and what each missing rule breaks. */
+/** Tests the completeness and accuracy of the failure detectors and their faulty variants. */
 import { describe, expect, test } from 'vitest'
 import { randomStream } from '../../../src/base/random.ts'
 import { heartbeats } from '../../../src/protocols/gossip/heartbeats.ts'
@@ -12,7 +12,7 @@ const SLOW = { params: { beatMs: 100, patienceMs: 150 }, options: { delayMs: [1,
 const QUICK = { options: { delayMs: [1, 10] } } as const
 const SEEDS = [1, 2, 3, 4, 5]
 
-/** One member stops after a second. */
+/** Stops one member after one second. */
 const oneStops: readonly TimedRequest[] = [{ atMs: 1000, client: 'ops', to: 'b', body: { type: 'stop' } }]
 
 interface Run extends ModelInput {
@@ -21,7 +21,10 @@ interface Run extends ModelInput {
   readonly partitions?: number
 }
 
-/** The properties that break in some of a few random runs of eight seconds, whose faults end after two. */
+/**
+ * Returns the properties that are violated in any of several eight-second random runs, with faults in the
+ * first two seconds.
+ */
 function brokenBy(
   protocol: Protocol,
   { flaw, requests = [], partitions = 0, ...input }: Run,
@@ -40,16 +43,16 @@ function brokenBy(
 }
 
 describe('heartbeats', () => {
-  test('with growing timeouts mistakes end, and the dead are found', () => {
+  test('increasing timeouts end false positives and still detect dead members', () => {
     expect(brokenBy(heartbeats, SLOW)).toEqual([])
     expect(brokenBy(heartbeats, { ...SLOW, requests: oneStops })).toEqual([])
   })
 
-  test('with a fixed timeout mistakes never end', () => {
+  test('a fixed timeout keeps producing false positives', () => {
     expect(brokenBy(heartbeats, { ...SLOW, flaw: 'patienceMs=fixed' })).toContain('MistakesEnd')
   })
 
-  test('without a timeout nobody is ever found', () => {
+  test('without a timeout, no failure is ever detected', () => {
     const flaw = 'patienceMs=for-ever'
     expect(brokenBy(heartbeats, { ...SLOW, flaw })).toEqual([])
     expect(brokenBy(heartbeats, { ...SLOW, flaw, requests: oneStops })).toEqual(['DeadIsFound'])
@@ -57,13 +60,13 @@ describe('heartbeats', () => {
 })
 
 describe('swim', () => {
-  test('after partitions all who are up trust each other, and a dead member is found', () => {
+  test('live members trust each other after partitions heal, and a dead member is detected', () => {
     expect(brokenBy(swim, { ...QUICK, partitions: 2 })).toEqual([])
     expect(brokenBy(swim, { ...QUICK, requests: oneStops })).toEqual([])
   })
 
   test.each(['wins=no-incarnations', 'wins=dead-is-final'])(
-    '%s: who was listed as dead stays dead, and the dead are found',
+    '%s detects dead members but never recovers from a false positive',
     (flaw) => {
       expect(brokenBy(swim, { ...QUICK, partitions: 2, flaw })).toEqual(['LiveIsTrusted'])
       expect(brokenBy(swim, { ...QUICK, requests: oneStops, flaw })).toEqual([])
@@ -71,7 +74,7 @@ describe('swim', () => {
   )
 
   test.each(['wins=alive-wins-a-tie', 'wins=only-higher', 'mayRefute=friends-too'])(
-    '%s passes as long as nobody dies, and finds no dead member',
+    '%s passes while all members are alive but never detects a dead one',
     (flaw) => {
       expect(brokenBy(swim, { ...QUICK, partitions: 2, flaw })).toEqual([])
       expect(brokenBy(swim, { ...QUICK, requests: oneStops, flaw })).toEqual(['DeadIsFound'])
@@ -79,25 +82,25 @@ describe('swim', () => {
   )
 })
 
-describe('swim in a crowd', () => {
+describe('swim in large clusters', () => {
   const crashes = (n: number, pings: 'everybody' | 'one-member' = 'everybody') =>
     Array.from({ length: 200 }, (_, i) => runCrash({ n, pings, suspicion: 4 }, randomStream(1, `crash ${i}`)))
   const mean = (numbers: readonly (number | null)[]): number =>
     numbers.reduce<number>((sum, one) => sum + (one ?? Number.POSITIVE_INFINITY), 0) / numbers.length
 
-  test('the first member pings the dead one as early as probability says', () => {
+  test('the time to first detection matches the expected value', () => {
     for (const n of [5, 10, 200]) {
-      const nobody = (1 - 1 / (n - 1)) ** (n - 1)
-      expect(mean(crashes(n).map(({ first }) => first)), `${n} members`).toBeCloseTo(1 / (1 - nobody), 0)
+      const missChance = (1 - 1 / (n - 1)) ** (n - 1)
+      expect(mean(crashes(n).map(({ first }) => first)), `${n} members`).toBeCloseTo(1 / (1 - missChance), 0)
     }
   })
 
-  test('the last member knows it later in a larger cluster', () => {
+  test('dissemination to the last member takes longer in a larger cluster', () => {
     const [small, large] = [10, 200].map((n) => mean(crashes(n).map(({ last }) => last)))
     expect(large! - small!).toBeGreaterThan(2)
   })
 
-  test('if only one member pings, the first one knows it later in a larger cluster too', () => {
+  test('first detection is also slow in a large cluster if only one member pings', () => {
     const early = crashes(200, 'one-member').filter(({ first }) => first !== null && first <= 10)
     expect(early.length).toBeLessThan(30)
   })

@@ -1,4 +1,6 @@
-/** Gossip: what reaches everybody, what a missing condition breaks, and how many rounds and residues are known. */
+/**
+ * Tests the gossip protocols and their faulty variants, and compares rounds and residues with known values.
+ */
 import { describe, expect, test } from 'vitest'
 import { type RandomStream, randomStream } from '../../../src/base/random.ts'
 import { byHand } from '../../../src/exercise/kit/scriptedRun.ts'
@@ -23,15 +25,15 @@ type ClientRequest = readonly [
 const PUT: ClientRequest = ['a', { type: 'put', key: 'x', value: 'A' }]
 const DELETE: ClientRequest = ['a', { type: 'delete', key: 'x' }]
 
-interface Cut extends ModelInput {
+interface Setup extends ModelInput {
   readonly flaw?: string
   readonly asks?: readonly ClientRequest[]
   readonly budgets?: Partial<Budgets>
 }
 
-/** What a search says once the clients have asked, each a client of its own. */
-function verdict(protocol: Protocol, property: string, cut: Cut): string {
-  const { flaw, asks = [PUT], budgets = ANY_TIME, ...input } = cut
+/** Sends each request from a separate client, then explores the state space and returns the verdict. */
+function verdict(protocol: Protocol, property: string, setup: Setup): string {
+  const { flaw, asks = [PUT], budgets = ANY_TIME, ...input } = setup
   const model = reading(protocol, flaw === undefined ? [] : [flaw], { ...SET, ...input })
   const from = asks.reduce<World>((world, [to, body], i) => {
     const applied = apply(model, world, { kind: 'request', client: `c${i + 1}`, to, body: body as never })
@@ -45,13 +47,13 @@ const PUSH = { params: { way: 'push' } }
 const FOUR = { names: ['a', 'b', 'c', 'd'], ...PUSH }
 const B_MAY_CRASH = { ...ANY_TIME, crashes: 1, mayCrash: ['b'] }
 
-describe('what reaches everybody', () => {
-  test.each<[string, Cut]>([
+describe('dissemination', () => {
+  test.each<[string, Setup]>([
     ['push', { ...PUSH, budgets: { ...ANY_TIME, crashes: 1 } }],
     ['pull', { names: ['a', 'b'], params: { way: 'pull' }, budgets: { ...ANY_TIME, crashes: 1 } }],
     ['push-pull', { names: ['a', 'b'], budgets: { ...ANY_TIME, crashes: 1 } }],
-  ])('%s with random partners: in the end all hold the same, with one crash', (_, cut) => {
-    expect(verdict(gossip, 'Convergence', cut)).toBe('held')
+  ])('%s with random partners converges despite one crash', (_, setup) => {
+    expect(verdict(gossip, 'Convergence', setup)).toBe('held')
   })
 
   test('with one site down, random partners still reach all others', () => {
@@ -59,48 +61,50 @@ describe('what reaches everybody', () => {
   })
 
   test.each([
-    ['partners=children', 'a tree is cut where a site is down'],
-    ['partners=always-the-same', 'a ring is cut where a site is down'],
+    ['partners=children', 'a crashed site disconnects a tree'],
+    ['partners=always-the-same', 'a crashed site disconnects a ring'],
   ])('%s: %s, in 2 steps: the put and the crash', (flaw) => {
     expect(verdict(gossip, 'Spread', { ...FOUR, flaw, budgets: B_MAY_CRASH })).toBe('broken in 2')
   })
 
-  test('the nearest two are all a site ever tells: of two groups, one hears nothing', () => {
+  test('contacting only the two nearest sites never reaches a distant group', () => {
     const names = ['n0', 'n1', 'n2', 'n3', 'n100', 'n101', 'n102', 'n103']
     const where = [0, 1, 2, 3, 100, 101, 102, 103]
-    const cut = { names, params: { way: 'push', where }, asks: [['n0', PUT[1]]] as const }
-    expect(verdict(gossip, 'Spread', { ...cut, flaw: 'partners=nearest' })).toBe('broken in 1')
+    const setup = { names, params: { way: 'push', where }, asks: [['n0', PUT[1]]] as const }
+    expect(verdict(gossip, 'Spread', { ...setup, flaw: 'partners=nearest' })).toBe('broken in 1')
   })
 
-  test('the nearest one is all a site ever tells: of two pairs, one hears nothing', () => {
+  test('contacting only the nearest site never reaches a distant pair', () => {
     const far = { ...FOUR, params: { way: 'push', where: [0, 1, 100, 101] } }
     expect(verdict(gossip, 'Spread', { ...far, flaw: 'partners=nearest-one' })).toBe('broken in 1')
   })
 
-  test('gossip that is not repeated leaves sites apart', () => {
-    const cut = { names: ['a', 'b'], ...PUSH, flaw: 'again=never' }
-    expect(verdict(gossip, 'Convergence', cut)).toBe('broken in 3')
+  test('gossiping only once does not converge', () => {
+    const setup = { names: ['a', 'b'], ...PUSH, flaw: 'again=never' }
+    expect(verdict(gossip, 'Convergence', setup)).toBe('broken in 3')
   })
 
-  test.each(['counter', 'coin'])('rumours alone leave somebody out, in 9 steps (%s)', (loses) => {
+  test.each(['counter', 'coin'])('rumors alone can miss a site, in 9 steps (%s)', (loses) => {
     expect(verdict(rumor, 'Convergence', { params: { loses }, flaw: 'backstop=none' })).toBe('broken in 9')
   })
 
-  /** A rumour and the comparison behind it are one kind of message: as two, the same search has 471,409 worlds. */
-  test.each<[string, Cut]>([
+  /**
+   * Rumors and anti-entropy share one message type. With two types, this search would have 471,409 states.
+   */
+  test.each<[string, Setup]>([
     ['a counter', {}],
     ['a counter of two', { params: { k: 2 } }],
     ['a coin', { params: { loses: 'coin', k: 2 } }],
     ['a counter, and one crash of b', { budgets: B_MAY_CRASH }],
   ])(
-    'rumours with anti-entropy behind them reach everybody, in every schedule (%s)',
+    'rumors backed by anti-entropy reach every site in every schedule (%s)',
     { tags: 'full' },
-    (_, cut) => {
-      expect(verdict(rumor, 'Convergence', cut)).toBe('held')
+    (_, setup) => {
+      expect(verdict(rumor, 'Convergence', setup)).toBe('held')
     },
   )
 
-  test('rumours alone leave somebody out in some of 30 random runs, and in none of them with anti-entropy', () => {
+  test('in 30 random runs, rumors sometimes miss a site, but never when backed by anti-entropy', () => {
     const [asked, body] = PUT
     const leftOut = (flaws: readonly string[]) => {
       const model = reading(rumor, flaws, { names: ['a', 'b', 'c', 'd', 'e'] })
@@ -118,10 +122,10 @@ describe('what reaches everybody', () => {
   })
 })
 
-describe('what comes back', () => {
-  const deleted: Cut = { names: ['a', 'b'], asks: [PUT, DELETE], budgets: { timeouts: 3 } }
+describe('resurrection', () => {
+  const deleted: Setup = { names: ['a', 'b'], asks: [PUT, DELETE], budgets: { timeouts: 3 } }
 
-  test('a death certificate keeps a deleted key away', () => {
+  test('a death certificate prevents a deleted key from reappearing', () => {
     expect(verdict(gossip, 'NoResurrection', { ...deleted, budgets: { timeouts: 4 } })).toBe('held')
   })
 
@@ -129,11 +133,11 @@ describe('what comes back', () => {
     ['remains=nothing', 8],
     ['mayForget=by-age', 9],
     ['wins=last-to-arrive', 8],
-  ])('%s brings it back in %i steps', (flaw, steps) => {
+  ])('%s resurrects the key in %i steps', (flaw, steps) => {
     expect(verdict(gossip, 'NoResurrection', { ...deleted, flaw })).toBe(`broken in ${steps}`)
   })
 
-  test('a row that a client put twice is not called back, though the second put was on its way when it went', () => {
+  test('a row that is written twice does not count as resurrected, even if the second write was in flight during the delete', () => {
     const run = byHand(makeModel(gossip, { names: ['a', 'b'] }))
     const asked = [
       { type: 'put', key: 'x', value: 'A' },
@@ -147,7 +151,7 @@ describe('what comes back', () => {
     expect(arrive).not.toThrow()
   })
 
-  test('random runs of five sites, with loss, crashes and a partition, come to the same and bring nothing back', () => {
+  test('five sites converge without resurrection in random runs with loss, crashes and a partition', () => {
     const model = makeModel(gossip, { names: ['a', 'b', 'c', 'd', 'e'] })
     for (let seed = 1; seed <= 10; seed++) {
       const { verdicts } = simulate(model, {
@@ -185,7 +189,7 @@ const BASE: EpidemicInput = {
   backstop: 0,
 }
 
-test('an epidemic that is over too early leaves sites out', () => {
+test('an epidemic that ends too early misses some sites', () => {
   const left = (rounds: number) => runEpidemic({ ...BASE, rounds }, randomStream(1, 'run 0')).residue
   expect(left(30)).toBe(0)
   expect(left(10)).toBeGreaterThan(0.3)
@@ -203,33 +207,37 @@ function means(input: Partial<EpidemicInput>, runs: number) {
   }
 }
 
-/** Rumours without rounds: a caller at random of those who tell; with a coin, one time in k after a call in vain, he stops. */
-function oneAfterTheOther(n: number, k: number, dice: RandomStream): number {
+/**
+ * Simulates rumor mongering one contact at a time, and returns the residue. A random infective site makes
+ * each contact, and stops with probability 1/k after an unnecessary one.
+ */
+function sequentialResidue(n: number, k: number, rng: RandomStream): number {
   const knows = new Set([0])
-  const tells = [0]
-  while (tells.length > 0) {
-    const i = dice.integer(0, tells.length - 1)
-    const other = (tells[i]! + dice.integer(1, n - 1)) % n
+  const infective = [0]
+  while (infective.length > 0) {
+    const i = rng.integer(0, infective.length - 1)
+    const other = (infective[i]! + rng.integer(1, n - 1)) % n
     if (!knows.has(other)) {
       knows.add(other)
-      tells.push(other)
-    } else if (dice.integer(1, k) === 1) tells.splice(i, 1)
+      infective.push(other)
+    } else if (rng.integer(1, k) === 1) infective.splice(i, 1)
   }
   return 1 - knows.size / n
 }
 
 /**
- * Expected rounds until all know it, exactly: synchronous rounds, each site contacts one uniform other site, what counts
- * is what was known when the round began, one knows it at first.
+ * Returns the exact expected number of rounds until every site has the update, starting from one site. In
+ * each synchronous round, every site contacts a uniformly random partner, using the states from the start of
+ * the round.
  */
 function expectedRounds(n: number, way: EpidemicInput['way']): number {
   const choose = (m: number, j: number): number => (j === 0 ? 1 : (choose(m - 1, j - 1) * m) / j)
   const after: number[] = []
   after[n] = 0
   for (let i = n - 1; i >= 1; i--) {
-    // By how many of those who do not know it are told by push.
+    // The distribution of the number of susceptible sites that a push reaches.
     let pushed = [1, ...new Array<number>(n - i).fill(0)]
-    for (let teller = 0; way !== 'pull' && teller < i; teller++)
+    for (let sender = 0; way !== 'pull' && sender < i; sender++)
       pushed = pushed.map(
         (p, j) => (p * (i - 1 + j)) / (n - 1) + (j > 0 ? (pushed[j - 1]! * (n - i - j + 1)) / (n - 1) : 0),
       )
@@ -249,7 +257,7 @@ function expectedRounds(n: number, way: EpidemicInput['way']): number {
   return after[1]!
 }
 
-describe('how many rounds', () => {
+describe('number of rounds', () => {
   test.each([
     [4, 3.191, 2.763, 2.017],
     [8, 5.378, 4.526, 3.121],
@@ -257,7 +265,7 @@ describe('how many rounds', () => {
     [32, 9.329, 7.608, 5.103],
     [128, 12.931, 10.241, 6.827],
   ])(
-    'n=%i: push %f, pull %f, push-pull %f are expected, and 200 runs come near',
+    'n=%i: the means of 200 runs are close to the expected rounds for push (%f), pull (%f) and push-pull (%f)',
     { tags: 'full' },
     (n, push, pull, both) => {
       for (const [way, known] of [
@@ -271,8 +279,11 @@ describe('how many rounds', () => {
     },
   )
 
-  /** What the mean-field recursion of section 1.3 says once few are left: p^2 by pull, p(1-1/n)^(n(1-p)) by push. */
-  test('from one half on, the part that has not heard it shrinks as the recursion says', {
+  /**
+   * The mean-field recurrences from section 1.3 of Demers et al.: p^2 for pull, and p(1-1/n)^(n(1-p)) for
+   * push.
+   */
+  test('once it is below one half, the susceptible fraction follows the recurrence', {
     tags: 'full',
   }, () => {
     const n = 4000
@@ -288,12 +299,12 @@ describe('how many rounds', () => {
       }
   })
 
-  test('a ring of 1,024 takes 512 rounds with both neighbours, and random push about 18', () => {
+  test('1,024 sites take 512 rounds on a ring with both neighbors, and about 18 with random push', () => {
     expect(means({ n: 1024, contacts: 'neighbours' }, 1).rounds).toBe(512)
     expect(Math.abs(means({ n: 1024 }, 20).rounds - 18.06)).toBeLessThan(1)
   })
 
-  test('a fifth of the sites down and a fifth of the contacts lost: slower by less than two thirds, nobody is left out', {
+  test('with 20% of sites down and 20% of contacts lost, the update takes less than 1.66 times as long and reaches every live site', {
     tags: 'full',
   }, () => {
     for (const way of ['push', 'push-pull'] as const) {
@@ -306,16 +317,17 @@ describe('how many rounds', () => {
   })
 })
 
-/** By how much a mean of some runs may differ from what is known: a part of it, and a little for what is rare. */
-const near = (found: number, known: number, part: number, little: number) =>
-  expect(Math.abs(found - known)).toBeLessThan(part * known + little)
+/** Asserts that a measured mean matches a known value within a relative plus an absolute tolerance. */
+const near = (found: number, known: number, relative: number, absolute: number) =>
+  expect(Math.abs(found - known)).toBeLessThan(relative * known + absolute)
 
 /**
- * Demers et al. 1987, tables 1 to 3, n = 1000. The tables come out only if useless means that the other site knew it
- * when the cycle began, and if a useful contact sets the counter back to zero. What the paper has no table of (`coin`,
- * `blind-counter`) is from 200 runs of a program in another language that shares nothing with this one.
+ * The expected values are from Demers et al. 1987, tables 1 to 3, with n = 1000. The tables are reproduced
+ * only if a contact is unnecessary when the partner had the update at the start of the cycle, and if a
+ * necessary contact resets the counter. The values for variants without a table (`coin`, `blind-counter`)
+ * come from 200 runs of an independent implementation in another language.
  */
-describe('who is left out', () => {
+describe('residue', () => {
   test.each<[Partial<EpidemicInput>, number, number]>([
     [{ stops: 'counter', k: 1 }, 0.18, 1.7],
     [{ stops: 'counter', k: 2 }, 0.037, 3.3],
@@ -334,38 +346,36 @@ describe('who is left out', () => {
     [{ stops: 'blind-counter', k: 3 }, 0.0598, 2.821],
     [{ way: 'pull', stops: 'coin', k: 1 }, 0.0317, 2.702],
     [{ way: 'pull', stops: 'blind-coin', k: 2 }, 0.03, 3.071],
-  ])(
-    '%j leaves %f of the sites out, with %f messages a site',
-    { tags: 'full' },
-    (input, residue, traffic) => {
-      const found = means(input, 50)
-      near(found.residue, residue, 0.1, 0.0003)
-      near(found.traffic, traffic, 0.04, 0.008)
-      // Residue is about e to the power of minus m, whatever the variant, as long as it is by push.
-      if (input.way !== 'pull') near(found.residue, Math.exp(-found.traffic), 0.1, 0.0003)
-    },
-  )
+  ])('%j has a residue of %f with %f messages per site', { tags: 'full' }, (input, residue, traffic) => {
+    const found = means(input, 50)
+    near(found.residue, residue, 0.1, 0.0003)
+    near(found.traffic, traffic, 0.04, 0.008)
+    // In every push variant, the residue is about e^-m, where m is the traffic.
+    if (input.way !== 'pull') near(found.residue, Math.exp(-found.traffic), 0.1, 0.0003)
+  })
 
-  /** The formula is of contacts one after the other, with a coin as with a counter; rounds leave fewer out. */
+  /**
+   * The formula assumes sequential contacts, with either a coin or a counter. Rounds leave a smaller residue.
+   */
   test.each([1, 2, 3])(
-    'one contact after the other: s = e^-(k+1)(1-s) for k=%i, more than in rounds',
+    'sequential contacts give s = e^-(k+1)(1-s) for k=%i, a larger residue than with rounds',
     { tags: 'full' },
     (k) => {
       let s = 0.5
       for (let i = 0; i < 1000; i++) s = Math.exp(-(k + 1) * (1 - s))
-      const dice = randomStream(1, 'one after the other')
-      const runs = Array.from({ length: 200 }, () => oneAfterTheOther(1000, k, dice))
+      const rng = randomStream(1, 'one after the other')
+      const runs = Array.from({ length: 200 }, () => sequentialResidue(1000, k, rng))
       near(runs.reduce((sum, left) => sum + left, 0) / runs.length, s, 0.06, 0)
       expect(means({ stops: 'coin', k }, 50).residue).toBeLessThan(s)
     },
   )
 
-  test('with anti-entropy every 10 rounds nobody is', () => {
+  test('is zero with anti-entropy every 10 rounds', () => {
     expect(means({ stops: 'counter', k: 1, backstop: 10 }, 20).residue).toBe(0)
   })
 })
 
-describe('a crowd', () => {
+describe('the epidemic protocol', () => {
   test.each<[Record<string, string | number>, string]>([
     [{ way: 'shout' }, 'way is one of push, pull, push-pull, not shout'],
     [
@@ -377,16 +387,16 @@ describe('a crowd', () => {
     [{ k: 0 }, 'k is a whole number, 1 or more, not 0'],
     [{ loss: 1 }, 'loss is a share from 0 to less than 1, not 1'],
     [{ backstop: -1 }, 'backstop is a number of rounds, or 0 for never, not -1'],
-  ])('%j is told what it should be', (params, said) => {
-    expect(() => makeModel(epidemic, { params })).toThrow(said)
+  ])('rejects %j and describes the valid values', (params, message) => {
+    expect(() => makeModel(epidemic, { params })).toThrow(message)
   })
 
-  test('of which one has a setting of its own that makes no sense is told so when it begins', () => {
+  test('reports an invalid per-node setting when the node starts', () => {
     const model = makeModel(epidemic, { names: ['one', 'two'], overrides: { two: { way: 'shout' } } })
     expect(JSON.stringify(begin(model))).toContain('way is one of push, pull, push-pull, not shout')
   })
 
-  test('says how many were left out', () => {
+  test('violates EveryoneHears only if sites are missed', () => {
     const model = makeModel(epidemic, { params: { n: 50, stops: 'counter', runs: 3 } })
     const { verdicts } = simulate(model, { seed: 1, untilMs: 100 })
     expect(verdicts[0]).toMatchObject({ kind: 'broken', property: 'EveryoneHears' })

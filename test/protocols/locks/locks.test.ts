@@ -1,4 +1,7 @@
-/** Locks: what they protect in every schedule, and what each missing piece breaks. */
+/**
+ * Tests the guarantees of the lock protocols in every schedule, and the violations that their faulty variants
+ * cause.
+ */
 import { describe, expect, test } from 'vitest'
 import { lockFailover } from '../../../src/protocols/locks/lockFailover.ts'
 import { lockStore } from '../../../src/protocols/locks/lockStore.ts'
@@ -27,10 +30,10 @@ function verdictOf({ protocol, flaws = [], input, steps = [], budgets }: Run, pr
 const three: ModelInput = { names: ['ann', 'bob', 'carl', 'lock', 'store'] }
 
 /**
- * A model apart from the engine, in which a lock, a read, a write and an expiry are one step each, has 7 steps where these have 11: here each
- * lock and each read has an answer.
+ * An independent model in which locking, reading, writing and expiry each take one step needs 7 steps. These
+ * traces need 11, because each lock request and each read also has a reply.
  */
-describe('a number that two workers raise under a lock that runs out', () => {
+describe('two workers that increment a number under an expiring lock', () => {
   const once = { timeouts: 1 }
   test.each<[string, readonly string[], string, string]>([
     ['no token', ['accepts=always'], 'broken in 11', 'broken in 11'],
@@ -42,30 +45,30 @@ describe('a number that two workers raise under a lock that runs out', () => {
     expect(verdictOf(run, 'FencedMonotonic')).toBe(fence)
   })
 
-  test('three workers, and a lock that runs out twice', () => {
+  test('is safe with three workers and two lock expirations', () => {
     const run = { protocol: lockStore, input: three, budgets: { timeouts: 2 } }
     for (const property of ['NoLostUpdate', 'FencedMonotonic']) expect(verdictOf(run, property)).toBe('held')
   })
 })
 
-describe('a worker that believes that it has the lock', () => {
+describe('mutual exclusion', () => {
   const oneTerm = { timeouts: ANY, ticks: 1, tickMs: 40 }
   const at = (...names: string[]): ModelInput => ({ names, params: { workers: names.length - 1 } })
 
-  test('is alone at one server, unless the server deletes a lock for anybody', () => {
+  test('holds on a single server unless it lets any worker delete the lock', () => {
     const three: Run = { protocol: redlock, input: at('ann', 'bob', 'carl', 'redis'), budgets: oneTerm }
     expect(verdictOf(three, 'SingleBelief')).toBe('held')
     const flaws = ['mayDelete=always']
     expect(verdictOf({ ...three, flaws }, 'SingleBelief')).toBe('broken in 11')
-    // The third worker gets the lock that the first one has deleted.
+    // The violation needs a third worker, which acquires the lock after the first one wrongly deletes it.
     expect(verdictOf({ ...three, flaws, input: at('ann', 'bob', 'redis') }, 'SingleBelief')).toBe('held')
   })
 
-  // One step for each SET and its answer, for each of the two attempts, and for the jump.
+  // The trace has one step for each SET, each reply, each of the two attempts and the clock jump.
   test.each([
     [['s1', 's2', 's3'], 11],
     [['s1', 's2', 's3', 's4', 's5'], 15],
-  ])('is not alone if the clock of one of %j jumps', (servers, steps) => {
+  ])('is violated if the clock of one of %j jumps', (servers, steps) => {
     const majority = servers.slice(0, (servers.length + 1) / 2)
     const held = [
       "ann's timer attempt",
@@ -84,7 +87,7 @@ describe('a worker that believes that it has the lock', () => {
     expect(verdictOf(run, 'SingleBelief')).toBe('held')
   })
 
-  test('is alone after a failover if the master has waited for the copy', () => {
+  test('survives a failover only if the master waits for the replica', () => {
     const promote = {
       kind: 'request',
       client: 'sentinel',
@@ -102,29 +105,35 @@ describe('transactions that read rows and write one', () => {
   const optimistic = { way: 'optimistic' }
   const replica: ModelInput = { names: ['ann', 'bob', 'database', 'replica'], params: { replicas: 1 } }
   test.each<[string, string, readonly string[], ModelInput, string]>([
-    ['locks on what is read', 'NoLostUpdate', [], {}, 'held'],
+    ['locks on the rows that are read', 'NoLostUpdate', [], {}, 'held'],
     ['no locks', 'NoLostUpdate', ['locked=none'], {}, 'broken in 6'],
     ['versions', 'NoLostUpdate', [], { params: optimistic }, 'held'],
     ['no versions', 'NoLostUpdate', ['compared=none'], { params: optimistic }, 'broken in 6'],
     [
-      'a lock at the database, a read at the replica',
+      'a lock on the primary and a read from the replica',
       'NoLostUpdate',
       ['readsReplica=always'],
       replica,
       'broken in 10',
     ],
     [
-      'a read at the replica, and versions',
+      'a read from the replica with version checks',
       'NoLostUpdate',
       ['readsReplica=always'],
       { ...replica, params: { ...replica.params, ...optimistic } },
       'held',
     ],
     ['locks on both doctors', 'NoWriteSkew', [], { params: goHome }, 'held'],
-    ['a lock on the own row', 'NoWriteSkew', ['locked=only-written'], { params: goHome }, 'broken in 10'],
+    [
+      'a lock on the written row only',
+      'NoWriteSkew',
+      ['locked=only-written'],
+      { params: goHome },
+      'broken in 10',
+    ],
     ['versions of both rows', 'NoWriteSkew', [], { params: { ...goHome, ...optimistic } }, 'held'],
     [
-      'the version of the own row',
+      'a version check on the written row only',
       'NoWriteSkew',
       ['compared=only-written'],
       { params: { ...goHome, ...optimistic } },
@@ -134,17 +143,17 @@ describe('transactions that read rows and write one', () => {
     expect(verdictOf({ protocol: rowLocks, flaws, input, budgets: { timeouts: 0 } }, property)).toBe(verdict)
   })
 
-  test('a database that restarts does not accept a transaction whose locks it has lost', () => {
+  test('a restarted database aborts a transaction whose locks it has lost', () => {
     const input: ModelInput = { params: goHome, options: { wire: 'set' } }
     const budgets = { timeouts: ANY, crashes: 1, mayCrash: ['database'] }
     expect(verdictOf({ protocol: rowLocks, input, budgets }, 'NoWriteSkew')).toBe('held')
   })
 
-  test('each gets its turn, unless they lock the rows in different orders', () => {
+  test('every transaction completes unless rows are locked in different orders', () => {
     const set: ModelInput = { params: goHome, options: { wire: 'set' } }
     const run: Run = { protocol: rowLocks, input: set, budgets: { timeouts: ANY, crashes: 1 } }
     expect(verdictOf(run, 'Progress')).toBe('held')
-    // Two locks, and the repair that does not help.
+    // The three steps are two lock requests and the end of faults, which does not resolve the deadlock.
     expect(verdictOf({ ...run, flaws: ['locked=own-first'] }, 'Progress')).toBe('broken in 3')
   })
 })

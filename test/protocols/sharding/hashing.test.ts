@@ -1,4 +1,6 @@
-/** Keys on nodes: published answers of each scheme, laws of the ring, and what goes wrong while a slot of Redis Cluster moves. */
+/**
+ * Tests the placement schemes against published values and invariants, and slot migration in Redis Cluster.
+ */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { hashText } from '../../../src/base/random.ts'
@@ -27,7 +29,7 @@ import { reading, searched } from '../stories.ts'
 
 const named = (n: number) => Array.from({ length: n }, (_, i) => `n${i + 1}`)
 
-describe('the slot of a key, by the specification of Redis Cluster', () => {
+describe('key slots in the Redis Cluster specification', () => {
   test('CRC16 of 123456789 is 0x31C3', () => {
     expect(crc16([...new TextEncoder().encode('123456789')])).toBe(0x31c3)
   })
@@ -71,17 +73,19 @@ test.each<[bigint, number, number]>([
   expect(jumpHash(key, buckets)).toBe(bucket)
 })
 
-/** Of the package jump-consistent-hash for Python, which agrees on 2,000 drawn keys. */
+/**
+ * The expected values come from the Python package jump-consistent-hash, which agrees on 2,000 random keys.
+ */
 test.each<[bigint, number, number]>([
   [15970126346341786989n, 73371, 49822],
   [17048676065844354987n, 61034, 33414],
   [9368018003224643702n, 76990, 44610],
   [3406382097061735289n, 67097, 46132],
-])('jump: key %d of %d buckets is in %d, as another program says', (key, buckets, bucket) => {
+])('jump: key %d with %d buckets maps to %d, as in an independent implementation', (key, buckets, bucket) => {
   expect(jumpHash(key, buckets)).toBe(bucket)
 })
 
-test('jump: with one more bucket a key stays or goes to the new one', () => {
+test('jump: adding a bucket moves keys only to the new bucket', () => {
   const keyAndBuckets = fc.tuple(
     fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }),
     fc.integer({ min: 1, max: 500 }),
@@ -94,7 +98,7 @@ test('jump: with one more bucket a key stays or goes to the new one', () => {
   )
 })
 
-/** Table 1 of the paper: three nodes and a table of seven, then without the second. */
+/** Table 1 of the paper: three nodes and seven entries, before and after the second node is removed. */
 test('Maglev: the table of the paper, before and after B1 is removed', () => {
   const [b0, b1, b2] = [
     { offset: 3, skip: 4 },
@@ -105,7 +109,7 @@ test('Maglev: the table of the paper, before and after B1 is removed', () => {
   expect(maglevTable([b0!, b2!], 7)).toEqual([0, 0, 0, 0, 1, 1, 1])
 })
 
-test('Maglev: no two nodes have shares that differ by more than one place', () => {
+test('Maglev: the entry counts of any two nodes differ by at most one', () => {
   const table = maglevTable(
     named(10).map((node) => preferenceOf(node, 1009)),
     1009,
@@ -114,7 +118,7 @@ test('Maglev: no two nodes have shares that differ by more than one place', () =
   expect(Math.max(...shares) - Math.min(...shares)).toBeLessThanOrEqual(1)
 })
 
-test('rendezvous: without a node only its keys go elsewhere', () => {
+test('rendezvous: removing a node moves only its keys', () => {
   for (let i = 0; i < 500; i++) {
     const before = rendezvous(named(6), `key ${i}`)
     const after = rendezvous(
@@ -125,8 +129,8 @@ test('rendezvous: without a node only its keys go elsewhere', () => {
   }
 })
 
-/** Names and keys are drawn: what holds of one set of names may be luck. */
-describe('of any names and keys', () => {
+/** Names and keys are random, because a single set of names could pass by luck. */
+describe('with arbitrary names and keys', () => {
   const words = fc.uniqueArray(fc.string({ minLength: 1, maxLength: 8 }), { minLength: 2, maxLength: 9 })
   const cases = fc.record({
     names: words,
@@ -141,13 +145,13 @@ describe('of any names and keys', () => {
     ['the ring with 21 probes', { scheme: 'ring', probes: 21 }],
     ['rendezvous', { scheme: 'rendezvous' }],
     ['rendezvous with weights', { scheme: 'rendezvous', weighted: true }],
-  ])('%s: a key that moves when a node joins moves to it', (_, { scheme, probes = 1, weighted = false }) => {
+  ])('%s: keys move only to the node that joins', (_, { scheme, probes = 1, weighted = false }) => {
     fc.assert(
       fc.property(cases, ({ names, keys, points, weights }) => {
         const weightOf = (node: string) => (weighted ? weights[names.indexOf(node)]! : 1)
         const place = (nodes: readonly string[]) =>
           SCHEMES[scheme]!({ nodes, points, weightOf, probes, next: (index, size) => index % size })
-        // Read the other way round it is the law of a node that leaves: only its keys move.
+        // In reverse, this also shows that only a departing node's keys move.
         const [before, after] = [place(names.slice(0, -1)), place(names)]
         for (const key of keys) expect([before(key), names.at(-1)]).toContain(after(key))
       }),
@@ -155,7 +159,7 @@ describe('of any names and keys', () => {
     )
   })
 
-  test('the wrong rule, modulo: of n nodes with one more, about n of n + 1 keys move, most of them in vain', () => {
+  test('modulo: growing from n to n + 1 nodes moves about n/(n + 1) of the keys, most of them unnecessarily', () => {
     for (const n of [3, 4, 10]) {
       const place = (size: number) =>
         SCHEMES['modulo']!({ nodes: named(size), points: 1, weightOf: () => 1, probes: 1, next: () => 0 })
@@ -164,12 +168,12 @@ describe('of any names and keys', () => {
         (key) => before(key) !== after(key),
       )
       expect(moved.length / 20_000).toBeCloseTo(n / (n + 1), 1.7)
-      const inVain = moved.filter((key) => after(key) !== `n${n + 1}`)
-      expect(inVain.length / moved.length).toBeGreaterThan(0.6)
+      const unnecessary = moved.filter((key) => after(key) !== `n${n + 1}`)
+      expect(unnecessary.length / moved.length).toBeGreaterThan(0.6)
     }
   })
 
-  test('a walk meets the nodes in the order of their distance clockwise, past the end as well', () => {
+  test('the preference list orders nodes by clockwise distance, wrapping around the ring', () => {
     const place = fc.oneof(fc.integer({ min: 0, max: 2 ** 32 - 1 }), fc.constantFrom(0, 2 ** 32 - 1))
     const rings = fc.tuple(words, fc.integer({ min: 1, max: 5 }), place, fc.integer({ min: 1, max: 9 }))
     fc.assert(
@@ -184,7 +188,7 @@ describe('of any names and keys', () => {
     )
   })
 
-  test('Maglev: each place is the one that the pseudocode of the paper gives', () => {
+  test('Maglev: the table matches the pseudocode in the paper', () => {
     const sizes = fc.constantFrom(7, 11, 13, 101)
     const tables = sizes.chain((size) =>
       fc.tuple(
@@ -200,7 +204,7 @@ describe('of any names and keys', () => {
     )
     fc.assert(
       fc.property(tables, ([size, preferences]) => {
-        // Whole permutations, written down first, as the paper has them.
+        // Precompute the full permutations, as the paper does.
         const lists = preferences.map(({ offset, skip }) =>
           Array.from({ length: size }, (_, j) => (offset + j * skip) % size),
         )
@@ -217,14 +221,14 @@ describe('of any names and keys', () => {
     )
   })
 
-  test('keys have one slot together only if each has it', () => {
+  test('keys have a common slot only if they all hash to it', () => {
     expect(commonSlot(['{ann}name', '{ann}town'])).toBe(keySlot('ann'))
     expect(commonSlot(['{ann}name', '{bob}name'])).toBe(null)
     expect(commonSlot(['foo'])).toBe(12182)
   })
 })
 
-describe('nodes of different size', () => {
+describe('weighted nodes', () => {
   const weights: { readonly [node: string]: number } = { n1: 1, n2: 2, n3: 4 }
   const shares = (scheme: string, points: number) => {
     const keys = 20_000
@@ -235,16 +239,19 @@ describe('nodes of different size', () => {
     return named(3).map((node) => counts.get(node)! / keys)
   }
 
-  /** By rendezvous the standard deviation of a share is below 0.0035 here; of a ring of 1,000 points and more below 0.02. */
+  /**
+   * The standard deviation of a share is below 0.0035 for rendezvous, and below 0.02 for a ring with at least
+   * 1,000 points.
+   */
   test.each([
     ['rendezvous', 1, 0.012],
     ['ring', 1000, 0.05],
-  ])('%s gives each its part of the weights: 1, 2 and 4 of 7', (scheme, points, within) => {
+  ])('%s distributes keys in proportion to the weights 1, 2 and 4', (scheme, points, within) => {
     for (const [i, share] of shares(scheme, points).entries())
       expect(Math.abs(share - [1, 2, 4][i]! / 7)).toBeLessThan(within)
   })
 
-  test('with one size for all, the largest hash wins, as without weights', () => {
+  test('equal weights give the same result as no weights', () => {
     const node = fc.constantFrom(1, 2.5, 1000)
     fc.assert(
       fc.property(fc.string(), node, (key, weight) => {
@@ -255,8 +262,10 @@ describe('nodes of different size', () => {
   })
 })
 
-/** Appleton & O'Reilly 2015: with k probes the fullest of many nodes has about 1 + 1/(k-1) times the mean of the ring. */
-test('probes make a ring of one point each even: the fullest node of fifty, with 1, 2, 5 and 21', () => {
+/**
+ * Appleton & O'Reilly 2015: with k probes and many nodes, the peak-to-mean load ratio is about 1 + 1/(k-1).
+ */
+test('1, 2, 5 and 21 probes progressively balance a ring of 50 nodes with one point each', () => {
   const fullest = [1, 2, 5, 21].map((probes) => {
     const all = Array.from({ length: 6 }, (_, ring) => {
       const points = ringPoints(
@@ -278,7 +287,10 @@ test('probes make a ring of one point each even: the fullest node of fifty, with
   expect(fullest[3]).toBeLessThan(1.25)
 })
 
-/** Each request for itself, to the first node clockwise with room, by distances. */
+/**
+ * A reference implementation of bounded loads that assigns each request to the first node clockwise with
+ * spare capacity.
+ */
 function boundedOneByOne(keys: number, skew: number, factor: number): { readonly [node: string]: number } {
   const points = ringPoints(named(5), 10)
   const weights = Array.from({ length: keys }, (_, i) => (i + 1) ** -skew)
@@ -293,7 +305,7 @@ function boundedOneByOne(keys: number, skew: number, factor: number): { readonly
 }
 
 test.each([1, 1.1, 1.25, 2])(
-  'bounded loads with %f times the mean: as request by request, and all have room',
+  'bounded loads with a factor of %f match the reference implementation and stay within the bound',
   (cap) => {
     const model = makeModel(keyPlacement, { params: { nodes: 5, points: 10, keys: 400, skew: 1.2, cap } })
     const { requestsAt } = begin(model).world.nodes['ring']!.state as never
@@ -305,7 +317,7 @@ test.each([1, 1.1, 1.25, 2])(
 )
 
 describe('the ring', () => {
-  test('the place behind the last point is found by nobody, and the list goes round', () => {
+  test('a position after the last point has no successor, so the preference list wraps around', () => {
     const points = ringPoints(named(3), 4)
     const last = points.at(-1)!
     expect(firstPointFrom(points, last.at)).toBe(points.length - 1)
@@ -314,27 +326,33 @@ describe('the ring', () => {
     expect([...preferenceList(points, 0, 3)].sort()).toEqual(named(3))
   })
 
-  /** Beta(v, v(n-1)): the standard deviation of a share in parts of its mean is sqrt((n-1)/(vn+1)). Names are the dice. */
+  /**
+   * A share follows Beta(v, v(n-1)), so its relative standard deviation is sqrt((n-1)/(vn+1)). Varying the
+   * node names provides the randomness.
+   */
   test.each([
     [1, 0.905],
     [10, 0.2985],
     [100, 0.0948],
-  ])('%i points for each of ten nodes: shares spread by %f of the mean', (each, spread) => {
-    const shares = Array.from({ length: 200 }, (_, ring) => {
-      const points = ringPoints(
-        named(10).map((node) => `${node} of ring ${ring}`),
-        each,
-      )
-      const gaps = points.map(({ at }, i) => at - (points[i - 1]?.at ?? points.at(-1)!.at - 2 ** 32))
-      const own = points.flatMap(({ owner }, i) => (owner.startsWith('n1 ') ? gaps[i]! / 2 ** 32 : []))
-      return 10 * own.reduce((a, b) => a + b, 0)
-    })
-    const square = shares.reduce((sum, share) => sum + (share - 1) ** 2, 0) / shares.length
-    expect(Math.sqrt(square) / spread).toBeGreaterThan(0.8)
-    expect(Math.sqrt(square) / spread).toBeLessThan(1.2)
-  })
+  ])(
+    'with %i points on each of ten nodes, the relative standard deviation of a share is %f',
+    (each, spread) => {
+      const shares = Array.from({ length: 200 }, (_, ring) => {
+        const points = ringPoints(
+          named(10).map((node) => `${node} of ring ${ring}`),
+          each,
+        )
+        const gaps = points.map(({ at }, i) => at - (points[i - 1]?.at ?? points.at(-1)!.at - 2 ** 32))
+        const own = points.flatMap(({ owner }, i) => (owner.startsWith('n1 ') ? gaps[i]! / 2 ** 32 : []))
+        return 10 * own.reduce((a, b) => a + b, 0)
+      })
+      const square = shares.reduce((sum, share) => sum + (share - 1) ** 2, 0) / shares.length
+      expect(Math.sqrt(square) / spread).toBeGreaterThan(0.8)
+      expect(Math.sqrt(square) / spread).toBeLessThan(1.2)
+    },
+  )
 
-  test('the bound of a load is rounded up: rounded down, not all may have room', () => {
+  test('the load bound is rounded up so that every item fits', () => {
     expect(maxLoad(10, 3, 1)).toBe(4)
     expect(maxLoad(10_000, 10, 1.25)).toBe(1250)
     const sums = fc.tuple(
@@ -351,7 +369,7 @@ describe('the ring', () => {
   })
 })
 
-describe('keys that move', () => {
+describe('key movement', () => {
   const model = (params: { readonly [name: string]: string | number }, type: string, node: string) =>
     makeModel(keyPlacement, {
       params: { keys: 1000, nodes: 5, ...params },
@@ -365,7 +383,7 @@ describe('keys that move', () => {
     ['maglev', 'broken in 1', 'broken in 1'],
     ['modulo', 'broken in 1', 'broken in 1'],
     ['partitions', 'held', 'held'],
-  ])('%s: a join is %s, a leave %s', (scheme, join, leave) => {
+  ])('%s: Monotone is %s after a join and %s after a leave', (scheme, join, leave) => {
     expect(searched(model({ scheme }, 'join', 'n6'), 'Monotone')).toBe(join)
     expect(searched(model({ scheme }, 'leave', 'n2'), 'Monotone')).toBe(leave)
   })
@@ -378,23 +396,23 @@ describe('keys that move', () => {
     [{ points: 1000, skew: 1.2 }, [], 'EvenRequests', 'broken in 0'],
     [{ points: 1000, skew: 1.2, cap: 1.25 }, [], 'EvenRequests', 'held'],
     [{ points: 1000, skew: 1.2, split: 20, sets: 3 }, [], 'EvenRequests', 'held'],
-  ])('%o with %s: %s is %s', (params, readings, property, verdict) => {
-    expect(searched(reading(keyPlacement, readings, { params }), property)).toBe(verdict)
+  ])('%o with %s: %s is %s', (params, flaws, property, verdict) => {
+    expect(searched(reading(keyPlacement, flaws, { params }), property)).toBe(verdict)
   })
 
   test.each<[number, readonly string[], string]>([
     [1, [], 'broken in 1'],
     [2, [], 'held'],
     [2, ['copies=next-points'], 'broken in 1'],
-  ])('a store with %i copies of each key, %o: NothingLost is %s', (copies, readings, verdict) => {
+  ])('with %i replicas per key and %o, NothingLost is %s', (copies, flaws, verdict) => {
     const fails = {
       params: { keys: 1000, nodes: 5, copies },
       clients: { operator: [{ to: 'ring', body: { type: 'leave', node: 'n2' } }] },
     }
-    expect(searched(reading(keyPlacement, readings, fails), 'NothingLost')).toBe(verdict)
+    expect(searched(reading(keyPlacement, flaws, fails), 'NothingLost')).toBe(verdict)
   })
 
-  test('partitions: all nodes have as many as the others, and only those move that have to', () => {
+  test('partitions: the table stays balanced and moves as few partitions as possible', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 200 }), fc.integer({ min: 2, max: 9 }), (size, n) => {
         const counts = (table: readonly string[], nodes: readonly string[]) =>
@@ -427,12 +445,12 @@ describe('keys that move', () => {
     [{ sets: 0 }, /sets is a whole number from 1 on, not 0/],
     [{ weights: [1, 2], scheme: 'jump' }, /jump knows no weights: ring and rendezvous do/],
     [{ weights: [1, 0] }, /weights are numbers above 0/],
-  ])('%o makes no sense', (params, why) => {
+  ])('rejects %o', (params, why) => {
     expect(() => makeModel(keyPlacement, { params })).toThrow(why)
   })
 })
 
-describe('a slot that moves', () => {
+describe('slot migration', () => {
   const read = (key: string) => ({ to: 'app', body: { type: 'get', key } })
   const clients = {
     operator: [{ to: 'a', body: { type: 'move', key: '{ann}name', to: 'b' } }],
@@ -447,11 +465,11 @@ describe('a slot that moves', () => {
     [['onMoved=computed'], 'broken in 13'],
     [['askIsMoved=always', 'servesImporting=always'], 'broken in 12'],
     [['servesHalf=always'], 'held'],
-  ])('with %s every read is %s', (readings, verdict) => {
-    expect(searched(reading(hashSlots, readings, { clients }), 'Found')).toBe(verdict)
+  ])('with %s, Found is %s for single-key reads', (flaws, verdict) => {
+    expect(searched(reading(hashSlots, flaws, { clients }), 'Found')).toBe(verdict)
   })
 
-  test('and what comes twice moves nothing anew', () => {
+  test('a duplicate message does not restart the migration', () => {
     const once = { operator: clients.operator, ann: clients.ann }
     const model = reading(hashSlots, [], { clients: once })
     expect(searched(model, 'Found', { budgets: { duplicates: 1 } })).toBe('held')
@@ -462,21 +480,21 @@ describe('a slot that moves', () => {
   test.each<[readonly string[], string]>([
     [[], 'held'],
     [['servesHalf=always'], 'broken in 9'],
-  ])('with %s a command with both keys is %s', (readings, verdict) => {
+  ])('with %s, Found is %s for a two-key read', (flaws, verdict) => {
     const clients = {
       operator: [{ to: 'a', body: { type: 'move', key: '{ann}name', to: 'b' } }],
       ann: [both],
     }
-    expect(searched(reading(hashSlots, readings, { clients }), 'Found')).toBe(verdict)
+    expect(searched(reading(hashSlots, flaws, { clients }), 'Found')).toBe(verdict)
   })
 
-  test('two keys of two slots are refused, two of one slot are told', () => {
-    const told = (other: string) => {
+  test('MGET fails across slots and succeeds within one', () => {
+    const replies = (other: string) => {
       const run = byHand(makeModel(hashSlots, {}))
       run.request('app', { type: 'mget', key: '{ann}name', other }, 'ann').deliverAll()
       return run.sent.filter(({ to }) => to === 'ann').map(({ body }) => body)
     }
-    expect(told('{bob}name')).toMatchObject([{ type: 'error', code: 12, text: 'CROSSSLOT' }])
-    expect(told('{ann}town')).toMatchObject([{ type: 'mget_ok', values: ['Ann', 'Rome'] }])
+    expect(replies('{bob}name')).toMatchObject([{ type: 'error', code: 12, text: 'CROSSSLOT' }])
+    expect(replies('{ann}town')).toMatchObject([{ type: 'mget_ok', values: ['Ann', 'Rome'] }])
   })
 })
