@@ -3,6 +3,7 @@ import type { Json } from '../../base/canonical.ts'
 import type { Body } from '../../node/node.ts'
 import type { Assignment, ProtocolDefinition } from '../../world/model.ts'
 import { type Cluster, type Observation, property } from '../../world/property.ts'
+import type { Millis } from '../shared/millis.ts'
 
 export type Order = 'attack' | 'retreat'
 
@@ -28,6 +29,10 @@ export const generalsParams = {
   },
   roundMs: { default: 10, says: 'how long a round lasts: longer than any message travels' },
 } satisfies ProtocolDefinition['params']
+
+export type CommanderConfig = { order: Order; m: number }
+
+export type LieutenantConfig = { commander: Json; m: number; roundMs: Millis }
 
 /** The first general commands, the others are lieutenants. */
 export function assignGenerals(

@@ -6,9 +6,11 @@ import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import {
   assignGenerals,
+  type CommanderConfig,
   DEFAULT_ORDER,
   generalsParams,
   interactiveConsistency,
+  type LieutenantConfig,
   majority,
   ORDERS,
   type Order,
@@ -23,7 +25,7 @@ type Path = readonly string[]
 type Message = { readonly type: 'order'; readonly path: Path; readonly value: Order }
 
 /** The rules of the algorithm. `flawed/generals.ts` replaces one of them at a time. */
-export interface OralMessagesRules {
+interface OralMessagesRules {
   /** The number of rounds: one for the commander, and one for each traitor. */
   rounds(m: number): number
   /** True if the last general of the path is the sender. Assumption A2: the receiver knows who sent a message. */
@@ -47,9 +49,9 @@ const oralMessagesRules: OralMessagesRules = {
   decide: majority,
 }
 
-const commander = defineNode<Record<string, never>, never>({
+const commander = defineNode<Record<string, never>, never, CommanderConfig>({
   start(ctx) {
-    const value = ctx.config['order'] as Order
+    const value = ctx.config.order
     ctx.output({ type: 'command', value })
     ctx.broadcast({ type: 'order', path: [ctx.self], value })
     return {}
@@ -64,10 +66,10 @@ interface Lieutenant {
 }
 
 function lieutenant(rule: OralMessagesRules) {
-  const rounds = (ctx: Context) => rule.rounds(Number(ctx.config['m']))
+  const rounds = (ctx: Context<LieutenantConfig>) => rule.rounds(ctx.config.m)
 
   /** Stores an order, and sends it to every lieutenant that is not in its path (OM(m), step 2). */
-  function storeOrder(state: Lieutenant, ctx: Context, path: Path, order: Order): void {
+  function storeOrder(state: Lieutenant, ctx: Context<LieutenantConfig>, path: Path, order: Order): void {
     state.said.set(path.join(' '), order)
     if (path.length >= rounds(ctx)) return
     for (const peer of without(ctx.peers, path))
@@ -75,7 +77,7 @@ function lieutenant(rule: OralMessagesRules) {
   }
 
   /** The order of the last general of the path, as this lieutenant computes it (OM(m), step 3). */
-  function orderOf(state: Lieutenant, ctx: Context, path: Path): Order {
+  function orderOf(state: Lieutenant, ctx: Context<LieutenantConfig>, path: Path): Order {
     const own = state.said.get(path.join(' '))
     if (path.length >= rounds(ctx)) return own ?? DEFAULT_ORDER
     const heard = without(ctx.peers, path)
@@ -85,9 +87,9 @@ function lieutenant(rule: OralMessagesRules) {
     return rule.decide(rule.counted(own === undefined ? [] : [own], others))
   }
 
-  return defineNode<Lieutenant, Message>({
+  return defineNode<Lieutenant, Message, LieutenantConfig>({
     start(ctx) {
-      ctx.arm('round', Number(ctx.config['roundMs']), 1)
+      ctx.arm('round', Number(ctx.config.roundMs), 1)
       return { said: new Map(), decided: false }
     },
     on: {
@@ -107,17 +109,18 @@ function lieutenant(rule: OralMessagesRules) {
           if (order !== null) storeOrder(state, ctx, path, order)
         }
         if (Number(round) < rounds(ctx))
-          return ctx.arm('round', Number(ctx.config['roundMs']), Number(round) + 1)
+          return ctx.arm('round', Number(ctx.config.roundMs), Number(round) + 1)
         state.decided = true
-        ctx.output({ type: 'decide', value: orderOf(state, ctx, [String(ctx.config['commander'])]) })
+        ctx.output({ type: 'decide', value: orderOf(state, ctx, [String(ctx.config.commander)]) })
       },
     },
+    view: ({ said }) => Object.fromEntries(said),
   })
 }
 
 /** All paths of this length from the commander through other lieutenants. */
-function pathsTo(ctx: Context, length: number): readonly Path[] {
-  const all = pathsThrough(ctx.peers, [String(ctx.config['commander'])], length)
+function pathsTo(ctx: Context<LieutenantConfig>, length: number): readonly Path[] {
+  const all = pathsThrough(ctx.peers, [String(ctx.config.commander)], length)
   return all.filter((path) => path.length === length)
 }
 
@@ -162,10 +165,5 @@ export const oralMessages = defineProtocol({
           ? `decides ${String(value)}`
           : String(value)
     return through.length === 0 ? what : `${what} (${through.join(' ')})`
-  },
-  view(state, role) {
-    if (role === 'commander') return {}
-    const { said } = state as unknown as Lieutenant
-    return Object.fromEntries([...said].map(([path, order]) => [path, order]))
   },
 })

@@ -1,18 +1,11 @@
 /** Practical Byzantine Fault Tolerance: 3f + 1 replicas agree on one history, though f of them may lie (Castro & Liskov, OSDI 1999). */
 import type { Json } from '../../base/canonical.ts'
-import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { answered, yields } from '../shared/clients.ts'
 import { loadOf } from '../shared/load.ts'
 import { pbftLies } from './pbftLies.ts'
 import { loyalAgreement, loyalAnswers, loyalExecutes } from './pbftProperties.ts'
-import {
-  type Certificate,
-  type PbftRules,
-  type PbftState,
-  type Proposal,
-  pbftReplica,
-} from './pbftReplica.ts'
+import { type Certificate, type PbftRules, type Proposal, pbftReplica } from './pbftReplica.ts'
 
 const rules: PbftRules = {
   quorum: (n, f) => Math.floor((n + f) / 2) + 1,
@@ -75,19 +68,9 @@ export const pbft = defineProtocol({
         return type
     }
   },
-  view(state) {
-    const { view, isChanging, accepted, committed } = state as unknown as PbftState
-    const words = (map: Map<number, string>) =>
-      [...map].map(([seq, command]) => `${seq}=${command}`).join(', ') || EMPTY_TEXT
-    return {
-      view: isChanging ? `wants ${view}` : view,
-      proposed: words(accepted),
-      committed: words(committed),
-    }
-  },
 })
 
 function certified(list: Json | undefined): string {
-  const all = Array.isArray(list) ? (list as unknown as readonly Proposal[]) : []
+  const all = Array.isArray(list) ? (list as readonly Proposal[]) : []
   return all.map(({ seq, command }) => `${seq}=${command}`).join(' ') || 'none'
 }

@@ -1,23 +1,19 @@
 /** Flawed rules for Practical Byzantine Fault Tolerance. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
+import { pbft } from './pbft.ts'
 
-const of = overrideOf('pbft')
+const of = overrideOf(pbft)
 
 export const flawedPbft: readonly RuleOverride[] = [
-  of('quorum', 'f-plus-one', 'f + 1 replicas are enough', (_n: number, f: number) => f + 1),
+  of('quorum', 'f-plus-one', 'f + 1 replicas are enough', (_n, f) => f + 1),
   of(
     'quorum',
     'two-f-plus-one',
     'always 2f + 1, also where more than 3f + 1 replicas take part',
-    (_n: number, f: number) => 2 * f + 1,
+    (_n, f) => 2 * f + 1,
   ),
-  of(
-    'changeQuorum',
-    'f-plus-one',
-    'f + 1 replicas are enough to begin a view',
-    (_n: number, f: number) => f + 1,
-  ),
+  of('changeQuorum', 'f-plus-one', 'f + 1 replicas are enough to begin a view', (_n, f) => f + 1),
   of(
     'waitsForCommit',
     'never',

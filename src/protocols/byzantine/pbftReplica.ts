@@ -1,6 +1,8 @@
 /** pbftReplica: one replica of Practical Byzantine Fault Tolerance. It believes what a quorum says, or what is signed. */
 import { canonicalText, type Json } from '../../base/canonical.ts'
+import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
+import type { Millis } from '../shared/millis.ts'
 
 /** A command at a place of the history, as the primary of this view proposed it. */
 export type Proposal = { readonly view: number; readonly seq: number; readonly command: string }
@@ -46,7 +48,9 @@ export type PbftRules = {
   timeout(usualMs: number, view: number): number
 }
 
-export interface PbftState {
+type Config = { timeoutMs: Millis; views: number }
+
+interface PbftState {
   view: number
   /** True from the wish for this view until it begins. */
   isChanging: boolean
@@ -70,20 +74,28 @@ export interface PbftState {
   wanted: Map<string, readonly Client[]>
 }
 
+/** The part of the state that survives a crash. */
+type DurableState = {
+  readonly view: number
+  readonly isChanging: boolean
+  readonly accepted: readonly [number, string][]
+  readonly certificates: readonly [number, Certificate][]
+  readonly committed: readonly [number, string][]
+}
+
 const proposalOf = ({ view, seq, command }: Proposal): Proposal => ({ view, seq, command })
 const keyOf = (proposal: Proposal) => canonicalText(proposalOf(proposal))
-const contentOf = ({ view, certificates }: Pick<Change, 'view' | 'certificates'>) =>
-  ({ view, certificates }) as unknown as Json
+const contentOf = ({ view, certificates }: Pick<Change, 'view' | 'certificates'>) => ({ view, certificates })
 
 export function pbftReplica(rule: PbftRules) {
-  const size = (ctx: Context) => ctx.peers.length + 1
-  const faults = (ctx: Context) => Math.floor((size(ctx) - 1) / 3)
-  const quorum = (ctx: Context) => rule.quorum(size(ctx), faults(ctx))
-  const all = (ctx: Context) => [ctx.self, ...ctx.peers].sort()
-  const primaryOf = (ctx: Context, view: number) => all(ctx)[view % size(ctx)]!
+  const size = (ctx: Context<Config>) => ctx.peers.length + 1
+  const faults = (ctx: Context<Config>) => Math.floor((size(ctx) - 1) / 3)
+  const quorum = (ctx: Context<Config>) => rule.quorum(size(ctx), faults(ctx))
+  const all = (ctx: Context<Config>) => [ctx.self, ...ctx.peers].sort()
+  const primaryOf = (ctx: Context<Config>, view: number) => all(ctx)[view % size(ctx)]!
 
-  function wait(state: PbftState, ctx: Context): void {
-    const ms = rule.timeout(Number(ctx.config['timeoutMs']), state.view)
+  function wait(state: PbftState, ctx: Context<Config>): void {
+    const ms = rule.timeout(Number(ctx.config.timeoutMs), state.view)
     if (ms < Number.POSITIVE_INFINITY) ctx.arm('timeout', ms)
   }
 
@@ -92,20 +104,20 @@ export function pbftReplica(rule: PbftRules) {
     wanted.size > 0 || [...accepted.keys()].some((place) => !committed.has(place))
 
   /** After progress. A request that comes meanwhile does not move the deadline, or a busy client would keep a silent primary. */
-  function waitAnew(state: PbftState, ctx: Context): void {
+  function waitAnew(state: PbftState, ctx: Context<Config>): void {
     if (isWaiting(state)) wait(state, ctx)
     else ctx.disarm('timeout')
   }
 
   /** Before a replica says anything that binds it. */
-  function save(state: PbftState, ctx: Context): void {
+  function save(state: PbftState, ctx: Context<Config>): void {
     const { view, isChanging, accepted, certificates, committed } = state
     const maps = { accepted: [...accepted], certificates: [...certificates], committed: [...committed] }
-    ctx.disk.write('said', { view, isChanging, ...maps } as unknown as Json)
+    ctx.disk.write('said', { view, isChanging, ...maps })
     ctx.disk.sync()
   }
 
-  function want(state: PbftState, ctx: Context, command: string, clients: readonly Client[]): void {
+  function want(state: PbftState, ctx: Context<Config>, command: string, clients: readonly Client[]): void {
     if (!isWaiting(state)) wait(state, ctx)
     state.wanted.set(command, [...(state.wanted.get(command) ?? []), ...clients])
     const primary = primaryOf(ctx, state.view)
@@ -114,7 +126,7 @@ export function pbftReplica(rule: PbftRules) {
   }
 
   /** The primary gives the command the next place. */
-  function propose(state: PbftState, ctx: Context, command: string): void {
+  function propose(state: PbftState, ctx: Context<Config>, command: string): void {
     const known = [...state.accepted.values(), ...state.committed.values()]
     if (state.isChanging || known.includes(command)) return
     const seq = Math.max(0, ...state.accepted.keys(), ...state.committed.keys()) + 1
@@ -125,7 +137,7 @@ export function pbftReplica(rule: PbftRules) {
   }
 
   /** The proposal of the primary counts as its prepare. */
-  function accept(state: PbftState, ctx: Context, proposal: Proposal, primary: Signed): void {
+  function accept(state: PbftState, ctx: Context<Config>, proposal: Proposal, primary: Signed): void {
     const before = state.accepted.get(proposal.seq)
     if (before !== undefined && before !== proposal.command && !rule.preparesTwo()) return
     if (!isWaiting(state)) wait(state, ctx)
@@ -138,7 +150,7 @@ export function pbftReplica(rule: PbftRules) {
     addPrepare(state, ctx, proposal, { by: ctx.self, signature })
   }
 
-  function addPrepare(state: PbftState, ctx: Context, proposal: Proposal, signed: Signed): void {
+  function addPrepare(state: PbftState, ctx: Context<Config>, proposal: Proposal, signed: Signed): void {
     const key = keyOf(proposal)
     const before = state.prepares.get(key) ?? []
     if (before.some(({ by }) => by === signed.by)) return
@@ -153,7 +165,7 @@ export function pbftReplica(rule: PbftRules) {
     addCommit(state, ctx, proposal, ctx.self)
   }
 
-  function addCommit(state: PbftState, ctx: Context, proposal: Proposal, by: string): void {
+  function addCommit(state: PbftState, ctx: Context<Config>, proposal: Proposal, by: string): void {
     const key = keyOf(proposal)
     const before = state.commits.get(key) ?? []
     if (before.includes(by)) return
@@ -164,7 +176,7 @@ export function pbftReplica(rule: PbftRules) {
   }
 
   /** In the order of the history. What a new view repeats is not executed again. */
-  function execute(state: PbftState, ctx: Context, { seq, command }: Proposal): void {
+  function execute(state: PbftState, ctx: Context<Config>, { seq, command }: Proposal): void {
     const before = state.executed
     if (!state.committed.has(seq)) state.committed.set(seq, command)
     save(state, ctx)
@@ -179,7 +191,7 @@ export function pbftReplica(rule: PbftRules) {
   }
 
   /** Gives up the primary, and reports what it has certificates for. */
-  function ask(state: PbftState, ctx: Context, view: number): void {
+  function ask(state: PbftState, ctx: Context<Config>, view: number): void {
     Object.assign(state, { view, isChanging: true, accepted: new Map(), early: [] })
     const certificates = [...state.certificates.values()].sort((a, b) => a.seq - b.seq)
     const signature = ctx.sign(contentOf({ view, certificates }))
@@ -192,7 +204,7 @@ export function pbftReplica(rule: PbftRules) {
   const historyOf = ({ executed, committed }: PbftState) =>
     Array.from({ length: executed }, (_, i) => committed.get(i + 1)!)
 
-  function isTrue(ctx: Context, { by, view, certificates, signature }: Change): boolean {
+  function isTrue(ctx: Context<Config>, { by, view, certificates, signature }: Change): boolean {
     const content = contentOf({ view, certificates })
     return (
       rule.believes(ctx.verify, by, content, signature) &&
@@ -207,7 +219,7 @@ export function pbftReplica(rule: PbftRules) {
     )
   }
 
-  function addChange(state: PbftState, ctx: Context, change: Change): void {
+  function addChange(state: PbftState, ctx: Context<Config>, change: Change): void {
     if (change.view < state.view || !isTrue(ctx, change)) return
     state.changes = [
       ...state.changes.filter((one) => one.by !== change.by || one.view !== change.view),
@@ -235,7 +247,12 @@ export function pbftReplica(rule: PbftRules) {
     }))
   }
 
-  function begin(state: PbftState, ctx: Context, view: number, proposals: readonly SignedProposal[]): void {
+  function begin(
+    state: PbftState,
+    ctx: Context<Config>,
+    view: number,
+    proposals: readonly SignedProposal[],
+  ): void {
     const early = state.early.filter((one) => one.view === view)
     Object.assign(state, { view, isChanging: false, accepted: new Map(), early: [] })
     const primary = primaryOf(ctx, view)
@@ -248,15 +265,9 @@ export function pbftReplica(rule: PbftRules) {
     waitAnew(state, ctx)
   }
 
-  return defineNode<PbftState, Message>({
+  return defineNode<PbftState, Message, Config>({
     start(ctx) {
-      const said = ctx.disk.read<Json>('said') as unknown as {
-        readonly view: number
-        readonly isChanging: boolean
-        readonly accepted: readonly [number, string][]
-        readonly certificates: readonly [number, Certificate][]
-        readonly committed: readonly [number, string][]
-      } | null
+      const said = ctx.disk.read<DurableState>('said')
       const state: PbftState = {
         view: said?.view ?? 0,
         isChanging: said?.isChanging ?? false,
@@ -334,10 +345,19 @@ export function pbftReplica(rule: PbftRules) {
     timers: {
       /** Something was asked for, and is not done. */
       timeout(state, ctx) {
-        if (state.view + 1 >= Number(ctx.config['views'])) return ctx.refuse()
+        if (state.view + 1 >= ctx.config.views) return ctx.refuse()
         for (const command of state.wanted.keys()) ctx.broadcast({ type: 'request', command })
         ask(state, ctx, state.view + 1)
       },
+    },
+    view({ view, isChanging, accepted, committed }) {
+      const words = (map: Map<number, string>) =>
+        [...map].map(([seq, command]) => `${seq}=${command}`).join(', ') || EMPTY_TEXT
+      return {
+        view: isChanging ? `wants ${view}` : view,
+        proposed: words(accepted),
+        committed: words(committed),
+      }
     },
   })
 }

@@ -7,8 +7,10 @@ import type { Liar } from '../../world/model.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import {
   assignGenerals,
+  type CommanderConfig,
   generalsParams,
   interactiveConsistency,
+  type LieutenantConfig,
   majority,
   ORDERS,
   type Order,
@@ -21,7 +23,7 @@ type Chain = readonly Signature[]
 type Message = { readonly type: 'order'; readonly value: Order; readonly chain: Chain }
 
 /** The rules of the algorithm. `flawed/generals.ts` replaces one of them at a time. */
-export interface SignedMessagesRules {
+interface SignedMessagesRules {
   /** The number of rounds: one for the commander, and one for each traitor. */
   rounds(m: number): number
   /** True if every signature is valid. */
@@ -57,9 +59,9 @@ function signedContent(order: Order, chain: Chain) {
   return { order, chain: chain.map(({ by, signature }) => ({ by, signature })) }
 }
 
-const commander = defineNode<Record<string, never>, never>({
+const commander = defineNode<Record<string, never>, never, CommanderConfig>({
   start(ctx) {
-    const value = ctx.config['order'] as Order
+    const value = ctx.config.order
     ctx.output({ type: 'command', value })
     const signature = { by: ctx.self, signature: ctx.sign(signedContent(value, [])) }
     ctx.broadcast({ type: 'order', value, chain: [signature] })
@@ -75,17 +77,17 @@ interface Lieutenant {
 }
 
 function lieutenant(rule: SignedMessagesRules) {
-  const rounds = (ctx: Context) => rule.rounds(Number(ctx.config['m']))
+  const rounds = (ctx: Context<LieutenantConfig>) => rule.rounds(ctx.config.m)
 
-  return defineNode<Lieutenant, Message>({
+  return defineNode<Lieutenant, Message, LieutenantConfig>({
     start(ctx) {
-      ctx.arm('round', Number(ctx.config['roundMs']), 1)
+      ctx.arm('round', Number(ctx.config.roundMs), 1)
       return { orders: [], round: 1 }
     },
     on: {
       order(state, { body: { value, chain } }, ctx) {
         const signers = chain.map(({ by }) => by)
-        const expected = signers[0] === ctx.config['commander'] && rule.mayHaveSigned(signers)
+        const expected = signers[0] === ctx.config.commander && rule.mayHaveSigned(signers)
         if (!expected || state.round > rounds(ctx) || signers.includes(ctx.self)) return ctx.refuse()
         if (!rule.inTime(chain.length, state.round)) return ctx.refuse()
         if (!rule.mayBelieve(value, chain, ctx.verify)) return ctx.refuse()
@@ -100,10 +102,11 @@ function lieutenant(rule: SignedMessagesRules) {
     timers: {
       round(state, ctx, round) {
         state.round = Number(round) + 1
-        if (Number(round) < rounds(ctx)) ctx.arm('round', Number(ctx.config['roundMs']), state.round)
+        if (Number(round) < rounds(ctx)) ctx.arm('round', Number(ctx.config.roundMs), state.round)
         else ctx.output({ type: 'decide', value: rule.decide(state.orders) })
       },
     },
+    view: ({ orders, round }) => ({ orders: [...orders], round }),
   })
 }
 
@@ -123,7 +126,7 @@ export const signedMessages = defineProtocol({
   lies(said, liar) {
     if (said !== null) return Array.isArray(said['chain']) ? changedOrder(said as Message, liar) : []
     const general = String(liar.config['commander'] ?? liar.self)
-    const heard = liar.heard.filter((body) => Array.isArray(body['chain'])) as unknown as readonly Message[]
+    const heard = liar.heard.filter((body) => Array.isArray(body['chain'])) as Message[]
     const signed = heard.flatMap((message) => changedChains(message, liar))
     // A traitor without the key of the commander can only forge that signature, and add its own.
     const own = liar.traitors.includes(general) ? traitorChains(general, liar) : forgedChains(general, liar)
@@ -131,17 +134,12 @@ export const signedMessages = defineProtocol({
   },
   label({ type, value, chain }, fits = () => true) {
     if (type !== 'order') return `${type === 'command' ? 'orders' : 'decides'} ${String(value)}`
-    const signers = Array.isArray(chain) ? (chain as unknown as Chain) : []
+    const signers = Array.isArray(chain) ? (chain as Chain) : []
     const marked = signers.map(({ by, signature }, i) => {
       const isTrue = fits(by, signedContent(value as Order, signers.slice(0, i)), signature)
       return isTrue ? by : `${by}!`
     })
     return `${String(value)} :${marked.length === 0 ? 'unsigned' : marked.join(':')}`
-  },
-  view(state, role) {
-    if (role === 'commander') return {}
-    const { orders, round } = state as unknown as Lieutenant
-    return { orders: [...orders], round }
   },
 })
 

@@ -4,10 +4,10 @@ import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { consensus, termination } from '../shared/consensus.ts'
 import { conflictFallsBack, firstBallotDecides } from './fastPaxosProperties.ts'
-import type { Acceptor as PaxosAcceptor, Vote } from './paxos.ts'
+import type { Acceptor as PaxosAcceptor, ProposerConfig, Vote } from './paxos.ts'
 
 /** What the votes of a fast ballot came from. */
-export interface Sample {
+interface Sample {
   readonly acceptors: number
   /** How many acceptors have answered, also those that have not voted. */
   readonly answers: number
@@ -101,6 +101,11 @@ function acceptor(rule: FastPaxosRules) {
         vote(state, ctx, ballot, value)
       },
     },
+    view: ({ promised, open, vballot, vval }) => ({
+      promised: `ballot ${promised}`,
+      'votes for any value': open === promised && vballot < open,
+      voted: vval === null ? 'for nothing' : `for ${vval} in ballot ${vballot}`,
+    }),
   })
 }
 
@@ -129,11 +134,11 @@ interface Proposer {
 
 /** Proposers also learn what is decided, and start new ballots. The first proposer owns ballot 0. */
 function proposer(rule: FastPaxosRules) {
-  const quorumOf = (ctx: Context, ballot: number) =>
+  const quorumOf = (ctx: Context<ProposerConfig>, ballot: number) =>
     rule.quorum(ctx.peers.length, rule.isFast(ballot) ? 'fast' : 'classic')
 
   /** The value that a later ballot must propose; null if it is free. */
-  function findValue(ctx: Context, answers: readonly (Vote | null)[]): string | null {
+  function findValue(ctx: Context<ProposerConfig>, answers: readonly (Vote | null)[]): string | null {
     const votes = answers.filter((vote) => vote !== null)
     const last = Math.max(...votes.map(({ vballot }) => vballot))
     const values = votes.filter(({ vballot }) => vballot === last).map(({ vval }) => vval)
@@ -144,11 +149,11 @@ function proposer(rule: FastPaxosRules) {
   }
 
   /** Each proposer owns pairs of ballots: a fast one, and the classic one after it. False if there is none left. */
-  function beginBallot(state: Proposer, ctx: Context): boolean {
+  function beginBallot(state: Proposer, ctx: Context<ProposerConfig>): boolean {
     const { rank, proposers, ballots } = ctx.config
-    const pair = Math.floor(state.attempts / 2) * Number(proposers) + Number(rank)
+    const pair = Math.floor(state.attempts / 2) * proposers + rank
     const ballot = 2 * pair + (state.attempts % 2)
-    if (ballot >= Number(ballots)) return false
+    if (ballot >= ballots) return false
     state.attempts++
     state.ballot = ballot
     ctx.disk.write('attempts', state.attempts)
@@ -156,7 +161,7 @@ function proposer(rule: FastPaxosRules) {
     return true
   }
 
-  function askForVotes(state: Proposer, ctx: Context, found: string | null): void {
+  function askForVotes(state: Proposer, ctx: Context<ProposerConfig>, found: string | null): void {
     const { ballot, value } = state
     state.promises = null
     if (found !== null || !rule.isFast(ballot))
@@ -166,7 +171,7 @@ function proposer(rule: FastPaxosRules) {
   }
 
   /** The votes of its own fast ballot serve as promises for the next ballot: whoever has voted has no earlier vote left to cast. */
-  function recoverFromCollision(state: Proposer, ctx: Context): void {
+  function recoverFromCollision(state: Proposer, ctx: Context<ProposerConfig>): void {
     const answers = [...state.votes.get(state.ballot)!.values()]
     const votes = answers.map((vval) => ({ vballot: state.ballot, vval }))
     const isCollision =
@@ -174,13 +179,13 @@ function proposer(rule: FastPaxosRules) {
     if (isCollision && beginBallot(state, ctx)) askForVotes(state, ctx, null)
   }
 
-  function waitForDecision(ctx: Context): void {
-    const patienceMs = Number(ctx.config['patienceMs'])
+  function waitForDecision(ctx: Context<ProposerConfig>): void {
+    const patienceMs = Number(ctx.config.patienceMs)
     // A random delay lets one of two competing proposers finish.
     ctx.arm('attempt', [patienceMs, 3 * patienceMs])
   }
 
-  return defineNode<Proposer, ToProposer>({
+  return defineNode<Proposer, ToProposer, ProposerConfig>({
     start(ctx) {
       const { rank, value } = ctx.config
       const attempts = ctx.disk.read<number>('attempts') ?? (rank === 0 ? 1 : 0)
@@ -233,6 +238,11 @@ function proposer(rule: FastPaxosRules) {
         ctx.broadcast({ type: 'prepare', ballot: state.ballot })
       },
     },
+    view: ({ decided, value, ballot }) => ({
+      wants: value ?? EMPTY_TEXT,
+      ...(ballot >= 0 && { ballot }),
+      decided: decided ?? EMPTY_TEXT,
+    }),
   })
 }
 
@@ -284,21 +294,5 @@ export const fastPaxos = defineProtocol({
     if (type === 'accepted') return `vote ${String(value)}@${String(ballot)}`
     if (type === 'propose' || type === 'decide') return `${type} ${String(value)}`
     return value === undefined ? `${type} ${String(ballot)}` : `${type} ${String(ballot)} ${String(value)}`
-  },
-  view(state, role) {
-    if (role === 'acceptor') {
-      const { promised, open, vballot, vval } = state as unknown as Acceptor
-      return {
-        promised: `ballot ${promised}`,
-        'votes for any value': open === promised && vballot < open,
-        voted: vval === null ? 'for nothing' : `for ${vval} in ballot ${vballot}`,
-      }
-    }
-    const { decided, value, ballot } = state as unknown as Proposer
-    return {
-      wants: value ?? EMPTY_TEXT,
-      ...(ballot >= 0 && { ballot }),
-      decided: decided ?? EMPTY_TEXT,
-    }
   },
 })

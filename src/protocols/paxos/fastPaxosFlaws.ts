@@ -1,9 +1,9 @@
 /** Flawed rules for Fast Paxos. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
-import { countOf, type Sample } from './fastPaxos.ts'
+import { countOf, fastPaxos } from './fastPaxos.ts'
 
-const of = overrideOf('fast-paxos')
+const of = overrideOf(fastPaxos)
 
 const majority = (n: number) => Math.floor(n / 2) + 1
 
@@ -13,9 +13,9 @@ export const flawedFastPaxos: readonly RuleOverride[] = [
     'quorum',
     'large-classic',
     'a majority is enough in a fast ballot, and a classic one needs more acceptors (safe)',
-    (n: number, kind: 'classic' | 'fast') => (kind === 'fast' ? majority(n) : 2 * (n - majority(n)) + 1),
+    (n, kind) => (kind === 'fast' ? majority(n) : 2 * (n - majority(n)) + 1),
   ),
-  of('quorum', 'all', 'a classic ballot waits for all acceptors', (n: number, kind: 'classic' | 'fast') =>
+  of('quorum', 'all', 'a classic ballot waits for all acceptors', (n, kind) =>
     kind === 'fast' ? Math.ceil((3 * n) / 4) : n,
   ),
   of('isFast', 'always', 'after a collision the acceptors may again vote for any value', () => true),
@@ -25,20 +25,18 @@ export const flawedFastPaxos: readonly RuleOverride[] = [
     'chooseValue',
     'first-vote',
     'after a fast ballot, a proposer takes the first vote that it sees',
-    (votes: readonly string[]) => votes[0]!,
+    (votes) => votes[0]!,
   ),
   of(
     'chooseValue',
     'majority',
     'after a fast ballot, a proposer takes a value only if a majority of all acceptors reports it',
-    (votes: readonly string[], { acceptors }: Sample) =>
-      votes.find((value) => countOf(votes, value) >= majority(acceptors)) ?? null,
+    (votes, { acceptors }) => votes.find((value) => countOf(votes, value) >= majority(acceptors)) ?? null,
   ),
   of(
     'chooseValue',
     'whole-quorum',
     'after a fast ballot, a proposer takes a value only if a whole fast quorum reports it',
-    (votes: readonly string[], { fastQuorum }: Sample) =>
-      votes.find((value) => countOf(votes, value) >= fastQuorum) ?? null,
+    (votes, { fastQuorum }) => votes.find((value) => countOf(votes, value) >= fastQuorum) ?? null,
   ),
 ]

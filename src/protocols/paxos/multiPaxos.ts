@@ -7,6 +7,7 @@ import { stateMachineSafety } from '../raft/raftProperties.ts'
 import { answered } from '../shared/clients.ts'
 import { appliedByAll } from '../shared/consensus.ts'
 import { loadOf } from '../shared/load.ts'
+import type { Millis } from '../shared/millis.ts'
 import { oneRoundTrip, sameOrder } from './multiPaxosProperties.ts'
 import { type PaxosRules, paxosRules } from './paxos.ts'
 
@@ -53,6 +54,8 @@ type Message =
   | { readonly type: 'ask'; readonly from: number }
   | { readonly type: 'chosen'; readonly slot: number; readonly value: string }
 
+type Config = { rank: number; ballots: number; electionMs: Millis; heartbeatMs: Millis }
+
 interface State {
   role: 'follower' | 'preparing' | 'leader'
   /** The highest ballot promised, which is on disk; -1 before the first. A server first promises its own ballots to itself. */
@@ -74,21 +77,21 @@ interface State {
 
 /** Every server is a proposer, an acceptor and a learner. */
 function server(rule: MultiPaxosRules) {
-  const servers = (ctx: Context) => ctx.peers.length + 1
+  const servers = (ctx: Context<Config>) => ctx.peers.length + 1
   const lastOf = (slots: Iterable<number>) => Math.max(0, ...slots)
 
-  function remember(state: State, ctx: Context): void {
+  function remember(state: State, ctx: Context<Config>): void {
     ctx.disk.write('acceptor', { promised: state.promised, votes: votesFrom(state, 1) })
     ctx.disk.sync()
   }
 
-  function waitForLeader(ctx: Context): void {
-    const electionMs = Number(ctx.config['electionMs'])
+  function waitForLeader(ctx: Context<Config>): void {
+    const electionMs = Number(ctx.config.electionMs)
     ctx.arm('election', [electionMs, 2 * electionMs])
   }
 
   /** A leader that hears of a higher ballot becomes a follower. */
-  function observeBallot(state: State, ctx: Context, heard: number): void {
+  function observeBallot(state: State, ctx: Context<Config>, heard: number): void {
     if (heard <= state.highest) return
     state.highest = heard
     if (state.role === 'leader') {
@@ -102,12 +105,12 @@ function server(rule: MultiPaxosRules) {
   }
 
   /** Asks for promises in a higher ballot, for all slots after the last one that it has applied. False if there is no ballot left. */
-  function beginBallot(state: State, ctx: Context): boolean {
-    const rank = Number(ctx.config['rank'])
+  function beginBallot(state: State, ctx: Context<Config>): boolean {
+    const { rank } = ctx.config
     let attempt = 0
     while (rule.ballot(attempt, rank, servers(ctx)) <= state.highest) attempt++
     const own = rule.ballot(attempt, rank, servers(ctx))
-    if (own >= Number(ctx.config['ballots'])) return false
+    if (own >= ctx.config.ballots) return false
     state.role = 'preparing'
     state.promised = own
     state.highest = own
@@ -120,7 +123,7 @@ function server(rule: MultiPaxosRules) {
   }
 
   /** With a majority of promises the server leads. It proposes again in every slot that may have been decided. */
-  function becomeLeader(state: State, ctx: Context): void {
+  function becomeLeader(state: State, ctx: Context<Config>): void {
     if (state.promises.size < rule.quorum(servers(ctx), 1)) return
     const votes = [...state.promises.values()].flat()
     state.role = 'leader'
@@ -140,7 +143,7 @@ function server(rule: MultiPaxosRules) {
     }
   }
 
-  function propose(state: State, ctx: Context, slot: number, value: string): void {
+  function propose(state: State, ctx: Context<Config>, slot: number, value: string): void {
     state.votes.set(slot, { slot, vballot: state.promised, vval: value })
     remember(state, ctx)
     state.accepted.set(slot, [ctx.self])
@@ -148,7 +151,7 @@ function server(rule: MultiPaxosRules) {
     count(state, ctx, slot)
   }
 
-  function count(state: State, ctx: Context, slot: number): void {
+  function count(state: State, ctx: Context<Config>, slot: number): void {
     if (state.accepted.get(slot)!.length < rule.quorum(servers(ctx), 2)) return
     const { vval: value } = state.votes.get(slot)!
     state.accepted.delete(slot)
@@ -158,7 +161,7 @@ function server(rule: MultiPaxosRules) {
   }
 
   /** Stores a chosen command, and applies chosen commands in the order of their slots. */
-  function learn(state: State, ctx: Context, slot: number, value: string): void {
+  function learn(state: State, ctx: Context<Config>, slot: number, value: string): void {
     state.chosen.set(slot, value)
     const findNext = () => rule.nextToApply(state.applied, [...state.chosen.keys()])
     for (let next = findNext(); state.chosen.has(next); next = findNext()) {
@@ -172,14 +175,14 @@ function server(rule: MultiPaxosRules) {
   }
 
   /** The leader sends a heartbeat, and repeats its proposals that are not decided yet. */
-  function sendHeartbeat(state: State, ctx: Context): void {
+  function sendHeartbeat(state: State, ctx: Context<Config>): void {
     ctx.broadcast({ type: 'heartbeat', ballot: state.promised, applied: state.applied })
     for (const slot of [...state.accepted.keys()].sort((a, b) => a - b))
       ctx.broadcast({ type: 'accept', ballot: state.promised, slot, value: state.votes.get(slot)!.vval })
-    ctx.arm('heartbeat', Number(ctx.config['heartbeatMs']))
+    ctx.arm('heartbeat', Number(ctx.config.heartbeatMs))
   }
 
-  return defineNode<State, Message>({
+  return defineNode<State, Message, Config>({
     start(ctx) {
       const kept = ctx.disk.read<{ promised: number; votes: readonly SlotVote[] }>('acceptor')
       waitForLeader(ctx)
@@ -261,6 +264,20 @@ function server(rule: MultiPaxosRules) {
       },
       heartbeat: sendHeartbeat,
     },
+    view(state) {
+      const { role, promised, chosen, applied } = state
+      const words = votesFrom(state, 1).map(
+        ({ slot, vballot, vval }) => `${slot}: ${vval} in ballot ${vballot}`,
+      )
+      const decided = [...chosen].sort(([a], [b]) => a - b).map(([slot, value]) => `${slot}: ${value}`)
+      return {
+        role,
+        promised: promised < 0 ? EMPTY_TEXT : `ballot ${promised}`,
+        votes: words.join(', ') || 'none',
+        chosen: decided.join(', ') || EMPTY_TEXT,
+        applied,
+      }
+    },
   })
 }
 
@@ -294,20 +311,6 @@ export const multiPaxos = defineProtocol({
   properties: [stateMachineSafety, leaderElected, appliedByAll, sameOrder, oneRoundTrip, answered],
   load: loadOf(12, (_dice, i) => ({ type: 'submit', command: `x${i}` })),
   label: labelOf,
-  view(state) {
-    const { role, promised, chosen, applied } = state as unknown as State
-    const words = votesFrom(state as unknown as State, 1).map(
-      ({ slot, vballot, vval }) => `${slot}: ${vval} in ballot ${vballot}`,
-    )
-    const decided = [...chosen].sort(([a], [b]) => a - b).map(([slot, value]) => `${slot}: ${value}`)
-    return {
-      role,
-      promised: promised < 0 ? EMPTY_TEXT : `ballot ${promised}`,
-      votes: words.join(', ') || 'none',
-      chosen: decided.join(', ') || EMPTY_TEXT,
-      applied,
-    }
-  },
 })
 
 /** The text of messages and outputs in a picture. */

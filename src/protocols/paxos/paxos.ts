@@ -1,9 +1,11 @@
 /** Paxos for one decision, with separate proposers, acceptors and learners (Lamport, Paxos Made Simple, 2001, section 2). */
+import type { Json } from '../../base/canonical.ts'
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type NodeDisk, type OperationId } from '../../node/node.ts'
 import type { Assignment } from '../../world/model.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { consensus, termination } from '../shared/consensus.ts'
+import type { Millis } from '../shared/millis.ts'
 import { duellingProposers, halfAcceptedValue } from './paxosSituations.ts'
 
 /** The state of an acceptor: the highest ballot that it has promised, and the ballot and value of its last vote. */
@@ -88,6 +90,10 @@ function acceptor(rule: PaxosRules) {
         ctx.broadcast({ type: 'accepted', ballot, value })
       },
     },
+    view: ({ promised, vballot, vval }) => ({
+      promised: promised < 0 ? EMPTY_TEXT : `ballot ${promised}`,
+      voted: vval === null ? 'for nothing' : `for ${vval} in ballot ${vballot}`,
+    }),
   })
 }
 
@@ -119,12 +125,13 @@ function learn(rule: PaxosRules, state: Learner, ctx: Context, accepted: Accepte
 }
 
 function learner(rule: PaxosRules) {
-  return defineNode<Learner, ToLearner>({
+  return defineNode<Learner, ToLearner, { acceptors: number }>({
     start: () => ({ decided: null, votes: new Map() }),
     on: {
       accepted: (state, message, ctx) =>
-        learn(rule, state, ctx, message, rule.quorum(Number(ctx.config['acceptors']), 2)),
+        learn(rule, state, ctx, message, rule.quorum(ctx.config.acceptors, 2)),
     },
+    view: ({ decided }) => ({ decided: decided ?? EMPTY_TEXT }),
   })
 }
 
@@ -137,6 +144,15 @@ type ToProposer =
       readonly vballot: number
       readonly vval: string | null
     }
+
+export type ProposerConfig = {
+  /** The value to propose at startup. Anything but a string means none. */
+  value: Json
+  rank: number
+  proposers: number
+  ballots: number
+  patienceMs: Millis
+}
 
 interface Proposer extends Learner {
   value: string | null
@@ -159,7 +175,7 @@ function proposer(rule: PaxosRules) {
     ctx.arm('attempt', 0)
   }
 
-  return defineNode<Proposer, ToProposer>({
+  return defineNode<Proposer, ToProposer, ProposerConfig>({
     start(ctx) {
       const state: Proposer = {
         decided: null,
@@ -201,8 +217,8 @@ function proposer(rule: PaxosRules) {
       /** Gives up the current ballot and begins a higher one. Two proposers can interrupt each other in this way for ever. */
       attempt(state, ctx) {
         const { rank, proposers, ballots, patienceMs } = ctx.config
-        const ballot = rule.ballot(state.attempts, Number(rank), Number(proposers))
-        if (ballot >= Number(ballots)) return ctx.refuse()
+        const ballot = rule.ballot(state.attempts, rank, proposers)
+        if (ballot >= ballots) return ctx.refuse()
         state.attempts++
         state.ballot = ballot
         state.promises = new Map()
@@ -213,6 +229,12 @@ function proposer(rule: PaxosRules) {
         ctx.arm('attempt', [Number(patienceMs), 3 * Number(patienceMs)])
       },
     },
+    view: ({ decided, ballot, promises, value }) => ({
+      wants: value ?? EMPTY_TEXT,
+      ...(ballot >= 0 && { ballot: promises === null ? `${ballot}, accepts sent` : `${ballot}, preparing` }),
+      ...(promises !== null && promises.size > 0 && { promises: [...promises.keys()] }),
+      ...(decided !== null && { decided }),
+    }),
   })
 }
 
@@ -275,22 +297,5 @@ export const paxos = defineProtocol({
     return ballot === undefined
       ? type
       : `${type} ${String(ballot)}${'value' in body ? ` ${String(body['value'])}` : ''}`
-  },
-  view(state, role) {
-    if (role === 'acceptor') {
-      const { promised, vballot, vval } = state as unknown as Acceptor
-      return {
-        promised: promised < 0 ? EMPTY_TEXT : `ballot ${promised}`,
-        voted: vval === null ? 'for nothing' : `for ${vval} in ballot ${vballot}`,
-      }
-    }
-    const { decided, ballot, promises, value } = state as unknown as Proposer
-    if (role === 'learner') return { decided: decided ?? EMPTY_TEXT }
-    return {
-      wants: value ?? EMPTY_TEXT,
-      ...(ballot >= 0 && { ballot: promises === null ? `${ballot}, accepts sent` : `${ballot}, preparing` }),
-      ...(promises !== null && promises.size > 0 && { promises: [...promises.keys()] }),
-      ...(decided !== null && { decided }),
-    }
   },
 })

@@ -1,4 +1,5 @@
 /** Paxos duel: a small model of Paxos that shows whether it ends. All proposers want the same value, and ballots only have an order (Lamport, Paxos Made Simple, 2001, section 2.4). */
+import type { Json } from '../../base/canonical.ts'
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -43,6 +44,7 @@ const acceptor = defineNode<{ promised: number | null }, BallotRequest>({
     prepare: (state, { from, body: { ballot } }, ctx) => answer(state, ctx, from, ballot, 'promise'),
     accept: (state, { from, body: { ballot } }, ctx) => answer(state, ctx, from, ballot, 'accepted'),
   },
+  view: ({ promised }) => ({ promised: promised === null ? EMPTY_TEXT : `ballot ${promised}` }),
 })
 
 function answer(state: { promised: number | null }, ctx: Context, to: string, ballot: number, yes: string) {
@@ -51,6 +53,8 @@ function answer(state: { promised: number | null }, ctx: Context, to: string, ba
   state.promised = ballot
   ctx.send(to, { type: yes, ballot })
 }
+
+type ProposerConfig = { rank: number; proposers: number; tries: Json }
 
 interface Proposer {
   /** The current or last ballot; null before the first. */
@@ -69,12 +73,12 @@ type Answer = { readonly type: 'promise' | 'accepted' | 'beaten'; readonly ballo
 /** Asks one acceptor after the other, so it never has more than one message in flight. Stops when an acceptor knows a higher ballot. */
 function proposer(rule: PaxosDuelRules) {
   /** Each proposer begins with a different acceptor. */
-  function ask(state: Proposer, ctx: Context, type: 'prepare' | 'accept'): void {
-    const next = ctx.peers[(Number(ctx.config['rank']) + state.yes) % ctx.peers.length]!
+  function ask(state: Proposer, ctx: Context<ProposerConfig>, type: 'prepare' | 'accept'): void {
+    const next = ctx.peers[(ctx.config.rank + state.yes) % ctx.peers.length]!
     ctx.send(next, { type, ballot: state.ballot })
   }
 
-  function countYes(state: Proposer, ctx: Context) {
+  function countYes(state: Proposer, ctx: Context<ProposerConfig>) {
     if (state.phase === 'idle') return ctx.refuse()
     state.yes++
     const isMajority = state.yes > ctx.peers.length / 2
@@ -86,11 +90,11 @@ function proposer(rule: PaxosDuelRules) {
     ask(state, ctx, state.phase === 'accepting' ? 'accept' : 'prepare')
   }
 
-  return defineNode<Proposer, Answer>({
+  return defineNode<Proposer, Answer, ProposerConfig>({
     start(ctx) {
       // Ballots are not on disk here, so a proposer that has restarted must not begin one again.
       if (ctx.boot === 'first') ctx.arm('attempt', 0)
-      return { ballot: null, phase: 'idle', yes: 0, beatenBy: null, tries: triesOf(ctx.config['tries']) }
+      return { ballot: null, phase: 'idle', yes: 0, beatenBy: null, tries: triesOf(ctx.config.tries) }
     },
     on: {
       promise: (state, _message, ctx) => countYes(state, ctx),
@@ -105,11 +109,12 @@ function proposer(rule: PaxosDuelRules) {
       attempt(state, ctx) {
         const { rank, proposers } = ctx.config
         if (state.tries !== null) state.tries--
-        state.ballot = nextBallot(state.beatenBy, Number(rank), Number(proposers))
+        state.ballot = nextBallot(state.beatenBy, rank, proposers)
         Object.assign(state, { phase: 'preparing', yes: 0, beatenBy: null })
         ask(state, ctx, 'prepare')
       },
     },
+    view: ({ ballot, phase, yes }) => (ballot === null ? { ballot: 'none yet' } : { ballot, phase, yes }),
   })
 }
 
@@ -153,13 +158,4 @@ export const paxosDuel = defineProtocol({
   properties: [agreement, termination],
   label: (body) =>
     body.type === 'decide' ? `decide ${String(body['value'])}` : `${body.type} ${String(body['ballot'])}`,
-  view(state, role) {
-    if (role === 'acceptor')
-      return { promised: promisedText(state as unknown as { promised: number | null }) }
-    const { ballot, phase, yes } = state as unknown as Proposer
-    return ballot === null ? { ballot: 'none yet' } : { ballot, phase, yes }
-  },
 })
-
-const promisedText = ({ promised }: { promised: number | null }) =>
-  promised === null ? EMPTY_TEXT : `ballot ${promised}`

@@ -1,34 +1,43 @@
 /** Flawed rules for the protocols of the Paxos family. */
-import type { NodeDisk } from '../../node/node.ts'
 import type { RuleOverride } from '../../world/model.ts'
-import { overrideOf } from '../shared/overrideOf.ts'
-import type { Acceptor, Vote } from './paxos.ts'
+import { type DefineOverride, overrideOf } from '../shared/overrideOf.ts'
+import { multiPaxos } from './multiPaxos.ts'
+import type { PaxosRules } from './paxos.ts'
+import { paxos } from './paxos.ts'
+import { paxosDuel } from './paxosDuel.ts'
+import { paxosLamport } from './paxosLamport.ts'
+import { paxosRegister } from './paxosRegister.ts'
 
-const of = overrideOf('paxos')
-const multi = overrideOf('multi-paxos')
-const lamport = overrideOf('paxos-lamport')
+const of = overrideOf(paxos)
+const multi = overrideOf(multiPaxos)
+const lamport = overrideOf(paxosLamport)
 
-const both: readonly RuleOverride[] = [
-  of(
-    'quorum',
-    'half',
-    'half of the acceptors are enough, so two quorums may have no member in common',
-    (n: number) => Math.ceil(n / 2),
+const onePromise = (of: DefineOverride<Pick<PaxosRules, 'quorum'>>) =>
+  of('quorum', 'alone', 'one promise is enough', (n, phase) => (phase === 1 ? 1 : Math.floor(n / 2) + 1))
+
+const ownValue = (of: DefineOverride<Pick<PaxosRules, 'chooseValue'>>) =>
+  of('chooseValue', 'own', 'a proposer always proposes its own value', (_votes, own) => own)
+
+const alwaysAccept = (of: DefineOverride<Pick<PaxosRules, 'mayAccept'>>) =>
+  of('mayAccept', 'always', 'an acceptor votes for every accept, whatever it has promised', () => true)
+
+/** The variants that `paxos` and `paxos-lamport` share. */
+const commonFlaws = (of: DefineOverride<PaxosRules>): readonly RuleOverride[] => [
+  of('quorum', 'half', 'half of the acceptors are enough, so two quorums may have no member in common', (n) =>
+    Math.ceil(n / 2),
   ),
-  of('quorum', 'alone', 'one promise is enough', (n: number, phase: 1 | 2) =>
-    phase === 1 ? 1 : Math.floor(n / 2) + 1,
-  ),
+  onePromise(of),
   of(
     'quorum',
     'flexible',
     'a majority must promise, but only half of the acceptors must vote (safe: the two quorums still meet)',
-    (n: number, phase: 1 | 2) => (phase === 1 ? Math.floor(n / 2) + 1 : Math.ceil(n / 2)),
+    (n, phase) => (phase === 1 ? Math.floor(n / 2) + 1 : Math.ceil(n / 2)),
   ),
   of(
     'chooseValue',
     'largest',
     'a proposer chooses the largest value that has a vote',
-    (votes: readonly Vote[], own: string) =>
+    (votes, own) =>
       votes.reduce((best, { vval }) => (best === null || vval > best ? vval : best), null as string | null) ??
       own,
   ),
@@ -36,7 +45,7 @@ const both: readonly RuleOverride[] = [
     'chooseValue',
     'lowest-ballot',
     'a proposer chooses the value of the lowest ballot that has a vote',
-    (votes: readonly Vote[], own: string) =>
+    (votes, own) =>
       votes.length === 0
         ? own
         : votes.reduce((best, vote) => (vote.vballot < best.vballot ? vote : best)).vval,
@@ -45,33 +54,23 @@ const both: readonly RuleOverride[] = [
     'chooseValue',
     'any',
     'a proposer chooses the first value that it hears of',
-    (votes: readonly Vote[], own: string) => votes[0]?.vval ?? own,
+    (votes, own) => votes[0]?.vval ?? own,
   ),
-  of(
-    'chooseValue',
-    'most-frequent',
-    'a proposer chooses the value with the most votes',
-    (votes: readonly Vote[], own: string) => {
-      const count = (value: string) => votes.filter(({ vval }) => vval === value).length
-      return (
-        votes.reduce<string | null>(
-          (best, { vval }) => (best === null || count(vval) > count(best) ? vval : best),
-          null,
-        ) ?? own
-      )
-    },
-  ),
-  of(
-    'chooseValue',
-    'own',
-    'a proposer always proposes its own value',
-    (_votes: readonly Vote[], own: string) => own,
-  ),
+  of('chooseValue', 'most-frequent', 'a proposer chooses the value with the most votes', (votes, own) => {
+    const count = (value: string) => votes.filter(({ vval }) => vval === value).length
+    return (
+      votes.reduce<string | null>(
+        (best, { vval }) => (best === null || count(vval) > count(best) ? vval : best),
+        null,
+      ) ?? own
+    )
+  }),
+  ownValue(of),
   of(
     'report',
     'promised',
     'a promise reports the promised ballot instead of the ballot of the vote',
-    (a: Acceptor) => ({
+    (a) => ({
       vballot: a.promised,
       vval: a.vval,
     }),
@@ -80,43 +79,38 @@ const both: readonly RuleOverride[] = [
     'mayAccept',
     'equal',
     'an acceptor votes only in the ballot that it has promised (safe, but Paxos can get stuck)',
-    (ballot: number, promised: number) => ballot === promised,
+    (ballot, promised) => ballot === promised,
   ),
   of(
     'mayAccept',
     'higher',
     'an acceptor votes only in a ballot above the promised one, so it never votes',
-    (ballot: number, promised: number) => ballot > promised,
+    (ballot, promised) => ballot > promised,
   ),
-  of('mayAccept', 'always', 'an acceptor votes for every accept, whatever it has promised', () => true),
+  alwaysAccept(of),
 ]
 
 const apart: readonly RuleOverride[] = [
   ...(['ballot', 'promise', 'vote'] as const).map((forgotten) =>
-    of(
-      'force',
-      `not-${forgotten}`,
-      `a ${forgotten} is sent before it is on disk`,
-      (disk: NodeDisk, what: string) => {
-        if (what !== forgotten) disk.sync()
-      },
-    ),
+    of('force', `not-${forgotten}`, `a ${forgotten} is sent before it is on disk`, (disk, what) => {
+      if (what !== forgotten) disk.sync()
+    }),
   ),
   of('mayPromise', 'always', 'an acceptor answers every prepare, even one below its promise', () => true),
   of(
     'mayPromise',
     'higher',
     'an acceptor does not answer the same prepare again (safe, but a lost answer stays lost)',
-    (ballot: number, promised: number) => ballot > promised,
+    (ballot, promised) => ballot > promised,
   ),
-  of('quorum', 'one-vote', 'a majority must promise, but one vote is enough', (n: number, phase: 1 | 2) =>
+  of('quorum', 'one-vote', 'a majority must promise, but one vote is enough', (n, phase) =>
     phase === 1 ? Math.floor(n / 2) + 1 : 1,
   ),
   of(
     'tally',
     'by-value',
     'votes for the same value count together, even in different ballots',
-    (_ballot: number, value: string) => value,
+    (_ballot, value) => value,
   ),
 ]
 
@@ -127,36 +121,29 @@ const log: readonly RuleOverride[] = [
     'nextToApply',
     'past-holes',
     'a server applies what is chosen, also if an earlier slot is still empty',
-    (applied: number, chosen: readonly number[]) => Math.min(...chosen.filter((slot) => slot > applied)),
+    (applied, chosen) => Math.min(...chosen.filter((slot) => slot > applied)),
   ),
 ]
 
 export const flawedPaxos: readonly RuleOverride[] = [
   ...apart,
-  ...both,
-  ...both.map((reading) => ({ ...reading, protocol: 'paxos-lamport' })),
-  of('ballot', 'shared', 'every proposer begins with ballot 0', (n: number) => n),
-  of('ballot', 'same', 'a proposer tries again with the same ballot', (_n: number, rank: number) => rank),
+  ...commonFlaws(of),
+  ...commonFlaws(lamport),
+  of('ballot', 'shared', 'every proposer begins with ballot 0', (n) => n),
+  of('ballot', 'same', 'a proposer tries again with the same ballot', (_n, rank) => rank),
   of('force', 'never', 'promises, votes and ballots are never forced to disk', () => {}),
-  ...both
-    .filter(({ rule, name }) =>
-      ['chooseValue own', 'mayAccept always', 'quorum alone'].includes(`${rule} ${name}`),
-    )
-    .map((reading) => ({ ...reading, protocol: 'multi-paxos' })),
+  onePromise(multi),
+  ownValue(multi),
+  alwaysAccept(multi),
   ...log,
-  overrideOf('paxos-duel')('mayRetry', 'never', 'a proposer that has lost gives up', () => false),
-  overrideOf('paxos-register')(
-    'mayRead',
-    'always',
-    'every server answers reads from what it knows',
-    () => true,
-  ),
+  overrideOf(paxosDuel)('mayRetry', 'never', 'a proposer that has lost gives up', () => false),
+  overrideOf(paxosRegister)('mayRead', 'always', 'every server answers reads from what it knows', () => true),
   lamport('mayPropose', 'again', 'a ballot may propose several values', () => true),
-  lamport('survives', 'vote-only', 'an acceptor forgets its promise in a crash', (a: Acceptor) => ({
+  lamport('survives', 'vote-only', 'an acceptor forgets its promise in a crash', (a) => ({
     ...a,
     promised: a.vballot,
   })),
-  lamport('survives', 'promise-only', 'an acceptor forgets its vote in a crash', (a: Acceptor) => ({
+  lamport('survives', 'promise-only', 'an acceptor forgets its vote in a crash', (a) => ({
     promised: a.promised,
     vballot: -1,
     vval: null,

@@ -19,6 +19,8 @@ const rules: PaxosLamportRules = {
   survives: (acceptor) => ({ ...acceptor }),
 }
 
+type Config = { acceptors: readonly string[]; ballots: number; values: readonly string[] }
+
 interface State {
   acceptors: Record<string, Acceptor>
   /**
@@ -32,17 +34,17 @@ interface State {
 type MessagesByType = { readonly [type in '1a' | '1b' | '2a' | '2b']: readonly (readonly string[])[] }
 
 /** An action of the module that is possible now. */
-type Action = (state: State, ctx: Context) => void
+type Action = (state: State, ctx: Context<Config>) => void
 
 /**
  * The whole system is one node, and its timer picks one of the possible actions. A ballot can read all promises at once, which a
  * node that receives messages could not do.
  */
 function system(rule: PaxosLamportRules) {
-  return defineNode<State, never>({
+  return defineNode<State, never, Config>({
     start(ctx) {
       ctx.arm('next', 1)
-      const names = ctx.config['acceptors'] as string[]
+      const names = ctx.config.acceptors
       const fresh = { promised: -1, vballot: -1, vval: null }
       return { acceptors: Object.fromEntries(names.map((name) => [name, fresh])), msgs: new Set() }
     },
@@ -66,8 +68,8 @@ function system(rule: PaxosLamportRules) {
 }
 
 /** Phase1a. */
-function prepares({ msgs }: State, ctx: Context): Action[] {
-  const ballots = Array.from({ length: Number(ctx.config['ballots']) }, (_, ballot) => `1a ${ballot}`)
+function prepares({ msgs }: State, ctx: Context<Config>): Action[] {
+  const ballots = Array.from({ length: ctx.config.ballots }, (_, ballot) => `1a ${ballot}`)
   return ballots.filter((m) => !msgs.has(m)).map((m) => (state) => void state.msgs.add(m))
 }
 
@@ -90,7 +92,7 @@ function accepts(
   rule: PaxosLamportRules,
   { acceptors }: State,
   sent: MessagesByType,
-  ctx: Context,
+  ctx: Context<Config>,
 ): Action[] {
   const size = rule.quorum(Object.keys(acceptors).length, 1)
   return sent['1a'].flatMap(([ballot]) => {
@@ -100,7 +102,7 @@ function accepts(
       sent['1b'].filter(([, b]) => b === ballot),
       size,
     )
-    return (ctx.config['values'] as string[])
+    return ctx.config.values
       .filter((value) => !before.includes(value))
       .filter((value) => quorums.some((quorum) => rule.chooseValue(quorum.flatMap(voteOf), value) === value))
       .map((value) => (state: State) => void state.msgs.add(`2a ${ballot} ${value}`))
@@ -116,7 +118,7 @@ function votes(rule: PaxosRules, { acceptors, msgs }: State, sent: MessagesByTyp
         ([ballot, value]) =>
           rule.mayAccept(Number(ballot), promised) && !msgs.has(`2b ${name} ${ballot} ${value}`),
       )
-      .map(([ballot, value]) => (state: State, ctx: Context) => {
+      .map(([ballot, value]) => (state: State, ctx: Context<Config>) => {
         state.acceptors[name] = { promised: Number(ballot), vballot: Number(ballot), vval: value! }
         state.msgs.add(`2b ${name} ${ballot} ${value}`)
         const same = byType(state.msgs)['2b'].filter(([, b, v]) => b === ballot && v === value)

@@ -50,7 +50,7 @@ function server(rule: PaxosRegisterRules) {
     return votes.find(({ proposal }) => proposal.value === value)?.proposal ?? own
   }
 
-  return defineNode<State, Message>({
+  return defineNode<State, Message, { rank: number }>({
     start: () => ({
       ballot: -1,
       accepted: null,
@@ -64,7 +64,7 @@ function server(rule: PaxosRegisterRules) {
         if (state.decided || state.proposal !== null) return ctx.refuse()
         const round = Math.floor(state.ballot / all(ctx)) + 1
         state.proposal = { client: from, n: op?.n ?? 0, value }
-        state.ballot = rule.ballot(round, Number(ctx.config['rank']), all(ctx))
+        state.ballot = rule.ballot(round, ctx.config.rank, all(ctx))
         state.promises = { [ctx.self]: state.accepted }
         ctx.broadcast({ type: 'prepare', ballot: state.ballot })
       },

@@ -1,26 +1,44 @@
 /** The replicated map of Raft with snapshots, batches, a pipeline, parallel writes and a timer for applying. Each is a part of its own, and off at first. */
-import { type AnyNode, type Body, type Context, defineNode } from '../../node/node.ts'
-import { defineProtocol } from '../../world/protocol.ts'
-import { type ApplyLaterRules, type ApplyLaterState, applyLater } from './raftApplyLater.ts'
-import { type BatchRules, type BatchState, batches } from './raftBatches.ts'
-import type { ElectionMessage } from './raftElectionState.ts'
+import { type AnyNode, type Context, defineNode } from '../../node/node.ts'
+import { defineProtocol, rulesOf } from '../../world/protocol.ts'
+import {
+  type ApplyLaterConfig,
+  type ApplyLaterRules,
+  type ApplyLaterState,
+  applyLater,
+} from './raftApplyLater.ts'
+import { type BatchConfig, type BatchRules, type BatchState, batches } from './raftBatches.ts'
+import type { ElectionConfig, ElectionMessage } from './raftElectionState.ts'
 import {
   clientCommand,
+  commandText,
   emptyMap,
   type ImageRules,
   imageOfMap,
   imageRules,
   type KeyValueState,
   keyValueMachine,
+  keyValueView,
   type RaftKeyValueRules,
   type Request,
   type RequestMessage,
   raftKeyValue,
 } from './raftKeyValue.ts'
-import { type ParallelWriteRules, type ParallelWriteState, parallelWrite } from './raftParallelWrite.ts'
-import { pipeline } from './raftPipeline.ts'
+import {
+  type ParallelWriteConfig,
+  type ParallelWriteRules,
+  type ParallelWriteState,
+  parallelWrite,
+} from './raftParallelWrite.ts'
+import { type PipelineConfig, pipeline } from './raftPipeline.ts'
 import { type ReplicationMessage, replication } from './raftReplication.ts'
-import { type InstallSnapshot, type SnapshotRules, snapshotRules, snapshots } from './raftSnapshots.ts'
+import {
+  type InstallSnapshot,
+  type SnapshotConfig,
+  type SnapshotRules,
+  snapshotRules,
+  snapshots,
+} from './raftSnapshots.ts'
 
 interface Rules
   extends RaftKeyValueRules,
@@ -32,21 +50,28 @@ interface Rules
 
 interface State extends KeyValueState, BatchState, ParallelWriteState, ApplyLaterState {}
 
+type Config = ElectionConfig &
+  SnapshotConfig &
+  BatchConfig &
+  PipelineConfig &
+  ParallelWriteConfig &
+  ApplyLaterConfig
+
 function server(rule: Rules): AnyNode {
-  const snapshot = snapshots<State>(rule, keyValueMachine<State>(rule), imageOfMap(rule))
-  const writing = parallelWrite<State>(rule)
-  const applying = applyLater<State>(rule, (state, ctx): void => log.applyCommitted(state, ctx))
-  const log = replication<State>(rule, {
+  const snapshot = snapshots<State, Config>(rule, keyValueMachine<State>(rule), imageOfMap(rule))
+  const writing = parallelWrite<State, Config>(rule)
+  const applying = applyLater<State, Config>(rule, (state, ctx): void => log.applyCommitted(state, ctx))
+  const log = replication<State, Config>(rule, {
     ...snapshot.machine,
     ...pipeline,
     ...writing.machine,
     ...applying.machine,
   })
-  const batch = batches<State>(rule, log.submit)
-  const submit = (state: State, message: RequestMessage, ctx: Context) =>
+  const batch = batches<State, Config>(rule, log.submit)
+  const submit = (state: State, message: RequestMessage, ctx: Context<Config>) =>
     batch.submit(state, ctx, clientCommand(message))
 
-  return defineNode<State, ElectionMessage | ReplicationMessage | InstallSnapshot | Request>({
+  return defineNode<State, ElectionMessage | ReplicationMessage | InstallSnapshot | Request, Config>({
     start(ctx) {
       const saved = snapshot.restore(ctx)
       const first = { ...emptyMap(), batch: [], unstored: null, applies: false }
@@ -60,7 +85,17 @@ function server(rule: Rules): AnyNode {
       cas: submit,
     },
     timers: { ...log.timers, ...batch.timers, ...writing.timers(log), ...applying.timers },
+    view: (state) => keyValueView(state, commandText),
   })
+}
+
+const rules: Rules = {
+  ...rulesOf(raftKeyValue),
+  ...snapshotRules,
+  answerBatched: () => {},
+  countsStored: () => true,
+  answerCommitted: () => {},
+  ...imageRules,
 }
 
 export const raftAtScale = defineProtocol({
@@ -68,14 +103,7 @@ export const raftAtScale = defineProtocol({
   name: 'raft-at-scale',
   source: 'Ongaro, Consensus: Bridging Theory and Practice, 2014, chapter 5 and section 10.2',
   says: 'raft-kv with snapshots, batches, a pipeline, parallel writes and a timer for applying, each of them off at first',
-  rules: {
-    ...(raftKeyValue.rules as unknown as RaftKeyValueRules),
-    ...snapshotRules,
-    answerBatched: () => {},
-    countsStored: () => true,
-    answerCommitted: () => {},
-    ...imageRules,
-  } satisfies Rules,
+  rules,
   roles: (rule) => ({ server: server(rule) }),
   params: {
     ...raftKeyValue.params,
@@ -94,6 +122,6 @@ export const raftAtScale = defineProtocol({
   label(body) {
     if (body.type === 'InstallSnapshot') return `snapshot up to ${String(body['index'])}`
     if (body.type === 'restore') return `state after ${String(body['index'])}`
-    return raftKeyValue.label?.(body as Body) ?? body.type
+    return raftKeyValue.label?.(body) ?? body.type
   },
 })

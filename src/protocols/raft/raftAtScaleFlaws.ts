@@ -2,10 +2,10 @@
 import type { Context } from '../../node/node.ts'
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
+import { raftAtScale } from './raftAtScale.ts'
 import { carryOut, type KeyValueState, type Request } from './raftKeyValue.ts'
-import type { ClientCommand } from './raftReplication.ts'
 
-const of = overrideOf('raft-at-scale')
+const of = overrideOf(raftAtScale)
 
 export const flawedAtScale: readonly RuleOverride[] = [
   of('savedSessions', 'none', 'a snapshot has the map, and not what each client was answered', () => []),
@@ -33,7 +33,7 @@ export const flawedAtScale: readonly RuleOverride[] = [
     'answerBatched',
     'at-once',
     'a leader confirms a write as soon as it is in the batch, which is only in memory',
-    (ctx: Context, { client, command }: ClientCommand) => {
+    (ctx, { client, command }) => {
       if (client !== null && requestOf(command).type === 'write') ctx.reply(client, { type: 'write_ok' })
     },
   ),

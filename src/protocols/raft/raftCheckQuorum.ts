@@ -1,6 +1,6 @@
 /** Raft's check-quorum: a leader that a majority does not answer steps down, and a server that hears a leader ignores candidates (Ongaro's thesis, sections 4.2.3 and 6.2). */
 import type { Context } from '../../node/node.ts'
-import type { Election, ElectionState } from './raftElectionState.ts'
+import type { Election, ElectionConfig, ElectionState } from './raftElectionState.ts'
 
 /** The rules of a cluster with `checkQuorum`. */
 export interface CheckQuorumRules {
@@ -16,24 +16,27 @@ export const checkQuorumRules: CheckQuorumRules = {
 }
 
 /** Uses two timers: `quorum` at a leader, and `quiet` at a follower, which pre-vote also needs. */
-export function checkQuorum<State extends ElectionState>(rule: CheckQuorumRules, vote: Election<State>) {
-  const isOn = (ctx: Context) => ctx.config['checkQuorum'] === true
-  const electionMs = (ctx: Context) => Number(ctx.config['electionMs'])
+export function checkQuorum<State extends ElectionState, Config extends ElectionConfig>(
+  rule: CheckQuorumRules,
+  vote: Election<State, Config>,
+) {
+  const isOn = (ctx: Context<Config>) => ctx.config.checkQuorum === true
+  const electionMs = (ctx: Context<Config>) => Number(ctx.config.electionMs)
 
   return {
     /** True if the node listens to candidates. A leader counts as one that hears a leader. */
     listens: (state: State): boolean => rule.listens(state.hearsLeader || state.role === 'leader'),
-    hearLeader(state: State, ctx: Context): void {
-      if (!isOn(ctx) && ctx.config['preVote'] !== true) return
+    hearLeader(state: State, ctx: Context<Config>): void {
+      if (!isOn(ctx) && ctx.config.preVote !== true) return
       state.hearsLeader = true
       ctx.arm('quiet', electionMs(ctx))
     },
-    startLeading(state: State, ctx: Context): void {
+    startLeading(state: State, ctx: Context<Config>): void {
       if (!isOn(ctx)) return
       state.heard = []
       ctx.arm('quorum', electionMs(ctx))
     },
-    stopLeading(state: State, ctx: Context): void {
+    stopLeading(state: State, ctx: Context<Config>): void {
       state.heard = []
       if (isOn(ctx)) ctx.disarm('quorum')
     },
@@ -44,7 +47,7 @@ export function checkQuorum<State extends ElectionState>(rule: CheckQuorumRules,
       quiet(state: State) {
         state.hearsLeader = false
       },
-      quorum(state: State, ctx: Context) {
+      quorum(state: State, ctx: Context<Config>) {
         if (rule.mayStay(vote.isMajority(state, ctx, [ctx.self, ...state.heard]))) {
           state.heard = []
           return ctx.arm('quorum', electionMs(ctx))

@@ -1,7 +1,7 @@
 /** Raft as a service runs it: the replicated map with reads by an index, members that change, and snapshots (Ongaro's thesis, chapters 3 to 6). */
 import type { Json } from '../../base/canonical.ts'
 import { type AnyNode, type Context, defineNode } from '../../node/node.ts'
-import { defineProtocol } from '../../world/protocol.ts'
+import { defineProtocol, rulesOf } from '../../world/protocol.ts'
 import { readsAnswered } from '../shared/clients.ts'
 import type { ElectionMessage } from './raftElectionState.ts'
 import { forwarding, forwardLabel } from './raftForwarding.ts'
@@ -12,12 +12,16 @@ import {
   imageOfMap,
   imageRules,
   keyValueMachine,
+  keyValueView,
   type Request,
   type RequestMessage,
 } from './raftKeyValue.ts'
 import {
   changingMembers,
+  entryText,
   firstConfiguration,
+  type LoggedConfiguration,
+  type MembersConfig,
   type MembersMessage,
   type MembersState,
   membershipOf,
@@ -26,16 +30,18 @@ import {
 } from './raftMembers.ts'
 import {
   type RaftReadRules,
+  type ReadConfig,
   type ReadMessage,
   type ReadState,
   raftReadRules,
   raftReads,
   readPart,
 } from './raftReads.ts'
-import { type ReplicationMessage, replication } from './raftReplication.ts'
+import { type Replication, type ReplicationMessage, replication } from './raftReplication.ts'
 import {
   type Image,
   type InstallSnapshot,
+  type SnapshotConfig,
   type SnapshotRules,
   snapshotRules,
   snapshots,
@@ -49,25 +55,27 @@ interface Rules extends RaftMembersRules, RaftReadRules, SnapshotRules, ImageRul
 
 type State = ReadState & MembersState
 
+type Config = ReadConfig & MembersConfig & SnapshotConfig
+
 /** A snapshot also has the members: the entry that named them may be among those that it replaces. */
 function imageOf(rule: Rules): Image<State> {
   const ofMap = imageOfMap(rule)
   return {
-    take: (state) => ({ map: ofMap.take(state), applied: state.applied as unknown as Json }),
+    take: (state) => ({ map: ofMap.take(state), applied: state.applied as Json }),
     restore(image) {
       const { map, applied } = image as { readonly map: Json; readonly applied: Json }
-      return { ...ofMap.restore(map), applied: applied as unknown as NonNullable<State['applied']> }
+      return { ...ofMap.restore(map), applied: applied as LoggedConfiguration }
     },
   }
 }
 
 /** A machine for each part. Where two parts have the same function, both are called. */
 function server(rule: Rules): AnyNode {
-  const reads = readPart<State>(rule, () => log)
-  const members = changingMembers<State>(membershipOf(rule), () => log)
+  const reads = readPart<State, Config>(rule, () => log)
+  const members = changingMembers<State, Config>(membershipOf(rule), () => log)
   const withMembers = members.machine(keyValueMachine<State>(rule))
-  const snapshot = snapshots<State>(rule, withMembers, imageOf(rule))
-  const log: ReturnType<typeof replication<State>> = replication<State>(rule, {
+  const snapshot = snapshots<State, Config>(rule, withMembers, imageOf(rule))
+  const log: Replication<State, Config> = replication(rule, {
     ...snapshot.machine,
     ...reads.machine,
     answered(state, ctx, from, stamp) {
@@ -75,13 +83,14 @@ function server(rule: Rules): AnyNode {
       withMembers.answered?.(state, ctx, from, stamp)
     },
   })
-  const submit = (state: State, message: RequestMessage, ctx: Context) =>
+  const submit = (state: State, message: RequestMessage, ctx: Context<Config>) =>
     log.submit(state, ctx, [clientCommand(message)])
   const installing = snapshot.on(log.heed)
 
   return defineNode<
     State,
-    ElectionMessage | ReplicationMessage | InstallSnapshot | ReadMessage | MembersMessage | Request
+    ElectionMessage | ReplicationMessage | InstallSnapshot | ReadMessage | MembersMessage | Request,
+    Config
   >({
     start(ctx) {
       const saved = snapshot.restore(ctx)
@@ -108,7 +117,16 @@ function server(rule: Rules): AnyNode {
         if (members.mayLead(state, ctx)) return log.timers.election(state, ctx)
       },
     },
+    view: (state) => keyValueView(state, entryText),
   })
+}
+
+const rules: Rules = {
+  ...rulesOf(raftMembers),
+  ...raftReadRules,
+  ...snapshotRules,
+  ...imageRules,
+  readsNeedRound: () => true,
 }
 
 export const raftComplete = defineProtocol({
@@ -117,13 +135,7 @@ export const raftComplete = defineProtocol({
   source: 'Ongaro, Consensus: Bridging Theory and Practice, 2014, chapters 3 to 6',
   says: 'raft-kv as a service runs it: reads need no entry in the log, members can be replaced, and snapshots keep the log short',
   cluster: ['n1', 'n2', 'n3', 'n4', 'n5'],
-  rules: {
-    ...(raftMembers.rules as unknown as RaftMembersRules),
-    ...raftReadRules,
-    ...snapshotRules,
-    ...imageRules,
-    readsNeedRound: () => true,
-  } satisfies Rules,
+  rules,
   roles: (rule) => ({ server: forwarding(server(rule), ['write', 'cas', 'change', 'transfer']) }),
   params: {
     ...raftMembers.params,

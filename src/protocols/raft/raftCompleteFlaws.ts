@@ -1,8 +1,9 @@
 /** Flawed rules of Raft with all its parts, which real processes show within seconds. */
 import { overrideOf } from '../shared/overrideOf.ts'
-import { flawedMembers } from './raftMembersFlaws.ts'
+import { raftComplete } from './raftComplete.ts'
+import { overlappingChanges } from './raftMembersFlaws.ts'
 
-const of = overrideOf('raft-complete')
+const of = overrideOf(raftComplete)
 
 export const flawedComplete = [
   of(
@@ -11,7 +12,5 @@ export const flawedComplete = [
     'a server answers a read from its own map, without a round of heartbeats',
     () => false,
   ),
-  ...flawedMembers
-    .filter(({ rule, name }) => rule === 'mayChange' && name === 'again')
-    .map((flaw) => ({ ...flaw, protocol: 'raft-complete' })),
+  overlappingChanges(of),
 ]

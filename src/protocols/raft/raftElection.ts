@@ -1,8 +1,15 @@
 /** Raft's leader election: one leader a term, by majority vote (Ongaro & Ousterhout 2014, section 5.2; Ongaro's thesis, section 3.4). */
-import { type Context, defineNode, type NodeDisk } from '../../node/node.ts'
+import { type Context, defineNode, type NodeDisk, type StateView } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { type CheckQuorumRules, checkQuorum, checkQuorumRules } from './raftCheckQuorum.ts'
-import type { Election, ElectionMessage, ElectionState, LastEntry, Received } from './raftElectionState.ts'
+import type {
+  Election,
+  ElectionConfig,
+  ElectionMessage,
+  ElectionState,
+  LastEntry,
+  Received,
+} from './raftElectionState.ts'
 import { type PreVoteRules, preVote, preVoteRules } from './raftPreVote.ts'
 import { leaderElected } from './raftProgress.ts'
 import { electionSafety } from './raftProperties.ts'
@@ -45,17 +52,20 @@ export const raftElectionRules: RaftElectionRules = {
 }
 
 /** The node that holds an election: with a log, or without one. */
-interface ElectionHost<State> {
+interface ElectionHost<State, Config> {
   last(state: State): LastEntry
   /** Called when the node has won the election. */
-  lead(state: State, ctx: Context): void
+  lead(state: State, ctx: Context<Config>): void
   /** A decision needs a majority in each of these groups. Default: one group of all servers. */
-  groups?(state: State, ctx: Context): readonly (readonly string[])[]
+  groups?(state: State, ctx: Context<Config>): readonly (readonly string[])[]
 }
 
 /** Makes the handlers and timers of an election, and the functions that the rest of the node calls. */
-export function election<State extends ElectionState>(rule: RaftElectionRules, host: ElectionHost<State>) {
-  const own: Election<State> = {
+export function election<State extends ElectionState, Config extends ElectionConfig>(
+  rule: RaftElectionRules,
+  host: ElectionHost<State, Config>,
+) {
+  const own: Election<State, Config> = {
     seeTerm(state, ctx, term) {
       if (term <= state.currentTerm) return false
       state.currentTerm = term
@@ -90,8 +100,8 @@ export function election<State extends ElectionState>(rule: RaftElectionRules, h
       count(state, ctx)
     },
     waitForLeader(ctx) {
-      const electionMs = Number(ctx.config['electionMs'])
-      ctx.arm('election', rule.timeoutMs(electionMs, Number(ctx.config['rangeMs'] ?? electionMs)))
+      const electionMs = Number(ctx.config.electionMs)
+      ctx.arm('election', rule.timeoutMs(electionMs, Number(ctx.config.rangeMs ?? electionMs)))
     },
     isMajority: (state, ctx, who) =>
       (host.groups?.(state, ctx) ?? [[ctx.self, ...ctx.peers]]).every((group) =>
@@ -102,7 +112,7 @@ export function election<State extends ElectionState>(rule: RaftElectionRules, h
   const quorum = checkQuorum(rule, own)
   const asking = preVote(rule, own, quorum.listens)
 
-  function count(state: State, ctx: Context): void {
+  function count(state: State, ctx: Context<Config>): void {
     if (!own.isMajority(state, ctx, state.votes)) return
     state.role = 'leader'
     state.leader = ctx.self
@@ -123,14 +133,14 @@ export function election<State extends ElectionState>(rule: RaftElectionRules, h
     /** Notes that a follower has answered this leader. */
     hear: quorum.hear,
     /** Follows the leader of the current term. A candidate has then lost. */
-    follow(state: State, ctx: Context, leader: string): void {
+    follow(state: State, ctx: Context<Config>, leader: string): void {
       own.becomeFollower(state, ctx)
       state.leader = leader
       quorum.hearLeader(state, ctx)
       if (rule.heedsLeader()) own.waitForLeader(ctx)
     },
     /** The first state: term and vote come from the disk. */
-    start(ctx: Context): ElectionState {
+    start(ctx: Context<Config>): ElectionState {
       const vote = ctx.disk.read<{ currentTerm: number; votedFor: string | null }>('vote')
       own.waitForLeader(ctx)
       return {
@@ -145,8 +155,8 @@ export function election<State extends ElectionState>(rule: RaftElectionRules, h
     },
     on: {
       ...asking.on,
-      RequestVote(state: State, { from, body }: Received<'RequestVote'>, ctx: Context) {
-        if (ctx.config['checkQuorum'] === true && !quorum.listens(state)) return ctx.refuse()
+      RequestVote(state: State, { from, body }: Received<'RequestVote'>, ctx: Context<Config>) {
+        if (ctx.config.checkQuorum === true && !quorum.listens(state)) return ctx.refuse()
         if (body.term < state.currentTerm && !rule.answersPast()) return ctx.refuse()
         const isNew = own.seeTerm(state, ctx, body.term)
         const candidate = { term: body.lastLogTerm, index: body.lastLogIndex }
@@ -161,7 +171,7 @@ export function election<State extends ElectionState>(rule: RaftElectionRules, h
         if (isNew || voteGranted) own.remember(state, ctx)
         ctx.send(from, { type: 'RequestVoteResult', term: state.currentTerm, voteGranted })
       },
-      RequestVoteResult(state: State, { from, body }: Received<'RequestVoteResult'>, ctx: Context) {
+      RequestVoteResult(state: State, { from, body }: Received<'RequestVoteResult'>, ctx: Context<Config>) {
         if (own.seeTerm(state, ctx, body.term)) return own.remember(state, ctx)
         const counts = state.role === 'candidate' && body.voteGranted
         if (!counts || !rule.mayCount(body.term, state.currentTerm) || state.votes.includes(from))
@@ -173,17 +183,17 @@ export function election<State extends ElectionState>(rule: RaftElectionRules, h
     timers: {
       ...quorum.timers,
       /** The server has heard no leader for a while. It begins a new term, votes for itself, and asks all others (5.2). */
-      election(state: State, ctx: Context) {
-        if (state.currentTerm >= Number(ctx.config['terms'])) return ctx.refuse()
-        if (ctx.config['preVote'] === true) return asking.ask(state, ctx)
+      election(state: State, ctx: Context<Config>) {
+        if (state.currentTerm >= ctx.config.terms) return ctx.refuse()
+        if (ctx.config.preVote === true) return asking.ask(state, ctx)
         own.campaign(state, ctx)
       },
     },
   }
 }
 
-export function heartbeat(ctx: Context): void {
-  ctx.arm('heartbeat', Number(ctx.config['heartbeatMs']))
+export function heartbeat(ctx: Context<ElectionConfig>): void {
+  ctx.arm('heartbeat', Number(ctx.config.heartbeatMs))
 }
 
 type Message =
@@ -193,7 +203,7 @@ type Message =
 
 /** A server without a log. Its leader sends only heartbeats. */
 function server(rule: RaftElectionRules) {
-  const vote = election<ElectionState>(rule, {
+  const vote = election<ElectionState, ElectionConfig>(rule, {
     last: () => ({ term: 0, index: 0 }),
     lead(state, ctx) {
       ctx.output({ type: 'elected', term: state.currentTerm, log: [] })
@@ -201,12 +211,12 @@ function server(rule: RaftElectionRules) {
     },
   })
 
-  function sendHeartbeat(state: ElectionState, ctx: Context): void {
+  function sendHeartbeat(state: ElectionState, ctx: Context<ElectionConfig>): void {
     ctx.broadcast({ type: 'AppendEntries', term: state.currentTerm })
     heartbeat(ctx)
   }
 
-  return defineNode<ElectionState, Message>({
+  return defineNode<ElectionState, Message, ElectionConfig>({
     start: vote.start,
     on: {
       ...vote.on,
@@ -216,7 +226,7 @@ function server(rule: RaftElectionRules) {
         if (rule.isStale(term, state.currentTerm)) return rule.answersPast() ? answer() : ctx.refuse()
         if (vote.seeTerm(state, ctx, term)) vote.remember(state, ctx)
         vote.follow(state, ctx, from)
-        if (ctx.config['checkQuorum'] === true) answer()
+        if (ctx.config.checkQuorum === true) answer()
       },
       AppendEntriesResult(state, { from, body: { term } }, ctx) {
         if (vote.seeTerm(state, ctx, term)) return vote.remember(state, ctx)
@@ -225,6 +235,7 @@ function server(rule: RaftElectionRules) {
       },
     },
     timers: { ...vote.timers, heartbeat: sendHeartbeat },
+    view: electionView,
   })
 }
 
@@ -254,11 +265,9 @@ export const raftElection = defineProtocol({
   properties: [electionSafety, leaderElected],
   situations: electionSituations,
   label: raftLabel,
-  view: electionView,
 })
 
-export function electionView(state: unknown): { readonly [field: string]: string | number | string[] } {
-  const { role, currentTerm, votedFor, votes, leader } = state as ElectionState
+export function electionView({ role, currentTerm, votedFor, votes, leader }: ElectionState): StateView {
   const others = role === 'follower' || role === 'leader' ? [] : votes
   return {
     role: role === 'follower' && leader !== null ? `follows ${leader}` : role,

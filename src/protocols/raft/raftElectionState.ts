@@ -1,10 +1,22 @@
 /** ElectionState: the state and the messages of a Raft election, which pre-vote and check-quorum share. */
 import type { Context } from '../../node/node.ts'
+import type { Millis } from '../shared/millis.ts'
 
 /** Term and index of the last entry of a log; both are 0 if the log is empty. */
 export interface LastEntry {
   readonly term: number
   readonly index: number
+}
+
+/** The settings that every Raft server has. Optional features extend this type. */
+export type ElectionConfig = {
+  electionMs: Millis
+  /** The width of the election timeout's random range. Defaults to `electionMs`. */
+  rangeMs?: Millis
+  heartbeatMs: Millis
+  terms: number
+  preVote?: boolean
+  checkQuorum?: boolean
 }
 
 export interface ElectionState {
@@ -48,15 +60,15 @@ export interface Received<Type> {
 }
 
 /** The functions of an election that pre-vote and check-quorum call. */
-export interface Election<State> {
+export interface Election<State, Config> {
   /** Moves to a later term, in which the node has not voted yet. Returns false if the term is not later. */
-  seeTerm(state: State, ctx: Context, term: number): boolean
-  remember(state: State, ctx: Context): void
+  seeTerm(state: State, ctx: Context<Config>, term: number): boolean
+  remember(state: State, ctx: Context<Config>): void
   /** Stops leading or being a candidate. */
-  becomeFollower(state: State, ctx: Context): void
+  becomeFollower(state: State, ctx: Context<Config>): void
   /** Begins a new term and asks all others for their votes. */
-  campaign(state: State, ctx: Context): void
-  waitForLeader(ctx: Context): void
-  isMajority(state: State, ctx: Context, who: readonly string[]): boolean
+  campaign(state: State, ctx: Context<Config>): void
+  waitForLeader(ctx: Context<Config>): void
+  isMajority(state: State, ctx: Context<Config>, who: readonly string[]): boolean
   last(state: State): LastEntry
 }

@@ -1,6 +1,7 @@
 /** Raft's election with measurements: does somebody lead, do they stay, and how long is there no leader (Ongaro's thesis, chapter 9)? */
 import { type Context, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
+import type { Millis } from '../shared/millis.ts'
 import {
   election,
   electionView,
@@ -10,7 +11,7 @@ import {
   raftLabel,
   raftParams,
 } from './raftElection.ts'
-import type { ElectionMessage, ElectionState } from './raftElectionState.ts'
+import type { ElectionConfig, ElectionMessage, ElectionState } from './raftElectionState.ts'
 import { deposedLearns, electionEnds, electionSafety, steadyLeader } from './raftProperties.ts'
 
 /** The time in which a server led, by its own clock. */
@@ -19,6 +20,8 @@ export interface Reign {
   readonly fromMs: number
   readonly toMs: number
 }
+
+type Config = ElectionConfig & { reignMs: Millis }
 
 interface State extends ElectionState {
   /** True if this leader has failed. It then sends and receives nothing until another one leads. */
@@ -33,11 +36,11 @@ type Message =
 
 /** A server without a log. With `reignMs` a leader fails within that time, as if it had lost power. */
 function server(rule: RaftElectionRules) {
-  const vote = election<State>(rule, {
+  const vote = election<State, Config>(rule, {
     last: () => ({ term: 0, index: 0 }),
     lead(state, ctx) {
       ctx.output({ type: 'elected', term: state.currentTerm })
-      const reignMs = Number(ctx.config['reignMs'])
+      const reignMs = Number(ctx.config.reignMs)
       if (reignMs > 0) {
         state.reigns.push({ term: state.currentTerm, fromMs: ctx.now(), toMs: 0 })
         ctx.arm('fall', [0, reignMs])
@@ -46,17 +49,17 @@ function server(rule: RaftElectionRules) {
     },
   })
 
-  function sendHeartbeat(state: State, ctx: Context): void {
+  function sendHeartbeat(state: State, ctx: Context<Config>): void {
     ctx.broadcast({ type: 'AppendEntries', term: state.currentTerm })
     heartbeat(ctx)
   }
 
-  type Handler<Received> = (state: State, received: Received, ctx: Context) => unknown
+  type Handler<Received> = (state: State, received: Received, ctx: Context<Config>) => unknown
 
   /** Announces that a leader has stopped leading because of a message. */
   const announceDeposed =
     <Received>(handle: Handler<Received>) =>
-    (state: State, received: Received, ctx: Context) => {
+    (state: State, received: Received, ctx: Context<Config>) => {
       const { role, currentTerm: term } = state
       const refused = handle(state, received, ctx)
       if (role === 'leader' && state.role !== 'leader') ctx.output({ type: 'deposed', term })
@@ -69,7 +72,7 @@ function server(rule: RaftElectionRules) {
       state.fallen ? ctx.refuse() : handle(state, received, ctx),
     )
 
-  return defineNode<State, Message>({
+  return defineNode<State, Message, Config>({
     start: (ctx) => ({ ...vote.start(ctx), fallen: false, reigns: [] }),
     on: {
       RequestVote: unlessFallen(vote.on.RequestVote),
@@ -83,7 +86,7 @@ function server(rule: RaftElectionRules) {
         if (rule.isStale(term, state.currentTerm)) return rule.answersPast() ? answer() : ctx.refuse()
         if (vote.seeTerm(state, ctx, term)) vote.remember(state, ctx)
         vote.follow(state, ctx, from)
-        if (ctx.config['checkQuorum'] === true) answer()
+        if (ctx.config.checkQuorum === true) answer()
       }),
       AppendEntriesResult: unlessFallen((state, { from, body: { term } }, ctx) => {
         if (vote.seeTerm(state, ctx, term)) return vote.remember(state, ctx)
@@ -105,9 +108,10 @@ function server(rule: RaftElectionRules) {
         state.reigns[last] = { ...state.reigns[last]!, toMs: ctx.now() }
         state.fallen = true
         ctx.disarm('heartbeat')
-        if (ctx.config['checkQuorum'] === true) ctx.disarm('quorum')
+        if (ctx.config.checkQuorum === true) ctx.disarm('quorum')
       },
     },
+    view: electionView,
   })
 }
 
@@ -127,5 +131,4 @@ export const raftElectionWatched = defineProtocol({
   assign: (names, params) => assignAlike('server', names, params),
   properties: [electionSafety, electionEnds, steadyLeader, deposedLearns],
   label: (body) => (body.type === 'stands' || body.type === 'deposed' ? '' : raftLabel(body)),
-  view: electionView,
 })

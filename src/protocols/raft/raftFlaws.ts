@@ -1,12 +1,13 @@
 /** Flawed rules for Raft: for the election, for the log, and for the map on the log. */
 import type { RuleOverride } from '../../world/model.ts'
-import { overrideOf } from '../shared/overrideOf.ts'
-import type { LastEntry } from './raftElectionState.ts'
-import type { Conflict, Entry } from './raftEntries.ts'
+import { type DefineOverride, overrideOf } from '../shared/overrideOf.ts'
+import { type RaftElectionRules, raftElection } from './raftElection.ts'
+import { raftElectionWatched } from './raftElectionWatched.ts'
+import { type RaftKeyValueRules, raftKeyValue } from './raftKeyValue.ts'
+import { raftLog } from './raftLog.ts'
+import type { RaftLogRules } from './raftReplication.ts'
 
-const of = overrideOf('raft-log')
-
-const election: readonly RuleOverride[] = [
+const electionFlaws = (of: DefineOverride<RaftElectionRules>): readonly RuleOverride[] => [
   of('forceVote', 'never', 'a server sends its term and its vote before they are on disk', () => {}),
   of('isFree', 'always', 'a server votes for every candidate of a term', () => true),
   of('isFree', 'never', 'a server votes only for itself (safe, but nobody is ever elected)', () => false),
@@ -14,7 +15,7 @@ const election: readonly RuleOverride[] = [
     'isMajority',
     'half',
     'half of the servers can elect a leader',
-    (votes: number, servers: number) => 2 * votes >= servers,
+    (votes, servers) => 2 * votes >= servers,
   ),
   of('mayCount', 'any-term', 'a candidate also counts votes of earlier terms', () => true),
   of('isStale', 'never', 'a server follows the leader of an earlier term', () => false),
@@ -28,7 +29,7 @@ const election: readonly RuleOverride[] = [
     'timeoutMs',
     'equal',
     'all servers have the same election timeout (safe, but the votes are split for ever)',
-    (electionMs: number) => [electionMs, electionMs],
+    (electionMs) => [electionMs, electionMs],
   ),
   of(
     'heedsLeader',
@@ -40,7 +41,7 @@ const election: readonly RuleOverride[] = [
     'askingTerm',
     'next',
     'with preVote, a server begins the next term when it asks for pre-votes (safe, but a server that comes back disturbs the leader)',
-    (currentTerm: number) => currentTerm + 1,
+    (currentTerm) => currentTerm + 1,
   ),
   of(
     'mayStay',
@@ -56,13 +57,13 @@ const election: readonly RuleOverride[] = [
   ),
 ]
 
-const log: readonly RuleOverride[] = [
+const logFlaws = (of: DefineOverride<RaftLogRules>): readonly RuleOverride[] => [
   of('mayVote', 'any-log', 'a server votes for a candidate without comparing the logs', () => true),
   of(
     'mayVote',
     'longer-log',
     'a server votes for the longer log, whatever its last term is',
-    (candidate: LastEntry, own: LastEntry) => candidate.index >= own.index,
+    (candidate, own) => candidate.index >= own.index,
   ),
   of('forceLog', 'never', 'an entry counts for a majority before it is on disk', () => {}),
   of('conflict', 'never', 'a follower appends entries without checking the entry before them', () => null),
@@ -70,35 +71,31 @@ const log: readonly RuleOverride[] = [
     'conflict',
     'length-only',
     'a follower checks only the length of its log, and not the term of the entry before',
-    (own: readonly Entry[], prev: number) =>
-      prev > own.length ? { conflictTerm: 0, conflictIndex: own.length + 1 } : null,
+    (own, prev) => (prev > own.length ? { conflictTerm: 0, conflictIndex: own.length + 1 } : null),
   ),
   of(
     'merge',
     'replace',
     'a follower replaces everything after prevLogIndex, even without a conflict',
-    (own: readonly Entry[], prev: number, entries: readonly Entry[]) => [...own.slice(0, prev), ...entries],
+    (own, prev, entries) => [...own.slice(0, prev), ...entries],
   ),
   of(
     'merge',
     'keep-own',
     'a follower keeps all its entries, and adds only those beyond its log',
-    (own: readonly Entry[], prev: number, entries: readonly Entry[]) => [
-      ...own,
-      ...entries.slice(Math.max(0, own.length - prev)),
-    ],
+    (own, prev, entries) => [...own, ...entries.slice(Math.max(0, own.length - prev))],
   ),
   of(
     'followerCommit',
     'log-end',
     'a follower commits up to the end of its log (safe here, because every message has all entries of the leader)',
-    (leaderCommit: number, _lastNew: number, lastIndex: number) => Math.min(leaderCommit, lastIndex),
+    (leaderCommit, _lastNew, lastIndex) => Math.min(leaderCommit, lastIndex),
   ),
   of(
     'matched',
     'all',
     'a leader assumes that a follower that says yes has the whole log',
-    (_answered: number, lastIndex: number) => lastIndex,
+    (_answered, lastIndex) => lastIndex,
   ),
   of(
     'matched',
@@ -110,7 +107,7 @@ const log: readonly RuleOverride[] = [
     'onMajority',
     'highest',
     'a leader commits up to the highest matchIndex, although only one server may have that entry',
-    (indexes: readonly number[]) => Math.max(...indexes),
+    (indexes) => Math.max(...indexes),
   ),
   of(
     'mayCommit',
@@ -118,21 +115,18 @@ const log: readonly RuleOverride[] = [
     'a leader commits every entry that a majority has, of earlier terms too (Figure 8)',
     () => true,
   ),
-  of(
-    'backtrack',
-    'one',
-    'nextIndex goes back by one after each rejection (safe, but slow)',
-    (nextIndex: number, _conflict: Conflict) => Math.max(1, nextIndex - 1),
+  of('backtrack', 'one', 'nextIndex goes back by one after each rejection (safe, but slow)', (nextIndex) =>
+    Math.max(1, nextIndex - 1),
   ),
   of(
     'backtrack',
     'never',
     'nextIndex stays where it is after a rejection (safe, but a follower that lacks an entry never gets it)',
-    (nextIndex: number) => nextIndex,
+    (nextIndex) => nextIndex,
   ),
 ]
 
-const map: readonly RuleOverride[] = [
+const clientFlaws = (of: DefineOverride<RaftKeyValueRules>): readonly RuleOverride[] => [
   of(
     'refusalCode',
     'definite',
@@ -145,7 +139,7 @@ const map: readonly RuleOverride[] = [
     'isRepeated',
     'last-only',
     'a server recognises only the last request of a client, and not an earlier one that arrives late',
-    (n: number, last: number) => n === last,
+    (n, last) => n === last,
   ),
 ]
 
@@ -161,31 +155,33 @@ function behindFirst({ rule, says }: RuleOverride): string {
     : says
 }
 
-export const flawedRaft: readonly RuleOverride[] = [
-  ...election.flatMap((reading) =>
-    ['raft-election', 'raft-election-watched'].map((protocol) => ({
-      ...reading,
-      protocol,
-      says: alone(reading),
-    })),
-  ),
-  ...election,
-  ...log,
-  of(
-    'firstEntry',
-    'no-op',
-    'a new leader first appends an entry of its own (safe, section 8)',
-    () => 'no-op',
-  ),
-  ...[...election, ...log, ...map].map((reading) => ({
-    ...reading,
-    protocol: 'raft-kv',
-    says: behindFirst(reading),
+/** Returns the variants of a key-value protocol, which has all the rules above. */
+export const keyValueFlaws = (of: DefineOverride<RaftKeyValueRules>): readonly RuleOverride[] => [
+  ...[...electionFlaws(of), ...logFlaws(of), ...clientFlaws(of)].map((flaw) => ({
+    ...flaw,
+    says: behindFirst(flaw),
   })),
-  overrideOf('raft-kv')(
+  of(
     'firstEntry',
     'none',
     'a new leader waits for a request (safe, but earlier entries wait too)',
     () => null,
   ),
+]
+
+const ofLog = overrideOf(raftLog)
+
+export const flawedRaft: readonly RuleOverride[] = [
+  ...[raftElection, raftElectionWatched]
+    .flatMap((protocol) => electionFlaws(overrideOf(protocol)))
+    .map((flaw) => ({ ...flaw, says: alone(flaw) })),
+  ...electionFlaws(ofLog),
+  ...logFlaws(ofLog),
+  ofLog(
+    'firstEntry',
+    'no-op',
+    'a new leader first appends an entry of its own (safe, section 8)',
+    () => 'no-op',
+  ),
+  ...keyValueFlaws(overrideOf(raftKeyValue)),
 ]

@@ -1,8 +1,8 @@
 /** The replicated map for clients that ask any server. A follower forwards requests to the leader (Ongaro's thesis, section 6.2). */
 import type { AnyNode, Body, Context, OperationId } from '../../node/node.ts'
-import { defineProtocol } from '../../world/protocol.ts'
+import { defineProtocol, rulesOf } from '../../world/protocol.ts'
 import type { ElectionState } from './raftElectionState.ts'
-import { raftKeyValue } from './raftKeyValue.ts'
+import { keyValueServer, raftKeyValue } from './raftKeyValue.ts'
 
 interface Received<B = Body> {
   readonly from: string
@@ -40,13 +40,8 @@ export const raftForwarding = defineProtocol({
   ...raftKeyValue,
   name: 'raft-key-value',
   says: 'raft-kv for clients that ask any server: a follower forwards requests to the leader',
-  roles: (rules) =>
-    Object.fromEntries(
-      Object.entries(raftKeyValue.roles(rules)).map(([role, server]) => [
-        role,
-        forwarding(server, Object.keys(raftKeyValue.requests ?? {})),
-      ]),
-    ),
+  rules: rulesOf(raftKeyValue),
+  roles: (rule) => ({ server: forwarding(keyValueServer(rule), Object.keys(raftKeyValue.requests ?? {})) }),
   label: forwardLabel,
 })
 

@@ -1,7 +1,7 @@
 /** Flawed rules for the map with forwarding, which are those of the map itself. */
 import type { RuleOverride } from '../../world/model.ts'
-import { flawedRaft } from './raftFlaws.ts'
+import { overrideOf } from '../shared/overrideOf.ts'
+import { keyValueFlaws } from './raftFlaws.ts'
+import { raftForwarding } from './raftForwarding.ts'
 
-export const flawedForwarding: readonly RuleOverride[] = flawedRaft
-  .filter(({ protocol }) => protocol === 'raft-kv')
-  .map((reading) => ({ ...reading, protocol: 'raft-key-value' }))
+export const flawedForwarding: readonly RuleOverride[] = keyValueFlaws(overrideOf(raftForwarding))

@@ -1,14 +1,14 @@
 /** Many Raft groups on the same servers. Each has a log of its own, and a change that spans two groups is an entry in each. */
-import type { Json } from '../../base/canonical.ts'
 import { type Body, type Context, defineNode, type Message, type NodeDisk } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { answered } from '../shared/clients.ts'
 import { raftElectionRules, raftLabel, raftParams } from './raftElection.ts'
+import type { ElectionConfig } from './raftElectionState.ts'
 import { type LogState, type Machine, raftLogRules, replication } from './raftReplication.ts'
 
 /** What an entry adds to accounts. `next` belongs to another group, and is sent there when the first part is done. */
-interface Booking {
+type Booking = {
   readonly adds: readonly (readonly [account: string, amount: number])[]
   readonly next: Booking | null
 }
@@ -16,6 +16,8 @@ interface Booking {
 interface GroupState extends LogState {
   balances: Map<string, number>
 }
+
+type Config = ElectionConfig & { groups: number; coalesced: boolean }
 
 interface State {
   groups: GroupState[]
@@ -37,18 +39,17 @@ interface Bundle {
 const FIRST_BALANCES = { a: 100, b: 0 }
 
 /** The letter of an account says in which group it is. */
-function groupOf(account: string, ctx: Context): number {
-  return account.charCodeAt(0) % Number(ctx.config['groups'])
+function groupOf(account: string, ctx: Context<Config>): number {
+  return account.charCodeAt(0) % ctx.config.groups
 }
 
 const accounts: Machine<GroupState> = {
   apply(state, ctx, _index, { command }) {
     if (command === 'no-op') return { type: 'transfer_ok' }
-    const { adds, next } = command as unknown as Booking
+    const { adds, next } = command as Booking
     for (const [account, amount] of adds)
       state.balances.set(account, (state.balances.get(account) ?? 0) + amount)
-    if (next !== null && state.role === 'leader')
-      ctx.send(ctx.self, { type: 'book', next: next as unknown as Json })
+    if (next !== null && state.role === 'leader') ctx.send(ctx.self, { type: 'book', next })
     return { type: 'transfer_ok' }
   },
 }
@@ -58,20 +59,24 @@ const log = replication<GroupState>(
   accounts,
 )
 
-type Handler = (state: GroupState, message: Message, ctx: Context) => unknown
+type Handler = (state: GroupState, message: Message, ctx: Context<Config>) => unknown
 
 /** Runs something of one or more groups, and then sends one message to each server that was told anything. */
-function bundled(ctx: Context, run: (contextOf: (group: number) => Context) => void): void {
+function bundled(ctx: Context<Config>, run: (contextOf: (group: number) => Context<Config>) => void): void {
   const messages = new Map<string, Bundle['messages']>()
   run((group) =>
     groupContext(ctx, group, (to, body) => messages.set(to, [...(messages.get(to) ?? []), { group, body }])),
   )
-  for (const [to, list] of messages) ctx.send(to, { type: 'Bundle', messages: list as unknown as Json })
+  for (const [to, list] of messages) ctx.send(to, { type: 'Bundle', messages: list })
 }
 
 /** What a group sees of its server: a disk and timers of its own. With `coalesced` all heartbeats of a server share one timer. */
-function groupContext(ctx: Context, group: number, send: (to: string, body: Body) => void): Context {
-  const arg = (timer: string) => (timer === 'heartbeat' && ctx.config['coalesced'] === true ? null : group)
+function groupContext(
+  ctx: Context<Config>,
+  group: number,
+  send: (to: string, body: Body) => void,
+): Context<Config> {
+  const arg = (timer: string) => (timer === 'heartbeat' && ctx.config.coalesced === true ? null : group)
   return {
     self: ctx.self,
     peers: ctx.peers,
@@ -114,11 +119,11 @@ function groupDisk(disk: NodeDisk, group: number): NodeDisk {
   }
 }
 
-const server = defineNode<State, Bundle | Transfer | { readonly type: 'total' }>({
+const server = defineNode<State, Bundle | Transfer | { readonly type: 'total' }, Config>({
   start(ctx) {
     const groups: GroupState[] = []
     bundled(ctx, (contextOf) => {
-      for (let group = 0; group < Number(ctx.config['groups']); group++) {
+      for (let group = 0; group < ctx.config.groups; group++) {
         const balances = Object.entries(FIRST_BALANCES).filter(([account]) => groupOf(account, ctx) === group)
         groups.push({ ...log.start(contextOf(group)), balances: new Map(balances) })
       }
@@ -130,12 +135,12 @@ const server = defineNode<State, Bundle | Transfer | { readonly type: 'total' }>
       bundled(ctx, (contextOf) => {
         for (const { group, body } of messages) {
           if (body.type === 'book') {
-            const next = body['next'] as unknown as Booking
+            const next = body['next'] as Booking
             const to = groupOf(next.adds[0]![0], ctx)
             const client = { from: ctx.self, op: null }
-            log.submit(state.groups[to]!, contextOf(to), [{ client, command: next as unknown as Json }])
+            log.submit(state.groups[to]!, contextOf(to), [{ client, command: next }])
           } else {
-            const handler = (log.on as unknown as { readonly [type: string]: Handler })[body.type]
+            const handler = (log.on as { readonly [type: string]: unknown })[body.type] as Handler | undefined
             handler?.(state.groups[group]!, { from, op: null, body }, contextOf(group))
           }
         }
@@ -151,7 +156,7 @@ const server = defineNode<State, Bundle | Transfer | { readonly type: 'total' }>
       }
       bundled(ctx, (contextOf) =>
         log.submit(state.groups[first]!, contextOf(first), [
-          { client: { from: client, op }, command: booking as unknown as Json },
+          { client: { from: client, op }, command: booking },
         ]),
       )
     },
@@ -172,6 +177,13 @@ const server = defineNode<State, Bundle | Transfer | { readonly type: 'total' }>
             log.timers.heartbeat(own, contextOf(group))
       }),
   },
+  view: ({ groups }) =>
+    Object.fromEntries(
+      groups.map(({ role, balances }, group) => [
+        `group ${group}`,
+        `${role}: ${[...balances].map(([account, balance]) => `${account} ${balance}`).join(', ') || 'empty'}`,
+      ]),
+    ),
 })
 
 /** Whoever adds up all accounts finds the money that was there at first. */
@@ -220,18 +232,9 @@ export const raftGroups = defineProtocol({
     if (type === 'append' || type === 'commit' || type === 'apply')
       return `group ${String(body['group'])}: ${type} ${String(body['index'])}`
     if (type !== 'Bundle') return raftLabel(body)
-    const messages = body['messages'] as unknown as Bundle['messages']
+    const messages = body['messages'] as Bundle['messages']
     return messages.length === 1
       ? `${raftLabel(messages[0]!.body)} of ${messages[0]!.group}`
       : `${messages.length} messages`
-  },
-  view(state) {
-    const { groups } = state as unknown as State
-    return Object.fromEntries(
-      groups.map(({ role, balances }, group) => [
-        `group ${group}`,
-        `${role}: ${[...balances].map(([account, balance]) => `${account} ${balance}`).join(', ') || 'empty'}`,
-      ]),
-    )
   },
 })

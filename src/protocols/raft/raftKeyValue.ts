@@ -1,13 +1,12 @@
 /** A replicated map on the log of Raft. Every request is an entry, and a request that arrives twice takes effect once (Ongaro's thesis, sections 6.3 and 6.4). */
 import type { Json } from '../../base/canonical.ts'
 import type { RandomStream } from '../../base/random.ts'
-import { type Body, type Context, defineNode, type OperationId } from '../../node/node.ts'
-import type { ProtocolDefinition } from '../../world/model.ts'
+import { type Body, type Context, defineNode, type OperationId, type StateView } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { linearizableMap } from '../shared/clients.ts'
 import { loadOf } from '../shared/load.ts'
 import { raftParams } from './raftElection.ts'
-import type { ElectionMessage } from './raftElectionState.ts'
+import type { ElectionConfig, ElectionMessage } from './raftElectionState.ts'
 import { logLabel, logView } from './raftLog.ts'
 import { raftProgress } from './raftProgress.ts'
 import { raftSafety } from './raftProperties.ts'
@@ -46,12 +45,12 @@ export type Request =
   | { readonly type: 'cas'; readonly key: string; readonly from: Json; readonly to: Json }
 
 /** The command of an entry: a request, and the operation of the client. */
-interface Command {
+type Command = {
   readonly op: OperationId | null
   readonly request: Request
 }
 
-interface Session {
+type Session = {
   readonly n: number
   readonly answer: Body
 }
@@ -68,11 +67,11 @@ export const emptyMap = (): Pick<KeyValueState, 'map' | 'sessions'> => ({
   sessions: new Map(),
 })
 
-type Saved = readonly (readonly [string, Json])[]
+type Entries<Value> = readonly (readonly [string, Value])[]
 
 export interface ImageRules {
   /** What a snapshot holds of the sessions. Without them a request that arrives again takes effect again. */
-  savedSessions(sessions: Saved): Saved
+  savedSessions(sessions: Entries<Session>): Entries<Session>
 }
 
 export const imageRules: ImageRules = { savedSessions: (sessions) => sessions }
@@ -82,11 +81,11 @@ export function imageOfMap(rule: ImageRules): Image<KeyValueState> {
   return {
     take: ({ map, sessions }) => ({
       map: [...map],
-      sessions: rule.savedSessions([...sessions] as unknown as Saved),
+      sessions: rule.savedSessions([...sessions]),
     }),
     restore(image) {
-      const { map, sessions } = image as unknown as { readonly map: Saved; readonly sessions: Saved }
-      return { map: new Map(map), sessions: new Map(sessions) as unknown as KeyValueState['sessions'] }
+      const { map, sessions } = image as { readonly map: Entries<Json>; readonly sessions: Entries<Session> }
+      return { map: new Map(map), sessions: new Map(sessions) }
     },
   }
 }
@@ -99,7 +98,7 @@ export function keyValueMachine<State extends KeyValueState>(
     apply(state, _ctx, _index, { command }) {
       // The first entry of a leader has no request.
       if (typeof command === 'string') return { type: 'error', code: 13, text: command }
-      const { op, request } = command as unknown as Command
+      const { op, request } = command as Command
       const session = op === null ? undefined : state.sessions.get(op.client)
       if (op !== null && session !== undefined && rule.isRepeated(op.n, session.n)) return session.answer
       const answer = carryOut(state.map, request)
@@ -111,7 +110,7 @@ export function keyValueMachine<State extends KeyValueState>(
 
 /** The log entry for a request, and the client that waits for it. */
 export function clientCommand({ from, op, body }: RequestMessage): ClientCommand {
-  return { client: { from, op }, command: { op, request: body } as unknown as Json }
+  return { client: { from, op }, command: { op, request: body } }
 }
 
 /** The request of a client, as a handler receives it. */
@@ -121,12 +120,12 @@ export interface RequestMessage {
   readonly body: Request
 }
 
-function server(rule: RaftKeyValueRules) {
+export function keyValueServer(rule: RaftKeyValueRules) {
   const log = replication<KeyValueState>(rule, keyValueMachine(rule))
-  const submit = (state: KeyValueState, message: RequestMessage, ctx: Context) =>
+  const submit = (state: KeyValueState, message: RequestMessage, ctx: Context<ElectionConfig>) =>
     log.submit(state, ctx, [clientCommand(message)])
 
-  return defineNode<KeyValueState, ElectionMessage | ReplicationMessage | Request>({
+  return defineNode<KeyValueState, ElectionMessage | ReplicationMessage | Request, ElectionConfig>({
     start: (ctx) => ({ ...log.start(ctx), ...emptyMap() }),
     on: {
       ...log.on,
@@ -136,6 +135,7 @@ function server(rule: RaftKeyValueRules) {
       cas: submit,
     },
     timers: log.timers,
+    view: (state) => keyValueView(state, commandText),
   })
 }
 
@@ -166,7 +166,7 @@ export const raftKeyValue = defineProtocol({
   says: 'a map on a replicated log: reads and writes are entries, and each takes effect once',
   cluster: ['n1', 'n2', 'n3'],
   rules,
-  roles: (rule) => ({ server: server(rule) }),
+  roles: (rule) => ({ server: keyValueServer(rule) }),
   params: raftParams,
   assign: (names, params) => assignAlike('server', names, params),
   requests: {
@@ -181,25 +181,20 @@ export const raftKeyValue = defineProtocol({
   properties: [...raftSafety, raftProgress, linearizableMap],
   situations: logSituations,
   load: loadOf(16, drawRequest),
-  ...pictureOf(commandText),
+  label: (body) => keyValueLabel(body, commandText),
 })
 
-/** What a picture shows of messages and states. `textOf` is the text of a command. */
-export function pictureOf(
-  textOf: (command: Json) => string,
-): Required<Pick<ProtocolDefinition, 'label' | 'view'>> {
-  return {
-    label(body) {
-      if (requestTypes.includes(body.type)) return requestText(body as unknown as Request)
-      if (body.type === 'read_ok') return JSON.stringify(body['value'])
-      return logLabel(body, textOf)
-    },
-    view(state) {
-      const { map } = state as unknown as KeyValueState
-      const values = [...map].map(([key, value]) => `${key}=${JSON.stringify(value)}`)
-      return { ...logView(state, textOf), map: values.join(' ') || 'empty' }
-    },
-  }
+/** Labels a message or an output in a diagram. `textOf` formats a command. */
+export function keyValueLabel(body: Body, textOf: (command: Json) => string): string {
+  if (requestTypes.includes(body.type)) return requestText(body as Request)
+  if (body.type === 'read_ok') return JSON.stringify(body['value'])
+  return logLabel(body, textOf)
+}
+
+/** Returns the fields that diagrams show for a server. `textOf` formats a command. */
+export function keyValueView(state: KeyValueState, textOf: (command: Json) => string): StateView {
+  const values = [...state.map].map(([key, value]) => `${key}=${JSON.stringify(value)}`)
+  return { ...logView(state, textOf), map: values.join(' ') || 'empty' }
 }
 
 /** Chooses a random request for one of two keys. Every write has a new value, and a `cas` may find the value that it expects. */
@@ -215,7 +210,7 @@ function drawRequest(dice: RandomStream, i: number): Request {
 const requestTypes = ['read', 'write', 'cas']
 
 export function commandText(command: Json): string {
-  return typeof command === 'string' ? command : requestText((command as unknown as Command).request)
+  return typeof command === 'string' ? command : requestText((command as Command).request)
 }
 
 function requestText(request: Request): string {

@@ -4,7 +4,7 @@ import { type Body, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { loadOf } from '../shared/load.ts'
 import { electionView, raftLabel, raftParams } from './raftElection.ts'
-import type { ElectionMessage } from './raftElectionState.ts'
+import type { ElectionConfig, ElectionMessage } from './raftElectionState.ts'
 import { type Entry, logLine } from './raftEntries.ts'
 import { raftProgress } from './raftProgress.ts'
 import { raftSafety } from './raftProperties.ts'
@@ -21,7 +21,7 @@ type Message = ElectionMessage | ReplicationMessage | { readonly type: 'submit';
 
 function server(rule: RaftLogRules) {
   const log = replication<LogState>(rule, { apply: (_state, _ctx, index) => ({ type: 'submit_ok', index }) })
-  return defineNode<LogState, Message>({
+  return defineNode<LogState, Message, ElectionConfig>({
     start: log.start,
     on: {
       ...log.on,
@@ -29,6 +29,7 @@ function server(rule: RaftLogRules) {
         log.submit(state, ctx, [{ client: { from, op }, command }]),
     },
     timers: log.timers,
+    view: (state) => logView(state, commandText),
   })
 }
 
@@ -49,7 +50,6 @@ export const raftLog = defineProtocol({
   situations: logSituations,
   load: loadOf(12, (_dice, i) => ({ type: 'submit', command: `x${i}` })),
   label: (body) => logLabel(body, commandText),
-  view: (state) => logView(state, commandText),
 })
 
 function commandText(command: Json): string {
@@ -79,8 +79,8 @@ export function logLabel(body: Body, textOf: (command: Json) => string): string 
 }
 
 /** The state of a server in a picture, with its log in one line. */
-export function logView(state: unknown, textOf: (command: Json) => string) {
-  const { log, lastIncluded, commitIndex, matchIndex, role } = state as LogState
+export function logView(state: LogState, textOf: (command: Json) => string) {
+  const { log, lastIncluded, commitIndex, matchIndex, role } = state
   return {
     ...electionView(state),
     ...(lastIncluded.index > 0 && { snapshot: `up to ${lastIncluded.index}` }),

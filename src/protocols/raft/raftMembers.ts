@@ -1,15 +1,16 @@
 /** Raft whose servers can be added and removed while it works (Ongaro's thesis, chapter 4 and section 3.10). */
 import type { Json } from '../../base/canonical.ts'
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
-import { assignAlike, defineProtocol } from '../../world/protocol.ts'
-import type { ElectionMessage } from './raftElectionState.ts'
+import { assignAlike, defineProtocol, rulesOf } from '../../world/protocol.ts'
+import type { ElectionConfig, ElectionMessage } from './raftElectionState.ts'
 import {
   clientCommand,
   commandText,
   emptyMap,
   type KeyValueState,
+  keyValueLabel,
   keyValueMachine,
-  pictureOf,
+  keyValueView,
   type RaftKeyValueRules,
   type Request,
   type RequestMessage,
@@ -20,13 +21,14 @@ import {
   type Client,
   type LogState,
   type Machine,
+  type Replication,
   type ReplicationMessage,
   replication,
   termOf,
 } from './raftReplication.ts'
 
 /** The members of the cluster. While a joint change is under way, `before` has the old ones. */
-interface Configuration {
+type Configuration = {
   readonly members: readonly string[]
   readonly before?: readonly string[] | undefined
 }
@@ -55,7 +57,7 @@ export interface RaftMembersRules extends RaftKeyValueRules {
 }
 
 const rules: RaftMembersRules = {
-  ...(raftKeyValue.rules as unknown as RaftKeyValueRules),
+  ...rulesOf(raftKeyValue),
   needsBoth: (changed) => changed > 1,
   groups: (members, before) => [before, members],
   isInForce: () => true,
@@ -64,16 +66,14 @@ const rules: RaftMembersRules = {
 }
 
 const configurationIn = (command: Json): Configuration | null =>
-  typeof command === 'object' && command !== null && 'members' in command
-    ? (command as unknown as Configuration)
-    : null
+  typeof command === 'object' && command !== null && 'members' in command ? (command as Configuration) : null
 
 const missingIn = (some: readonly string[], others: readonly string[]) =>
   some.filter((name) => !others.includes(name))
 const isSame = (some: readonly string[], others: readonly string[]) =>
   some.length === others.length && missingIn(some, others).length === 0
 
-type LoggedConfiguration = Configuration & { readonly index: number }
+export type LoggedConfiguration = Configuration & { readonly index: number }
 
 /** What a server knows when it decides about its members. Index 1 is the first entry of its log. */
 interface MembershipView {
@@ -135,6 +135,8 @@ interface Change {
   readonly term: number
 }
 
+export type MembersConfig = ElectionConfig & { members: readonly string[] }
+
 export interface MembersState extends LogState {
   /** The changes that are not done yet, in the order in which they were asked for. */
   changes: readonly Change[]
@@ -143,9 +145,9 @@ export interface MembersState extends LogState {
 }
 
 /** The members of the first start. */
-export const firstConfiguration = (ctx: Context): LoggedConfiguration => ({
+export const firstConfiguration = (ctx: Context<MembersConfig>): LoggedConfiguration => ({
   index: 0,
-  members: ctx.config['members'] as readonly string[],
+  members: ctx.config.members,
 })
 
 interface Received<B> {
@@ -159,14 +161,12 @@ export type MembersMessage =
   | { readonly type: 'transfer'; readonly to: string }
   | { readonly type: 'TimeoutNow'; readonly term: number }
 
-type Replication<State extends LogState> = ReturnType<typeof replication<State>>
-
 /** What a server with a log needs so that its members can change. `log` is that log, which is made with `machine`. */
-export function changingMembers<State extends MembersState>(
+export function changingMembers<State extends MembersState, Config extends MembersConfig>(
   membership: Membership,
-  log: () => Replication<State>,
+  log: () => Replication<State, Config>,
 ) {
-  const viewOf = (state: State, ctx: Context): MembershipView => {
+  const viewOf = (state: State, ctx: Context<Config>): MembershipView => {
     const { applied = firstConfiguration(ctx), commitIndex } = state
     const logged = state.log.flatMap(({ command }, i) => {
       const found = configurationIn(command)
@@ -177,7 +177,7 @@ export function changingMembers<State extends MembersState>(
   }
 
   /** Tells a client that its change is done, and logs what comes next. */
-  function proceed(state: State, ctx: Context): void {
+  function proceed(state: State, ctx: Context<Config>): void {
     const view = viewOf(state, ctx)
     const { index, members, before } = latestOf(view)
     const isStable = index <= state.commitIndex && before === undefined
@@ -198,12 +198,12 @@ export function changingMembers<State extends MembersState>(
     const leader = { ...view, term: state.currentTerm, committedTerm, matchIndex: state.matchIndex }
     const wanted = state.changes.find((change) => !isLogged(change))?.members ?? null
     const next = membership.next(leader, wanted, ctx)
-    if (next !== null) log().submit(state, ctx, [{ client: null, command: next as unknown as Json }])
+    if (next !== null) log().submit(state, ctx, [{ client: null, command: next as Json }])
   }
 
   return {
     /** The same machine, which now also applies changes of the members. */
-    machine: (machine: Machine<State>): Machine<State> => ({
+    machine: (machine: Machine<State, Config>): Machine<State, Config> => ({
       ...machine,
       apply(state, ctx, index, entry) {
         const found = configurationIn(entry.command)
@@ -215,9 +215,13 @@ export function changingMembers<State extends MembersState>(
       learners: (_state, ctx) => ctx.peers,
       answered: (state, ctx) => proceed(state, ctx),
     }),
-    mayLead: (state: State, ctx: Context) => membership.mayLead(viewOf(state, ctx), ctx),
+    mayLead: (state: State, ctx: Context<Config>) => membership.mayLead(viewOf(state, ctx), ctx),
     on: {
-      change(state: State, { from, op, body }: Received<MembersMessage & { type: 'change' }>, ctx: Context) {
+      change(
+        state: State,
+        { from, op, body }: Received<MembersMessage & { type: 'change' }>,
+        ctx: Context<Config>,
+      ) {
         const members = [...new Set(body.members)].sort()
         const unknown = missingIn(members, [ctx.self, ...ctx.peers])
         const error = (text: string) => ctx.reply({ from, op }, { type: 'error', code: 12, text })
@@ -235,14 +239,18 @@ export function changingMembers<State extends MembersState>(
       transfer(
         state: State,
         { from, op, body: { to } }: Received<MembersMessage & { type: 'transfer' }>,
-        ctx: Context,
+        ctx: Context<Config>,
       ) {
         const client = { from, op }
         if (state.role !== 'leader') return log().submit(state, ctx, [{ client, command: null }])
         ctx.send(to, { type: 'TimeoutNow', term: state.currentTerm })
         ctx.reply(client, { type: 'transfer_ok' })
       },
-      TimeoutNow(state: State, { body }: Received<MembersMessage & { type: 'TimeoutNow' }>, ctx: Context) {
+      TimeoutNow(
+        state: State,
+        { body }: Received<MembersMessage & { type: 'TimeoutNow' }>,
+        ctx: Context<Config>,
+      ) {
         if (body.term !== state.currentTerm || state.role === 'leader') return ctx.refuse()
         log().campaign(state, ctx)
       },
@@ -254,11 +262,11 @@ type State = KeyValueState & MembersState
 
 /** A server with a map, whose members change as `membership` says. */
 export function membersServer(rule: RaftKeyValueRules, membership: Membership) {
-  const members = changingMembers<State>(membership, () => log)
-  const log: Replication<State> = replication(rule, members.machine(keyValueMachine(rule)))
-  const submit = (state: State, message: RequestMessage, ctx: Context) =>
+  const members = changingMembers<State, MembersConfig>(membership, () => log)
+  const log: Replication<State, MembersConfig> = replication(rule, members.machine(keyValueMachine(rule)))
+  const submit = (state: State, message: RequestMessage, ctx: Context<MembersConfig>) =>
     log.submit(state, ctx, [clientCommand(message)])
-  return defineNode<State, ElectionMessage | ReplicationMessage | Request | MembersMessage>({
+  return defineNode<State, ElectionMessage | ReplicationMessage | Request | MembersMessage, MembersConfig>({
     start: (ctx) => ({ ...log.start(ctx), ...emptyMap(), changes: [] }),
     on: { ...log.on, ...members.on, read: submit, write: submit, cas: submit },
     timers: {
@@ -268,6 +276,7 @@ export function membersServer(rule: RaftKeyValueRules, membership: Membership) {
         if (members.mayLead(state, ctx)) return log.timers.election(state, ctx)
       },
     },
+    view: (state) => keyValueView(state, entryText),
   })
 }
 
@@ -311,11 +320,14 @@ export const raftMembers = defineProtocol({
     })
     return [...raftKeyValue.load!(dice, cluster, forMs), ...changes.flat()]
   },
-  ...pictureOf((command) => {
-    const found = configurationIn(command)
-    return found === null ? commandText(command) : textOf(found)
-  }),
+  label: (body) => keyValueLabel(body, entryText),
 })
+
+/** Formats a command, which is either a client request or a configuration. */
+export function entryText(command: Json): string {
+  const found = configurationIn(command)
+  return found === null ? commandText(command) : textOf(found)
+}
 
 /** `{n1 n2 n3}`; during a joint change `{n1 n2 n3}+{n3 n4 n5}`. */
 function textOf({ members, before }: Configuration): string {

@@ -1,13 +1,16 @@
 /** Flawed rules for changes of Raft's members. */
-import { overrideOf } from '../shared/overrideOf.ts'
+import { type DefineOverride, overrideOf } from '../shared/overrideOf.ts'
+import { type RaftMembersRules, raftMembers } from './raftMembers.ts'
 
-const of = overrideOf('raft-members')
+const of = overrideOf(raftMembers)
 
-interface Readiness {
-  readonly hasCommitted: boolean
-  readonly isChanging: boolean
-  readonly haveLog: boolean
-}
+export const overlappingChanges = (of: DefineOverride<RaftMembersRules>) =>
+  of(
+    'mayChange',
+    'again',
+    'a leader begins the next change before the last one is committed',
+    ({ hasCommitted, haveLog }) => hasCommitted && haveLog,
+  )
 
 export const flawedMembers = [
   of('needsBoth', 'never', 'a leader changes any number of members in one step', () => false),
@@ -15,37 +18,32 @@ export const flawedMembers = [
     'groups',
     'together',
     'during a joint change a majority of the old and new members together is enough',
-    (members: readonly string[], before: readonly string[]) => [[...new Set([...before, ...members])]],
+    (members, before) => [[...new Set([...before, ...members])]],
   ),
   of(
     'isInForce',
     'committed',
     'a server uses a new configuration only when it knows that the entry is committed',
-    (index: number, commitIndex: number) => index <= commitIndex,
+    (index, commitIndex) => index <= commitIndex,
   ),
   of(
     'mayChange',
     'new-leader',
     'a new leader changes the members before an entry of its own term is committed (the mistake of 2014)',
-    ({ isChanging, haveLog }: Readiness) => !isChanging && haveLog,
+    ({ isChanging, haveLog }) => !isChanging && haveLog,
   ),
-  of(
-    'mayChange',
-    'again',
-    'a leader begins the next change before the last one is committed',
-    ({ hasCommitted, haveLog }: Readiness) => hasCommitted && haveLog,
-  ),
+  overlappingChanges(of),
   of(
     'mayChange',
     'empty-log',
     'a new member counts before it has the log (safe, but the cluster may stop until it has)',
-    ({ hasCommitted, isChanging }: Readiness) => hasCommitted && !isChanging,
+    ({ hasCommitted, isChanging }) => hasCommitted && !isChanging,
   ),
   of('mayChange', 'never', 'a leader never begins a change (safe, but nothing changes)', () => false),
   of(
     'mayStand',
     'members',
     'a server that is no member by its own log does not lead, and is no candidate (safe, but the cluster may stay without a leader)',
-    (isMember: boolean) => isMember,
+    (isMember) => isMember,
   ),
 ]

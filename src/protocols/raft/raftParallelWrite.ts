@@ -7,35 +7,37 @@ export interface ParallelWriteRules {
   countsStored(): boolean
 }
 
+export type ParallelWriteConfig = { parallel: boolean }
+
 export interface ParallelWriteState extends LogState {
   /** The first entry of this leader that is not on its disk yet; null if all are. */
   unstored: number | null
 }
 
-interface Log<State> {
-  commitMajority(state: State, ctx: Context): void
+interface Log<State, Config> {
+  commitMajority(state: State, ctx: Context<Config>): void
 }
 
 /** With `parallel` a leader sends first, and forces its log to disk in a timer. A follower always forces it before it answers. */
-export function parallelWrite<State extends ParallelWriteState>(
+export function parallelWrite<State extends ParallelWriteState, Config extends ParallelWriteConfig>(
   rule: ParallelWriteRules & { forceLog(disk: NodeDisk): void },
 ) {
-  const force = (state: State, ctx: Context) => {
+  const force = (state: State, ctx: Context<Config>) => {
     rule.forceLog(ctx.disk)
     state.unstored = null
   }
   return {
     machine: {
       store(state, ctx) {
-        if (state.role !== 'leader' || ctx.config['parallel'] !== true) return force(state, ctx)
+        if (state.role !== 'leader' || ctx.config.parallel !== true) return force(state, ctx)
         state.unstored ??= lastOf(state).index + 1
         ctx.arm('store', 0)
       },
       stored: (state) =>
         state.unstored === null || !rule.countsStored() ? lastOf(state).index : state.unstored - 1,
-    } satisfies Pick<Machine<State>, 'store' | 'stored'>,
-    timers: (log: Log<State>) => ({
-      store(state: State, ctx: Context): void {
+    } satisfies Pick<Machine<State, Config>, 'store' | 'stored'>,
+    timers: (log: Log<State, Config>) => ({
+      store(state: State, ctx: Context<Config>): void {
         force(state, ctx)
         if (state.role === 'leader') log.commitMajority(state, ctx)
       },

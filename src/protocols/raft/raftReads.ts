@@ -1,22 +1,32 @@
 /** Reads beside Raft's log: a server answers from its map when it knows that the map is new enough (Ongaro's thesis, section 6.4). */
+import type { Json } from '../../base/canonical.ts'
 import { type Context, defineNode } from '../../node/node.ts'
-import { defineProtocol } from '../../world/protocol.ts'
+import { defineProtocol, rulesOf } from '../../world/protocol.ts'
 import { monotonicMap, readsAnswered } from '../shared/clients.ts'
+import type { Millis } from '../shared/millis.ts'
 import { raftParams } from './raftElection.ts'
-import type { ElectionMessage } from './raftElectionState.ts'
+import type { ElectionConfig, ElectionMessage } from './raftElectionState.ts'
 import { forwarding, forwardLabel } from './raftForwarding.ts'
 import {
   carryOut,
   clientCommand,
+  commandText,
   emptyMap,
   type KeyValueState,
   keyValueMachine,
+  keyValueView,
   type RaftKeyValueRules,
   type Request,
   type RequestMessage,
   raftKeyValue,
 } from './raftKeyValue.ts'
-import { type Machine, type ReplicationMessage, replication, termOf } from './raftReplication.ts'
+import {
+  type Machine,
+  type Replication,
+  type ReplicationMessage,
+  replication,
+  termOf,
+} from './raftReplication.ts'
 
 /** The rules of reads. Each alternative in `flawed/raftReads.ts` replaces one of them. */
 export interface RaftReadRules {
@@ -47,6 +57,12 @@ export type ReadMessage =
 
 type Received<Type> = { readonly from: string; readonly body: Extract<ReadMessage, { type: Type }> }
 
+export type ReadConfig = ElectionConfig & {
+  /** The read mode: `log`, `lease` or `local`. Any other value selects ReadIndex. */
+  reads?: Json
+  applyMs?: Millis
+}
+
 export interface ReadState extends KeyValueState {
   /** The reads that this server has not answered. `index` is null until the leader has told it. */
   reads: readonly { readonly name: string; readonly message: RequestMessage; readonly index: number | null }[]
@@ -58,24 +74,24 @@ export interface ReadState extends KeyValueState {
 }
 
 /** Every message of a leader says how many questions had come. If it has leases, it also says when it was sent. The answer returns both. */
-interface Stamp {
+type Stamp = {
   readonly asked: number
   readonly sentMs: number | null
 }
 
 /** The part of a server that answers reads. `log` returns the replication that the hooks of `machine` belong to. */
-export function readPart<State extends ReadState>(
+export function readPart<State extends ReadState, Config extends ReadConfig>(
   rule: RaftReadRules,
-  log: () => ReturnType<typeof replication<State>>,
+  log: () => Replication<State, Config>,
 ) {
   /** Asks the leader for the index. A leader asks itself. */
-  function ask(state: State, ctx: Context, read: string): void {
+  function ask(state: State, ctx: Context<Config>, read: string): void {
     if (state.role === 'leader') question(state, ctx, ctx.self, read)
     else if (state.leader !== null) ctx.send(state.leader, { type: 'ReadIndex', read })
   }
 
   /** A leader has to show that it still leads. One round of messages is for all questions that came before it. */
-  function question(state: State, ctx: Context, from: string, read: string): void {
+  function question(state: State, ctx: Context<Config>, from: string, read: string): void {
     if (state.questions.some((other) => other.from === from && other.read === read)) return
     state.asked++
     state.questions = [...state.questions, { n: state.asked, from, read }]
@@ -83,7 +99,7 @@ export function readPart<State extends ReadState>(
     if (state.questions.length === 1) log().send(state, ctx)
   }
 
-  function answerQuestions(state: State, ctx: Context): void {
+  function answerQuestions(state: State, ctx: Context<Config>): void {
     if (!rule.knowsCommitted(termOf(state, state.commitIndex), state.currentTerm)) return
     const due = state.questions.filter(({ n }) => certainlyLed(state, ctx, n))
     if (due.length === 0) return
@@ -97,7 +113,7 @@ export function readPart<State extends ReadState>(
   }
 
   /** True if no other server can have led when question `n` came: a majority was still with this leader after it, or still is. */
-  function certainlyLed(state: State, ctx: Context, n: number): boolean {
+  function certainlyLed(state: State, ctx: Context<Config>, n: number): boolean {
     const supporters = Object.entries(state.answered)
       .filter(([, { asked, leaseFromMs }]) => asked >= n || isLeased(leaseFromMs, ctx))
       .map(([name]) => name)
@@ -105,11 +121,11 @@ export function readPart<State extends ReadState>(
   }
 
   /** True while a follower that has answered a message of this moment ignores all candidates. That needs check-quorum. */
-  function isLeased(fromMs: number | null, ctx: Context): boolean {
-    return fromMs !== null && ctx.now() < fromMs + leaseMs(Number(ctx.config['electionMs']))
+  function isLeased(fromMs: number | null, ctx: Context<Config>): boolean {
+    return fromMs !== null && ctx.now() < fromMs + leaseMs(Number(ctx.config.electionMs))
   }
 
-  function learnIndex(state: State, ctx: Context, read: string, index: number): void {
+  function learnIndex(state: State, ctx: Context<Config>, read: string, index: number): void {
     state.reads = state.reads.map((each) =>
       each.name === read && hasNoIndex(each) ? { ...each, index } : each,
     )
@@ -118,7 +134,7 @@ export function readPart<State extends ReadState>(
   }
 
   /** Answers the reads for which the map is new enough. */
-  function answerReads(state: State, ctx: Context): void {
+  function answerReads(state: State, ctx: Context<Config>): void {
     const due = state.reads.filter(
       ({ index }) => index !== null && rule.isUpToDate(index, state.lastApplied, state.commitIndex),
     )
@@ -126,16 +142,16 @@ export function readPart<State extends ReadState>(
     for (const { message } of due) ctx.reply(message, carryOut(state.map, message.body))
   }
 
-  function applyNow(state: State, ctx: Context): void {
+  function applyNow(state: State, ctx: Context<Config>): void {
     log().applyCommitted(state, ctx)
     answerReads(state, ctx)
   }
 
-  const machine: Pick<Machine<State>, 'stamp' | 'answered' | 'committed'> = {
-    stamp: ({ asked }, ctx) => ({ asked, sentMs: ctx.config['reads'] === 'lease' ? ctx.now() : null }),
+  const machine: Pick<Machine<State, Config>, 'stamp' | 'answered' | 'committed'> = {
+    stamp: ({ asked }, ctx) => ({ asked, sentMs: ctx.config.reads === 'lease' ? ctx.now() : null }),
     answered(state, ctx, from, stamp) {
       if (stamp === null) return
-      const { asked, sentMs } = stamp as unknown as Stamp
+      const { asked, sentMs } = stamp as Stamp
       const last = state.answered[from] ?? { asked: 0, leaseFromMs: null }
       const fromMs = sentMs === null ? null : Math.max(sentMs, last.leaseFromMs ?? 0)
       const now = { asked: Math.max(last.asked, rule.confirmedUpTo(asked, state.asked)), leaseFromMs: fromMs }
@@ -143,7 +159,7 @@ export function readPart<State extends ReadState>(
       answerQuestions(state, ctx)
     },
     committed(state, ctx) {
-      const applyMs = Number(ctx.config['applyMs'])
+      const applyMs = Number(ctx.config.applyMs)
       if (applyMs > 0) ctx.arm('apply', applyMs, state.commitIndex)
       else applyNow(state, ctx)
     },
@@ -158,28 +174,28 @@ export function readPart<State extends ReadState>(
       answered: {},
     }),
     /** Answers a read when the map has all entries up to `index`. If that is null, the leader is asked for it. */
-    read(state: State, message: RequestMessage, ctx: Context, index: number | null): void {
+    read(state: State, message: RequestMessage, ctx: Context<Config>, index: number | null): void {
       const { client, n } = message.op ?? { client: message.from, n: 0 }
       const name = `${client} ${n}`
       state.reads = [...state.reads, { name, message, index }]
       if (index !== null) return answerReads(state, ctx)
       ask(state, ctx, name)
-      if (rule.asksAgain() && state.reads.some(hasNoIndex)) ctx.arm('ask', Number(ctx.config['heartbeatMs']))
+      if (rule.asksAgain() && state.reads.some(hasNoIndex)) ctx.arm('ask', Number(ctx.config.heartbeatMs))
     },
     on: {
-      ReadIndex(state: State, { from, body }: Received<'ReadIndex'>, ctx: Context) {
+      ReadIndex(state: State, { from, body }: Received<'ReadIndex'>, ctx: Context<Config>) {
         if (state.role !== 'leader') return ctx.refuse()
         question(state, ctx, from, body.read)
       },
-      ReadIndexResult(state: State, { body }: Received<'ReadIndexResult'>, ctx: Context) {
+      ReadIndexResult(state: State, { body }: Received<'ReadIndexResult'>, ctx: Context<Config>) {
         learnIndex(state, ctx, body.read, body.index)
       },
     },
     timers: {
       /** A message was lost, or the leader was replaced: asks whoever leads now. */
-      ask(state: State, ctx: Context) {
+      ask(state: State, ctx: Context<Config>) {
         for (const { name } of state.reads.filter(hasNoIndex)) ask(state, ctx, name)
-        if (state.reads.some(hasNoIndex)) ctx.arm('ask', Number(ctx.config['heartbeatMs']))
+        if (state.reads.some(hasNoIndex)) ctx.arm('ask', Number(ctx.config.heartbeatMs))
       },
       apply: applyNow,
     },
@@ -195,20 +211,20 @@ const hasNoIndex = ({ index }: { readonly index: number | null }) => index === n
 type ReadRequest = { readonly type: 'read'; readonly key: string; readonly seen?: number }
 
 function server(rule: RaftKeyValueRules & RaftReadRules) {
-  const part = readPart<ReadState>(rule, () => log)
-  const log: ReturnType<typeof replication<ReadState>> = replication<ReadState>(rule, {
+  const part = readPart<ReadState, ReadConfig>(rule, () => log)
+  const log: Replication<ReadState, ReadConfig> = replication(rule, {
     ...keyValueMachine<ReadState>(rule),
     ...part.machine,
   })
-  const submit = (state: ReadState, message: RequestMessage, ctx: Context) =>
+  const submit = (state: ReadState, message: RequestMessage, ctx: Context<ReadConfig>) =>
     log.submit(state, ctx, [clientCommand(message)])
 
-  return defineNode<ReadState, ElectionMessage | ReplicationMessage | ReadMessage | Request>({
+  return defineNode<ReadState, ElectionMessage | ReplicationMessage | ReadMessage | Request, ReadConfig>({
     start(ctx) {
       const first = { ...log.start(ctx), ...emptyMap(), ...part.start() }
       // It may have answered a leader a moment before the crash, and the lease of that leader still counts on it.
-      if (ctx.config['checkQuorum'] !== true || !rule.mayHavePromised(ctx.boot)) return first
-      ctx.arm('quiet', Number(ctx.config['electionMs']))
+      if (ctx.config.checkQuorum !== true || !rule.mayHavePromised(ctx.boot)) return first
+      ctx.arm('quiet', Number(ctx.config.electionMs))
       return { ...first, hearsLeader: true }
     },
     on: {
@@ -223,6 +239,7 @@ function server(rule: RaftKeyValueRules & RaftReadRules) {
       cas: submit,
     },
     timers: { ...log.timers, ...part.timers },
+    view: (state) => keyValueView(state, commandText),
   })
 }
 
@@ -231,7 +248,7 @@ export const raftReads = defineProtocol({
   name: 'raft-reads',
   source: 'Ongaro, Consensus: Bridging Theory and Practice, 2014, section 6.4',
   says: 'raft-kv with reads that need no entry in the log, at any server',
-  rules: { ...raftKeyValue.rules, ...raftReadRules } as unknown as RaftKeyValueRules & RaftReadRules,
+  rules: { ...rulesOf(raftKeyValue), ...raftReadRules },
   roles: (rule) => ({ server: forwarding(server(rule), ['write', 'cas']) }),
   params: {
     ...raftParams,

@@ -1,14 +1,15 @@
 /** Flawed rules of reads beside Raft's log. */
 import { overrideOf } from '../shared/overrideOf.ts'
+import { raftReads } from './raftReads.ts'
 
-const of = overrideOf('raft-reads')
+const of = overrideOf(raftReads)
 
 export const flawedReads = [
   of(
     'confirmedUpTo',
     'arrival',
     'an answer that arrives after a read confirms the leader, although the answered message left before the read',
-    (_askedBefore: number, askedNow: number) => askedNow,
+    (_askedBefore, askedNow) => askedNow,
   ),
   of(
     'knowsCommitted',
@@ -20,7 +21,7 @@ export const flawedReads = [
     'isUpToDate',
     'committed',
     'a server answers a read when it knows that the entry is committed, and has not applied it yet',
-    (index: number, _lastApplied: number, commitIndex: number) => commitIndex >= index,
+    (index, _lastApplied, commitIndex) => commitIndex >= index,
   ),
   of(
     'isUpToDate',

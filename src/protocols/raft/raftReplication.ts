@@ -2,7 +2,7 @@
 import type { Json } from '../../base/canonical.ts'
 import type { Body, Context, NodeDisk, OperationId } from '../../node/node.ts'
 import { election, heartbeat, type RaftElectionRules, raftElectionRules } from './raftElection.ts'
-import type { ElectionState, LastEntry } from './raftElectionState.ts'
+import type { ElectionConfig, ElectionState, LastEntry } from './raftElectionState.ts'
 import { type Conflict, type Entry, sameEntry, termAt } from './raftEntries.ts'
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
@@ -108,38 +108,42 @@ export interface ClientCommand {
  * The state machine that applies the log. Reads, membership changes and snapshots are more functions of a machine. Each can have a
  * file of its own, such as raftReads.ts and raftMembers.ts: `{ ...map, ...reads }` is a machine with both.
  */
-export interface Machine<State> {
+export interface Machine<State, Config = ElectionConfig> {
   /** Applies a committed entry, and returns the answer for its client. */
-  apply(state: State, ctx: Context, index: number, entry: Entry): Body
+  apply(state: State, ctx: Context<Config>, index: number, entry: Entry): Body
   /** A decision needs a majority in each of these groups. Default: one group of all servers. */
-  groups?(state: State, ctx: Context): readonly (readonly string[])[]
+  groups?(state: State, ctx: Context<Config>): readonly (readonly string[])[]
   /** Servers that also get the log, but do not count for a majority. */
-  learners?(state: State, ctx: Context): readonly string[]
+  learners?(state: State, ctx: Context<Config>): readonly string[]
   /** A value that every AppendEntries carries and every answer returns. It shows when the answered message was sent. */
-  stamp?(state: State, ctx: Context): Json
+  stamp?(state: State, ctx: Context<Config>): Json
   /** Called when a follower of the same term has answered, even if it has rejected the entries. `stamp` is null if the message was of an earlier term. */
-  answered?(state: State, ctx: Context, from: string, stamp: Json): void
+  answered?(state: State, ctx: Context<Config>, from: string, stamp: Json): void
   /** Called when entries have been committed. Default: `applyCommitted` at once. A machine that applies later calls it from a timer. */
-  committed?(state: State, ctx: Context): void
+  committed?(state: State, ctx: Context<Config>): void
   /** Called when a follower needs entries that the leader has only in its snapshot. Required if `lastIncluded` ever changes. */
-  behind?(state: State, ctx: Context, to: string): void
+  behind?(state: State, ctx: Context<Config>, to: string): void
   /** Called when the log has new entries, to force them to disk at once or later. Default: at once. */
-  store?(state: State, ctx: Context): void
+  store?(state: State, ctx: Context<Config>): void
   /** The last entry that is on the disk of this leader, which counts itself up to there. Default: all of them. */
   stored?(state: State): number
   /** Called when the leader has sent a follower all entries up to this index. It may change `nextIndex`. */
-  sent?(state: State, ctx: Context, to: string, index: number): void
+  sent?(state: State, ctx: Context<Config>, to: string, index: number): void
 }
 
 /** Makes the handlers and timers of replication, and the functions that the rest of the node calls. */
-export function replication<State extends LogState>(rule: RaftLogRules, machine: Machine<State>) {
-  const groups = (state: State, ctx: Context) => machine.groups?.(state, ctx) ?? [[ctx.self, ...ctx.peers]]
-  const followers = (state: State, ctx: Context) =>
+export function replication<State extends LogState, Config extends ElectionConfig = ElectionConfig>(
+  rule: RaftLogRules,
+  machine: Machine<State, Config>,
+) {
+  const groups = (state: State, ctx: Context<Config>) =>
+    machine.groups?.(state, ctx) ?? [[ctx.self, ...ctx.peers]]
+  const followers = (state: State, ctx: Context<Config>) =>
     [...new Set([...groups(state, ctx).flat(), ...(machine.learners?.(state, ctx) ?? [])])].filter(
       (name) => name !== ctx.self,
     )
 
-  const vote = election<State>(rule, {
+  const vote = election<State, Config>(rule, {
     groups,
     last: lastOf,
     lead(state, ctx) {
@@ -156,16 +160,16 @@ export function replication<State extends LogState>(rule: RaftLogRules, machine:
     },
   })
 
-  function sendHeartbeat(state: State, ctx: Context): void {
+  function sendHeartbeat(state: State, ctx: Context<Config>): void {
     send(state, ctx)
     heartbeat(ctx)
   }
 
-  function send(state: State, ctx: Context): void {
+  function send(state: State, ctx: Context<Config>): void {
     for (const name of followers(state, ctx)) replicate(state, ctx, name)
   }
 
-  function replicate(state: State, ctx: Context, to: string): void {
+  function replicate(state: State, ctx: Context<Config>, to: string): void {
     const prevLogIndex = (state.nextIndex[to] ?? lastOf(state).index + 1) - 1
     const kept = prevLogIndex - state.lastIncluded.index
     if (kept < 0) return machine.behind?.(state, ctx, to)
@@ -181,7 +185,7 @@ export function replication<State extends LogState>(rule: RaftLogRules, machine:
     machine.sent?.(state, ctx, to, lastOf(state).index)
   }
 
-  function append(state: State, ctx: Context, commands: readonly Json[]): void {
+  function append(state: State, ctx: Context<Config>, commands: readonly Json[]): void {
     replaceLog(state, ctx, [
       ...state.log,
       ...commands.map((command) => ({ term: state.currentTerm, command })),
@@ -190,7 +194,7 @@ export function replication<State extends LogState>(rule: RaftLogRules, machine:
   }
 
   /** Replaces the log in memory and on disk, and announces the changes. */
-  function replaceLog(state: State, ctx: Context, log: readonly Entry[]): void {
+  function replaceLog(state: State, ctx: Context<Config>, log: readonly Entry[]): void {
     const differs = log.findIndex((entry, i) => !sameEntry(entry, state.log[i]))
     const same = differs < 0 ? log.length : differs
     if (same === state.log.length && same === log.length) return
@@ -208,7 +212,7 @@ export function replication<State extends LogState>(rule: RaftLogRules, machine:
   }
 
   /** Commits the entries that a majority has. An entry of the current term also commits everything before it. */
-  function commitMajority(state: State, ctx: Context): void {
+  function commitMajority(state: State, ctx: Context<Config>): void {
     const own = machine.stored?.(state) ?? lastOf(state).index
     const held = (name: string) => (name === ctx.self ? own : (state.matchIndex[name] ?? 0))
     const index = Math.min(...groups(state, ctx).map((group) => rule.onMajority(group.map(held))))
@@ -220,14 +224,14 @@ export function replication<State extends LogState>(rule: RaftLogRules, machine:
   }
 
   /** Lets the machine decide when to apply what is committed. */
-  function applyInTime(state: State, ctx: Context): void {
+  function applyInTime(state: State, ctx: Context<Config>): void {
     if (state.lastApplied === state.commitIndex) return
     if (machine.committed === undefined) applyCommitted(state, ctx)
     else machine.committed(state, ctx)
   }
 
   /** Applies committed entries in order. A leader answers its clients only after that. */
-  function applyCommitted(state: State, ctx: Context): void {
+  function applyCommitted(state: State, ctx: Context<Config>): void {
     while (state.lastApplied < Math.min(state.commitIndex, lastOf(state).index)) {
       const index = ++state.lastApplied
       const entry = state.log[index - state.lastIncluded.index - 1]!
@@ -240,7 +244,7 @@ export function replication<State extends LogState>(rule: RaftLogRules, machine:
   }
 
   /** Follows the leader that has sent this message. Returns false if its term is over. */
-  function followLeader(state: State, ctx: Context, from: string, term: number): boolean {
+  function followLeader(state: State, ctx: Context<Config>, from: string, term: number): boolean {
     const isNew = vote.seeTerm(state, ctx, term)
     if (rule.isStale(term, state.currentTerm)) return false
     if (isNew) vote.remember(state, ctx)
@@ -250,7 +254,7 @@ export function replication<State extends LogState>(rule: RaftLogRules, machine:
 
   return {
     /** Appends commands and sends them to all followers at once. A server that does not lead answers with an error. */
-    submit(state: State, ctx: Context, asked: readonly ClientCommand[]): void {
+    submit(state: State, ctx: Context<Config>, asked: readonly ClientCommand[]): void {
       if (state.role !== 'leader') {
         const text = `the leader is ${state.leader ?? 'not known'}`
         for (const { client } of asked)
@@ -276,7 +280,7 @@ export function replication<State extends LogState>(rule: RaftLogRules, machine:
     campaign: vote.campaign,
     stepDown: vote.stepDown,
     /** The first state. Term, vote and log come from the disk. The node learns again which entries after the snapshot are committed. */
-    start: (ctx: Context, lastIncluded: LastEntry = { term: 0, index: 0 }): LogState => ({
+    start: (ctx: Context<Config>, lastIncluded: LastEntry = { term: 0, index: 0 }): LogState => ({
       ...vote.start(ctx),
       log: loggedEntries(ctx.disk, logName(lastIncluded)),
       lastIncluded,
@@ -288,7 +292,7 @@ export function replication<State extends LogState>(rule: RaftLogRules, machine:
     }),
     on: {
       ...vote.on,
-      AppendEntries(state: State, { from, body }: Received<'AppendEntries'>, ctx: Context) {
+      AppendEntries(state: State, { from, body }: Received<'AppendEntries'>, ctx: Context<Config>) {
         const { term, prevLogIndex, prevLogTerm, leaderCommit, stamp } = body
         const answer = (success: boolean, answered: number, conflict: Conflict | null) =>
           ctx.send(from, {
@@ -316,7 +320,11 @@ export function replication<State extends LogState>(rule: RaftLogRules, machine:
         applyInTime(state, ctx)
         answer(true, answered, null)
       },
-      AppendEntriesResult(state: State, { from, body }: Received<'AppendEntriesResult'>, ctx: Context) {
+      AppendEntriesResult(
+        state: State,
+        { from, body }: Received<'AppendEntriesResult'>,
+        ctx: Context<Config>,
+      ) {
         const { term, success, answered, conflict, stamp } = body
         if (vote.seeTerm(state, ctx, term)) return vote.remember(state, ctx)
         if (state.role !== 'leader' || term < state.currentTerm) return ctx.refuse()
@@ -343,6 +351,10 @@ export function replication<State extends LogState>(rule: RaftLogRules, machine:
     return rule.backtrack((state.nextIndex[from] ?? 1) - index, conflict, state.log) + index
   }
 }
+
+export type Replication<State extends LogState, Config extends ElectionConfig> = ReturnType<
+  typeof replication<State, Config>
+>
 
 /** The last entry of a log, or of the snapshot before it. */
 export function lastOf({ log, lastIncluded }: LogState): LastEntry {

@@ -29,6 +29,8 @@ export interface Image<State> {
   restore(image: Json): Partial<State>
 }
 
+export type SnapshotConfig = { snapshotEvery: number }
+
 interface Snapshot extends LastEntry {
   readonly image: Json
 }
@@ -41,13 +43,13 @@ export interface InstallSnapshot extends Snapshot {
 type Received = { readonly from: string; readonly body: InstallSnapshot }
 
 /** Adds snapshots to a machine. One is taken as soon as the log has `snapshotEvery` applied entries. */
-export function snapshots<State extends LogState>(
+export function snapshots<State extends LogState, Config extends SnapshotConfig>(
   rule: SnapshotRules,
-  machine: Machine<State>,
+  machine: Machine<State, Config>,
   image: Image<State>,
 ) {
   /** Replaces the log up to an entry. At every moment the disk has a snapshot, and the log that begins behind it. */
-  function save(state: State, ctx: Context, { term, index, image }: Snapshot): void {
+  function save(state: State, ctx: Context<Config>, { term, index, image }: Snapshot): void {
     const included = index - state.lastIncluded.index
     const hasEntry = index <= lastOf(state).index && termOf(state, index) === term
     const log = hasEntry ? rule.entriesBehind(state.log, included) : []
@@ -63,7 +65,7 @@ export function snapshots<State extends LogState>(
   }
 
   /** Replaces the state by the snapshot of the leader, if it is newer. */
-  function install(state: State, ctx: Context, { term, index, image: sent }: Snapshot): void {
+  function install(state: State, ctx: Context<Config>, { term, index, image: sent }: Snapshot): void {
     if (!rule.isNewer(index, state.lastApplied)) return
     save(state, ctx, { term, index, image: sent })
     Object.assign(state, image.restore(sent), {
@@ -78,7 +80,7 @@ export function snapshots<State extends LogState>(
       ...machine,
       apply(state, ctx, index, entry) {
         const answer = machine.apply(state, ctx, index, entry)
-        const every = Number(ctx.config['snapshotEvery'])
+        const every = ctx.config.snapshotEvery
         if (every > 0 && index >= state.lastIncluded.index + every)
           save(state, ctx, { term: entry.term, index, image: image.take(state) })
         return answer
@@ -88,10 +90,10 @@ export function snapshots<State extends LogState>(
         if (snapshot === null || !rule.sendsSnapshot()) return
         ctx.send(to, { type: 'InstallSnapshot', currentTerm: state.currentTerm, ...snapshot })
       },
-    } satisfies Machine<State>,
+    } satisfies Machine<State, Config>,
 
     /** What the disk has: the last entry of the snapshot, and the state after it. */
-    restore(ctx: Context): { readonly last: LastEntry; readonly state: Partial<State> } | null {
+    restore(ctx: Context<Config>): { readonly last: LastEntry; readonly state: Partial<State> } | null {
       const snapshot = ctx.disk.read<Snapshot>('snapshot')
       if (snapshot === null) return null
       const { term, index, image: saved } = snapshot
@@ -99,8 +101,8 @@ export function snapshots<State extends LogState>(
     },
 
     /** The handler of a follower. `heed` follows the sender, and returns false if its term is over. */
-    on: (heed: (state: State, ctx: Context, from: string, term: number) => boolean) => ({
-      InstallSnapshot(state: State, { from, body }: Received, ctx: Context) {
+    on: (heed: (state: State, ctx: Context<Config>, from: string, term: number) => boolean) => ({
+      InstallSnapshot(state: State, { from, body }: Received, ctx: Context<Config>) {
         const isHeeded = heed(state, ctx, from, body.currentTerm)
         if (isHeeded) install(state, ctx, body)
         const answered = isHeeded ? body.index : 0

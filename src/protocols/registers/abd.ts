@@ -6,7 +6,7 @@ import { available, linearizableRegister } from '../shared/clients.ts'
 import { loadOf } from '../shared/load.ts'
 
 /** When a value was written: a count, and the name of the writing server to break ties. */
-export type Tag = { readonly count: number; readonly server: string }
+type Tag = { readonly count: number; readonly server: string }
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface AbdRules {
@@ -63,6 +63,8 @@ type Phase =
       readonly acks: readonly string[]
     }
 
+type Config = { durable: boolean }
+
 interface State {
   copy: Copy
   /** For each client, the number of its last write that this server carried out: a copy must not undo a later write. */
@@ -72,9 +74,14 @@ interface State {
 
 /** A server keeps one copy, and serves one client at a time: it refuses others until then. */
 function server(rule: AbdRules) {
-  const quorum = (ctx: Context) => rule.quorum(ctx.peers.length + 1)
+  const quorum = (ctx: Context<Config>) => rule.quorum(ctx.peers.length + 1)
 
-  function ask(state: State, ctx: Context, message: { from: string; op: OperationId | null }, write: Value) {
+  function ask(
+    state: State,
+    ctx: Context<Config>,
+    message: { from: string; op: OperationId | null },
+    write: Value,
+  ) {
     if (state.phase !== null) return ctx.refuse()
     const { from: client, op } = message
     if (write !== null && op !== null && rule.isRepeated(op.n, state.written[client] ?? 0))
@@ -86,7 +93,7 @@ function server(rule: AbdRules) {
   }
 
   /** Ends the first phase once a quorum has answered. A read takes the newest copy, a write makes a newer one. */
-  function endQuery(state: State, ctx: Context): void {
+  function endQuery(state: State, ctx: Context<Config>): void {
     const { phase } = state
     if (phase?.kind !== 'query' || Object.keys(phase.answers).length < quorum(ctx)) return
     const newest = Object.values(phase.answers).reduce((a, b) => (isNewer(b.tag, a.tag) ? b : a))
@@ -105,32 +112,32 @@ function server(rule: AbdRules) {
   }
 
   /** Ends the second phase once a quorum has the copy, because every later quorum will see it. */
-  function endRecord(state: State, ctx: Context): void {
+  function endRecord(state: State, ctx: Context<Config>): void {
     const { phase } = state
     if (phase?.kind === 'record' && phase.acks.length >= quorum(ctx))
       answer(state, ctx, phase.request, phase.result)
   }
 
-  function answer(state: State, ctx: Context, { client, op, write }: Request, value: Value): void {
+  function answer(state: State, ctx: Context<Config>, { client, op, write }: Request, value: Value): void {
     state.phase = null
     ctx.reply({ from: client, op }, write === null ? { type: 'get_ok', value } : { type: 'put_ok' })
   }
 
   /** Keeps the newer of two copies. */
-  function keep(state: State, ctx: Context, copy: Copy): void {
+  function keep(state: State, ctx: Context<Config>, copy: Copy): void {
     if (!isNewer(copy.tag, state.copy.tag)) return
     state.copy = copy
     save(state, ctx)
   }
 
   /** Forces the copy to disk before the server tells anyone about it. */
-  function save(state: State, ctx: Context): void {
-    if (ctx.config['durable'] !== true) return
+  function save(state: State, ctx: Context<Config>): void {
+    if (ctx.config.durable !== true) return
     ctx.disk.write('copy', { copy: state.copy, written: state.written })
     ctx.disk.sync()
   }
 
-  return defineNode<State, Message>({
+  return defineNode<State, Message, Config>({
     start: (ctx) => ({
       ...(ctx.disk.read<Pick<State, 'copy' | 'written'>>('copy') ?? {
         copy: { tag: { count: 0, server: '' }, value: null },
@@ -158,6 +165,13 @@ function server(rule: AbdRules) {
         endRecord(state, ctx)
       },
     },
+    view: ({ copy, phase }) => ({
+      value: copy.value === null ? EMPTY_TEXT : `${copy.value} (${copy.tag.count} ${copy.tag.server})`,
+      ...(phase !== null && {
+        serves: `${phase.request.write === null ? 'a read' : 'a write'} of ${phase.request.client}`,
+        heard: phase.kind === 'query' ? Object.keys(phase.answers) : phase.acks,
+      }),
+    }),
   })
 }
 
@@ -188,15 +202,5 @@ export const abd = defineProtocol({
     if (body.type === 'put') return `put ${value}`
     if (body.type === 'queried') return `has ${value}`
     return body.type === 'record' ? `keep ${value}` : body.type === 'recorded' ? 'kept' : body.type
-  },
-  view(state) {
-    const { copy, phase } = state as unknown as State
-    return {
-      value: copy.value === null ? EMPTY_TEXT : `${copy.value} (${copy.tag.count} ${copy.tag.server})`,
-      ...(phase !== null && {
-        serves: `${phase.request.write === null ? 'a read' : 'a write'} of ${phase.request.client}`,
-        heard: phase.kind === 'query' ? Object.keys(phase.answers) : phase.acks,
-      }),
-    }
   },
 })

@@ -1,32 +1,19 @@
 /** Flawed rules for the ABD register. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
-import type { Tag } from './abd.ts'
+import { abd } from './abd.ts'
 
-const of = overrideOf('abd')
+const of = overrideOf(abd)
 
 export const flawedAbd: readonly RuleOverride[] = [
   of('writeBack', 'never', 'a read returns the newest copy at once, and does not write it back', () => false),
   of('isRepeated', 'never', 'a write that arrives twice is carried out twice', () => false),
-  of(
-    'quorum',
-    'all',
-    'every server has to answer (safe, but one server that is down stops all)',
-    (n: number) => n,
+  of('quorum', 'all', 'every server has to answer (safe, but one server that is down stops all)', (n) => n),
+  of('quorum', 'half', 'half of the servers are enough, so two quorums may have no member in common', (n) =>
+    Math.ceil(n / 2),
   ),
-  of(
-    'quorum',
-    'half',
-    'half of the servers are enough, so two quorums may have no member in common',
-    (n: number) => Math.ceil(n / 2),
-  ),
-  of(
-    'next',
-    'count-only',
-    'a tag has no server name, so two writers can make the same tag',
-    ({ count }: Tag) => ({
-      count: count + 1,
-      server: '',
-    }),
-  ),
+  of('next', 'count-only', 'a tag has no server name, so two writers can make the same tag', ({ count }) => ({
+    count: count + 1,
+    server: '',
+  })),
 ]

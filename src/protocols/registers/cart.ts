@@ -54,6 +54,7 @@ function server(rule: CartRules) {
         ctx.output({ type: 'holds', items: state.cart.items })
       },
     },
+    view: ({ cart }) => ({ items: cart.items }),
   })
 }
 
@@ -133,5 +134,4 @@ export const cart = defineProtocol({
     if (body.type === 'cart') return items((body['cart'] as Cart).items)
     return body.type === 'items_ok' || body.type === 'holds' ? items(body['items']) : body.type
   },
-  view: (state) => ({ items: (state as unknown as { cart: Cart }).cart.items }),
 })

@@ -1,4 +1,5 @@
 /** A register with a copy on every server, which is updated in the background. Each request says if this server may answer or only the primary. */
+import type { Json } from '../../base/canonical.ts'
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
@@ -9,7 +10,7 @@ type Version = { readonly count: number; readonly server: string }
 
 type Where = 'here' | 'primary'
 
-export type Copy = { readonly version: Version; readonly value: string | null }
+type Copy = { readonly version: Version; readonly value: string | null }
 
 /** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
 interface ReplicatedRegisterRules {
@@ -47,14 +48,16 @@ type Message =
   | { readonly type: 'tell'; readonly for: Who; readonly answer: Answer }
   | { readonly type: 'copy'; readonly copy: Copy }
 
+type Config = { primary: Json }
+
 interface State {
   copy: Copy
 }
 
 function server(rule: ReplicatedRegisterRules) {
   /** Carries out the request here or sends it to the primary. A read of a newer version is refused until that version arrives. */
-  function handle(state: State, request: Put | Get, client: Who, ctx: Context) {
-    const primary = String(ctx.config['primary'])
+  function handle(state: State, request: Put | Get, client: Who, ctx: Context<Config>) {
+    const primary = String(ctx.config.primary)
     if (rule.place(request.at) === 'primary' && ctx.self !== primary) {
       return ctx.send(primary, { type: 'ask', for: client, request })
     }
@@ -62,7 +65,7 @@ function server(rule: ReplicatedRegisterRules) {
     return ctx.reply({ from: client.client, op: client }, carriedOut(state, request, ctx))
   }
 
-  function carriedOut(state: State, request: Put | Get, ctx: Context): Answer {
+  function carriedOut(state: State, request: Put | Get, ctx: Context<Config>): Answer {
     if (request.type === 'put') {
       const version = { count: state.copy.version.count + 1, server: ctx.self }
       state.copy = { version, value: request.value }
@@ -72,7 +75,7 @@ function server(rule: ReplicatedRegisterRules) {
     return { type: 'get_ok', value: state.copy.value, version: state.copy.version.count }
   }
 
-  return defineNode<State, Message>({
+  return defineNode<State, Message, Config>({
     start: () => ({ copy: { version: { count: 0, server: '' }, value: null } }),
     on: {
       put: (state, { op, from, body }, ctx) => handle(state, body, { client: from, n: op?.n ?? 0 }, ctx),
@@ -86,6 +89,7 @@ function server(rule: ReplicatedRegisterRules) {
         state.copy = rule.keep(state.copy, copy)
       },
     },
+    view: ({ copy }) => ({ value: copy.value ?? EMPTY_TEXT, version: copy.version.count }),
   })
 }
 
@@ -129,9 +133,5 @@ export const replicatedRegister = defineProtocol({
       default:
         return body.type
     }
-  },
-  view(state) {
-    const { copy } = state as unknown as State
-    return { value: copy.value ?? EMPTY_TEXT, version: copy.version.count }
   },
 })

@@ -1,33 +1,25 @@
 /** Flawed rules for the replicated register and for the cart. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
-import { laterCart } from './cart.ts'
-import type { Copy } from './replicatedRegister.ts'
+import { cart, laterCart } from './cart.ts'
+import { replicatedRegister } from './replicatedRegister.ts'
+
+const of = overrideOf(replicatedRegister)
 
 export const flawedReplication: readonly RuleOverride[] = [
-  overrideOf('replicated-register')(
-    'place',
-    'here',
-    'every server answers from its own copy, whatever the client wants',
-    () => 'here',
-  ),
-  overrideOf('replicated-register')(
+  of('place', 'here', 'every server answers from its own copy, whatever the client wants', () => 'here'),
+  of(
     'place',
     'primary',
     'every request goes to the primary (safe, but a server that is cut off answers nobody)',
     () => 'primary',
   ),
-  overrideOf('replicated-register')(
-    'mayAnswer',
-    'always',
-    'a server ignores which version the client has seen',
-    () => true,
-  ),
-  overrideOf('replicated-register')(
+  of('mayAnswer', 'always', 'a server ignores which version the client has seen', () => true),
+  of(
     'keep',
     'last-arrived',
     'the copy that arrives last stays, even if it is older',
-    (_own: Copy, arrived: Copy) => arrived,
+    (_own, arrived) => arrived,
   ),
-  overrideOf('cart')('merge', 'last-writer-wins', 'only the later of two carts stays', laterCart),
+  overrideOf(cart)('merge', 'last-writer-wins', 'only the later of two carts stays', laterCart),
 ]

@@ -1,5 +1,6 @@
 /** The part of ZooKeeper that locks need, as one node: sessions, numbered nodes that end with them, and watches. */
 import { type Context, defineNode } from '../../node/node.ts'
+import type { Millis } from '../shared/millis.ts'
 
 export type EphemeralNodeRules = {
   /** True if the nodes of a session are removed when it ends. */
@@ -39,6 +40,8 @@ interface Created {
   readonly session: string
 }
 
+type Config = { sessionMs: Millis }
+
 interface State {
   /** In the order of their numbers. */
   nodes: readonly Created[]
@@ -49,12 +52,12 @@ interface State {
 }
 
 /** Its disk stands for the majority that has every write. */
-function keep({ nodes, next, ended }: State, ctx: Context): void {
+function keep({ nodes, next, ended }: State, ctx: Context<Config>): void {
   ctx.disk.write('tree', { nodes, next, ended })
   ctx.disk.sync()
 }
 
-function remove(state: State, ctx: Context, isRemoved: (one: Created) => boolean): void {
+function remove(state: State, ctx: Context<Config>, isRemoved: (one: Created) => boolean): void {
   const gone = state.nodes.filter(isRemoved).map(({ number }) => number)
   if (gone.length === 0) return
   state.nodes = state.nodes.filter((one) => !isRemoved(one))
@@ -66,20 +69,20 @@ function remove(state: State, ctx: Context, isRemoved: (one: Created) => boolean
 
 export const ephemeralNodes = (rule: EphemeralNodeRules) => {
   /** False if the session is over. */
-  function renew(state: State, ctx: Context, client: string, session: string): boolean {
+  function renew(state: State, ctx: Context<Config>, client: string, session: string): boolean {
     if (state.ended.includes(session)) {
       ctx.send(client, { type: 'expired', session })
       return false
     }
-    ctx.arm('session', Number(ctx.config['sessionMs']), session)
+    ctx.arm('session', Number(ctx.config.sessionMs), session)
     return true
   }
 
-  return defineNode<State, ToService>({
+  return defineNode<State, ToService, Config>({
     start(ctx) {
       const tree = ctx.disk.read<Omit<State, 'watches'>>('tree') ?? { nodes: [], next: 1, ended: [] }
       for (const session of new Set(tree.nodes.map((one) => one.session)))
-        ctx.arm('session', Number(ctx.config['sessionMs']), session)
+        ctx.arm('session', Number(ctx.config.sessionMs), session)
       return { ...tree, watches: [] }
     },
     on: {

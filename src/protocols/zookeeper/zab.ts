@@ -10,6 +10,7 @@ import { loadOf } from '../shared/load.ts'
 import {
   type Report,
   type Transaction,
+  type ZabConfig,
   type ZabMessage,
   type ZabRules,
   type ZabState,
@@ -27,10 +28,17 @@ function server(rule: ZabRules) {
     ctx.output({ type: 'apply', index, zxid: zxid(transaction), command: transaction.command })
     return { type: 'submit_ok', index }
   })
-  return defineNode<ZabState, Message>({
+  return defineNode<ZabState, Message, ZabConfig>({
     start: zab.start,
     on: { ...zab.on, submit: (state, message, ctx) => zab.submit(state, ctx, message, message.body.command) },
     timers: zab.timers,
+    view: ({ role, promised, current, history, delivered }) => ({
+      role,
+      promised: promised === 0 ? EMPTY_TEXT : `epoch ${promised}`,
+      synced: current === 0 ? EMPTY_TEXT : `epoch ${current}`,
+      history: history.map((one) => `${zxid(one)} ${String(one.command)}`).join(', ') || EMPTY_TEXT,
+      delivered,
+    }),
   })
 }
 
@@ -63,16 +71,6 @@ export const zab = defineProtocol({
   ],
   load: loadOf(12, (_dice, i) => ({ type: 'submit', command: `x${i}` })),
   label: labelOf,
-  view(state) {
-    const { role, promised, current, history, delivered } = state as unknown as ZabState
-    return {
-      role,
-      promised: promised === 0 ? EMPTY_TEXT : `epoch ${promised}`,
-      synced: current === 0 ? EMPTY_TEXT : `epoch ${current}`,
-      history: history.map((one) => `${zxid(one)} ${String(one.command)}`).join(', ') || EMPTY_TEXT,
-      delivered,
-    }
-  },
 })
 
 const textOf = (history: readonly Transaction[]) => history.map(zxid).join(' ') || 'nothing'

@@ -1,6 +1,7 @@
 /** Zab: an atomic broadcast. All servers deliver the same commands in the order of their leaders (Junqueira, Reed & Serafini, DSN 2011). */
 import { type Json, sameCanonical } from '../../base/canonical.ts'
 import type { Body, Context, NodeDisk, OperationId } from '../../node/node.ts'
+import type { Millis } from '../shared/millis.ts'
 
 /** A command with its zxid: the epoch of the leader that proposed it, and a counter that begins with 1 in each epoch. */
 export type Transaction = { readonly epoch: number; readonly counter: number; readonly command: Json }
@@ -90,6 +91,8 @@ interface Waiting {
   readonly index: number
 }
 
+export type ZabConfig = { electionMs: Millis; pingMs: Millis; epochs: number }
+
 export interface ZabState {
   role: 'follower' | 'candidate' | 'leader'
   /** The server whose history it has taken over, as long as it follows it. */
@@ -114,21 +117,21 @@ export interface ZabState {
 }
 
 /** Delivers a transaction to the service, and returns the answer for its client. */
-type Deliver<State> = (state: State, ctx: Context, index: number, transaction: Transaction) => Body
+type Deliver<State> = (state: State, ctx: Context<ZabConfig>, index: number, transaction: Transaction) => Body
 
 const OVER = { type: 'error', code: 13, text: 'no longer leads: the command may still be applied' }
 
 /** Makes the handlers and timers of Zab, and `submit`, which the service calls with a command. */
 export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: Deliver<State>) {
-  const isQuorum = (ctx: Context, count: number) => count >= rule.quorum(ctx.peers.length + 1)
+  const isQuorum = (ctx: Context<ZabConfig>, count: number) => count >= rule.quorum(ctx.peers.length + 1)
 
-  function waitForLeader(ctx: Context): void {
-    const electionMs = Number(ctx.config['electionMs'])
+  function waitForLeader(ctx: Context<ZabConfig>): void {
+    const electionMs = Number(ctx.config.electionMs)
     ctx.arm('election', [electionMs, 2 * electionMs])
   }
 
   /** Gives up the office, or the wish for it. What clients have asked may still be applied. */
-  function follow(state: State, ctx: Context): void {
+  function follow(state: State, ctx: Context<ZabConfig>): void {
     if (state.role === 'leader') {
       ctx.disarm('ping')
       ctx.disarm('count')
@@ -143,7 +146,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
     waitForLeader(ctx)
   }
 
-  function promise(state: State, ctx: Context, epoch: number): Report {
+  function promise(state: State, ctx: Context<ZabConfig>, epoch: number): Report {
     const { promised, current, history } = state
     state.promised = epoch
     state.highest = Math.max(state.highest, epoch)
@@ -153,9 +156,9 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
   }
 
   /** Asks everybody to follow it in a new epoch. */
-  function stand(state: State, ctx: Context) {
+  function stand(state: State, ctx: Context<ZabConfig>) {
     const epoch = Math.max(state.highest, state.promised) + 1
-    if (epoch > Number(ctx.config['epochs'])) return ctx.refuse()
+    if (epoch > ctx.config.epochs) return ctx.refuse()
     follow(state, ctx)
     state.role = 'candidate'
     state.reports = new Map([[ctx.self, promise(state, ctx, epoch)]])
@@ -164,7 +167,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
   }
 
   /** With a quorum of promises it leads: it takes over the newest history that it was told, and sends it to all. */
-  function lead(state: State, ctx: Context): void {
+  function lead(state: State, ctx: Context<ZabConfig>): void {
     if (!isQuorum(ctx, state.reports.size)) return
     const best = [...state.reports.values()].reduce((a, b) => (rule.isNewer(b, a) ? b : a))
     state.role = 'leader'
@@ -180,15 +183,20 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
     for (const name of ctx.peers) sendHistory(state, ctx, name)
     if (rule.deliversAtOnce()) deliverUpTo(state, ctx, state.history.length)
     commit(state, ctx)
-    ctx.arm('ping', Number(ctx.config['pingMs']))
-    ctx.arm('count', Number(ctx.config['electionMs']))
+    ctx.arm('ping', Number(ctx.config.pingMs))
+    ctx.arm('count', Number(ctx.config.electionMs))
   }
 
-  function sendHistory({ promised: epoch, history }: State, ctx: Context, to: string): void {
+  function sendHistory({ promised: epoch, history }: State, ctx: Context<ZabConfig>, to: string): void {
     ctx.send(to, { type: 'newLeader', epoch, history })
   }
 
-  function replaceHistory(state: State, ctx: Context, history: readonly Transaction[], epoch: number): void {
+  function replaceHistory(
+    state: State,
+    ctx: Context<ZabConfig>,
+    history: readonly Transaction[],
+    epoch: number,
+  ): void {
     const differs = history.findIndex((one, i) => !isSame(one, state.history[i]))
     const same = differs < 0 ? history.length : differs
     rule.save(
@@ -204,14 +212,14 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
     state.delivered = Math.min(state.delivered, same)
   }
 
-  function log(state: State, ctx: Context, next: Transaction): void {
+  function log(state: State, ctx: Context<ZabConfig>, next: Transaction): void {
     ctx.disk.append('history', next)
     rule.forceLog(ctx.disk)
     state.history = [...state.history, next]
   }
 
   /** Commits what a quorum has on its disk. */
-  function commit(state: State, ctx: Context): void {
+  function commit(state: State, ctx: Context<ZabConfig>): void {
     const lengths = [...state.acked.values()].sort((a, b) => b - a)
     const length = lengths[rule.quorum(ctx.peers.length + 1) - 1] ?? 0
     if (length <= state.delivered) return
@@ -219,7 +227,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
     ctx.broadcast({ type: 'commit', epoch: state.promised, length })
   }
 
-  function deliverUpTo(state: State, ctx: Context, length: number): void {
+  function deliverUpTo(state: State, ctx: Context<ZabConfig>, length: number): void {
     while (state.delivered < Math.min(length, state.history.length)) {
       const index = ++state.delivered
       const answer = deliver(state, ctx, index, state.history[index - 1]!)
@@ -229,7 +237,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
   }
 
   /** False if this message is of an epoch that is over, or if the sender's history was not taken over yet. */
-  function isFollowing(state: State, ctx: Context, from: string, epoch: number): boolean {
+  function isFollowing(state: State, ctx: Context<ZabConfig>, from: string, epoch: number): boolean {
     if (epoch < state.promised) ctx.send(from, { type: 'refused', epoch: state.promised })
     else if (epoch !== state.current) ctx.send(from, { type: 'sync', epoch })
     else waitForLeader(ctx)
@@ -239,7 +247,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
   const isLeading = ({ role, promised }: State, epoch: number) => role === 'leader' && promised === epoch
 
   return {
-    start: (ctx: Context): ZabState => {
+    start: (ctx: Context<ZabConfig>): ZabState => {
       waitForLeader(ctx)
       const promised = ctx.disk.read<number>('promised') ?? 0
       if (ctx.disk.torn('history')) ctx.disk.truncate('history', ctx.disk.records('history').length - 1)
@@ -261,7 +269,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
     /** Proposes a command. A server that does not lead answers with an error: the command will never be applied. */
     submit(
       state: State,
-      ctx: Context,
+      ctx: Context<ZabConfig>,
       client: { from: string; op: OperationId | null },
       command: Json,
     ): void {
@@ -289,18 +297,26 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
     },
 
     on: {
-      newEpoch(state: State, { from, body: { epoch } }: Received<'newEpoch'>, ctx: Context) {
+      newEpoch(state: State, { from, body: { epoch } }: Received<'newEpoch'>, ctx: Context<ZabConfig>) {
         if (!rule.mayPromise(epoch, state.promised))
           return ctx.send(from, { type: 'refused', epoch: state.promised })
         follow(state, ctx)
         ctx.send(from, { type: 'ackEpoch', epoch, report: promise(state, ctx, epoch) })
       },
-      ackEpoch(state: State, { from, body: { epoch, report } }: Received<'ackEpoch'>, ctx: Context) {
+      ackEpoch(
+        state: State,
+        { from, body: { epoch, report } }: Received<'ackEpoch'>,
+        ctx: Context<ZabConfig>,
+      ) {
         if (state.role !== 'candidate' || epoch !== state.promised) return ctx.refuse()
         state.reports.set(from, report)
         lead(state, ctx)
       },
-      newLeader(state: State, { from, body: { epoch, history } }: Received<'newLeader'>, ctx: Context) {
+      newLeader(
+        state: State,
+        { from, body: { epoch, history } }: Received<'newLeader'>,
+        ctx: Context<ZabConfig>,
+      ) {
         if (epoch < state.promised) return ctx.send(from, { type: 'refused', epoch: state.promised })
         if (epoch > state.promised) promise(state, ctx, epoch)
         follow(state, ctx)
@@ -308,33 +324,37 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
         state.leader = from
         ctx.send(from, { type: 'ack', epoch, length: state.history.length })
       },
-      propose(state: State, { from, body: { epoch, next } }: Received<'propose'>, ctx: Context) {
+      propose(state: State, { from, body: { epoch, next } }: Received<'propose'>, ctx: Context<ZabConfig>) {
         if (!isFollowing(state, ctx, from, epoch)) return
         if (!rule.follows(state.history.at(-1), next)) return ctx.send(from, { type: 'sync', epoch })
         log(state, ctx, next)
         if (!rule.waitsForCommit()) deliverUpTo(state, ctx, state.history.length)
         ctx.send(from, { type: 'ack', epoch, length: state.history.length })
       },
-      ack(state: State, { from, body: { epoch, length } }: Received<'ack'>, ctx: Context) {
+      ack(state: State, { from, body: { epoch, length } }: Received<'ack'>, ctx: Context<ZabConfig>) {
         if (!isLeading(state, epoch)) return ctx.refuse()
         state.acked.set(from, length)
         state.heard = [...new Set([...state.heard, from])].sort()
         commit(state, ctx)
       },
-      commit(state: State, { from, body: { epoch, length } }: Received<'commit'>, ctx: Context) {
+      commit(state: State, { from, body: { epoch, length } }: Received<'commit'>, ctx: Context<ZabConfig>) {
         if (isFollowing(state, ctx, from, epoch)) deliverUpTo(state, ctx, length)
       },
-      ping(state: State, { from, body: { epoch, length, committed } }: Received<'ping'>, ctx: Context) {
+      ping(
+        state: State,
+        { from, body: { epoch, length, committed } }: Received<'ping'>,
+        ctx: Context<ZabConfig>,
+      ) {
         if (!isFollowing(state, ctx, from, epoch)) return
         if (length !== state.history.length) return ctx.send(from, { type: 'sync', epoch })
         deliverUpTo(state, ctx, committed)
         ctx.send(from, { type: 'ack', epoch, length })
       },
-      sync(state: State, { from, body: { epoch } }: Received<'sync'>, ctx: Context) {
+      sync(state: State, { from, body: { epoch } }: Received<'sync'>, ctx: Context<ZabConfig>) {
         if (!isLeading(state, epoch)) return ctx.refuse()
         sendHistory(state, ctx, from)
       },
-      refused(state: State, { body: { epoch } }: Received<'refused'>, ctx: Context) {
+      refused(state: State, { body: { epoch } }: Received<'refused'>, ctx: Context<ZabConfig>) {
         if (epoch <= state.highest) return ctx.refuse()
         state.highest = epoch
         if (state.role !== 'follower') follow(state, ctx)
@@ -344,16 +364,16 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
     timers: {
       /** The server has heard no leader for a while. */
       election: stand,
-      ping(state: State, ctx: Context) {
+      ping(state: State, ctx: Context<ZabConfig>) {
         const { promised: epoch, history, delivered: committed } = state
         ctx.broadcast({ type: 'ping', epoch, length: history.length, committed })
-        ctx.arm('ping', Number(ctx.config['pingMs']))
+        ctx.arm('ping', Number(ctx.config.pingMs))
       },
       /** A leader that hears no quorum stops: somebody else may lead by now. */
-      count(state: State, ctx: Context) {
+      count(state: State, ctx: Context<ZabConfig>) {
         if (!isQuorum(ctx, state.heard.length + 1)) return follow(state, ctx)
         state.heard = []
-        ctx.arm('count', Number(ctx.config['electionMs']))
+        ctx.arm('count', Number(ctx.config.electionMs))
       },
     },
   }

@@ -1,29 +1,28 @@
 /** Flawed rules for Zab, for ZooKeeper's reads, and for its lock. */
-import type { NodeDisk } from '../../node/node.ts'
 import type { RuleOverride } from '../../world/model.ts'
-import { overrideOf } from '../shared/overrideOf.ts'
-import { compareLast, type Report, type Transaction } from './zabBroadcast.ts'
+import { type DefineOverride, overrideOf } from '../shared/overrideOf.ts'
+import { zab } from './zab.ts'
+import { compareLast, type ZabRules } from './zabBroadcast.ts'
+import { zookeeper } from './zookeeper.ts'
+import { zookeeperLock } from './zookeeperLock.ts'
 
-const of = overrideOf('zab')
+const of = overrideOf(zab)
+
+const quorumOfOne = (of: DefineOverride<ZabRules>) => of('quorum', 'alone', 'one server is enough', () => 1)
 
 const ofZab: readonly RuleOverride[] = [
   of(
     'isNewer',
     'zxid-only',
     'the history with the largest zxid counts, whatever the epoch of its last sync',
-    (a: Report, b: Report) => compareLast(a, b) > 0,
+    (a, b) => compareLast(a, b) > 0,
   ),
-  of(
-    'isNewer',
-    'longest',
-    'the longest history counts',
-    (a: Report, b: Report) => a.history.length > b.history.length,
-  ),
+  of('isNewer', 'longest', 'the longest history counts', (a, b) => a.history.length > b.history.length),
   of(
     'isNewer',
     'promised',
     'the history of the server that has promised the latest epoch counts',
-    (a: Report, b: Report) => a.promised > b.promised || (a.promised === b.promised && compareLast(a, b) > 0),
+    (a, b) => a.promised > b.promised || (a.promised === b.promised && compareLast(a, b) > 0),
   ),
   of(
     'opensWith',
@@ -35,7 +34,7 @@ const ofZab: readonly RuleOverride[] = [
     'save',
     'epoch-first',
     'in a sync the new epoch is written to disk before the history',
-    (disk: NodeDisk, writeHistory: () => void, writeEpoch: () => void) => {
+    (disk, writeHistory, writeEpoch) => {
       writeEpoch()
       disk.sync()
       writeHistory()
@@ -52,17 +51,17 @@ const ofZab: readonly RuleOverride[] = [
     'takeOver',
     'keep-more',
     'a server with more transactions than its new leader keeps them',
-    (own: readonly Transaction[], leader: readonly Transaction[]) => [...leader, ...own.slice(leader.length)],
+    (own, leader) => [...leader, ...own.slice(leader.length)],
   ),
   of('forceLog', 'never', 'a server acknowledges a proposal before it is on disk', () => {}),
-  of('quorum', 'half', 'half of the servers are enough', (n: number) => Math.ceil(n / 2)),
-  of('quorum', 'all', 'all servers are needed', (n: number) => n),
-  of('quorum', 'alone', 'one server is enough', () => 1),
+  of('quorum', 'half', 'half of the servers are enough', (n) => Math.ceil(n / 2)),
+  of('quorum', 'all', 'all servers are needed', (n) => n),
+  quorumOfOne(of),
   of(
     'mayPromise',
     'again',
     'a server promises the same epoch to everybody who asks',
-    (epoch: number, promised: number) => epoch >= promised,
+    (epoch, promised) => epoch >= promised,
   ),
   of(
     'follows',
@@ -74,13 +73,13 @@ const ofZab: readonly RuleOverride[] = [
   of('isNew', 'always', 'a leader proposes a command again when its client sends it again', () => true),
 ]
 
-const ofZooKeeper = overrideOf('zookeeper')
-const ofLock = overrideOf('zookeeper-lock')
+const ofZooKeeper = overrideOf(zookeeper)
+const ofLock = overrideOf(zookeeperLock)
 
 /** ZooKeeper has all rules of Zab; one flaw is enough to show that its writes need a majority. */
 export const flawedZab: readonly RuleOverride[] = [
   ...ofZab,
-  ...ofZab.filter(({ name }) => name === 'alone').map((one) => ({ ...one, protocol: 'zookeeper' })),
+  quorumOfOne(ofZooKeeper),
   ofZooKeeper(
     'mayAnswer',
     'always',
@@ -101,6 +100,6 @@ export const flawedZab: readonly RuleOverride[] = [
     'watched',
     'first',
     'all who wait watch the worker that has the lock, and all wake up when it is done (safe)',
-    (before: readonly number[]) => before[0]!,
+    (before) => before[0]!,
   ),
 ]

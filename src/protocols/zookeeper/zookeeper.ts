@@ -1,6 +1,6 @@
 /** ZooKeeper's consistency: writes go through Zab, and each server answers reads from its own memory. */
 import type { Json } from '../../base/canonical.ts'
-import { type Context, defineNode, type Message as Received } from '../../node/node.ts'
+import { defineNode, type Message as Received } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { leaderElected } from '../raft/raftProgress.ts'
 import { stateMachineSafety } from '../raft/raftProperties.ts'
@@ -8,7 +8,14 @@ import { answered, linearizableMap, monotonicMap } from '../shared/clients.ts'
 import { appliedByAll } from '../shared/consensus.ts'
 import { loadOf } from '../shared/load.ts'
 import { zab } from './zab.ts'
-import { type ZabMessage, type ZabRules, type ZabState, zabBroadcast, zabRules } from './zabBroadcast.ts'
+import {
+  type ZabConfig,
+  type ZabMessage,
+  type ZabRules,
+  type ZabState,
+  zabBroadcast,
+  zabRules,
+} from './zabBroadcast.ts'
 
 type ZooKeeperRules = ZabRules & {
   /** True if a server may answer a client that has seen so many writes. */
@@ -58,8 +65,8 @@ function server(rule: ZooKeeperRules) {
     ctx.output({ type: 'apply', index, command: `${key}=${String(value)}` })
     return { type: 'write_ok' }
   })
-  return defineNode<State, Message>({
-    start: (ctx: Context) => ({ ...broadcast.start(ctx), data: new Map(), syncs: new Map(), questions: 0 }),
+  return defineNode<State, Message, ZabConfig>({
+    start: (ctx) => ({ ...broadcast.start(ctx), data: new Map(), syncs: new Map(), questions: 0 }),
     on: {
       ...broadcast.on,
       write(state, message, ctx) {
@@ -96,6 +103,10 @@ function server(rule: ZooKeeperRules) {
       },
     },
     timers: broadcast.timers,
+    view({ role, leader, promised, delivered, data }) {
+      const entries = [...data].map(([key, value]) => `${key}=${String(value)}`)
+      return { role, leader, epoch: promised, applied: delivered, data: entries.join(', ') || '(empty)' }
+    },
   })
 }
 
@@ -104,8 +115,8 @@ export const zookeeper = defineProtocol({
   name: 'zookeeper',
   source: "Apache ZooKeeper, ZooKeeper Programmer's Guide, Consistency Guarantees",
   says: 'a map on Zab: the leader takes writes, and every server answers reads from its memory',
-  rules: rules as never,
-  roles: (rule) => ({ server: server(rule as unknown as ZooKeeperRules) }),
+  rules,
+  roles: (rule) => ({ server: server(rule) }),
   requests: {
     write: { to: 'server', fields: { key: 'x', value: 1 }, says: 'asks the leader to set a value' },
     read: {
@@ -141,10 +152,5 @@ export const zookeeper = defineProtocol({
     return /^(?:write_ok|sync_ok|sync|flush|flushed)$/.test(body.type)
       ? body.type.replace('_', ' ')
       : (zab.label?.(body, fits) ?? body.type)
-  },
-  view(state) {
-    const { role, leader, promised, delivered, data } = state as unknown as State
-    const entries = [...data].map(([key, value]) => `${key}=${String(value)}`)
-    return { role, leader, epoch: promised, applied: delivered, data: entries.join(', ') || '(empty)' }
   },
 })

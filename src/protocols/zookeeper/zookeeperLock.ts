@@ -1,10 +1,12 @@
 /** The lock of ZooKeeper's recipes: each worker creates a numbered node, and whoever has the lowest number has the lock. */
+import type { Json } from '../../base/canonical.ts'
 import { type Context, defineNode } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { fencedStorage, type StorageRules, storageRules } from '../locks/fencedStorage.ts'
 import { fencedMonotonic } from '../locks/leaseProperties.ts'
 import { doneLabel, workersProgress } from '../locks/lockProperties.ts'
+import type { Millis } from '../shared/millis.ts'
 import {
   type EphemeralNodeRules,
   ephemeralNodeRules,
@@ -26,6 +28,15 @@ const rules: ZooKeeperLockRules = {
 
 type ToWorker = FromService | { readonly type: 'written' | 'refused'; readonly token: number }
 
+type WorkerConfig = {
+  service: Json
+  store: Json
+  times: number
+  workMs: Millis
+  pingMs: Millis
+  retryMs: Millis
+}
+
 interface Worker {
   /** The number of restarts, of sessions since the last one, and of locks in this session. Together they make ids that are never used twice. */
   life: number
@@ -41,24 +52,24 @@ interface Worker {
   left: number
 }
 
-const sessionOf = ({ life, session }: Worker, ctx: Context) => `${ctx.self}-${life}.${session}`
-const idOf = (state: Worker, ctx: Context) => `${sessionOf(state, ctx)}.${state.round}`
+const sessionOf = ({ life, session }: Worker, ctx: Context<WorkerConfig>) => `${ctx.self}-${life}.${session}`
+const idOf = (state: Worker, ctx: Context<WorkerConfig>) => `${sessionOf(state, ctx)}.${state.round}`
 
 function worker(rule: ZooKeeperLockRules) {
   /** Asks what it has to know next. Without an answer it asks the same again. */
-  function goOn(state: Worker, ctx: Context): void {
+  function goOn(state: Worker, ctx: Context<WorkerConfig>): void {
     const { number, waitsFor, holds, releases } = state
-    const service = String(ctx.config['service'])
+    const service = String(ctx.config.service)
     const session = sessionOf(state, ctx)
     if (releases) ctx.send(service, { type: 'remove', session, number: number! })
-    else if (holds) ctx.send(String(ctx.config['store']), { type: 'write', token: number!, value: ctx.self })
+    else if (holds) ctx.send(String(ctx.config.store), { type: 'write', token: number!, value: ctx.self })
     else if (number === null) ctx.send(service, { type: 'create', session, id: idOf(state, ctx) })
     else if (waitsFor === null) ctx.send(service, { type: 'list', session })
     else ctx.send(service, { type: 'watch', session, number: waitsFor })
-    ctx.arm('retry', Number(ctx.config['retryMs']))
+    ctx.arm('retry', Number(ctx.config.retryMs))
   }
 
-  function begin(state: Worker, ctx: Context): void {
+  function begin(state: Worker, ctx: Context<WorkerConfig>): void {
     Object.assign(state, {
       round: state.round + 1,
       number: null,
@@ -69,12 +80,12 @@ function worker(rule: ZooKeeperLockRules) {
     goOn(state, ctx)
   }
 
-  return defineNode<Worker, ToWorker>({
+  return defineNode<Worker, ToWorker, WorkerConfig>({
     start(ctx) {
       const life = (ctx.disk.read<number>('lives') ?? 0) + 1
       ctx.disk.write('lives', life)
       ctx.disk.sync()
-      const left = Number(ctx.config['times'])
+      const left = ctx.config.times
       // It does not know any more what it has done, so it begins again.
       if (ctx.boot === 'restart') ctx.output({ type: 'worked', left })
       const state = {
@@ -88,7 +99,7 @@ function worker(rule: ZooKeeperLockRules) {
         left,
       }
       begin(state, ctx)
-      ctx.arm('ping', Number(ctx.config['pingMs']))
+      ctx.arm('ping', Number(ctx.config.pingMs))
       return state
     },
     on: {
@@ -107,7 +118,7 @@ function worker(rule: ZooKeeperLockRules) {
           return goOn(state, ctx)
         }
         ctx.output({ type: 'holds', number })
-        ctx.arm('retry', Number(ctx.config['workMs']))
+        ctx.arm('retry', Number(ctx.config.workMs))
       },
       // The node before may have belonged to somebody who was waiting too, so it looks again.
       gone(state, { body: { number } }, ctx) {
@@ -137,14 +148,14 @@ function worker(rule: ZooKeeperLockRules) {
       /** It has worked for long enough, or there was no answer. */
       retry: goOn,
       ping(state, ctx) {
-        ctx.send(String(ctx.config['service']), { type: 'ping', session: sessionOf(state, ctx) })
-        ctx.arm('ping', Number(ctx.config['pingMs']))
+        ctx.send(String(ctx.config.service), { type: 'ping', session: sessionOf(state, ctx) })
+        ctx.arm('ping', Number(ctx.config.pingMs))
       },
     },
   })
 
   /** Its nodes are gone, and with them the lock. */
-  function loseSession(state: Worker, ctx: Context): void {
+  function loseSession(state: Worker, ctx: Context<WorkerConfig>): void {
     if (state.left === 0) {
       ctx.disarm('retry')
       return ctx.disarm('ping')
