@@ -1,21 +1,27 @@
-/** A server that applies committed entries in a timer of its own, so that no message waits for the state machine (Ongaro's thesis, section 10.2). */
+/**
+ * Asynchronous apply, in which a timer applies committed entries so that no message has to wait for the state
+ * machine (Ongaro's thesis, section 10.2).
+ */
 import type { Context } from '../../node/node.ts'
 import type { Millis } from '../shared/millis.ts'
 import type { LogState, Machine } from './raftReplication.ts'
 
 export interface ApplyLaterRules<State> {
-  /** Answers clients whose entries are committed and not applied yet. Nobody: only the map after an entry has its answer. */
+  /**
+   * A hook for replying to clients whose entries are committed but not yet applied. The correct rule does
+   * nothing, because the result isn't known until the entry is applied.
+   */
   answerCommitted(state: State, ctx: Context<ApplyLaterConfig>): void
 }
 
 export type ApplyLaterConfig = { applyMs: Millis }
 
 export interface ApplyLaterState extends LogState {
-  /** True while the timer is armed. Arming it again would move it. */
+  /** Whether the `apply` timer is pending. Arming it again would postpone it. */
   applies: boolean
 }
 
-/** With `applyMs` a server applies so many milliseconds later, and then all that has been committed until then. */
+/** Delays applying by `applyMs`, and then applies everything that has been committed by that time. */
 export function applyLater<State extends ApplyLaterState, Config extends ApplyLaterConfig>(
   rule: ApplyLaterRules<State>,
   applyCommitted: (state: State, ctx: Context<Config>) => void,

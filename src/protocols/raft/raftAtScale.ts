@@ -1,4 +1,7 @@
-/** The replicated map of Raft with snapshots, batches, a pipeline, parallel writes and a timer for applying. Each is a part of its own, and off at first. */
+/**
+ * The Raft key-value store with snapshots, batching, pipelining, parallel disk writes and asynchronous apply,
+ * each of which is a separate module and disabled by default.
+ */
 import { type AnyNode, type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol, rulesOf } from '../../world/protocol.ts'
 import {
@@ -74,12 +77,12 @@ function server(rule: Rules): AnyNode {
   return defineNode<State, ElectionMessage | ReplicationMessage | InstallSnapshot | Request, Config>({
     start(ctx) {
       const saved = snapshot.restore(ctx)
-      const first = { ...emptyMap(), batch: [], unstored: null, applies: false }
-      return { ...log.start(ctx, saved?.last), ...first, ...saved?.state }
+      const initial = { ...emptyMap(), batch: [], unstored: null, applies: false }
+      return { ...log.start(ctx, saved?.last), ...initial, ...saved?.state }
     },
     on: {
       ...log.on,
-      ...snapshot.on(log.heed),
+      ...snapshot.on(log.followLeader),
       read: submit,
       write: submit,
       cas: submit,

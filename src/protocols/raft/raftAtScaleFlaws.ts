@@ -1,9 +1,9 @@
-/** Flawed rules for Raft's snapshots, batches, parallel writes, and for applying later. */
+/** Faulty variants of Raft's snapshots, batching, parallel disk writes and asynchronous apply. */
 import type { Context } from '../../node/node.ts'
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { raftAtScale } from './raftAtScale.ts'
-import { carryOut, type KeyValueState, type Request } from './raftKeyValue.ts'
+import { executeRequest, type KeyValueState, type Request } from './raftKeyValue.ts'
 
 const of = overrideOf(raftAtScale)
 
@@ -41,7 +41,7 @@ export const flawedAtScale: readonly RuleOverride[] = [
     'answerCommitted',
     'at-once',
     'with applyMs, a leader answers committed requests from a map to which they are not applied yet',
-    answerFromOldMap,
+    replyFromStaleMap,
   ),
   of(
     'conflict',
@@ -54,12 +54,12 @@ export const flawedAtScale: readonly RuleOverride[] = [
 
 const requestOf = (command: unknown) => (command as { readonly request: Request }).request
 
-function answerFromOldMap(state: KeyValueState, ctx: Context): void {
+function replyFromStaleMap(state: KeyValueState, ctx: Context): void {
   for (let index = state.lastApplied + 1; index <= state.commitIndex; index++) {
     const client = state.clients.get(index)
     if (client === undefined) continue
     const { command } = state.log[index - state.lastIncluded.index - 1]!
-    ctx.reply(client, carryOut(new Map(state.map), requestOf(command)))
+    ctx.reply(client, executeRequest(new Map(state.map), requestOf(command)))
     state.clients.delete(index)
   }
 }

@@ -1,23 +1,32 @@
-/** Batches for Raft: requests that come within a few milliseconds go into the log together (Ongaro's thesis, section 10.2). */
+/**
+ * Batching for Raft, which appends requests that arrive within a few milliseconds to the log together
+ * (Ongaro's thesis, section 10.2).
+ */
 import type { Context } from '../../node/node.ts'
 import type { Millis } from '../shared/millis.ts'
 import type { ClientCommand, LogState } from './raftReplication.ts'
 
 export interface BatchRules {
-  /** Answers a client whose request is in the batch. Nobody: the batch is only in the memory of the leader. */
+  /**
+   * A hook for replying to a client as soon as its request joins the batch. The correct rule does nothing,
+   * because the batch exists only in the leader's memory.
+   */
   answerBatched(ctx: Context<BatchConfig>, command: ClientCommand): void
 }
 
 export type BatchConfig = { batchMs: Millis }
 
 export interface BatchState extends LogState {
-  /** The requests that wait for the next batch. */
+  /** The requests waiting to be appended. */
   batch: readonly ClientCommand[]
 }
 
-type Submit<State, Config> = (state: State, ctx: Context<Config>, asked: readonly ClientCommand[]) => void
+type Submit<State, Config> = (state: State, ctx: Context<Config>, commands: readonly ClientCommand[]) => void
 
-/** `submit` appends commands to the log. All requests of `batchMs` milliseconds cost one forced write, and one message to each follower. */
+/**
+ * Wraps `submit`, which appends commands to the log, so that all requests within `batchMs` share one fsync
+ * and one message per follower.
+ */
 export function batches<State extends BatchState, Config extends BatchConfig>(
   rule: BatchRules,
   submit: Submit<State, Config>,

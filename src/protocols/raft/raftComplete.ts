@@ -1,4 +1,7 @@
-/** Raft as a service runs it: the replicated map with reads by an index, members that change, and snapshots (Ongaro's thesis, chapters 3 to 6). */
+/**
+ * The Raft key-value store as a real service would run it, with ReadIndex reads, membership changes and
+ * snapshots (Ongaro's thesis, chapters 3 to 6).
+ */
 import type { Json } from '../../base/canonical.ts'
 import { type AnyNode, type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol, rulesOf } from '../../world/protocol.ts'
@@ -19,7 +22,7 @@ import {
 import {
   changingMembers,
   entryText,
-  firstConfiguration,
+  initialConfiguration,
   type LoggedConfiguration,
   type MembersConfig,
   type MembersMessage,
@@ -47,9 +50,9 @@ import {
   snapshots,
 } from './raftSnapshots.ts'
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules of the protocol. See `raftCompleteFlaws.ts` for faulty variants. */
 interface Rules extends RaftMembersRules, RaftReadRules, SnapshotRules, ImageRules {
-  /** True if a server answers a read only when the leader has asked a majority, after the read came, whether it still leads. */
+  /** Whether a read must wait for the leader to confirm its leadership with a new round of heartbeats. */
   readsNeedRound(): boolean
 }
 
@@ -57,7 +60,7 @@ type State = ReadState & MembersState
 
 type Config = ReadConfig & MembersConfig & SnapshotConfig
 
-/** A snapshot also has the members: the entry that named them may be among those that it replaces. */
+/** Adds the configuration to the snapshot, because the entry that defined it may be compacted away. */
 function imageOf(rule: Rules): Image<State> {
   const ofMap = imageOfMap(rule)
   return {
@@ -69,7 +72,7 @@ function imageOf(rule: Rules): Image<State> {
   }
 }
 
-/** A machine for each part. Where two parts have the same function, both are called. */
+/** Combines the modules into one server. When two of them define the same hook, both are called. */
 function server(rule: Rules): AnyNode {
   const reads = readPart<State, Config>(rule, () => log)
   const members = changingMembers<State, Config>(membershipOf(rule), () => log)
@@ -85,7 +88,7 @@ function server(rule: Rules): AnyNode {
   })
   const submit = (state: State, message: RequestMessage, ctx: Context<Config>) =>
     log.submit(state, ctx, [clientCommand(message)])
-  const installing = snapshot.on(log.heed)
+  const installing = snapshot.on(log.followLeader)
 
   return defineNode<
     State,
@@ -94,8 +97,8 @@ function server(rule: Rules): AnyNode {
   >({
     start(ctx) {
       const saved = snapshot.restore(ctx)
-      const first = { ...emptyMap(), ...reads.start(), changes: [], applied: firstConfiguration(ctx) }
-      return { ...log.start(ctx, saved?.last), ...first, ...saved?.state }
+      const initial = { ...emptyMap(), ...reads.start(), changes: [], applied: initialConfiguration(ctx) }
+      return { ...log.start(ctx, saved?.last), ...initial, ...saved?.state }
     },
     on: {
       ...log.on,
@@ -103,7 +106,7 @@ function server(rule: Rules): AnyNode {
       ...members.on,
       InstallSnapshot(state, message, ctx) {
         installing.InstallSnapshot(state, message, ctx)
-        // A read may have waited for an entry that came with the snapshot.
+        // A pending read may have been waiting for an entry that this snapshot covers.
         reads.timers.apply(state, ctx)
       },
       read: (state, message, ctx) => reads.read(state, message, ctx, rule.readsNeedRound() ? null : 0),

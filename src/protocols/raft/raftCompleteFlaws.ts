@@ -1,4 +1,4 @@
-/** Flawed rules of Raft with all its parts, which real processes show within seconds. */
+/** Faulty variants of `raft-complete` that fail within seconds when the servers run as real processes. */
 import { overrideOf } from '../shared/overrideOf.ts'
 import { raftComplete } from './raftComplete.ts'
 import { overlappingChanges } from './raftMembersFlaws.ts'

@@ -1,4 +1,7 @@
-/** Raft's leader election: one leader a term, by majority vote (Ongaro & Ousterhout 2014, section 5.2; Ongaro's thesis, section 3.4). */
+/**
+ * Raft leader election, which elects at most one leader per term by majority vote (Ongaro & Ousterhout 2014,
+ * section 5.2; Ongaro's thesis, section 3.4).
+ */
 import { type Context, defineNode, type NodeDisk, type StateView } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { type CheckQuorumRules, checkQuorum, checkQuorumRules } from './raftCheckQuorum.ts'
@@ -15,24 +18,26 @@ import { leaderElected } from './raftProgress.ts'
 import { electionSafety } from './raftProperties.ts'
 import { electionSituations } from './raftSituations.ts'
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules of leader election. See `raftFlaws.ts` for faulty variants. */
 export interface RaftElectionRules extends PreVoteRules, CheckQuorumRules {
-  /** Forces currentTerm and votedFor to disk before any message about them leaves. */
+  /** Syncs `currentTerm` and `votedFor` to disk before any message that depends on them is sent. */
   forceVote(disk: NodeDisk): void
-  /** True if the server has not voted in this term, or has voted for this candidate. */
+  /** Whether the server has not yet voted in this term, or has already voted for this candidate. */
   isFree(votedFor: string | null, candidate: string): boolean
-  /** True if the log of the candidate is at least as up to date. The last term counts first, then the length (5.4.1). */
+  /** Whether the candidate's log is at least as up to date, comparing last terms and then lengths (5.4.1). */
   mayVote(candidate: LastEntry, own: LastEntry): boolean
   isMajority(votes: number, servers: number): boolean
-  /** True if a vote counts. Votes of another term must not. */
+  /** Whether a vote counts. Votes from other terms must be ignored. */
   mayCount(voteTerm: number, currentTerm: number): boolean
-  /** True if a message comes from the leader of an earlier term. Nobody must follow it (5.1). */
+  /** Whether a message comes from the leader of an earlier term, and so must be rejected (5.1). */
   isStale(term: number, currentTerm: number): boolean
-  /** True if a server answers messages of earlier terms. The answer tells an old leader that its term is over (5.1). */
+  /**
+   * Whether a server replies to stale messages. The reply is how a deposed leader learns the new term (5.1).
+   */
   answersPast(): boolean
-  /** The range from which each election timeout is chosen at random, so that votes are not split for ever (5.2). */
+  /** Returns the range of the randomized election timeout, which keeps split votes from repeating (5.2). */
   timeoutMs(electionMs: number, rangeMs: number): readonly [number, number]
-  /** True if a message of the leader restarts the election timeout. */
+  /** Whether a message from the leader resets the election timer. */
   heedsLeader(): boolean
 }
 
@@ -51,30 +56,30 @@ export const raftElectionRules: RaftElectionRules = {
   heedsLeader: () => true,
 }
 
-/** The node that holds an election: with a log, or without one. */
+/** The hooks that connect leader election to the rest of the server, which may or may not have a log. */
 interface ElectionHost<State, Config> {
   last(state: State): LastEntry
-  /** Called when the node has won the election. */
+  /** Called when the server wins an election. */
   lead(state: State, ctx: Context<Config>): void
-  /** A decision needs a majority in each of these groups. Default: one group of all servers. */
+  /** Returns the groups that must each supply a majority. Defaults to a single group of all servers. */
   groups?(state: State, ctx: Context<Config>): readonly (readonly string[])[]
 }
 
-/** Makes the handlers and timers of an election, and the functions that the rest of the node calls. */
+/** Creates the election's handlers and timers, along with the functions that the rest of the server calls. */
 export function election<State extends ElectionState, Config extends ElectionConfig>(
   rule: RaftElectionRules,
   host: ElectionHost<State, Config>,
 ) {
-  const own: Election<State, Config> = {
-    seeTerm(state, ctx, term) {
+  const core: Election<State, Config> = {
+    observeTerm(state, ctx, term) {
       if (term <= state.currentTerm) return false
       state.currentTerm = term
       state.votedFor = null
       state.leader = null
-      own.becomeFollower(state, ctx)
+      core.becomeFollower(state, ctx)
       return true
     },
-    remember({ currentTerm, votedFor }, ctx) {
+    persist({ currentTerm, votedFor }, ctx) {
       ctx.disk.write('vote', { currentTerm, votedFor })
       rule.forceVote(ctx.disk)
     },
@@ -82,7 +87,7 @@ export function election<State extends ElectionState, Config extends ElectionCon
       if (state.role === 'leader') {
         ctx.disarm('heartbeat')
         quorum.stopLeading(state, ctx)
-        own.waitForLeader(ctx)
+        core.resetElectionTimer(ctx)
       }
       state.role = 'follower'
       state.votes = []
@@ -93,27 +98,27 @@ export function election<State extends ElectionState, Config extends ElectionCon
       state.votedFor = ctx.self
       state.leader = null
       state.votes = [ctx.self]
-      own.remember(state, ctx)
+      core.persist(state, ctx)
       const { term: lastLogTerm, index: lastLogIndex } = host.last(state)
       ctx.broadcast({ type: 'RequestVote', term: state.currentTerm, lastLogTerm, lastLogIndex })
-      own.waitForLeader(ctx)
-      count(state, ctx)
+      core.resetElectionTimer(ctx)
+      tallyVotes(state, ctx)
     },
-    waitForLeader(ctx) {
+    resetElectionTimer(ctx) {
       const electionMs = Number(ctx.config.electionMs)
       ctx.arm('election', rule.timeoutMs(electionMs, Number(ctx.config.rangeMs ?? electionMs)))
     },
-    isMajority: (state, ctx, who) =>
+    isMajority: (state, ctx, voters) =>
       (host.groups?.(state, ctx) ?? [[ctx.self, ...ctx.peers]]).every((group) =>
-        rule.isMajority(group.filter((name) => who.includes(name)).length, group.length),
+        rule.isMajority(group.filter((name) => voters.includes(name)).length, group.length),
       ),
     last: host.last,
   }
-  const quorum = checkQuorum(rule, own)
-  const asking = preVote(rule, own, quorum.listens)
+  const quorum = checkQuorum(rule, core)
+  const preVoting = preVote(rule, core, quorum.listens)
 
-  function count(state: State, ctx: Context<Config>): void {
-    if (!own.isMajority(state, ctx, state.votes)) return
+  function tallyVotes(state: State, ctx: Context<Config>): void {
+    if (!core.isMajority(state, ctx, state.votes)) return
     state.role = 'leader'
     state.leader = ctx.self
     state.votes = []
@@ -123,26 +128,26 @@ export function election<State extends ElectionState, Config extends ElectionCon
   }
 
   return {
-    seeTerm: own.seeTerm,
-    remember: own.remember,
-    isMajority: own.isMajority,
-    /** Asks for votes at once, without waiting for the timer. */
-    campaign: own.campaign,
-    /** Stops leading, and waits for another leader. */
-    stepDown: own.becomeFollower,
-    /** Notes that a follower has answered this leader. */
-    hear: quorum.hear,
-    /** Follows the leader of the current term. A candidate has then lost. */
+    observeTerm: core.observeTerm,
+    persist: core.persist,
+    isMajority: core.isMajority,
+    /** Starts an election immediately, without waiting for the timeout. */
+    campaign: core.campaign,
+    /** Reverts to follower and waits for another leader. */
+    stepDown: core.becomeFollower,
+    /** Records that a follower has responded to this leader. */
+    recordResponse: quorum.recordResponse,
+    /** Recognizes `leader` as the leader of the current term. A candidate reverts to follower. */
     follow(state: State, ctx: Context<Config>, leader: string): void {
-      own.becomeFollower(state, ctx)
+      core.becomeFollower(state, ctx)
       state.leader = leader
-      quorum.hearLeader(state, ctx)
-      if (rule.heedsLeader()) own.waitForLeader(ctx)
+      quorum.recordLeaderContact(state, ctx)
+      if (rule.heedsLeader()) core.resetElectionTimer(ctx)
     },
-    /** The first state: term and vote come from the disk. */
+    /** Returns the initial state, with the term and vote restored from disk. */
     start(ctx: Context<Config>): ElectionState {
       const vote = ctx.disk.read<{ currentTerm: number; votedFor: string | null }>('vote')
-      own.waitForLeader(ctx)
+      core.resetElectionTimer(ctx)
       return {
         role: 'follower',
         currentTerm: vote?.currentTerm ?? 0,
@@ -154,11 +159,11 @@ export function election<State extends ElectionState, Config extends ElectionCon
       }
     },
     on: {
-      ...asking.on,
+      ...preVoting.on,
       RequestVote(state: State, { from, body }: Received<'RequestVote'>, ctx: Context<Config>) {
         if (ctx.config.checkQuorum === true && !quorum.listens(state)) return ctx.refuse()
         if (body.term < state.currentTerm && !rule.answersPast()) return ctx.refuse()
-        const isNew = own.seeTerm(state, ctx, body.term)
+        const isNew = core.observeTerm(state, ctx, body.term)
         const candidate = { term: body.lastLogTerm, index: body.lastLogIndex }
         const voteGranted =
           body.term === state.currentTerm &&
@@ -166,27 +171,27 @@ export function election<State extends ElectionState, Config extends ElectionCon
           rule.mayVote(candidate, host.last(state))
         if (voteGranted) {
           state.votedFor = from
-          own.waitForLeader(ctx)
+          core.resetElectionTimer(ctx)
         }
-        if (isNew || voteGranted) own.remember(state, ctx)
+        if (isNew || voteGranted) core.persist(state, ctx)
         ctx.send(from, { type: 'RequestVoteResult', term: state.currentTerm, voteGranted })
       },
       RequestVoteResult(state: State, { from, body }: Received<'RequestVoteResult'>, ctx: Context<Config>) {
-        if (own.seeTerm(state, ctx, body.term)) return own.remember(state, ctx)
+        if (core.observeTerm(state, ctx, body.term)) return core.persist(state, ctx)
         const counts = state.role === 'candidate' && body.voteGranted
         if (!counts || !rule.mayCount(body.term, state.currentTerm) || state.votes.includes(from))
           return ctx.refuse()
         state.votes = [...state.votes, from].sort()
-        count(state, ctx)
+        tallyVotes(state, ctx)
       },
     },
     timers: {
       ...quorum.timers,
-      /** The server has heard no leader for a while. It begins a new term, votes for itself, and asks all others (5.2). */
+      /** Starts an election, or a Pre-Vote round if enabled, when the election timeout expires (5.2). */
       election(state: State, ctx: Context<Config>) {
         if (state.currentTerm >= ctx.config.terms) return ctx.refuse()
-        if (ctx.config.preVote === true) return asking.ask(state, ctx)
-        own.campaign(state, ctx)
+        if (ctx.config.preVote === true) return preVoting.requestPreVotes(state, ctx)
+        core.campaign(state, ctx)
       },
     },
   }
@@ -201,7 +206,7 @@ type Message =
   | { readonly type: 'AppendEntries'; readonly term: number }
   | { readonly type: 'AppendEntriesResult'; readonly term: number }
 
-/** A server without a log. Its leader sends only heartbeats. */
+/** Defines a server without a log, whose leader sends only heartbeats. */
 function server(rule: RaftElectionRules) {
   const vote = election<ElectionState, ElectionConfig>(rule, {
     last: () => ({ term: 0, index: 0 }),
@@ -221,17 +226,17 @@ function server(rule: RaftElectionRules) {
     on: {
       ...vote.on,
       AppendEntries(state, { from, body: { term } }, ctx) {
-        const answer = () => ctx.send(from, { type: 'AppendEntriesResult', term: state.currentTerm })
-        // The answer tells the leader of an earlier term that its term is over.
-        if (rule.isStale(term, state.currentTerm)) return rule.answersPast() ? answer() : ctx.refuse()
-        if (vote.seeTerm(state, ctx, term)) vote.remember(state, ctx)
+        const reply = () => ctx.send(from, { type: 'AppendEntriesResult', term: state.currentTerm })
+        // The reply lets a deposed leader learn the new term.
+        if (rule.isStale(term, state.currentTerm)) return rule.answersPast() ? reply() : ctx.refuse()
+        if (vote.observeTerm(state, ctx, term)) vote.persist(state, ctx)
         vote.follow(state, ctx, from)
-        if (ctx.config.checkQuorum === true) answer()
+        if (ctx.config.checkQuorum === true) reply()
       },
       AppendEntriesResult(state, { from, body: { term } }, ctx) {
-        if (vote.seeTerm(state, ctx, term)) return vote.remember(state, ctx)
+        if (vote.observeTerm(state, ctx, term)) return vote.persist(state, ctx)
         if (state.role !== 'leader' || term < state.currentTerm) return ctx.refuse()
-        vote.hear(state, from)
+        vote.recordResponse(state, from)
       },
     },
     timers: { ...vote.timers, heartbeat: sendHeartbeat },
@@ -277,7 +282,7 @@ export function electionView({ role, currentTerm, votedFor, votes, leader }: Ele
   }
 }
 
-/** The text of messages and outputs in a picture. */
+/** Labels a message or an output in a diagram. */
 export function raftLabel(body: { readonly type: string; readonly [field: string]: unknown }): string {
   const { type, term } = body
   if (type === 'RequestVoteResult') return `${body['voteGranted'] === true ? 'vote' : 'no vote'} T${term}`

@@ -1,8 +1,8 @@
-/** ElectionState: the state and the messages of a Raft election, which pre-vote and check-quorum share. */
+/** The state and messages of Raft leader election, shared with Pre-Vote and CheckQuorum. */
 import type { Context } from '../../node/node.ts'
 import type { Millis } from '../shared/millis.ts'
 
-/** Term and index of the last entry of a log; both are 0 if the log is empty. */
+/** The term and index of a log's last entry. Both are 0 if the log is empty. */
 export interface LastEntry {
   readonly term: number
   readonly index: number
@@ -23,13 +23,16 @@ export interface ElectionState {
   role: 'follower' | 'preCandidate' | 'candidate' | 'leader'
   currentTerm: number
   votedFor: string | null
-  /** The leader of the current term, if this node has heard it. */
+  /** The leader of the current term, if known. */
   leader: string | null
-  /** The servers that have voted for this candidate, or would vote for this pre-candidate. */
+  /** The servers that have granted this server a vote, or a pre-vote if it is a pre-candidate. */
   votes: string[]
-  /** True if this node has heard the leader within the shortest election timeout. Only pre-vote and check-quorum use it. */
+  /**
+   * Whether the server has heard from a leader within the minimum election timeout. Used only by Pre-Vote and
+   * CheckQuorum.
+   */
   hearsLeader: boolean
-  /** The servers that have answered this leader since it last counted. */
+  /** The servers that have responded to this leader since its last quorum check. */
   heard: string[]
 }
 
@@ -46,29 +49,31 @@ interface VoteResult<Type> {
   readonly voteGranted: boolean
 }
 
-/** `PreVote` has the fields of `RequestVote`, for a term that has not begun (thesis, section 9.6). */
+/**
+ * `PreVote` has the same fields as `RequestVote`, but for a term that has not started (thesis, section 9.6).
+ */
 export type ElectionMessage =
   | VoteRequest<'RequestVote'>
   | VoteResult<'RequestVoteResult'>
   | VoteRequest<'PreVote'>
   | VoteResult<'PreVoteResult'>
 
-/** A message of one type, as a handler receives it. */
+/** An incoming message of the given type. */
 export interface Received<Type> {
   readonly from: string
   readonly body: Extract<ElectionMessage, { type: Type }>
 }
 
-/** The functions of an election that pre-vote and check-quorum call. */
+/** The election functions that Pre-Vote and CheckQuorum call. */
 export interface Election<State, Config> {
-  /** Moves to a later term, in which the node has not voted yet. Returns false if the term is not later. */
-  seeTerm(state: State, ctx: Context<Config>, term: number): boolean
-  remember(state: State, ctx: Context<Config>): void
-  /** Stops leading or being a candidate. */
+  /** Advances to `term` as a follower with no vote cast. Returns false if `term` is not newer. */
+  observeTerm(state: State, ctx: Context<Config>, term: number): boolean
+  persist(state: State, ctx: Context<Config>): void
+  /** Steps down as leader or candidate. */
   becomeFollower(state: State, ctx: Context<Config>): void
-  /** Begins a new term and asks all others for their votes. */
+  /** Starts a new term and requests votes from all other servers. */
   campaign(state: State, ctx: Context<Config>): void
-  waitForLeader(ctx: Context<Config>): void
-  isMajority(state: State, ctx: Context<Config>, who: readonly string[]): boolean
+  resetElectionTimer(ctx: Context<Config>): void
+  isMajority(state: State, ctx: Context<Config>, voters: readonly string[]): boolean
   last(state: State): LastEntry
 }

@@ -1,4 +1,7 @@
-/** Raft's election with measurements: does somebody lead, do they stay, and how long is there no leader (Ongaro's thesis, chapter 9)? */
+/**
+ * Raft leader election, instrumented to measure whether a leader is elected, how stable it is, and how long
+ * the cluster goes without one (Ongaro's thesis, chapter 9).
+ */
 import { type Context, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import type { Millis } from '../shared/millis.ts'
@@ -14,7 +17,7 @@ import {
 import type { ElectionConfig, ElectionMessage, ElectionState } from './raftElectionState.ts'
 import { deposedLearns, electionEnds, electionSafety, steadyLeader } from './raftProperties.ts'
 
-/** The time in which a server led, by its own clock. */
+/** A period of leadership, measured on the leader's own clock. */
 export interface Reign {
   readonly term: number
   readonly fromMs: number
@@ -24,7 +27,7 @@ export interface Reign {
 type Config = ElectionConfig & { reignMs: Millis }
 
 interface State extends ElectionState {
-  /** True if this leader has failed. It then sends and receives nothing until another one leads. */
+  /** Whether this leader has failed. A failed leader is unresponsive until it hears from a newer leader. */
   fallen: boolean
   reigns: Reign[]
 }
@@ -34,7 +37,10 @@ type Message =
   | { readonly type: 'AppendEntries'; readonly term: number }
   | { readonly type: 'AppendEntriesResult'; readonly term: number }
 
-/** A server without a log. With `reignMs` a leader fails within that time, as if it had lost power. */
+/**
+ * Defines a server without a log. If `reignMs` is set, each leader fails within that time, as if it had lost
+ * power.
+ */
 function server(rule: RaftElectionRules) {
   const vote = election<State, Config>(rule, {
     last: () => ({ term: 0, index: 0 }),
@@ -56,8 +62,8 @@ function server(rule: RaftElectionRules) {
 
   type Handler<Received> = (state: State, received: Received, ctx: Context<Config>) => unknown
 
-  /** Announces that a leader has stopped leading because of a message. */
-  const announceDeposed =
+  /** Wraps a handler to emit `deposed` when a message makes the leader step down. */
+  const emitIfDeposed =
     <Received>(handle: Handler<Received>) =>
     (state: State, received: Received, ctx: Context<Config>) => {
       const { role, currentTerm: term } = state
@@ -66,32 +72,32 @@ function server(rule: RaftElectionRules) {
       return refused as undefined
     }
 
-  /** Ignores messages while the server has failed. */
-  const unlessFallen = <Received>(handle: Handler<Received>) =>
-    announceDeposed<Received>((state, received, ctx) =>
+  /** Wraps a handler to ignore messages after the server has failed. */
+  const unlessFailed = <Received>(handle: Handler<Received>) =>
+    emitIfDeposed<Received>((state, received, ctx) =>
       state.fallen ? ctx.refuse() : handle(state, received, ctx),
     )
 
   return defineNode<State, Message, Config>({
     start: (ctx) => ({ ...vote.start(ctx), fallen: false, reigns: [] }),
     on: {
-      RequestVote: unlessFallen(vote.on.RequestVote),
-      RequestVoteResult: unlessFallen(vote.on.RequestVoteResult),
-      PreVote: unlessFallen(vote.on.PreVote),
-      PreVoteResult: unlessFallen(vote.on.PreVoteResult),
-      AppendEntries: announceDeposed((state, { from, body: { term } }, ctx) => {
-        const answer = () => ctx.send(from, { type: 'AppendEntriesResult', term: state.currentTerm })
+      RequestVote: unlessFailed(vote.on.RequestVote),
+      RequestVoteResult: unlessFailed(vote.on.RequestVoteResult),
+      PreVote: unlessFailed(vote.on.PreVote),
+      PreVoteResult: unlessFailed(vote.on.PreVoteResult),
+      AppendEntries: emitIfDeposed((state, { from, body: { term } }, ctx) => {
+        const reply = () => ctx.send(from, { type: 'AppendEntriesResult', term: state.currentTerm })
         if (state.fallen && term <= state.currentTerm) return ctx.refuse()
         state.fallen = false
-        if (rule.isStale(term, state.currentTerm)) return rule.answersPast() ? answer() : ctx.refuse()
-        if (vote.seeTerm(state, ctx, term)) vote.remember(state, ctx)
+        if (rule.isStale(term, state.currentTerm)) return rule.answersPast() ? reply() : ctx.refuse()
+        if (vote.observeTerm(state, ctx, term)) vote.persist(state, ctx)
         vote.follow(state, ctx, from)
-        if (ctx.config.checkQuorum === true) answer()
+        if (ctx.config.checkQuorum === true) reply()
       }),
-      AppendEntriesResult: unlessFallen((state, { from, body: { term } }, ctx) => {
-        if (vote.seeTerm(state, ctx, term)) return vote.remember(state, ctx)
+      AppendEntriesResult: unlessFailed((state, { from, body: { term } }, ctx) => {
+        if (vote.observeTerm(state, ctx, term)) return vote.persist(state, ctx)
         if (state.role !== 'leader' || term < state.currentTerm) return ctx.refuse()
-        vote.hear(state, from)
+        vote.recordResponse(state, from)
       }),
     },
     timers: {

@@ -1,12 +1,15 @@
-/** The entries of a Raft log. Indexes count from 1, as in the paper. */
+/** Types and helpers for Raft log entries, which are indexed from 1 as in the paper. */
 import { canonicalText, type Json } from '../../base/canonical.ts'
 
 export type Entry = { readonly term: number; readonly command: Json }
 
-/** The place where the log of a follower differs: its term there (0 if the log is too short) and the first index of that term. */
+/**
+ * A follower's hint about where its log diverges: the term of the conflicting entry and the first index of
+ * that term. If the log is too short, they are 0 and the index just past its end.
+ */
 export type Conflict = { readonly conflictTerm: number; readonly conflictIndex: number }
 
-/** The term of an entry; 0 before the first and after the last. */
+/** Returns the term of the entry at `index`, or 0 if `index` is out of range. */
 export function termAt(log: readonly Entry[], index: number): number {
   return log[index - 1]?.term ?? 0
 }
@@ -18,7 +21,7 @@ export function sameEntry(a: Entry, b: Entry | undefined): boolean {
   )
 }
 
-/** A log in one line: `T1: a b | T2: c`. The bar is after the last committed entry. */
+/** Formats a log on one line, as in `T1: a b | T2: c`. The bar follows the last committed entry. */
 export function logLine(
   log: readonly Entry[],
   commitIndex: number,

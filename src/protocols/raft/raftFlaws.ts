@@ -1,4 +1,4 @@
-/** Flawed rules for Raft: for the election, for the log, and for the map on the log. */
+/** Faulty variants of Raft's leader election, log replication and key-value store. */
 import type { RuleOverride } from '../../world/model.ts'
 import { type DefineOverride, overrideOf } from '../shared/overrideOf.ts'
 import { type RaftElectionRules, raftElection } from './raftElection.ts'
@@ -143,13 +143,19 @@ const clientFlaws = (of: DefineOverride<RaftKeyValueRules>): readonly RuleOverri
   ),
 ]
 
-/** Without a log the rule `isStale` breaks nothing, because no vote changes. */
-function alone({ rule, says }: RuleOverride): string {
+/**
+ * Returns a variant's description for the election-only protocols, where the `isStale` variant is safe
+ * because it changes no votes.
+ */
+function describeWithoutLog({ rule, says }: RuleOverride): string {
   return rule === 'isStale' ? `${says} (safe without a log, but a new leader gives way)` : says
 }
 
-/** A leader of the map first appends an entry of its own, so no majority has an older entry without that one. */
-function behindFirst({ rule, says }: RuleOverride): string {
+/**
+ * Returns a variant's description for the key-value protocols. The `mayCommit` variant is safe there, because
+ * a new leader first appends a no-op, and older entries reach a majority only together with it.
+ */
+function describeWithNoOp({ rule, says }: RuleOverride): string {
   return rule === 'mayCommit'
     ? `${says} (safe here, because a leader first appends an entry of its own)`
     : says
@@ -159,7 +165,7 @@ function behindFirst({ rule, says }: RuleOverride): string {
 export const keyValueFlaws = (of: DefineOverride<RaftKeyValueRules>): readonly RuleOverride[] => [
   ...[...electionFlaws(of), ...logFlaws(of), ...clientFlaws(of)].map((flaw) => ({
     ...flaw,
-    says: behindFirst(flaw),
+    says: describeWithNoOp(flaw),
   })),
   of(
     'firstEntry',
@@ -174,7 +180,7 @@ const ofLog = overrideOf(raftLog)
 export const flawedRaft: readonly RuleOverride[] = [
   ...[raftElection, raftElectionWatched]
     .flatMap((protocol) => electionFlaws(overrideOf(protocol)))
-    .map((flaw) => ({ ...flaw, says: alone(flaw) })),
+    .map((flaw) => ({ ...flaw, says: describeWithoutLog(flaw) })),
   ...electionFlaws(ofLog),
   ...logFlaws(ofLog),
   ofLog(

@@ -1,4 +1,7 @@
-/** The replicated map for clients that ask any server. A follower forwards requests to the leader (Ongaro's thesis, section 6.2). */
+/**
+ * The Raft key-value store with request forwarding, so that clients can contact any server (Ongaro's thesis,
+ * section 6.2).
+ */
 import type { AnyNode, Body, Context, OperationId } from '../../node/node.ts'
 import { defineProtocol, rulesOf } from '../../world/protocol.ts'
 import type { ElectionState } from './raftElectionState.ts'
@@ -12,7 +15,7 @@ interface Received<B = Body> {
 
 type Handler<B = Body> = (state: ElectionState, message: Received<B>, ctx: Context) => unknown
 
-/** A forwarded request. The leader answers the client directly. */
+/** A request forwarded to the leader, which replies directly to the client. */
 interface Forward {
   readonly type: 'Forward'
   readonly client: string
@@ -20,20 +23,23 @@ interface Forward {
   readonly request: Body
 }
 
-/** Makes a server that forwards `requests` if it does not lead. A server that receives a forwarded request never forwards it again. */
+/**
+ * Wraps a server so that followers forward the given request types to the leader. A request is forwarded at
+ * most once.
+ */
 export function forwarding(server: AnyNode, requests: readonly string[]): AnyNode {
-  const own = server.on as { readonly [type: string]: Handler }
+  const handlers = server.on as { readonly [type: string]: Handler }
   const forward: Handler = (state, message, ctx) => {
     const { leader, role } = state
     if (role === 'leader' || leader === null || leader === ctx.self)
-      return own[message.body.type]!(state, message, ctx)
+      return handlers[message.body.type]!(state, message, ctx)
     const { from: client, op, body: request } = message
     ctx.send(leader, { type: 'Forward', client, op: op && { ...op }, request })
   }
   const receiveForward: Handler<Forward> = (state, { body: { client, op, request } }, ctx) =>
-    own[request.type]!(state, { from: client, op, body: request }, ctx)
-  const asked = Object.fromEntries(requests.map((type) => [type, forward]))
-  return { ...server, on: { ...own, ...asked, Forward: receiveForward } }
+    handlers[request.type]!(state, { from: client, op, body: request }, ctx)
+  const forwarded = Object.fromEntries(requests.map((type) => [type, forward]))
+  return { ...server, on: { ...handlers, ...forwarded, Forward: receiveForward } }
 }
 
 export const raftForwarding = defineProtocol({

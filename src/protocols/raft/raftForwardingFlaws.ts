@@ -1,4 +1,4 @@
-/** Flawed rules for the map with forwarding, which are those of the map itself. */
+/** Faulty variants of the forwarding key-value store, which are the same as those of `raft-kv`. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { keyValueFlaws } from './raftFlaws.ts'

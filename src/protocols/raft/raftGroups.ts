@@ -1,4 +1,7 @@
-/** Many Raft groups on the same servers. Each has a log of its own, and a change that spans two groups is an entry in each. */
+/**
+ * Multi-Raft, in which several groups with separate logs share the same servers and a cross-group transfer
+ * needs an entry in each group.
+ */
 import { type Body, type Context, defineNode, type Message, type NodeDisk } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
@@ -7,7 +10,10 @@ import { raftElectionRules, raftLabel, raftParams } from './raftElection.ts'
 import type { ElectionConfig } from './raftElectionState.ts'
 import { type LogState, type Machine, raftLogRules, replication } from './raftReplication.ts'
 
-/** What an entry adds to accounts. `next` belongs to another group, and is sent there when the first part is done. */
+/**
+ * The amounts that an entry adds to accounts. `next` is the part for another group, which is submitted there
+ * once this entry has been applied.
+ */
 type Booking = {
   readonly adds: readonly (readonly [account: string, amount: number])[]
   readonly next: Booking | null
@@ -30,15 +36,15 @@ interface Transfer {
   readonly amount: number
 }
 
-/** All that one server tells another in one step, whichever groups it is about. */
+/** All the messages that one server sends to another in a single step, across all groups. */
 interface Bundle {
   readonly type: 'Bundle'
   readonly messages: readonly { readonly group: number; readonly body: Body }[]
 }
 
-const FIRST_BALANCES = { a: 100, b: 0 }
+const INITIAL_BALANCES = { a: 100, b: 0 }
 
-/** The letter of an account says in which group it is. */
+/** Maps an account to a group by the first letter of its name. */
 function groupOf(account: string, ctx: Context<Config>): number {
   return account.charCodeAt(0) % ctx.config.groups
 }
@@ -61,7 +67,7 @@ const log = replication<GroupState>(
 
 type Handler = (state: GroupState, message: Message, ctx: Context<Config>) => unknown
 
-/** Runs something of one or more groups, and then sends one message to each server that was told anything. */
+/** Calls `run`, collects the messages that the groups send, and then sends one bundle per recipient. */
 function bundled(ctx: Context<Config>, run: (contextOf: (group: number) => Context<Config>) => void): void {
   const messages = new Map<string, Bundle['messages']>()
   run((group) =>
@@ -70,7 +76,10 @@ function bundled(ctx: Context<Config>, run: (contextOf: (group: number) => Conte
   for (const [to, list] of messages) ctx.send(to, { type: 'Bundle', messages: list })
 }
 
-/** What a group sees of its server: a disk and timers of its own. With `coalesced` all heartbeats of a server share one timer. */
+/**
+ * Returns a context that gives a group its own disk namespace and timers. If `coalesced` is set, all groups
+ * on a server share one heartbeat timer.
+ */
 function groupContext(
   ctx: Context<Config>,
   group: number,
@@ -92,7 +101,7 @@ function groupContext(
     reply: (request, body) => ctx.reply(request, body),
     arm: (timer, delayMs) => ctx.arm(timer, delayMs, arg(timer)),
     disarm: (timer) => {
-      // Other groups of this server may still lead.
+      // Leave the shared timer running, because this server may still lead other groups.
       if (arg(timer) !== null) ctx.disarm(timer, group)
     },
     now: () => ctx.now(),
@@ -124,7 +133,9 @@ const server = defineNode<State, Bundle | Transfer | { readonly type: 'total' },
     const groups: GroupState[] = []
     bundled(ctx, (contextOf) => {
       for (let group = 0; group < ctx.config.groups; group++) {
-        const balances = Object.entries(FIRST_BALANCES).filter(([account]) => groupOf(account, ctx) === group)
+        const balances = Object.entries(INITIAL_BALANCES).filter(
+          ([account]) => groupOf(account, ctx) === group,
+        )
         groups.push({ ...log.start(contextOf(group)), balances: new Map(balances) })
       }
     })
@@ -148,11 +159,11 @@ const server = defineNode<State, Bundle | Transfer | { readonly type: 'total' },
     },
     transfer(state, { from: client, op, body: { from, to, amount } }, ctx) {
       const [first, second] = [groupOf(from, ctx), groupOf(to, ctx)]
-      const isOne = first === second
+      const isSameGroup = first === second
       const next: Booking = { adds: [[to, amount]], next: null }
       const booking: Booking = {
-        adds: [[from, -amount], ...(isOne ? next.adds : [])],
-        next: isOne ? null : next,
+        adds: [[from, -amount], ...(isSameGroup ? next.adds : [])],
+        next: isSameGroup ? null : next,
       }
       bundled(ctx, (contextOf) =>
         log.submit(state.groups[first]!, contextOf(first), [
@@ -186,7 +197,7 @@ const server = defineNode<State, Bundle | Transfer | { readonly type: 'total' },
     ),
 })
 
-/** Whoever adds up all accounts finds the money that was there at first. */
+/** The account balances always add up to the initial total. */
 const sumKept = property<string | null>({
   name: 'SumKept',
   says: 'Sum kept: whoever adds up all accounts finds the money that was there at first',

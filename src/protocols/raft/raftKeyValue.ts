@@ -1,4 +1,7 @@
-/** A replicated map on the log of Raft. Every request is an entry, and a request that arrives twice takes effect once (Ongaro's thesis, sections 6.3 and 6.4). */
+/**
+ * A key-value store on Raft that logs every request and uses client sessions to deduplicate retries (Ongaro's
+ * thesis, sections 6.3 and 6.4).
+ */
 import type { Json } from '../../base/canonical.ts'
 import type { RandomStream } from '../../base/random.ts'
 import { type Body, type Context, defineNode, type OperationId, type StateView } from '../../node/node.ts'
@@ -22,18 +25,20 @@ import {
 import { logSituations } from './raftSituations.ts'
 import type { Image } from './raftSnapshots.ts'
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules of the protocol. See `raftFlaws.ts` for faulty variants. */
 export interface RaftKeyValueRules extends RaftLogRules {
-  /** True if request `n` of a client was applied before. `lastApplied` is the last one that was. */
+  /**
+   * Whether a client's request `n` is a duplicate. `lastApplied` is the number of its last applied request.
+   */
   isRepeated(n: number, lastApplied: number): boolean
-  /** True if a read is an entry of the log. Otherwise a server answers it from its own map. */
+  /** Whether reads go through the log. If not, each server serves them from its local map. */
   readsLog(): boolean
 }
 
 const rules: RaftKeyValueRules = {
   ...raftLogRules,
   firstEntry: () => 'no-op',
-  // The result is unknown, because a copy of the request may still reach a leader.
+  // The outcome is indefinite, because a duplicate of the request may still reach the leader.
   refusalCode: () => 0,
   isRepeated: (n, lastApplied) => n <= lastApplied,
   readsLog: () => true,
@@ -44,7 +49,7 @@ export type Request =
   | { readonly type: 'write'; readonly key: string; readonly value: Json }
   | { readonly type: 'cas'; readonly key: string; readonly from: Json; readonly to: Json }
 
-/** The command of an entry: a request, and the operation of the client. */
+/** A logged command, consisting of a request and the ID of the client's operation. */
 type Command = {
   readonly op: OperationId | null
   readonly request: Request
@@ -55,10 +60,10 @@ type Session = {
   readonly answer: Body
 }
 
-/** The state of a server with a map. */
+/** The state of a key-value server. */
 export interface KeyValueState extends LogState {
   map: Map<string, Json>
-  /** For each client, the number and the answer of its last applied request. */
+  /** The number and result of each client's last applied request. */
   sessions: Map<string, Session>
 }
 
@@ -70,13 +75,15 @@ export const emptyMap = (): Pick<KeyValueState, 'map' | 'sessions'> => ({
 type Entries<Value> = readonly (readonly [string, Value])[]
 
 export interface ImageRules {
-  /** What a snapshot holds of the sessions. Without them a request that arrives again takes effect again. */
+  /**
+   * Returns the sessions to include in a snapshot. Without them, a duplicate request would be applied again.
+   */
   savedSessions(sessions: Entries<Session>): Entries<Session>
 }
 
 export const imageRules: ImageRules = { savedSessions: (sessions) => sessions }
 
-/** What a snapshot holds: everything that the entries have changed. That is the map, and what each client was answered last. */
+/** Returns the snapshot format for the state machine, which covers both the map and the client sessions. */
 export function imageOfMap(rule: ImageRules): Image<KeyValueState> {
   return {
     take: ({ map, sessions }) => ({
@@ -90,30 +97,30 @@ export function imageOfMap(rule: ImageRules): Image<KeyValueState> {
   }
 }
 
-/** Applies the entries of the log to the map. */
+/** Returns the state machine that applies log entries to the map. */
 export function keyValueMachine<State extends KeyValueState>(
   rule: Pick<RaftKeyValueRules, 'isRepeated'>,
 ): Machine<State> {
   return {
     apply(state, _ctx, _index, { command }) {
-      // The first entry of a leader has no request.
+      // A new leader's no-op entry carries no request.
       if (typeof command === 'string') return { type: 'error', code: 13, text: command }
       const { op, request } = command as Command
       const session = op === null ? undefined : state.sessions.get(op.client)
       if (op !== null && session !== undefined && rule.isRepeated(op.n, session.n)) return session.answer
-      const answer = carryOut(state.map, request)
+      const answer = executeRequest(state.map, request)
       if (op !== null) state.sessions.set(op.client, { n: op.n, answer })
       return answer
     },
   }
 }
 
-/** The log entry for a request, and the client that waits for it. */
+/** Converts a request to a log command, paired with the client that is waiting for it. */
 export function clientCommand({ from, op, body }: RequestMessage): ClientCommand {
   return { client: { from, op }, command: { op, request: body } }
 }
 
-/** The request of a client, as a handler receives it. */
+/** An incoming client request. */
 export interface RequestMessage {
   readonly from: string
   readonly op: OperationId | null
@@ -130,7 +137,9 @@ export function keyValueServer(rule: RaftKeyValueRules) {
     on: {
       ...log.on,
       read: (state, message, ctx) =>
-        rule.readsLog() ? submit(state, message, ctx) : ctx.reply(message, carryOut(state.map, message.body)),
+        rule.readsLog()
+          ? submit(state, message, ctx)
+          : ctx.reply(message, executeRequest(state.map, message.body)),
       write: submit,
       cas: submit,
     },
@@ -139,8 +148,11 @@ export function keyValueServer(rule: RaftKeyValueRules) {
   })
 }
 
-/** The answers are those of lin-kv in Maelstrom: error 20 if there is no such key, 22 if a `cas` finds another value. */
-export function carryOut(map: Map<string, Json>, request: Request): Body {
+/**
+ * Executes a request against the map. Replies follow Maelstrom's lin-kv workload, with error 20 for a missing
+ * key and error 22 for a `cas` that finds a different value.
+ */
+export function executeRequest(map: Map<string, Json>, request: Request): Body {
   const { key } = request
   const value = map.get(key) ?? null
   switch (request.type) {
@@ -180,7 +192,7 @@ export const raftKeyValue = defineProtocol({
   },
   properties: [...raftSafety, raftProgress, linearizableMap],
   situations: logSituations,
-  load: loadOf(16, drawRequest),
+  load: loadOf(16, randomRequest),
   label: (body) => keyValueLabel(body, commandText),
 })
 
@@ -197,13 +209,16 @@ export function keyValueView(state: KeyValueState, textOf: (command: Json) => st
   return { ...logView(state, textOf), map: values.join(' ') || 'empty' }
 }
 
-/** Chooses a random request for one of two keys. Every write has a new value, and a `cas` may find the value that it expects. */
-function drawRequest(dice: RandomStream, i: number): Request {
-  const key = dice.choose(['x', 'y'])
-  return dice.choose<Request>([
+/**
+ * Returns a random request for one of two keys. Every write uses a new value, and a `cas` may or may not
+ * match.
+ */
+function randomRequest(rng: RandomStream, i: number): Request {
+  const key = rng.choose(['x', 'y'])
+  return rng.choose<Request>([
     { type: 'read', key },
     { type: 'write', key, value: i },
-    { type: 'cas', key, from: dice.integer(0, i), to: i },
+    { type: 'cas', key, from: rng.integer(0, i), to: i },
   ])
 }
 

@@ -1,4 +1,4 @@
-/** Raft with a log of commands that it does not interpret (Ongaro & Ousterhout 2014, sections 5.2 to 5.4). */
+/** Raft with a replicated log of opaque commands (Ongaro & Ousterhout 2014, sections 5.2 to 5.4). */
 import { canonicalText, type Json } from '../../base/canonical.ts'
 import { type Body, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
@@ -48,7 +48,7 @@ export const raftLog = defineProtocol({
   },
   properties: [...raftSafety, raftProgress],
   situations: logSituations,
-  load: loadOf(12, (_dice, i) => ({ type: 'submit', command: `x${i}` })),
+  load: loadOf(12, (_rng, i) => ({ type: 'submit', command: `x${i}` })),
   label: (body) => logLabel(body, commandText),
 })
 
@@ -56,7 +56,7 @@ function commandText(command: Json): string {
   return typeof command === 'string' ? command : canonicalText(command)
 }
 
-/** The text of messages and outputs in a picture. */
+/** Labels a message or an output in a diagram. `textOf` formats a command. */
 export function logLabel(body: Body, textOf: (command: Json) => string): string {
   const { type } = body
   const command = () => textOf(body['command'] ?? null)
@@ -67,8 +67,8 @@ export function logLabel(body: Body, textOf: (command: Json) => string): string 
   if (type === 'submit_ok') return `ok, at ${String(body['index'])}`
   if (type === 'error') return String(body['text'])
   if (type === 'AppendEntriesResult') {
-    const said = body['success'] === true ? 'ok' : 'no'
-    return `${said} T${String(body['term'])}${body['success'] === true ? ` to ${String(body['answered'])}` : ''}`
+    const result = body['success'] === true ? 'ok' : 'no'
+    return `${result} T${String(body['term'])}${body['success'] === true ? ` to ${String(body['answered'])}` : ''}`
   }
   const entries = body['entries'] as readonly Entry[] | undefined
   if (type !== 'AppendEntries' || entries === undefined) return raftLabel(body)
@@ -78,7 +78,7 @@ export function logLabel(body: Body, textOf: (command: Json) => string): string 
     : `Append T${String(body['term'])} ${after}+${entries.map((entry) => textOf(entry.command)).join(' ')}`
 }
 
-/** The state of a server in a picture, with its log in one line. */
+/** Returns the fields that diagrams show for a server, with its log on one line. */
 export function logView(state: LogState, textOf: (command: Json) => string) {
   const { log, lastIncluded, commitIndex, matchIndex, role } = state
   return {

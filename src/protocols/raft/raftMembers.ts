@@ -1,4 +1,6 @@
-/** Raft whose servers can be added and removed while it works (Ongaro's thesis, chapter 4 and section 3.10). */
+/**
+ * Raft with online membership changes and leadership transfer (Ongaro's thesis, chapter 4 and section 3.10).
+ */
 import type { Json } from '../../base/canonical.ts'
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { assignAlike, defineProtocol, rulesOf } from '../../world/protocol.ts'
@@ -27,32 +29,38 @@ import {
   termOf,
 } from './raftReplication.ts'
 
-/** The members of the cluster. While a joint change is under way, `before` has the old ones. */
+/** A cluster configuration. During joint consensus, `before` lists the old members. */
 type Configuration = {
   readonly members: readonly string[]
   readonly before?: readonly string[] | undefined
 }
 
-/** What a leader knows when it is asked for a change. */
+/** The conditions that a leader checks before it starts a membership change. */
 interface Readiness {
-  /** True if an entry of its own term is committed. */
+  /** Whether the leader has committed an entry in its current term. */
   readonly hasCommitted: boolean
-  /** True if the last change is not committed yet. */
+  /** Whether the previous change is still uncommitted. */
   readonly isChanging: boolean
-  /** True if the new members have all committed entries. */
+  /** Whether the new members have caught up on all committed entries. */
   readonly haveLog: boolean
 }
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules of the protocol. See `raftMembersFlaws.ts` for faulty variants. */
 export interface RaftMembersRules extends RaftKeyValueRules {
-  /** True if a change of so many servers needs joint consensus (4.3). */
+  /** Whether adding or removing `changed` servers at once requires joint consensus (4.3). */
   needsBoth(changed: number): boolean
-  /** The groups that decide during a joint change: a majority in each of them. */
+  /** Returns the groups that must each supply a majority during joint consensus. */
   groups(members: readonly string[], before: readonly string[]): readonly (readonly string[])[]
-  /** True if a server uses the configuration at this index of its log. It does not wait until the entry is committed (4.1). */
+  /**
+   * Whether the configuration at `index` is in effect. It takes effect when appended, not when committed
+   * (4.1).
+   */
   isInForce(index: number, commitIndex: number): boolean
   mayChange(leader: Readiness): boolean
-  /** True if a server may become a candidate. One whose removal is not committed may still be needed as leader (4.2.2). */
+  /**
+   * Whether a server may become a candidate. A removed server may still be needed as leader until its removal
+   * is committed (4.2.2).
+   */
   mayStand(isMember: boolean, isRemovalCommitted: boolean): boolean
 }
 
@@ -75,9 +83,9 @@ const isSame = (some: readonly string[], others: readonly string[]) =>
 
 export type LoggedConfiguration = Configuration & { readonly index: number }
 
-/** What a server knows when it decides about its members. Index 1 is the first entry of its log. */
+/** The information that a server uses for membership decisions. Log indexes start at 1. */
 interface MembershipView {
-  /** The configurations in its log, the latest one last. The first one has index 0: it is that of the first start. */
+  /** The configurations in the server's log, oldest first. The initial configuration has index 0. */
   readonly configurations: readonly LoggedConfiguration[]
   readonly commitIndex: number
 }
@@ -86,17 +94,20 @@ interface LeaderView extends MembershipView {
   readonly term: number
   /** The term of the last committed entry. */
   readonly committedTerm: number
-  /** The last entry that each other server has, as far as the leader knows. */
+  /** The last entry known to be replicated on each of the other servers. */
   readonly matchIndex: { readonly [name: string]: number }
 }
 
-/** All decisions about members. The rest of the server does what they say. */
+/** The membership policy, which the rest of the server consults for every decision about members. */
 export interface Membership {
-  /** A decision needs a majority in each of these groups. */
+  /** Returns the groups that must each supply a majority. */
   groups(view: MembershipView, ctx: Context): readonly (readonly string[])[]
-  /** The configuration that the leader logs next; null to wait. `wanted` are the members that somebody has asked for. */
+  /**
+   * Returns the configuration that the leader should append next, or null to wait. `wanted` is the requested
+   * membership, if any.
+   */
   next(view: LeaderView, wanted: readonly string[] | null, ctx: Context): Configuration | null
-  /** True if this server may lead, or become a candidate. */
+  /** Whether this server may remain leader or become a candidate. */
   mayLead(view: MembershipView, ctx: Context): boolean
 }
 
@@ -128,7 +139,7 @@ export function membershipOf(rule: RaftMembersRules): Membership {
   }
 }
 
-/** A change that somebody has asked the leader of this term for. */
+/** A membership change requested from the leader of `term`. */
 interface Change {
   readonly client: Client
   readonly members: readonly string[]
@@ -138,14 +149,17 @@ interface Change {
 export type MembersConfig = ElectionConfig & { members: readonly string[] }
 
 export interface MembersState extends LogState {
-  /** The changes that are not done yet, in the order in which they were asked for. */
+  /** The pending changes, in the order they were requested. */
   changes: readonly Change[]
-  /** The last configuration that was applied. Only servers with snapshots have it: their log may begin after its entry. */
+  /**
+   * The last applied configuration. Set only on servers that take snapshots, which may compact its entry
+   * away.
+   */
   applied?: LoggedConfiguration
 }
 
-/** The members of the first start. */
-export const firstConfiguration = (ctx: Context<MembersConfig>): LoggedConfiguration => ({
+/** Returns the configuration that the cluster was bootstrapped with. */
+export const initialConfiguration = (ctx: Context<MembersConfig>): LoggedConfiguration => ({
   index: 0,
   members: ctx.config.members,
 })
@@ -161,13 +175,16 @@ export type MembersMessage =
   | { readonly type: 'transfer'; readonly to: string }
   | { readonly type: 'TimeoutNow'; readonly term: number }
 
-/** What a server with a log needs so that its members can change. `log` is that log, which is made with `machine`. */
+/**
+ * Creates the hooks and handlers for membership changes. `log` returns the server's replication module, which
+ * must be built with the `machine` returned here.
+ */
 export function changingMembers<State extends MembersState, Config extends MembersConfig>(
   membership: Membership,
   log: () => Replication<State, Config>,
 ) {
   const viewOf = (state: State, ctx: Context<Config>): MembershipView => {
-    const { applied = firstConfiguration(ctx), commitIndex } = state
+    const { applied = initialConfiguration(ctx), commitIndex } = state
     const logged = state.log.flatMap(({ command }, i) => {
       const found = configurationIn(command)
       const index = state.lastIncluded.index + i + 1
@@ -176,8 +193,8 @@ export function changingMembers<State extends MembersState, Config extends Membe
     return { configurations: [applied, ...logged], commitIndex }
   }
 
-  /** Tells a client that its change is done, and logs what comes next. */
-  function proceed(state: State, ctx: Context<Config>): void {
+  /** Replies to clients whose changes are complete, and appends the next configuration if there is one. */
+  function advanceChanges(state: State, ctx: Context<Config>): void {
     const view = viewOf(state, ctx)
     const { index, members, before } = latestOf(view)
     const isStable = index <= state.commitIndex && before === undefined
@@ -189,7 +206,7 @@ export function changingMembers<State extends MembersState, Config extends Membe
     }
     if (!membership.mayLead(view, ctx)) {
       log().stepDown(state, ctx)
-      // It does not lead any more, so those who wait get an error.
+      // The server is no longer the leader, so `submit` replies to the waiting clients with an error.
       const waiting = state.changes.map(({ client }) => ({ client, command: null }))
       state.changes = []
       return log().submit(state, ctx, waiting)
@@ -202,7 +219,7 @@ export function changingMembers<State extends MembersState, Config extends Membe
   }
 
   return {
-    /** The same machine, which now also applies changes of the members. */
+    /** Extends a state machine so that it also applies configuration entries. */
     machine: (machine: Machine<State, Config>): Machine<State, Config> => ({
       ...machine,
       apply(state, ctx, index, entry) {
@@ -213,7 +230,7 @@ export function changingMembers<State extends MembersState, Config extends Membe
       },
       groups: (state, ctx) => membership.groups(viewOf(state, ctx), ctx),
       learners: (_state, ctx) => ctx.peers,
-      answered: (state, ctx) => proceed(state, ctx),
+      answered: (state, ctx) => advanceChanges(state, ctx),
     }),
     mayLead: (state: State, ctx: Context<Config>) => membership.mayLead(viewOf(state, ctx), ctx),
     on: {
@@ -229,13 +246,15 @@ export function changingMembers<State extends MembersState, Config extends Membe
         if (unknown.length > 0) return error(`there is no server ${unknown.join(', ')}`)
         const client = { from, op }
         if (state.role !== 'leader') return log().submit(state, ctx, [{ client, command: null }])
-        // The network may have copied the request.
-        const isKnown = state.changes.some((one) => one.client.from === from && one.client.op?.n === op?.n)
-        if (isKnown) return ctx.refuse()
+        // The network may have duplicated the request.
+        const isDuplicate = state.changes.some(
+          (one) => one.client.from === from && one.client.op?.n === op?.n,
+        )
+        if (isDuplicate) return ctx.refuse()
         state.changes = [...state.changes, { client, members, term: state.currentTerm }]
-        proceed(state, ctx)
+        advanceChanges(state, ctx)
       },
-      /** The leader hands over to another server, which need not wait for its timer (3.10). */
+      /** Transfers leadership by making the target server start an election immediately (3.10). */
       transfer(
         state: State,
         { from, op, body: { to } }: Received<MembersMessage & { type: 'transfer' }>,
@@ -260,7 +279,7 @@ export function changingMembers<State extends MembersState, Config extends Membe
 
 type State = KeyValueState & MembersState
 
-/** A server with a map, whose members change as `membership` says. */
+/** Defines a key-value server whose membership changes follow the `membership` policy. */
 export function membersServer(rule: RaftKeyValueRules, membership: Membership) {
   const members = changingMembers<State, MembersConfig>(membership, () => log)
   const log: Replication<State, MembersConfig> = replication(rule, members.machine(keyValueMachine(rule)))
@@ -271,7 +290,9 @@ export function membersServer(rule: RaftKeyValueRules, membership: Membership) {
     on: { ...log.on, ...members.on, read: submit, write: submit, cas: submit },
     timers: {
       ...log.timers,
-      /** A server that may not lead waits until it hears a leader again. */
+      /**
+       * Starts an election only if this server is eligible to lead. Otherwise it waits to hear from a leader.
+       */
       election(state, ctx) {
         if (members.mayLead(state, ctx)) return log.timers.election(state, ctx)
       },
@@ -306,11 +327,11 @@ export const raftMembers = defineProtocol({
     transfer: { to: 'server', fields: { to: 'n2' }, says: 'asks the leader to hand over to this server' },
   },
   properties: [...raftKeyValue.properties, changeDone],
-  load(dice, cluster, forMs) {
-    const changes = Array.from({ length: dice.integer(0, 3) }, (_, i) => {
-      const members = cluster.names.filter(() => dice.chance(0.6))
-      const atMs = dice.integer(0, Math.floor(forMs))
-      // Only the leader carries it out, so all servers are asked.
+  load(rng, cluster, forMs) {
+    const changes = Array.from({ length: rng.integer(0, 3) }, (_, i) => {
+      const members = cluster.names.filter(() => rng.chance(0.6))
+      const atMs = rng.integer(0, Math.floor(forMs))
+      // Only the leader can make the change, so send the request to every server.
       return cluster.names.map((to) => ({
         atMs,
         client: `ops${i + 1} at ${to}`,
@@ -318,7 +339,7 @@ export const raftMembers = defineProtocol({
         body: { type: 'change', members },
       }))
     })
-    return [...raftKeyValue.load!(dice, cluster, forMs), ...changes.flat()]
+    return [...raftKeyValue.load!(rng, cluster, forMs), ...changes.flat()]
   },
   label: (body) => keyValueLabel(body, entryText),
 })
@@ -329,7 +350,7 @@ export function entryText(command: Json): string {
   return found === null ? commandText(command) : textOf(found)
 }
 
-/** `{n1 n2 n3}`; during a joint change `{n1 n2 n3}+{n3 n4 n5}`. */
+/** Formats a configuration as `{n1 n2 n3}`, or as `{n1 n2 n3}+{n3 n4 n5}` during joint consensus. */
 function textOf({ members, before }: Configuration): string {
   const text = (names: readonly string[]) => `{${names.join(' ')}}`
   return before === undefined ? text(members) : `${text(before)}+${text(members)}`

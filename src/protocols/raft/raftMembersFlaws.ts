@@ -1,4 +1,4 @@
-/** Flawed rules for changes of Raft's members. */
+/** Faulty variants of Raft's membership changes. */
 import { type DefineOverride, overrideOf } from '../shared/overrideOf.ts'
 import { type RaftMembersRules, raftMembers } from './raftMembers.ts'
 

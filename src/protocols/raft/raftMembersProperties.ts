@@ -1,13 +1,16 @@
-/** Progress of membership changes: a leader that is asked for a change carries it out. */
+/** The liveness property for Raft membership changes. */
 import { property } from '../../world/property.ts'
 
 type Changes = {
   readonly leader: string | null
-  /** The changes that this leader was asked for, and has not answered; null after a fault that excuses a missing answer. */
+  /** The change requests that this leader has not yet replied to, or null after a fault that excuses them. */
   readonly open: readonly string[] | null
 }
 
-/** A new leader does not know what its predecessor was asked for, so a change has to be asked for again. */
+/**
+ * The leader replies to every change request. An election clears the pending requests, because the new leader
+ * doesn't know about them and clients have to retry.
+ */
 export const changeDone = property<Changes>({
   name: 'ChangeDone',
   says: 'Change done: if nothing fails, the leader carries out every change of the members, or says why not',

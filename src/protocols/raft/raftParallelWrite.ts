@@ -1,16 +1,19 @@
-/** A leader that writes its entries to its own disk while they are on their way to the others (Ongaro's thesis, section 10.2). */
+/**
+ * Parallel disk writes, in which the leader writes entries to its own disk while it replicates them (Ongaro's
+ * thesis, section 10.2).
+ */
 import type { Context, NodeDisk } from '../../node/node.ts'
 import { type LogState, lastOf, type Machine } from './raftReplication.ts'
 
 export interface ParallelWriteRules {
-  /** True if a leader counts itself only for the entries that are on its disk. */
+  /** Whether a leader counts itself toward a majority only for entries that it has synced to disk. */
   countsStored(): boolean
 }
 
 export type ParallelWriteConfig = { parallel: boolean }
 
 export interface ParallelWriteState extends LogState {
-  /** The first entry of this leader that is not on its disk yet; null if all are. */
+  /** The index of the leader's first unsynced entry, or null if all entries are synced. */
   unstored: number | null
 }
 
@@ -18,18 +21,21 @@ interface Log<State, Config> {
   commitMajority(state: State, ctx: Context<Config>): void
 }
 
-/** With `parallel` a leader sends first, and forces its log to disk in a timer. A follower always forces it before it answers. */
+/**
+ * Creates the hooks for `parallel`, which lets a leader send entries first and sync its log from a timer.
+ * Followers always sync before they reply.
+ */
 export function parallelWrite<State extends ParallelWriteState, Config extends ParallelWriteConfig>(
   rule: ParallelWriteRules & { forceLog(disk: NodeDisk): void },
 ) {
-  const force = (state: State, ctx: Context<Config>) => {
+  const syncLog = (state: State, ctx: Context<Config>) => {
     rule.forceLog(ctx.disk)
     state.unstored = null
   }
   return {
     machine: {
       store(state, ctx) {
-        if (state.role !== 'leader' || ctx.config.parallel !== true) return force(state, ctx)
+        if (state.role !== 'leader' || ctx.config.parallel !== true) return syncLog(state, ctx)
         state.unstored ??= lastOf(state).index + 1
         ctx.arm('store', 0)
       },
@@ -38,7 +44,7 @@ export function parallelWrite<State extends ParallelWriteState, Config extends P
     } satisfies Pick<Machine<State, Config>, 'store' | 'stored'>,
     timers: (log: Log<State, Config>) => ({
       store(state: State, ctx: Context<Config>): void {
-        force(state, ctx)
+        syncLog(state, ctx)
         if (state.role === 'leader') log.commitMajority(state, ctx)
       },
     }),

@@ -1,11 +1,15 @@
-/** A pipeline for Raft: the leader sends each entry once, and does not wait for the answer to the last message (Ongaro's thesis, section 10.2). */
+/**
+ * Pipelining for Raft, in which the leader sends each entry once without waiting for earlier acknowledgments
+ * (Ongaro's thesis, section 10.2).
+ */
 import type { LogState, Machine } from './raftReplication.ts'
 
 export type PipelineConfig = { pipeline: boolean }
 
 /**
- * Without it each message has all entries that the follower has not confirmed. If one is lost, the follower refuses the next, and
- * the leader goes back to the entry that is missing.
+ * Advances `nextIndex` optimistically. Without pipelining, every message carries all unacknowledged entries.
+ * With it, a lost message causes the follower to reject the next one, and the leader backs up to the missing
+ * entry.
  */
 export const pipeline = {
   sent(state, ctx, to, index) {

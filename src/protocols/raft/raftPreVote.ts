@@ -1,10 +1,13 @@
-/** Raft's pre-vote: a server that nobody would elect does not begin a term (Ongaro's thesis, section 9.6). */
+/**
+ * Pre-Vote, which keeps a server from starting a new term unless it could win the election (Ongaro's thesis,
+ * section 9.6).
+ */
 import type { Context } from '../../node/node.ts'
 import type { Election, ElectionConfig, ElectionState, LastEntry, Received } from './raftElectionState.ts'
 
-/** The rules of a cluster with `preVote`. */
+/** The rules that apply when `preVote` is enabled. */
 export interface PreVoteRules {
-  /** The term of a server while it asks who would vote for it. It must not change yet. */
+  /** Returns a server's term while it collects pre-votes. The term must not be incremented yet. */
   askingTerm(currentTerm: number): number
 }
 
@@ -12,35 +15,38 @@ export const preVoteRules: PreVoteRules = {
   askingTerm: (currentTerm) => currentTerm,
 }
 
-/** Makes the handlers of pre-vote. `listens` is false for a server that hears a leader. */
+/** Creates the Pre-Vote handlers. `listens` returns false for a server that has a live leader. */
 export function preVote<State extends ElectionState, Config extends ElectionConfig>(
   rule: PreVoteRules & { mayVote(candidate: LastEntry, own: LastEntry): boolean },
   vote: Election<State, Config>,
   listens: (state: State) => boolean,
 ) {
-  function count(state: State, ctx: Context<Config>): void {
+  function tallyVotes(state: State, ctx: Context<Config>): void {
     if (vote.isMajority(state, ctx, state.votes)) vote.campaign(state, ctx)
   }
 
   return {
-    /** Asks who would vote for this server. If a majority says yes, the election begins. */
-    ask(state: State, ctx: Context<Config>): void {
+    /** Requests pre-votes from all servers. The election starts once a majority has granted one. */
+    requestPreVotes(state: State, ctx: Context<Config>): void {
       const before = state.currentTerm
       state.currentTerm = rule.askingTerm(before)
       if (state.currentTerm !== before) {
         state.votedFor = null
-        vote.remember(state, ctx)
+        vote.persist(state, ctx)
       }
       state.role = 'preCandidate'
       state.leader = null
       state.votes = [ctx.self]
       const { term: lastLogTerm, index: lastLogIndex } = vote.last(state)
       ctx.broadcast({ type: 'PreVote', term: state.currentTerm + 1, lastLogTerm, lastLogIndex })
-      vote.waitForLeader(ctx)
-      count(state, ctx)
+      vote.resetElectionTimer(ctx)
+      tallyVotes(state, ctx)
     },
     on: {
-      /** A yes does not use up the vote. It carries the term of the candidate, and a no the term of this server. */
+      /**
+       * Grants or rejects a pre-vote without using up the real vote. A grant carries the candidate's proposed
+       * term, and a rejection carries this server's current term.
+       */
       PreVote(state: State, { from, body }: Received<'PreVote'>, ctx: Context<Config>) {
         if (!listens(state)) return ctx.refuse()
         const candidate = { term: body.lastLogTerm, index: body.lastLogIndex }
@@ -49,12 +55,12 @@ export function preVote<State extends ElectionState, Config extends ElectionConf
         ctx.send(from, { type: 'PreVoteResult', term, voteGranted })
       },
       PreVoteResult(state: State, { from, body }: Received<'PreVoteResult'>, ctx: Context<Config>) {
-        if (!body.voteGranted && vote.seeTerm(state, ctx, body.term)) return vote.remember(state, ctx)
+        if (!body.voteGranted && vote.observeTerm(state, ctx, body.term)) return vote.persist(state, ctx)
         const counts =
           state.role === 'preCandidate' && body.voteGranted && body.term === state.currentTerm + 1
         if (!counts || state.votes.includes(from)) return ctx.refuse()
         state.votes = [...state.votes, from].sort()
-        count(state, ctx)
+        tallyVotes(state, ctx)
       },
     },
   }

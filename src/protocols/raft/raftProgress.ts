@@ -1,18 +1,21 @@
-/** Progress of Raft: somebody leads, the entries of the leader are committed, and every server applies them. */
+/**
+ * Raft's liveness properties, which require that a leader is elected and that its entries are committed and
+ * applied everywhere.
+ */
 import type { Cluster, Obligation, Observation } from '../../world/property.ts'
 import { property } from '../../world/property.ts'
 
-/*
- * Servers announce the same outputs as for the safety properties (raftProperties.ts). They also announce `restore { index }` when
- * a snapshot replaces all entries up to that index.
+/**
+ * Servers emit the same outputs as for the safety properties in `raftProperties.ts`. They also emit `restore
+ * { index }` when they install a snapshot that covers all entries up to `index`.
  */
 
 type Progress = {
-  /** The latest leader, and the last entry of its own term; null before the first election. */
+  /** The latest leader and the index of the last entry from its term, or null before the first election. */
   readonly leader: { readonly node: string; readonly term: number; readonly last: number } | null
-  /** The last entry that this leader has committed. */
+  /** The index of the last entry that this leader has committed. */
   readonly committed: number
-  /** The last entry that each server has applied. */
+  /** The index of the last entry that each server has applied. */
   readonly applied: { readonly [node: string]: number }
 }
 
@@ -26,8 +29,8 @@ export const leaderElected = property<boolean>({
 })
 
 /**
- * Judges only the latest leader and the entries of its own term. It may remove the entries of earlier leaders, or commit them later
- * together with its own.
+ * Checks only the latest leader and the entries from its term. That leader may discard entries from earlier
+ * terms, or commit them later along with its own.
  */
 export const raftProgress = property<Progress>({
   name: 'Progress',
@@ -35,7 +38,7 @@ export const raftProgress = property<Progress>({
   byName: true,
   first: { leader: null, committed: 0, applied: {} },
   see(fold, seen) {
-    return seen.kind === 'output' ? follow(fold, seen) : fold
+    return seen.kind === 'output' ? trackProgress(fold, seen) : fold
   },
   judge: {
     kind: 'afterRepair',
@@ -50,7 +53,7 @@ export const raftProgress = property<Progress>({
   },
 })
 
-function follow(fold: Progress, { node, body }: Observation & { kind: 'output' }): Progress {
+function trackProgress(fold: Progress, { node, body }: Observation & { kind: 'output' }): Progress {
   const [index, term] = [Number(body['index']), Number(body['term'])]
   const { leader, committed, applied } = fold
   switch (body.type) {

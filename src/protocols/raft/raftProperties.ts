@@ -1,4 +1,7 @@
-/** The five guarantees of Raft (Figure 3 of the paper), judged by what servers announce. */
+/**
+ * Raft's five safety properties (Figure 3 of the paper) and three election properties, all checked against
+ * the outputs that servers emit.
+ */
 import { canonicalText, type Json } from '../../base/canonical.ts'
 import {
   entriesOf,
@@ -10,19 +13,20 @@ import {
 } from '../../base/growingRecord.ts'
 import { type AnyProperty, property } from '../../world/property.ts'
 
-/*
- * Servers announce:
+/**
+ * Servers emit these outputs:
  *
- * - `elected { term, log, after }`: `log` has the terms of the entries. `after` is the number of entries in the snapshot, if any.
+ * - `elected { term, log, after }`: `log` lists the terms of the entries, and `after` is the number of
+ *   entries in the snapshot, if there is one.
  * - `append { index, term, before, command }`: `before` is the term of the previous entry.
- * - `truncate { index, term }`: `term` is the current term of the server.
- * - `commit { index, term, by }`: the leader of term `by` has counted a majority.
- * - `apply { index, term, command }`: without `term` if the entries have none.
+ * - `truncate { index, term }`: `term` is the server's current term.
+ * - `commit { index, term, by }`: the leader of term `by` has committed the entry.
+ * - `apply { index, term, command }`: `term` is omitted if the protocol's entries have none.
  *
- * They may announce the same again after a restart.
+ * A server may repeat an output after a restart.
  */
 
-/** Two commands are the same if their texts are. */
+/** Returns the canonical text by which commands are compared. */
 function commandText(command: Json | undefined): string {
   return typeof command === 'object' ? canonicalText(command) : String(command)
 }
@@ -47,14 +51,14 @@ export const electionSafety = property<Leaders>({
 })
 
 type Entries = {
-  /** By `entry INDEX of term TERM`. */
+  /** The entries seen so far, keyed by `entry INDEX of term TERM`. */
   readonly entries: GrowingRecord<string>
   readonly wrong: string | null
 }
 
 /**
- * If two logs have an entry with the same index and term, they are equal up to that entry (5.3). It is enough to compare one step:
- * entries with the same index and term must have the same command, and the same term before them.
+ * If two logs contain an entry with the same index and term, they are identical up to that entry (5.3). By
+ * induction, it is enough to check that such entries have the same command and the same preceding term.
  */
 export const logMatching = property<Entries>({
   name: 'LogMatching',
@@ -94,13 +98,15 @@ export const leaderAppendOnly = property<Leaders>({
 })
 
 type Completeness = {
-  /** The lowest term in which each entry was committed, by `index term`. */
+  /** The lowest term in which each entry was committed, keyed by `INDEX TERM`. */
   readonly committed: GrowingRecord<number>
-  /** For each term, the log of its leader at the election: the terms of the entries after the snapshot. */
+  /**
+   * The log of each term's leader when it was elected, given as the terms of the entries after its snapshot.
+   */
   readonly leaders: { readonly [term: string]: { readonly after: number; readonly log: readonly number[] } }
 }
 
-/** An entry committed in a term is in the logs of the leaders of all higher terms (5.4). */
+/** An entry committed in a term is present in the logs of the leaders of all higher terms (5.4). */
 export const leaderCompleteness = property<Completeness>({
   name: 'LeaderCompleteness',
   says: 'Leader completeness: what was committed in a term is in the log of every later leader',
@@ -124,13 +130,13 @@ export const leaderCompleteness = property<Completeness>({
   judge: {
     kind: 'always',
     broken({ committed, leaders }) {
-      // Mostly one leader commits everything, and nobody is elected after it.
+      // Fast path: usually no leader has been elected since the entries were committed.
       const terms = Object.keys(leaders).map(Number)
       if (findEntry(committed, (by) => terms.some((term) => term > by)) === undefined) return null
       for (const [key, by] of entriesOf(committed))
         for (const [leader, { after, log }] of Object.entries(leaders)) {
           const [index = 0, term = 0] = key.split(' ').map(Number)
-          // The entries in a snapshot were applied, and StateMachineSafety judges them.
+          // Entries in a snapshot have been applied, so `StateMachineSafety` covers them.
           if (Number(leader) > by && index > after && log[index - after - 1] !== term)
             return `entry ${index} of term ${term} was committed in term ${by}, but the leader of term ${leader} does not have it`
         }
@@ -145,7 +151,9 @@ type Applied = {
   readonly wrong: string | null
 }
 
-/** If a server has applied an entry at an index, no other ever applies a different one there (5.4.3). */
+/**
+ * If a server has applied an entry at some index, no other server applies a different entry there (5.4.3).
+ */
 export const stateMachineSafety = property<Applied>({
   name: 'StateMachineSafety',
   says: 'State machine safety: no two servers apply different commands at the same index',
@@ -164,12 +172,14 @@ export const stateMachineSafety = property<Applied>({
   judge: { kind: 'always', broken: (fold) => fold.wrong },
 })
 
-/** `electionEnds` breaks after this many terms in a row without a leader. */
+/** The number of consecutive leaderless terms that violates `electionEnds`. */
 const LEADERLESS_TERMS = 10
 
 /**
- * Servers must announce `stands { term }` when they become candidates. Use it with simulate and fuzz: in explore any timer may fire
- * at any time, so there are always runs in which no election ends.
+ * Elections don't fail indefinitely. Servers must emit `stands { term }` when they become candidates.
+ *
+ * Use this with `simulate` and `fuzz`. In `explore`, any timer can fire at any time, so there is always a run
+ * in which no election succeeds.
  */
 export const electionEnds = property<{ readonly since: number; readonly wrong: string | null }>({
   name: 'ElectionEnds',
@@ -190,9 +200,11 @@ export const electionEnds = property<{ readonly since: number; readonly wrong: s
 })
 
 /**
- * Nobody takes the leader's place unless a server crashes. Raft keeps this promise only while a majority can hear the
- * leader, so judge it in such runs. Timers have to keep to their times, so use it with simulate and fuzz; in
- * explore any timer may fire at any time.
+ * The leader is not replaced unless a server crashes. Raft guarantees this only while the leader can reach a
+ * majority, so check it only in such runs.
+ *
+ * The property depends on timing, so use it with `simulate` and `fuzz`. In `explore`, any timer can fire at
+ * any time.
  */
 export const steadyLeader = property<{ readonly leader: string | null; readonly wrong: string | null }>({
   name: 'SteadyLeader',
@@ -209,7 +221,10 @@ export const steadyLeader = property<{ readonly leader: string | null; readonly 
   judge: { kind: 'always', broken: (fold) => fold.wrong },
 })
 
-/** For runs without crashes. Servers must announce `deposed { term }` when they stop leading. */
+/**
+ * A deposed leader eventually steps down. Intended for runs without crashes. Servers must emit `deposed {
+ * term }` when they step down.
+ */
 export const deposedLearns = property<Leading>({
   name: 'DeposedLearns',
   says: 'Deposed learns: in the end nobody believes that it leads a term of the past',

@@ -1,4 +1,7 @@
-/** Reads beside Raft's log: a server answers from its map when it knows that the map is new enough (Ongaro's thesis, section 6.4). */
+/**
+ * Raft reads that bypass the log, which a server serves from its local map once it knows that the map is
+ * recent enough (Ongaro's thesis, section 6.4).
+ */
 import type { Json } from '../../base/canonical.ts'
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol, rulesOf } from '../../world/protocol.ts'
@@ -8,10 +11,10 @@ import { raftParams } from './raftElection.ts'
 import type { ElectionConfig, ElectionMessage } from './raftElectionState.ts'
 import { forwarding, forwardLabel } from './raftForwarding.ts'
 import {
-  carryOut,
   clientCommand,
   commandText,
   emptyMap,
+  executeRequest,
   type KeyValueState,
   keyValueMachine,
   keyValueView,
@@ -28,17 +31,23 @@ import {
   termOf,
 } from './raftReplication.ts'
 
-/** The rules of reads. Each alternative in `flawed/raftReads.ts` replaces one of them. */
+/** The rules for reads. See `raftReadsFlaws.ts` for faulty variants. */
 export interface RaftReadRules {
-  /** An answer confirms the leader for the questions up to this number: those that had come before it sent the message. `askedNow` have come by now. */
+  /**
+   * Returns the number of the last ReadIndex request that a follower's acknowledgment confirms. Only the
+   * `askedBefore` requests that arrived before the leader sent the acknowledged message qualify, not all
+   * `askedNow` that have arrived since startup.
+   */
   confirmedUpTo(askedBefore: number, askedNow: number): number
-  /** True if the commit index of a leader includes all that earlier leaders have committed. */
+  /** Whether the leader's commit index covers everything that earlier leaders committed. */
   knowsCommitted(commitTerm: number, currentTerm: number): boolean
-  /** True if a server may answer a read that needs the entries up to `index`. */
+  /** Whether a server may serve a read that requires the entries up to `index`. */
   isUpToDate(index: number, lastApplied: number, commitIndex: number): boolean
-  /** True if a server asks again for an index that it does not get. The leader may have been replaced. */
+  /**
+   * Whether a server retries an unanswered ReadIndex request. The leader may have changed in the meantime.
+   */
   asksAgain(): boolean
-  /** True if a server that starts may have promised a leader to ignore candidates. */
+  /** Whether a server that is starting up may still be bound by a lease that it granted before a crash. */
   mayHavePromised(boot: 'first' | 'restart'): boolean
 }
 
@@ -50,7 +59,10 @@ export const raftReadRules: RaftReadRules = {
   mayHavePromised: (boot) => boot === 'restart',
 }
 
-/** A server asks the leader which index its map needs for a read. `read` names the read, also after a restart. */
+/**
+ * The messages with which a follower obtains a read index from the leader. `read` identifies the read and
+ * stays unique across restarts.
+ */
 export type ReadMessage =
   | { readonly type: 'ReadIndex'; readonly read: string }
   | { readonly type: 'ReadIndexResult'; readonly read: string; readonly index: number }
@@ -64,87 +76,105 @@ export type ReadConfig = ElectionConfig & {
 }
 
 export interface ReadState extends KeyValueState {
-  /** The reads that this server has not answered. `index` is null until the leader has told it. */
+  /** The pending reads. `index` is null until the leader has supplied the read index. */
   reads: readonly { readonly name: string; readonly message: RequestMessage; readonly index: number | null }[]
-  /** At a leader: how many questions for an index have come, and those that wait. */
+  /** The number of ReadIndex requests received, and those still awaiting confirmation. Leader only. */
   asked: number
   questions: readonly { readonly n: number; readonly from: string; readonly read: string }[]
-  /** At a leader, for each follower: how many questions had come before a message that it has answered, and from when its lease counts. */
+  /**
+   * For each follower, the last ReadIndex request that it has confirmed and the start of its lease. Leader
+   * only.
+   */
   answered: { readonly [follower: string]: { readonly asked: number; readonly leaseFromMs: number | null } }
 }
 
-/** Every message of a leader says how many questions had come. If it has leases, it also says when it was sent. The answer returns both. */
+/**
+ * Metadata that the leader attaches to each AppendEntries and followers echo back: the number of ReadIndex
+ * requests received so far and, if leases are enabled, the send time.
+ */
 type Stamp = {
   readonly asked: number
   readonly sentMs: number | null
 }
 
-/** The part of a server that answers reads. `log` returns the replication that the hooks of `machine` belong to. */
+/**
+ * Creates the hooks, handlers and timers for reads. `log` returns the server's replication module, which must
+ * be built with the `machine` returned here.
+ */
 export function readPart<State extends ReadState, Config extends ReadConfig>(
   rule: RaftReadRules,
   log: () => Replication<State, Config>,
 ) {
-  /** Asks the leader for the index. A leader asks itself. */
-  function ask(state: State, ctx: Context<Config>, read: string): void {
-    if (state.role === 'leader') question(state, ctx, ctx.self, read)
+  /** Requests a read index from the leader, which may be this server. */
+  function requestReadIndex(state: State, ctx: Context<Config>, read: string): void {
+    if (state.role === 'leader') queueReadIndex(state, ctx, ctx.self, read)
     else if (state.leader !== null) ctx.send(state.leader, { type: 'ReadIndex', read })
   }
 
-  /** A leader has to show that it still leads. One round of messages is for all questions that came before it. */
-  function question(state: State, ctx: Context<Config>, from: string, read: string): void {
+  /**
+   * Queues a ReadIndex request until the leader has confirmed its leadership. One round of heartbeats
+   * confirms all requests that arrived before it.
+   */
+  function queueReadIndex(state: State, ctx: Context<Config>, from: string, read: string): void {
     if (state.questions.some((other) => other.from === from && other.read === read)) return
     state.asked++
     state.questions = [...state.questions, { n: state.asked, from, read }]
-    answerQuestions(state, ctx)
+    releaseReadIndexes(state, ctx)
     if (state.questions.length === 1) log().send(state, ctx)
   }
 
-  function answerQuestions(state: State, ctx: Context<Config>): void {
+  function releaseReadIndexes(state: State, ctx: Context<Config>): void {
     if (!rule.knowsCommitted(termOf(state, state.commitIndex), state.currentTerm)) return
-    const due = state.questions.filter(({ n }) => certainlyLed(state, ctx, n))
+    const due = state.questions.filter(({ n }) => isLeadershipConfirmed(state, ctx, n))
     if (due.length === 0) return
     state.questions = state.questions.filter((each) => !due.includes(each))
     const index = state.commitIndex
     for (const { from, read } of due) {
-      if (from === ctx.self) learnIndex(state, ctx, read, index)
+      if (from === ctx.self) setReadIndex(state, ctx, read, index)
       else ctx.send(from, { type: 'ReadIndexResult', read, index })
     }
     if (state.questions.length > 0) log().send(state, ctx)
   }
 
-  /** True if no other server can have led when question `n` came: a majority was still with this leader after it, or still is. */
-  function certainlyLed(state: State, ctx: Context<Config>, n: number): boolean {
+  /**
+   * Returns true if no other server could have been leader when request `n` arrived. That is the case if a
+   * majority has since acknowledged this leader or still grants it a lease.
+   */
+  function isLeadershipConfirmed(state: State, ctx: Context<Config>, n: number): boolean {
     const supporters = Object.entries(state.answered)
       .filter(([, { asked, leaseFromMs }]) => asked >= n || isLeased(leaseFromMs, ctx))
       .map(([name]) => name)
     return log().isMajority(state, ctx, [ctx.self, ...supporters])
   }
 
-  /** True while a follower that has answered a message of this moment ignores all candidates. That needs check-quorum. */
+  /**
+   * Returns true while a follower that acknowledged a message sent at `fromMs` is certain to ignore
+   * candidates. This relies on CheckQuorum.
+   */
   function isLeased(fromMs: number | null, ctx: Context<Config>): boolean {
     return fromMs !== null && ctx.now() < fromMs + leaseMs(Number(ctx.config.electionMs))
   }
 
-  function learnIndex(state: State, ctx: Context<Config>, read: string, index: number): void {
+  function setReadIndex(state: State, ctx: Context<Config>, read: string, index: number): void {
     state.reads = state.reads.map((each) =>
       each.name === read && hasNoIndex(each) ? { ...each, index } : each,
     )
     if (!state.reads.some(hasNoIndex)) ctx.disarm('ask')
-    answerReads(state, ctx)
+    serveReads(state, ctx)
   }
 
-  /** Answers the reads for which the map is new enough. */
-  function answerReads(state: State, ctx: Context<Config>): void {
+  /** Serves the reads for which the map is recent enough. */
+  function serveReads(state: State, ctx: Context<Config>): void {
     const due = state.reads.filter(
       ({ index }) => index !== null && rule.isUpToDate(index, state.lastApplied, state.commitIndex),
     )
     state.reads = state.reads.filter((each) => !due.includes(each))
-    for (const { message } of due) ctx.reply(message, carryOut(state.map, message.body))
+    for (const { message } of due) ctx.reply(message, executeRequest(state.map, message.body))
   }
 
   function applyNow(state: State, ctx: Context<Config>): void {
     log().applyCommitted(state, ctx)
-    answerReads(state, ctx)
+    serveReads(state, ctx)
   }
 
   const machine: Pick<Machine<State, Config>, 'stamp' | 'answered' | 'committed'> = {
@@ -156,7 +186,7 @@ export function readPart<State extends ReadState, Config extends ReadConfig>(
       const fromMs = sentMs === null ? null : Math.max(sentMs, last.leaseFromMs ?? 0)
       const now = { asked: Math.max(last.asked, rule.confirmedUpTo(asked, state.asked)), leaseFromMs: fromMs }
       state.answered = { ...state.answered, [from]: now }
-      answerQuestions(state, ctx)
+      releaseReadIndexes(state, ctx)
     },
     committed(state, ctx) {
       const applyMs = Number(ctx.config.applyMs)
@@ -173,28 +203,31 @@ export function readPart<State extends ReadState, Config extends ReadConfig>(
       questions: [],
       answered: {},
     }),
-    /** Answers a read when the map has all entries up to `index`. If that is null, the leader is asked for it. */
+    /**
+     * Serves a read once the map reflects all entries up to `index`. If `index` is null, obtains it from the
+     * leader.
+     */
     read(state: State, message: RequestMessage, ctx: Context<Config>, index: number | null): void {
       const { client, n } = message.op ?? { client: message.from, n: 0 }
       const name = `${client} ${n}`
       state.reads = [...state.reads, { name, message, index }]
-      if (index !== null) return answerReads(state, ctx)
-      ask(state, ctx, name)
+      if (index !== null) return serveReads(state, ctx)
+      requestReadIndex(state, ctx, name)
       if (rule.asksAgain() && state.reads.some(hasNoIndex)) ctx.arm('ask', Number(ctx.config.heartbeatMs))
     },
     on: {
       ReadIndex(state: State, { from, body }: Received<'ReadIndex'>, ctx: Context<Config>) {
         if (state.role !== 'leader') return ctx.refuse()
-        question(state, ctx, from, body.read)
+        queueReadIndex(state, ctx, from, body.read)
       },
       ReadIndexResult(state: State, { body }: Received<'ReadIndexResult'>, ctx: Context<Config>) {
-        learnIndex(state, ctx, body.read, body.index)
+        setReadIndex(state, ctx, body.read, body.index)
       },
     },
     timers: {
-      /** A message was lost, or the leader was replaced: asks whoever leads now. */
+      /** Retries with the current leader, in case a message was lost or the leader changed. */
       ask(state: State, ctx: Context<Config>) {
-        for (const { name } of state.reads.filter(hasNoIndex)) ask(state, ctx, name)
+        for (const { name } of state.reads.filter(hasNoIndex)) requestReadIndex(state, ctx, name)
         if (state.reads.some(hasNoIndex)) ctx.arm('ask', Number(ctx.config.heartbeatMs))
       },
       apply: applyNow,
@@ -202,12 +235,17 @@ export function readPart<State extends ReadState, Config extends ReadConfig>(
   }
 }
 
-/** Counted from when the leader sent its message, because a follower counts from later. Clocks may be 1 percent fast or slow. */
+/**
+ * Returns the lease duration, allowing for 1% clock drift in either direction. The lease starts when the
+ * leader sends its message, which is always before the follower starts its own timer.
+ */
 const leaseMs = (electionMs: number) => (electionMs * 0.99) / 1.01
 
 const hasNoIndex = ({ index }: { readonly index: number | null }) => index === null
 
-/** With `seen`, a server answers from its own map as soon as the map has this entry. */
+/**
+ * A read request. With `reads=local`, the server replies as soon as it has applied the entry at index `seen`.
+ */
 type ReadRequest = { readonly type: 'read'; readonly key: string; readonly seen?: number }
 
 function server(rule: RaftKeyValueRules & RaftReadRules) {
@@ -221,11 +259,11 @@ function server(rule: RaftKeyValueRules & RaftReadRules) {
 
   return defineNode<ReadState, ElectionMessage | ReplicationMessage | ReadMessage | Request, ReadConfig>({
     start(ctx) {
-      const first = { ...log.start(ctx), ...emptyMap(), ...part.start() }
-      // It may have answered a leader a moment before the crash, and the lease of that leader still counts on it.
-      if (ctx.config.checkQuorum !== true || !rule.mayHavePromised(ctx.boot)) return first
+      const initial = { ...log.start(ctx), ...emptyMap(), ...part.start() }
+      // The server may have granted a lease just before it crashed, and the leader may still rely on it.
+      if (ctx.config.checkQuorum !== true || !rule.mayHavePromised(ctx.boot)) return initial
       ctx.arm('quiet', Number(ctx.config.electionMs))
-      return { ...first, hearsLeader: true }
+      return { ...initial, hearsLeader: true }
     },
     on: {
       ...log.on,

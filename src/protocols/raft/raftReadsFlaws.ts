@@ -1,4 +1,4 @@
-/** Flawed rules of reads beside Raft's log. */
+/** Faulty variants of Raft reads that bypass the log. */
 import { overrideOf } from '../shared/overrideOf.ts'
 import { raftReads } from './raftReads.ts'
 

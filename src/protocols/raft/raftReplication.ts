@@ -1,31 +1,54 @@
-/** Raft's log replication: the leader copies its log to the followers, commits entries and applies them (Ongaro & Ousterhout 2014, sections 5.3 and 5.4). */
+/**
+ * Raft log replication, in which the leader replicates entries to its followers, commits them and applies
+ * them (Ongaro & Ousterhout 2014, sections 5.3 and 5.4).
+ */
 import type { Json } from '../../base/canonical.ts'
 import type { Body, Context, NodeDisk, OperationId } from '../../node/node.ts'
 import { election, heartbeat, type RaftElectionRules, raftElectionRules } from './raftElection.ts'
 import type { ElectionConfig, ElectionState, LastEntry } from './raftElectionState.ts'
 import { type Conflict, type Entry, sameEntry, termAt } from './raftEntries.ts'
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules of log replication. See `raftFlaws.ts` for faulty variants. */
 export interface RaftLogRules extends RaftElectionRules {
-  /** Forces the log to disk before an entry counts for a majority, at the leader too. */
+  /** Syncs the log to disk before an entry counts toward a majority. This applies to the leader too. */
   forceLog(disk: NodeDisk): void
-  /** The first entry that a new leader appends; null for none. With an entry of its own term it can commit earlier entries at once (section 8). */
+  /**
+   * Returns the command that a new leader appends first, or null for none. An entry from its own term lets
+   * the leader commit earlier entries right away (section 8).
+   */
   firstEntry(): Json
-  /** Maelstrom's error code for a request to a server that does not lead. 11 promises that the request will never take effect. */
+  /**
+   * Returns the Maelstrom error code for a request sent to a non-leader. Code 11 guarantees that the request
+   * will never take effect.
+   */
   refusalCode(): number
-  /** The place where the log differs from that of the leader; null if the new entries fit. */
+  /**
+   * Performs the consistency check. Returns where the log diverges from the leader's, or null if it matches.
+   */
   conflict(log: readonly Entry[], prevLogIndex: number, prevLogTerm: number): Conflict | null
-  /** The log with these entries after `prevLogIndex`. Only a conflict removes entries, because the message may be an old one. */
+  /**
+   * Returns the log with `entries` placed after `prevLogIndex`. Existing entries are removed only on a
+   * conflict, because the message may be outdated.
+   */
   merge(log: readonly Entry[], prevLogIndex: number, entries: readonly Entry[]): readonly Entry[]
-  /** The new commit index of a follower. It must not include entries that the leader may not have. */
+  /** Returns a follower's new commit index, which must cover only entries known to match the leader's log. */
   followerCommit(leaderCommit: number, lastNewIndex: number, lastIndex: number): number
-  /** The last entry that a follower has for certain: the last one in the message that it answered. The leader may have more by now. */
+  /**
+   * Returns the last index that a follower is known to have, which is the last one in the message that it
+   * acknowledged. The leader's log may have grown since.
+   */
   matched(answered: number, lastIndex: number): number
-  /** The next index to try after a rejection: after the own last entry of the conflicting term, or else where that term begins. */
+  /**
+   * Returns the index to try after a rejection. This is just past the leader's last entry of the conflicting
+   * term or, if the leader has none, the follower's first index of that term.
+   */
   backtrack(nextIndex: number, conflict: Conflict, log: readonly Entry[]): number
-  /** The highest index that a majority has. `matchIndexes` has the last matching index of each server. */
+  /** Returns the highest index replicated on a majority, given each server's match index. */
   onMajority(matchIndexes: readonly number[]): number
-  /** True if an entry on a majority is committed. An entry of an older term is not (5.4.2, Figure 8). */
+  /**
+   * Whether an entry may be committed by counting replicas. Entries from earlier terms may not (5.4.2, Figure
+   * 8).
+   */
   mayCommit(entryTerm: number, currentTerm: number): boolean
 }
 
@@ -62,14 +85,14 @@ export type ReplicationMessage =
       readonly prevLogTerm: number
       readonly entries: readonly Entry[]
       readonly leaderCommit: number
-      /** A value that the follower returns with its answer, if the machine of the leader needs one. */
+      /** An opaque value from `Machine.stamp`, which the follower echoes in its reply. */
       readonly stamp?: Json
     }
   | {
       readonly type: 'AppendEntriesResult'
       readonly term: number
       readonly success: boolean
-      /** The last index in the message that is answered; 0 if it was rejected. */
+      /** The index of the last entry in the acknowledged message, or 0 if the message was rejected. */
       readonly answered: number
       readonly conflict: Conflict | null
       readonly stamp?: Json
@@ -82,14 +105,14 @@ type Received<Type> = {
 
 export interface LogState extends ElectionState {
   log: readonly Entry[]
-  /** The last entry in the snapshot. `log` begins after it. Both fields are 0 if there is no snapshot. */
+  /** The last entry in the snapshot, after which `log` starts. Both fields are 0 if there is no snapshot. */
   lastIncluded: LastEntry
   commitIndex: number
   lastApplied: number
-  /** At a leader, for each follower. */
+  /** The replication progress of each follower. Leader only. */
   nextIndex: Record<string, number>
   matchIndex: Record<string, number>
-  /** The clients that wait for this leader, by the index of their entry. */
+  /** The clients waiting for this leader, keyed by the index of their entry. */
   clients: Map<number, Client>
 }
 
@@ -98,40 +121,62 @@ export interface Client {
   readonly op: OperationId | null
 }
 
-/** A command, and the client that waits for its result; null if the leader itself appends it. */
+/**
+ * A command and the client waiting for its result. `client` is null if the leader itself issued the command.
+ */
 export interface ClientCommand {
   readonly client: Client | null
   readonly command: Json
 }
 
 /**
- * The state machine that applies the log. Reads, membership changes and snapshots are more functions of a machine. Each can have a
- * file of its own, such as raftReads.ts and raftMembers.ts: `{ ...map, ...reads }` is a machine with both.
+ * The state machine that applies the log, plus optional hooks for reads, membership changes and snapshots.
+ * Each feature supplies its hooks from its own file, such as `raftReads.ts`, and features are combined by
+ * spreading: `{ ...map, ...reads }`.
  */
 export interface Machine<State, Config = ElectionConfig> {
-  /** Applies a committed entry, and returns the answer for its client. */
+  /** Applies a committed entry and returns the reply for its client. */
   apply(state: State, ctx: Context<Config>, index: number, entry: Entry): Body
-  /** A decision needs a majority in each of these groups. Default: one group of all servers. */
+  /** Returns the groups that must each supply a majority. Defaults to a single group of all servers. */
   groups?(state: State, ctx: Context<Config>): readonly (readonly string[])[]
-  /** Servers that also get the log, but do not count for a majority. */
+  /** Returns additional servers that receive the log but don't count toward a majority. */
   learners?(state: State, ctx: Context<Config>): readonly string[]
-  /** A value that every AppendEntries carries and every answer returns. It shows when the answered message was sent. */
+  /**
+   * Returns a value that AppendEntries carries and the reply echoes, so the leader can tell when it was sent.
+   */
   stamp?(state: State, ctx: Context<Config>): Json
-  /** Called when a follower of the same term has answered, even if it has rejected the entries. `stamp` is null if the message was of an earlier term. */
+  /**
+   * Called when a follower replies in the current term, even with a rejection. `stamp` is null if the request
+   * was from an earlier term.
+   */
   answered?(state: State, ctx: Context<Config>, from: string, stamp: Json): void
-  /** Called when entries have been committed. Default: `applyCommitted` at once. A machine that applies later calls it from a timer. */
+  /**
+   * Called when entries are committed. By default they are applied immediately. To apply them later, call
+   * `applyCommitted` from a timer.
+   */
   committed?(state: State, ctx: Context<Config>): void
-  /** Called when a follower needs entries that the leader has only in its snapshot. Required if `lastIncluded` ever changes. */
+  /**
+   * Called when a follower needs entries that the leader has compacted. Required if `lastIncluded` ever
+   * changes.
+   */
   behind?(state: State, ctx: Context<Config>, to: string): void
-  /** Called when the log has new entries, to force them to disk at once or later. Default: at once. */
+  /**
+   * Called after entries are appended, to sync them to disk now or later. By default they are synced
+   * immediately.
+   */
   store?(state: State, ctx: Context<Config>): void
-  /** The last entry that is on the disk of this leader, which counts itself up to there. Default: all of them. */
+  /**
+   * Returns the last index that the leader has synced, which serves as its own match index. Defaults to the
+   * end of the log.
+   */
   stored?(state: State): number
-  /** Called when the leader has sent a follower all entries up to this index. It may change `nextIndex`. */
+  /** Called after the leader has sent a follower all entries up to `index`. May update `nextIndex`. */
   sent?(state: State, ctx: Context<Config>, to: string, index: number): void
 }
 
-/** Makes the handlers and timers of replication, and the functions that the rest of the node calls. */
+/**
+ * Creates the replication handlers and timers, along with the functions that the rest of the server calls.
+ */
 export function replication<State extends LogState, Config extends ElectionConfig = ElectionConfig>(
   rule: RaftLogRules,
   machine: Machine<State, Config>,
@@ -171,14 +216,14 @@ export function replication<State extends LogState, Config extends ElectionConfi
 
   function replicate(state: State, ctx: Context<Config>, to: string): void {
     const prevLogIndex = (state.nextIndex[to] ?? lastOf(state).index + 1) - 1
-    const kept = prevLogIndex - state.lastIncluded.index
-    if (kept < 0) return machine.behind?.(state, ctx, to)
+    const offset = prevLogIndex - state.lastIncluded.index
+    if (offset < 0) return machine.behind?.(state, ctx, to)
     ctx.send(to, {
       type: 'AppendEntries',
       term: state.currentTerm,
       prevLogIndex,
       prevLogTerm: termOf(state, prevLogIndex),
-      entries: state.log.slice(kept),
+      entries: state.log.slice(offset),
       leaderCommit: state.commitIndex,
       ...(machine.stamp && { stamp: machine.stamp(state, ctx) }),
     })
@@ -193,7 +238,9 @@ export function replication<State extends LogState, Config extends ElectionConfi
     commitMajority(state, ctx)
   }
 
-  /** Replaces the log in memory and on disk, and announces the changes. */
+  /**
+   * Replaces the log in memory and on disk, and emits `truncate` and `append` outputs for the differences.
+   */
   function replaceLog(state: State, ctx: Context<Config>, log: readonly Entry[]): void {
     const differs = log.findIndex((entry, i) => !sameEntry(entry, state.log[i]))
     const same = differs < 0 ? log.length : differs
@@ -211,78 +258,86 @@ export function replication<State extends LogState, Config extends ElectionConfi
       ctx.output({ type: 'append', index: first + i, before: termOf(state, first + i - 1), ...entry })
   }
 
-  /** Commits the entries that a majority has. An entry of the current term also commits everything before it. */
+  /**
+   * Commits the entries stored on a majority. Committing a current-term entry commits all earlier ones too.
+   */
   function commitMajority(state: State, ctx: Context<Config>): void {
     const own = machine.stored?.(state) ?? lastOf(state).index
-    const held = (name: string) => (name === ctx.self ? own : (state.matchIndex[name] ?? 0))
-    const index = Math.min(...groups(state, ctx).map((group) => rule.onMajority(group.map(held))))
+    const matchOf = (name: string) => (name === ctx.self ? own : (state.matchIndex[name] ?? 0))
+    const index = Math.min(...groups(state, ctx).map((group) => rule.onMajority(group.map(matchOf))))
     if (index <= state.commitIndex || !rule.mayCommit(termOf(state, index), state.currentTerm)) return
     for (let i = state.commitIndex + 1; i <= index; i++)
       ctx.output({ type: 'commit', index: i, term: termOf(state, i), by: state.currentTerm })
     state.commitIndex = index
-    applyInTime(state, ctx)
+    scheduleApply(state, ctx)
   }
 
-  /** Lets the machine decide when to apply what is committed. */
-  function applyInTime(state: State, ctx: Context<Config>): void {
+  /** Applies newly committed entries, or lets the state machine schedule that. */
+  function scheduleApply(state: State, ctx: Context<Config>): void {
     if (state.lastApplied === state.commitIndex) return
     if (machine.committed === undefined) applyCommitted(state, ctx)
     else machine.committed(state, ctx)
   }
 
-  /** Applies committed entries in order. A leader answers its clients only after that. */
+  /** Applies committed entries in order. A leader replies to a client only after applying its entry. */
   function applyCommitted(state: State, ctx: Context<Config>): void {
     while (state.lastApplied < Math.min(state.commitIndex, lastOf(state).index)) {
       const index = ++state.lastApplied
       const entry = state.log[index - state.lastIncluded.index - 1]!
       ctx.output({ type: 'apply', index, ...entry })
-      const answer = machine.apply(state, ctx, index, entry)
+      const reply = machine.apply(state, ctx, index, entry)
       const client = state.clients.get(index)
       state.clients.delete(index)
-      if (client !== undefined && state.role === 'leader') ctx.reply(client, answer)
+      if (client !== undefined && state.role === 'leader') ctx.reply(client, reply)
     }
   }
 
-  /** Follows the leader that has sent this message. Returns false if its term is over. */
+  /** Recognizes the sender as leader. Returns false if its term is stale. */
   function followLeader(state: State, ctx: Context<Config>, from: string, term: number): boolean {
-    const isNew = vote.seeTerm(state, ctx, term)
+    const isNew = vote.observeTerm(state, ctx, term)
     if (rule.isStale(term, state.currentTerm)) return false
-    if (isNew) vote.remember(state, ctx)
+    if (isNew) vote.persist(state, ctx)
     vote.follow(state, ctx, from)
     return true
   }
 
   return {
-    /** Appends commands and sends them to all followers at once. A server that does not lead answers with an error. */
-    submit(state: State, ctx: Context<Config>, asked: readonly ClientCommand[]): void {
+    /**
+     * Appends commands and replicates them immediately. A server that is not the leader replies with an
+     * error.
+     */
+    submit(state: State, ctx: Context<Config>, commands: readonly ClientCommand[]): void {
       if (state.role !== 'leader') {
         const text = `the leader is ${state.leader ?? 'not known'}`
-        for (const { client } of asked)
+        for (const { client } of commands)
           if (client !== null) ctx.reply(client, { type: 'error', code: rule.refusalCode(), text })
         return
       }
-      for (const [i, { client }] of asked.entries())
+      for (const [i, { client }] of commands.entries())
         if (client !== null) state.clients.set(lastOf(state).index + 1 + i, client)
       append(
         state,
         ctx,
-        asked.map(({ command }) => command),
+        commands.map(({ command }) => command),
       )
       send(state, ctx)
     },
-    /** Sends AppendEntries to all followers now. */
+    /** Sends AppendEntries to all followers immediately. */
     send,
     applyCommitted,
-    /** Commits what a majority has. A leader calls it when its own entries are on its disk. */
+    /** Commits the entries stored on a majority. A leader calls this after syncing its own entries. */
     commitMajority,
-    heed: followLeader,
+    followLeader,
     isMajority: vote.isMajority,
     campaign: vote.campaign,
     stepDown: vote.stepDown,
-    /** The first state. Term, vote and log come from the disk. The node learns again which entries after the snapshot are committed. */
+    /**
+     * Returns the initial state, with the term, vote and log restored from disk. The commit index is
+     * volatile, so it restarts at the end of the snapshot.
+     */
     start: (ctx: Context<Config>, lastIncluded: LastEntry = { term: 0, index: 0 }): LogState => ({
       ...vote.start(ctx),
-      log: loggedEntries(ctx.disk, logName(lastIncluded)),
+      log: readLog(ctx.disk, logName(lastIncluded)),
       lastIncluded,
       commitIndex: lastIncluded.index,
       lastApplied: lastIncluded.index,
@@ -294,31 +349,32 @@ export function replication<State extends LogState, Config extends ElectionConfi
       ...vote.on,
       AppendEntries(state: State, { from, body }: Received<'AppendEntries'>, ctx: Context<Config>) {
         const { term, prevLogIndex, prevLogTerm, leaderCommit, stamp } = body
-        const answer = (success: boolean, answered: number, conflict: Conflict | null) =>
+        const reply = (success: boolean, answered: number, conflict: Conflict | null) =>
           ctx.send(from, {
             type: 'AppendEntriesResult',
             term: state.currentTerm,
             success,
             answered,
             conflict,
-            // The leader of an earlier term may lead again by now. This answer must not count as a new promise to it.
+            // Don't echo the stamp of a stale request. Its sender may have been re-elected since, and must
+            // not take this reply as confirming its new term.
             ...(stamp !== undefined && term === state.currentTerm && { stamp }),
           })
         if (!followLeader(state, ctx, from, term))
-          return rule.answersPast() ? answer(false, 0, null) : ctx.refuse()
-        // Entries in the snapshot are committed, so there is nothing to compare or to add.
+          return rule.answersPast() ? reply(false, 0, null) : ctx.refuse()
+        // Entries covered by the snapshot are already committed, so skip them.
         const included = state.lastIncluded.index
         const entries = body.entries.slice(Math.max(0, included - prevLogIndex))
         const prev = Math.max(0, prevLogIndex - included)
         const conflict = prev === 0 ? null : rule.conflict(state.log, prev, prevLogTerm)
         if (conflict !== null)
-          return answer(false, 0, { ...conflict, conflictIndex: conflict.conflictIndex + included })
+          return reply(false, 0, { ...conflict, conflictIndex: conflict.conflictIndex + included })
         replaceLog(state, ctx, rule.merge(state.log, prev, entries))
         const answered = prevLogIndex + body.entries.length
         const committed = rule.followerCommit(leaderCommit, answered, lastOf(state).index)
         state.commitIndex = Math.max(state.commitIndex, committed)
-        applyInTime(state, ctx)
-        answer(true, answered, null)
+        scheduleApply(state, ctx)
+        reply(true, answered, null)
       },
       AppendEntriesResult(
         state: State,
@@ -326,9 +382,9 @@ export function replication<State extends LogState, Config extends ElectionConfi
         ctx: Context<Config>,
       ) {
         const { term, success, answered, conflict, stamp } = body
-        if (vote.seeTerm(state, ctx, term)) return vote.remember(state, ctx)
+        if (vote.observeTerm(state, ctx, term)) return vote.persist(state, ctx)
         if (state.role !== 'leader' || term < state.currentTerm) return ctx.refuse()
-        vote.hear(state, from)
+        vote.recordResponse(state, from)
         const matchIndex = state.matchIndex[from] ?? 0
         if (conflict !== null) {
           state.nextIndex[from] = Math.max(nextIndexAfter(state, from, conflict), matchIndex + 1)
@@ -344,7 +400,7 @@ export function replication<State extends LogState, Config extends ElectionConfi
     timers: { ...vote.timers, heartbeat: sendHeartbeat },
   }
 
-  /** The next index to try with a follower after a conflict. */
+  /** Returns the index to try next after a follower reports a conflict. */
   function nextIndexAfter(state: State, from: string, { conflictTerm, conflictIndex }: Conflict): number {
     const { index } = state.lastIncluded
     const conflict = { conflictTerm, conflictIndex: conflictIndex - index }
@@ -356,7 +412,7 @@ export type Replication<State extends LogState, Config extends ElectionConfig> =
   typeof replication<State, Config>
 >
 
-/** The last entry of a log, or of the snapshot before it. */
+/** Returns the term and index of the last entry, falling back to the snapshot if the log is empty. */
 export function lastOf({ log, lastIncluded }: LogState): LastEntry {
   const last = log.at(-1)
   return last === undefined ? lastIncluded : { term: last.term, index: lastIncluded.index + log.length }
@@ -366,13 +422,19 @@ export function termOf({ log, lastIncluded }: LogState, index: number): number {
   return index === lastIncluded.index ? lastIncluded.term : termAt(log, index - lastIncluded.index)
 }
 
-/** The name of the log on disk that begins after this entry. To change `lastIncluded`, write the new log before you stop using the old one. */
+/**
+ * Returns the name of the on-disk log that starts after the given entry. When changing `lastIncluded`, write
+ * the new log before discarding the old one.
+ */
 export function logName({ index }: LastEntry): string {
   return index === 0 ? 'log' : `log after ${index}`
 }
 
-/** Reads a log from disk. Removes a torn record: it was never synced, so no message has mentioned it. */
-function loggedEntries(disk: NodeDisk, log: string): Entry[] {
+/**
+ * Reads a log from disk and truncates any torn record. That is safe because the record was never synced, so
+ * it was never acknowledged.
+ */
+function readLog(disk: NodeDisk, log: string): Entry[] {
   if (disk.torn(log)) disk.truncate(log, disk.records(log).length - 1)
   return [...disk.records<Entry>(log)]
 }

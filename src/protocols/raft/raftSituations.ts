@@ -1,45 +1,50 @@
-/** Situations of Raft in which elections and logs often go wrong. */
+/** Starting situations in which Raft's elections and log replication commonly go wrong. */
 import { linksBetween, parcelOf } from '../../world/choice.ts'
 import type { Model, Situation } from '../../world/model.ts'
 import { requestBody } from '../../world/protocol.ts'
 import { Walk } from '../../world/situation.ts'
 import type { World } from '../../world/world.ts'
 
-/** Walks through a cluster of three or more servers in steps of Raft. Every method returns false if its step is not possible. */
+/**
+ * Scripts a run of a Raft cluster of three or more servers. Each action returns false if it is not possible.
+ */
 class RaftWalk extends Walk {
   timeOut(node: string): boolean {
     return this.take({ kind: 'fire', node, timer: 'election', arg: null })
   }
 
-  /** `node` begins a new term, and these servers elect it. No other server hears of the term. */
+  /**
+   * Has `node` start a new term and win it with the votes of `voters`. No other server learns of the term.
+   */
   elect(node: string, voters: readonly string[]): boolean {
-    if (!this.timeOut(node) || !voters.every((voter) => this.send('RequestVote', node, voter))) return false
-    return voters.some((voter) => this.send('RequestVoteResult', voter, node) && this.leads(node))
+    if (!this.timeOut(node) || !voters.every((voter) => this.deliverLatest('RequestVote', node, voter)))
+      return false
+    return voters.some((voter) => this.deliverLatest('RequestVoteResult', voter, node) && this.isLeader(node))
   }
 
-  leads(node: string): boolean {
+  isLeader(node: string): boolean {
     const { role } = this.world.nodes[node]!.state as { readonly role?: string }
     return role === 'leader'
   }
 
-  /** Delivers the latest message of this type on this link. */
-  send(type: string, from: string, to: string): boolean {
+  /** Delivers the latest message of the given type from `from` to `to`. */
+  deliverLatest(type: string, from: string, to: string): boolean {
     const envelope = this.world.wire.findLast((e) => e.body.type === type && e.from === from && e.to === to)
     return envelope !== undefined && this.take({ kind: 'deliver', parcel: parcelOf(envelope) })
   }
 
   /** Drops all messages in flight. */
-  silence(): boolean {
+  dropAll(): boolean {
     return this.world.wire.every((envelope) => this.take({ kind: 'drop', parcel: parcelOf(envelope) }))
   }
 
-  /** A client sends a request with a value that no other request of the walk has. */
-  ask(node: string, value: string, model: Model): boolean {
+  /** Delivers a client request to `node`. Each request in a script must use a different `value`. */
+  submit(node: string, value: string, model: Model): boolean {
     const [type] = Object.keys(model.protocol.requests ?? {})
     if (type === undefined) return true
     const body = requestBody(model.protocol, type, type === 'submit' ? { command: value } : { value })
     const client = `client of ${value}`
-    return this.take({ kind: 'request', client, to: node, body }) && this.send(type, client, node)
+    return this.take({ kind: 'request', client, to: node, body }) && this.deliverLatest(type, client, node)
   }
 
   reboot(node: string): boolean {
@@ -60,21 +65,23 @@ function situation(name: string, says: string, play: Play): Situation {
   }
 }
 
-/** The first server leads and is cut off. It has an entry that no other server gets. */
-const leadAlone: Play = (walk, names, model) => {
+/** Elects the first server, partitions it from the others, and gives it an entry that it cannot replicate. */
+const isolateLeader: Play = (walk, names, model) => {
   const [leader = '', ...others] = names
   return (
     walk.elect(leader, others) &&
-    walk.silence() &&
+    walk.dropAll() &&
     walk.take({ kind: 'cut', links: linksBetween([[leader], others]) }) &&
-    walk.ask(leader, 'e', model)
+    walk.submit(leader, 'e', model)
   )
 }
 
-/** The other servers then elect a second leader, which gets another entry. */
+/**
+ * Runs `isolateLeader`, then has the other servers elect a second leader, which appends a different entry.
+ */
 const depose: Play = (walk, names, model) => {
   const [, second = '', ...others] = names
-  return leadAlone(walk, names, model) && walk.elect(second, others) && walk.ask(second, 'f', model)
+  return isolateLeader(walk, names, model) && walk.elect(second, others) && walk.submit(second, 'f', model)
 }
 
 export const electionSituations: readonly Situation[] = [
@@ -83,7 +90,7 @@ export const electionSituations: readonly Situation[] = [
     'every server is a candidate in the same term and has voted for itself',
     (walk, names) => names.every((name) => walk.timeOut(name)),
   ),
-  situation('partitioned leader', 'a leader is cut off, and does not know it', leadAlone),
+  situation('partitioned leader', 'a leader is cut off, and does not know it', isolateLeader),
   situation(
     'stale leader',
     'a leader was cut off, the others have elected another one, and all links have healed',
@@ -100,13 +107,13 @@ export const logSituations: readonly Situation[] = [
       const [first = '', , ...others] = names
       return (
         depose(walk, names, model) &&
-        walk.silence() &&
+        walk.dropAll() &&
         walk.take({ kind: 'heal' }) &&
         walk.reboot(first) &&
         walk.timeOut(first) &&
-        walk.silence() &&
+        walk.dropAll() &&
         walk.elect(first, others) &&
-        walk.silence()
+        walk.dropAll()
       )
     },
   ),

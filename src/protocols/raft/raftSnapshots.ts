@@ -1,4 +1,7 @@
-/** Raft's snapshots: the state after an entry takes the place of the log up to there (Ongaro's thesis, chapter 5). */
+/**
+ * Raft log compaction, in which a snapshot of the state machine replaces a prefix of the log (Ongaro's
+ * thesis, chapter 5).
+ */
 import type { Json } from '../../base/canonical.ts'
 import type { Context, NodeDisk } from '../../node/node.ts'
 import type { LastEntry } from './raftElectionState.ts'
@@ -6,13 +9,17 @@ import type { Entry } from './raftEntries.ts'
 import { type LogState, lastOf, logName, type Machine, termOf } from './raftReplication.ts'
 
 export interface SnapshotRules {
-  /** Forces the snapshot to disk before the entries that it replaces are deleted. */
+  /** Syncs the snapshot to disk before the entries that it replaces are deleted. */
   forceSnapshot(disk: NodeDisk): void
-  /** The entries behind the snapshot. The leader may count on them, so they stay in the log. */
+  /**
+   * Returns the entries that follow the snapshot. They must be retained, because the leader may rely on them.
+   */
   entriesBehind(log: readonly Entry[], included: number): readonly Entry[]
-  /** True if a snapshot of the leader goes further than this server has applied. A late message must not take it back. */
+  /**
+   * Whether the leader's snapshot is ahead of this server. A delayed snapshot must not roll the state back.
+   */
   isNewer(index: number, lastApplied: number): boolean
-  /** True if a leader sends its snapshot to a follower that needs entries from before it. */
+  /** Whether a leader sends its snapshot to a follower that needs compacted entries. */
   sendsSnapshot(): boolean
 }
 
@@ -23,7 +30,7 @@ export const snapshotRules: SnapshotRules = {
   sendsSnapshot: () => true,
 }
 
-/** What a snapshot holds of a state machine: everything that entries have changed. */
+/** Serializes and restores a state machine. The image must include everything that log entries can change. */
 export interface Image<State> {
   take(state: State): Json
   restore(image: Json): Partial<State>
@@ -42,13 +49,16 @@ export interface InstallSnapshot extends Snapshot {
 
 type Received = { readonly from: string; readonly body: InstallSnapshot }
 
-/** Adds snapshots to a machine. One is taken as soon as the log has `snapshotEvery` applied entries. */
+/** Adds snapshots to a state machine. A snapshot is taken after every `snapshotEvery` applied entries. */
 export function snapshots<State extends LogState, Config extends SnapshotConfig>(
   rule: SnapshotRules,
   machine: Machine<State, Config>,
   image: Image<State>,
 ) {
-  /** Replaces the log up to an entry. At every moment the disk has a snapshot, and the log that begins behind it. */
+  /**
+   * Replaces a prefix of the log with a snapshot. The writes are ordered so that a crash at any point leaves
+   * a snapshot and its matching log on disk.
+   */
   function save(state: State, ctx: Context<Config>, { term, index, image }: Snapshot): void {
     const included = index - state.lastIncluded.index
     const hasEntry = index <= lastOf(state).index && termOf(state, index) === term
@@ -64,7 +74,7 @@ export function snapshots<State extends LogState, Config extends SnapshotConfig>
     state.log = log
   }
 
-  /** Replaces the state by the snapshot of the leader, if it is newer. */
+  /** Installs the leader's snapshot if it is ahead of the local state. */
   function install(state: State, ctx: Context<Config>, { term, index, image: sent }: Snapshot): void {
     if (!rule.isNewer(index, state.lastApplied)) return
     save(state, ctx, { term, index, image: sent })
@@ -79,11 +89,11 @@ export function snapshots<State extends LogState, Config extends SnapshotConfig>
     machine: {
       ...machine,
       apply(state, ctx, index, entry) {
-        const answer = machine.apply(state, ctx, index, entry)
+        const reply = machine.apply(state, ctx, index, entry)
         const every = ctx.config.snapshotEvery
         if (every > 0 && index >= state.lastIncluded.index + every)
           save(state, ctx, { term: entry.term, index, image: image.take(state) })
-        return answer
+        return reply
       },
       behind(state, ctx, to) {
         const snapshot = ctx.disk.read<Snapshot>('snapshot')
@@ -92,7 +102,9 @@ export function snapshots<State extends LogState, Config extends SnapshotConfig>
       },
     } satisfies Machine<State, Config>,
 
-    /** What the disk has: the last entry of the snapshot, and the state after it. */
+    /**
+     * Loads the snapshot from disk and returns its last included entry and state, or null if there is none.
+     */
     restore(ctx: Context<Config>): { readonly last: LastEntry; readonly state: Partial<State> } | null {
       const snapshot = ctx.disk.read<Snapshot>('snapshot')
       if (snapshot === null) return null
@@ -100,14 +112,17 @@ export function snapshots<State extends LogState, Config extends SnapshotConfig>
       return { last: { term, index }, state: image.restore(saved) }
     },
 
-    /** The handler of a follower. `heed` follows the sender, and returns false if its term is over. */
-    on: (heed: (state: State, ctx: Context<Config>, from: string, term: number) => boolean) => ({
+    /**
+     * Creates the follower's handler. `followLeader` recognizes the sender as leader, or returns false if its
+     * term is stale.
+     */
+    on: (followLeader: (state: State, ctx: Context<Config>, from: string, term: number) => boolean) => ({
       InstallSnapshot(state: State, { from, body }: Received, ctx: Context<Config>) {
-        const isHeeded = heed(state, ctx, from, body.currentTerm)
-        if (isHeeded) install(state, ctx, body)
-        const answered = isHeeded ? body.index : 0
-        const answer = { term: state.currentTerm, success: isHeeded, answered, conflict: null }
-        ctx.send(from, { type: 'AppendEntriesResult', ...answer })
+        const isCurrent = followLeader(state, ctx, from, body.currentTerm)
+        if (isCurrent) install(state, ctx, body)
+        const answered = isCurrent ? body.index : 0
+        const reply = { term: state.currentTerm, success: isCurrent, answered, conflict: null }
+        ctx.send(from, { type: 'AppendEntriesResult', ...reply })
       },
     }),
   }
