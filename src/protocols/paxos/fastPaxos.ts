@@ -1,4 +1,7 @@
-/** Fast Paxos for one decision: proposers send their values directly to the acceptors (Lamport, Fast Paxos, 2006). */
+/**
+ * Single-decree Fast Paxos, in which proposers send their values directly to the acceptors (Lamport, Fast
+ * Paxos, 2006).
+ */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -6,26 +9,28 @@ import { consensus, termination } from '../shared/consensus.ts'
 import { conflictFallsBack, firstBallotDecides } from './fastPaxosProperties.ts'
 import type { Acceptor as PaxosAcceptor, ProposerConfig, Vote } from './paxos.ts'
 
-/** What the votes of a fast ballot came from. */
+/** The counts needed to interpret the votes reported from a fast ballot. */
 interface Sample {
   readonly acceptors: number
-  /** How many acceptors have answered, also those that have not voted. */
+  /** The number of acceptors that responded, including those that have not voted. */
   readonly answers: number
-  /** How many votes decide in a fast ballot. */
+  /** The number of votes needed to choose a value in a fast ballot. */
   readonly fastQuorum: number
 }
 
-/** The rules of the protocol. `flawed/fastPaxos.ts` replaces one of them at a time. */
+/** The rules of the protocol. See `fastPaxosFlaws.ts` for faulty variants. */
 interface FastPaxosRules {
-  /** How many acceptors a ballot needs. Any two fast quorums and a classic one must have an acceptor in common. */
+  /** Returns the quorum size. Any two fast quorums and any classic quorum must share an acceptor. */
   quorum(acceptors: number, kind: 'classic' | 'fast'): number
-  /** In a fast ballot, acceptors may vote for what any proposer sends them. */
+  /** Whether `ballot` is fast, meaning that acceptors may vote for a value from any proposer. */
   isFast(ballot: number): boolean
-  /** True if an acceptor may vote for the value of a proposer in this ballot. `vballot` is the ballot of its last vote. */
+  /** Whether an acceptor that last voted in `vballot` may vote for a proposed value in `ballot`. */
   mayVote(ballot: number, vballot: number): boolean
-  /** True if a proposer asks for promises before it opens a fast ballot. */
+  /** Whether a proposer runs phase 1 before it opens a fast ballot. */
   asksFirst(): boolean
-  /** The value that a fast ballot may have chosen, from the votes of those who answered; null if it has chosen none. */
+  /**
+   * Returns the value that a fast ballot may have chosen, or null if the reported votes rule out every value.
+   */
   chooseValue(votes: readonly string[], sample: Sample): string | null
 }
 
@@ -35,9 +40,9 @@ export const fastPaxosRules: FastPaxosRules = {
   mayVote: (ballot, vballot) => ballot > vballot,
   asksFirst: () => true,
   chooseValue(votes, { acceptors, answers, fastQuorum }) {
-    // A proposer may have asked for this value, because an earlier ballot had chosen it.
+    // A proposer may have been forced to propose this value because an earlier ballot chose it.
     if (new Set(votes).size === 1) return votes[0]!
-    // All who have not answered may have voted for the same value.
+    // The acceptors that did not respond may all have voted for the same value.
     const missing = acceptors - answers
     return votes.find((value) => countOf(votes, value) + missing >= fastQuorum) ?? null
   },
@@ -52,7 +57,7 @@ export function countOf(votes: readonly string[], value: string): number {
 }
 
 interface Acceptor extends PaxosAcceptor {
-  /** The latest fast ballot in which it may vote for what a proposer sends. */
+  /** The latest fast ballot in which this acceptor may vote for any proposed value. */
   open: number
 }
 
@@ -62,9 +67,12 @@ type ToAcceptor =
   | { readonly type: 'any'; readonly ballot: number }
   | { readonly type: 'accept'; readonly ballot: number; readonly value: string }
 
-/** Ballot 0 is fast and open from the start: nobody can have voted before it, so nobody has to ask for promises. */
+/**
+ * Defines an acceptor. Ballot 0 is fast and open from the start, because no vote can precede it and so it
+ * needs no phase 1.
+ */
 function acceptor(rule: FastPaxosRules) {
-  function remember(state: Acceptor, ctx: Context): void {
+  function persist(state: Acceptor, ctx: Context): void {
     ctx.disk.write('acceptor', state)
     ctx.disk.sync()
   }
@@ -73,7 +81,7 @@ function acceptor(rule: FastPaxosRules) {
     state.promised = ballot
     state.vballot = ballot
     state.vval = value
-    remember(state, ctx)
+    persist(state, ctx)
     ctx.broadcast({ type: 'accepted', ballot, value })
   }
 
@@ -87,14 +95,14 @@ function acceptor(rule: FastPaxosRules) {
       prepare(state, { from, body: { ballot } }, ctx) {
         if (ballot < state.promised || ballot <= state.vballot) return ctx.refuse()
         state.promised = ballot
-        remember(state, ctx)
+        persist(state, ctx)
         ctx.send(from, { type: 'promise', ballot, vballot: state.vballot, vval: state.vval })
       },
       any(state, { body: { ballot } }, ctx) {
         if (ballot < state.promised || ballot <= state.open) return ctx.refuse()
         state.promised = ballot
         state.open = ballot
-        remember(state, ctx)
+        persist(state, ctx)
       },
       accept(state, { body: { ballot, value } }, ctx) {
         if (ballot < state.promised || ballot <= state.vballot) return ctx.refuse()
@@ -119,25 +127,27 @@ type ToProposer =
     }
 
 interface Proposer {
-  /** What it proposes if it is free to choose: its own value, or else the first one that it has seen a vote for. */
+  /**
+   * The value to propose when any value is safe: the proposer's own, or else the first one it saw a vote for.
+   */
   value: string | null
   decided: string | null
-  /** By ballot and acceptor. */
+  /** The votes received, by ballot and then by acceptor. */
   votes: Map<number, Map<string, string>>
-  /** How many ballots of its own have begun. It is also on disk, so that no ballot is used again after a crash. */
+  /** The number of ballots this proposer has started. Persisted so that no ballot is reused after a crash. */
   attempts: number
-  /** The latest of its own ballots; -1 before the first, and after a crash. */
+  /** This proposer's latest ballot, or -1 if it has started none since it booted. */
   ballot: number
-  /** The promises so far, with the votes that they report; null while it does not ask. */
+  /** The promises received, each with the vote that it reports. Null outside phase 1. */
   promises: Map<string, Vote | null> | null
 }
 
-/** Proposers also learn what is decided, and start new ballots. The first proposer owns ballot 0. */
+/** Defines a proposer, which also acts as a learner and a coordinator. The first proposer owns ballot 0. */
 function proposer(rule: FastPaxosRules) {
   const quorumOf = (ctx: Context<ProposerConfig>, ballot: number) =>
     rule.quorum(ctx.peers.length, rule.isFast(ballot) ? 'fast' : 'classic')
 
-  /** The value that a later ballot must propose; null if it is free. */
+  /** Returns the value that a later ballot must propose, or null if any value is safe. */
   function findValue(ctx: Context<ProposerConfig>, answers: readonly (Vote | null)[]): string | null {
     const votes = answers.filter((vote) => vote !== null)
     const last = Math.max(...votes.map(({ vballot }) => vballot))
@@ -148,7 +158,10 @@ function proposer(rule: FastPaxosRules) {
     return rule.chooseValue(values, { acceptors, answers: answers.length, fastQuorum })
   }
 
-  /** Each proposer owns pairs of ballots: a fast one, and the classic one after it. False if there is none left. */
+  /**
+   * Starts this proposer's next ballot, or returns false if none is left. Each proposer owns pairs of
+   * ballots, consisting of a fast ballot and the classic ballot that follows it.
+   */
   function beginBallot(state: Proposer, ctx: Context<ProposerConfig>): boolean {
     const { rank, proposers, ballots } = ctx.config
     const pair = Math.floor(state.attempts / 2) * proposers + rank
@@ -161,7 +174,7 @@ function proposer(rule: FastPaxosRules) {
     return true
   }
 
-  function askForVotes(state: Proposer, ctx: Context<ProposerConfig>, found: string | null): void {
+  function startPhase2(state: Proposer, ctx: Context<ProposerConfig>, found: string | null): void {
     const { ballot, value } = state
     state.promises = null
     if (found !== null || !rule.isFast(ballot))
@@ -170,18 +183,21 @@ function proposer(rule: FastPaxosRules) {
     ctx.broadcast({ type: 'propose', value: value! })
   }
 
-  /** The votes of its own fast ballot serve as promises for the next ballot: whoever has voted has no earlier vote left to cast. */
+  /**
+   * Performs coordinated recovery. Votes in this proposer's fast ballot double as promises for the next
+   * ballot, because an acceptor that has voted can no longer vote in that ballot or an earlier one.
+   */
   function recoverFromCollision(state: Proposer, ctx: Context<ProposerConfig>): void {
     const answers = [...state.votes.get(state.ballot)!.values()]
     const votes = answers.map((vval) => ({ vballot: state.ballot, vval }))
     const isCollision =
       answers.length >= rule.quorum(ctx.peers.length, 'classic') && findValue(ctx, votes) === null
-    if (isCollision && beginBallot(state, ctx)) askForVotes(state, ctx, null)
+    if (isCollision && beginBallot(state, ctx)) startPhase2(state, ctx, null)
   }
 
   function waitForDecision(ctx: Context<ProposerConfig>): void {
     const patienceMs = Number(ctx.config.patienceMs)
-    // A random delay lets one of two competing proposers finish.
+    // A randomized timeout lets one of two competing proposers finish.
     ctx.arm('attempt', [patienceMs, 3 * patienceMs])
   }
 
@@ -221,7 +237,7 @@ function proposer(rule: FastPaxosRules) {
         if (ballot !== state.ballot || state.promises === null) return ctx.refuse()
         state.promises.set(from, vval === null ? null : { vballot, vval })
         if (state.promises.size < rule.quorum(ctx.peers.length, 'classic')) return
-        askForVotes(state, ctx, findValue(ctx, [...state.promises.values()]))
+        startPhase2(state, ctx, findValue(ctx, [...state.promises.values()]))
       },
     },
     timers: {
@@ -229,11 +245,11 @@ function proposer(rule: FastPaxosRules) {
         ctx.broadcast({ type: 'propose', value: state.value! })
         waitForDecision(ctx)
       },
-      /** Nothing was decided for a while: the proposer begins the next ballot of its own. */
+      /** Starts this proposer's next ballot because nothing was decided before the timeout. */
       attempt(state, ctx) {
         if (!beginBallot(state, ctx)) return ctx.refuse()
         waitForDecision(ctx)
-        if (rule.isFast(state.ballot) && !rule.asksFirst()) return askForVotes(state, ctx, null)
+        if (rule.isFast(state.ballot) && !rule.asksFirst()) return startPhase2(state, ctx, null)
         state.promises = new Map()
         ctx.broadcast({ type: 'prepare', ballot: state.ballot })
       },

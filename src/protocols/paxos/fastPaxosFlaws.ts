@@ -1,4 +1,4 @@
-/** Flawed rules for Fast Paxos. */
+/** Faulty variants of Fast Paxos. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { countOf, fastPaxos } from './fastPaxos.ts'

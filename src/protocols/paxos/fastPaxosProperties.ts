@@ -1,7 +1,7 @@
-/** What people say about Fast Paxos, as properties. The protocol breaks both of them by design. */
+/** Two common claims about Fast Paxos, expressed as properties that the protocol violates by design. */
 import { property } from '../../world/property.ts'
 
-/** Proposers announce `{ type: 'decide', value, ballot }`. */
+/** Claims that ballot 0 always decides. Proposers emit `{ type: 'decide', value, ballot }`. */
 export const firstBallotDecides = property<string | null>({
   name: 'FirstBallotDecides',
   says: 'First ballot decides: nothing is decided in a later ballot',
@@ -17,7 +17,10 @@ export const firstBallotDecides = property<string | null>({
 
 type Conflict = { readonly proposed: readonly string[]; readonly wrong: string | null }
 
-/** Judged by the first ballot. A decision there, after two values were proposed, contradicts it. */
+/**
+ * Claims that conflicts always need a later ballot. Violated if ballot 0 decides after two values were
+ * proposed.
+ */
 export const conflictFallsBack = property<Conflict>({
   name: 'ConflictFallsBack',
   says: 'Conflict falls back: if two values were proposed, ballot 0 decides nothing',

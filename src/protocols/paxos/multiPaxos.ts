@@ -1,4 +1,7 @@
-/** Multi-Paxos: a log of decisions. The leader runs phase 1 once for all slots, and then only phase 2 for each (Lamport, Paxos Made Simple, 2001, section 3). */
+/**
+ * Multi-Paxos, a replicated log whose leader runs phase 1 once for all slots and then only phase 2 for each
+ * slot (Lamport, Paxos Made Simple, 2001, section 3).
+ */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -11,11 +14,11 @@ import type { Millis } from '../shared/millis.ts'
 import { oneRoundTrip, sameOrder } from './multiPaxosProperties.ts'
 import { type PaxosRules, paxosRules } from './paxos.ts'
 
-/** The rules of Paxos that apply to a log, and those of the log. */
+/** The Paxos rules that carry over to a log, plus the rules specific to Multi-Paxos. */
 type MultiPaxosRules = Pick<PaxosRules, 'quorum' | 'ballot' | 'mayPromise' | 'mayAccept' | 'chooseValue'> & {
-  /** True if the promises that a leader has got hold for all later slots. */
+  /** Whether the promises that a leader has collected also cover all later slots. */
   coversLaterSlots(): boolean
-  /** The slot that is applied next, if it is chosen. */
+  /** Returns the slot to apply next, once its value is chosen. */
   nextToApply(applied: number, chosen: readonly number[]): number
 }
 
@@ -30,10 +33,10 @@ const rules: MultiPaxosRules = {
   nextToApply: (applied) => applied + 1,
 }
 
-/** The answer to clients whose leader has heard of a newer one. */
+/** The reply to waiting clients when the leader learns of a higher ballot. */
 const DEPOSED = { type: 'error', code: 13, text: 'no longer leads: the command may still be chosen' }
 
-/** The command for an empty slot below a slot with a vote. */
+/** The command that a new leader uses to fill gaps in the log. */
 const NO_OP = 'no-op'
 
 /** A vote for a command in a slot, and the ballot in which it was cast. */
@@ -58,45 +61,47 @@ type Config = { rank: number; ballots: number; electionMs: Millis; heartbeatMs: 
 
 interface State {
   role: 'follower' | 'preparing' | 'leader'
-  /** The highest ballot promised, which is on disk; -1 before the first. A server first promises its own ballots to itself. */
+  /**
+   * The highest ballot promised, initially -1. Persisted. A server that starts a ballot promises it first.
+   */
   promised: number
-  /** The highest ballot that it has heard of. Its next own ballot is above that. */
+  /** The highest ballot seen. The next ballot that this server starts will be higher. */
   highest: number
-  /** The last vote of this acceptor in each slot, which is on disk. */
+  /** This acceptor's latest vote in each slot. Persisted. */
   votes: Map<number, SlotVote>
-  /** While preparing: the votes that each acceptor has reported. */
+  /** The votes reported by each acceptor during phase 1. */
   promises: Map<string, readonly SlotVote[]>
-  /** At the leader: the acceptors that have voted for its proposal in each slot. */
+  /** The acceptors that have accepted the proposal in each slot. Leader only. */
   accepted: Map<number, readonly string[]>
   chosen: Map<number, string>
-  /** The last slot whose command was applied. Slots count from 1. */
+  /** The last slot applied. Slots are numbered from 1. */
   applied: number
-  /** The client that waits for the command in each slot. */
+  /** The client waiting on each slot. */
   clients: Map<number, { readonly from: string; readonly op: OperationId | null; readonly command: string }>
 }
 
-/** Every server is a proposer, an acceptor and a learner. */
+/** Defines a server, which acts as proposer, acceptor and learner. */
 function server(rule: MultiPaxosRules) {
   const servers = (ctx: Context<Config>) => ctx.peers.length + 1
   const lastOf = (slots: Iterable<number>) => Math.max(0, ...slots)
 
-  function remember(state: State, ctx: Context<Config>): void {
+  function persist(state: State, ctx: Context<Config>): void {
     ctx.disk.write('acceptor', { promised: state.promised, votes: votesFrom(state, 1) })
     ctx.disk.sync()
   }
 
-  function waitForLeader(ctx: Context<Config>): void {
+  function resetElectionTimer(ctx: Context<Config>): void {
     const electionMs = Number(ctx.config.electionMs)
     ctx.arm('election', [electionMs, 2 * electionMs])
   }
 
-  /** A leader that hears of a higher ballot becomes a follower. */
-  function observeBallot(state: State, ctx: Context<Config>, heard: number): void {
-    if (heard <= state.highest) return
-    state.highest = heard
+  /** Reverts to follower on seeing a higher ballot. */
+  function observeBallot(state: State, ctx: Context<Config>, seenBallot: number): void {
+    if (seenBallot <= state.highest) return
+    state.highest = seenBallot
     if (state.role === 'leader') {
       ctx.disarm('heartbeat')
-      waitForLeader(ctx)
+      resetElectionTimer(ctx)
       for (const client of state.clients.values()) ctx.reply(client, DEPOSED)
       state.clients = new Map()
     }
@@ -104,7 +109,7 @@ function server(rule: MultiPaxosRules) {
     state.promises = new Map()
   }
 
-  /** Asks for promises in a higher ballot, for all slots after the last one that it has applied. False if there is no ballot left. */
+  /** Starts phase 1 with a higher ballot for all unapplied slots. Returns false if no ballot is left. */
   function beginBallot(state: State, ctx: Context<Config>): boolean {
     const { rank } = ctx.config
     let attempt = 0
@@ -114,15 +119,17 @@ function server(rule: MultiPaxosRules) {
     state.role = 'preparing'
     state.promised = own
     state.highest = own
-    remember(state, ctx)
+    persist(state, ctx)
     state.promises = new Map([[ctx.self, votesFrom(state, state.applied + 1)]])
     ctx.broadcast({ type: 'prepare', ballot: own, from: state.applied + 1 })
-    waitForLeader(ctx)
+    resetElectionTimer(ctx)
     becomeLeader(state, ctx)
     return true
   }
 
-  /** With a majority of promises the server leads. It proposes again in every slot that may have been decided. */
+  /**
+   * Becomes leader once a majority has promised, and re-proposes in every slot that may have been decided.
+   */
   function becomeLeader(state: State, ctx: Context<Config>): void {
     if (state.promises.size < rule.quorum(servers(ctx), 1)) return
     const votes = [...state.promises.values()].flat()
@@ -145,13 +152,13 @@ function server(rule: MultiPaxosRules) {
 
   function propose(state: State, ctx: Context<Config>, slot: number, value: string): void {
     state.votes.set(slot, { slot, vballot: state.promised, vval: value })
-    remember(state, ctx)
+    persist(state, ctx)
     state.accepted.set(slot, [ctx.self])
     ctx.broadcast({ type: 'accept', ballot: state.promised, slot, value })
-    count(state, ctx, slot)
+    chooseIfQuorum(state, ctx, slot)
   }
 
-  function count(state: State, ctx: Context<Config>, slot: number): void {
+  function chooseIfQuorum(state: State, ctx: Context<Config>, slot: number): void {
     if (state.accepted.get(slot)!.length < rule.quorum(servers(ctx), 2)) return
     const { vval: value } = state.votes.get(slot)!
     state.accepted.delete(slot)
@@ -160,7 +167,7 @@ function server(rule: MultiPaxosRules) {
     if (!rule.coversLaterSlots() && beginBallot(state, ctx)) ctx.disarm('heartbeat')
   }
 
-  /** Stores a chosen command, and applies chosen commands in the order of their slots. */
+  /** Records a chosen command and applies chosen commands in slot order. */
   function learn(state: State, ctx: Context<Config>, slot: number, value: string): void {
     state.chosen.set(slot, value)
     const findNext = () => rule.nextToApply(state.applied, [...state.chosen.keys()])
@@ -174,7 +181,7 @@ function server(rule: MultiPaxosRules) {
     }
   }
 
-  /** The leader sends a heartbeat, and repeats its proposals that are not decided yet. */
+  /** Sends a heartbeat and retransmits the proposals that are still undecided. */
   function sendHeartbeat(state: State, ctx: Context<Config>): void {
     ctx.broadcast({ type: 'heartbeat', ballot: state.promised, applied: state.applied })
     for (const slot of [...state.accepted.keys()].sort((a, b) => a - b))
@@ -184,13 +191,13 @@ function server(rule: MultiPaxosRules) {
 
   return defineNode<State, Message, Config>({
     start(ctx) {
-      const kept = ctx.disk.read<{ promised: number; votes: readonly SlotVote[] }>('acceptor')
-      waitForLeader(ctx)
+      const saved = ctx.disk.read<{ promised: number; votes: readonly SlotVote[] }>('acceptor')
+      resetElectionTimer(ctx)
       return {
         role: 'follower',
-        promised: kept?.promised ?? -1,
-        highest: kept?.promised ?? -1,
-        votes: new Map(kept?.votes.map((vote) => [vote.slot, vote])),
+        promised: saved?.promised ?? -1,
+        highest: saved?.promised ?? -1,
+        votes: new Map(saved?.votes.map((vote) => [vote.slot, vote])),
         promises: new Map(),
         accepted: new Map(),
         chosen: new Map(),
@@ -211,8 +218,8 @@ function server(rule: MultiPaxosRules) {
         if (!rule.mayPromise(body.ballot, state.promised))
           return ctx.send(from, { type: 'refused', ballot: state.promised })
         state.promised = body.ballot
-        remember(state, ctx)
-        waitForLeader(ctx)
+        persist(state, ctx)
+        resetElectionTimer(ctx)
         ctx.send(from, { type: 'promise', ballot: body.ballot, votes: votesFrom(state, body.from) })
       },
       promise(state, { from, body }, ctx) {
@@ -226,8 +233,8 @@ function server(rule: MultiPaxosRules) {
           return ctx.send(from, { type: 'refused', ballot: state.promised })
         state.promised = Math.max(state.promised, ballot)
         state.votes.set(slot, { slot, vballot: ballot, vval: value })
-        remember(state, ctx)
-        waitForLeader(ctx)
+        persist(state, ctx)
+        resetElectionTimer(ctx)
         ctx.send(from, { type: 'accepted', ballot, slot })
       },
       accepted(state, { from, body: { ballot, slot } }, ctx) {
@@ -235,7 +242,7 @@ function server(rule: MultiPaxosRules) {
         if (state.role !== 'leader' || ballot !== state.promised || !before || before.includes(from))
           return ctx.refuse()
         state.accepted.set(slot, [...before, from].sort())
-        count(state, ctx, slot)
+        chooseIfQuorum(state, ctx, slot)
       },
       refused(state, { body: { ballot } }, ctx) {
         observeBallot(state, ctx, ballot)
@@ -243,7 +250,7 @@ function server(rule: MultiPaxosRules) {
       heartbeat(state, { from, body: { ballot, applied } }, ctx) {
         observeBallot(state, ctx, ballot)
         if (ballot < state.promised) return ctx.send(from, { type: 'refused', ballot: state.promised })
-        waitForLeader(ctx)
+        resetElectionTimer(ctx)
         if (applied > state.applied) ctx.send(from, { type: 'ask', from: state.applied + 1 })
       },
       ask(state, { from, body }, ctx) {
@@ -258,7 +265,7 @@ function server(rule: MultiPaxosRules) {
       },
     },
     timers: {
-      /** The server has heard no leader for a while. */
+      /** Starts a ballot because the server has not heard from a leader before the timeout. */
       election(state, ctx) {
         if (!beginBallot(state, ctx)) return ctx.refuse()
       },
@@ -266,14 +273,14 @@ function server(rule: MultiPaxosRules) {
     },
     view(state) {
       const { role, promised, chosen, applied } = state
-      const words = votesFrom(state, 1).map(
+      const voteTexts = votesFrom(state, 1).map(
         ({ slot, vballot, vval }) => `${slot}: ${vval} in ballot ${vballot}`,
       )
       const decided = [...chosen].sort(([a], [b]) => a - b).map(([slot, value]) => `${slot}: ${value}`)
       return {
         role,
         promised: promised < 0 ? EMPTY_TEXT : `ballot ${promised}`,
-        votes: words.join(', ') || 'none',
+        votes: voteTexts.join(', ') || 'none',
         chosen: decided.join(', ') || EMPTY_TEXT,
         applied,
       }
@@ -281,7 +288,7 @@ function server(rule: MultiPaxosRules) {
   })
 }
 
-/** The votes of an acceptor from this slot on, in the order of the slots. */
+/** Returns the acceptor's votes from slot `first` onward, in slot order. */
 function votesFrom({ votes }: State, first: number): readonly SlotVote[] {
   return [...votes.values()].filter(({ slot }) => slot >= first).sort((a, b) => a.slot - b.slot)
 }
@@ -309,19 +316,19 @@ export const multiPaxos = defineProtocol({
     submit: { to: 'server', fields: { command: 'x' }, says: 'asks the leader to have a command chosen' },
   },
   properties: [stateMachineSafety, leaderElected, appliedByAll, sameOrder, oneRoundTrip, answered],
-  load: loadOf(12, (_dice, i) => ({ type: 'submit', command: `x${i}` })),
+  load: loadOf(12, (_rng, i) => ({ type: 'submit', command: `x${i}` })),
   label: labelOf,
 })
 
-/** The text of messages and outputs in a picture. */
+/** Labels a message or an output in a diagram. */
 function labelOf(body: { readonly type: string; readonly [field: string]: unknown }): string {
   const { type } = body
   const [ballot, slot, value] = [body['ballot'], body['slot'], body['value']].map(String)
   switch (type) {
     case 'promise': {
       const votes = body['votes'] as readonly SlotVote[]
-      const words = votes.map((vote) => `${vote.slot}=${vote.vval}@${vote.vballot}`)
-      return `promise ${words.join(' ') || ballot}`
+      const voteTexts = votes.map((vote) => `${vote.slot}=${vote.vval}@${vote.vballot}`)
+      return `promise ${voteTexts.join(' ') || ballot}`
     }
     case 'accept':
       return `accept ${ballot} ${slot}=${value}`

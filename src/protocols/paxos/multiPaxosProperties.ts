@@ -1,15 +1,18 @@
-/** Properties of Multi-Paxos: one order for all servers, and what a stable leader saves. */
+/** Multi-Paxos properties that cover the order of commands and the round trip that a stable leader saves. */
 import { property } from '../../world/property.ts'
 
 type Order = {
-  /** The commands in the order in which the first server applied them. */
+  /** The commands in order, as recorded from whichever server applied each position first. */
   readonly log: readonly string[]
-  /** How many commands each server has applied since it started. */
+  /** The number of commands each server has applied since it last started. */
   readonly count: { readonly [node: string]: number }
   readonly wrong: string | null
 }
 
-/** Servers announce `{ type: 'apply', index, command }`, and begin again with index 1 after a restart. */
+/**
+ * All servers apply commands in the same order. Servers emit `{ type: 'apply', index, command }`, starting
+ * again at index 1 after a restart.
+ */
 export const sameOrder = property<Order>({
   name: 'SameOrder',
   says: 'Same order: all servers apply the same commands in the same order',
@@ -34,7 +37,9 @@ export const sameOrder = property<Order>({
 
 type WaitingClients = { readonly clients: readonly string[]; readonly wrong: string | null }
 
-/** Every change of the leader breaks it. */
+/**
+ * Claims that no request ever waits for phase 1. Any leader change while a request is pending violates it.
+ */
 export const oneRoundTrip = property<WaitingClients>({
   name: 'OneRoundTrip',
   says: 'One round trip: no client waits while a server asks for promises',

@@ -1,4 +1,7 @@
-/** Paxos for one decision, with separate proposers, acceptors and learners (Lamport, Paxos Made Simple, 2001, section 2). */
+/**
+ * Single-decree Paxos with separate proposers, acceptors and learners (Lamport, Paxos Made Simple, 2001,
+ * section 2).
+ */
 import type { Json } from '../../base/canonical.ts'
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type NodeDisk, type OperationId } from '../../node/node.ts'
@@ -8,11 +11,11 @@ import { consensus, termination } from '../shared/consensus.ts'
 import type { Millis } from '../shared/millis.ts'
 import { duellingProposers, halfAcceptedValue } from './paxosSituations.ts'
 
-/** The state of an acceptor: the highest ballot that it has promised, and the ballot and value of its last vote. */
+/** An acceptor's state: the highest ballot it has promised, and the ballot and value of its latest vote. */
 export interface Acceptor {
-  /** -1 before the first promise. */
+  /** The highest ballot promised, or -1 if there is none. */
   promised: number
-  /** -1 before the first vote. */
+  /** The ballot of the latest vote, or -1 if there is none. */
   vballot: number
   vval: string | null
 }
@@ -23,26 +26,34 @@ export interface Vote {
   readonly vval: string
 }
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules of the protocol. See `paxosFlaws.ts` for faulty variants. */
 export interface PaxosRules {
-  /** How many acceptors a phase needs. Every quorum of phase 1 must share a member with every quorum of phase 2. */
+  /** Returns the quorum size for a phase. Every phase 1 quorum must intersect every phase 2 quorum. */
   quorum(acceptors: number, phase: 1 | 2): number
-  /** The ballot of attempt n of a proposer; n and rank count from 0. Two proposers must never use the same ballot. */
+  /**
+   * Returns the ballot for a proposer's attempt `n`. Both `n` and `rank` start at 0. Two proposers must never
+   * use the same ballot.
+   */
   ballot(n: number, rank: number, proposers: number): number
-  /** Forces a ballot, a promise or a vote to disk before any message about it leaves. */
+  /** Syncs a ballot, promise or vote to disk before any message that depends on it is sent. */
   force(disk: NodeDisk, what: 'ballot' | 'promise' | 'vote'): void
   /**
-   * True if an acceptor answers a prepare. Its promise is to vote in no lower ballot from now on. An equal ballot is a copy of the
-   * same prepare and gets the same answer, which is safe because only one proposer uses this ballot.
+   * Whether an acceptor responds to a prepare request, thereby promising never to vote in a lower ballot. A
+   * request for the ballot already promised is a duplicate and gets the same response, which is safe because
+   * each ballot belongs to a single proposer.
    */
   mayPromise(ballot: number, promised: number): boolean
-  /** The vote that a promise reports. `vballot` is the ballot of the vote, and not the ballot that was promised. */
+  /**
+   * Returns the vote to report in a promise. `vballot` is the ballot of the vote, not the promised ballot.
+   */
   report(acceptor: Readonly<Acceptor>): { readonly vballot: number; readonly vval: string | null }
-  /** The value that a proposer proposes: the one of the vote with the highest ballot, or its own if nobody has voted. */
+  /** Returns the value of the highest-ballot vote, or the proposer's own value if there are no votes. */
   chooseValue(votes: readonly Vote[], own: string): string
-  /** Votes count together if this returns the same text: those for the same value in the same ballot. */
+  /**
+   * Returns the key under which a vote is counted. Only votes for the same ballot and value may share a key.
+   */
   tally(ballot: number, value: string): string
-  /** True if an acceptor votes for an accept. It may vote even if it has not received the prepare. */
+  /** Whether an acceptor votes for an accept request. It need not have received the matching prepare. */
   mayAccept(ballot: number, promised: number): boolean
 }
 
@@ -63,9 +74,9 @@ type ToAcceptor =
   | { readonly type: 'prepare'; readonly ballot: number }
   | { readonly type: 'accept'; readonly ballot: number; readonly value: string }
 
-/** An acceptor forces its state to disk before its answer leaves. */
+/** Defines an acceptor, which persists its state before it responds. */
 function acceptor(rule: PaxosRules) {
-  function remember(state: Acceptor, ctx: Context, what: 'promise' | 'vote'): void {
+  function persist(state: Acceptor, ctx: Context, what: 'promise' | 'vote'): void {
     ctx.disk.write('acceptor', state)
     rule.force(ctx.disk, what)
   }
@@ -74,11 +85,11 @@ function acceptor(rule: PaxosRules) {
     start: (ctx) => ctx.disk.read<Acceptor>('acceptor') ?? { promised: -1, vballot: -1, vval: null },
     on: {
       prepare(state, { from, body: { ballot } }, ctx) {
-        // The proposer is already in phase 2, so a late promise is useless.
+        // If the acceptor has voted in this ballot, phase 1 is over and a promise would be useless.
         if (state.vballot >= ballot || !rule.mayPromise(ballot, state.promised)) return ctx.refuse()
         const vote = rule.report(state)
         state.promised = ballot
-        remember(state, ctx, 'promise')
+        persist(state, ctx, 'promise')
         ctx.send(from, { type: 'promise', ballot, ...vote })
       },
       accept(state, { body: { ballot, value } }, ctx) {
@@ -86,7 +97,7 @@ function acceptor(rule: PaxosRules) {
         state.promised = ballot
         state.vballot = ballot
         state.vval = value
-        remember(state, ctx, 'vote')
+        persist(state, ctx, 'vote')
         ctx.broadcast({ type: 'accepted', ballot, value })
       },
     },
@@ -101,13 +112,13 @@ type ToLearner = { readonly type: 'accepted'; readonly ballot: number; readonly 
 
 interface Learner {
   decided: string | null
-  /** The acceptors that have voted, by ballot and value: `0 A`. */
+  /** The acceptors that have voted, keyed by ballot and value (for example, `0 A`). */
   votes: Map<string, readonly string[]>
 }
 
 type Accepted = { readonly from: string; readonly body: ToLearner }
 
-/** A value is chosen when a quorum has voted for it in the same ballot. */
+/** Counts a vote. A value is chosen once a quorum has voted for it in the same ballot. */
 function learn(rule: PaxosRules, state: Learner, ctx: Context, accepted: Accepted, quorum: number) {
   const {
     from,
@@ -156,16 +167,16 @@ export type ProposerConfig = {
 
 interface Proposer extends Learner {
   value: string | null
-  /** The number of attempts so far. It is also on disk, so that no ballot is used again after a crash. */
+  /** The number of attempts so far. Persisted so that no ballot is reused after a crash. */
   attempts: number
   /** The ballot in progress. */
   ballot: number
-  /** The promises so far, with the votes that they report; null once the accept has left. */
+  /** The promises received, each with the vote that it reports. Null outside phase 1. */
   promises: Map<string, Vote | null> | null
   clients: { from: string; op: OperationId | null }[]
 }
 
-/** Proposers also learn the decision, because their clients wait for it (section 2.3). */
+/** Defines a proposer. It also acts as a learner, because its clients wait for the decision (section 2.3). */
 function proposer(rule: PaxosRules) {
   const quorum = (ctx: Context, phase: 1 | 2) => rule.quorum(ctx.peers.length, phase)
 
@@ -214,7 +225,9 @@ function proposer(rule: PaxosRules) {
       },
     },
     timers: {
-      /** Gives up the current ballot and begins a higher one. Two proposers can interrupt each other in this way for ever. */
+      /**
+       * Abandons the current ballot and starts a higher one. Two proposers can preempt each other forever.
+       */
       attempt(state, ctx) {
         const { rank, proposers, ballots, patienceMs } = ctx.config
         const ballot = rule.ballot(state.attempts, rank, proposers)
@@ -225,7 +238,7 @@ function proposer(rule: PaxosRules) {
         ctx.disk.write('attempts', state.attempts)
         rule.force(ctx.disk, 'ballot')
         ctx.broadcast({ type: 'prepare', ballot })
-        // A random delay lets one of two competing proposers finish.
+        // A randomized timeout lets one of two competing proposers finish.
         ctx.arm('attempt', [Number(patienceMs), 3 * Number(patienceMs)])
       },
     },

@@ -1,53 +1,56 @@
-/** Paxos duel: a small model of Paxos that shows whether it ends. All proposers want the same value, and ballots only have an order (Lamport, Paxos Made Simple, 2001, section 2.4). */
+/**
+ * A reduced model of Paxos for checking termination, in which all proposers propose the same value and only
+ * the relative order of ballots matters (Lamport, Paxos Made Simple, 2001, section 2.4).
+ */
 import type { Json } from '../../base/canonical.ts'
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { agreement, termination } from '../shared/consensus.ts'
 
-/** The rule that `flawed/paxos.ts` replaces. */
+/** The rules of the protocol. See `paxosFlaws.ts` for the faulty variant. */
 interface PaxosDuelRules {
-  /** True if a proposer that has lost against a higher ballot tries again. */
+  /** Whether a proposer retries after being preempted by a higher ballot. */
   mayRetry(): boolean
 }
 
 /**
- * Ballots are numbers modulo this, so that an endless duel has a finite number of worlds. This is exact as long as two ballots that
- * are compared are close to each other, which `isHigher` checks.
+ * Ballots wrap around at this value so that an endless duel has a finite state space. The model stays exact
+ * as long as the ballots being compared are close together, which `isHigher` checks.
  */
-const CIRCLE = 8
+const BALLOT_MODULUS = 8
 
 const VALUE = 'A'
 
-/** True if ballot a is higher than ballot b. Every ballot is higher than null. */
+/** Returns true if ballot `a` is higher than ballot `b`. Every ballot is higher than null. */
 function isHigher(a: number, b: number | null): boolean {
   if (b === null) return true
-  const ahead = (a - b + CIRCLE) % CIRCLE
-  const behind = (CIRCLE - ahead) % CIRCLE
-  if (Math.min(ahead, behind) > CIRCLE / 4)
-    throw new RangeError(`ballots ${a} and ${b} are too far apart to be compared modulo ${CIRCLE}`)
+  const ahead = (a - b + BALLOT_MODULUS) % BALLOT_MODULUS
+  const behind = (BALLOT_MODULUS - ahead) % BALLOT_MODULUS
+  if (Math.min(ahead, behind) > BALLOT_MODULUS / 4)
+    throw new RangeError(`ballots ${a} and ${b} are too far apart to be compared modulo ${BALLOT_MODULUS}`)
   return ahead > 0 && ahead < behind
 }
 
-/** The lowest ballot of this proposer above the ballot `heard`. */
-function nextBallot(heard: number | null, rank: number, proposers: number): number {
-  const above = heard === null ? 0 : heard + 1
-  return (above + ((rank - (above % proposers) + proposers) % proposers)) % CIRCLE
+/** Returns this proposer's lowest ballot above `highestSeen`. */
+function nextBallot(highestSeen: number | null, rank: number, proposers: number): number {
+  const above = highestSeen === null ? 0 : highestSeen + 1
+  return (above + ((rank - (above % proposers) + proposers) % proposers)) % BALLOT_MODULUS
 }
 
 type BallotRequest = { readonly type: 'prepare' | 'accept'; readonly ballot: number }
 
-/** All proposers want the same value, so an acceptor does not have to remember its vote. */
+/** An acceptor. It doesn't need to store its vote, because all proposers propose the same value. */
 const acceptor = defineNode<{ promised: number | null }, BallotRequest>({
   start: () => ({ promised: null }),
   on: {
-    prepare: (state, { from, body: { ballot } }, ctx) => answer(state, ctx, from, ballot, 'promise'),
-    accept: (state, { from, body: { ballot } }, ctx) => answer(state, ctx, from, ballot, 'accepted'),
+    prepare: (state, { from, body: { ballot } }, ctx) => respond(state, ctx, from, ballot, 'promise'),
+    accept: (state, { from, body: { ballot } }, ctx) => respond(state, ctx, from, ballot, 'accepted'),
   },
   view: ({ promised }) => ({ promised: promised === null ? EMPTY_TEXT : `ballot ${promised}` }),
 })
 
-function answer(state: { promised: number | null }, ctx: Context, to: string, ballot: number, yes: string) {
+function respond(state: { promised: number | null }, ctx: Context, to: string, ballot: number, yes: string) {
   if (state.promised !== null && isHigher(state.promised, ballot))
     return ctx.send(to, { type: 'beaten', ballot: state.promised })
   state.promised = ballot
@@ -57,23 +60,26 @@ function answer(state: { promised: number | null }, ctx: Context, to: string, ba
 type ProposerConfig = { rank: number; proposers: number; tries: Json }
 
 interface Proposer {
-  /** The current or last ballot; null before the first. */
+  /** The current or most recent ballot, or null if there has been none. */
   ballot: number | null
   phase: 'idle' | 'preparing' | 'accepting' | 'done'
-  /** How many acceptors have said yes in this phase. */
+  /** The number of positive responses in this phase. */
   yes: number
-  /** The higher ballot against which it has lost. */
+  /** The higher ballot that preempted this proposer. */
   beatenBy: number | null
-  /** How many more attempts it may make; null for any number. */
+  /** The number of attempts left, or null if there is no limit. */
   tries: number | null
 }
 
-type Answer = { readonly type: 'promise' | 'accepted' | 'beaten'; readonly ballot: number }
+type BallotResponse = { readonly type: 'promise' | 'accepted' | 'beaten'; readonly ballot: number }
 
-/** Asks one acceptor after the other, so it never has more than one message in flight. Stops when an acceptor knows a higher ballot. */
+/**
+ * Defines a proposer that contacts the acceptors one at a time, so it has at most one message in flight. It
+ * abandons a ballot as soon as an acceptor reports a higher one.
+ */
 function proposer(rule: PaxosDuelRules) {
-  /** Each proposer begins with a different acceptor. */
-  function ask(state: Proposer, ctx: Context<ProposerConfig>, type: 'prepare' | 'accept'): void {
+  /** Sends a request to the next acceptor. Each proposer starts with a different one. */
+  function sendRequest(state: Proposer, ctx: Context<ProposerConfig>, type: 'prepare' | 'accept'): void {
     const next = ctx.peers[(ctx.config.rank + state.yes) % ctx.peers.length]!
     ctx.send(next, { type, ballot: state.ballot })
   }
@@ -87,12 +93,12 @@ function proposer(rule: PaxosDuelRules) {
       return ctx.output({ type: 'decide', value: VALUE })
     }
     if (isMajority) Object.assign(state, { phase: 'accepting', yes: 0 })
-    ask(state, ctx, state.phase === 'accepting' ? 'accept' : 'prepare')
+    sendRequest(state, ctx, state.phase === 'accepting' ? 'accept' : 'prepare')
   }
 
-  return defineNode<Proposer, Answer, ProposerConfig>({
+  return defineNode<Proposer, BallotResponse, ProposerConfig>({
     start(ctx) {
-      // Ballots are not on disk here, so a proposer that has restarted must not begin one again.
+      // This model doesn't persist ballots, so a restarted proposer stays idle to avoid reusing one.
       if (ctx.boot === 'first') ctx.arm('attempt', 0)
       return { ballot: null, phase: 'idle', yes: 0, beatenBy: null, tries: triesOf(ctx.config.tries) }
     },
@@ -111,7 +117,7 @@ function proposer(rule: PaxosDuelRules) {
         if (state.tries !== null) state.tries--
         state.ballot = nextBallot(state.beatenBy, rank, proposers)
         Object.assign(state, { phase: 'preparing', yes: 0, beatenBy: null })
-        ask(state, ctx, 'prepare')
+        sendRequest(state, ctx, 'prepare')
       },
     },
     view: ({ ballot, phase, yes }) => (ballot === null ? { ballot: 'none yet' } : { ballot, phase, yes }),
@@ -137,8 +143,8 @@ export const paxosDuel = defineProtocol({
   assign(names, { tries = 'any' }) {
     const proposers = names.filter((name) => name.startsWith('p'))
     const acceptors = names.filter((name) => name.startsWith('a'))
-    const strangers = names.length - proposers.length - acceptors.length
-    if (strangers > 0 || acceptors.length === 0 || proposers.length === 0 || proposers.length > 2)
+    const others = names.length - proposers.length - acceptors.length
+    if (others > 0 || acceptors.length === 0 || proposers.length === 0 || proposers.length > 2)
       throw new RangeError(
         'paxos-duel needs one or two proposers p1 p2, acceptors a1 a2 a3 .., and nobody else',
       )

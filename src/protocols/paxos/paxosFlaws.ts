@@ -1,4 +1,4 @@
-/** Flawed rules for the protocols of the Paxos family. */
+/** Faulty variants of the protocols in the Paxos family. */
 import type { RuleOverride } from '../../world/model.ts'
 import { type DefineOverride, overrideOf } from '../shared/overrideOf.ts'
 import { multiPaxos } from './multiPaxos.ts'
@@ -90,10 +90,10 @@ const commonFlaws = (of: DefineOverride<PaxosRules>): readonly RuleOverride[] =>
   alwaysAccept(of),
 ]
 
-const apart: readonly RuleOverride[] = [
-  ...(['ballot', 'promise', 'vote'] as const).map((forgotten) =>
-    of('force', `not-${forgotten}`, `a ${forgotten} is sent before it is on disk`, (disk, what) => {
-      if (what !== forgotten) disk.sync()
+const paxosOnlyFlaws: readonly RuleOverride[] = [
+  ...(['ballot', 'promise', 'vote'] as const).map((unsynced) =>
+    of('force', `not-${unsynced}`, `a ${unsynced} is sent before it is on disk`, (disk, what) => {
+      if (what !== unsynced) disk.sync()
     }),
   ),
   of('mayPromise', 'always', 'an acceptor answers every prepare, even one below its promise', () => true),
@@ -114,8 +114,8 @@ const apart: readonly RuleOverride[] = [
   ),
 ]
 
-/** For the log of Multi-Paxos. */
-const log: readonly RuleOverride[] = [
+/** The variants specific to the Multi-Paxos log. */
+const logFlaws: readonly RuleOverride[] = [
   multi('coversLaterSlots', 'never', 'a leader asks for promises again for each slot', () => false),
   multi(
     'nextToApply',
@@ -126,7 +126,7 @@ const log: readonly RuleOverride[] = [
 ]
 
 export const flawedPaxos: readonly RuleOverride[] = [
-  ...apart,
+  ...paxosOnlyFlaws,
   ...commonFlaws(of),
   ...commonFlaws(lamport),
   of('ballot', 'shared', 'every proposer begins with ballot 0', (n) => n),
@@ -135,7 +135,7 @@ export const flawedPaxos: readonly RuleOverride[] = [
   onePromise(multi),
   ownValue(multi),
   alwaysAccept(multi),
-  ...log,
+  ...logFlaws,
   overrideOf(paxosDuel)('mayRetry', 'never', 'a proposer that has lost gives up', () => false),
   overrideOf(paxosRegister)('mayRead', 'always', 'every server answers reads from what it knows', () => true),
   lamport('mayPropose', 'again', 'a ballot may propose several values', () => true),

@@ -1,14 +1,17 @@
-/** Paxos as in the TLA+ module Paxos by Lamport: acceptors, and a growing set of messages that every ballot can read. */
+/**
+ * Paxos as specified in Lamport's TLA+ module, with a set of acceptors and a growing set of messages that
+ * every ballot can read.
+ */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { agreement, termination } from '../shared/consensus.ts'
 import { type Acceptor, type PaxosRules, paxosRules, type Vote } from './paxos.ts'
 
-/** The rules of Paxos, and two that a cluster with separate nodes cannot break. */
+/** The Paxos rules, plus two assumptions that the version with separate nodes builds in. */
 interface PaxosLamportRules extends PaxosRules {
-  /** True if a ballot may send one more accept. `sent` has the values that it has sent. */
+  /** Whether a ballot may send another 2a message. `sent` lists the values that it has already proposed. */
   mayPropose(sent: readonly string[]): boolean
-  /** The state of an acceptor after a crash. It loses nothing, because all of it was forced to disk. */
+  /** Returns an acceptor's state after a crash. Nothing is lost, because the whole state is durable. */
   survives(acceptor: Readonly<Acceptor>): Acceptor
 }
 
@@ -24,21 +27,21 @@ type Config = { acceptors: readonly string[]; ballots: number; values: readonly 
 interface State {
   acceptors: Record<string, Acceptor>
   /**
-   * All messages ever sent, as text: `1a ballot`, `1b acceptor ballot vballot vval`, `2a ballot value`,
-   * `2b acceptor ballot value`. A message stays when somebody acts on it.
+   * All messages ever sent, encoded as `1a ballot`, `1b acceptor ballot vballot vval`, `2a ballot value` or
+   * `2b acceptor ballot value`. Receiving a message does not remove it.
    */
   msgs: Set<string>
 }
 
-/** The fields of all messages, by type. */
+/** The fields of all messages, grouped by message type. */
 type MessagesByType = { readonly [type in '1a' | '1b' | '2a' | '2b']: readonly (readonly string[])[] }
 
-/** An action of the module that is possible now. */
+/** An enabled action of the specification. */
 type Action = (state: State, ctx: Context<Config>) => void
 
 /**
- * The whole system is one node, and its timer picks one of the possible actions. A ballot can read all promises at once, which a
- * node that receives messages could not do.
+ * Models the whole system as a single node whose timer picks one of the enabled actions. This lets a ballot
+ * read all promises atomically, which a node that receives them one by one could not do.
  */
 function system(rule: PaxosLamportRules) {
   return defineNode<State, never, Config>({
@@ -52,28 +55,28 @@ function system(rule: PaxosLamportRules) {
     timers: {
       next(state, ctx) {
         const sent = byType(state.msgs)
-        const possible = [
+        const enabled = [
           ...prepares(state, ctx),
           ...promises(rule, state, sent),
           ...accepts(rule, state, sent, ctx),
           ...votes(rule, state, sent),
           ...crashes(rule, state),
         ]
-        if (possible.length === 0) return ctx.refuse()
-        ctx.pick(possible)(state, ctx)
+        if (enabled.length === 0) return ctx.refuse()
+        ctx.pick(enabled)(state, ctx)
         ctx.arm('next', 1)
       },
     },
   })
 }
 
-/** Phase1a. */
+/** Returns the enabled `Phase1a` actions. */
 function prepares({ msgs }: State, ctx: Context<Config>): Action[] {
   const ballots = Array.from({ length: ctx.config.ballots }, (_, ballot) => `1a ${ballot}`)
   return ballots.filter((m) => !msgs.has(m)).map((m) => (state) => void state.msgs.add(m))
 }
 
-/** Phase1b. */
+/** Returns the enabled `Phase1b` actions. */
 function promises(rule: PaxosRules, { acceptors }: State, sent: MessagesByType): Action[] {
   return Object.entries(acceptors).flatMap(([name, own]) =>
     sent['1a']
@@ -87,7 +90,7 @@ function promises(rule: PaxosRules, { acceptors }: State, sent: MessagesByType):
   )
 }
 
-/** Phase2a: one action for each value that some quorum of promises allows. */
+/** Returns the enabled `Phase2a` actions, one for each value that some quorum of promises allows. */
 function accepts(
   rule: PaxosLamportRules,
   { acceptors }: State,
@@ -98,7 +101,7 @@ function accepts(
   return sent['1a'].flatMap(([ballot]) => {
     const before = sent['2a'].flatMap(([b, value]) => (b === ballot ? [value!] : []))
     if (!rule.mayPropose(before)) return []
-    const quorums = groups(
+    const quorums = combinations(
       sent['1b'].filter(([, b]) => b === ballot),
       size,
     )
@@ -109,7 +112,7 @@ function accepts(
   })
 }
 
-/** Phase2b. A value is chosen when a quorum has voted for it in the same ballot. */
+/** Returns the enabled `Phase2b` actions. A value is chosen once a quorum votes for it in the same ballot. */
 function votes(rule: PaxosRules, { acceptors, msgs }: State, sent: MessagesByType): Action[] {
   const size = rule.quorum(Object.keys(acceptors).length, 2)
   return Object.entries(acceptors).flatMap(([name, { promised }]) =>
@@ -152,12 +155,12 @@ function voteOf([, , vballot, vval]: readonly string[]): Vote[] {
   return vval === '-' ? [] : [{ vballot: Number(vballot), vval: vval! }]
 }
 
-/** Groups of `size` promises by different acceptors. */
-function groups(promises: MessagesByType['1b'], size: number): (readonly string[])[][] {
+/** Returns every combination of `size` promises from distinct acceptors. */
+function combinations(promises: MessagesByType['1b'], size: number): (readonly string[])[][] {
   if (size === 0) return [[]]
   return promises.flatMap((first, i) => {
     const others = promises.slice(i + 1).filter(([from]) => from !== first[0])
-    return groups(others, size - 1).map((rest) => [first, ...rest])
+    return combinations(others, size - 1).map((rest) => [first, ...rest])
   })
 }
 

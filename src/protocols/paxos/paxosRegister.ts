@@ -1,13 +1,16 @@
-/** Paxos register: a register that is written once. Every server is proposer, acceptor and learner (after the example paxos of Stateright). */
+/**
+ * A write-once register on Paxos, modeled on Stateright's `paxos` example, in which every server is a
+ * proposer, an acceptor and a learner.
+ */
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { answered, linearizableRegister } from '../shared/clients.ts'
 import { type PaxosRules, paxosRules } from './paxos.ts'
 
-/** A proposed value, and the request of the client that wants it. */
+/** A proposed value and the client request that it came from. */
 type Proposal = { readonly client: string; readonly n: number; readonly value: string }
 
-/** The last vote of a server; null before the first. */
+/** A server's latest vote, or null if it has not voted. */
 type Accepted = { readonly ballot: number; readonly proposal: Proposal } | null
 
 type Message =
@@ -20,7 +23,7 @@ type Message =
   | { readonly type: 'decided'; readonly ballot: number; readonly proposal: Proposal }
 
 interface State {
-  /** The highest ballot that it has promised. It also promises its own ballots. */
+  /** The highest ballot promised, including ballots that this server started. */
   ballot: number
   accepted: Accepted
   decided: boolean
@@ -29,9 +32,11 @@ interface State {
   votes: Set<string>
 }
 
-/** The rules of Paxos, and one for reads. */
+/** The Paxos rules, plus one for reads. */
 interface PaxosRegisterRules extends PaxosRules {
-  /** True if a server may answer a read. If it knows no decision, there may still be one. */
+  /**
+   * Whether a server may serve a read. A value may have been chosen even if this server hasn't learned it.
+   */
   mayRead(decided: boolean): boolean
 }
 
@@ -74,7 +79,7 @@ function server(rule: PaxosRegisterRules) {
         ctx.reply(message, { type: 'get_ok', value })
       },
       prepare(state, { from, body: { ballot } }, ctx) {
-        // The proposer is already in phase 2, so a late promise is useless.
+        // If the server has voted in this ballot, phase 1 is over and a promise would be useless.
         const voted = state.accepted !== null && state.accepted.ballot >= ballot
         if (state.decided || voted || !rule.mayPromise(ballot, state.ballot)) return ctx.refuse()
         state.ballot = ballot
@@ -134,7 +139,7 @@ export const paxosRegister = defineProtocol({
     put: { to: 'server', fields: { value: 'A' }, says: 'proposes a value' },
     get: { to: 'server', fields: {}, says: 'reads the value, from a server that knows it' },
   },
-  // It is written once: who asks it for another value gets no answer.
+  // The register is write-once, so a client that tries to write a second value never gets a reply.
   properties: [linearizableRegister, { ...answered, byName: 'always' }],
   refusals: 'stay',
   label(body) {

@@ -1,15 +1,15 @@
-/** Situations of Paxos: two proposers compete, or one acceptor alone has voted. */
+/** Starting situations for Paxos: dueling proposers, and a value that only one acceptor has accepted. */
 import { parcelOf } from '../../world/choice.ts'
 import type { Model, Situation } from '../../world/model.ts'
 import { Walk } from '../../world/situation.ts'
 
-/** Walks through a cluster whose proposers propose a value of their own at the start. */
+/** Scripts a run of a cluster whose proposers each propose their own value at startup. */
 class PaxosWalk extends Walk {
   attempt(proposer: string): boolean {
     return this.take({ kind: 'fire', node: proposer, timer: 'attempt', arg: null })
   }
 
-  /** Delivers the message of this type from each of `from` to each of `to`. */
+  /** Delivers a message of the given type from every node in `from` to every node in `to`. */
   exchange(type: string, from: readonly string[], to: readonly string[]): boolean {
     return from.every((sender) =>
       to.every((receiver) => {
@@ -21,8 +21,8 @@ class PaxosWalk extends Walk {
     )
   }
 
-  /** A proposer begins a ballot, and these acceptors promise. Its accept is then in flight. */
-  prepared(proposer: string, acceptors: readonly string[]): boolean {
+  /** Runs phase 1 between a proposer and the given acceptors, leaving the accept requests in flight. */
+  runPhase1(proposer: string, acceptors: readonly string[]): boolean {
     return (
       this.attempt(proposer) &&
       this.exchange('prepare', [proposer], acceptors) &&
@@ -30,7 +30,7 @@ class PaxosWalk extends Walk {
     )
   }
 
-  silence(): boolean {
+  dropAll(): boolean {
     return this.world.wire.every((envelope) => this.take({ kind: 'drop', parcel: parcelOf(envelope) }))
   }
 }
@@ -45,8 +45,8 @@ function situation(name: string, says: string, play: Play): Situation {
       const { names, roleOf } = model.cluster
       const of = (role: string) => names.filter((each) => roleOf[each] === role)
       const walk = new PaxosWalk(model, first)
-      const isEnough = of('proposer').length >= 2 && of('acceptor').length >= 3
-      return isEnough && play(walk, of('proposer'), of('acceptor')) ? walk.trace : null
+      const hasEnoughNodes = of('proposer').length >= 2 && of('acceptor').length >= 3
+      return hasEnoughNodes && play(walk, of('proposer'), of('acceptor')) ? walk.trace : null
     },
   }
 }
@@ -57,14 +57,14 @@ export const duellingProposers = situation(
   'duelling proposers',
   'the accept of one proposer is in flight, and a majority has just promised a higher ballot to another proposer',
   (walk, [first = '', second = ''], acceptors) =>
-    walk.prepared(first, majority(acceptors)) && walk.prepared(second, majority(acceptors)),
+    walk.runPhase1(first, majority(acceptors)) && walk.runPhase1(second, majority(acceptors)),
 )
 
 export const halfAcceptedValue = situation(
   'half-accepted value',
   'only one acceptor has voted, in the lowest ballot, and all other messages were lost',
   (walk, [first = ''], acceptors) =>
-    walk.prepared(first, majority(acceptors)) &&
+    walk.runPhase1(first, majority(acceptors)) &&
     walk.exchange('accept', [first], acceptors.slice(0, 1)) &&
-    walk.silence(),
+    walk.dropAll(),
 )
