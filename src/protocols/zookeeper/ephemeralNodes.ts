@@ -1,13 +1,16 @@
-/** The part of ZooKeeper that locks need, as one node: sessions, numbered nodes that end with them, and watches. */
+/**
+ * A single-server model of the ZooKeeper features that locks need: sessions, ephemeral sequential znodes and
+ * watches.
+ */
 import { type Context, defineNode } from '../../node/node.ts'
 import type { Millis } from '../shared/millis.ts'
 
 export type EphemeralNodeRules = {
-  /** True if the nodes of a session are removed when it ends. */
+  /** Whether a session's znodes are deleted when it expires. */
   endsNodes(): boolean
-  /** True if a client that asks again finds the node that it has created before. */
+  /** Whether a retried `create` returns the znode that the client has already created. */
   findsOwn(): boolean
-  /** True if a client that wants to watch a node that is gone is told so at once. */
+  /** Whether a client that sets a watch on a deleted znode is notified immediately. */
   tellsGone(): boolean
 }
 
@@ -17,7 +20,7 @@ export const ephemeralNodeRules: EphemeralNodeRules = {
   tellsGone: () => true,
 }
 
-/** What clients ask. Every message also keeps the session alive. */
+/** A client request. Every request also renews the session. */
 export type ToService = { readonly session: string } & (
   | { readonly type: 'create'; readonly id: string }
   | { readonly type: 'list' }
@@ -30,11 +33,11 @@ export type FromService =
   | { readonly type: 'created'; readonly id: string; readonly number: number }
   | { readonly type: 'nodes'; readonly numbers: readonly number[] }
   | { readonly type: 'removed'; readonly number: number }
-  /** A watched node does not exist any more. It is told once. */
+  /** A one-time notification that a watched znode has been deleted. */
   | { readonly type: 'gone'; readonly number: number }
   | { readonly type: 'expired'; readonly session: string }
 
-interface Created {
+interface Znode {
   readonly number: number
   readonly id: string
   readonly session: string
@@ -43,32 +46,32 @@ interface Created {
 type Config = { sessionMs: Millis }
 
 interface State {
-  /** In the order of their numbers. */
-  nodes: readonly Created[]
+  /** The znodes, ordered by sequence number. */
+  nodes: readonly Znode[]
   next: number
-  /** Sessions that are over. They never come back. */
+  /** The expired sessions, which can never be renewed. */
   ended: readonly string[]
   watches: readonly { readonly number: number; readonly client: string }[]
 }
 
-/** Its disk stands for the majority that has every write. */
-function keep({ nodes, next, ended }: State, ctx: Context<Config>): void {
+/** Writes the tree to disk. The disk models a ZooKeeper quorum, which never loses a committed write. */
+function persist({ nodes, next, ended }: State, ctx: Context<Config>): void {
   ctx.disk.write('tree', { nodes, next, ended })
   ctx.disk.sync()
 }
 
-function remove(state: State, ctx: Context<Config>, isRemoved: (one: Created) => boolean): void {
+function remove(state: State, ctx: Context<Config>, isRemoved: (one: Znode) => boolean): void {
   const gone = state.nodes.filter(isRemoved).map(({ number }) => number)
   if (gone.length === 0) return
   state.nodes = state.nodes.filter((one) => !isRemoved(one))
-  keep(state, ctx)
+  persist(state, ctx)
   for (const { number, client } of state.watches)
     if (gone.includes(number)) ctx.send(client, { type: 'gone', number })
   state.watches = state.watches.filter(({ number }) => !gone.includes(number))
 }
 
 export const ephemeralNodes = (rule: EphemeralNodeRules) => {
-  /** False if the session is over. */
+  /** Renews a session. If it has already expired, notifies the client and returns false. */
   function renew(state: State, ctx: Context<Config>, client: string, session: string): boolean {
     if (state.ended.includes(session)) {
       ctx.send(client, { type: 'expired', session })
@@ -88,11 +91,11 @@ export const ephemeralNodes = (rule: EphemeralNodeRules) => {
     on: {
       create(state, { from, body: { session, id } }, ctx) {
         if (!renew(state, ctx, from, session)) return
-        const own = rule.findsOwn() ? state.nodes.find((one) => one.id === id) : undefined
-        const number = own?.number ?? state.next++
-        if (own === undefined) {
+        const existing = rule.findsOwn() ? state.nodes.find((one) => one.id === id) : undefined
+        const number = existing?.number ?? state.next++
+        if (existing === undefined) {
           state.nodes = [...state.nodes, { number, id, session }]
-          keep(state, ctx)
+          persist(state, ctx)
         }
         ctx.send(from, { type: 'created', id, number })
       },
@@ -119,7 +122,7 @@ export const ephemeralNodes = (rule: EphemeralNodeRules) => {
     timers: {
       session(state, ctx, arg) {
         state.ended = [...state.ended, String(arg)]
-        keep(state, ctx)
+        persist(state, ctx)
         ctx.output({ type: 'ended', session: arg })
         if (rule.endsNodes()) remove(state, ctx, ({ session }) => session === arg)
       },

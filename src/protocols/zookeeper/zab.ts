@@ -1,4 +1,4 @@
-/** The reference Zab: an atomic broadcast of commands, as ZooKeeper uses it for its writes. */
+/** Zab, the atomic broadcast protocol that ZooKeeper uses for writes, applied to opaque commands. */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
@@ -8,7 +8,7 @@ import { answered } from '../shared/clients.ts'
 import { appliedByAll } from '../shared/consensus.ts'
 import { loadOf } from '../shared/load.ts'
 import {
-  type Report,
+  type FollowerState,
   type Transaction,
   type ZabConfig,
   type ZabMessage,
@@ -69,13 +69,13 @@ export const zab = defineProtocol({
     nothingLost,
     successor,
   ],
-  load: loadOf(12, (_dice, i) => ({ type: 'submit', command: `x${i}` })),
+  load: loadOf(12, (_rng, i) => ({ type: 'submit', command: `x${i}` })),
   label: labelOf,
 })
 
 const textOf = (history: readonly Transaction[]) => history.map(zxid).join(' ') || 'nothing'
 
-/** The text of messages and outputs in a picture. */
+/** Labels a message or an output in a diagram. */
 function labelOf(body: { readonly type: string; readonly [field: string]: unknown }): string {
   const { type } = body
   const epoch = String(body['epoch'])
@@ -83,7 +83,7 @@ function labelOf(body: { readonly type: string; readonly [field: string]: unknow
     case 'newEpoch':
       return `epoch ${epoch}?`
     case 'ackEpoch': {
-      const { current, history } = body['report'] as Report
+      const { current, history } = body['report'] as FollowerState
       return `${current}: ${textOf(history)}`
     }
     case 'newLeader':

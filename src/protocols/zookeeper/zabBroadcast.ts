@@ -1,43 +1,52 @@
-/** Zab: an atomic broadcast. All servers deliver the same commands in the order of their leaders (Junqueira, Reed & Serafini, DSN 2011). */
+/**
+ * The core of Zab, an atomic broadcast in which all servers deliver the same commands in primary order
+ * (Junqueira, Reed & Serafini, DSN 2011).
+ */
 import { type Json, sameCanonical } from '../../base/canonical.ts'
 import type { Body, Context, NodeDisk, OperationId } from '../../node/node.ts'
 import type { Millis } from '../shared/millis.ts'
 
-/** A command with its zxid: the epoch of the leader that proposed it, and a counter that begins with 1 in each epoch. */
+/**
+ * A command and its zxid, which consists of the proposing leader's epoch and a counter that restarts at 1 in
+ * each epoch.
+ */
 export type Transaction = { readonly epoch: number; readonly counter: number; readonly command: Json }
 
-/** What a server tells somebody who wants to lead. */
-export type Report = {
-  /** The last epoch that it had promised to follow before. */
+/** The state that a server reports to a prospective leader during discovery. */
+export type FollowerState = {
+  /** The last epoch that the server had promised before this one (ZooKeeper's `acceptedEpoch`). */
   readonly promised: number
-  /** The epoch of the last leader whose history it has taken over. */
+  /** The epoch of the last leader that the server synchronized with (ZooKeeper's `currentEpoch`). */
   readonly current: number
   readonly history: readonly Transaction[]
 }
 
-/** The rules of the protocol. `flawed/zab.ts` replaces one of them at a time. */
+/** The rules of the protocol. See `zabFlaws.ts` for faulty variants. */
 export type ZabRules = {
-  /** How many of `n` servers decide. */
+  /** Returns the quorum size for `n` servers. */
   quorum(n: number): number
-  /** True if a server may promise to follow this epoch. With one promise an epoch, each epoch has one leader. */
+  /** Whether a server may promise to follow `epoch`. One promise per epoch ensures one leader per epoch. */
   mayPromise(epoch: number, promised: number): boolean
-  /** True if the history of `a` is newer than that of `b`: first by the epoch of the last sync, then by the last zxid. */
-  isNewer(a: Report, b: Report): boolean
-  /** The command with which a new leader opens its epoch in the history; null for none. It has the counter 0. */
+  /** Whether `a` has a newer history than `b`, comparing first the current epoch and then the last zxid. */
+  isNewer(a: FollowerState, b: FollowerState): boolean
+  /** Returns the command that a new leader logs with counter 0 to open its epoch, or null for none. */
   opensWith(): string | null
-  /** Writes what a leader has sent: first the history, and the epoch after it. A server that dies in between looks older than it is. */
+  /**
+   * Persists the result of synchronization. The history is written before the epoch, so a server that crashes
+   * in between appears less up to date than it is, which is safe.
+   */
   save(disk: NodeDisk, writeHistory: () => void, writeEpoch: () => void): void
-  /** The history of a server after a sync. What the leader does not have is removed. */
+  /** Returns a follower's history after synchronization. Transactions that the leader lacks are discarded. */
   takeOver(own: readonly Transaction[], leader: readonly Transaction[]): readonly Transaction[]
-  /** True if a new leader delivers what it has inherited before a quorum has it. */
+  /** Whether a new leader delivers its initial history before a quorum has stored it. */
   deliversAtOnce(): boolean
-  /** Forces a proposal to disk, before it is acknowledged. */
+  /** Syncs a proposal to disk before it is acknowledged. */
   forceLog(disk: NodeDisk): void
-  /** True if a proposal may come after the last transaction. A gap means that a message was lost. */
+  /** Whether `next` directly follows `last`. A gap means that a message was lost. */
   follows(last: Transaction | undefined, next: Transaction): boolean
-  /** True if a follower waits for the leader's commit before it delivers. */
+  /** Whether a follower waits for the leader's commit before it delivers a transaction. */
   waitsForCommit(): boolean
-  /** True if a command is new to this history. A client that has no answer sends it again. */
+  /** Whether `command` is absent from the history. Clients resend a command when they get no reply. */
   isNew(history: readonly Transaction[], command: Json): boolean
 }
 
@@ -61,33 +70,33 @@ export const zabRules: ZabRules = {
 }
 
 /** Compares the last zxids of two histories. */
-export function compareLast(a: Report, b: Report): number {
+export function compareLast(a: FollowerState, b: FollowerState): number {
   const [x, y] = [a.history.at(-1), b.history.at(-1)]
   return (x?.epoch ?? 0) - (y?.epoch ?? 0) || (x?.counter ?? 0) - (y?.counter ?? 0)
 }
 
 export type ZabMessage =
-  /** Somebody wants to lead this epoch. */
+  /** A prospective leader's proposal of a new epoch. */
   | { readonly type: 'newEpoch'; readonly epoch: number }
-  /** The promise to follow nobody of an earlier epoch. */
-  | { readonly type: 'ackEpoch'; readonly epoch: number; readonly report: Report }
-  /** The history with which the epoch begins, and what was proposed in it so far. */
+  /** A promise not to follow the leader of any earlier epoch. */
+  | { readonly type: 'ackEpoch'; readonly epoch: number; readonly report: FollowerState }
+  /** The epoch's initial history, followed by everything proposed in the epoch so far. */
   | { readonly type: 'newLeader'; readonly epoch: number; readonly history: readonly Transaction[] }
   | { readonly type: 'propose'; readonly epoch: number; readonly next: Transaction }
-  /** The sender has so many transactions of this leader on its disk. */
+  /** Acknowledges that the sender has the first `length` transactions of the leader's history on disk. */
   | { readonly type: 'ack'; readonly epoch: number; readonly length: number }
   | { readonly type: 'commit'; readonly epoch: number; readonly length: number }
   | { readonly type: 'ping'; readonly epoch: number; readonly length: number; readonly committed: number }
-  /** A follower that has missed something asks for the history. */
+  /** A request for the leader's history from a follower that has missed a message. */
   | { readonly type: 'sync'; readonly epoch: number }
   | { readonly type: 'refused'; readonly epoch: number }
 
 type Received<Type> = { readonly from: string; readonly body: Extract<ZabMessage, { type: Type }> }
 
-interface Waiting {
+interface WaitingClient {
   readonly from: string
   readonly op: OperationId | null
-  /** The place of the command in the history, from 1. */
+  /** The command's position in the history, counting from 1. */
   readonly index: number
 }
 
@@ -95,47 +104,47 @@ export type ZabConfig = { electionMs: Millis; pingMs: Millis; epochs: number }
 
 export interface ZabState {
   role: 'follower' | 'candidate' | 'leader'
-  /** The server whose history it has taken over, as long as it follows it. */
+  /** The leader that this server has synchronized with and still follows. */
   leader: string | null
-  /** On disk: the epoch that it has promised to follow. */
+  /** The latest epoch that this server has promised to follow. Persisted. */
   promised: number
-  /** On disk: the epoch of the last leader whose history it has taken over. */
+  /** The epoch of the last leader that this server synchronized with. Persisted. */
   current: number
-  /** On disk. */
+  /** The transaction log. Persisted. */
   history: readonly Transaction[]
-  /** How many transactions it has delivered since it started. */
+  /** The number of transactions delivered since the server last started. */
   delivered: number
-  /** The highest epoch that it has heard of. */
+  /** The highest epoch seen. */
   highest: number
-  /** While it is a candidate. */
-  reports: Map<string, Report>
-  /** At a leader: how many transactions each server has on its disk, by its acks of this epoch. */
+  /** The state reported by each server that has promised. Candidate only. */
+  reports: Map<string, FollowerState>
+  /** The number of transactions that each server has acknowledged in this epoch. Leader only. */
   acked: Map<string, number>
-  /** At a leader: who has answered since the last count. */
+  /** The followers that have responded since the last quorum check. Leader only. */
   heard: readonly string[]
-  clients: readonly Waiting[]
+  clients: readonly WaitingClient[]
 }
 
-/** Delivers a transaction to the service, and returns the answer for its client. */
+/** Delivers a transaction to the service and returns the reply for its client. */
 type Deliver<State> = (state: State, ctx: Context<ZabConfig>, index: number, transaction: Transaction) => Body
 
-const OVER = { type: 'error', code: 13, text: 'no longer leads: the command may still be applied' }
+const DEPOSED = { type: 'error', code: 13, text: 'no longer leads: the command may still be applied' }
 
-/** Makes the handlers and timers of Zab, and `submit`, which the service calls with a command. */
+/** Creates Zab's handlers and timers, along with `submit`, which the service calls to broadcast a command. */
 export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: Deliver<State>) {
   const isQuorum = (ctx: Context<ZabConfig>, count: number) => count >= rule.quorum(ctx.peers.length + 1)
 
-  function waitForLeader(ctx: Context<ZabConfig>): void {
+  function resetElectionTimer(ctx: Context<ZabConfig>): void {
     const electionMs = Number(ctx.config.electionMs)
     ctx.arm('election', [electionMs, 2 * electionMs])
   }
 
-  /** Gives up the office, or the wish for it. What clients have asked may still be applied. */
-  function follow(state: State, ctx: Context<ZabConfig>): void {
+  /** Steps down as leader or candidate. Pending commands may still be applied by a later leader. */
+  function becomeFollower(state: State, ctx: Context<ZabConfig>): void {
     if (state.role === 'leader') {
       ctx.disarm('ping')
       ctx.disarm('count')
-      for (const client of state.clients) ctx.reply(client, OVER)
+      for (const client of state.clients) ctx.reply(client, DEPOSED)
     }
     state.role = 'follower'
     state.leader = null
@@ -143,10 +152,10 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
     state.acked = new Map()
     state.heard = []
     state.clients = []
-    waitForLeader(ctx)
+    resetElectionTimer(ctx)
   }
 
-  function promise(state: State, ctx: Context<ZabConfig>, epoch: number): Report {
+  function promise(state: State, ctx: Context<ZabConfig>, epoch: number): FollowerState {
     const { promised, current, history } = state
     state.promised = epoch
     state.highest = Math.max(state.highest, epoch)
@@ -155,19 +164,19 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
     return { promised, current, history }
   }
 
-  /** Asks everybody to follow it in a new epoch. */
-  function stand(state: State, ctx: Context<ZabConfig>) {
+  /** Starts discovery by proposing a new epoch to all servers. */
+  function campaign(state: State, ctx: Context<ZabConfig>) {
     const epoch = Math.max(state.highest, state.promised) + 1
     if (epoch > ctx.config.epochs) return ctx.refuse()
-    follow(state, ctx)
+    becomeFollower(state, ctx)
     state.role = 'candidate'
     state.reports = new Map([[ctx.self, promise(state, ctx, epoch)]])
     ctx.broadcast({ type: 'newEpoch', epoch })
-    lead(state, ctx)
+    tryBecomeLeader(state, ctx)
   }
 
-  /** With a quorum of promises it leads: it takes over the newest history that it was told, and sends it to all. */
-  function lead(state: State, ctx: Context<ZabConfig>): void {
+  /** Becomes leader once a quorum has promised, adopts the newest reported history, and broadcasts it. */
+  function tryBecomeLeader(state: State, ctx: Context<ZabConfig>): void {
     if (!isQuorum(ctx, state.reports.size)) return
     const best = [...state.reports.values()].reduce((a, b) => (rule.isNewer(b, a) ? b : a))
     state.role = 'leader'
@@ -212,13 +221,13 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
     state.delivered = Math.min(state.delivered, same)
   }
 
-  function log(state: State, ctx: Context<ZabConfig>, next: Transaction): void {
+  function appendToHistory(state: State, ctx: Context<ZabConfig>, next: Transaction): void {
     ctx.disk.append('history', next)
     rule.forceLog(ctx.disk)
     state.history = [...state.history, next]
   }
 
-  /** Commits what a quorum has on its disk. */
+  /** Commits the transactions that a quorum has stored. */
   function commit(state: State, ctx: Context<ZabConfig>): void {
     const lengths = [...state.acked.values()].sort((a, b) => b - a)
     const length = lengths[rule.quorum(ctx.peers.length + 1) - 1] ?? 0
@@ -230,17 +239,20 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
   function deliverUpTo(state: State, ctx: Context<ZabConfig>, length: number): void {
     while (state.delivered < Math.min(length, state.history.length)) {
       const index = ++state.delivered
-      const answer = deliver(state, ctx, index, state.history[index - 1]!)
-      for (const client of state.clients) if (client.index === index) ctx.reply(client, answer)
+      const reply = deliver(state, ctx, index, state.history[index - 1]!)
+      for (const client of state.clients) if (client.index === index) ctx.reply(client, reply)
       state.clients = state.clients.filter((client) => client.index !== index)
     }
   }
 
-  /** False if this message is of an epoch that is over, or if the sender's history was not taken over yet. */
+  /**
+   * Returns true if this server is synchronized with the leader of `epoch`. Otherwise it rejects the message
+   * as stale or requests the leader's history.
+   */
   function isFollowing(state: State, ctx: Context<ZabConfig>, from: string, epoch: number): boolean {
     if (epoch < state.promised) ctx.send(from, { type: 'refused', epoch: state.promised })
     else if (epoch !== state.current) ctx.send(from, { type: 'sync', epoch })
-    else waitForLeader(ctx)
+    else resetElectionTimer(ctx)
     return epoch === state.promised && epoch === state.current
   }
 
@@ -248,7 +260,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
 
   return {
     start: (ctx: Context<ZabConfig>): ZabState => {
-      waitForLeader(ctx)
+      resetElectionTimer(ctx)
       const promised = ctx.disk.read<number>('promised') ?? 0
       if (ctx.disk.torn('history')) ctx.disk.truncate('history', ctx.disk.records('history').length - 1)
       return {
@@ -266,7 +278,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
       }
     },
 
-    /** Proposes a command. A server that does not lead answers with an error: the command will never be applied. */
+    /** Proposes a command. A server that is not the leader replies with a definite error. */
     submit(
       state: State,
       ctx: Context<ZabConfig>,
@@ -279,7 +291,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
       if (!rule.isNew(state.history, command)) {
         const index = state.history.findIndex((one) => sameCanonical(one.command, command)) + 1
         state.clients = [...state.clients, { from, op, index }]
-        // Delivered already: its client only lacks the answer.
+        // The command has already been delivered, so the client only needs the reply.
         if (index <= state.delivered) {
           state.clients = state.clients.filter((one) => one.index !== index)
           ctx.reply(client, { type: 'submit_ok', index })
@@ -289,7 +301,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
       const last = state.history.at(-1)
       const epoch = state.promised
       const next = { epoch, counter: last?.epoch === epoch ? last.counter + 1 : 1, command }
-      log(state, ctx, next)
+      appendToHistory(state, ctx, next)
       state.clients = [...state.clients, { from, op, index: state.history.length }]
       state.acked.set(ctx.self, state.history.length)
       ctx.broadcast({ type: 'propose', epoch, next })
@@ -300,7 +312,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
       newEpoch(state: State, { from, body: { epoch } }: Received<'newEpoch'>, ctx: Context<ZabConfig>) {
         if (!rule.mayPromise(epoch, state.promised))
           return ctx.send(from, { type: 'refused', epoch: state.promised })
-        follow(state, ctx)
+        becomeFollower(state, ctx)
         ctx.send(from, { type: 'ackEpoch', epoch, report: promise(state, ctx, epoch) })
       },
       ackEpoch(
@@ -310,7 +322,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
       ) {
         if (state.role !== 'candidate' || epoch !== state.promised) return ctx.refuse()
         state.reports.set(from, report)
-        lead(state, ctx)
+        tryBecomeLeader(state, ctx)
       },
       newLeader(
         state: State,
@@ -319,7 +331,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
       ) {
         if (epoch < state.promised) return ctx.send(from, { type: 'refused', epoch: state.promised })
         if (epoch > state.promised) promise(state, ctx, epoch)
-        follow(state, ctx)
+        becomeFollower(state, ctx)
         replaceHistory(state, ctx, rule.takeOver(state.history, history), epoch)
         state.leader = from
         ctx.send(from, { type: 'ack', epoch, length: state.history.length })
@@ -327,7 +339,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
       propose(state: State, { from, body: { epoch, next } }: Received<'propose'>, ctx: Context<ZabConfig>) {
         if (!isFollowing(state, ctx, from, epoch)) return
         if (!rule.follows(state.history.at(-1), next)) return ctx.send(from, { type: 'sync', epoch })
-        log(state, ctx, next)
+        appendToHistory(state, ctx, next)
         if (!rule.waitsForCommit()) deliverUpTo(state, ctx, state.history.length)
         ctx.send(from, { type: 'ack', epoch, length: state.history.length })
       },
@@ -357,21 +369,21 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
       refused(state: State, { body: { epoch } }: Received<'refused'>, ctx: Context<ZabConfig>) {
         if (epoch <= state.highest) return ctx.refuse()
         state.highest = epoch
-        if (state.role !== 'follower') follow(state, ctx)
+        if (state.role !== 'follower') becomeFollower(state, ctx)
       },
     },
 
     timers: {
-      /** The server has heard no leader for a while. */
-      election: stand,
+      /** Starts a new epoch because the server has not heard from a leader before the timeout. */
+      election: campaign,
       ping(state: State, ctx: Context<ZabConfig>) {
         const { promised: epoch, history, delivered: committed } = state
         ctx.broadcast({ type: 'ping', epoch, length: history.length, committed })
         ctx.arm('ping', Number(ctx.config.pingMs))
       },
-      /** A leader that hears no quorum stops: somebody else may lead by now. */
+      /** Steps down if a quorum has not responded, because another server may be the leader by now. */
       count(state: State, ctx: Context<ZabConfig>) {
-        if (!isQuorum(ctx, state.heard.length + 1)) return follow(state, ctx)
+        if (!isQuorum(ctx, state.heard.length + 1)) return becomeFollower(state, ctx)
         state.heard = []
         ctx.arm('count', Number(ctx.config.electionMs))
       },

@@ -1,4 +1,4 @@
-/** Flawed rules for Zab, for ZooKeeper's reads, and for its lock. */
+/** Faulty variants of Zab, ZooKeeper's reads and the ZooKeeper lock. */
 import type { RuleOverride } from '../../world/model.ts'
 import { type DefineOverride, overrideOf } from '../shared/overrideOf.ts'
 import { zab } from './zab.ts'
@@ -10,7 +10,7 @@ const of = overrideOf(zab)
 
 const quorumOfOne = (of: DefineOverride<ZabRules>) => of('quorum', 'alone', 'one server is enough', () => 1)
 
-const ofZab: readonly RuleOverride[] = [
+const zabFlaws: readonly RuleOverride[] = [
   of(
     'isNewer',
     'zxid-only',
@@ -76,9 +76,11 @@ const ofZab: readonly RuleOverride[] = [
 const ofZooKeeper = overrideOf(zookeeper)
 const ofLock = overrideOf(zookeeperLock)
 
-/** ZooKeeper has all rules of Zab; one flaw is enough to show that its writes need a majority. */
+/**
+ * ZooKeeper inherits all of Zab's rules, but one variant is enough to show that its writes need a majority.
+ */
 export const flawedZab: readonly RuleOverride[] = [
-  ...ofZab,
+  ...zabFlaws,
   quorumOfOne(ofZooKeeper),
   ofZooKeeper(
     'mayAnswer',

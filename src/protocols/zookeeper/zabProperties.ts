@@ -1,8 +1,9 @@
-/** What Zab promises beyond one order for all: the order of each leader, and commands that are applied once. */
+/** The properties of Zab beyond total order, such as primary order and at-most-once delivery. */
 import { property } from '../../world/property.ts'
 
-/*
- * Servers announce `apply { index, zxid, command }`, where a zxid is `EPOCH.COUNTER`. They begin again with index 1 after a restart.
+/**
+ * Servers emit `apply { index, zxid, command }`, where `zxid` is `EPOCH.COUNTER`. The index starts again at 1
+ * after a restart.
  */
 
 type Last = {
@@ -10,7 +11,10 @@ type Last = {
   readonly wrong: string | null
 }
 
-/** If a leader proposes one command before another, nobody delivers the second without the first (Junqueira and others 2011). */
+/**
+ * If a leader proposes one command before another, no server delivers the second without the first (Junqueira
+ * et al. 2011).
+ */
 export const primaryOrder = property<Last>({
   name: 'PrimaryOrder',
   says: 'Primary order: who applies a command has applied all that the same leader proposed before it',
@@ -23,7 +27,7 @@ export const primaryOrder = property<Last>({
     const [lastEpoch = 0, lastCounter = 0] = numbersOf(before ?? '0.0')
     const expected = epoch === lastEpoch ? lastCounter + 1 : 1
     const last = { ...fold.last, [seen.node]: zxid }
-    // A leader may open its epoch with a transaction of its own, 0.
+    // A leader may open its epoch with a transaction that has counter 0.
     return counter === expected || counter === 0
       ? { ...fold, last }
       : { last, wrong: `${seen.node} applied ${zxid}, but not ${epoch}.${expected} before it` }
@@ -33,10 +37,10 @@ export const primaryOrder = property<Last>({
 
 const numbersOf = (zxid: string) => zxid.split('.').map(Number)
 
-type Places = { readonly places: { readonly [key: string]: number }; readonly wrong: string | null }
+type Positions = { readonly places: { readonly [key: string]: number }; readonly wrong: string | null }
 
-/** Each command stands for one request of a client, however often the client sends it. */
-export const appliedOnce = property<Places>({
+/** No command is applied twice. Each distinct command counts as one request, however often it is resent. */
+export const appliedOnce = property<Positions>({
   name: 'AppliedOnce',
   says: 'Applied once: no server applies the same command at two places of its history',
   first: { places: {}, wrong: null },
@@ -56,7 +60,10 @@ export const appliedOnce = property<Places>({
 
 type RequestedCommands = { readonly asked: readonly string[]; readonly wrong: string | null }
 
-/** No protocol can promise it: a leader may die with what it has told nobody. */
+/**
+ * Claims that no submitted command is ever lost. No protocol can guarantee this, because a leader may crash
+ * before it replicates a command.
+ */
 export const nothingLost = property<RequestedCommands>({
   name: 'NothingLost',
   says: 'Nothing lost: what clients have asked for is in the history of every later leader',
@@ -81,7 +88,9 @@ type Succession = {
   readonly succeeded: boolean
 }
 
-/** For a search in which the leader is cut off and stays so. */
+/**
+ * Another server can take over as leader. Intended for searches that permanently partition the leader away.
+ */
 export const successor = property<Succession>({
   name: 'Successor',
   says: 'Successor: when the leader is cut off, another server can lead without it',

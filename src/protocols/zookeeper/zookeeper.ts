@@ -1,4 +1,7 @@
-/** ZooKeeper's consistency: writes go through Zab, and each server answers reads from its own memory. */
+/**
+ * ZooKeeper's consistency model, in which writes go through Zab and each server serves reads from local
+ * state.
+ */
 import type { Json } from '../../base/canonical.ts'
 import { defineNode, type Message as Received } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -18,15 +21,17 @@ import {
 } from './zabBroadcast.ts'
 
 type ZooKeeperRules = ZabRules & {
-  /** True if a server may answer a client that has seen so many writes. */
+  /**
+   * Whether a server that has applied `applied` writes may serve a client that has observed `seen` of them.
+   */
   mayAnswer(applied: number, seen: number): boolean
-  /** True if a server asks its leader before it answers `sync`. */
+  /** Whether a follower contacts the leader before it replies to `sync`. */
   asksLeader(): boolean
 }
 
 const rules: ZooKeeperRules = {
   ...zabRules,
-  // Two clients may write the same.
+  // Identical writes are not duplicates, because they may come from different clients.
   isNew: () => true,
   mayAnswer: (applied, seen) => applied >= seen,
   asksLeader: () => true,
@@ -36,20 +41,22 @@ type Write = { readonly key: string; readonly value: Json }
 
 type Request =
   | ({ readonly type: 'write' } & Write)
-  /** `seen` is the number of writes that the client has seen the result of. It carries that from one server to the next. */
+  /** `seen` is the number of writes that the client has observed, which it carries from server to server. */
   | { readonly type: 'read'; readonly key: string; readonly seen?: number }
   | { readonly type: 'sync' }
 
 type Message =
   | ZabMessage
   | Request
-  /** A follower asks its leader where the history ends now. The answer comes behind all commits that the leader has sent. */
+  /**
+   * A follower's round trip to the leader. The reply arrives after every commit that the leader sent earlier.
+   */
   | { readonly type: 'flush'; readonly id: number }
   | { readonly type: 'flushed'; readonly id: number }
 
 interface State extends ZabState {
   data: Map<string, Json>
-  /** The clients that wait for an answer to `sync`, by the number of the question to the leader. */
+  /** The clients waiting on `sync`, keyed by the ID of the `flush` request. */
   syncs: Map<number, Pick<Received, 'from' | 'op'>>
   questions: number
 }
@@ -59,7 +66,7 @@ const NO_LEADER = { type: 'error', code: 11, text: 'follows no leader' }
 function server(rule: ZooKeeperRules) {
   const broadcast = zabBroadcast<State>(rule, (state, ctx, index, { command }) => {
     const { key, value } = command as Write
-    // A server that has restarted applies the history again.
+    // A restarted server replays its history from the beginning.
     if (index === 1) state.data = new Map()
     state.data.set(key, value)
     ctx.output({ type: 'apply', index, command: `${key}=${String(value)}` })
@@ -128,16 +135,16 @@ export const zookeeper = defineProtocol({
   },
   properties: [
     stateMachineSafety,
-    // Reads are old by design, and random clients do not say what they have seen.
+    // Reads can be stale by design, and the random workload's clients don't send `seen`.
     { ...linearizableMap, byName: 'always' },
     { ...monotonicMap, byName: 'always' },
     leaderElected,
     appliedByAll,
     answered,
   ],
-  load: loadOf(12, (dice, i) => {
-    const key = dice.choose(['x', 'y'])
-    return dice.chance(0.5) ? { type: 'write', key, value: i } : { type: 'read', key }
+  load: loadOf(12, (rng, i) => {
+    const key = rng.choose(['x', 'y'])
+    return rng.chance(0.5) ? { type: 'write', key, value: i } : { type: 'read', key }
   }),
   label(body, fits) {
     const value = String(body['value'])

@@ -1,4 +1,7 @@
-/** The lock of ZooKeeper's recipes: each worker creates a numbered node, and whoever has the lowest number has the lock. */
+/**
+ * The lock recipe from ZooKeeper, in which each worker creates a sequential znode and the one with the lowest
+ * number holds the lock.
+ */
 import type { Json } from '../../base/canonical.ts'
 import { type Context, defineNode } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
@@ -16,7 +19,9 @@ import {
 
 type ZooKeeperLockRules = EphemeralNodeRules &
   StorageRules & {
-    /** The node that a waiting worker watches. `before` has the numbers before its own, in order. */
+    /**
+     * Returns the znode that a waiting worker watches. `before` lists the lower numbers in ascending order.
+     */
     watched(before: readonly number[]): number
   }
 
@@ -38,16 +43,22 @@ type WorkerConfig = {
 }
 
 interface Worker {
-  /** The number of restarts, of sessions since the last one, and of locks in this session. Together they make ids that are never used twice. */
+  /**
+   * Counters of boots, of sessions since the last boot, and of lock attempts in this session. Together they
+   * form IDs that are never reused.
+   */
   life: number
   session: number
   round: number
-  /** Its own node; null before it is created. */
+  /** The number of this worker's znode, or null until it has been created. */
   number: number | null
-  /** The node that it waits for. */
+  /** The number of the znode being watched. */
   waitsFor: number | null
   holds: boolean
-  /** True until it knows that its node is gone. Otherwise it could wait for itself. */
+  /**
+   * Whether the worker is waiting for its znode to be deleted. If it moved on sooner, it could wait on
+   * itself.
+   */
   releases: boolean
   left: number
 }
@@ -56,8 +67,8 @@ const sessionOf = ({ life, session }: Worker, ctx: Context<WorkerConfig>) => `${
 const idOf = (state: Worker, ctx: Context<WorkerConfig>) => `${sessionOf(state, ctx)}.${state.round}`
 
 function worker(rule: ZooKeeperLockRules) {
-  /** Asks what it has to know next. Without an answer it asks the same again. */
-  function goOn(state: Worker, ctx: Context<WorkerConfig>): void {
+  /** Sends the request for the worker's current phase, and schedules a retry in case there is no reply. */
+  function sendNextRequest(state: Worker, ctx: Context<WorkerConfig>): void {
     const { number, waitsFor, holds, releases } = state
     const service = String(ctx.config.service)
     const session = sessionOf(state, ctx)
@@ -69,7 +80,7 @@ function worker(rule: ZooKeeperLockRules) {
     ctx.arm('retry', Number(ctx.config.retryMs))
   }
 
-  function begin(state: Worker, ctx: Context<WorkerConfig>): void {
+  function startAttempt(state: Worker, ctx: Context<WorkerConfig>): void {
     Object.assign(state, {
       round: state.round + 1,
       number: null,
@@ -77,7 +88,7 @@ function worker(rule: ZooKeeperLockRules) {
       holds: false,
       releases: false,
     })
-    goOn(state, ctx)
+    sendNextRequest(state, ctx)
   }
 
   return defineNode<Worker, ToWorker, WorkerConfig>({
@@ -86,7 +97,7 @@ function worker(rule: ZooKeeperLockRules) {
       ctx.disk.write('lives', life)
       ctx.disk.sync()
       const left = ctx.config.times
-      // It does not know any more what it has done, so it begins again.
+      // A restart loses the worker's progress, so it starts over.
       if (ctx.boot === 'restart') ctx.output({ type: 'worked', left })
       const state = {
         life,
@@ -98,7 +109,7 @@ function worker(rule: ZooKeeperLockRules) {
         releases: false,
         left,
       }
-      begin(state, ctx)
+      startAttempt(state, ctx)
       ctx.arm('ping', Number(ctx.config.pingMs))
       return state
     },
@@ -106,7 +117,7 @@ function worker(rule: ZooKeeperLockRules) {
       created(state, { body: { id, number } }, ctx) {
         if (id !== idOf(state, ctx) || state.number !== null) return
         state.number = number
-        goOn(state, ctx)
+        sendNextRequest(state, ctx)
       },
       nodes(state, { body: { numbers } }, ctx) {
         const { number, waitsFor, holds, releases } = state
@@ -115,26 +126,27 @@ function worker(rule: ZooKeeperLockRules) {
         state.holds = before.length === 0
         if (!state.holds) {
           state.waitsFor = rule.watched(before)
-          return goOn(state, ctx)
+          return sendNextRequest(state, ctx)
         }
         ctx.output({ type: 'holds', number })
         ctx.arm('retry', Number(ctx.config.workMs))
       },
-      // The node before may have belonged to somebody who was waiting too, so it looks again.
+      // The deleted znode may have belonged to another waiter rather than the holder, so list the znodes
+      // again.
       gone(state, { body: { number } }, ctx) {
         if (number !== state.waitsFor) return
         state.waitsFor = null
-        goOn(state, ctx)
+        sendNextRequest(state, ctx)
       },
       written(state, { body: { token } }, ctx) {
         if (!state.holds || token !== state.number) return
         Object.assign(state, { holds: false, releases: true, left: state.left - 1 })
         ctx.output({ type: 'worked', left: state.left })
-        goOn(state, ctx)
+        sendNextRequest(state, ctx)
       },
       removed(state, { body: { number } }, ctx) {
         if (!state.releases || number !== state.number) return
-        if (state.left > 0) return begin(state, ctx)
+        if (state.left > 0) return startAttempt(state, ctx)
         state.releases = false
         ctx.disarm('retry')
         ctx.disarm('ping')
@@ -145,8 +157,8 @@ function worker(rule: ZooKeeperLockRules) {
         session === sessionOf(state, ctx) ? loseSession(state, ctx) : undefined,
     },
     timers: {
-      /** It has worked for long enough, or there was no answer. */
-      retry: goOn,
+      /** Fires when the worker has finished its work or a request has timed out. */
+      retry: sendNextRequest,
       ping(state, ctx) {
         ctx.send(String(ctx.config.service), { type: 'ping', session: sessionOf(state, ctx) })
         ctx.arm('ping', Number(ctx.config.pingMs))
@@ -154,7 +166,7 @@ function worker(rule: ZooKeeperLockRules) {
     },
   })
 
-  /** Its nodes are gone, and with them the lock. */
+  /** Handles session expiry, which deletes the worker's znodes and so releases its lock. */
   function loseSession(state: Worker, ctx: Context<WorkerConfig>): void {
     if (state.left === 0) {
       ctx.disarm('retry')
@@ -162,13 +174,16 @@ function worker(rule: ZooKeeperLockRules) {
     }
     if (state.holds) ctx.output({ type: 'worked', left: state.left })
     Object.assign(state, { session: state.session + 1, round: 0 })
-    begin(state, ctx)
+    startAttempt(state, ctx)
   }
 }
 
 type Holders = { readonly holder: string | null; readonly two: string | null }
 
-/** Needs the outputs `holds`, and `worked` when a worker gives the lock back or learns that it has lost it. */
+/**
+ * Claims that two workers never believe they hold the lock at the same time. Workers emit `holds` on
+ * acquiring it, and `worked` on releasing it or learning that they have lost it.
+ */
 const oneHolder = property<Holders>({
   name: 'OneHolder',
   says: 'One holder: at no moment do two workers think that they have the lock',
