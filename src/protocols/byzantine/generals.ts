@@ -1,4 +1,7 @@
-/** The Byzantine generals: orders, roles, and interactive consistency among the loyal generals (Lamport, Shostak & Pease 1982, section 1). */
+/**
+ * The orders, roles and interactive consistency conditions of the Byzantine generals problem (Lamport,
+ * Shostak & Pease 1982, section 1).
+ */
 import type { Json } from '../../base/canonical.ts'
 import type { Body } from '../../node/node.ts'
 import type { Assignment, ProtocolDefinition } from '../../world/model.ts'
@@ -9,14 +12,14 @@ export type Order = 'attack' | 'retreat'
 
 export const ORDERS: readonly Order[] = ['attack', 'retreat']
 
-/** The decision if there is no order, or no majority for one. */
+/** The order that lieutenants obey when none arrives or none has a majority. */
 export const DEFAULT_ORDER: Order = 'retreat'
 
 export function otherOrder(order: Order): Order {
   return order === 'attack' ? 'retreat' : 'attack'
 }
 
-/** The order that more than half of the list have; the default if there is none. */
+/** Returns the order that has a strict majority, or the default order if neither does. */
 export function majority(orders: readonly Order[]): Order {
   return ORDERS.find((order) => 2 * orders.filter((o) => o === order).length > orders.length) ?? DEFAULT_ORDER
 }
@@ -34,7 +37,7 @@ export type CommanderConfig = { order: Order; m: number }
 
 export type LieutenantConfig = { commander: Json; m: number; roundMs: Millis }
 
-/** The first general commands, the others are lieutenants. */
+/** Makes the first general the commander and the others lieutenants. */
 export function assignGenerals(
   names: readonly string[],
   params: { readonly [name: string]: Json },
@@ -55,18 +58,18 @@ export function assignGenerals(
   return Object.fromEntries(names.map((name) => [name, assignment(name)]))
 }
 
-/** Generals announce `{ type: 'command', value }` and `{ type: 'decide', value }`. */
+/** The orders seen so far. Generals emit `{ type: 'command', value }` and `{ type: 'decide', value }`. */
 type OrderHistory = {
   readonly command: string | null
   readonly decided: { readonly [lieutenant: string]: string }
   readonly traitors: readonly string[]
-  /** A general that has lost its memory does not have to decide. */
+  /** Whether any general has crashed. A crash erases its state, so a decision is no longer required. */
   readonly crashed: boolean
 }
 
 const NO_ORDERS: OrderHistory = { command: null, decided: {}, traitors: [], crashed: false }
 
-function followOrders(fold: OrderHistory, seen: Observation): OrderHistory {
+function trackOrders(fold: OrderHistory, seen: Observation): OrderHistory {
   if (seen.kind === 'traitor') return { ...fold, traitors: [...fold.traitors, seen.node].sort() }
   if (seen.kind === 'disturbance') return seen.what === 'crash' ? { ...fold, crashed: true } : fold
   if (seen.kind !== 'output') return fold
@@ -76,12 +79,12 @@ function followOrders(fold: OrderHistory, seen: Observation): OrderHistory {
   return { ...fold, decided: { ...fold.decided, [seen.node]: order } }
 }
 
-/** If only one lieutenant is loyal, IC1 demands only that it decides. */
+/** With a single loyal lieutenant, IC1 requires only that it decides. */
 const ic1 = property<OrderHistory>({
   name: 'IC1',
   says: 'IC1: all loyal lieutenants decide, and decide the same',
   first: NO_ORDERS,
-  see: followOrders,
+  see: trackOrders,
   judge: {
     kind: 'atRest',
     broken(fold, cluster) {
@@ -98,7 +101,7 @@ const ic2 = property<OrderHistory>({
   name: 'IC2',
   says: 'IC2: if the commander is loyal, every loyal lieutenant decides his order',
   first: NO_ORDERS,
-  see: followOrders,
+  see: trackOrders,
   judge: {
     kind: 'atRest',
     broken(fold, cluster) {
@@ -125,7 +128,7 @@ function decisions(fold: OrderHistory, cluster: Cluster) {
   })
 }
 
-/** IC1 and IC2 both demand that every loyal lieutenant has decided when the rounds are over. */
+/** Reports a loyal lieutenant that is still undecided after the last round, which violates IC1 and IC2. */
 function explainUndecided(fold: OrderHistory, cluster: Cluster): string | null {
   const node = fold.crashed
     ? undefined

@@ -1,4 +1,4 @@
-/** Flawed rules for the two algorithms of the Byzantine generals. */
+/** Faulty variants of the oral-message and signed-message algorithms. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { DEFAULT_ORDER } from './generals.ts'

@@ -1,6 +1,6 @@
 /**
- * OM(m), the algorithm for oral messages: loyal generals agree if more than two thirds of all generals are loyal (Lamport,
- * Shostak & Pease 1982, section 3).
+ * OM(m), the oral-message algorithm, which reaches agreement if more than two thirds of the generals are
+ * loyal (Lamport, Shostak & Pease 1982, section 3).
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -18,25 +18,31 @@ import {
 } from './generals.ts'
 
 /**
- * The generals that an order has passed through, from the commander to the sender. "l2 told me that l1 told him that c ordered
- * this" has the path c l1 l2.
+ * The generals that an order has passed through, from the commander to the sender. For example, an order that
+ * `c` sent to `l1` and `l1` relayed to `l2` arrives from `l2` with the path `c l1 l2`.
  */
 type Path = readonly string[]
 type Message = { readonly type: 'order'; readonly path: Path; readonly value: Order }
 
-/** The rules of the algorithm. `flawed/generals.ts` replaces one of them at a time. */
+/** The rules of the algorithm. See `generalsFlaws.ts` for faulty variants. */
 interface OralMessagesRules {
-  /** The number of rounds: one for the commander, and one for each traitor. */
+  /** Returns the number of rounds: one for the commander, plus one per traitor tolerated. */
   rounds(m: number): number
-  /** True if the last general of the path is the sender. Assumption A2: the receiver knows who sent a message. */
+  /** Checks that the path ends with the sender. By assumption A2, the receiver knows who sent a message. */
   mayBelieve(from: string, path: Path): boolean
-  /** The order that a lieutenant passes on when it has received this one. */
+  /** Returns the order to relay after receiving `order`. */
   relay(order: Order): Order
-  /** Replaces an order that did not arrive; null for no order. Assumption A3: its absence can be detected. */
+  /**
+   * Returns the substitute for a missing order, or null for none. By assumption A3, the absence of a message
+   * can be detected.
+   */
   absent(): Order | null
-  /** The orders that count for one general. `own` came directly from that general, `others` through other lieutenants. */
+  /**
+   * Returns the orders that count toward one general's value. `own` came directly from that general, and
+   * `others` were relayed by other lieutenants.
+   */
   counted(own: readonly Order[], others: readonly Order[]): readonly Order[]
-  /** The decision for these orders. If there is no majority, all lieutenants must decide the same. */
+  /** Picks one of the orders. When there is no majority, all lieutenants must pick the same one. */
   decide(orders: readonly Order[]): Order
 }
 
@@ -60,7 +66,7 @@ const commander = defineNode<Record<string, never>, never, CommanderConfig>({
 })
 
 interface Lieutenant {
-  /** The order that came along each path, such as `c l1`. */
+  /** The order received along each path. A key looks like `c l1`. */
   said: Map<string, Order>
   decided: boolean
 }
@@ -68,7 +74,7 @@ interface Lieutenant {
 function lieutenant(rule: OralMessagesRules) {
   const rounds = (ctx: Context<LieutenantConfig>) => rule.rounds(ctx.config.m)
 
-  /** Stores an order, and sends it to every lieutenant that is not in its path (OM(m), step 2). */
+  /** Records an order and relays it to every lieutenant that is not on its path (OM(m), step 2). */
   function storeOrder(state: Lieutenant, ctx: Context<LieutenantConfig>, path: Path, order: Order): void {
     state.said.set(path.join(' '), order)
     if (path.length >= rounds(ctx)) return
@@ -76,7 +82,7 @@ function lieutenant(rule: OralMessagesRules) {
       ctx.send(peer, { type: 'order', path: [...path, ctx.self], value: rule.relay(order) })
   }
 
-  /** The order of the last general of the path, as this lieutenant computes it (OM(m), step 3). */
+  /** Computes the order to attribute to the last general on `path` (OM(m), step 3). */
   function orderOf(state: Lieutenant, ctx: Context<LieutenantConfig>, path: Path): Order {
     const own = state.said.get(path.join(' '))
     if (path.length >= rounds(ctx)) return own ?? DEFAULT_ORDER
@@ -96,13 +102,13 @@ function lieutenant(rule: OralMessagesRules) {
       order(state, { from, body: { path, value } }, ctx) {
         const expected = pathsTo(ctx, path.length).some((one) => one.join(' ') === path.join(' '))
         if (!expected || path.length > rounds(ctx) || !rule.mayBelieve(from, path)) return ctx.refuse()
-        // Only the first order of a path counts. If none arrived in its round, that is the default order.
+        // Only the first order for a path counts, even if it is the default that replaced a missing order.
         if (state.decided || state.said.has(path.join(' '))) return ctx.refuse()
         storeOrder(state, ctx, path, value)
       },
     },
     timers: {
-      /** Replaces the orders that did not arrive in this round. Decides after the last round. */
+      /** Fills in the orders that did not arrive in this round, and decides after the last round. */
       round(state, ctx, round) {
         for (const path of pathsTo(ctx, Number(round))) {
           const order = state.said.has(path.join(' ')) ? null : rule.absent()
@@ -118,23 +124,23 @@ function lieutenant(rule: OralMessagesRules) {
   })
 }
 
-/** All paths of this length from the commander through other lieutenants. */
+/** Returns all paths of the given length that lead from the commander through other lieutenants. */
 function pathsTo(ctx: Context<LieutenantConfig>, length: number): readonly Path[] {
   const all = pathsThrough(ctx.peers, [String(ctx.config.commander)], length)
   return all.filter((path) => path.length === length)
 }
 
-/** This path, and all longer paths through these lieutenants up to a length. No path has a general twice. */
-function pathsThrough(peers: readonly string[], path: Path, longest: number): readonly Path[] {
-  if (path.length > longest) return []
-  return [path, ...without(peers, path).flatMap((peer) => pathsThrough(peers, [...path, peer], longest))]
+/** Returns `path` and all its extensions through `peers`, up to `maxLength`. No general appears twice. */
+function pathsThrough(peers: readonly string[], path: Path, maxLength: number): readonly Path[] {
+  if (path.length > maxLength) return []
+  return [path, ...without(peers, path).flatMap((peer) => pathsThrough(peers, [...path, peer], maxLength))]
 }
 
 function without(peers: readonly string[], path: Path): readonly string[] {
   return peers.filter((peer) => !path.includes(peer))
 }
 
-/** The Byzantine generals with oral messages, with the properties `IC1` and `IC2`. */
+/** The oral-message solution to the Byzantine generals problem, with the properties `IC1` and `IC2`. */
 export const oralMessages = defineProtocol({
   name: 'oral-messages',
   source: 'Lamport, Shostak & Pease, The Byzantine Generals Problem, TOPLAS 1982, section 3',
@@ -146,7 +152,7 @@ export const oralMessages = defineProtocol({
   assign: assignGenerals,
   properties: interactiveConsistency,
   rounds: 'round',
-  /** A traitor can send any message that some round expects, and can also claim another sender. */
+  /** A traitor can send any message that is valid in some round, and can name a false sender in the path. */
   lies(said, liar) {
     if (said !== null) return [{ ...said, value: otherOrder(said['value'] as Order) }]
     const { commander: commands, m } = liar.config

@@ -1,4 +1,7 @@
-/** Practical Byzantine Fault Tolerance: 3f + 1 replicas agree on one history, though f of them may lie (Castro & Liskov, OSDI 1999). */
+/**
+ * Practical Byzantine Fault Tolerance, in which 3f + 1 replicas agree on a sequence of commands even if f of
+ * them are Byzantine (Castro & Liskov, OSDI 1999).
+ */
 import type { Json } from '../../base/canonical.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { answered, yields } from '../shared/clients.ts'
@@ -19,7 +22,7 @@ const rules: PbftRules = {
     )?.command ?? null,
   believes: (verify, by, value, signature) => verify(by, value, signature),
   checksNewView: () => true,
-  timeout: (usualMs, view) => usualMs * 2 ** Math.min(view, 10),
+  timeout: (baseMs, view) => baseMs * 2 ** Math.min(view, 10),
 }
 
 export const pbft = defineProtocol({
@@ -41,7 +44,7 @@ export const pbft = defineProtocol({
     submit: { to: 'replica', fields: { command: 'A' }, says: 'asks for a command to be executed' },
   },
   properties: [loyalAgreement, loyalExecutes, loyalAnswers, answered, yields],
-  load: loadOf(5, (_dice, i) => ({ type: 'submit', command: `x${i}` })),
+  load: loadOf(5, (_rng, i) => ({ type: 'submit', command: `x${i}` })),
   lies: pbftLies,
   label(body) {
     const { type, view, seq, command, certificates, proposals } = body
@@ -57,9 +60,9 @@ export const pbft = defineProtocol({
       case 'execute':
         return `execute ${String(body['index'])}: ${String(command)}`
       case 'viewChange':
-        return `view ${String(view)}? ${certified(certificates)}`
+        return `view ${String(view)}? ${proposalsText(certificates)}`
       case 'newView':
-        return `view ${String(view)}: ${certified(proposals)}`
+        return `view ${String(view)}: ${proposalsText(proposals)}`
       case 'history':
         return `done: ${(body['commands'] as readonly string[]).join(' ')}`
       case 'submit_ok':
@@ -70,7 +73,7 @@ export const pbft = defineProtocol({
   },
 })
 
-function certified(list: Json | undefined): string {
+function proposalsText(list: Json | undefined): string {
   const all = Array.isArray(list) ? (list as readonly Proposal[]) : []
   return all.map(({ seq, command }) => `${seq}=${command}`).join(' ') || 'none'
 }

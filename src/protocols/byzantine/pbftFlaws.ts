@@ -1,4 +1,4 @@
-/** Flawed rules for Practical Byzantine Fault Tolerance. */
+/** Faulty variants of PBFT. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { pbft } from './pbft.ts'

@@ -1,9 +1,12 @@
-/** What a traitor among the replicas of PBFT can say. */
+/** The messages that a Byzantine PBFT replica can send. */
 import type { Json } from '../../base/canonical.ts'
 import type { Body } from '../../node/node.ts'
 import type { Liar } from '../../world/model.ts'
 
-/** What a traitor says in the place of a true message, or unasked: other commands, and no certificates. */
+/**
+ * Returns the messages that a Byzantine replica may send instead of `said`, or spontaneously if `said` is
+ * null. They carry conflicting commands, or omit or forge certificates.
+ */
 export function pbftLies(said: Body | null, liar: Liar): readonly Body[] {
   const heard = [
     ...new Set(liar.heard.flatMap(({ command }) => (typeof command === 'string' ? [command] : []))),
@@ -28,7 +31,8 @@ export function pbftLies(said: Body | null, liar: Liar): readonly Body[] {
   }
   const { type, view, seq, command } = said
   if (type === 'viewChange') {
-    // Nothing, or a proof that only looks like one: the other names, with its own signature.
+    // Send either no certificates or a forged one, which names every replica but carries only this replica's
+    // signature.
     const change = (certificates: readonly Json[]) => {
       const content = { view: view!, certificates }
       return { type, by: liar.self, ...content, signature: liar.sign(liar.self, content) }

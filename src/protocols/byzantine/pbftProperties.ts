@@ -1,13 +1,13 @@
-/** What loyal replicas promise, whatever the others say. */
+/** The properties that correct PBFT replicas guarantee, regardless of what Byzantine replicas do. */
 import { property } from '../../world/property.ts'
 
 type History = {
-  /** What each replica has executed, by `NODE INDEX`. */
+  /** The executed commands, keyed by `NODE INDEX`. */
   readonly executed: { readonly [place: string]: string }
   readonly traitors: readonly string[]
 }
 
-function loyalOf({
+function executedByCorrect({
   executed,
   traitors,
 }: History): readonly (readonly [node: string, index: string, command: string])[] {
@@ -17,7 +17,9 @@ function loyalOf({
   })
 }
 
-/** Replicas announce `execute { index, command }`. */
+/**
+ * Correct replicas agree on the command at each sequence number. Replicas emit `execute { index, command }`.
+ */
 export const loyalAgreement = property<History>({
   name: 'Agreement',
   says: 'Agreement: no two loyal replicas execute different commands at the same place',
@@ -31,7 +33,7 @@ export const loyalAgreement = property<History>({
   judge: {
     kind: 'always',
     broken(fold) {
-      const loyal = loyalOf(fold)
+      const loyal = executedByCorrect(fold)
       for (const [node, index, command] of loyal)
         for (const [other, place, another] of loyal)
           if (index === place && command !== another)
@@ -41,7 +43,7 @@ export const loyalAgreement = property<History>({
   },
 })
 
-/** For searches: a replica that never executes anything agrees with everybody. */
+/** Guards a search against passing vacuously, since replicas that execute nothing never disagree. */
 export const loyalExecutes = property<boolean>({
   name: 'SomeExecute',
   says: 'Some execute: in some run a replica executes a command',
@@ -50,14 +52,17 @@ export const loyalExecutes = property<boolean>({
   judge: { kind: 'sometimes', shown: (fold) => fold },
 })
 
-type Waiting = {
-  /** The last request of each client, while it has no answer. Before a client asks again, it has given up the one before. */
+type PendingRequests = {
+  /** Each client's pending request. A client that sends a new request has abandoned the previous one. */
   readonly open: { readonly [client: string]: { readonly n: number; readonly node: string } }
   readonly traitors: readonly string[]
 }
 
-/** Unlike `Answered`, it excuses no lie and no lost message. A replica that crashes may forget what it was asked. */
-export const loyalAnswers = property<Waiting>({
+/**
+ * Correct replicas eventually reply. Unlike `Answered`, this is required even after Byzantine behavior or
+ * message loss. Requests that were pending during a crash are exempt.
+ */
+export const loyalAnswers = property<PendingRequests>({
   name: 'AnswersInTheEnd',
   says: 'Answers: once all is repaired, every loyal replica answers its clients',
   byName: true,

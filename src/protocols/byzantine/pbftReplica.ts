@@ -1,18 +1,21 @@
-/** pbftReplica: one replica of Practical Byzantine Fault Tolerance. It believes what a quorum says, or what is signed. */
+/** A PBFT replica, which trusts only quorums and signed messages. */
 import { canonicalText, type Json } from '../../base/canonical.ts'
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import type { Millis } from '../shared/millis.ts'
 
-/** A command at a place of the history, as the primary of this view proposed it. */
+/** The primary's assignment of a sequence number to a command in a given view. */
 export type Proposal = { readonly view: number; readonly seq: number; readonly command: string }
 type Client = { readonly from: string; readonly op: OperationId | null }
 type SignedProposal = Proposal & { readonly signature: string }
 type Signed = { readonly by: string; readonly signature: string }
-/** The proof that a quorum has prepared a proposal. Nobody can make one for another command in the same view. */
+/**
+ * A prepared certificate, which proves that a quorum prepared a proposal. Two different commands cannot both
+ * be certified for the same view and sequence number.
+ */
 export type Certificate = Proposal & { readonly signatures: readonly Signed[] }
-/** What a replica reports when it wants another view. */
-type Change = Signed & { readonly view: number; readonly certificates: readonly Certificate[] }
+/** The contents of a view-change message. */
+type ViewChange = Signed & { readonly view: number; readonly certificates: readonly Certificate[] }
 
 type Message =
   | { readonly type: 'submit'; readonly command: string }
@@ -21,56 +24,58 @@ type Message =
   | ({ readonly type: 'prepare' } & SignedProposal)
   | ({ readonly type: 'commit' } & Proposal)
   | { readonly type: 'history'; readonly commands: readonly string[] }
-  | ({ readonly type: 'viewChange' } & Change)
+  | ({ readonly type: 'viewChange' } & ViewChange)
   | {
       readonly type: 'newView'
       readonly view: number
-      readonly changes: readonly Change[]
+      readonly changes: readonly ViewChange[]
       readonly proposals: readonly SignedProposal[]
     }
 
 export type PbftRules = {
-  /** How many of `n` replicas are enough if `f` may lie. Any two such groups have a loyal replica in common. */
+  /**
+   * Returns the quorum size for `n` replicas with up to `f` faults. Any two quorums share a correct replica.
+   */
   quorum(n: number, f: number): number
-  /** How many replicas must ask for a view before it begins. */
+  /** Returns the number of view-change messages needed to start a new view. */
   changeQuorum(n: number, f: number): number
-  /** True if a replica executes what a quorum has prepared only when a quorum has also committed it. */
+  /** Whether a replica waits for a quorum of commits before it executes a prepared command. */
   waitsForCommit(): boolean
-  /** True if a replica may prepare a proposal, though it has another one for this place in the same view. */
+  /** Whether a replica may prepare a second command for the same view and sequence number. */
   preparesTwo(): boolean
-  /** The command that a new view repeats at a place; null if nothing was prepared there. */
+  /** Returns the command that a new view re-proposes for a sequence number, or null if none was prepared. */
   repeated(certificates: readonly Certificate[]): string | null
-  /** True if a signature fits. */
+  /** Checks a signature. */
   believes(verify: Context['verify'], by: string, value: Json, signature: string): boolean
-  /** True if replicas compare the proposals of a new primary with the reports that it shows. */
+  /** Whether backups validate a new-view message against the view-change messages that it carries. */
   checksNewView(): boolean
-  /** How long a replica waits in this view before it asks for the next one. */
-  timeout(usualMs: number, view: number): number
+  /** Returns how long a replica waits in `view` before it starts a view change. */
+  timeout(baseMs: number, view: number): number
 }
 
 type Config = { timeoutMs: Millis; views: number }
 
 interface PbftState {
   view: number
-  /** True from the wish for this view until it begins. */
+  /** Whether the replica has requested a change to `view` and is waiting for that view to start. */
   isChanging: boolean
-  /** The proposals of this view, by place. */
+  /** The commands pre-prepared in this view, by sequence number. */
   accepted: Map<number, string>
-  /** Proposals for this view that have overtaken the message with which it begins. */
+  /** Pre-prepares for this view that arrived before its new-view message. */
   early: readonly SignedProposal[]
-  /** Signatures of prepares, and names of those who have committed, by proposal. */
+  /** The prepare signatures and the senders of commits, by proposal. */
   prepares: Map<string, readonly Signed[]>
   commits: Map<string, readonly string[]>
-  /** The newest certificate for each place. */
+  /** The latest prepared certificate for each sequence number. */
   certificates: Map<number, Certificate>
-  /** What is committed, by place, and how much of it was executed. */
+  /** The committed commands by sequence number, and how many of them have been executed. */
   committed: Map<number, string>
   executed: number
-  /** The reports of those who want a later view. */
-  changes: readonly Change[]
-  /** What others say that they have executed. */
+  /** The valid view-change messages collected so far. */
+  changes: readonly ViewChange[]
+  /** The commands that each peer claims to have executed. */
   histories: Map<string, readonly string[]>
-  /** The commands that somebody waits for, each with the clients that asked here. */
+  /** The pending commands, each with the clients that submitted it to this replica. */
   wanted: Map<string, readonly Client[]>
 }
 
@@ -85,7 +90,10 @@ type DurableState = {
 
 const proposalOf = ({ view, seq, command }: Proposal): Proposal => ({ view, seq, command })
 const keyOf = (proposal: Proposal) => canonicalText(proposalOf(proposal))
-const contentOf = ({ view, certificates }: Pick<Change, 'view' | 'certificates'>) => ({ view, certificates })
+const contentOf = ({ view, certificates }: Pick<ViewChange, 'view' | 'certificates'>) => ({
+  view,
+  certificates,
+})
 
 export function pbftReplica(rule: PbftRules) {
   const size = (ctx: Context<Config>) => ctx.peers.length + 1
@@ -94,38 +102,48 @@ export function pbftReplica(rule: PbftRules) {
   const all = (ctx: Context<Config>) => [ctx.self, ...ctx.peers].sort()
   const primaryOf = (ctx: Context<Config>, view: number) => all(ctx)[view % size(ctx)]!
 
-  function wait(state: PbftState, ctx: Context<Config>): void {
+  function startTimer(state: PbftState, ctx: Context<Config>): void {
     const ms = rule.timeout(Number(ctx.config.timeoutMs), state.view)
     if (ms < Number.POSITIVE_INFINITY) ctx.arm('timeout', ms)
   }
 
-  /** True if somebody waits for a command, or if a proposal is not committed yet. */
+  /** Returns true if a command is pending or a proposal has not committed yet. */
   const isWaiting = ({ wanted, accepted, committed }: PbftState) =>
-    wanted.size > 0 || [...accepted.keys()].some((place) => !committed.has(place))
+    wanted.size > 0 || [...accepted.keys()].some((seq) => !committed.has(seq))
 
-  /** After progress. A request that comes meanwhile does not move the deadline, or a busy client would keep a silent primary. */
-  function waitAnew(state: PbftState, ctx: Context<Config>): void {
-    if (isWaiting(state)) wait(state, ctx)
+  /**
+   * Restarts or stops the view-change timer after progress. New requests must not restart the timer, or a
+   * busy client could keep a silent primary from being replaced.
+   */
+  function resetTimer(state: PbftState, ctx: Context<Config>): void {
+    if (isWaiting(state)) startTimer(state, ctx)
     else ctx.disarm('timeout')
   }
 
-  /** Before a replica says anything that binds it. */
-  function save(state: PbftState, ctx: Context<Config>): void {
+  /**
+   * Writes the state durably. Call this before sending any message that the replica must honor after a crash.
+   */
+  function persist(state: PbftState, ctx: Context<Config>): void {
     const { view, isChanging, accepted, certificates, committed } = state
     const maps = { accepted: [...accepted], certificates: [...certificates], committed: [...committed] }
     ctx.disk.write('said', { view, isChanging, ...maps })
     ctx.disk.sync()
   }
 
-  function want(state: PbftState, ctx: Context<Config>, command: string, clients: readonly Client[]): void {
-    if (!isWaiting(state)) wait(state, ctx)
+  function awaitCommand(
+    state: PbftState,
+    ctx: Context<Config>,
+    command: string,
+    clients: readonly Client[],
+  ): void {
+    if (!isWaiting(state)) startTimer(state, ctx)
     state.wanted.set(command, [...(state.wanted.get(command) ?? []), ...clients])
     const primary = primaryOf(ctx, state.view)
     if (primary === ctx.self) propose(state, ctx, command)
     else if (clients.length > 0) ctx.send(primary, { type: 'request', command })
   }
 
-  /** The primary gives the command the next place. */
+  /** Assigns the next sequence number to a command and broadcasts the pre-prepare. Runs on the primary. */
   function propose(state: PbftState, ctx: Context<Config>, command: string): void {
     const known = [...state.accepted.values(), ...state.committed.values()]
     if (state.isChanging || known.includes(command)) return
@@ -136,13 +154,13 @@ export function pbftReplica(rule: PbftRules) {
     ctx.broadcast({ type: 'prePrepare', ...proposal, signature })
   }
 
-  /** The proposal of the primary counts as its prepare. */
+  /** Accepts a pre-prepare, which also counts as the primary's prepare. */
   function accept(state: PbftState, ctx: Context<Config>, proposal: Proposal, primary: Signed): void {
     const before = state.accepted.get(proposal.seq)
     if (before !== undefined && before !== proposal.command && !rule.preparesTwo()) return
-    if (!isWaiting(state)) wait(state, ctx)
+    if (!isWaiting(state)) startTimer(state, ctx)
     state.accepted.set(proposal.seq, proposal.command)
-    save(state, ctx)
+    persist(state, ctx)
     addPrepare(state, ctx, proposal, primary)
     if (primary.by === ctx.self) return
     const signature = ctx.sign(proposalOf(proposal))
@@ -159,7 +177,7 @@ export function pbftReplica(rule: PbftRules) {
     if (signatures.length < quorum(ctx) || state.accepted.get(proposal.seq) !== proposal.command) return
     if (before.length >= quorum(ctx)) return
     state.certificates.set(proposal.seq, { ...proposalOf(proposal), signatures })
-    save(state, ctx)
+    persist(state, ctx)
     ctx.broadcast({ type: 'commit', ...proposalOf(proposal) })
     if (!rule.waitsForCommit()) execute(state, ctx, proposal)
     addCommit(state, ctx, proposal, ctx.self)
@@ -175,11 +193,14 @@ export function pbftReplica(rule: PbftRules) {
     if (names.length >= quorum(ctx) && isPrepared) execute(state, ctx, proposal)
   }
 
-  /** In the order of the history. What a new view repeats is not executed again. */
+  /**
+   * Commits a proposal and executes commands in sequence order. A sequence number that a new view re-proposes
+   * is not executed again.
+   */
   function execute(state: PbftState, ctx: Context<Config>, { seq, command }: Proposal): void {
     const before = state.executed
     if (!state.committed.has(seq)) state.committed.set(seq, command)
-    save(state, ctx)
+    persist(state, ctx)
     for (let next = state.executed + 1; state.committed.has(next); next++) {
       const done = state.committed.get(next)!
       state.executed = next
@@ -187,24 +208,24 @@ export function pbftReplica(rule: PbftRules) {
       for (const client of state.wanted.get(done) ?? []) ctx.reply(client, { type: 'submit_ok', index: next })
       state.wanted.delete(done)
     }
-    if (state.executed > before) waitAnew(state, ctx)
+    if (state.executed > before) resetTimer(state, ctx)
   }
 
-  /** Gives up the primary, and reports what it has certificates for. */
-  function ask(state: PbftState, ctx: Context<Config>, view: number): void {
+  /** Abandons the current primary and broadcasts a view-change message with this replica's certificates. */
+  function startViewChange(state: PbftState, ctx: Context<Config>, view: number): void {
     Object.assign(state, { view, isChanging: true, accepted: new Map(), early: [] })
     const certificates = [...state.certificates.values()].sort((a, b) => a.seq - b.seq)
     const signature = ctx.sign(contentOf({ view, certificates }))
-    save(state, ctx)
+    persist(state, ctx)
     ctx.broadcast({ type: 'viewChange', by: ctx.self, view, certificates, signature })
-    wait(state, ctx)
-    addChange(state, ctx, { by: ctx.self, view, certificates, signature })
+    startTimer(state, ctx)
+    addViewChange(state, ctx, { by: ctx.self, view, certificates, signature })
   }
 
   const historyOf = ({ executed, committed }: PbftState) =>
     Array.from({ length: executed }, (_, i) => committed.get(i + 1)!)
 
-  function isTrue(ctx: Context<Config>, { by, view, certificates, signature }: Change): boolean {
+  function isValid(ctx: Context<Config>, { by, view, certificates, signature }: ViewChange): boolean {
     const content = contentOf({ view, certificates })
     return (
       rule.believes(ctx.verify, by, content, signature) &&
@@ -219,25 +240,30 @@ export function pbftReplica(rule: PbftRules) {
     )
   }
 
-  function addChange(state: PbftState, ctx: Context<Config>, change: Change): void {
-    if (change.view < state.view || !isTrue(ctx, change)) return
+  function addViewChange(state: PbftState, ctx: Context<Config>, change: ViewChange): void {
+    if (change.view < state.view || !isValid(ctx, change)) return
     state.changes = [
       ...state.changes.filter((one) => one.by !== change.by || one.view !== change.view),
       change,
     ].sort((a, b) => a.view - b.view || (a.by < b.by ? -1 : 1))
-    // One of f + 1 is loyal, so there is a reason. One traitor alone cannot end a view.
+    // Join a view change once f + 1 replicas have requested one. At least one of them is correct, so
+    // Byzantine replicas cannot force a view change on their own.
     const later = state.changes.filter(({ view }) => view > state.view)
-    if (new Set(later.map(({ by }) => by)).size > faults(ctx)) return ask(state, ctx, later[0]!.view)
+    if (new Set(later.map(({ by }) => by)).size > faults(ctx))
+      return startViewChange(state, ctx, later[0]!.view)
     const changes = state.changes.filter(({ view }) => view === state.view)
-    const isEnough = changes.length >= rule.changeQuorum(size(ctx), faults(ctx))
-    if (!state.isChanging || !isEnough || primaryOf(ctx, state.view) !== ctx.self) return
+    const hasQuorum = changes.length >= rule.changeQuorum(size(ctx), faults(ctx))
+    if (!state.isChanging || !hasQuorum || primaryOf(ctx, state.view) !== ctx.self) return
     const proposals = proposalsFrom(state.view, changes).map((one) => ({ ...one, signature: ctx.sign(one) }))
     ctx.broadcast({ type: 'newView', view: state.view, changes, proposals })
-    begin(state, ctx, state.view, proposals)
+    enterView(state, ctx, state.view, proposals)
   }
 
-  /** What the reports demand of the new view: every command that may have been executed, at its place. */
-  function proposalsFrom(view: number, changes: readonly Change[]): readonly Proposal[] {
+  /**
+   * Computes the new view's proposals from the view-change messages. Every command that may have been
+   * executed keeps its sequence number.
+   */
+  function proposalsFrom(view: number, changes: readonly ViewChange[]): readonly Proposal[] {
     const certificates = changes.flatMap((change) => change.certificates)
     const last = Math.max(0, ...certificates.map(({ seq }) => seq))
     return Array.from({ length: last }, (_, i) => ({
@@ -247,7 +273,7 @@ export function pbftReplica(rule: PbftRules) {
     }))
   }
 
-  function begin(
+  function enterView(
     state: PbftState,
     ctx: Context<Config>,
     view: number,
@@ -258,45 +284,47 @@ export function pbftReplica(rule: PbftRules) {
     const primary = primaryOf(ctx, view)
     for (const proposal of [...proposals, ...early])
       accept(state, ctx, proposal, { by: primary, signature: proposal.signature })
-    save(state, ctx)
+    persist(state, ctx)
     const waiting = [...state.wanted]
     state.wanted.clear()
-    for (const [command, clients] of waiting) want(state, ctx, command, clients)
-    waitAnew(state, ctx)
+    for (const [command, clients] of waiting) awaitCommand(state, ctx, command, clients)
+    resetTimer(state, ctx)
   }
 
   return defineNode<PbftState, Message, Config>({
     start(ctx) {
-      const said = ctx.disk.read<DurableState>('said')
+      const saved = ctx.disk.read<DurableState>('said')
       const state: PbftState = {
-        view: said?.view ?? 0,
-        isChanging: said?.isChanging ?? false,
-        accepted: new Map(said?.accepted),
+        view: saved?.view ?? 0,
+        isChanging: saved?.isChanging ?? false,
+        accepted: new Map(saved?.accepted),
         early: [],
         prepares: new Map(),
         commits: new Map(),
-        certificates: new Map(said?.certificates),
-        committed: new Map(said?.committed),
+        certificates: new Map(saved?.certificates),
+        committed: new Map(saved?.committed),
         executed: 0,
         changes: [],
         histories: new Map(),
         wanted: new Map(),
       }
-      if (state.isChanging || state.accepted.size > 0) wait(state, ctx)
+      if (state.isChanging || state.accepted.size > 0) startTimer(state, ctx)
       return state
     },
     on: {
       submit(state, { from, op, body: { command } }, ctx) {
         const done = historyOf(state).indexOf(command)
         if (done >= 0) ctx.reply({ from, op }, { type: 'submit_ok', index: done + 1 })
-        else want(state, ctx, command, [{ from, op }])
+        else awaitCommand(state, ctx, command, [{ from, op }])
       },
       request(state, { from, body: { command } }, ctx) {
         const commands = historyOf(state)
         if (commands.includes(command)) ctx.send(from, { type: 'history', commands })
-        else want(state, ctx, command, [])
+        else awaitCommand(state, ctx, command, [])
       },
-      /** One of f + 1 is loyal, so what they all say is true. */
+      /**
+       * Catches up on commands that f + 1 replicas report as executed, since at least one of them is correct.
+       */
       history(state, { from, body: { commands } }, ctx) {
         state.histories.set(from, commands)
         const known = [...state.histories.values()]
@@ -326,37 +354,37 @@ export function pbftReplica(rule: PbftRules) {
       },
       viewChange(state, { from, body }, ctx) {
         if (body.by !== from) return ctx.refuse()
-        addChange(state, ctx, body)
+        addViewChange(state, ctx, body)
       },
       newView(state, { from, body: { view, changes, proposals } }, ctx) {
         if (view < state.view || from !== primaryOf(ctx, view) || (view === state.view && !state.isChanging))
           return ctx.refuse()
-        const isFair =
+        const isJustified =
           new Set(changes.map(({ by }) => by)).size >= rule.changeQuorum(size(ctx), faults(ctx)) &&
-          changes.every((change) => change.view === view && isTrue(ctx, change)) &&
+          changes.every((change) => change.view === view && isValid(ctx, change)) &&
           canonicalText(proposalsFrom(view, changes)) === canonicalText(proposals.map(proposalOf))
         const isSigned = proposals.every((one) =>
           rule.believes(ctx.verify, from, proposalOf(one), one.signature),
         )
-        if (!isSigned || (rule.checksNewView() && !isFair)) return ctx.refuse()
-        begin(state, ctx, view, proposals)
+        if (!isSigned || (rule.checksNewView() && !isJustified)) return ctx.refuse()
+        enterView(state, ctx, view, proposals)
       },
     },
     timers: {
-      /** Something was asked for, and is not done. */
+      /** Starts a view change because a pending request has not completed in time. */
       timeout(state, ctx) {
         if (state.view + 1 >= ctx.config.views) return ctx.refuse()
         for (const command of state.wanted.keys()) ctx.broadcast({ type: 'request', command })
-        ask(state, ctx, state.view + 1)
+        startViewChange(state, ctx, state.view + 1)
       },
     },
     view({ view, isChanging, accepted, committed }) {
-      const words = (map: Map<number, string>) =>
+      const format = (map: Map<number, string>) =>
         [...map].map(([seq, command]) => `${seq}=${command}`).join(', ') || EMPTY_TEXT
       return {
         view: isChanging ? `wants ${view}` : view,
-        proposed: words(accepted),
-        committed: words(committed),
+        proposed: format(accepted),
+        committed: format(committed),
       }
     },
   })

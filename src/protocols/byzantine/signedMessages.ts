@@ -1,6 +1,6 @@
 /**
- * SM(m), the algorithm for signed messages: loyal generals agree, however many traitors there are (Lamport, Shostak & Pease 1982,
- * section 4).
+ * SM(m), the signed-message algorithm, which reaches agreement with any number of traitors (Lamport, Shostak
+ * & Pease 1982, section 4).
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import type { Liar } from '../../world/model.ts'
@@ -17,29 +17,33 @@ import {
   otherOrder,
 } from './generals.ts'
 
-/** A signature of the order and of all earlier signatures. */
+/** A signature over the order and all earlier signatures. */
 type Signature = { readonly by: string; readonly signature: string }
 type Chain = readonly Signature[]
 type Message = { readonly type: 'order'; readonly value: Order; readonly chain: Chain }
 
-/** The rules of the algorithm. `flawed/generals.ts` replaces one of them at a time. */
+/** The rules of the algorithm. See `generalsFlaws.ts` for faulty variants. */
 interface SignedMessagesRules {
-  /** The number of rounds: one for the commander, and one for each traitor. */
+  /** Returns the number of rounds: one for the commander, plus one per traitor tolerated. */
   rounds(m: number): number
-  /** True if every signature is valid. */
+  /** Checks every signature in the chain. */
   mayBelieve(order: Order, chain: Chain, verify: Context['verify']): boolean
-  /** True if a chain may have these signers. All must be different, or one traitor alone could make a chain of any length. */
+  /** Checks that the signers are distinct. Otherwise a single traitor could build a chain of any length. */
   mayHaveSigned(signers: readonly string[]): boolean
   /**
-   * True if an order is in time: in round r it must have r signatures (Dolev & Strong 1983; the paper itself has a time-out for
-   * every hop). Otherwise a traitor could send an order so late that nobody can pass it on.
+   * Checks that an order received in round r has at least r signatures. Otherwise a traitor could send an
+   * order too late for it to be relayed. This rule is from Dolev & Strong 1983; the original paper uses a
+   * timeout for each hop instead.
    */
   inTime(signatures: number, round: number): boolean
-  /** Adds an order. The orders are a set, so it does not matter how often an order arrives. */
+  /** Adds an order to the set of received orders. Duplicates have no effect. */
   keep(orders: readonly Order[], order: Order): readonly Order[]
-  /** True if a lieutenant passes on this order. It must pass on every new one. */
+  /** Whether a lieutenant relays `order`. Every new order must be relayed. */
   mustRelay(orders: readonly Order[], order: Order): boolean
-  /** The decision for these orders. Two orders prove that the commander is a traitor, and all lieutenants must then decide the same. */
+  /**
+   * Picks one of the orders. Two different orders prove that the commander is a traitor, and all lieutenants
+   * must then pick the same one.
+   */
   decide(orders: readonly Order[]): Order
 }
 
@@ -54,7 +58,7 @@ const signedMessagesRules: SignedMessagesRules = {
   decide: majority,
 }
 
-/** The content of a signature: the order and the earlier signatures. */
+/** Returns the value to sign, which consists of the order and the earlier signatures. */
 function signedContent(order: Order, chain: Chain) {
   return { order, chain: chain.map(({ by, signature }) => ({ by, signature })) }
 }
@@ -71,7 +75,7 @@ const commander = defineNode<Record<string, never>, never, CommanderConfig>({
 })
 
 interface Lieutenant {
-  /** The orders that the commander has signed; sorted. */
+  /** The orders signed by the commander, sorted. */
   orders: readonly Order[]
   round: number
 }
@@ -110,7 +114,10 @@ function lieutenant(rule: SignedMessagesRules) {
   })
 }
 
-/** The Byzantine generals with signed messages. Fewer loyal generals are enough than in `oralMessages`. */
+/**
+ * The signed-message solution to the Byzantine generals problem. It needs fewer loyal generals than
+ * `oralMessages`.
+ */
 export const signedMessages = defineProtocol({
   name: 'signed-messages',
   source:
@@ -128,7 +135,7 @@ export const signedMessages = defineProtocol({
     const general = String(liar.config['commander'] ?? liar.self)
     const heard = liar.heard.filter((body) => Array.isArray(body['chain'])) as Message[]
     const signed = heard.flatMap((message) => changedChains(message, liar))
-    // A traitor without the key of the commander can only forge that signature, and add its own.
+    // Without the commander's key, a traitor can only forge that signature and add its own.
     const own = liar.traitors.includes(general) ? traitorChains(general, liar) : forgedChains(general, liar)
     return [...signed, ...own]
   },
@@ -136,23 +143,30 @@ export const signedMessages = defineProtocol({
     if (type !== 'order') return `${type === 'command' ? 'orders' : 'decides'} ${String(value)}`
     const signers = Array.isArray(chain) ? (chain as Chain) : []
     const marked = signers.map(({ by, signature }, i) => {
-      const isTrue = fits(by, signedContent(value as Order, signers.slice(0, i)), signature)
-      return isTrue ? by : `${by}!`
+      const isValid = fits(by, signedContent(value as Order, signers.slice(0, i)), signature)
+      return isValid ? by : `${by}!`
     })
     return `${String(value)} :${marked.length === 0 ? 'unsigned' : marked.join(':')}`
   },
 })
 
-/** The other order with the same signers. Traitors sign it again, and the signatures of loyal generals no longer fit. */
+/**
+ * Returns the opposite order with the same signers. Traitors re-sign it, but the signatures of loyal generals
+ * become invalid.
+ */
 function changedOrder({ value, chain }: Message, liar: Liar): readonly Message[] {
   const other = otherOrder(value)
-  let anew: Chain = []
+  let newChain: Chain = []
   for (const one of chain)
-    anew = liar.traitors.includes(one.by) ? withSignature(anew, other, one.by, liar) : [...anew, one]
-  return [claim(other, anew)]
+    newChain = liar.traitors.includes(one.by)
+      ? withSignature(newChain, other, one.by, liar)
+      : [...newChain, one]
+  return [claim(other, newChain)]
 }
 
-/** A true order with fewer signatures, or with one more signature of a traitor. */
+/**
+ * Returns a received order with each prefix of its chain, with and without an extra signature by a traitor.
+ */
 function changedChains({ value, chain }: Message, liar: Liar): readonly Message[] {
   return chain.flatMap((_, i) => {
     const start = chain.slice(0, i + 1)
@@ -162,18 +176,20 @@ function changedChains({ value, chain }: Message, liar: Liar): readonly Message[
   })
 }
 
-/** The orders that traitors can sign without any loyal general, if the commander is a traitor. */
+/** Returns the orders that the traitors can sign by themselves when the commander is one of them. */
 function traitorChains(general: string, liar: Liar): readonly Message[] {
-  const friends = liar.traitors.filter((name) => name !== general)
-  const longest = Number(liar.config['m']) + 1
-  const short = [[general], ...friends.map((name) => [general, name])]
+  const accomplices = liar.traitors.filter((name) => name !== general)
+  const maxLength = Number(liar.config['m']) + 1
+  const short = [[general], ...accomplices.map((name) => [general, name])]
   const stretched = short.map((names) =>
-    Array.from({ length: longest }, (_, i) => names[Math.min(i, names.length - 1)]!),
+    Array.from({ length: maxLength }, (_, i) => names[Math.min(i, names.length - 1)]!),
   )
   return ORDERS.flatMap((order) => [...short, ...stretched].map((names) => signedBy(names, order, liar)))
 }
 
-/** Orders with a forged signature of the commander, with and without a true signature of the traitor. */
+/**
+ * Returns orders that forge the commander's signature, with and without the traitor's own valid signature.
+ */
 function forgedChains(general: string, liar: Liar): readonly Message[] {
   const forged = [{ by: general, signature: 'forged' }]
   return ORDERS.flatMap((order) =>
