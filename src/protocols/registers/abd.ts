@@ -1,22 +1,28 @@
-/** ABD: a register with a copy on every server. Each read and write needs a majority of them (Attiya, Bar-Noy & Dolev 1995; Lynch & Shvartsman 1997). */
+/**
+ * The ABD register, which is replicated on every server and needs a majority for each read and write (Attiya,
+ * Bar-Noy & Dolev 1995; Lynch & Shvartsman 1997).
+ */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { available, linearizableRegister } from '../shared/clients.ts'
 import { loadOf } from '../shared/load.ts'
 
-/** When a value was written: a count, and the name of the writing server to break ties. */
+/** A value's logical timestamp: a counter, with the writing server's name to break ties. */
 type Tag = { readonly count: number; readonly server: string }
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules of the protocol. See `abdFlaws.ts` for faulty variants. */
 interface AbdRules {
-  /** How many servers are enough, in both phases. Any two such groups must share a member. */
+  /** Returns the quorum size for both phases. Any two quorums must intersect. */
   quorum(servers: number): number
-  /** True if a read first sends its result to a quorum. Otherwise a later read may return an older value. */
+  /**
+   * Whether a read writes its result back to a quorum. Without this, a later read could return an older
+   * value.
+   */
   writeBack(): boolean
-  /** The tag of a new value. Two writers that saw the same tag must not make the same one. */
+  /** Returns the tag for a new value. Two writers that saw the same tag must produce different ones. */
   next(seen: Tag, self: string): Tag
-  /** True if write number `n` of a client has arrived before. `last` is its last write that was carried out. */
+  /** Whether a client's write number `n` is a duplicate. `last` is the number of its last executed write. */
   isRepeated(n: number, last: number): boolean
 }
 
@@ -37,12 +43,12 @@ type Message =
   | { readonly type: 'record'; readonly id: string; readonly tag: Tag; readonly value: Value }
   | { readonly type: 'recorded'; readonly id: string }
 
-interface Copy {
+interface TaggedValue {
   readonly tag: Tag
   readonly value: Value
 }
 
-/** The request a server is working on. `write` is null for a read. */
+/** The request in progress. `write` is the value to write, or null for a read. */
 interface Request {
   readonly id: string
   readonly client: string
@@ -54,7 +60,7 @@ type Phase =
   | {
       readonly kind: 'query'
       readonly request: Request
-      readonly answers: { readonly [server: string]: Copy }
+      readonly answers: { readonly [server: string]: TaggedValue }
     }
   | {
       readonly kind: 'record'
@@ -66,17 +72,19 @@ type Phase =
 type Config = { durable: boolean }
 
 interface State {
-  copy: Copy
-  /** For each client, the number of its last write that this server carried out: a copy must not undo a later write. */
+  copy: TaggedValue
+  /** The number of each client's last write on this server, so that a duplicate cannot undo a later write. */
   written: { readonly [client: string]: number }
   phase: Phase | null
 }
 
-/** A server keeps one copy, and serves one client at a time: it refuses others until then. */
+/**
+ * Defines a server, which stores one replica and handles one request at a time, refusing others meanwhile.
+ */
 function server(rule: AbdRules) {
   const quorum = (ctx: Context<Config>) => rule.quorum(ctx.peers.length + 1)
 
-  function ask(
+  function startQuery(
     state: State,
     ctx: Context<Config>,
     message: { from: string; op: OperationId | null },
@@ -92,46 +100,51 @@ function server(rule: AbdRules) {
     endQuery(state, ctx)
   }
 
-  /** Ends the first phase once a quorum has answered. A read takes the newest copy, a write makes a newer one. */
+  /**
+   * Ends the query phase once a quorum has responded. A read propagates the newest value, and a write
+   * propagates its own value with a higher tag.
+   */
   function endQuery(state: State, ctx: Context<Config>): void {
     const { phase } = state
     if (phase?.kind !== 'query' || Object.keys(phase.answers).length < quorum(ctx)) return
     const newest = Object.values(phase.answers).reduce((a, b) => (isNewer(b.tag, a.tag) ? b : a))
     const { request } = phase
-    if (request.write === null && !rule.writeBack()) return answer(state, ctx, request, newest.value)
+    if (request.write === null && !rule.writeBack()) return reply(state, ctx, request, newest.value)
     const copy =
       request.write === null ? newest : { tag: rule.next(newest.tag, ctx.self), value: request.write }
     if (request.write !== null && request.op !== null) {
       state.written = { ...state.written, [request.client]: request.op.n }
       if (isNewer(copy.tag, state.copy.tag)) state.copy = copy
-      save(state, ctx)
-    } else keep(state, ctx, copy)
+      persist(state, ctx)
+    } else storeIfNewer(state, ctx, copy)
     state.phase = { kind: 'record', request, result: copy.value, acks: [ctx.self] }
     ctx.broadcast({ type: 'record', id: request.id, ...copy })
     endRecord(state, ctx)
   }
 
-  /** Ends the second phase once a quorum has the copy, because every later quorum will see it. */
+  /**
+   * Ends the second phase once a quorum has stored the value, because every later quorum will then see it.
+   */
   function endRecord(state: State, ctx: Context<Config>): void {
     const { phase } = state
     if (phase?.kind === 'record' && phase.acks.length >= quorum(ctx))
-      answer(state, ctx, phase.request, phase.result)
+      reply(state, ctx, phase.request, phase.result)
   }
 
-  function answer(state: State, ctx: Context<Config>, { client, op, write }: Request, value: Value): void {
+  function reply(state: State, ctx: Context<Config>, { client, op, write }: Request, value: Value): void {
     state.phase = null
     ctx.reply({ from: client, op }, write === null ? { type: 'get_ok', value } : { type: 'put_ok' })
   }
 
-  /** Keeps the newer of two copies. */
-  function keep(state: State, ctx: Context<Config>, copy: Copy): void {
+  /** Stores `copy` if it is newer than the local replica. */
+  function storeIfNewer(state: State, ctx: Context<Config>, copy: TaggedValue): void {
     if (!isNewer(copy.tag, state.copy.tag)) return
     state.copy = copy
-    save(state, ctx)
+    persist(state, ctx)
   }
 
-  /** Forces the copy to disk before the server tells anyone about it. */
-  function save(state: State, ctx: Context<Config>): void {
+  /** Syncs the replica to disk before any message reveals it. */
+  function persist(state: State, ctx: Context<Config>): void {
     if (ctx.config.durable !== true) return
     ctx.disk.write('copy', { copy: state.copy, written: state.written })
     ctx.disk.sync()
@@ -146,8 +159,8 @@ function server(rule: AbdRules) {
       phase: null,
     }),
     on: {
-      put: (state, message, ctx) => ask(state, ctx, message, message.body.value),
-      get: (state, message, ctx) => ask(state, ctx, message, null),
+      put: (state, message, ctx) => startQuery(state, ctx, message, message.body.value),
+      get: (state, message, ctx) => startQuery(state, ctx, message, null),
       query: (state, { from, body: { id } }, ctx) => ctx.send(from, { type: 'queried', id, ...state.copy }),
       queried(state, { from, body: { id, tag, value } }, ctx) {
         if (state.phase?.kind !== 'query' || state.phase.request.id !== id) return ctx.refuse()
@@ -155,7 +168,7 @@ function server(rule: AbdRules) {
         endQuery(state, ctx)
       },
       record(state, { from, body: { id, tag, value } }, ctx) {
-        keep(state, ctx, { tag, value })
+        storeIfNewer(state, ctx, { tag, value })
         ctx.send(from, { type: 'recorded', id })
       },
       recorded(state, { from, body: { id } }, ctx) {
@@ -194,7 +207,7 @@ export const abd = defineProtocol({
     get: { to: 'server', fields: {}, says: 'reads the value' },
   },
   properties: [linearizableRegister, available],
-  load: loadOf(8, (dice, i) => (dice.chance(0.5) ? { type: 'put', value: `v${i}` } : { type: 'get' })),
+  load: loadOf(8, (rng, i) => (rng.chance(0.5) ? { type: 'put', value: `v${i}` } : { type: 'get' })),
   refusals: 'stay',
   label(body) {
     const value = body['value'] === null ? EMPTY_TEXT : String(body['value'])

@@ -1,4 +1,4 @@
-/** Flawed rules for the ABD register. */
+/** Faulty variants of the ABD register. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { abd } from './abd.ts'

@@ -1,19 +1,19 @@
-/** Cart: a shopping cart with a copy on every server. Every server accepts items, and merges its copy with those that arrive. */
+/** A replicated shopping cart in which every server accepts items and merges in the carts of its peers. */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { defineNode } from '../../node/node.ts'
 import { type AnyProperty, property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 
 type Cart = {
-  /** Sorted. */
+  /** The items in sorted order. */
   readonly items: readonly string[]
   readonly version: { readonly count: number; readonly server: string }
 }
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules of the protocol. See `replicationFlaws.ts` for the faulty variant. */
 interface CartRules {
-  /** Merges the own copy with one that has arrived. */
-  merge(own: Cart, arrived: Cart): Cart
+  /** Merges the local cart with one received from a peer. */
+  merge(local: Cart, received: Cart): Cart
 }
 
 export const laterCart = (a: Cart, b: Cart): Cart =>
@@ -23,9 +23,9 @@ export const laterCart = (a: Cart, b: Cart): Cart =>
     : a
 
 const rules: CartRules = {
-  merge: (own, arrived) => ({
-    items: [...new Set([...own.items, ...arrived.items])].sort(),
-    version: laterCart(own, arrived).version,
+  merge: (local, received) => ({
+    items: [...new Set([...local.items, ...received.items])].sort(),
+    version: laterCart(local, received).version,
   }),
 }
 
@@ -65,13 +65,13 @@ type CartHistory = {
   readonly holds: Holdings
 }
 
-function follow(first: boolean): Pick<Parameters<typeof property<CartHistory>>[0], 'first' | 'see'> {
+function trackCarts(withAdds: boolean): Pick<Parameters<typeof property<CartHistory>>[0], 'first' | 'see'> {
   return {
     first: { asked: {}, added: [], holds: {} },
     see(fold, seen) {
       if (seen.kind === 'output' && seen.body.type === 'holds')
         return { ...fold, holds: { ...fold.holds, [seen.node]: seen.body['items'] as readonly string[] } }
-      if (!first) return fold
+      if (!withAdds) return fold
       if (seen.kind === 'invoke' && seen.body.type === 'add')
         return {
           ...fold,
@@ -87,7 +87,7 @@ function follow(first: boolean): Pick<Parameters<typeof property<CartHistory>>[0
 export const nothingLost: AnyProperty = property<CartHistory>({
   name: 'NothingLost',
   says: 'Nothing lost: what a client was told is in the cart is in every copy in the end',
-  ...follow(true),
+  ...trackCarts(true),
   judge: {
     kind: 'atRest',
     broken({ added, holds }, { names }) {
@@ -103,7 +103,7 @@ export const nothingLost: AnyProperty = property<CartHistory>({
 export const convergence: AnyProperty = property<CartHistory>({
   name: 'Convergence',
   says: 'Convergence: when everything has arrived, all copies are equal',
-  ...follow(false),
+  ...trackCarts(false),
   judge: {
     kind: 'atRest',
     broken({ holds }, { names }) {

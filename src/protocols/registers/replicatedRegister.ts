@@ -1,71 +1,79 @@
-/** A register with a copy on every server, which is updated in the background. Each request says if this server may answer or only the primary. */
+/**
+ * An asynchronously replicated register in which each request specifies whether it runs on the local replica
+ * or on the primary.
+ */
 import type { Json } from '../../base/canonical.ts'
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { available, linearizableRegister, sequentialRegister, sessionGuarantees } from '../shared/clients.ts'
 
-/** The version of a value: a count, and the name of the writing server to break ties. */
+/** A value's version: a counter, with the writing server's name to break ties. */
 type Version = { readonly count: number; readonly server: string }
 
-type Where = 'here' | 'primary'
+type Placement = 'here' | 'primary'
 
-type Copy = { readonly version: Version; readonly value: string | null }
+type VersionedValue = { readonly version: Version; readonly value: string | null }
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules of the protocol. See `replicationFlaws.ts` for faulty variants. */
 interface ReplicatedRegisterRules {
-  /** The place where a request is carried out. `asked` is the one that the client wants. */
-  place(asked: Where): Where
-  /** True if a read may be answered from this copy. `seen` is the version that the client has seen before. */
-  mayAnswer(own: number, seen: number): boolean
-  /** Returns the copy that stays: the own one, or the one that has arrived. */
-  keep(own: Copy, arrived: Copy): Copy
+  /** Returns where to execute a request, given the client's preference. */
+  place(requested: Placement): Placement
+  /**
+   * Whether a replica at version `local` may serve a read for a client that has already seen version `seen`.
+   */
+  mayAnswer(local: number, seen: number): boolean
+  /** Chooses between the local value and one received from a peer. */
+  keep(local: VersionedValue, received: VersionedValue): VersionedValue
 }
 
 const rules: ReplicatedRegisterRules = {
-  place: (asked) => asked,
-  mayAnswer: (own, seen) => own >= seen,
-  keep: (own, arrived) => (isNewer(arrived.version, own.version) ? arrived : own),
+  place: (requested) => requested,
+  mayAnswer: (local, seen) => local >= seen,
+  keep: (local, received) => (isNewer(received.version, local.version) ? received : local),
 }
 
 function isNewer(a: Version, b: Version): boolean {
   return a.count > b.count || (a.count === b.count && a.server > b.server)
 }
 
-/** The client and the number of an operation. */
-type Who = { readonly client: string; readonly n: number }
+/** Identifies an operation by its client and sequence number. */
+type ClientOperation = { readonly client: string; readonly n: number }
 
-type Put = { readonly type: 'put'; readonly value: string; readonly at: Where }
-type Get = { readonly type: 'get'; readonly at: Where; readonly seen: number }
-type Answer =
+type Put = { readonly type: 'put'; readonly value: string; readonly at: Placement }
+type Get = { readonly type: 'get'; readonly at: Placement; readonly seen: number }
+type Reply =
   | { readonly type: 'put_ok'; readonly version: number }
   | { readonly type: 'get_ok'; readonly value: string | null; readonly version: number }
 
 type Message =
   | Put
   | Get
-  | { readonly type: 'ask'; readonly for: Who; readonly request: Put | Get }
-  | { readonly type: 'tell'; readonly for: Who; readonly answer: Answer }
-  | { readonly type: 'copy'; readonly copy: Copy }
+  | { readonly type: 'ask'; readonly for: ClientOperation; readonly request: Put | Get }
+  | { readonly type: 'tell'; readonly for: ClientOperation; readonly answer: Reply }
+  | { readonly type: 'copy'; readonly copy: VersionedValue }
 
 type Config = { primary: Json }
 
 interface State {
-  copy: Copy
+  copy: VersionedValue
 }
 
 function server(rule: ReplicatedRegisterRules) {
-  /** Carries out the request here or sends it to the primary. A read of a newer version is refused until that version arrives. */
-  function handle(state: State, request: Put | Get, client: Who, ctx: Context<Config>) {
+  /**
+   * Executes a request locally or forwards it to the primary. If the client has seen a newer version than
+   * this replica has, its read is refused until that version arrives.
+   */
+  function handle(state: State, request: Put | Get, client: ClientOperation, ctx: Context<Config>) {
     const primary = String(ctx.config.primary)
     if (rule.place(request.at) === 'primary' && ctx.self !== primary) {
       return ctx.send(primary, { type: 'ask', for: client, request })
     }
     if (request.type === 'get' && !rule.mayAnswer(state.copy.version.count, request.seen)) return ctx.refuse()
-    return ctx.reply({ from: client.client, op: client }, carriedOut(state, request, ctx))
+    return ctx.reply({ from: client.client, op: client }, execute(state, request, ctx))
   }
 
-  function carriedOut(state: State, request: Put | Get, ctx: Context<Config>): Answer {
+  function execute(state: State, request: Put | Get, ctx: Context<Config>): Reply {
     if (request.type === 'put') {
       const version = { count: state.copy.version.count + 1, server: ctx.self }
       state.copy = { version, value: request.value }
@@ -81,7 +89,7 @@ function server(rule: ReplicatedRegisterRules) {
       put: (state, { op, from, body }, ctx) => handle(state, body, { client: from, n: op?.n ?? 0 }, ctx),
       get: (state, { op, from, body }, ctx) => handle(state, body, { client: from, n: op?.n ?? 0 }, ctx),
       ask(state, { from, body: { for: client, request } }, ctx) {
-        ctx.send(from, { type: 'tell', for: client, answer: carriedOut(state, request, ctx) })
+        ctx.send(from, { type: 'tell', for: client, answer: execute(state, request, ctx) })
       },
       tell: (_state, { body: { for: client, answer } }, ctx) =>
         ctx.reply({ from: client.client, op: client }, answer),
@@ -125,7 +133,7 @@ export const replicatedRegister = defineProtocol({
       case 'put':
         return `put ${shown(body['value'])}`
       case 'copy':
-        return `copy ${shown((body['copy'] as Copy).value)}`
+        return `copy ${shown((body['copy'] as VersionedValue).value)}`
       case 'ask':
         return `ask ${(body['request'] as { type: string }).type}`
       case 'tell':

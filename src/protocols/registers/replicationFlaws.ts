@@ -1,4 +1,4 @@
-/** Flawed rules for the replicated register and for the cart. */
+/** Faulty variants of the replicated register and the shopping cart. */
 import type { RuleOverride } from '../../world/model.ts'
 import { overrideOf } from '../shared/overrideOf.ts'
 import { cart, laterCart } from './cart.ts'
@@ -19,7 +19,7 @@ export const flawedReplication: readonly RuleOverride[] = [
     'keep',
     'last-arrived',
     'the copy that arrives last stays, even if it is older',
-    (_own, arrived) => arrived,
+    (_local, received) => received,
   ),
   overrideOf(cart)('merge', 'last-writer-wins', 'only the later of two carts stays', laterCart),
 ]

@@ -1,4 +1,7 @@
-/** A register on one server. Clients of a linearizable register cannot tell it from this one (after the example of Stateright). */
+/**
+ * A register on a single server, which is the behavior that every linearizable register must emulate (modeled
+ * on Stateright's example).
+ */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
