@@ -1,6 +1,8 @@
 /**
- * Properties of what clients of a register see. The protocol has the requests `put {value}` and `get`, and answers them with
- * `put_ok` and `get_ok {value}`.
+ * Properties of the requests and replies that clients observe.
+ *
+ * The register properties expect the requests `put {value}` and `get`, and the replies `put_ok` and `get_ok
+ * {value}`.
  */
 import type { Operation } from '../../base/operation.ts'
 import type { History } from '../../history/history.ts'
@@ -16,19 +18,21 @@ import { type AnyProperty, type Disturbance, type Observation, property } from '
 
 type Clients = { readonly [client: string]: readonly Operation[] }
 
-/** Every `put` and `get` takes effect at one moment between its request and its answer (Herlihy & Wing 1990). */
+/**
+ * Every `put` and `get` takes effect atomically between its invocation and response (Herlihy & Wing 1990).
+ */
 export const linearizableRegister = registerProperty(
   'Linearizable',
   'Linearizable: every read and write takes effect at one moment between its question and its answer',
 )
 
-/** One order of all requests explains the answers, and keeps the order of each client (Lamport 1979). */
+/** The results are consistent with a total order that preserves each client's own order (Lamport 1979). */
 export const sequentialRegister = registerProperty(
   'SequentiallyConsistent',
   'Sequentially consistent: one order of all reads and writes, which keeps that of each client, explains the answers',
 )
 
-/** The promises to a single client (Terry and others 1994). Each value must be written at most once. */
+/** The four session guarantees (Terry et al. 1994). Each value must be written at most once. */
 export const sessionGuarantees: readonly AnyProperty[] = [
   registerProperty(
     'ReadYourWrites',
@@ -46,14 +50,15 @@ export const sessionGuarantees: readonly AnyProperty[] = [
 ]
 
 /**
- * Availability as Gilbert and Lynch (2002) define it: every request that a node has received gets an answer, and an error is
- * not an answer. It is judged when nothing more can happen without a repair. A crash is no excuse for a missing answer.
+ * Availability as defined by Gilbert and Lynch (2002): every request that a node receives gets a non-error
+ * response. It is checked once the system can make no more progress without a repair. A crash does not excuse
+ * a missing response.
  */
 export const available = property<Clients>({
   name: 'Available',
   says: 'Available: every request gets an answer, without waiting for a repair',
   first: {},
-  see: followRegister,
+  see: recordRegister,
   judge: {
     kind: 'atRest',
     broken(clients) {
@@ -68,23 +73,34 @@ export const available = property<Clients>({
   },
 })
 
-/** The request that each client waits for. Null after a fault that excuses a missing answer. */
+/** Each client's pending request, or null after a fault that excuses a missing reply. */
 type OpenRequests = {
   readonly [client: string]: { readonly n: number; readonly node: string; readonly type: string }
 } | null
 
-/** Faults after which a protocol may leave a request without an answer. */
-const EXCUSES: readonly Disturbance[] = ['crash', 'loss', 'partition', 'pause', 'clock', 'corruption', 'lie']
+/** The faults after which a protocol may leave a request unanswered. */
+const EXCUSING_FAULTS: readonly Disturbance[] = [
+  'crash',
+  'loss',
+  'partition',
+  'pause',
+  'clock',
+  'corruption',
+  'lie',
+]
 
-/** Other properties judge the answers, so they hold for a server that never answers. This one does not. */
+/**
+ * Every request eventually gets a reply unless a fault occurs. This catches a server that never replies,
+ * which would trivially satisfy the safety properties.
+ */
 export const answered = property<OpenRequests>({
   name: 'Answered',
   says: 'Answered: if nothing fails, every request gets an answer in the end',
   byName: true,
   first: {},
   see(open, seen) {
-    if (open === null || (seen.kind === 'disturbance' && EXCUSES.includes(seen.what))) return null
-    return followOpen(open, seen)
+    if (open === null || (seen.kind === 'disturbance' && EXCUSING_FAULTS.includes(seen.what))) return null
+    return trackPending(open, seen)
   },
   judge: {
     kind: 'afterRepair',
@@ -99,12 +115,15 @@ export const answered = property<OpenRequests>({
   },
 })
 
-/** Yield is the share of requests that get an answer (Fox & Brewer 1999). Here it must be all of them, without a repair. */
+/**
+ * Requires a yield of 100% without any repair. Yield is the fraction of requests that get a reply (Fox &
+ * Brewer 1999).
+ */
 export const yields = property<NonNullable<OpenRequests>>({
   name: 'Yield',
   says: 'Yield: every request is answered, and nobody has to repair anything first',
   first: {},
-  see: followOpen,
+  see: trackPending,
   judge: {
     kind: 'nonBlocking',
     open: (requests) =>
@@ -117,8 +136,11 @@ export const yields = property<NonNullable<OpenRequests>>({
   },
 })
 
-/** A client that asks for something else has stopped waiting, and no answer to its last request reaches it any more. */
-function followOpen(open: NonNullable<OpenRequests>, seen: Observation): NonNullable<OpenRequests> {
+/**
+ * Tracks each client's pending request. A new request replaces the previous one, because the client has
+ * stopped waiting for that reply and will never receive it.
+ */
+function trackPending(open: NonNullable<OpenRequests>, seen: Observation): NonNullable<OpenRequests> {
   if (seen.kind !== 'invoke' && seen.kind !== 'return') return open
   const { client, n } = seen.op
   const { [client]: _, ...others } = open
@@ -129,14 +151,17 @@ const MAP_REQUESTS = ['read', 'write', 'cas']
 const REGISTER_REQUESTS = ['put', 'get']
 
 /**
- * Linearizable for a map of registers, with Maelstrom's requests `read {key}`, `write {key, value}` and `cas {key, from, to}`.
- * A read that finds no key (error 20) has read null. A `cas` that fails has no effect.
+ * Linearizability for a map of registers that uses Maelstrom's requests `read {key}`, `write {key, value}`
+ * and `cas {key, from, to}`. A read of a missing key (error 20) counts as reading null. A failed `cas` has no
+ * effect.
  */
 export const linearizableMap = mapProperty('Linearizable', linearizableRegister.says, (history) =>
   linearizable(history, keyValue()),
 )
 
-/** For clients that ask several servers for the keys of a map. Each value must be written at most once. */
+/**
+ * Monotonic reads for clients that read a map from several servers. Each value must be written at most once.
+ */
 export const monotonicMap = mapProperty(
   'MonotonicReads',
   "Monotonic reads: a client's later read of a key does not go back behind its earlier one",
@@ -149,28 +174,28 @@ function mapProperty(name: string, says: string, judge: (history: History) => Hi
     says,
     first: {},
     see: (clients, seen) =>
-      followOnly(
+      recordOnly(
         MAP_REQUESTS,
         clients,
         seen.kind === 'return' ? { ...seen, body: readMissingKey(clients, seen) } : seen,
       ),
-    judge: { kind: 'always', broken: judgeOnce((clients) => judge(historyOfClients(clients))) },
+    judge: { kind: 'always', broken: cacheVerdicts((clients) => judge(historyOfClients(clients))) },
   })
 }
 
-/** Faults that can take a read away from the server that was asked. */
-const LOST_READS: readonly Disturbance[] = ['crash', 'loss', 'corruption', 'lie']
+/** The faults that can cause a server to lose a pending read. */
+const READ_LOSING_FAULTS: readonly Disturbance[] = ['crash', 'loss', 'corruption', 'lie']
 
-/** Every read gets a value. An error is none, except for a key that does not exist. */
+/** Every read eventually returns a value. An error doesn't count, unless it reports a missing key. */
 export const readsAnswered = property<NonNullable<OpenRequests>>({
   name: 'ReadsAnswered',
   says: 'Reads answered: if nothing crashes or is lost meanwhile, every read gets a value in the end, also if the leader changes',
   byName: true,
   first: {},
   see(open, seen) {
-    if (seen.kind === 'disturbance' && LOST_READS.includes(seen.what)) return {}
+    if (seen.kind === 'disturbance' && READ_LOSING_FAULTS.includes(seen.what)) return {}
     const isRefused = seen.kind === 'return' && seen.body.type === 'error' && seen.body['code'] !== 20
-    return isRefused ? open : followOpen(open, seen)
+    return isRefused ? open : trackPending(open, seen)
   },
   judge: {
     kind: 'afterRepair',
@@ -186,55 +211,55 @@ export const readsAnswered = property<NonNullable<OpenRequests>>({
   },
 })
 
-/** Judges the same operations only once, because most steps of a run do not change them. */
-function judgeOnce(judge: (clients: Clients) => HistoryVerdict): (clients: Clients) => string | null {
-  const judged = new WeakMap<Clients, string | null>()
+/** Caches the verdict for each history, because most steps of a run don't change the history. */
+function cacheVerdicts(judge: (clients: Clients) => HistoryVerdict): (clients: Clients) => string | null {
+  const cache = new WeakMap<Clients, string | null>()
   return (clients) => {
-    const known = judged.get(clients)
-    if (known !== undefined) return known
+    const cached = cache.get(clients)
+    if (cached !== undefined) return cached
     const verdict = judge(clients)
     const why = verdict.kind === 'broken' ? verdict.why : null
-    judged.set(clients, why)
+    cache.set(clients, why)
     return why
   }
 }
 
 function readMissingKey(clients: Clients, { op, body }: Observation & { kind: 'return' }): Body {
-  const asked = clients[op.client]?.find((o) => o.n === op.n)
-  const isRead = (asked?.request as { readonly type?: string } | undefined)?.type === 'read'
+  const invoked = clients[op.client]?.find((o) => o.n === op.n)
+  const isRead = (invoked?.request as { readonly type?: string } | undefined)?.type === 'read'
   return isRead && body.type === 'error' && body['code'] === 20 ? { type: 'read_ok', value: null } : body
 }
 
 function registerProperty(name: string, says: string): AnyProperty {
-  const judgeOf = registerJudges[name]!
+  const check = registerJudges[name]!
   return property<Clients>({
     name,
     says,
     first: {},
-    see: followRegister,
+    see: recordRegister,
     judge: {
       kind: 'always',
-      broken: judgeOnce((clients) => judgeOf(historyOfClients(clients))),
+      broken: cacheVerdicts((clients) => check(historyOfClients(clients))),
     },
   })
 }
 
-function followRegister(clients: Clients, seen: Observation): Clients {
-  return followOnly(REGISTER_REQUESTS, clients, seen)
+function recordRegister(clients: Clients, seen: Observation): Clients {
+  return recordOnly(REGISTER_REQUESTS, clients, seen)
 }
 
-/** Follows only requests of these types. Others do not belong to the register or the map. */
-function followOnly(types: readonly string[], clients: Clients, seen: Observation): Clients {
+/** Records only operations of the given types, since others don't involve the register or map. */
+function recordOnly(types: readonly string[], clients: Clients, seen: Observation): Clients {
   if (seen.kind === 'invoke' && !types.includes(seen.body.type)) return clients
   if (seen.kind === 'return' && !clients[seen.op.client]?.some(({ n }) => n === seen.op.n)) return clients
-  return follow(clients, seen)
+  return record(clients, seen)
 }
 
-/** Adds a request or an answer to the operations of the clients. */
-function follow(clients: Clients, seen: Observation): Clients {
+/** Adds an invocation or a response to the clients' history. */
+function record(clients: Clients, seen: Observation): Clients {
   if (seen.kind === 'invoke') {
     const { client, n } = seen.op
-    const asked: Operation = {
+    const invoked: Operation = {
       client,
       n,
       to: seen.to,
@@ -243,7 +268,7 @@ function follow(clients: Clients, seen: Observation): Clients {
       answer: null,
       after: answeredBy(clients, client),
     }
-    return { ...clients, [client]: [...(clients[client] ?? []), asked] }
+    return { ...clients, [client]: [...(clients[client] ?? []), invoked] }
   }
   if (seen.kind !== 'return') return clients
   const { client, n } = seen.op

@@ -1,16 +1,24 @@
-/** Consensus: its properties, judged by what processes announce (Cachin, Guerraoui & Rodrigues 2011, chapter 5). */
+/**
+ * The consensus properties, checked against the outputs that processes emit (Cachin, Guerraoui & Rodrigues
+ * 2011, chapter 5).
+ */
 import { type AnyProperty, type Observation, property } from '../../world/property.ts'
 
 /**
- * Processes announce `{ type: 'propose', value }` and `{ type: 'decide', value }`. Termination is not in
- * the list: if one process may crash, no deterministic protocol terminates in every schedule (Fischer, Lynch & Paterson
- * 1985).
+ * Returns the safety properties of consensus. Processes emit `{ type: 'propose', value }` and `{ type:
+ * 'decide', value }`.
+ *
+ * Termination is not included, because no deterministic protocol terminates in every schedule if even one
+ * process may crash (Fischer, Lynch & Paterson 1985).
  */
 export function consensus(): readonly AnyProperty[] {
   return [agreement, validity, integrity]
 }
 
-/** Includes processes that crash later. The fold does not keep who decided first, because that would multiply the worlds. */
+/**
+ * Uniform agreement, which also covers processes that later crash. The property doesn't record which process
+ * decided first, because that would multiply the state space.
+ */
 export const agreement = property<{ readonly decided: string | null; readonly wrong: string | null }>({
   name: 'Agreement',
   says: 'Agreement: no two processes decide differently',
@@ -43,7 +51,7 @@ export const validity = property<Proposals>({
 
 type Decisions = { readonly decided: { readonly [node: string]: string }; readonly wrong: string | null }
 
-/** A process may announce the same decision again after a restart. */
+/** A process never changes its decision, although it may emit the same one again after a restart. */
 const integrity = property<Decisions>({
   name: 'Integrity',
   says: 'Integrity: a process that decided never decides another value',
@@ -59,7 +67,7 @@ const integrity = property<Decisions>({
   judge: { kind: 'always', broken: (fold) => fold.wrong },
 })
 
-/** In every fair run some process decides. The others may never learn of it. */
+/** Some process decides in every fair run. The others need not learn the decision. */
 export const termination = property<{ readonly decided: boolean }>({
   name: 'Termination',
   says: 'Termination: in the end a value is decided',
@@ -68,7 +76,7 @@ export const termination = property<{ readonly decided: boolean }>({
   judge: { kind: 'eventually', met: ({ decided }) => decided, why: 'nobody ever decides' },
 })
 
-/** For a replicated log. Servers announce `{ type: 'apply', index }`. */
+/** Every server eventually catches up with a replicated log. Servers emit `{ type: 'apply', index }`. */
 export const appliedByAll = property<{ readonly [node: string]: number }>({
   name: 'AppliedByAll',
   says: 'Applied by all: once all is repaired, every server applies what one of them has applied',

@@ -1,10 +1,11 @@
-/** EffectOnce: each request has at most one durable effect at each node. */
+/** The `EffectOnce` property, which allows each request at most one durable effect per node. */
 import { findEntry, type GrowingRecord, growingRecord, lookUp, withValue } from '../../base/growingRecord.ts'
 import { property } from '../../world/property.ts'
 
 /**
- * Nodes announce `{ type: 'effect', id, times }`. `times` says how often the effect of the request is on disk now, so a node may
- * announce the same effect again after a crash.
+ * Each request takes effect at most once per node. Nodes emit `{ type: 'effect', id, times }`, where `times`
+ * is how many times the effect is now recorded on disk. Because it is a total, a node can safely emit the
+ * same output again after a crash.
  */
 export const effectOnce = property<GrowingRecord<number>>({
   name: 'EffectOnce',

@@ -1,4 +1,4 @@
-/** Family: the contents of one folder of `src/protocols`. */
+/** The type that each folder of `src/protocols` uses to list its protocols. */
 import type { Protocol, RuleOverride } from '../../world/model.ts'
 
 export interface Family {
