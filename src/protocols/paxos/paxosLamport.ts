@@ -7,7 +7,7 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { agreement, termination } from '../shared/consensus.ts'
 import { type Acceptor, type PaxosRules, paxosRules, type Vote } from './paxos.ts'
 
-/** The Paxos rules, plus two assumptions that the version with separate nodes builds in. */
+/** The Paxos rules, plus two that can be violated only in this single-node model. */
 interface PaxosLamportRules extends PaxosRules {
   /** Whether a ballot may send another 2a message. `sent` lists the values that it has already proposed. */
   mayPropose(sent: readonly string[]): boolean

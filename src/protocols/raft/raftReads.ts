@@ -34,9 +34,9 @@ import {
 /** The rules for reads. See `raftReadsFlaws.ts` for faulty variants. */
 export interface RaftReadRules {
   /**
-   * Returns the number of the last ReadIndex request that a follower's acknowledgment confirms. Only the
-   * `askedBefore` requests that arrived before the leader sent the acknowledged message qualify, not all
-   * `askedNow` that have arrived since startup.
+   * Returns how many ReadIndex requests a follower's acknowledgment confirms. `askedBefore` counts the
+   * requests received before the acknowledged message was sent, and `askedNow` counts all requests so far.
+   * Only the earlier ones are confirmed.
    */
   confirmedUpTo(askedBefore: number, askedNow: number): number
   /** Whether the leader's commit index covers everything that earlier leaders committed. */
