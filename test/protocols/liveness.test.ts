@@ -1,4 +1,6 @@
-/** Every protocol demands that something happens: nodes that ignore what they are told must break one of its properties. */
+/**
+ * Tests that every protocol has a liveness property, which nodes that ignore their messages would violate.
+ */
 import { expect, test } from 'vitest'
 import type { AnyNode } from '../../src/node/node.ts'
 import { protocols } from '../../src/protocols/index.ts'
@@ -10,10 +12,10 @@ import { makeModel } from '../../src/world/protocol.ts'
 
 type Roles = { readonly [role: string]: AnyNode }
 
-/** So many loads of clients are tried. */
+/** The number of client workloads to try. */
 const LOADS = 5
 
-/** A protocol without properties only measures. */
+/** Protocols without properties are skipped, because they exist only for measurements. */
 test.each(protocols.filter(({ properties }) => properties.length > 0))('$name', (protocol) => {
   const roles = protocol.roles(protocol.rules)
   const isLive =
@@ -24,7 +26,7 @@ test.each(protocols.filter(({ properties }) => properties.length > 0))('$name', 
   )
 })
 
-/** Nodes that start, and then do nothing. */
+/** Returns roles that start up and then ignore every message and timer. */
 function ignoringAll(roles: Roles): Roles {
   const ignoring = (handlers: object) =>
     Object.fromEntries(Object.keys(handlers).map((name) => [name, () => {}]))
@@ -36,7 +38,7 @@ function ignoringAll(roles: Roles): Roles {
   )
 }
 
-/** For each message and each timer of each role: nodes that ignore it, and do all else. */
+/** Returns one set of roles per handler, in which only that handler does nothing. */
 function ignoringOne(roles: Roles): readonly Roles[] {
   return Object.entries(roles).flatMap(([role, node]) =>
     (['on', 'timers'] as const).flatMap((kind) =>

@@ -1,4 +1,7 @@
-/** A key, an order or a transaction may have any name: a record in JavaScript has a `constructor` that nobody has put there. */
+/**
+ * Tests that protocols accept any string as a key or name, including `constructor`, which JavaScript objects
+ * inherit.
+ */
 import { expect, test } from 'vitest'
 import { canonicalText } from '../../src/base/canonical.ts'
 import { protocols } from '../../src/protocols/index.ts'
@@ -6,7 +9,7 @@ import { simulate } from '../../src/run/simulate/simulate.ts'
 import type { Protocol } from '../../src/world/model.ts'
 import { makeModel } from '../../src/world/protocol.ts'
 
-/** `key-placement` puts a key where its hash says, so with another name it does something else. */
+/** `key-placement` is excluded because it places keys by hash, so its behavior depends on the name. */
 const withTexts = protocols.filter(
   ({ name, requests = {} }) =>
     name !== 'key-placement' &&
@@ -15,7 +18,7 @@ const withTexts = protocols.filter(
     ),
 )
 
-/** A run in which every text that a client sends is this one. */
+/** Returns a serialized run in which every string field of every request is `text`. */
 function played(protocol: Protocol, text: string): string {
   const { names, roleOf } = makeModel(protocol).cluster
   const requests = Object.entries(protocol.requests ?? {}).flatMap(([type, { to, fields }], i) =>
@@ -34,13 +37,13 @@ function played(protocol: Protocol, text: string): string {
       })),
   )
   const { trace, verdicts, last } = simulate(makeModel(protocol), { untilMs: 1000, maxSteps: 3000, requests })
-  const told = canonicalText({ trace, last, verdicts: verdicts.map(({ kind }) => kind) } as never)
-  // What is signed is another text, so its signature is another one, too.
-  return told.replace(/"signature":"[^"]*"/g, '"signature":""')
+  const serialized = canonicalText({ trace, last, verdicts: verdicts.map(({ kind }) => kind) } as never)
+  // Remove the signatures, because they depend on the signed text.
+  return serialized.replace(/"signature":"[^"]*"/g, '"signature":""')
 }
 
 test.each(withTexts)('$name', (protocol) => {
-  // The other text has its place in the alphabet, and no object has it.
+  // `constructoq` sorts in the same position as `constructor` but is not an inherited property.
   expect(played(protocol, 'constructor')).toBe(
     played(protocol, 'constructoq').replaceAll('constructoq', 'constructor'),
   )

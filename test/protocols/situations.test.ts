@@ -1,4 +1,7 @@
-/** Situations of consensus: reachable where they should be, and worth more than random runs from the first world. */
+/**
+ * Tests that the Raft and Paxos situations are reachable and expose bugs that random runs from the initial
+ * state miss.
+ */
 import { describe, expect, test } from 'vitest'
 import { paxos } from '../../src/protocols/paxos/paxos.ts'
 import { raftElection } from '../../src/protocols/raft/raftElection.ts'
@@ -36,7 +39,7 @@ describe('Raft', () => {
     ['five of raft-log', raftLog, five],
     ['three of raft-kv', raftKeyValue, raftKeyValue.cluster],
     ['five of raft-kv', raftKeyValue, five],
-  ])('%s get into every situation, by a trace that replays', (_what, protocol, names) => {
+  ])('%s reach every situation by a trace that replays', (_what, protocol, names) => {
     const model = makeModel(protocol, { names })
     const first = begin(model).world
     for (const situation of protocol.situations!) {
@@ -46,13 +49,13 @@ describe('Raft', () => {
     }
   })
 
-  test('two servers get into none of them, and nothing goes wrong for it', () => {
+  test('two servers reach none of the situations, without throwing', () => {
     const model = makeModel(raftLog, { names: ['n1', 'n2'] })
     for (const situation of raftLog.situations!)
       expect(enter(model, begin(model).world, situation)).toBe(null)
   })
 
-  test('each is what it says', () => {
+  test('each situation matches its description', () => {
     const model = makeModel(raftLog)
     expect(inTerms(situated(model, 'split vote'))).toEqual(['candidate 1', 'candidate 1', 'candidate 1'])
     expect(inTerms(situated(model, 'partitioned leader'))).toEqual(['leader 1', 'follower 1', 'follower 1'])
@@ -63,8 +66,8 @@ describe('Raft', () => {
     expect(logs).toEqual([[{ term: 1, command: 'e' }], [{ term: 2, command: 'f' }], []])
   })
 
-  // Steps are our own: a bag wire, refused messages are consumed.
-  test('a leader that obeys an older one deletes its own log: LeaderAppendOnly by one wrong rule, in one step', () => {
+  // The model uses `wire=bag` and consumes refused messages. The step count has no external reference.
+  test('a leader that follows a stale leader truncates its log and violates LeaderAppendOnly in one step', () => {
     const found = (flaws: string[]) => {
       const model = reading(raftLog, flaws)
       return searched(model, 'LeaderAppendOnly', {
@@ -75,7 +78,7 @@ describe('Raft', () => {
     expect([found(['isStale=never']), found([])]).toEqual(['broken in 1', 'held'])
   })
 
-  test('Figure 8 is found in random runs from there, and not in as many from the first world', () => {
+  test('random runs find the Figure 8 bug from its situation, but not from the initial state', () => {
     const wrong = reading(raftLog, ['mayCommit=any-term'])
     const properties = ['LeaderCompleteness', 'StateMachineSafety']
     const found = (model: Model, situations: Protocol['situations'] = []) =>
@@ -91,7 +94,7 @@ describe('Raft', () => {
 })
 
 describe('Paxos', () => {
-  test('gets into both, with three acceptors and with five', () => {
+  test('reaches both situations with three and with five acceptors', () => {
     for (const acceptors of [
       ['a1', 'a2', 'a3'],
       ['a1', 'a2', 'a3', 'a4', 'a5'],
@@ -107,8 +110,8 @@ describe('Paxos', () => {
     }
   })
 
-  // Steps are our own: from a duel on, each vote is read in a step of its own.
-  test('to vote below a promise breaks Agreement from a duel in 8 steps', () => {
+  // The count starts at the duel, and each delivered vote is one step. It has no external reference.
+  test('voting below a promise violates Agreement in 8 steps from a duel', () => {
     const found = (flaws: string[]) => {
       const model = reading(paxos, flaws, { params: { ballots: 2 }, options: { refusals: 'stay' } })
       return searched(model, 'Agreement', {

@@ -1,4 +1,4 @@
-/** What the tests of protocols share: a model with some readings in force, and worlds led to by hand. */
+/** Shared helpers for protocol tests, which build models with faulty rules and script runs step by step. */
 import { alternatives } from '../../src/protocols/index.ts'
 import { type ExploreOptions, explore } from '../../src/run/explore/explore.ts'
 import { apply, begin } from '../../src/world/apply.ts'
@@ -9,7 +9,7 @@ import type { Model, ModelInput, Protocol } from '../../src/world/model.ts'
 import { makeModel, variant } from '../../src/world/protocol.ts'
 import type { World } from '../../src/world/world.ts'
 
-/** A model of the protocol with alternatives as a lesson names them: `chooseValue=largest`. */
+/** Returns a model with the given rule variants, written as in lessons: `chooseValue=largest`. */
 export function reading(protocol: Protocol, readings: readonly string[], input: ModelInput = {}): Model {
   const rules = readings.map((text) => {
     const [rule = '', name] = text.split('=')
@@ -23,23 +23,23 @@ export function reading(protocol: Protocol, readings: readonly string[], input: 
   )
 }
 
-/** What explore says of one property: `held`, `broken in 9`, or what it gave up for. */
+/** Explores one property and summarizes the verdict as `held`, `broken in 9` or `gave up: BUDGET`. */
 export function searched(model: Model, property: string, options: ExploreOptions = {}): string {
   const [verdict] = explore(model, { ...options, properties: [property] }).verdicts
   if (verdict?.kind === 'broken') return `broken in ${verdict.trace.length}`
   return verdict?.kind === 'gaveUp' ? `gave up: ${verdict.budget}` : 'held'
 }
 
-/** The shortest story that breaks a property, in words. */
+/** Returns the shortest counterexample to a property, with one description per step. */
 export function storyOf(model: Model, property: string, options: ExploreOptions = {}): string[] {
   const [verdict] = explore(model, { ...options, properties: [property] }).verdicts
   return verdict?.kind === 'broken' ? verdict.trace.map(choiceText) : [`it ${verdict?.kind}`]
 }
 
 /**
- * Leads a model from a world along steps, each given by the beginning of its choice in words, such as
- * `a1 receives prepare`, with `..` for words left out; of several that fit, the first in canonical order.
- * A choice can be given whole.
+ * Applies a sequence of steps and returns the resulting state. A step is either a `Choice` or a prefix of its
+ * description, such as `a1 receives prepare`, in which `..` matches any text. If several choices match, the
+ * first in canonical order is taken.
  */
 export function lead(
   model: Model,
@@ -54,7 +54,7 @@ export function lead(
   }, from)
 }
 
-/** Why a property is broken in this world; null where it is not. */
+/** Returns the reason why an invariant is violated in `world`, or null if it holds. */
 export function brokenIn(model: Model, world: World, property: string): string | null {
   const i = model.properties.findIndex((p) => p.name === property)
   const judge = model.properties[i]?.judge

@@ -1,12 +1,16 @@
 /**
- * Every lie there is against OM(m), without a search: what the loyal lieutenants can be made to think, worked out level
- * by level. Written from the definition (Lamport, Shostak & Pease 1982, section 3), and shares no code with the protocol.
+ * An independent oracle that enumerates every outcome that traitors can force in OM(m).
+ *
+ * It follows the recursive definition (Lamport, Shostak & Pease 1982, section 3) and shares no code with the
+ * protocol.
  */
 
-/** What each loyal lieutenant thinks was ordered: 1 for attack, 0 for retreat, which silence counts as too. */
+/** The order that each loyal lieutenant settles on: 1 for attack, or 0 for retreat or no message. */
 type Views = readonly number[]
 
-/** Whether traitors, of whom `commander` says whether he is one, can break IC1 or IC2; `n` generals, `m` of them traitors. */
+/**
+ * Returns whether `m` traitors among `n` generals can violate IC1 and IC2. The commander may be one of them.
+ */
 export function canBreak(
   n: number,
   m: number,
@@ -24,36 +28,36 @@ export function canBreak(
 }
 
 /**
- * What OM(m) can leave the loyal ones with: a commander, `all` lieutenants, of whom the first `loyal` are so. Every
- * message of a traitor is free, and no two of the runs of OM(m - 1) share one, so what each of them can come to is
- * combined with what each other one can.
+ * Returns the possible outcomes of OM(m) with `all` lieutenants, of which the first `loyal` are loyal. A
+ * traitor's messages are unconstrained, and the runs of OM(m - 1) share no messages, so their outcomes
+ * combine freely.
  */
 function outcomes(betrays: boolean, order: number, loyal: number, all: number, m: number): readonly Views[] {
-  const told = betrays ? everyViews(loyal) : [Array.from({ length: loyal }, () => order)]
-  if (m === 0) return told
-  return distinct(told.flatMap((words) => afterTelling(words, loyal, all, m)))
+  const sent = betrays ? allViews(loyal) : [Array.from({ length: loyal }, () => order)]
+  if (m === 0) return sent
+  return distinct(sent.flatMap((orders) => afterRelaying(orders, loyal, all, m)))
 }
 
-/** Each lieutenant tells the others in OM(m - 1) what it was told; then everybody takes the majority. */
-function afterTelling(words: Views, loyal: number, all: number, m: number): readonly Views[] {
-  let counts: readonly Views[] = [words]
-  for (let teller = 0; teller < all; teller++) {
-    const isLoyal = teller < loyal
+/** Has each lieutenant relay its order using OM(m - 1), and then takes the majority at each lieutenant. */
+function afterRelaying(orders: Views, loyal: number, all: number, m: number): readonly Views[] {
+  let counts: readonly Views[] = [orders]
+  for (let sender = 0; sender < all; sender++) {
+    const isLoyal = sender < loyal
     const heard = outcomes(
       !isLoyal,
-      isLoyal ? words[teller]! : 0,
+      isLoyal ? orders[sender]! : 0,
       isLoyal ? loyal - 1 : loyal,
       all - 1,
       m - 1,
     )
-    // Whoever tells does not hear itself: its own word is counted already.
-    const views = isLoyal ? heard.map((v) => [...v.slice(0, teller), 0, ...v.slice(teller)]) : heard
+    // The sender doesn't receive its own message, and its order has already been counted.
+    const views = isLoyal ? heard.map((v) => [...v.slice(0, sender), 0, ...v.slice(sender)]) : heard
     counts = distinct(counts.flatMap((sum) => views.map((v) => sum.map((attacks, i) => attacks + v[i]!))))
   }
   return distinct(counts.map((sum) => sum.map((attacks) => (2 * attacks > all ? 1 : 0))))
 }
 
-function everyViews(loyal: number): readonly Views[] {
+function allViews(loyal: number): readonly Views[] {
   return Array.from({ length: 2 ** loyal }, (_, bits) =>
     Array.from({ length: loyal }, (_, i) => (bits >> i) & 1),
   )

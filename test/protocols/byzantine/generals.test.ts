@@ -1,4 +1,4 @@
-/** The Byzantine generals: what holds with how many traitors, the shortest stories where it does not, and what it costs. */
+/** Tests the fault tolerance, shortest counterexamples and message complexity of OM(m) and SM(m). */
 import { describe, expect, test } from 'vitest'
 import { canonicalText, type Json } from '../../../src/base/canonical.ts'
 import { majority, ORDERS } from '../../../src/protocols/byzantine/generals.ts'
@@ -23,8 +23,8 @@ import { canBreak } from './everyLie.ts'
 const generals = (n: number) => ['c', ...Array.from({ length: n - 1 }, (_, i) => `l${i + 1}`)]
 
 describe('OM(m)', () => {
-  // BYZ-1 of the ledger: the order is attack, for retreat is what a tie comes to anyway.
-  test('one traitor among three generals: a loyal lieutenant does not obey a loyal commander', () => {
+  // The order must be attack, because a tie defaults to retreat.
+  test('one traitor among three generals violates IC2', () => {
     const found = search(oralMessages, 3, 'attack', { traitors: 1, lies: 1 })
     expect(outcome(found)).toEqual(['IC1 held', 'IC2 broken in 9'])
     const ic2 = found.find((v) => v.property === 'IC2')!
@@ -34,24 +34,24 @@ describe('OM(m)', () => {
     )
   })
 
-  test('the default order hides it', () => {
+  test('the violation is hidden when the commander orders retreat, the default', () => {
     expect(outcome(search(oralMessages, 3, 'retreat', { traitors: 1, lies: 1 }))).toEqual(HOLDS)
   })
 
   test.each(['attack', 'retreat'] as const)(
-    'four generals: holds for every traitor, order %s, whatever the traitor makes of what it sends',
+    'four generals tolerate any one traitor with order %s',
     { tags: 'full' },
     (order) => {
-      // A commander sends three messages, a lieutenant two: that many lies are all there is to change.
+      // The commander sends three messages and a lieutenant two, so these budgets cover every message.
       expect(outcome(search(unforged, 4, order, { traitors: ['c'], lies: 3 }))).toEqual(HOLDS)
       for (const lieutenant of ['l1', 'l2', 'l3'])
         expect(outcome(search(unforged, 4, order, { traitors: [lieutenant], lies: 2 }))).toEqual(HOLDS)
-      // And one message of any kind, made up or repeated, whenever it likes.
+      // Also allow one fabricated or replayed message at any time.
       expect(outcome(search(oralMessages, 4, order, { traitors: 1, lies: 1 }))).toEqual(HOLDS)
     },
   )
 
-  // Theorem 1 of the paper, for m up to 2: 3m generals are too few, and 3m + 1 are enough, whatever m traitors say.
+  // Theorem 1 of the paper, for m up to 2: 3m generals cannot tolerate m traitors, but 3m + 1 can.
   test.each([
     [3, 1, 'attack', ['IC2']],
     [3, 1, 'retreat', []],
@@ -59,25 +59,25 @@ describe('OM(m)', () => {
     [4, 1, 'retreat', []],
     [5, 2, 'attack', ['IC1', 'IC2']],
     [6, 2, 'attack', ['IC1', 'IC2']],
-    // The default order hides it among six, and not among five.
+    // The default order hides the violation with six generals, but not with five.
     [6, 2, 'retreat', []],
     [5, 2, 'retreat', ['IC1', 'IC2']],
     [7, 2, 'attack', []],
     [7, 2, 'retreat', []],
   ] as const)(
-    'every lie there is, by the definition: %i generals, m = %i, order %s: breaks %j',
+    'the oracle finds that %i generals with m = %i and order %s violate %j',
     (n, m, order, breaks) => {
       const { ic1, ic2 } = canBreak(n, m, order === 'attack' ? 1 : 0)
       expect([...(ic1 ? ['IC1'] : []), ...(ic2 ? ['IC2'] : [])]).toEqual(breaks)
     },
   )
 
-  // Counted by a brute force of OM(1) in Python, which knows nothing of this program: one traitor, and each message of his
-  // is attack, retreat or nothing. Without silence the 108 are the 40 runs of BYZ-1.
+  // The counts come from an independent brute-force model of OM(1) in Python, with one traitor whose messages
+  // are each attack, retreat or omitted. Without omissions, the 108 runs reduce to 40.
   test.each([
     [3, { runs: 30, ic1: 0, ic2: 4 }],
     [4, { runs: 108, ic1: 0, ic2: 0 }],
-  ])('every plan of one traitor among %i generals, played out: %o', (n, expected) => {
+  ])('all strategies of one traitor among %i generals give %o', (n, expected) => {
     const counts = { runs: 0, ic1: 0, ic2: 0 }
     const names = generals(n)
     for (const order of ORDERS)
@@ -85,7 +85,7 @@ describe('OM(m)', () => {
         for (const words of plans(names.slice(1).filter((to) => to !== traitor))) {
           const session = new Session({ protocols, alternatives, commands })
           session.execute(`cluster oral-messages ${names.join(' ')} order=${order}`)
-          // A lieutenant speaks when he has heard the commander.
+          // A lieutenant relays the order only after receiving it from the commander.
           if (traitor !== 'c') session.execute('run 1ms')
           session.execute(`traitor ${traitor}`)
           const lies = words.filter(([, word]) => word !== `value=${order}`).map((told) => told.join(' '))
@@ -99,14 +99,14 @@ describe('OM(m)', () => {
     expect(counts).toEqual(expected)
   })
 
-  test('six generals and two traitors who stick together: broken; seven: not in random runs', {
+  test('random runs with two colluding traitors find a violation with six generals but not seven', {
     tags: 'full',
   }, () => {
     expect(outcome(fuzzed(oralMessages, 6, 'attack', 9)).some((word) => word.includes('broken'))).toBe(true)
     expect(outcome(fuzzed(oralMessages, 7, 'attack', 20))).toEqual(HOLDS)
   })
 
-  // M(n, m) = (n - 1)(1 + M(n - 1, m - 1)), M(n, 0) = n - 1: section 5.3 of the ledger.
+  // The message count is M(n, m) = (n - 1)(1 + M(n - 1, m - 1)), with M(n, 0) = n - 1.
   test.each([
     [3, 1, 4],
     [4, 1, 9],
@@ -124,16 +124,21 @@ describe('OM(m)', () => {
     ['rounds=m', 1, 'attack', ['IC1 broken in 7', 'IC2 held']],
     ['relay=default', 1, 'attack', ['IC1 broken in 17', 'IC2 broken in 15']],
     ['counted=others', 1, 'attack', ['IC1 broken in 16', 'IC2 broken in 16']],
-    // The default order hides both.
+    // The default order hides both bugs.
     ['relay=default', 1, 'retreat', HOLDS_IN_TABLE()],
     ['counted=others', 1, 'retreat', HOLDS_IN_TABLE()],
-    // An order that does not come and is not counted does no harm among four.
+    // Not counting a missing order is harmless with four generals.
     ['absent=nothing', 1, 'attack', HOLDS_IN_TABLE()],
-  ] as const)('flawed among four: %s, %i lie, order %s', (reading, lies, order, expected) => {
-    expect(outcome(search(flawed(oralMessages, reading), 4, order, { traitors: 1, lies }))).toEqual(expected)
-  })
+  ] as const)(
+    'faulty variant %s with four generals, %i lie and order %s',
+    (reading, lies, order, expected) => {
+      expect(outcome(search(flawed(oralMessages, reading), 4, order, { traitors: 1, lies }))).toEqual(
+        expected,
+      )
+    },
+  )
 
-  test('a traitor can tell each a word of every round, and words of others, which nobody believes', () => {
+  test('a traitor can fabricate messages for every round, including ones that name another sender', () => {
     const model = makeModel(oralMessages, { names: generals(5), params: { m: 2 } })
     const own = fabricatedMessages(model, { traitors: ['l1'], heard: [] }, 'l1').map(({ path }) =>
       (path as string[]).join(' '),
@@ -148,7 +153,7 @@ describe('OM(m)', () => {
     ])
   })
 
-  test('flawed: whoever is named is believed; a lieutenant who speaks for another twice turns the count', () => {
+  test('without sender authentication, two impersonated messages change the majority', () => {
     const naive = flawed(oralMessages, 'mayBelieve=any')
     const inOtherNames = (protocol: Protocol): Protocol => ({
       ...protocol,
@@ -162,7 +167,7 @@ describe('OM(m)', () => {
     expect(outcome(search(inOtherNames(oralMessages), 4, 'attack', budgets))).toEqual(HOLDS)
   })
 
-  test('flawed: what does not come is not counted; it takes seven generals and two traitors to see', () => {
+  test('not counting missing orders violates IC1 with seven generals and two traitors', () => {
     const silent = flawed(oralMessages, 'absent=nothing')
     expect(outcome(fuzzed(silent, 7, 'attack', 1, 30)).join()).toMatch('IC1 broken')
     expect(outcome(fuzzed(oralMessages, 7, 'attack', 1, 30))).toEqual(HOLDS)
@@ -171,20 +176,20 @@ describe('OM(m)', () => {
 
 describe('SM(m)', () => {
   test.each(['attack', 'retreat'] as const)(
-    'one traitor among three generals: holds, order %s',
+    'three generals tolerate one traitor with order %s',
     { tags: 'full' },
     (order) => {
       expect(outcome(search(signedMessages, 3, order, { traitors: 1, lies: 3 }))).toEqual(HOLDS)
     },
   )
 
-  test('two traitors among four, who sign for each other: holds', { tags: 'full' }, () => {
+  test('four generals tolerate two traitors who share their keys', { tags: 'full' }, () => {
     expect(outcome(search(signedMessages, 4, 'attack', { traitors: ['c', 'l1'], lies: 1 }, 2))).toEqual(HOLDS)
     for (const order of ['attack', 'retreat'])
       expect(outcome(fuzzed(signedMessages, 4, order, 50))).toEqual(HOLDS)
   })
 
-  // (n - 1)^2 with a loyal commander and no traitor: section 5.3 of the ledger.
+  // The message count is (n - 1)^2 when there are no traitors.
   test.each([
     [3, 1, 4],
     [4, 1, 9],
@@ -197,22 +202,22 @@ describe('SM(m)', () => {
   test.each([
     ['rounds=m', 'attack', ['IC1 broken in 5', 'IC2 held']],
     ['mayBelieve=any', 'attack', ['IC1 held', 'IC2 broken in 10']],
-    // Only a traitor who signs truly under what he has changed shows that one.
+    // Exposing this bug takes a traitor who validly signs an altered order.
     ['mayBelieve=last', 'attack', ['IC1 held', 'IC2 broken in 10']],
     ['inTime=always', 'attack', ['IC1 broken in 11', 'IC2 held']],
-    // A commander who signs twice makes a chain that is long enough for the last round.
+    // By signing twice, the commander builds a chain long enough for the last round.
     ['mayHaveSigned=anybody', 'attack', ['IC1 broken in 10', 'IC2 held']],
     ['keep=each', 'attack', ['IC1 broken in 11', 'IC2 held']],
     ['mustRelay=first', 'attack', ['IC1 broken in 9', 'IC2 held']],
     ['mustRelay=never', 'attack', ['IC1 broken in 7', 'IC2 held']],
     ['mayBelieve=any', 'retreat', HOLDS_IN_TABLE()],
     ['inTime=always', 'retreat', HOLDS_IN_TABLE()],
-  ] as const)('flawed among three: %s, order %s', (reading, order, expected) => {
+  ] as const)('faulty variant %s with three generals and order %s', (reading, order, expected) => {
     const found = search(flawed(signedMessages, reading), 3, order, { traitors: 1, lies: 1 })
     expect(outcome(found)).toEqual(expected)
   })
 
-  test('a traitor signs anew what it may, and leaves the signatures of the loyal as they are', () => {
+  test('a traitor re-signs an altered order but cannot re-sign for loyal generals', () => {
     const model = makeModel(signedMessages, { names: generals(3) })
     const { world } = begin(model)
     const parcel = world.wire.find(({ to }) => to === 'l1')!
@@ -227,7 +232,7 @@ describe('SM(m)', () => {
     expect(model.signatures.verify('l1', text([first]), second!.signature)).toBe(true)
   })
 
-  test.each(['tags', 'ed25519'] as const)('a forged order is refused, with %s', (signatures) => {
+  test.each(['tags', 'ed25519'] as const)('a forged order is rejected with %s signatures', (signatures) => {
     const model = makeModel(signedMessages, { names: generals(3), options: { signatures } })
     const lies = { untilMs: 100, traitors: ['l1'], lies: 1, strategies: ['equivocate', 'forge'] as const }
     let forged = 0
@@ -240,7 +245,7 @@ describe('SM(m)', () => {
   })
 })
 
-test('a loyal lieutenant that never decides breaks both, and a traitor that never does breaks neither', () => {
+test('a loyal lieutenant that never decides violates both IC1 and IC2', () => {
   const mute = variant(signedMessages, 'mute', { rounds: () => Number.POSITIVE_INFINITY })
   const stopped = search({ ...mute, rounds: 'round' }, 3, 'attack', { traitors: 0 }, 1, 6)
   expect(stopped.map((v) => v.kind)).toEqual(['gaveUp', 'gaveUp'])
@@ -248,7 +253,7 @@ test('a loyal lieutenant that never decides breaks both, and a traitor that neve
   expect(outcome(search(silent, 3, 'attack', {}))).toEqual(['IC1 broken in 3', 'IC2 broken in 3'])
 })
 
-test('what fuzz finds is shrunk to the shortest story there is, and replays', () => {
+test('a fuzz finding shrinks to the shortest counterexample and replays', () => {
   const model = makeModel(oralMessages, { names: generals(3) })
   const { findings } = fuzz(model, { seeds: 50, limits: { traitors: 1, lies: 1 }, faultsMs: 200 })
   expect(findings.map(({ property, trace }) => [property, trace.length])).toEqual([['IC2', 9]])
@@ -257,7 +262,7 @@ test('what fuzz finds is shrunk to the shortest story there is, and replays', ()
   expect(replay(model, from, trace).stopped).toBe(null)
 })
 
-test('the majority is more than half, and otherwise retreat', () => {
+test('majority requires more than half and defaults to retreat', () => {
   expect(majority(['attack', 'attack', 'retreat'])).toBe('attack')
   expect(majority(['attack', 'retreat'])).toBe('retreat')
   expect(majority([])).toBe('retreat')
@@ -269,7 +274,7 @@ function HOLDS_IN_TABLE() {
   return ['IC1 held', 'IC2 held']
 }
 
-/** What may be told to each: one of the orders, or nothing. */
+/** Returns every way to send each receiver one of the orders or nothing. */
 function plans(receivers: readonly string[]): readonly (readonly (readonly [string, string])[])[] {
   const [first, ...rest] = receivers
   if (first === undefined) return [[]]
@@ -278,7 +283,10 @@ function plans(receivers: readonly string[]): readonly (readonly (readonly [stri
   )
 }
 
-/** Traitors who say only what they were to say, differently: with these alone three lies are few enough to try all. */
+/**
+ * OM(m) with traitors that alter messages but never fabricate them, so that three lies can be searched
+ * exhaustively.
+ */
 const unforged: Protocol = {
   ...oralMessages,
   lies: (said, liar) => (said === null ? [] : oralMessages.lies!(said, liar)),
@@ -312,7 +320,7 @@ function flawed(base: Protocol, reading: string): Protocol {
   return variant(base, reading, { [found.rule]: found.is })
 }
 
-/** All that was sent in a run without a fault. */
+/** Returns the number of messages sent in a fault-free run. */
 function messagesOf(protocol: Protocol, n: number, m: number): number {
   const { first, moments } = simulate(makeModel(protocol, { names: generals(n), params: { m } }))
   return first.wire.length + moments.reduce((sum, { sent }) => sum + sent.length, 0)

@@ -1,4 +1,7 @@
-/** PBFT: loyal replicas execute the same commands, whoever lies, and a silent primary does not stop them. */
+/**
+ * Tests that correct PBFT replicas agree despite a Byzantine replica, and make progress despite a silent
+ * primary.
+ */
 import { describe, expect, test } from 'vitest'
 import { byHand } from '../../../src/exercise/kit/scriptedRun.ts'
 import { pbft } from '../../../src/protocols/byzantine/pbft.ts'
@@ -14,15 +17,15 @@ describe('the quorum', () => {
     [6, 1, 4],
     [7, 2, 5],
     [10, 3, 7],
-  ])('of %i replicas with %i liars is %i', (n, f, size) => {
+  ])('for %i replicas with %i faults is %i', (n, f, size) => {
     expect(pbft.rules['quorum']!(n, f)).toBe(size)
-    // Two of them have f + 1 replicas in common, and the loyal ones alone are enough.
+    // Any two quorums share f + 1 replicas, and the correct replicas can form a quorum by themselves.
     expect(2 * size - n).toBeGreaterThan(f)
     expect(size).toBeLessThanOrEqual(n - f)
   })
 })
 
-describe('one of four lies', () => {
+describe('with one Byzantine replica out of four', () => {
   const runsOf = (flaws: string[], seeds: number, properties: string[]) =>
     fuzz(reading(pbft, flaws), {
       seeds,
@@ -30,12 +33,12 @@ describe('one of four lies', () => {
       limits: { traitors: 1, lies: 0.5 },
     }).verdicts.map(({ property, kind }) => `${property} ${kind}`)
 
-  test('the loyal ones agree, and everybody gets an answer', { tags: 'full' }, () => {
+  test('correct replicas agree and every client gets a reply', { tags: 'full' }, () => {
     expect(runsOf([], 300, ['Agreement', 'Answered'])).toEqual(['Agreement held', 'Answered held'])
   })
 
   test.each([['quorum=f-plus-one'], ['repeated=nothing'], ['believes=always']])(
-    'not with %s',
+    '%s violates Agreement',
     { tags: 'full' },
     (flaw) => {
       expect(runsOf([flaw], 300, ['Agreement'])).toEqual(['Agreement broken'])
@@ -43,7 +46,7 @@ describe('one of four lies', () => {
   )
 })
 
-test('a client that asks again and again does not keep a silent primary', () => {
+test('a steady stream of requests does not prevent replacing a silent primary', () => {
   const requests = Array.from({ length: 20 }, (_, i) => ({
     atMs: 100 * i,
     client: `c${i}`,
@@ -56,7 +59,7 @@ test('a client that asks again and again does not keep a silent primary', () => 
   expect(first?.timeUs).toBeLessThan(1_000_000)
 })
 
-test('a proposal may overtake the message that begins its view', () => {
+test('a pre-prepare may arrive before its new-view message', () => {
   const run = byHand(makeModel(pbft)).cut(['r0'], ['r1', 'r2', 'r3'])
   run.request('r1', { type: 'submit', command: 'A' }).deliverAll()
   for (const node of ['r1', 'r2'])

@@ -1,4 +1,4 @@
-/** Fast Paxos: what a fast quorum must be, what a collision costs, and which value a later ballot must propose. */
+/** Tests Fast Paxos quorum sizes, the cost of a collision, and value selection in later ballots. */
 import { describe, expect, test } from 'vitest'
 import { countOf, fastPaxos, fastPaxosRules } from '../../../src/protocols/paxos/fastPaxos.ts'
 import { fuzz } from '../../../src/run/fuzz/fuzz.ts'
@@ -9,14 +9,17 @@ import { lead, reading, searched } from '../stories.ts'
 
 const { quorum, chooseValue } = fastPaxosRules
 
-/** Both proposers have sent their values; each acceptor votes for the one that it is given here. */
+/**
+ * Returns the state in which both proposers have sent their values and acceptor `i` has voted for
+ * `values[i]`.
+ */
 function voted(model: Model, values: string): World {
   const votes = [...values].map((value, i) => `a${i + 1} receives propose..${value}`)
   const world = lead(model, ["p1's timer propose", "p2's timer propose", ...votes])
   return { ...world, wire: world.wire.filter(({ body }) => body.type === 'accepted') }
 }
 
-test('a fast quorum is the smallest that has an acceptor in common with any other and any majority', () => {
+test('the fast quorum is the smallest size at which any two fast quorums and a majority intersect', () => {
   for (let n = 3; n <= 9; n++) {
     const [classic, fast] = [quorum(n, 'classic'), quorum(n, 'fast')]
     expect([n, classic + 2 * fast > 2 * n, classic + 2 * (fast - 1) > 2 * n && fast > classic]).toEqual([
@@ -28,11 +31,13 @@ test('a fast quorum is the smallest that has an acceptor in common with any othe
   expect([3, 4, 5, 6, 7, 8, 9].map((n) => quorum(n, 'fast'))).toEqual([3, 3, 4, 5, 6, 6, 7])
 })
 
-/** All votes of `n` acceptors, and all majorities that can be asked: 120 cases for four, 640 for five. */
+/**
+ * Covers every combination of votes and responding majority: 120 cases for four acceptors and 640 for five.
+ */
 test.each([
   [4, 120],
   [5, 640],
-])('%i acceptors: a value that was or can still be decided is always found', (n, cases) => {
+])('with %i acceptors, recovery finds any value that was or can still be chosen', (n, cases) => {
   const fastQuorum = quorum(n, 'fast')
   let seen = 0
   for (let i = 0; i < 3 ** n; i++) {
@@ -52,7 +57,7 @@ test.each([
   expect(seen).toBe(cases)
 })
 
-describe('delays from the proposal to the decision', () => {
+describe('message delays from proposal to decision', () => {
   const delays = (values: string) => {
     const model = reading(fastPaxos, [])
     const { last, moments } = simulate(model, { from: voted(model, values), untilMs: 20 })
@@ -61,7 +66,7 @@ describe('delays from the proposal to the decision', () => {
     return Math.round(decided.timeUs / 1000)
   }
 
-  test('two where three of four agree, and four after two against two', () => {
+  test('two when three of four acceptors agree, and four after a tie', () => {
     expect([delays('AAAB'), delays('AABB')]).toEqual([delays('AAAA'), delays('AAAA') + 2])
   })
 })
@@ -69,7 +74,7 @@ describe('delays from the proposal to the decision', () => {
 describe('agreement', () => {
   const BALLOTS = { params: { ballots: 2 }, names: ['p1', 'p2', 'a1', 'a2', 'a3'] }
 
-  test('a majority is not enough in a fast ballot, unless a later ballot asks more', () => {
+  test('a majority is unsafe as a fast quorum unless the classic quorum is larger', () => {
     const found = (flaws: string[]) => {
       const model = reading(fastPaxos, flaws, BALLOTS)
       return searched(model, 'Agreement', { from: voted(model, 'AAB'), budgets: { timeouts: 1 } })
@@ -81,7 +86,7 @@ describe('agreement', () => {
     ])
   })
 
-  test('random runs with losses, copies, crashes and partitions', { tags: 'full' }, () => {
+  test('holds in random runs with message loss, duplicates, crashes and partitions', { tags: 'full' }, () => {
     const properties = ['Agreement', 'Validity', 'Integrity', 'Termination']
     for (const names of [fastPaxos.cluster, ['p1', 'p2', 'p3', 'a1', 'a2', 'a3', 'a4', 'a5']]) {
       const { verdicts } = fuzz(reading(fastPaxos, [], { names }), { seeds: 200, properties })
@@ -90,6 +95,6 @@ describe('agreement', () => {
   })
 })
 
-test('counts equal votes', () => {
+test('countOf counts the votes for a value', () => {
   expect(countOf(['A', 'B', 'A'], 'A')).toBe(2)
 })

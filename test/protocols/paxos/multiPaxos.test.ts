@@ -1,4 +1,7 @@
-/** Multi-Paxos: a new leader takes over what may be chosen, fills what nobody voted for, and then needs one round trip. */
+/**
+ * Tests that a new Multi-Paxos leader recovers chosen values, fills gaps, and then needs one round trip per
+ * command.
+ */
 import { describe, expect, test } from 'vitest'
 import { multiPaxos } from '../../../src/protocols/paxos/multiPaxos.ts'
 import { explore } from '../../../src/run/explore/explore.ts'
@@ -8,7 +11,7 @@ import type { Model } from '../../../src/world/model.ts'
 import type { World } from '../../../src/world/world.ts'
 import { lead, reading, searched } from '../stories.ts'
 
-/** Four ballots, so that a search ends. */
+/** Limits the model to four ballots so that searches terminate. */
 const BALLOTS = { params: { ballots: 4 } } as const
 
 const submit = (to: string, command: string): (string | Choice)[] => [
@@ -20,10 +23,10 @@ const silence = (world: World): World => ({ ...world, wire: [] })
 
 const ELECTED = ["n1's timer election", 'n2 receives prepare', 'n1 receives promise']
 
-/** n1 leads in ballot 0, by the promise of n2, and everything else that it said was lost. */
+/** `n1` leads ballot 0 with the promise of `n2`. All its other messages were lost. */
 const led = (model: Model) => silence(lead(model, ELECTED))
 
-/** n1 has had `a` chosen by itself and n2; n3 has heard of nothing. */
+/** `n1` and `n2` have chosen `a`, and `n3` has received nothing. */
 const chosen = (model: Model) =>
   silence(lead(model, [...submit('n1', 'a'), 'n2 receives accept', 'n1 receives accepted'], led(model)))
 
@@ -36,15 +39,15 @@ const stateOf = (world: World, node: string) =>
     applied: number
   }
 
-/** The commands in the order in which a server carried them out. */
-const carriedOut = (world: World, node: string) => {
+/** Returns the commands that a server has applied, in order. */
+const appliedCommands = (world: World, node: string) => {
   const { chosen: all, applied } = stateOf(world, node)
   return Array.from({ length: applied }, (_, i) => all.get(i + 1))
 }
 
-/** Cut: three servers, a bag wire. Counts and steps are our own. */
+/** The model has three servers and `wire=bag`. The expected counts have no external reference. */
 describe('a new leader', () => {
-  test('with an empty log takes over what was chosen, in its own ballot', () => {
+  test('with an empty log re-proposes the chosen value in its own ballot', () => {
     const model = reading(multiPaxos, [])
     const elected = lead(
       model,
@@ -53,28 +56,28 @@ describe('a new leader', () => {
     )
     const { last } = simulate(model, { from: elected, untilMs: 50 })
     for (const node of ['n2', 'n3']) {
-      expect(carriedOut(last, node)).toEqual(['a'])
+      expect(appliedCommands(last, node)).toEqual(['a'])
       expect(stateOf(last, node).votes.get(1)).toMatchObject({ vballot: 2, vval: 'a' })
     }
   })
 
-  test('fills a slot in which nobody has voted with a no-op, and carries nothing out before that', () => {
+  test('fills a gap with a no-op and applies nothing until then', () => {
     const model = reading(multiPaxos, [])
     const asked = lead(model, submit('n1', 'a'), led(model))
-    // a is lost; b, in the next slot, reaches n2.
+    // Command `a` is lost, while `b` in the next slot reaches `n2`.
     const second = lead(
       model,
       [...submit('n1', 'b'), 'n2 receives accept', 'n1 receives accepted'],
       silence(asked),
     )
     expect([...stateOf(second, 'n1').chosen.keys()]).toEqual([2])
-    expect(carriedOut(second, 'n1')).toEqual([])
+    expect(appliedCommands(second, 'n1')).toEqual([])
     const without = silence(lead(model, ['n1 crashes'], second))
     const { last } = simulate(model, { from: without, untilMs: 1000 })
-    expect(carriedOut(last, 'n3')).toEqual(['no-op', 'b'])
+    expect(appliedCommands(last, 'n3')).toEqual(['no-op', 'b'])
   })
 
-  test('that takes nothing over lets two commands into one slot', () => {
+  test('that ignores earlier votes lets two commands be chosen for one slot', () => {
     const found = (flaws: string[]) => {
       const model = reading(multiPaxos, flaws, BALLOTS)
       return searched(model, 'StateMachineSafety', { from: chosen(model), budgets: { timeouts: 1 } })
@@ -82,7 +85,7 @@ describe('a new leader', () => {
     expect([found(['chooseValue=own']), found([])]).toEqual(['broken in 5', 'held'])
   })
 
-  test('that is content with its own promise does, too', () => {
+  test('that needs only its own promise lets two commands be chosen for one slot', () => {
     const found = (flaws: string[]) => {
       const model = reading(multiPaxos, flaws, BALLOTS)
       const asked = lead(model, submit('n1', 'a'), led(model))
@@ -92,7 +95,7 @@ describe('a new leader', () => {
     expect([found(['quorum=alone']), found([])]).toEqual(['broken in 4', 'held'])
   })
 
-  test('an acceptor that votes below its promise lets two commands into one slot', () => {
+  test('an acceptor that votes below its promise lets two commands be chosen for one slot', () => {
     const found = (flaws: string[]) => {
       const model = reading(multiPaxos, flaws, BALLOTS)
       const asked = lead(model, submit('n1', 'a'), led(model))
@@ -108,7 +111,7 @@ describe('a new leader', () => {
     expect([found(['mayAccept=always']), found([])]).toEqual(['broken in 4', 'held'])
   })
 
-  test('exact search and fingerprints see the same worlds', () => {
+  test('exact and fingerprint searches visit the same number of states', () => {
     const model = reading(multiPaxos, [], BALLOTS)
     const counts = [false, true].map((exact) => {
       const seen = explore(model, { from: chosen(model), budgets: { timeouts: 1 }, exact })
@@ -119,8 +122,8 @@ describe('a new leader', () => {
   })
 })
 
-/** Counted from the leader's accept to its decision, where nothing is lost: one round trip, 2(n - 1) messages. */
-test.each([3, 5])('a command at a leader of %i costs 2(n - 1) messages until it is chosen', (n) => {
+/** Counts from the leader's accept request to its decision, which takes one round trip if nothing is lost. */
+test.each([3, 5])('with %i servers, choosing a command takes 2(n - 1) messages', (n) => {
   const names = Array.from({ length: n }, (_, i) => `n${i + 1}`)
   const model = reading(multiPaxos, [], { names })
   const majority = names.slice(1, Math.floor(n / 2) + 1)
@@ -139,7 +142,7 @@ test.each([3, 5])('a command at a leader of %i costs 2(n - 1) messages until it 
   expect([count('accept'), count('accepted'), count('prepare')]).toEqual([n - 1, n - 1, 0])
 })
 
-test('random runs with losses, copies, crashes and partitions: one log, and work goes on', {
+test('logs converge and requests complete in random runs with message loss, duplicates, crashes and partitions', {
   tags: 'full',
 }, () => {
   const names = multiPaxos.cluster
@@ -167,10 +170,10 @@ test('random runs with losses, copies, crashes and partitions: one log, and work
         partitionMs: 300,
       },
     })
-    // A new leader asks for promises, and clients may wait for that.
+    // `OneRoundTrip` is excluded because clients may have to wait while a new leader runs phase 1.
     const broken = verdicts.filter(({ kind, property }) => kind !== 'held' && property !== 'OneRoundTrip')
     expect(broken).toEqual([])
-    const logs = names.map((node) => carriedOut(last, node))
+    const logs = names.map((node) => appliedCommands(last, node))
     expect(logs[1]).toEqual(logs[0])
     expect(logs[2]).toEqual(logs[0])
     const leaders = names.filter((node) => stateOf(last, node).role === 'leader')
@@ -181,8 +184,8 @@ test('random runs with losses, copies, crashes and partitions: one log, and work
   expect(answered).toBeGreaterThan(seeds)
 })
 
-test('nothing fails, and a leader is replaced: its clients get an answer', () => {
-  // In these runs messages are so slow that a second server stands for election.
+test('clients get a reply when the leader is replaced without any fault', () => {
+  // With these seeds, messages are slow enough that a second server starts an election.
   for (const seed of [31, 63, 68]) {
     const requests = ['n1', 'n2', 'n3'].flatMap((to, i) =>
       [200, 260, 320, 380].map((atMs) => ({

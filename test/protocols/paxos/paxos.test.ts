@@ -1,4 +1,7 @@
-/** Paxos: the counts of Lamport's module, the step counts of wrong readings, and the roles apart under faults. */
+/**
+ * Tests Paxos against the state counts of Lamport's TLA+ module, and checks its faulty variants and fault
+ * tolerance.
+ */
 import { describe, expect, test } from 'vitest'
 import { paxos } from '../../../src/protocols/paxos/paxos.ts'
 import { paxosLamport } from '../../../src/protocols/paxos/paxosLamport.ts'
@@ -20,33 +23,34 @@ import {
 const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
 
 /**
- * The cut of module Paxos: one node, one timer that picks an action, no learners. What TLC generates counts
- * the witnesses of a quorum one by one and actions that change nothing, so only distinct and depth compare.
+ * The model mirrors the TLA+ module, with one node, one timer that picks an action, and no learners. TLC's
+ * count of generated states includes each quorum witness and actions that change nothing, so only the number
+ * of distinct states and the depth are comparable.
  */
-describe("Lamport's module: ballots see all messages ever sent", () => {
+describe("Lamport's module, in which ballots see all messages ever sent", () => {
   // tlaplus/Examples, MCPaxosTiny: three acceptors, ballots 0 and 1, two values, no symmetry.
-  test('MCPaxosTiny has 3,921 worlds and depth 17', { tags: 'full' }, () => {
+  test('MCPaxosTiny has 3,921 states and depth 17', { tags: 'full' }, () => {
     for (const exact of [false, true]) {
       const seen = explore(reading(paxosLamport, []), { budgets: ANY_TIME, exact })
       expect(seen).toMatchObject({ distinct: 3921, depth: 17, verdicts: [{ kind: 'held' }] })
     }
   })
 
-  test('the largest value survives every world with two ballots', { tags: 'full' }, () => {
+  test('choosing the largest value is safe with only two ballots', { tags: 'full' }, () => {
     const seen = explore(reading(paxosLamport, ['chooseValue=largest']), { budgets: ANY_TIME })
     expect(seen).toMatchObject({ distinct: 3921, depth: 17, verdicts: [{ kind: 'held' }] })
   })
 
-  // Counts of the course's own ledger, from an independent model of the same cut.
+  // The counts come from an independent model with the same abstraction.
   test.each([
     ['mayAccept=equal', 1977],
     ['mayAccept=higher', 505],
-  ])('%s agrees in all %i worlds', (flaw, distinct) => {
+  ])('%s satisfies Agreement in all %i states', (flaw, distinct) => {
     const seen = explore(reading(paxosLamport, [flaw]), { budgets: ANY_TIME })
     expect(seen).toMatchObject({ distinct, verdicts: [{ kind: 'held' }] })
   })
 
-  test('an accept above the promise is never possible: nothing is ever chosen', () => {
+  test('nothing is ever chosen if acceptors vote only above their promise', () => {
     const chosen = (flaws: string[]) => {
       const model = reading(paxosLamport, flaws)
       const nothing = { ...model.properties[0]!, judge: { kind: 'always', broken: decidedIn } as const }
@@ -55,25 +59,25 @@ describe("Lamport's module: ballots see all messages ever sent", () => {
     expect([chosen([]), chosen(['mayAccept=higher'])]).toEqual(['broken in 6', 'held'])
   })
 
-  // Steps of the course's own ledger, two ballots.
+  // The step counts come from an independent model with two ballots.
   test.each([
     ['chooseValue=own', 12],
     ['quorum=alone', 10],
     ['mayPropose=again', 9],
     ['mayAccept=always', 12],
-  ])('%s breaks Agreement in %i steps', { tags: 'full' }, (flaw, steps) => {
+  ])('%s violates Agreement in %i steps', { tags: 'full' }, (flaw, steps) => {
     expect(searched(reading(paxosLamport, [flaw]), 'Agreement', { budgets: ANY_TIME })).toBe(
       `broken in ${steps}`,
     )
   })
 
-  // The same steps from the ledger; the first ones are given here, for the whole search is a long one.
+  // These step counts come from the same model. The first steps are scripted because a full search is slow.
   test.each([
     ['survives=vote-only', 13, 6, ['a1', 'a2', 'a3']],
     ['survives=promise-only', 13, 5, ['a1', 'a2', 'a3']],
     ['quorum=half', 12, 5, ['a1', 'a2', 'a3', 'a4']],
   ])(
-    '%s breaks Agreement in %i steps, the first %i given',
+    '%s violates Agreement in %i steps, the first %i of them scripted',
     { tags: 'full' },
     (flaw, steps, given, acceptors) => {
       const model = reading(paxosLamport, [flaw], { params: { acceptors } })
@@ -88,14 +92,15 @@ describe("Lamport's module: ballots see all messages ever sent", () => {
   const [before, unseen] = [oneVoteUnseen.slice(0, 6), oneVoteUnseen.slice(6)]
   const chosen = ['2a 1 A', '2b a2 1 A', '2b a3 1 A']
 
-  // The ledger's steps; the world in which A is chosen is given, and from it the rules as published hold.
+  // Each search starts from a state in which `A` has been chosen, from which the correct rules are safe. The
+  // step counts come from an independent model.
   test.each([
     ['chooseValue=largest', 17, unseen],
     ['chooseValue=lowest-ballot', 17, unseen],
     ['chooseValue=any', 17, unseen],
     ['chooseValue=most-frequent', 17, unseen],
     ['report=promised', 18, ['1b a1 1 0 B', '1b a2 1 0 -', '1b a3 1 -1 -']],
-  ])('%s breaks Agreement in %i steps, with three ballots', { tags: 'full' }, (flaw, steps, promises) => {
+  ])('%s violates Agreement in %i steps with three ballots', { tags: 'full' }, (flaw, steps, promises) => {
     const params = { ballots: 3 }
     const outcome = (flaws: string[], given: string[]) => {
       const model = reading(paxosLamport, flaws, { params })
@@ -106,42 +111,45 @@ describe("Lamport's module: ballots see all messages ever sent", () => {
     expect(outcome([], [...before, ...unseen, ...chosen])).toBe('held')
   })
 
-  test('the wrong report survives every world with two ballots', { tags: 'full' }, () => {
+  test('reporting the promised ballot is safe with only two ballots', { tags: 'full' }, () => {
     expect(searched(reading(paxosLamport, ['report=promised']), 'Agreement', { budgets: ANY_TIME })).toBe(
       'held',
     )
   })
 })
 
-/** Cut: two proposers that also learn, three acceptors, a `set` wire, refused messages stay. Counts are our own. */
+/**
+ * The model has two proposers that also learn, three acceptors, `wire=set` and `refusals: 'stay'`. The
+ * expected counts have no external reference.
+ */
 const SET = { wire: 'set', refusals: 'stay' } as const
 
-describe('roles apart', () => {
-  test('two ballots: Agreement in all 80,425 worlds', { tags: 'full' }, () => {
+describe('with separate proposers and acceptors', () => {
+  test('Agreement holds in all 80,425 states with two ballots', { tags: 'full' }, () => {
     const model = reading(paxos, [], { params: { ballots: 2 }, options: SET })
     const seen = explore(model, { properties: ['Agreement'], budgets: ANY_TIME })
     expect(seen).toMatchObject({ distinct: 80_425, depth: 23, verdicts: [{ kind: 'held' }] })
   })
 
-  test('a ballot shared by two proposers lets both decide in 18 steps, the first 2 given', () => {
+  test('a shared ballot violates Agreement in 18 steps, the first 2 of them scripted', () => {
     const model = reading(paxos, ['ballot=shared'], { params: { ballots: 1 }, options: SET })
     const from = lead(model, ["p1's timer attempt", "p2's timer attempt"])
     expect(searched(model, 'Agreement', { from, budgets: ANY_TIME })).toBe('broken in 16')
   })
 
-  // Whole searches, from the first world on.
+  // These searches start from the initial state.
   test.each([
     ['quorum=alone', 14],
     ['quorum=one-vote', 14],
     ['chooseValue=own', 18],
     ['mayPromise=always', 18],
     ['mayAccept=always', 18],
-  ])('%s lets both decide in %i steps', { tags: 'full' }, (flaw, steps) => {
+  ])('%s violates Agreement in %i steps', { tags: 'full' }, (flaw, steps) => {
     const model = reading(paxos, [flaw], { params: { ballots: 2 }, options: SET })
     expect(searched(model, 'Agreement', { budgets: ANY_TIME })).toBe(`broken in ${steps}`)
   })
 
-  test('a proposer that tries again with the number that it had lets both decide in 23 steps, the first 6 given', {
+  test('reusing a ballot on retry violates Agreement in 23 steps, the first 6 of them scripted', {
     tags: 'full',
   }, () => {
     const found = (flaws: string[]) => {
@@ -154,16 +162,19 @@ describe('roles apart', () => {
     expect([found(['ballot=same']), found([])]).toEqual(['broken in 17', 'held'])
   })
 
-  test('not to answer the same prepare again is safe', () => {
+  test('ignoring a duplicate prepare request is safe', () => {
     const model = reading(paxos, ['mayPromise=higher'], { params: { ballots: 2 }, options: SET })
     expect(searched(model, 'Agreement', { budgets: ANY_TIME })).toBe('held')
   })
 
-  /** Cut: four acceptors, a bag wire; p1 has its promises and two accepts on their way, p2 asks the last three. */
+  /**
+   * The model has four acceptors and `wire=bag`. `p1` has finished phase 1 and has two accept requests in
+   * flight, while `p2` sends prepare requests to the last three acceptors.
+   */
   test.each([
     ['quorum=flexible', ['a1', 'a2', 'a3'], 'held'],
     ['quorum=half', ['a1', 'a2'], 'broken in 12'],
-  ])('%s: %j promised ballot 0, and from there Agreement is %s', (flaw, first, outcome) => {
+  ])('with %s, after %j promised ballot 0, Agreement is %s', (flaw, first, outcome) => {
     const names = ['p1', 'p2', 'a1', 'a2', 'a3', 'a4']
     const model = reading(paxos, [flaw], { names, params: { ballots: 2 } })
     const world = lead(model, [...prepared('p1', 0, first), "p2's timer attempt"])
@@ -173,7 +184,7 @@ describe('roles apart', () => {
     expect(searched(model, 'Agreement', { from, budgets: { timeouts: 0 } })).toBe(outcome)
   })
 
-  test('a vote that was not forced is forgotten, and the other value is chosen', () => {
+  test('an unsynced vote is lost in a crash, so a second value is chosen', () => {
     const lost = (flaws: string[]) => {
       const model = reading(paxos, flaws, { params: { ballots: 2 }, options: SET })
       const budgets = { ...ANY_TIME, crashes: 1, mayCrash: ['a2'] }
@@ -183,7 +194,7 @@ describe('roles apart', () => {
     expect(lost([])).toEqual(['it held'])
   })
 
-  /** Cut: a bag wire, refused messages are consumed. Steps are our own. */
+  /** The model uses `wire=bag` and consumes refused messages. The step counts have no external reference. */
   test.each<[string, number, object, number, (string | Choice)[]]>([
     ['force=not-promise', 10, { timeouts: 0, crashes: 1, mayCrash: ['a2'] }, 2, bothPrepared],
     [
@@ -201,19 +212,19 @@ describe('roles apart', () => {
       [...asks('X', 'Y'), 'p1 receives propose value=X', ...prepared('p1', 0, ['a1', 'a2'])],
     ],
     ['tally=by-value', 10, { timeouts: 1 }, 4, threeBallots],
-  ])('%s breaks Agreement in %i steps from a named world', (flaw, steps, budgets, ballots, given) => {
+  ])('%s violates Agreement in %i steps from a scripted state', (flaw, steps, budgets, ballots, given) => {
     const propose = !flaw.endsWith('ballot')
     const found = (flaws: string[]) => {
       const model = reading(paxos, flaws, { params: { ballots, propose } })
       const world = lead(model, given)
-      // A fourth ballot only makes itself heard where the messages of the first three are out of the way.
+      // Drop the requests of the first three ballots so that the search can reach the effects of a fourth.
       const wire = ballots > 2 ? world.wire.filter(({ body }) => body.type === 'accepted') : world.wire
       return searched(model, 'Agreement', { from: { ...world, wire }, budgets })
     }
     expect([found([flaw]), found([])]).toEqual([`broken in ${steps}`, 'held'])
   })
 
-  test('after a1 and a2 promised and a2 died, a3 may vote without a promise; the equal rule is stuck', () => {
+  test('a3 can vote without a promise after a2 crashes, but mayAccept=equal gets stuck', () => {
     const votes = (flaws: string[]) => {
       const model = reading(paxos, flaws, { params: { ballots: 1 } })
       const { wire } = lead(model, [...promiserDied, 'a1 receives accept', 'a3 receives accept'])
@@ -228,7 +239,7 @@ describe('roles apart', () => {
     expect([ends([]), ends(['mayAccept=equal'])]).toEqual(['held', 'broken in 4'])
   })
 
-  test('random runs with losses, copies, crashes and a partition: all hold and everyone decides', {
+  test('all properties hold and every proposer decides in random runs with faults', {
     tags: 'full',
   }, () => {
     for (let seed = 1; seed <= 100; seed++) {
@@ -241,7 +252,7 @@ describe('roles apart', () => {
     }
   })
 
-  test('four messages an acceptor, from the prepare to the votes', () => {
+  test('a decision takes four messages per acceptor', () => {
     for (const n of [3, 5]) {
       const acceptors = Array.from({ length: n }, (_, i) => `a${i + 1}`)
       const { moments } = simulate(reading(paxos, [], { names: ['p1', ...acceptors] }))
@@ -249,7 +260,7 @@ describe('roles apart', () => {
     }
   })
 
-  test('a client hears what was chosen, its own value or not', () => {
+  test('clients learn the chosen value even if they proposed another', () => {
     const model = reading(paxos, [], { params: { propose: false } })
     const ask = (client: string, to: string, value: string) => ({
       atMs: 1,
@@ -264,7 +275,7 @@ describe('roles apart', () => {
   })
 })
 
-/** Clients ask p1 for these values. */
+/** Returns client requests that ask `p1` to propose the given values. */
 function asks(...values: readonly string[]): Choice[] {
   return values.map((value) => ({
     kind: 'request',

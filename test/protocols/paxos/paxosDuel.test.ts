@@ -1,4 +1,7 @@
-/** Whether Paxos ends: never without fail while two proposers outbid each other, always once one of them stops. */
+/**
+ * Tests that Paxos can livelock while two proposers preempt each other, and terminates once one of them
+ * stops.
+ */
 import { describe, expect, test } from 'vitest'
 import { paxosDuel } from '../../../src/protocols/paxos/paxosDuel.ts'
 import { explore } from '../../../src/run/explore/explore.ts'
@@ -11,9 +14,9 @@ const ANY_TIME = { timeouts: Number.POSITIVE_INFINITY }
 const ends = (input: ModelInput = {}, flaws: readonly string[] = [], budgets = {}) =>
   searched(reading(paxosDuel, flaws, input), 'Termination', { budgets: { ...ANY_TIME, ...budgets } })
 
-/** Counts are our own: one message of a proposer at a time, ballots modulo 8. */
+/** Each proposer has one message in flight, and ballots wrap at 8. The counts have no external reference. */
 describe('two proposers, three acceptors, no fault', () => {
-  test('they can outbid each other for ever, and agree in all 710 worlds', () => {
+  test('the proposers can preempt each other forever, but Agreement holds in all 710 states', () => {
     expect(ends()).toBe('broken in 8')
     expect(explore(reading(paxosDuel, []), { properties: ['Agreement'], budgets: ANY_TIME })).toMatchObject({
       distinct: 710,
@@ -22,22 +25,22 @@ describe('two proposers, three acceptors, no fault', () => {
     })
   })
 
-  test('the story ends where p1 has one promise and p2 has just taken the next', () => {
+  test('the counterexample ends with p2 preempting p1 after its first promise', () => {
     expect(storyOf(reading(paxosDuel, []), 'Termination', { budgets: ANY_TIME }).at(-1)).toBe(
       'a3 receives prepare ballot=1 from p2',
     )
   })
 
-  test('one proposer always ends, and so do two of which one stops after some ballots', () => {
+  test('terminates with one proposer, or with two if one has limited attempts', () => {
     expect(ends({ names: ['p1', 'a1', 'a2', 'a3'] })).toBe('held')
     for (const tries of [1, 2, 3]) expect(ends({ overrides: { p2: { tries } } }), `${tries}`).toBe('held')
   })
 
-  test('a limit of ballots for both hides it: the highest one always gets through', () => {
+  test('limiting both proposers hides the livelock, because the highest ballot always succeeds', () => {
     for (const tries of [1, 2, 3]) expect(ends({ params: { tries } }), `${tries}`).toBe('held')
   })
 
-  test('who was beaten has to try again: who beat it may be dead', () => {
+  test('a preempted proposer must retry, because its rival may have crashed', () => {
     const p2Dies = { crashes: 1, mayCrash: ['p2'] }
     const input = { overrides: { p2: { tries: 1 } } }
     expect([ends(input, [], p2Dies), ends(input, ['mayRetry=never'], p2Dies)]).toEqual([
@@ -47,7 +50,7 @@ describe('two proposers, three acceptors, no fault', () => {
   })
 })
 
-test('what makes no sense is refused', () => {
+test('rejects invalid clusters and parameters', () => {
   expect(() => makeModel(paxosDuel, { names: ['p1', 'p2', 'p3', 'a1'] })).toThrow(/one or two proposers/)
   expect(() => makeModel(paxosDuel, { params: { tries: 'often' } })).toThrow(/tries is "any"/)
 })

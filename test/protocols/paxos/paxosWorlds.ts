@@ -1,4 +1,4 @@
-/** Places in the life of Paxos from which a wrong rule shows soon: led to step by step, or message by message in Lamport's module. */
+/** Scripted Paxos states from which a faulty rule fails within a few steps. */
 import { apply, begin } from '../../../src/world/apply.ts'
 import { DEFAULT_BUDGETS } from '../../../src/world/budgets.ts'
 import { choices } from '../../../src/world/choices.ts'
@@ -6,7 +6,7 @@ import type { Model } from '../../../src/world/model.ts'
 import type { World } from '../../../src/world/world.ts'
 import { lead } from '../stories.ts'
 
-/** p1 has its value chosen by a1 and a2, and hears of it; a3 has heard nothing. */
+/** `p1` learns that `a1` and `a2` have chosen its value. `a3` has received nothing. */
 export const decided = [
   "p1's timer attempt",
   'a1 receives prepare',
@@ -19,17 +19,17 @@ export const decided = [
   'p1 receives accepted ballot=0 value=A from a2',
 ]
 
-/** a1 and a2 promised, and a2 died; the prepare to a3 is lost, and p1 knows of both promises. */
+/** `p1` has promises from `a1` and `a2`. Then `a2` crashes, and the prepare request to `a3` is lost. */
 export const promiserDied = [
   ...decided.slice(0, 5),
   'a2 crashes',
   'the network loses prepare ballot=0 from p1 to a3',
 ]
 
-/** p1 and p2 each have the promises of a majority; a2 has promised both. */
+/** `p1` and `p2` each have a majority of promises. `a2` has promised both ballots. */
 export const bothPrepared = [...prepared('p1', 0, ['a1', 'a2']), ...prepared('p2', 1, ['a2', 'a3'])]
 
-/** Three ballots, each with promises of two acceptors and a vote of one. */
+/** Three ballots, each with two promises and one vote. */
 export const threeBallots = [
   ...prepared('p1', 0, ['a1', 'a2']),
   'a1 receives accept ballot=0',
@@ -39,7 +39,7 @@ export const threeBallots = [
   'a3 receives accept ballot=2',
 ]
 
-/** A proposer begins a ballot, and these acceptors promise it. */
+/** Returns the steps in which a proposer starts a ballot and collects promises from the given acceptors. */
 export function prepared(proposer: string, ballot: number, acceptors: readonly string[]): string[] {
   return [
     `${proposer}'s timer attempt`,
@@ -48,13 +48,13 @@ export function prepared(proposer: string, ballot: number, acceptors: readonly s
   ]
 }
 
-/** Ballot 0 leaves one vote for B at a1; ballot 1 does not see it, and may have A chosen by a2 and a3. */
+/** Ballot 0 leaves one vote for `B` at `a1`. Ballot 1 misses that vote, so `a2` and `a3` can choose `A`. */
 export const oneVoteUnseen = [
   ...['1a 0', '1b a1 0 -1 -', '1b a2 0 -1 -', '2a 0 B', '2b a1 0 B'],
   ...['1a 1', '1b a2 1 -1 -', '1b a3 1 -1 -'],
 ]
 
-/** The world in which these messages were sent one by one, in the cut of Lamport's module. */
+/** Returns the state of Lamport's module after the given messages have been sent in order. */
 export function said(model: Model, messages: readonly string[]): World {
   return messages.reduce<World>((world, message) => {
     for (const choice of choices(model, world, { ...DEFAULT_BUDGETS, timeouts: Number.POSITIVE_INFINITY })) {
@@ -67,7 +67,10 @@ export function said(model: Model, messages: readonly string[]): World {
   }, begin(model).world)
 }
 
-/** Paxos Commit: both participants have voted. tm1 has stored both votes and tm2 one, and the votes for tm3 are lost. */
+/**
+ * A Paxos Commit state in which both participants have voted. `tm1` has stored both votes, `tm2` has stored
+ * one, and the votes sent to `tm3` are lost.
+ */
 export function halfStored(model: Model): World {
   const votes = ['tm1 receives vote..rm1', 'tm1 receives vote..rm2', 'tm2 receives vote..rm1']
   const world = lead(model, ['rm1 receives prepare', 'rm2 receives prepare', ...votes])

@@ -1,4 +1,7 @@
-/** Raft: two leaders from a vote that was not forced, Figures 7 and 8 of the paper, every wrong reading, and runs under faults. */
+/**
+ * Tests Raft's election safety, Figures 7 and 8 of the paper, the faulty variants, and runs with injected
+ * faults.
+ */
 import { describe, expect, test } from 'vitest'
 import { raftElection } from '../../../src/protocols/raft/raftElection.ts'
 import { type Entry, termAt } from '../../../src/protocols/raft/raftEntries.ts'
@@ -14,14 +17,17 @@ import type { World } from '../../../src/world/world.ts'
 import { exploreNaively } from '../../run/explore/naive.ts'
 import { lead, reading, searched, storyOf } from '../stories.ts'
 
-/** Cut: three servers, a `set` wire, refused messages stay, nobody begins a term after the first. Counts are our own. */
+/**
+ * The model has three servers, `wire=set`, `refusals: 'stay'` and a single term. The expected counts have no
+ * external reference.
+ */
 const FIRST_TERM = {
   properties: [electionSafety],
   params: { terms: 1 },
   options: { wire: 'set', refusals: 'stay' },
 } as const
 
-test('a leader that does not say its term hides nothing of the others', () => {
+test('an elected output without a term does not mask violations by other leaders', () => {
   const bodies = [
     { type: 'commit', index: 1, term: 1, by: 1 },
     { type: 'elected', log: [] },
@@ -39,7 +45,7 @@ test('a leader that does not say its term hides nothing of the others', () => {
 })
 
 describe('election', () => {
-  test('one leader in the first term, in all 365 worlds', () => {
+  test('elects at most one leader in all 365 states of the first term', () => {
     const budgets = { timeouts: Number.POSITIVE_INFINITY }
     expect(exploreNaively(reading(raftElection, [], FIRST_TERM), budgets)).toMatchObject({
       distinct: 365,
@@ -54,12 +60,12 @@ describe('election', () => {
     }
   })
 
-  test('a vote that was not forced elects two leaders in 7 steps', () => {
+  test('an unsynced vote elects two leaders in 7 steps', () => {
     const budgets = { timeouts: 2, crashes: 1 }
     const story = storyOf(reading(raftElection, ['forceVote=never'], FIRST_TERM), 'ElectionSafety', {
       budgets,
     })
-    // The first leader loses even its vote for itself.
+    // The first leader's crash erases even its vote for itself.
     expect(story.map((step) => step.split(' lastLog')[0])).toEqual([
       "n1's timer election fires",
       'n2 receives RequestVote',
@@ -90,7 +96,7 @@ const submit = (to: string, command: string): (string | Choice)[] => [
   `${to} receives submit command=${command}`,
 ]
 
-/** Everything in flight is lost, or all but what goes to one server. */
+/** Drops all messages in flight, except those addressed to `but`. */
 const silence = (world: World, but = ''): World => ({
   ...world,
   wire: world.wire.filter(({ to }) => to === but),
@@ -104,7 +110,7 @@ const ELECTED = [
 ]
 const started = (model: Model) => silence(lead(model, ELECTED))
 
-/** n1 has `mine` in its log, of term 1; then n3 leads term 2, elected by n2. */
+/** `n1` appends the commands in `mine` in term 1. Then `n3` wins term 2 with the vote of `n2`. */
 function deposed(model: Model, mine: readonly string[]): World {
   const before = silence(
     lead(
@@ -126,7 +132,7 @@ const acknowledged = (command: string, leader: string) => [
   `${leader} receives AppendEntriesResult..success=true`,
 ]
 
-/** A server leads a new term, elected by one other. */
+/** Returns the steps in which `leader` wins a new term with the vote of `voter`. */
 const termOf = (leader: string, voter: string) => [
   `${leader}'s timer election`,
   `${voter} receives RequestVote`,
@@ -135,7 +141,10 @@ const termOf = (leader: string, voter: string) => [
 
 const reboot = ['n1 crashes', 'n1 restarts']
 
-/** Named situations; from each the reading breaks in so many steps, and Raft as published does not. */
+/**
+ * Starting states from which a faulty variant violates a property in `steps` steps, while correct Raft does
+ * not.
+ */
 const SITUATIONS: readonly {
   readonly flaw: string
   readonly property: string
@@ -266,9 +275,12 @@ const SITUATIONS: readonly {
   },
 ]
 
-/** Cut: a bag wire, refused messages are consumed, everything else in flight was lost. Steps are our own. */
-describe('log, from a named situation', () => {
-  test.each(SITUATIONS)('$flaw breaks $property in $steps steps: $when', (situation) => {
+/**
+ * The model uses `wire=bag` and consumes refused messages. Messages that the script doesn't need are dropped.
+ * The step counts have no external reference.
+ */
+describe('log replication from scripted states', () => {
+  test.each(SITUATIONS)('$flaw violates $property in $steps steps: $when', (situation) => {
     const { flaw, property, steps, budgets } = situation
     const found = (flaws: string[]) => {
       const model = reading(raftLog, flaws)
@@ -277,7 +289,7 @@ describe('log, from a named situation', () => {
     expect([found([flaw]), found([])]).toEqual([`broken in ${steps}`, 'held'])
   })
 
-  test('of two leaders in one term, one deletes its own log for the other: LeaderAppendOnly, in one step', () => {
+  test('with two leaders in one term, one truncates its log and violates LeaderAppendOnly in one step', () => {
     const model = reading(raftLog, ['isFree=always', 'merge=replace'])
     const votes = ['n2 receives RequestVote..from n1', 'n2 receives RequestVote..from n3']
     const won = ['n1 receives RequestVoteResult', 'n3 receives RequestVoteResult']
@@ -286,7 +298,7 @@ describe('log, from a named situation', () => {
     expect(searched(model, 'LeaderAppendOnly', { from, budgets: { timeouts: 0 } })).toBe('broken in 1')
   })
 
-  test('Raft keeps all five guarantees from all of them', () => {
+  test('correct Raft satisfies all five safety properties from every scripted state', () => {
     const model = reading(raftLog, [])
     for (const { world } of SITUATIONS) {
       const { verdicts } = explore(model, { from: world(model), budgets: { timeouts: 1 } })
@@ -295,7 +307,9 @@ describe('log, from a named situation', () => {
   })
 })
 
-/** Figure 7 of the paper: the leader's log, and the logs of six followers. Rejections are the ledger's. */
+/**
+ * The logs of the leader and six followers from Figure 7. The rejection counts were derived independently.
+ */
 describe('Figure 7', () => {
   const log = (...terms: number[]): Entry[] => terms.map((term) => ({ term, command: '' }))
   const leader = log(1, 1, 1, 4, 4, 5, 5, 6, 6, 6)
@@ -308,7 +322,9 @@ describe('Figure 7', () => {
     f: log(1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3),
   }
 
-  /** How often the follower rejects before it agrees, and up to which index they then match. */
+  /**
+   * Returns the number of rejections before the follower accepts, and the index up to which the logs match.
+   */
   function repair(
     own: readonly Entry[],
     backtrack: typeof raftLogRules.backtrack,
@@ -324,7 +340,7 @@ describe('Figure 7', () => {
   const all = (backtrack: typeof raftLogRules.backtrack) =>
     Object.values(followers).map((own) => repair(own, backtrack))
 
-  test('rejections one by one: a1 b6 c0 d0 e5 f7, and where the logs match', () => {
+  test('decrementing nextIndex takes 1, 6, 0, 0, 5 and 7 rejections to find the matching prefix', () => {
     const one = reading(raftLog, ['backtrack=one']).protocol.rules[
       'backtrack'
     ] as typeof raftLogRules.backtrack
@@ -338,7 +354,7 @@ describe('Figure 7', () => {
     ])
   })
 
-  test('rejections with the conflict hints: a1 b1 c0 d0 e2 f2', () => {
+  test('conflict hints take 1, 1, 0, 0, 2 and 2 rejections', () => {
     expect(all(raftLogRules.backtrack).map(([rejections]) => rejections)).toEqual([1, 1, 0, 0, 2, 2])
   })
 
@@ -358,7 +374,7 @@ describe('under faults', () => {
     [3, 120],
     [5, 80],
   ])(
-    '%i servers with losses, copies, crashes and partitions: all guarantees hold and work goes on',
+    '%i servers stay safe and make progress despite message loss, duplicates, crashes and partitions',
     { tags: 'full' },
     (n, seeds) => {
       const names = Array.from({ length: n }, (_, i) => `n${i + 1}`)

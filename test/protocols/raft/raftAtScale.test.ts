@@ -1,4 +1,6 @@
-/** Raft with snapshots, batches, a pipeline, parallel writes and applying later: each keeps every promise, and gains what the lesson says. */
+/**
+ * Tests that Raft's performance optimizations preserve safety and deliver the gains that the lesson claims.
+ */
 import { describe, expect, test } from 'vitest'
 import { raftAtScale } from '../../../src/protocols/raft/raftAtScale.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
@@ -17,7 +19,7 @@ interface Server {
 
 type Settings = { readonly [name: string]: number | boolean }
 
-/** A run with losses, copies, crashes that tear the disk, and partitions. */
+/** Simulates a run with message loss, duplicates, partitions, and crashes that lose some unsynced writes. */
 function underFaults(params: Settings, seed: number) {
   const model = makeModel(raftAtScale, {
     names: NAMES,
@@ -50,7 +52,7 @@ function underFaults(params: Settings, seed: number) {
 test.each([
   ['snapshots', { snapshotEvery: 2 }],
   ['everything together', EVERYTHING],
-])('%s: nothing is lost under faults, and all come to one map', (_name, params) => {
+])('%s: all properties hold under faults and the replicas converge', (_name, params) => {
   const runs = [1, 2, 3, 4, 5, 6].map((seed) => underFaults(params, seed))
   for (const { last, verdicts } of runs) {
     expect(verdicts.filter(({ kind }) => kind !== 'held')).toEqual([])
@@ -64,8 +66,11 @@ test.each([
   expect(answered.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThan(12)
 })
 
-describe('what it gains', () => {
-  /** Ten clients ask at one moment. Says what the leader sent to n2, and how often it forced its disk. */
+describe('performance gains', () => {
+  /**
+   * Sends ten concurrent requests, and counts the leader's fsyncs and the messages and entries it sends to
+   * `n2`.
+   */
   function tenRequests(params: Settings) {
     const model = makeModel(raftAtScale, { names: NAMES, params })
     const requests = NAMES.concat(['a', 'b', 'c', 'd', 'e', 'f', 'g']).map((client, i) => ({
@@ -95,7 +100,7 @@ describe('what it gains', () => {
     }
   }
 
-  test('a batch makes one message and one forced write of ten, and a pipeline sends no entry twice', () => {
+  test('batching handles ten requests with one message and one fsync, and pipelining avoids resending entries', () => {
     const [plain, batched, piped] = [{}, { batchMs: 5 }, { pipeline: true }].map(tenRequests)
     expect([plain!.messages, plain!.forced]).toEqual([10, 10])
     expect([batched!.messages, batched!.forced]).toEqual([1, 1])
@@ -103,7 +108,7 @@ describe('what it gains', () => {
     expect(plain!.entries).toBeGreaterThan(3 * piped!.entries)
   })
 
-  /** How long the client of one write waits, with a disk of 5 ms and a round trip of 1 ms. */
+  /** Returns the latency of one write, with a 5 ms fsync and a 1 ms round trip. */
   function waits(params: Settings): number {
     const options = { delayMs: [0.5, 0.5], forcedWriteMs: 5 } as const
     const model = makeModel(raftAtScale, { names: ['n1', 'n2'], params, options })
@@ -114,15 +119,15 @@ describe('what it gains', () => {
     return timeOf(({ to }) => to === 'ann') - timeOf(({ from }) => from === 'ann')
   }
 
-  test('a parallel write takes one forced write off the way, and applying later takes the snapshot off it', () => {
+  test('parallel writes take one fsync off the critical path, and asynchronous apply takes the snapshot off it', () => {
     expect([waits({}), waits({ parallel: true })]).toEqual([11.5, 6.5])
     const snapshotEvery = 1
     expect([waits({ snapshotEvery }), waits({ snapshotEvery, applyMs: 1 })]).toEqual([31.5, 22.5])
   })
 })
 
-/** Cut: three servers, of which n1 leads and has one entry alone. */
-test('a leader that writes in parallel may commit before its own write, by a majority of the others', () => {
+/** The model has three servers. `n1` is the leader and has one unreplicated entry. */
+test('with parallel writes, a majority of followers can safely commit before the leader has synced', () => {
   const model = reading(raftAtScale, [], { names: NAMES, params: { parallel: true } })
   const from = ledAlone(model)
   const budgets = { timeouts: 1, crashes: 1 }

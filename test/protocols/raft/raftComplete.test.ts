@@ -1,4 +1,4 @@
-/** Raft with all its parts: what each part needs from the others. */
+/** Tests how Raft's reads, membership changes and snapshots work together. */
 import { expect, test } from 'vitest'
 import { raftComplete } from '../../../src/protocols/raft/raftComplete.ts'
 import { fuzz } from '../../../src/run/fuzz/fuzz.ts'
@@ -14,14 +14,14 @@ interface Members {
 }
 const stateOf = ({ nodes }: World, name: string) => nodes[name]!.state as unknown as Members
 
-test('holds under faults, with changes of the members and snapshots all the time', () => {
+test('stays safe under faults with frequent membership changes and snapshots', () => {
   const model = makeModel(raftComplete, { params: { electionMs: 50, heartbeatMs: 20, snapshotEvery: 3 } })
   const properties = ['Linearizable', 'StateMachineSafety', 'LeaderCompleteness', 'ElectionSafety']
   const { verdicts } = fuzz(model, { seeds: 15, properties, calmMs: 0 })
   expect(verdicts.map(({ kind }) => kind)).toEqual(properties.map(() => 'held'))
 })
 
-test('the members outlive the entry that named them: on disk, and at a server that gets the snapshot', () => {
+test('the configuration survives compaction, both on restart and when a snapshot is installed', () => {
   const model = makeModel(raftComplete, {
     names: ['n1', 'n2', 'n3'],
     params: { members: 2, snapshotEvery: 2 },
@@ -42,7 +42,7 @@ test('the members outlive the entry that named them: on disk, and at a server th
   expect(stateOf(healed, 'n3').applied).toEqual(applied)
 })
 
-test('a read from the map of a server, without a round of heartbeats, can be old', () => {
+test('a local read without a round of heartbeats can be stale', () => {
   const params = { electionMs: 50, heartbeatMs: 20 }
   const model = reading(raftComplete, ['readsNeedRound=never'], { params })
   const { verdicts } = fuzz(model, { seeds: 40, properties: ['Linearizable'], calmMs: 0, shrink: false })

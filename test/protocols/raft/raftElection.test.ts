@@ -1,4 +1,4 @@
-/** What keeps a Raft cluster quiet: pre-vote, check-quorum, stickiness and random timeouts, and what each is good for. */
+/** Tests how Pre-Vote, CheckQuorum, leader stickiness and randomized timeouts keep a Raft cluster stable. */
 import { describe, expect, test } from 'vitest'
 import { raftElection } from '../../../src/protocols/raft/raftElection.ts'
 import { leaderElected } from '../../../src/protocols/raft/raftProgress.ts'
@@ -23,21 +23,21 @@ const steady = (model: Model, links: readonly string[]) =>
   SEEDS.map((seed) => verdictOn(model, links, 'SteadyLeader', seed))
 const all = (kind: string) => SEEDS.map(() => kind)
 
-describe('who does not hear the leader', () => {
+describe('a server that cannot hear the leader', () => {
   const deaf = ['n1>n3']
 
-  test('disturbs the others, again and again, where nothing prevents it', () => {
+  test('disrupts the cluster by default', () => {
     expect(steady(watched([]), deaf)).toEqual(all('broken'))
   })
 
-  test('is not listened to with check-quorum, or with pre-vote; unless servers listen all the same', () => {
+  test('is ignored with CheckQuorum or Pre-Vote, unless servers always listen to candidates', () => {
     for (const params of [{ checkQuorum: true }, { preVote: true }]) {
       expect(steady(watched([], { params }), deaf)).toEqual(all('held'))
       expect(steady(watched(['listens=always'], { params }), deaf)).toEqual(all('broken'))
     }
   })
 
-  test('comes back with its old term after a pre-vote, and with a later one if asking raises it', () => {
+  test('rejoins without disruption only if Pre-Vote leaves its term unchanged', () => {
     const back = (flaws: string[], params: { readonly [name: string]: boolean }) => {
       const model = watched(flaws, { params })
       return simulate(model, { from: cameBack(model), untilMs: 2000 }).verdicts[1]?.kind
@@ -48,7 +48,7 @@ describe('who does not hear the leader', () => {
   })
 })
 
-describe('a leader that nobody answers', () => {
+describe('a leader that receives no responses', () => {
   const unheard = ['n2>n1', 'n3>n1']
   const resigned = (flaws: string[], params: { readonly [name: string]: boolean }) => {
     const model = watched(flaws, { params })
@@ -57,24 +57,24 @@ describe('a leader that nobody answers', () => {
     return [said.includes('resigned'), (last.nodes['n1']!.state as unknown as { role: string }).role]
   }
 
-  test('resigns with check-quorum, and its followers elect another one', () => {
+  test('steps down with CheckQuorum, and its followers elect a new leader', () => {
     const model = watched([], { params: { checkQuorum: true } })
     expect(resigned([], { checkQuorum: true })[0]).toBe(true)
     expect(steady(model, unheard)).toEqual(all('broken'))
   })
 
-  test('keeps its followers for ever without it', () => {
+  test('stays leader without CheckQuorum', () => {
     expect(resigned([], {})).toEqual([false, 'leader'])
     expect(resigned(['mayStay=always'], { checkQuorum: true })).toEqual([false, 'leader'])
   })
 })
 
-test('a heartbeat that does not put the election off deposes every leader', () => {
+test('leaders are deposed if heartbeats do not reset the election timer', () => {
   expect(steady(watched([]), [])).toEqual(all('held'))
   expect(steady(watched(['heedsLeader=never']), [])).toEqual(all('broken'))
 })
 
-test('equal timeouts split the vote for ever; a range does not', () => {
+test('equal timeouts split the vote forever, but randomized timeouts do not', () => {
   const elected = (flaws: string[]) =>
     SEEDS.map((seed) => {
       const model = reading(raftElection, flaws, { properties: [leaderElected] })
@@ -84,8 +84,10 @@ test('equal timeouts split the vote for ever; a range does not', () => {
   expect(elected([])).toEqual(all('held'))
 })
 
-/** Cut: three servers, a bag wire, refused messages stay. Steps are our own. */
-describe('one leader a term', () => {
+/**
+ * The model has three servers, `wire=bag` and `refusals: 'stay'`. The step counts have no external reference.
+ */
+describe('at most one leader per term', () => {
   test.each([[{ preVote: true }], [{ checkQuorum: true }], [{ preVote: true, checkQuorum: true }]])(
     'with %j',
     (on) => {
@@ -101,7 +103,7 @@ describe('one leader a term', () => {
     },
   )
 
-  test('a vote of an earlier candidacy that counts for a later one elects two leaders in 7 steps, the first given', () => {
+  test('counting a vote from an earlier term elects two leaders in 7 steps, the first of them scripted', () => {
     const input = { params: { terms: 2 }, options: { refusals: 'stay' } } as const
     const found = (flaws: string[]) =>
       searched(reading(raftElection, flaws, input), 'ElectionSafety', {
@@ -112,9 +114,9 @@ describe('one leader a term', () => {
   })
 })
 
-/** Cut: a bag wire, refused messages are consumed. */
-describe('who comes from an earlier term', () => {
-  /** n2 is in term 2; then this arrives, of term 1. */
+/** The model uses `wire=bag` and consumes refused messages. */
+describe('a request from an earlier term', () => {
+  /** Delivers a message from term 1 to `n2`, which is in term 2, and returns its replies. */
   const answers = (flaws: string[], type: string) => {
     const model = reading(raftElection, flaws)
     const later = led(model, [])
@@ -130,12 +132,12 @@ describe('who comes from an earlier term', () => {
   test.each([
     ['RequestVote', 'RequestVoteResult'],
     ['AppendEntries', 'AppendEntriesResult'],
-  ])('with %s is told the later one', (type, answer) => {
+  ])('of type %s gets a reply with the current term', (type, answer) => {
     expect(answers([], type)).toEqual([[answer, 2]])
   })
 })
 
-test('the first world of an election is as small as it was: nothing is armed that is not asked for', () => {
+test('only the election timer is armed initially when optional features are off', () => {
   const model = reading(raftElection, [])
   const timers = Object.values(begin(model).world.nodes).map((slot) => slot.timers.map((t) => t.timer))
   expect(timers).toEqual([['election'], ['election'], ['election']])

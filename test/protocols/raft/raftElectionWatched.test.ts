@@ -1,4 +1,6 @@
-/** How long an election takes and how often a vote is split: what the thesis says, and what five servers of ours do. */
+/**
+ * Compares the election times and split-vote rates of five simulated servers with those in Ongaro's thesis.
+ */
 import { describe, expect, test } from 'vitest'
 import type { Json } from '../../../src/base/canonical.ts'
 import { type Reign, raftElectionWatched } from '../../../src/protocols/raft/raftElectionWatched.ts'
@@ -11,8 +13,9 @@ const ELECTION_MS = 150
 const BEAT_MS = 50
 
 /**
- * How likely a vote is split: at least c of the s servers that wait time out within the latency of the first, l
- * of the range, where c is the least number of candidates that leaves nobody a majority of n (thesis, section 9.2).
+ * Returns the probability of a split vote, which occurs when at least `c` of the `s` available servers time
+ * out within `l` of the first. `l` is the latency as a fraction of the timeout range, and `c` is the smallest
+ * number of candidates that denies each of them a majority of `n` (thesis, section 9.2).
  */
 function splitVote(n: number, s: number, l: number): number {
   const c = s - Math.floor(n / 2) + 1
@@ -25,7 +28,10 @@ function choose(n: number, k: number): number {
   return k === 0 ? 1 : (choose(n - 1, k - 1) * n) / k
 }
 
-/** A minute of five servers whose leaders fall one after the other; every message takes equally long. */
+/**
+ * Simulates five servers for one minute, with constant message latency and leaders that fail one after
+ * another.
+ */
 function minute(rangeMs: number, latencyMs: number, seed = 1) {
   const params: { readonly [name: string]: Json } = { rangeMs, reignMs: BEAT_MS }
   const model = reading(raftElectionWatched, [], {
@@ -40,7 +46,10 @@ function minute(rangeMs: number, latencyMs: number, seed = 1) {
   const elections = reigns.slice(1).map((reign, i) => ({
     terms: reign.term - reigns[i]!.term,
     waitMs: reign.fromMs - reigns[i]!.toMs,
-    /** From the moment in which the last heartbeat arrived until the first server stood, as a part of the range. */
+    /**
+     * The time from the last heartbeat's arrival to the first candidacy, beyond the minimum timeout, as a
+     * fraction of the range.
+     */
     first: (firstFire(moments, reigns[i]!.fromMs) - reigns[i]!.fromMs - latencyMs - ELECTION_MS) / rangeMs,
   }))
   return { elections, moments }
@@ -55,26 +64,30 @@ function firstFire(moments: ReturnType<typeof simulate>['moments'], afterMs: num
 
 const mean = (list: readonly number[]) => list.reduce((sum, x) => sum + x, 0) / list.length
 const share = <T>(list: readonly T[], is: (one: T) => boolean) => list.filter(is).length / list.length
-/** Four standard deviations of a share of so many. */
+/** Returns four standard deviations of a proportion `p` measured over `of` samples. */
 const band = (p: number, of: number) => 4 * Math.sqrt((p * (1 - p)) / of)
 
 describe('a split vote', () => {
   test.each([
-    // Thesis, section 9.2: 0.06, 5.2 and 18.1 percent with one of five failed; with two failed the figures are our own.
+    // Section 9.2 of the thesis gives 0.06%, 5.2% and 18.1% with one of five servers down. The figures for
+    // two failed servers are not from the thesis.
     [5, 4, 0.01, 0.00059],
     [5, 4, 0.1, 0.0523],
     [5, 4, 0.2, 0.1808],
     [5, 3, 0.1, 0.271],
     [5, 3, 0.2, 0.488],
-  ])('of %i servers, %i waiting, latency %f of the range: the formula gives %f', (n, s, l, p) => {
-    expect(Math.abs(splitVote(n, s, l) - p)).toBeLessThan(0.0005)
-  })
+  ])(
+    'among %i servers with %i available and a latency of %f of the range has probability %f',
+    (n, s, l, p) => {
+      expect(Math.abs(splitVote(n, s, l) - p)).toBeLessThan(0.0005)
+    },
+  )
 
   test.each([
     [0.1, 15],
     [0.2, 30],
     [0.4, 60],
-  ])('and with a latency of %f of the range our five servers split as often', (l, latencyMs) => {
+  ])('occurs at the predicted rate in simulation with a latency of %f of the range', (l, latencyMs) => {
     const runs = [1, 2].flatMap((seed) => minute(150, latencyMs, seed).elections)
     const split = share(runs, ({ terms }) => terms > 1)
     const p = splitVote(5, 4, l)
@@ -83,8 +96,8 @@ describe('a split vote', () => {
   })
 })
 
-test('the first of four servers stands after a fifth of the range on average, and in 68.4 % within a quarter', () => {
-  // A minimum of four uniform numbers: its mean is 1/5, and it is at most 1/4 with probability 1 - (3/4)^4.
+test('the first of four servers times out at a fifth of the range on average, and within a quarter 68.4% of the time', () => {
+  // The minimum of four uniform variables has mean 1/5, and is at most 1/4 with probability 1 - (3/4)^4.
   const firsts = [1, 2].flatMap((seed) => minute(150, 1, seed).elections.map(({ first }) => first))
   expect(Math.min(...firsts)).toBeGreaterThanOrEqual(0)
   expect(Math.abs(mean(firsts) - 1 / 5)).toBeLessThan(0.03)
@@ -92,7 +105,7 @@ test('the first of four servers stands after a fifth of the range on average, an
   expect(Math.abs(share(firsts, (first) => first <= 1 / 4) - p)).toBeLessThan(band(p, firsts.length))
 })
 
-test('equal timeouts elect nobody in a minute; a range of 5 ms does, and a wider one is quicker', () => {
+test('equal timeouts elect no leader in a minute, a 5 ms range does, and a wider range is faster', () => {
   expect(minute(0, 3).elections).toEqual([])
   const median = (rangeMs: number) => {
     const waits = minute(rangeMs, 3)
@@ -105,7 +118,7 @@ test('equal timeouts elect nobody in a minute; a range of 5 ms does, and a wider
   expect(fifty).toBeLessThan(five)
 })
 
-test('candidates stand in vain for ever where all wait equally long, and not where they draw', () => {
+test('ElectionEnds is violated with equal timeouts but holds with randomized ones', () => {
   const verdict = (flaws: string[]) => {
     const model = reading(raftElectionWatched, flaws, { options: { delayMs: [15, 15] } })
     return simulate(model, { untilMs: 3000 }).verdicts.map(({ property, kind }) => `${property} ${kind}`)
@@ -119,15 +132,18 @@ test('candidates stand in vain for ever where all wait equally long, and not whe
   expect(verdict(['timeoutMs=equal'])).toContain('ElectionEnds broken')
 })
 
-test('a heartbeat of 180 ms does not keep followers that wait 150 to 300 ms; two leaders a term there are not', () => {
+test('a 180 ms heartbeat with 150 to 300 ms timeouts makes leaders unstable but stays safe', () => {
   const model = reading(raftElectionWatched, [], { names: ['n1', 'n2', 'n3'], params: { heartbeatMs: 180 } })
   const kinds = simulate(model, { untilMs: 5000 }).verdicts.map(({ property, kind }) => `${property} ${kind}`)
   expect(kinds).toContain('SteadyLeader broken')
   expect(kinds).toContain('ElectionSafety held')
 })
 
-/** Cut: the link between n1 and n3 is cut, two terms, a set wire. Steps and worlds are our own. */
-test('a deposed leader learns of it from a follower of the next one, and from nobody if that one is silent', () => {
+/**
+ * The model has two terms and `wire=set`, and the link between `n1` and `n3` is down. The step count has no
+ * external reference.
+ */
+test('a deposed leader learns the new term only if followers reply to stale messages', () => {
   const outcome = (flaws: string[]) => {
     const input = { names: ['n1', 'n2', 'n3'], params: { terms: 2 }, options: { wire: 'set' } } as const
     const model = reading(raftElectionWatched, flaws, input)
@@ -139,7 +155,7 @@ test('a deposed leader learns of it from a follower of the next one, and from no
   expect([outcome(['answersPast=never']), outcome([])]).toEqual(['broken in 5', 'held'])
 })
 
-test('a leader that has fallen hears nobody, and follows the next one; no term has two', () => {
+test('no term has two leaders while leaders fail one after another', () => {
   const model = reading(raftElectionWatched, [], {
     names: ['n1', 'n2', 'n3'],
     params: { reignMs: 0, terms: 1 },

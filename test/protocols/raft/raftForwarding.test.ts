@@ -1,4 +1,6 @@
-/** The map whose followers hand requests on: any server can be asked, and no request is handed on twice. */
+/**
+ * Tests that any server accepts requests when forwarding is enabled, and that no request is forwarded twice.
+ */
 import { expect, test } from 'vitest'
 import { raftForwarding } from '../../../src/protocols/raft/raftForwarding.ts'
 import { raftKeyValue } from '../../../src/protocols/raft/raftKeyValue.ts'
@@ -8,7 +10,7 @@ import { reading, searched } from '../stories.ts'
 const NAMES = ['n1', 'n2', 'n3']
 const write = (value: number) => ({ type: 'write', key: 'x', value })
 
-/** The same requests, one to each server, after the election. */
+/** Sends one write to each server after the election. */
 const askedEverywhere = (protocol: typeof raftForwarding) =>
   simulate(reading(protocol, [], { names: NAMES }), {
     untilMs: 4000,
@@ -17,12 +19,14 @@ const askedEverywhere = (protocol: typeof raftForwarding) =>
 const answers = ({ last }: ReturnType<typeof simulate>) =>
   Object.values(last.clients).flatMap((asked) => asked.map(({ outcome }) => outcome))
 
-test('every server carries a request out, where without it only the leader does', () => {
+test('every server accepts a request with forwarding, but only the leader does without it', () => {
   expect(answers(askedEverywhere(raftForwarding))).toEqual(['ok', 'ok', 'ok'])
   expect(answers(askedEverywhere(raftKeyValue)).sort()).toEqual(['info', 'info', 'ok'])
 })
 
-/** 30 requests, one every 400 ms, to each server in turn; how many were answered, and in how many terms. */
+/**
+ * Sends 30 requests round-robin, 400 ms apart, and returns the number that succeeded and the highest term.
+ */
 function steadyClients(heartbeatMs: number, delayMs: number): { answered: number; terms: number } {
   const options = { delayMs: [delayMs, delayMs] } as const
   const model = reading(raftForwarding, [], { names: NAMES, params: { heartbeatMs }, options })
@@ -38,14 +42,15 @@ function steadyClients(heartbeatMs: number, delayMs: number): { answered: number
   return { answered: answered.length, terms: Math.max(...states.map(({ currentTerm }) => currentTerm)) }
 }
 
-test('heartbeats that come too late cost requests, and the more, the longer a message takes', () => {
+test('slow heartbeats cause failed requests when latency is high', () => {
   const answered = [steadyClients(50, 40), steadyClients(180, 1), steadyClients(180, 40)]
-  // Of 30; our own numbers. A new leader is found in a few round trips, so that it is those that count.
+  // The counts are out of 30 and have no external reference. An election takes a few round trips, so latency
+  // determines how many requests fail.
   expect(answered.map((run) => run.answered)).toEqual([30, 30, 20])
   expect(answered.map(({ terms }) => terms > 1)).toEqual([false, true, true])
 })
 
-test('who does not lead refuses what was handed on to it, and hands it to nobody', () => {
+test('a follower rejects a forwarded request instead of forwarding it again', () => {
   const model = reading(raftForwarding, [], { names: NAMES })
   const asked: unknown[] = []
   const ask = (...words: unknown[]) => asked.push(words)
@@ -61,7 +66,7 @@ test('who does not lead refuses what was handed on to it, and hands it to nobody
   ])
 })
 
-test('its flawed readings are those of the map', () => {
+test('the faulty variants of raft-kv also apply with forwarding', () => {
   const clients = {
     c1: [1, 2]
       .map((value) => ({ to: 'n1', body: write(value) }))

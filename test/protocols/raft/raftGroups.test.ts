@@ -1,4 +1,4 @@
-/** Many Raft groups on the same servers: what spans two of them is not atomic, and their messages can travel together. */
+/** Tests that changes across Raft groups are not atomic, and that the groups' messages can be coalesced. */
 import { expect, test } from 'vitest'
 import { raftGroups } from '../../../src/protocols/raft/raftGroups.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
@@ -7,8 +7,8 @@ import { reading, searched } from '../stories.ts'
 const transfer = { to: 'n1', body: { type: 'transfer', from: 'a', to: 'b', amount: 30 } }
 const total = { to: 'n1', body: { type: 'total' } }
 
-/** Cut: one server, which leads all groups; one transfer, and one client who adds up. */
-test('a transfer between two groups is seen half done, and one inside of a group is not', () => {
+/** The model has one server that leads all groups, one transfer, and one client that reads the total. */
+test('a transfer can be observed half done across groups, but not within one group', () => {
   const found = (groups: number) => {
     const clients = { ann: [transfer], bob: [total] }
     const model = reading(raftGroups, [], { names: ['n1'], params: { groups }, clients })
@@ -17,7 +17,9 @@ test('a transfer between two groups is seen half done, and one inside of a group
   expect([found(2), found(1)]).toEqual(['broken in 4', 'held'])
 })
 
-/** The messages between three servers in a second, and how many groups have one leader in the end. */
+/**
+ * Simulates three servers for one second, and returns the message count and each group's number of leaders.
+ */
 function oneSecond(params: { readonly [name: string]: number | boolean }) {
   const { last, moments } = simulate(reading(raftGroups, [], { params }), { untilMs: 1000, maxSteps: 20_000 })
   const groups = Object.values(last.nodes).map(
@@ -27,7 +29,7 @@ function oneSecond(params: { readonly [name: string]: number | boolean }) {
   return { leaders, messages: moments.flatMap(({ sent }) => sent).length }
 }
 
-test('every group has a leader, and shared messages cost less than half', () => {
+test('every group elects a leader, and coalescing cuts the message count by more than half', () => {
   const [apart, together] = [{ groups: 10 }, { groups: 10, coalesced: true }].map(oneSecond)
   for (const { leaders } of [apart!, together!]) expect(leaders).toEqual(Array.from({ length: 10 }, () => 1))
   expect(together!.messages).toBeLessThan(apart!.messages / 2)

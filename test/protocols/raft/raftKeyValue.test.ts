@@ -1,4 +1,4 @@
-/** The map on Raft's log: what clients see is linearizable because a request takes effect once. */
+/** Tests that the Raft key-value store is linearizable because it deduplicates requests. */
 import { describe, expect, test } from 'vitest'
 import { raftKeyValue } from '../../../src/protocols/raft/raftKeyValue.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
@@ -9,26 +9,29 @@ import { lead, reading, searched } from '../stories.ts'
 const write = (value: number) => ({ to: 'n1', body: { type: 'write', key: 'x', value } })
 const read = { to: 'n1', body: { type: 'read', key: 'x' } }
 
-/** Cut: one server, which elects itself; a bag wire with one copy made by the network. Steps are our own. */
-describe('a request that arrives twice', () => {
+/**
+ * The model has a single server, `wire=bag` and one duplicated message. The step counts have no external
+ * reference.
+ */
+describe('a duplicate request', () => {
   const alone = (flaws: string[], clients: Parameters<typeof reading>[2] & object) =>
     searched(reading(raftKeyValue, flaws, { names: ['n1'], ...clients }), 'Linearizable', {
       budgets: { timeouts: 1, duplicates: 1 },
     })
 
-  test('takes effect twice without sessions: a later read sees a value that had been replaced', () => {
+  test('takes effect twice without sessions, so a later read sees an overwritten value', () => {
     const clients = { clients: { c1: [write(1), write(2), read] } }
     expect(alone(['isRepeated=never'], clients)).toBe('broken in 9')
     expect(alone([], clients)).toBe('held')
   })
 
-  test('late, after the next one of its client, is known again only by its number', () => {
+  test('is missed after a newer request if only the last request number is compared', () => {
     const clients = { clients: { c1: [write(1), write(2), read] } }
     expect(alone(['isRepeated=last-only'], clients)).toBe('broken in 9')
   })
 })
 
-test('answers are those of a map: no such key, a value, another value', () => {
+test('read, write and cas return the expected results and error codes', () => {
   const cas = (from: number, to: number) => ({ to: 'n1', body: { type: 'cas', key: 'x', from, to } })
   const requests = [read, cas(1, 2), write(1), cas(2, 3), cas(1, 2), read]
   const model = reading(raftKeyValue, [], { names: ['n1'] })
@@ -46,8 +49,11 @@ test('answers are those of a map: no such key, a value, another value', () => {
   ])
 })
 
-/** Cut: three servers, n1 elected by n2; a bag wire, no timers. Steps are our own. */
-test('a read answered from a map that lags misses a write that its client was told of', () => {
+/**
+ * The model has three servers, `wire=bag` and no timeouts, and `n2` has elected `n1`. The step count has no
+ * external reference.
+ */
+test('a read from a lagging replica misses an acknowledged write', () => {
   const clients = { ann: [write(1), { ...read, to: 'n3' }] }
   const found = (flaws: string[]) => {
     const model = reading(raftKeyValue, flaws, { clients })
@@ -57,7 +63,7 @@ test('a read answered from a map that lags misses a write that its client was to
   expect([found(['readsLog=never']), found([])]).toEqual(['broken in 6', 'held'])
 })
 
-test('a refusal for good is taken back by a copy of the request that reaches a leader', () => {
+test('a definite error is wrong if a duplicate of the request reaches a leader', () => {
   const clients = { c1: [read, write(1)], c2: [read, read] }
   const found = (flaws: string[]) =>
     searched(reading(raftKeyValue, flaws, { names: ['n1'], clients }), 'Linearizable', {
@@ -66,7 +72,7 @@ test('a refusal for good is taken back by a copy of the request that reaches a l
   expect([found(['refusalCode=definite']), found([])]).toEqual(['broken in 9', 'held'])
 })
 
-test('what an old leader left is committed by the first entry of the next, and waits without it', () => {
+test("entries from an earlier term commit with the new leader's no-op, and stay uncommitted without it", () => {
   const name = 'uncommitted entry of an old term'
   const committed = (flaws: string[]) => {
     const model = reading(raftKeyValue, flaws)

@@ -1,4 +1,4 @@
-/** Changes of Raft's members: who counts, when a change may begin, and what becomes of a leader that removes itself. */
+/** Tests Raft membership changes, including quorums, preconditions, and a leader that removes itself. */
 import { expect, test } from 'vitest'
 import { raftMembers } from '../../../src/protocols/raft/raftMembers.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
@@ -26,14 +26,14 @@ const ask = (atMs: number, body: TimedRequest['body'], to = 'n1'): TimedRequest 
   body,
 })
 
-test('a server that is no member gets the log, and does not count', () => {
+test('a non-member receives the log but does not count toward a majority', () => {
   const alone = lead(model, [cut('n1>n2', 'n1>n3')], led(model))
   const { last } = simulate(model, { from: alone, untilMs: 40, requests: [ask(1, write)] })
   expect(answersOf(last)).toEqual([null])
   expect(stateOf(last, 'n4').log).toHaveLength(2)
 })
 
-test('a leader that removes itself tells its client, and makes way for a member', () => {
+test('a leader that removes itself replies to the client and steps down', () => {
   const requests = [ask(60, change('n1', 'n2', 'n3', 'n4')), ask(120, change('n2', 'n3', 'n4'))]
   const { last, verdicts } = simulate(model, { from: led(model), untilMs: 1500, requests })
   expect(answersOf(last)).toEqual(['change_ok', 'change_ok'])
@@ -43,7 +43,7 @@ test('a leader that removes itself tells its client, and makes way for a member'
   expect(verdicts.filter(({ kind }) => kind !== 'held')).toEqual([])
 })
 
-test('three servers are replaced by two others in one change, and the leader that leaves refuses the next one', () => {
+test('one change replaces three servers with two others, and the departing leader rejects the next change', () => {
   const requests = [ask(60, change('n4', 'n5')), ask(61, change('n4', 'n5', 'n3'))]
   const { last } = simulate(model, { from: led(model), untilMs: 1500, requests })
   expect(answersOf(last)).toEqual(['change_ok', 'error'])
@@ -55,7 +55,7 @@ test('a second change waits until the first is committed', () => {
   expect(answersOf(last)).toEqual(['change_ok', 'change_ok'])
 })
 
-test('a change that cannot be done is refused with a reason', () => {
+test('an invalid change is rejected with a reason', () => {
   const requests = [ask(60, change()), ask(61, change('n1', 'n9')), ask(62, change('n1'), 'n2')]
   const { last } = simulate(model, { from: led(model), untilMs: 200, requests })
   const texts = Object.values(last.clients).flatMap((asked) =>
@@ -64,7 +64,9 @@ test('a change that cannot be done is refused with a reason', () => {
   expect(texts).toEqual(['a cluster needs a member', 'there is no server n9', 'the leader is n1'])
 })
 
-/** n4 is cut off while it is added. Then n3 crashes, and a client writes. */
+/**
+ * Adds `n4` while it is partitioned away, crashes `n3`, sends a write, and returns the types of all replies.
+ */
 function addedWhileDown(flaws: string[]): unknown[] {
   const adding = modelOf(flaws, FIVE.slice(0, 4))
   const from = lead(adding, [cut('n1>n4', 'n4>n1')], led(adding))
@@ -78,18 +80,18 @@ function addedWhileDown(flaws: string[]): unknown[] {
   return answersOf(simulate(adding, { from: down, untilMs: 300, requests: [ask(50, write)] }).last)
 }
 
-test('a new member counts when it has the log: until then three copies survive a crash', () => {
+test('a new member counts only after catching up, so the cluster still tolerates a crash', () => {
   expect(addedWhileDown([])).toEqual(['write_ok', null, 'write_ok'])
   expect(addedWhileDown(['mayChange=empty-log'])).toEqual(['write_ok', 'change_ok', null])
 })
 
-test('a leader that is asked to hands over', () => {
+test('a leader transfers leadership on request', () => {
   const requests = [ask(60, { type: 'transfer', to: 'n3' })]
   const { last } = simulate(model, { from: led(model), untilMs: 100, requests })
   expect([stateOf(last, 'n3').role, stateOf(last, 'n3').currentTerm]).toEqual(['leader', 2])
 })
 
-test('a server whose removal is not committed can still lead, and must', () => {
+test('a server whose removal is uncommitted must remain eligible as leader', () => {
   const leaders = (flaws: string[]) => {
     const names = ['n1', 'n2']
     const of = modelOf(flaws, names, 2)
@@ -100,7 +102,7 @@ test('a server whose removal is not committed can still lead, and must', () => {
   expect(leaders(['mayStand=members'])).toEqual([])
 })
 
-test('two servers are added in one step only by majorities of the old and of the new members', () => {
+test('adding two servers at once requires majorities of both the old and the new configuration', () => {
   const grown = (...flaws: string[]) => {
     const of = modelOf(flaws)
     return searched(of, 'LeaderCompleteness', { from: growing(of), budgets: { timeouts: 1 } })

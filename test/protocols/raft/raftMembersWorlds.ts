@@ -1,4 +1,4 @@
-/** Places in the life of a cluster that changes its members, from which a flaw is a few steps away. */
+/** Scripted states of a Raft membership change from which a faulty rule fails within a few steps. */
 import { simulate } from '../../../src/run/simulate/simulate.ts'
 import type { Choice } from '../../../src/world/choice.ts'
 import type { Model } from '../../../src/world/model.ts'
@@ -17,7 +17,7 @@ const asks = (client: string, to: string, ...members: string[]): Choice => ({
 const between = (some: readonly string[], others: readonly string[]) =>
   cut(...some.flatMap((a) => others.flatMap((b) => [`${a}>${b}`, `${b}>${a}`])))
 
-/** This server leads by the votes of these, and all have its first entry. */
+/** `leader` has been elected by `voters`, and all servers have its first entry. */
 export function led(model: Model, leader = 'n1', voters: readonly string[] = ['n2']): World {
   const votes = voters.flatMap((name) => [
     `${name} receives RequestVote`,
@@ -27,7 +27,9 @@ export function led(model: Model, leader = 'n1', voters: readonly string[] = ['n
   return silence(simulate(model, { from, untilMs: 10 }).last)
 }
 
-/** n1 leads n2 and n3, reaches only n4 and n5, and has logged the list of all five: in one step, or in two. */
+/**
+ * `n1` leads `n2` and `n3` but can reach only `n4` and `n5`. It has been asked to add both of them at once.
+ */
 export function growing(model: Model): World {
   const all = model.cluster.names
   return lead(
@@ -48,7 +50,10 @@ export function growingTwice(model: Model): World {
   return lead(model, [between(['n1', 'n4', 'n5'], ['n2', 'n3']), ...steps], led(model))
 }
 
-/** Of four members n2 led term 1, and has logged alone that n1 is removed. n1 leads term 2, and is asked to remove n2. */
+/**
+ * In a cluster of four, `n2` led term 1 and logged the removal of `n1` without replicating it. Now `n1` leads
+ * term 2 and is asked to remove `n2`.
+ */
 export function removingEachOther(model: Model): World {
   const alone = lead(
     model,
@@ -66,7 +71,7 @@ export function removingEachOther(model: Model): World {
   )
 }
 
-/** n1 is the only member that is left, n2 and n3 have heard so, and a client writes. */
+/** `n1` is the only remaining member, `n2` and `n3` know this, and a client sends a write. */
 export function shrunk(model: Model): World {
   const [, ...others] = model.cluster.names
   const steps = others.map((_, i) => ['n1', ...others.slice(0, others.length - 1 - i)])
@@ -81,13 +86,15 @@ export function shrunk(model: Model): World {
   )
 }
 
-/** Of two members n1 has logged, alone, that only n2 is left. Then it has lost power for a moment. */
+/**
+ * In a cluster of two, `n1` logged its own removal without replicating it, and then crashed and restarted.
+ */
 export function removedAlone(model: Model): World {
   const asked = lead(model, [asks('ann', 'n1', 'n2'), 'n1 receives change'], led(model))
   return lead(model, ['n1 crashes', 'n1 restarts'], silence(asked))
 }
 
-/** n1 is the only member, and has heard that it should add the others. */
+/** `n1` is the only member and has been asked to add the other servers. */
 export function askedToGrow(model: Model): World {
   const steps = ["n1's timer election", asks('ann', 'n1', ...model.cluster.names), 'n1 receives change']
   const world = lead(model, steps)

@@ -1,4 +1,7 @@
-/** Raft goes on: a cluster whose servers refuse or ignore each other breaks Progress, the reference does not. */
+/**
+ * Tests that correct Raft satisfies its liveness properties and that variants whose servers don't cooperate
+ * fail them.
+ */
 import { describe, expect, test } from 'vitest'
 import { raftElection } from '../../../src/protocols/raft/raftElection.ts'
 import { raftKeyValue } from '../../../src/protocols/raft/raftKeyValue.ts'
@@ -21,17 +24,17 @@ describe('random runs', () => {
     [raftElection, 'LeaderElected'],
     [raftLog, 'Progress'],
     [raftKeyValue, 'Progress'],
-  ])('%# a cluster in which nobody votes for others goes nowhere', (protocol, property) => {
+  ])('%# a cluster whose servers vote only for themselves makes no progress', (protocol, property) => {
     expect(fuzzed(protocol, [], property)).toBe('held')
     expect(fuzzed(protocol, ['isFree=never'], property)).toBe('broken')
   })
 
-  test('a leader that does not note what its followers hold commits nothing', () => {
+  test('a leader that does not track matchIndex commits nothing', () => {
     expect(fuzzed(raftKeyValue, ['matched=nothing'], 'Progress')).toBe('broken')
   })
 })
 
-test('what n1 logs is committed and applied by all, also where messages are lost for good', () => {
+test('an entry that n1 appends is eventually committed and applied everywhere with wire=set', () => {
   const judged = (flaws: string[]) => {
     const model = reading(raftLog, flaws, { names, params: { terms: 1 }, options: { wire: 'set' } })
     const led = lead(model, [
@@ -41,7 +44,7 @@ test('what n1 logs is committed and applied by all, also where messages are lost
       { kind: 'request', client: 'ann', to: 'n1', body: { type: 'submit', command: 'a' } },
       'n1 receives submit',
     ])
-    // A request that may come any number of times would make the log longer for ever.
+    // Remove the request, because redelivering it indefinitely would make the log grow without bound.
     const from = { ...led, wire: led.wire.filter(({ body }) => body.type !== 'submit') }
     const budgets = { timeouts: Number.POSITIVE_INFINITY }
     return explore(model, { from, properties: ['Progress'], budgets }).verdicts[0]
@@ -53,7 +56,7 @@ test('what n1 logs is committed and applied by all, also where messages are lost
   })
 })
 
-test('followers that lack an entry get it from a leader that goes back, and never from one that does not', () => {
+test('lagging followers catch up only if the leader backtracks nextIndex', () => {
   const outcome = (flaws: string[]) => {
     const model = reading(raftLog, flaws, { names, params: { terms: 2 }, options: { wire: 'set' } })
     return searched(model, 'Progress', {

@@ -1,4 +1,4 @@
-/** Reads beside Raft's log, under faults. */
+/** Tests Raft reads that bypass the log, with injected faults. */
 import { expect, test } from 'vitest'
 import { raftReads } from '../../../src/protocols/raft/raftReads.ts'
 import { fuzz } from '../../../src/run/fuzz/fuzz.ts'
@@ -24,8 +24,10 @@ test.each([
   expect(verdicts).toMatchObject([{ kind: 'held' }, { kind: 'held' }, { kind: 'held' }])
 })
 
-/** Else a server that leads again after a crash could count an old message as a new promise. */
-test('an answer to a message of an earlier term returns no stamp', () => {
+/**
+ * Otherwise, a leader re-elected after a crash could mistake the reply for a confirmation of its new term.
+ */
+test('the reply to a message from an earlier term carries no stamp', () => {
   const elected = ["n1's timer election", 'n2 receives RequestVote', 'n1 receives RequestVoteResult']
   const answerAfter = (steps: readonly string[]) =>
     lead(makeModel(raftReads), [...elected, ...steps, 'n2 receives AppendEntries']).wire.find(
@@ -36,7 +38,7 @@ test('an answer to a message of an earlier term returns no stamp', () => {
   expect(answerAfter(["n2's timer election"])).not.toHaveProperty('stamp')
 })
 
-test('a read at a leader that is replaced gets its value only if the server asks again', () => {
+test('a read at a deposed leader completes only if the server retries ReadIndex', () => {
   const endOf = (readings: readonly string[]) => {
     const model = reading(raftReads, readings)
     const { verdicts } = simulate(model, { from: replacedWhileRead(model), untilMs: 2000 })
@@ -45,7 +47,7 @@ test('a read at a leader that is replaced gets its value only if the server asks
   expect([endOf([]), endOf(['asksAgain=never'])]).toEqual(['held', 'broken'])
 })
 
-test('a client that asks for something else does not wait for its read any more', () => {
+test('a client that sends a new request stops waiting for its read', () => {
   const model = reading(raftReads, ['asksAgain=never'])
   const next = { atMs: 0, client: 'bob', to: 'n2', body: { type: 'write', key: 'x', value: 1 } }
   const options = { from: replacedWhileRead(model), untilMs: 2000, requests: [next] }
@@ -54,12 +56,16 @@ test('a client that asks for something else does not wait for its read any more'
   )
 })
 
-/** Or a leader whose heartbeats all wait on their way would seem to fail, although nobody gave the others time to answer. */
-test('a run in which messages wait for seconds is no story of a lost read', () => {
+/**
+ * Otherwise, a leader whose heartbeats are all delayed would appear to fail, although its followers never had
+ * a chance to respond.
+ */
+test('a trace that delays messages for seconds is not a counterexample to ReadsAnswered', () => {
   const model = makeModel(raftReads)
   const heartbeat = { kind: 'fire', node: 'n1', timer: 'heartbeat', arg: null } as const
   const alone = Array.from({ length: 120 }, () => heartbeat)
-  // Nobody is down, so these steps are left out. A story is never longer than what it is made from.
+  // Padding, because a shrunk trace can't be longer than the original. These steps are skipped since no node
+  // is down.
   const room = Array.from({ length: 1000 }, () => ({ kind: 'restart', node: 'n1' }) as const)
   const from = replacedWhileRead(model)
   expect(shrink(model, from, [...alone, ...room], 'ReadsAnswered', { maxReplays: 1 })).toBeNull()

@@ -1,4 +1,4 @@
-/** Places from which it shows what a snapshot must keep: led to step by step. */
+/** Scripted Raft states for testing snapshots, batching and pipelining. */
 import type { Choice } from '../../../src/world/choice.ts'
 import type { Model } from '../../../src/world/model.ts'
 import type { World } from '../../../src/world/world.ts'
@@ -11,25 +11,31 @@ const write = (client: string, value: number): (string | Choice)[] => [
   'n1 receives write',
 ]
 
-/** n1 leads by the vote of n2, and nobody else has its first entry. */
+/** `n1` has been elected by `n2`, and no other server has its first entry. */
 export function ledAlone(model: Model): World {
   return silent(lead(model, elected))
 }
 
-/** n1 has a batch of two entries, and n2 too: the second one comes after a snapshot of the first. n3 has nothing. */
+/** `n1` and `n2` have a batch of two entries, with a snapshot taken between them. `n3` has no entries. */
 export function batchBehind(model: Model): World {
   const asked = lead(model, [...write('ann', 1), ...write('bob', 2), "n1's timer batch"], ledAlone(model))
   const counted = ['n2 receives AppendEntries', 'n1 receives AppendEntriesResult', "n1's timer heartbeat"]
   return lead(model, counted, asked)
 }
 
-/** n1 and n2 have committed two entries, and n1 has only the snapshot of them. n3 has nothing. Nothing is in flight. */
+/**
+ * `n1` and `n2` have committed two entries, which `n1` has compacted into a snapshot. `n3` has no entries,
+ * and no messages are in flight.
+ */
 export function behind(model: Model): World {
   const answered = ['n2 receives AppendEntries', 'n1 receives AppendEntriesResult']
   return silent(lead(model, [...write('ann', 1), ...answered], ledAlone(model)))
 }
 
-/** n3 got this snapshot, and has since confirmed two more entries with n1. A copy of the snapshot is still on its way. */
+/**
+ * `n3` has installed a snapshot and acknowledged two more entries. A duplicate of the snapshot is still in
+ * flight.
+ */
 export function lateSnapshot(model: Model): World {
   const sent = lead(model, ["n1's timer heartbeat"], behind(model))
   const copy = sent.wire.filter(({ body }) => body.type === 'InstallSnapshot')
@@ -43,12 +49,12 @@ export function lateSnapshot(model: Model): World {
   return { ...told, wire: copy }
 }
 
-/** n1 leads, and n2 has confirmed its first entry. Nothing is in flight. */
+/** `n1` is the leader, and `n2` has acknowledged its first entry. No messages are in flight. */
 export function begun(model: Model): World {
   return silent(lead(model, [...elected, 'n2 receives AppendEntries', 'n1 receives AppendEntriesResult']))
 }
 
-/** Two entries are on their way to n2, each in a message of its own. */
+/** Two entries are in flight to `n2`, in separate messages. */
 export function inPipeline(model: Model): World {
   return lead(model, [...write('ann', 1), ...write('bob', 2)], begun(model))
 }

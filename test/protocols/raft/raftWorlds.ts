@@ -1,4 +1,4 @@
-/** Places in the life of a Raft election from which it shows whether a leader stays: led to step by step. */
+/** Scripted Raft states for testing leader stability and reads. */
 import type { Body } from '../../../src/node/node.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
 import type { Choice } from '../../../src/world/choice.ts'
@@ -6,7 +6,7 @@ import type { Model } from '../../../src/world/model.ts'
 import type { World } from '../../../src/world/world.ts'
 import { lead } from '../stories.ts'
 
-/** n1 leads, and both others have heard it; then these links are cut. */
+/** `n1` is the leader and both followers have heard from it. Then the given links go down. */
 export function led(model: Model, links: readonly string[]): World {
   const asked = model.params['preVote'] === true ? ['n2 receives PreVote', 'n1 receives PreVoteResult'] : []
   const votes = ['n2 receives RequestVote', 'n3 receives RequestVote', 'n1 receives RequestVoteResult']
@@ -16,25 +16,34 @@ export function led(model: Model, links: readonly string[]): World {
   return { ...world, wire: [] }
 }
 
-/** n1 leads; n3 was alone for two seconds, and is back. */
+/** `n1` is the leader, and `n3` has just rejoined after being partitioned for two seconds. */
 export function cameBack(model: Model): World {
   const from = led(model, ['n1>n3', 'n2>n3', 'n3>n1', 'n3>n2'])
   return { ...simulate(model, { from, untilMs: 2000 }).last, cut: [] }
 }
 
-/** n2 was elected in term 2, by n3, which was down for a moment before. n1 leads term 1, and each has just told the other so. */
+/**
+ * `n1` leads term 1, while `n2` has won term 2 with the vote of `n3`, which has just restarted. Each leader
+ * has a heartbeat in flight to the other.
+ */
 export function twoTerms(model: Model): World {
   const votes = ["n2's timer election", 'n3 receives RequestVote', 'n2 receives RequestVoteResult']
   return lead(model, ["n1's timer heartbeat", 'n3 crashes', 'n3 restarts', ...votes], led(model, []))
 }
 
-/** n1 leads by the vote of n2, and the link between n1 and n3 is cut: if n3 is elected next, only n2 can tell n1. */
+/**
+ * `n1` has been elected by `n2`, and the link between `n1` and `n3` is down. If `n3` wins the next term, `n1`
+ * can learn of it only from `n2`.
+ */
 export function cutOff(model: Model): World {
   const elected = ["n1's timer election", 'n2 receives RequestVote', 'n1 receives RequestVoteResult']
   return lead(model, [...elected, { kind: 'cut', links: ['n1>n3', 'n3>n1'] }])
 }
 
-/** n1 logged a in term 1, alone. It came back, leads term 2 by the vote of n2, and has logged b. Nothing is in flight. */
+/**
+ * `n1` appended `a` in term 1 without replicating it, restarted, won term 2 with the vote of `n2`, and
+ * appended `b`. No messages are in flight.
+ */
 export function aheadOfAll(model: Model): World {
   const elected = ["n1's timer election", 'n2 receives RequestVote', 'n1 receives RequestVoteResult']
   const submitted = (command: string): (string | Choice)[] => [
@@ -55,7 +64,7 @@ const elect = (node: string, voter: string) => [
   `${voter} receives RequestVote`,
   `${node} receives RequestVoteResult`,
 ]
-/** The leader and one follower bring their logs in line, and commit them. */
+/** Returns the steps in which the leader replicates its log to one follower and commits it. */
 const commit = (leader: string, follower: string) => [
   `${follower} receives AppendEntries`,
   `${leader} receives AppendEntriesResult`,
@@ -63,20 +72,23 @@ const commit = (leader: string, follower: string) => [
 const write = (value: number): Body => ({ type: 'write', key: 'x', value })
 const read: Body = { type: 'read', key: 'x' }
 
-/** n1 leads the replicated map by the vote of n2, and has told ann that x is 1. n3 has heard nothing. */
+/** `n1` has been elected by `n2` and has acknowledged `ann`'s write of `x = 1`. `n3` has received nothing. */
 function wroteOne(model: Model): World {
   const asked = lead(model, [...elect('n1', 'n2'), ...commit('n1', 'n2'), ...ask('ann', 'n1', write(1))])
   const written = lead(model, [...commit('n1', 'n2'), 'ann receives write_ok'], only(asked, 'n1', 'n2'))
   return { ...written, wire: [] }
 }
 
-/** Without the messages that are not from one of these to the other. */
+/** Drops all messages in flight except the latest one from `from` to `to`. */
 const only = (world: World, from: string, to: string): World => ({
   ...world,
   wire: world.wire.filter((envelope) => envelope.from === from && envelope.to === to).slice(-1),
 })
 
-/** n2 answered n1, was elected by n3, and told ann that x is 2. The answer is under way, and bob asks n1. */
+/**
+ * `n2` replied to a heartbeat from `n1`, was elected by `n3`, and acknowledged a write of `x = 2`. The old
+ * reply is still in flight when `bob` sends a read to `n1`.
+ */
 export function oldAnswerUnderWay(model: Model): World {
   const beaten = lead(model, ["n1's timer heartbeat", 'n2 receives AppendEntries'], wroteOne(model))
   const old = only(beaten, 'n2', 'n1').wire
@@ -86,13 +98,18 @@ export function oldAnswerUnderWay(model: Model): World {
   return lead(model, ask('bob', 'n1', read).slice(0, 1), { ...written, wire: old })
 }
 
-/** n1 told ann that x is 1, and crashed. n2 was elected by n3, and bob asks it. */
+/**
+ * `n1` acknowledged a write of `x = 1` and crashed. `n2` has been elected by `n3`, and `bob` sends it a read.
+ */
 export function electedWithoutCommit(model: Model): World {
   const elected = lead(model, ['n1 crashes', ...elect('n2', 'n3')], wroteOne(model))
   return lead(model, ask('bob', 'n2', read).slice(0, 1), elected)
 }
 
-/** n1 leads, and n2 has just answered it, crashed and come back. n3 hears nothing any more, and asks n2 for its vote. What clients ask is on its way. */
+/**
+ * `n2` has just acknowledged the leader `n1` and then restarted. `n3` has stopped hearing from the leader and
+ * requests the vote of `n2`. Client requests are still in flight.
+ */
 export function voterRestarted(model: Model): World {
   const ofClients = (world: World) => ({ ...world, wire: world.wire.filter(({ from }) => from === 'ann') })
   const beat = ["n1's timer heartbeat", 'n2 receives AppendEntries', 'n1 receives AppendEntriesResult']
@@ -103,7 +120,7 @@ export function voterRestarted(model: Model): World {
   return { ...asked, wire: asked.wire.filter(({ to }) => to !== 'n1') }
 }
 
-/** n1 still believes that it leads, and receives a read. n2 has just been elected by n3. */
+/** `n1` receives a read while it still believes it is the leader, although `n3` has just elected `n2`. */
 export function replacedWhileRead(model: Model): World {
   const first = { ...lead(model, elect('n1', 'n2')), wire: [] }
   return lead(model, [...elect('n2', 'n3'), ...ask('bob', 'n1', read)], first)

@@ -1,4 +1,7 @@
-/** Replicated registers: published counts, and what clients see when a rule of ABD is read wrongly. */
+/**
+ * Tests the replicated registers against published state counts, and checks what clients observe with faulty
+ * variants.
+ */
 import { describe, expect, test } from 'vitest'
 import { paxosRegister } from '../../../src/protocols/paxos/paxosRegister.ts'
 import { abd } from '../../../src/protocols/registers/abd.ts'
@@ -14,8 +17,11 @@ import { lead, reading, searched, storyOf } from '../stories.ts'
 const put = (to: string, value: string) => ({ to, body: { type: 'put', value } })
 const get = (to: string) => ({ to, body: { type: 'get' } })
 
-/** Stateright's cut of both examples: bag wire, refused events stay, eager clients that put once and then get once elsewhere. */
-describe('counts of Stateright', () => {
+/**
+ * The models match Stateright's examples, with `wire=bag`, `refusals: 'stay'`, and clients that put once and
+ * then immediately get from another server.
+ */
+describe("Stateright's state counts", () => {
   test.each<[string, Protocol, ModelInput, { distinct: number; generated: number; depth: number }]>([
     [
       'linearizable-register: two clients, two servers: 544',
@@ -29,7 +35,7 @@ describe('counts of Stateright', () => {
       { clients: { c1: [put('s1', 'A'), get('s2')] } },
       { distinct: 265, generated: 482, depth: 14 },
     ],
-    // Two clients are what Stateright's own test pins.
+    // Stateright's own test checks the count for two clients.
     [
       'paxos: two clients, three servers: 16,668',
       paxosRegister,
@@ -43,39 +49,39 @@ describe('counts of Stateright', () => {
   })
 })
 
-describe('ABD, refused events stay, nothing is lost', () => {
+describe('ABD without message loss', () => {
   const observed = (flaws: string[], input: ModelInput) => reading(abd, flaws, input)
 
-  // The ledger: two reads suffice. A writer's value has reached one server only.
+  // Two reads are enough to expose the bug when a write has reached only one server.
   const oneWriter = {
     params: { durable: false },
     clients: { c1: [put('s1', 'A')], c2: [get('s2'), get('s3')] },
   }
 
-  test('a copy of an earlier write does not undo a later one', () => {
+  test('a duplicate of an earlier write does not undo a later one', () => {
     const input = { names: ['s1', 's2'], clients: { c1: [put('s1', 'A'), put('s1', 'B'), get('s2')] } }
     const options = { budgets: { duplicates: 1 } }
     expect(searched(observed(['isRepeated=never'], input), 'Linearizable', options)).toMatch('broken')
     expect(searched(observed([], input), 'Linearizable', options)).toBe('held')
   })
 
-  test('without write-back a value is read, and then not', () => {
+  test('without write-back, a later read can miss a value that an earlier read returned', () => {
     const story = storyOf(observed(['writeBack=never'], oneWriter), 'Linearizable')
     expect(story).toHaveLength(11)
-    // The whole space has 389,442 worlds; the half-done write is what matters.
+    // The full state space has 389,442 states, so start from the partial write that matters.
     const right = observed([], oneWriter)
     const half = ['s1 receives put', 's2 receives query', 's1 receives queried', 's3 receives query']
     expect(searched(right, 'Linearizable', { from: lead(right, half) })).toBe('held')
   })
 
-  test('two of four servers are no quorum: the write is not seen by the next read', () => {
+  test('with quorums of two out of four, a read can miss a completed write', () => {
     const clients = { c1: [put('s1', 'A'), get('s3')] }
     const input = { names: ['s1', 's2', 's3', 's4'], params: { durable: false }, clients }
     expect(searched(observed(['quorum=half'], input), 'Linearizable')).toMatch(/^broken/)
     expect(searched(observed([], input), 'Linearizable')).toBe('held')
   })
 
-  test('a tag without a name lets two writers make the same one, and the copies stay different', () => {
+  test('tags without a server name can collide, so the replicas diverge', () => {
     const clients = { c1: [put('s1', 'A'), get('s1'), get('s2')], c2: [put('s2', 'B')] }
     const input = { names: ['s1', 's2'], params: { durable: false }, clients }
     expect(searched(observed(['next=count-only'], input), 'Linearizable')).toMatch(/^broken/)
@@ -99,12 +105,12 @@ describe('ABD, refused events stay, nothing is lost', () => {
   })
 })
 
-test('one copy is linearizable in all its worlds', () => {
+test('the single-copy register is linearizable in every state', () => {
   const clients = { c1: [put('s1', 'A'), get('s1')], c2: [put('s1', 'B'), get('s1')] }
   expect(searched(reading(singleCopyRegister, [], { clients }), 'Linearizable')).toBe('held')
 })
 
-describe('lazy copies: what one client may rely on depends on where it asks, and on what it shows', () => {
+describe('with asynchronous replication, the guarantees depend on where a client reads and the version it sends', () => {
   const at = (node: string, fields = {}) => ({
     to: node,
     body: { type: 'get', at: 'here', seen: 0, ...fields },
@@ -118,51 +124,51 @@ describe('lazy copies: what one client may rely on depends on where it asks, and
 
   test.each<[string, string, string, NonNullable<ModelInput['clients']>, string[]?]>([
     [
-      'one copy that has not heard of the own write',
+      "a replica that lacks the client's write",
       'ReadYourWrites',
       'broken in 4',
       { c: [putAt('p', 'A'), at('r1')] },
     ],
     [
-      'the same, read at the primary',
+      'a read at the primary',
       'ReadYourWrites',
       'held',
       { c: [putAt('p', 'A'), at('r1', { at: 'primary' })] },
     ],
     [
-      'the same, with what was seen',
+      'a read that sends its last seen version',
       'ReadYourWrites',
       'held',
       { c: [putAt('p', 'A'), at('r1', { seen: 1 })] },
     ],
     [
-      'the same, and nobody looks at it',
+      'a server that ignores the last seen version',
       'ReadYourWrites',
       'broken in 4',
       { c: [putAt('p', 'A'), at('r1', { seen: 1 })] },
       ['mayAnswer=always'],
     ],
     [
-      'two copies, one behind',
+      'two replicas, one of them lagging',
       'MonotonicReads',
       'broken in 6',
       { w: [putAt('p', 'A')], c: [at('r1'), at('r2')] },
     ],
     [
-      'one copy, always the same',
+      'always the same replica',
       'MonotonicReads',
       'held',
       { w: [putAt('p', 'A'), putAt('p', 'B')], c: [at('r1'), at('r1'), at('r1')] },
     ],
     [
-      'one copy that takes what arrives last',
+      'a replica that keeps the last value to arrive',
       'MonotonicReads',
       'broken in 9',
       { w: [putAt('p', 'A'), putAt('p', 'B')], c: [at('r1'), at('r1')] },
       ['keep=last-arrived'],
     ],
     [
-      'all at the primary',
+      'all requests at the primary',
       'Linearizable',
       'held',
       {
@@ -171,20 +177,20 @@ describe('lazy copies: what one client may rely on depends on where it asks, and
       },
     ],
     [
-      'each side for itself',
+      'all requests executed locally',
       'Linearizable',
       'broken in 4',
       { w: [putAt('p', 'A', 'here')], c: [putAt('r1', 'B', 'here'), at('r2')] },
     ],
-  ])('%s: %s %s', (_name, property, told, clients, flaws) => {
-    expect(verdict(property, clients, flaws)).toBe(told)
+  ])('%s: %s %s', (_name, property, expected, clients, flaws) => {
+    expect(verdict(property, clients, flaws)).toBe(expected)
   })
 })
 
-describe('a cart in two places', () => {
+describe('a cart with two replicas', () => {
   const add = (to: string, item: string) => [{ to, body: { type: 'add', item } }]
   const clients = { ann: add('n1', 'milk'), bob: add('n2', 'bread') }
-  test('merged, nothing is lost; the later one alone loses one, and both copies agree on it', () => {
+  test('merging loses nothing, while last-writer-wins converges but loses an item', () => {
     expect(searched(reading(cart, [], { clients }), 'NothingLost')).toBe('held')
     expect(searched(reading(cart, [], { clients }), 'Convergence')).toBe('held')
     expect(searched(reading(cart, ['merge=last-writer-wins'], { clients }), 'NothingLost')).toMatch(/^broken/)

@@ -1,4 +1,4 @@
-/** Zab: one order for all, whoever leads, and a new leader that loses nothing. */
+/** Tests that Zab delivers commands in a single order across leader changes without losing committed ones. */
 import { describe, expect, test } from 'vitest'
 import type { Body } from '../../../src/node/node.ts'
 import { zab } from '../../../src/protocols/zookeeper/zab.ts'
@@ -11,7 +11,7 @@ import type { World } from '../../../src/world/world.ts'
 import { lead, reading, searched } from '../stories.ts'
 import { alone, committed, silence, submit, twoAlone } from './zabWorlds.ts'
 
-/** The commands of a server, in the order of its history. */
+/** Returns the commands in a server's history, in order. */
 const historyOf = (world: World, node: string) =>
   (world.nodes[node]!.state as unknown as ZabState).history.map(({ command }) => command)
 
@@ -37,11 +37,17 @@ describe('a new leader', () => {
       { timeouts: 1, crashes: 1 },
       'broken in 9',
     ],
-  ])('with %s loses what was applied; the right one does not', (flaw, from, epochs, budgets, broken) => {
-    expect([found([flaw], from, epochs, budgets), found([], from, epochs, budgets)]).toEqual([broken, 'held'])
-  })
+  ])(
+    'loses applied commands with %s, but not with the correct rules',
+    (flaw, from, epochs, budgets, broken) => {
+      expect([found([flaw], from, epochs, budgets), found([], from, epochs, budgets)]).toEqual([
+        broken,
+        'held',
+      ])
+    },
+  )
 
-  test('takes over what is committed, and removes what a server has logged alone', () => {
+  test('keeps committed transactions and discards unreplicated ones', () => {
     const model = reading(zab, [])
     const without = (from: World) =>
       simulate(model, { from: lead(model, ['n1 crashes'], silence(from)), untilMs: 2000 }).last
@@ -52,7 +58,7 @@ describe('a new leader', () => {
   })
 })
 
-test.each([3, 5])('a command costs 3(n - 1) messages at a leader of %i', (n) => {
+test.each([3, 5])('with %i servers, a command takes 3(n - 1) messages', (n) => {
   const names = Array.from({ length: n }, (_, i) => `n${i + 1}`)
   const model = reading(zab, [], { names })
   const requests = [{ atMs: 320, client: 'c', to: 'n1', body: { type: 'submit', command: 'a' } }]
@@ -64,7 +70,7 @@ test.each([3, 5])('a command costs 3(n - 1) messages at a leader of %i', (n) => 
   expect(sent.filter(isOfCommand)).toHaveLength(3 * (n - 1))
 })
 
-test('a leader that is cut off has a successor, unless all must agree', () => {
+test('a partitioned leader is replaced unless the quorum requires all servers', () => {
   const found = (flaws: string[]) => {
     const model = reading(zab, flaws, { params: { epochs: 2 }, properties: [successor] })
     const from = simulate(model, { from: lead(model, ["n1's timer election"]), untilMs: 20 }).last
@@ -77,7 +83,7 @@ test('a leader that is cut off has a successor, unless all must agree', () => {
   expect([found([]), found(['quorum=all'])]).toEqual(['held', 'broken in 0'])
 })
 
-test('random runs with losses, crashes and partitions: one history, and work goes on', {
+test('histories converge and requests complete in random runs with message loss, crashes and partitions', {
   tags: 'full',
 }, () => {
   let answered = 0
@@ -103,7 +109,7 @@ test('random runs with losses, crashes and partitions: one history, and work goe
         partitionMs: 300,
       },
     })
-    // The other two are for searches alone.
+    // `Successor` and `NothingLost` are meant only for searches.
     const promised = verdicts.filter(({ property }) => !['Successor', 'NothingLost'].includes(property))
     expect(promised.filter(({ kind }) => kind !== 'held')).toEqual([])
     const histories = zab.cluster.map((node) => historyOf(last, node))

@@ -1,4 +1,4 @@
-/** Worlds of Zab in which one flawed rule is enough to lose a command. */
+/** Scripted Zab states from which a single faulty rule loses a command. */
 import type { Choice } from '../../../src/world/choice.ts'
 import type { Model } from '../../../src/world/model.ts'
 import type { World } from '../../../src/world/world.ts'
@@ -11,7 +11,9 @@ export const submit = (to: string, command: string): (string | Choice)[] => [
   `${to} receives submit command=${command}`,
 ]
 
-/** One server leads the next epoch by the promise of another, which has taken over its history. Everything else is lost. */
+/**
+ * Returns the steps in which `leader` wins the next epoch with the promise of `by` and synchronizes with it.
+ */
 const leads = (leader: string, by: string) => [
   `${leader}'s timer election`,
   `${by} receives newEpoch`,
@@ -22,19 +24,22 @@ const leads = (leader: string, by: string) => [
 
 export const led = (model: Model): World => silence(lead(model, leads('n1', 'n2')))
 
-/** n1 has had `a` applied by itself; n2 has it on its disk, and n3 knows nothing. Then n1 came back. */
+/** `n1` applied `a` and then restarted. `n2` has `a` on disk, and `n3` has received nothing. */
 export function committed(model: Model): World {
   const done = lead(model, [...submit('n1', 'a'), 'n2 receives propose', 'n1 receives ack'], led(model))
   return silence(lead(model, ['n1 crashes', 'n1 restarts'], done))
 }
 
-/** n1 has logged `a` alone, and came back. A client asks n2 for `b`. */
+/** `n1` logged `a` without replicating it and then restarted. A client submits `b` to `n2`. */
 export function alone(model: Model): World {
   const logged = silence(lead(model, submit('n1', 'a'), led(model)))
   return lead(model, ['n1 crashes', 'n1 restarts', submit('n2', 'b')[0]!], logged)
 }
 
-/** n3 led epoch 1 and logged these commands alone. Then n2 leads epoch 2 by the promise of n1, and has logged `b` alone. */
+/**
+ * `n3` led epoch 1 and logged the commands in `first`. Then `n2` won epoch 2 with the promise of `n1` and
+ * logged `b`. Neither leader replicated its commands.
+ */
 export function twoAlone(model: Model, first: readonly string[] = ['a']): World {
   const promised = lead(model, [
     "n3's timer election",
