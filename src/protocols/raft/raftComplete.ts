@@ -1,7 +1,10 @@
-/** Raft as a service runs it: the replicated map with reads by an index, members that change, and snapshots (Ongaro's thesis, chapters 3 to 6). */
+/**
+ * The Raft key-value store as a real service would run it, with ReadIndex reads, membership changes and
+ * snapshots (Ongaro's thesis, chapters 3 to 6).
+ */
 import type { Json } from '../../base/canonical.ts'
 import { type AnyNode, type Context, defineNode } from '../../node/node.ts'
-import { defineProtocol } from '../../world/protocol.ts'
+import { defineProtocol, rulesOf } from '../../world/protocol.ts'
 import { readsAnswered } from '../shared/clients.ts'
 import type { ElectionMessage } from './raftElectionState.ts'
 import { forwarding, forwardLabel } from './raftForwarding.ts'
@@ -12,12 +15,16 @@ import {
   imageOfMap,
   imageRules,
   keyValueMachine,
+  keyValueView,
   type Request,
   type RequestMessage,
 } from './raftKeyValue.ts'
 import {
   changingMembers,
-  firstConfiguration,
+  entryText,
+  initialConfiguration,
+  type LoggedConfiguration,
+  type MembersConfig,
   type MembersMessage,
   type MembersState,
   membershipOf,
@@ -26,48 +33,52 @@ import {
 } from './raftMembers.ts'
 import {
   type RaftReadRules,
+  type ReadConfig,
   type ReadMessage,
   type ReadState,
   raftReadRules,
   raftReads,
   readPart,
 } from './raftReads.ts'
-import { type ReplicationMessage, replication } from './raftReplication.ts'
+import { type Replication, type ReplicationMessage, replication } from './raftReplication.ts'
 import {
   type Image,
   type InstallSnapshot,
+  type SnapshotConfig,
   type SnapshotRules,
   snapshotRules,
   snapshots,
 } from './raftSnapshots.ts'
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules of the protocol. See `raftCompleteFlaws.ts` for faulty variants. */
 interface Rules extends RaftMembersRules, RaftReadRules, SnapshotRules, ImageRules {
-  /** True if a server answers a read only when the leader has asked a majority, after the read came, whether it still leads. */
+  /** Whether a read must wait for the leader to confirm its leadership with a new round of heartbeats. */
   readsNeedRound(): boolean
 }
 
 type State = ReadState & MembersState
 
-/** A snapshot also has the members: the entry that named them may be among those that it replaces. */
+type Config = ReadConfig & MembersConfig & SnapshotConfig
+
+/** Adds the configuration to the snapshot, because the entry that defined it may be compacted away. */
 function imageOf(rule: Rules): Image<State> {
   const ofMap = imageOfMap(rule)
   return {
-    take: (state) => ({ map: ofMap.take(state), applied: state.applied as unknown as Json }),
+    take: (state) => ({ map: ofMap.take(state), applied: state.applied as Json }),
     restore(image) {
       const { map, applied } = image as { readonly map: Json; readonly applied: Json }
-      return { ...ofMap.restore(map), applied: applied as unknown as NonNullable<State['applied']> }
+      return { ...ofMap.restore(map), applied: applied as LoggedConfiguration }
     },
   }
 }
 
-/** A machine for each part. Where two parts have the same function, both are called. */
+/** Combines the modules into one server. When two of them define the same hook, both are called. */
 function server(rule: Rules): AnyNode {
-  const reads = readPart<State>(rule, () => log)
-  const members = changingMembers<State>(membershipOf(rule), () => log)
+  const reads = readPart<State, Config>(rule, () => log)
+  const members = changingMembers<State, Config>(membershipOf(rule), () => log)
   const withMembers = members.machine(keyValueMachine<State>(rule))
-  const snapshot = snapshots<State>(rule, withMembers, imageOf(rule))
-  const log: ReturnType<typeof replication<State>> = replication<State>(rule, {
+  const snapshot = snapshots<State, Config>(rule, withMembers, imageOf(rule))
+  const log: Replication<State, Config> = replication(rule, {
     ...snapshot.machine,
     ...reads.machine,
     answered(state, ctx, from, stamp) {
@@ -75,18 +86,19 @@ function server(rule: Rules): AnyNode {
       withMembers.answered?.(state, ctx, from, stamp)
     },
   })
-  const submit = (state: State, message: RequestMessage, ctx: Context) =>
+  const submit = (state: State, message: RequestMessage, ctx: Context<Config>) =>
     log.submit(state, ctx, [clientCommand(message)])
-  const installing = snapshot.on(log.heed)
+  const installing = snapshot.on(log.followLeader)
 
   return defineNode<
     State,
-    ElectionMessage | ReplicationMessage | InstallSnapshot | ReadMessage | MembersMessage | Request
+    ElectionMessage | ReplicationMessage | InstallSnapshot | ReadMessage | MembersMessage | Request,
+    Config
   >({
     start(ctx) {
       const saved = snapshot.restore(ctx)
-      const first = { ...emptyMap(), ...reads.start(), changes: [], applied: firstConfiguration(ctx) }
-      return { ...log.start(ctx, saved?.last), ...first, ...saved?.state }
+      const initial = { ...emptyMap(), ...reads.start(), changes: [], applied: initialConfiguration(ctx) }
+      return { ...log.start(ctx, saved?.last), ...initial, ...saved?.state }
     },
     on: {
       ...log.on,
@@ -94,7 +106,7 @@ function server(rule: Rules): AnyNode {
       ...members.on,
       InstallSnapshot(state, message, ctx) {
         installing.InstallSnapshot(state, message, ctx)
-        // A read may have waited for an entry that came with the snapshot.
+        // A pending read may have been waiting for an entry that this snapshot covers.
         reads.timers.apply(state, ctx)
       },
       read: (state, message, ctx) => reads.read(state, message, ctx, rule.readsNeedRound() ? null : 0),
@@ -108,7 +120,16 @@ function server(rule: Rules): AnyNode {
         if (members.mayLead(state, ctx)) return log.timers.election(state, ctx)
       },
     },
+    view: (state) => keyValueView(state, entryText),
   })
+}
+
+const rules: Rules = {
+  ...rulesOf(raftMembers),
+  ...raftReadRules,
+  ...snapshotRules,
+  ...imageRules,
+  readsNeedRound: () => true,
 }
 
 export const raftComplete = defineProtocol({
@@ -117,13 +138,7 @@ export const raftComplete = defineProtocol({
   source: 'Ongaro, Consensus: Bridging Theory and Practice, 2014, chapters 3 to 6',
   says: 'raft-kv as a service runs it: reads need no entry in the log, members can be replaced, and snapshots keep the log short',
   cluster: ['n1', 'n2', 'n3', 'n4', 'n5'],
-  rules: {
-    ...(raftMembers.rules as unknown as RaftMembersRules),
-    ...raftReadRules,
-    ...snapshotRules,
-    ...imageRules,
-    readsNeedRound: () => true,
-  } satisfies Rules,
+  rules,
   roles: (rule) => ({ server: forwarding(server(rule), ['write', 'cas', 'change', 'transfer']) }),
   params: {
     ...raftMembers.params,

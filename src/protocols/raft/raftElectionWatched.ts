@@ -1,6 +1,10 @@
-/** Raft's election with measurements: does somebody lead, do they stay, and how long is there no leader (Ongaro's thesis, chapter 9)? */
+/**
+ * Raft leader election, instrumented to measure whether a leader is elected, how stable it is, and how long
+ * the cluster goes without one (Ongaro's thesis, chapter 9).
+ */
 import { type Context, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
+import type { Millis } from '../shared/millis.ts'
 import {
   election,
   electionView,
@@ -10,18 +14,20 @@ import {
   raftLabel,
   raftParams,
 } from './raftElection.ts'
-import type { ElectionMessage, ElectionState } from './raftElectionState.ts'
+import type { ElectionConfig, ElectionMessage, ElectionState } from './raftElectionState.ts'
 import { deposedLearns, electionEnds, electionSafety, steadyLeader } from './raftProperties.ts'
 
-/** The time in which a server led, by its own clock. */
+/** A period of leadership, measured on the leader's own clock. */
 export interface Reign {
   readonly term: number
   readonly fromMs: number
   readonly toMs: number
 }
 
+type Config = ElectionConfig & { reignMs: Millis }
+
 interface State extends ElectionState {
-  /** True if this leader has failed. It then sends and receives nothing until another one leads. */
+  /** Whether this leader has failed. A failed leader is unresponsive until it hears from a newer leader. */
   fallen: boolean
   reigns: Reign[]
 }
@@ -31,13 +37,16 @@ type Message =
   | { readonly type: 'AppendEntries'; readonly term: number }
   | { readonly type: 'AppendEntriesResult'; readonly term: number }
 
-/** A server without a log. With `reignMs` a leader fails within that time, as if it had lost power. */
+/**
+ * Defines a server without a log. If `reignMs` is set, each leader fails within that time, as if it had lost
+ * power.
+ */
 function server(rule: RaftElectionRules) {
-  const vote = election<State>(rule, {
+  const vote = election<State, Config>(rule, {
     last: () => ({ term: 0, index: 0 }),
     lead(state, ctx) {
       ctx.output({ type: 'elected', term: state.currentTerm })
-      const reignMs = Number(ctx.config['reignMs'])
+      const reignMs = Number(ctx.config.reignMs)
       if (reignMs > 0) {
         state.reigns.push({ term: state.currentTerm, fromMs: ctx.now(), toMs: 0 })
         ctx.arm('fall', [0, reignMs])
@@ -46,49 +55,49 @@ function server(rule: RaftElectionRules) {
     },
   })
 
-  function sendHeartbeat(state: State, ctx: Context): void {
+  function sendHeartbeat(state: State, ctx: Context<Config>): void {
     ctx.broadcast({ type: 'AppendEntries', term: state.currentTerm })
     heartbeat(ctx)
   }
 
-  type Handler<Received> = (state: State, received: Received, ctx: Context) => unknown
+  type Handler<Received> = (state: State, received: Received, ctx: Context<Config>) => unknown
 
-  /** Announces that a leader has stopped leading because of a message. */
-  const announceDeposed =
+  /** Wraps a handler to emit `deposed` when a message makes the leader step down. */
+  const emitIfDeposed =
     <Received>(handle: Handler<Received>) =>
-    (state: State, received: Received, ctx: Context) => {
+    (state: State, received: Received, ctx: Context<Config>) => {
       const { role, currentTerm: term } = state
       const refused = handle(state, received, ctx)
       if (role === 'leader' && state.role !== 'leader') ctx.output({ type: 'deposed', term })
       return refused as undefined
     }
 
-  /** Ignores messages while the server has failed. */
-  const unlessFallen = <Received>(handle: Handler<Received>) =>
-    announceDeposed<Received>((state, received, ctx) =>
+  /** Wraps a handler to ignore messages after the server has failed. */
+  const unlessFailed = <Received>(handle: Handler<Received>) =>
+    emitIfDeposed<Received>((state, received, ctx) =>
       state.fallen ? ctx.refuse() : handle(state, received, ctx),
     )
 
-  return defineNode<State, Message>({
+  return defineNode<State, Message, Config>({
     start: (ctx) => ({ ...vote.start(ctx), fallen: false, reigns: [] }),
     on: {
-      RequestVote: unlessFallen(vote.on.RequestVote),
-      RequestVoteResult: unlessFallen(vote.on.RequestVoteResult),
-      PreVote: unlessFallen(vote.on.PreVote),
-      PreVoteResult: unlessFallen(vote.on.PreVoteResult),
-      AppendEntries: announceDeposed((state, { from, body: { term } }, ctx) => {
-        const answer = () => ctx.send(from, { type: 'AppendEntriesResult', term: state.currentTerm })
+      RequestVote: unlessFailed(vote.on.RequestVote),
+      RequestVoteResult: unlessFailed(vote.on.RequestVoteResult),
+      PreVote: unlessFailed(vote.on.PreVote),
+      PreVoteResult: unlessFailed(vote.on.PreVoteResult),
+      AppendEntries: emitIfDeposed((state, { from, body: { term } }, ctx) => {
+        const reply = () => ctx.send(from, { type: 'AppendEntriesResult', term: state.currentTerm })
         if (state.fallen && term <= state.currentTerm) return ctx.refuse()
         state.fallen = false
-        if (rule.isStale(term, state.currentTerm)) return rule.answersPast() ? answer() : ctx.refuse()
-        if (vote.seeTerm(state, ctx, term)) vote.remember(state, ctx)
+        if (rule.isStale(term, state.currentTerm)) return rule.answersPast() ? reply() : ctx.refuse()
+        if (vote.observeTerm(state, ctx, term)) vote.persist(state, ctx)
         vote.follow(state, ctx, from)
-        if (ctx.config['checkQuorum'] === true) answer()
+        if (ctx.config.checkQuorum === true) reply()
       }),
-      AppendEntriesResult: unlessFallen((state, { from, body: { term } }, ctx) => {
-        if (vote.seeTerm(state, ctx, term)) return vote.remember(state, ctx)
+      AppendEntriesResult: unlessFailed((state, { from, body: { term } }, ctx) => {
+        if (vote.observeTerm(state, ctx, term)) return vote.persist(state, ctx)
         if (state.role !== 'leader' || term < state.currentTerm) return ctx.refuse()
-        vote.hear(state, from)
+        vote.recordResponse(state, from)
       }),
     },
     timers: {
@@ -105,9 +114,10 @@ function server(rule: RaftElectionRules) {
         state.reigns[last] = { ...state.reigns[last]!, toMs: ctx.now() }
         state.fallen = true
         ctx.disarm('heartbeat')
-        if (ctx.config['checkQuorum'] === true) ctx.disarm('quorum')
+        if (ctx.config.checkQuorum === true) ctx.disarm('quorum')
       },
     },
+    view: electionView,
   })
 }
 
@@ -127,5 +137,4 @@ export const raftElectionWatched = defineProtocol({
   assign: (names, params) => assignAlike('server', names, params),
   properties: [electionSafety, electionEnds, steadyLeader, deposedLearns],
   label: (body) => (body.type === 'stands' || body.type === 'deposed' ? '' : raftLabel(body)),
-  view: electionView,
 })

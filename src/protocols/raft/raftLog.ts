@@ -1,10 +1,10 @@
-/** Raft with a log of commands that it does not interpret (Ongaro & Ousterhout 2014, sections 5.2 to 5.4). */
+/** Raft with a replicated log of opaque commands (Ongaro & Ousterhout 2014, sections 5.2 to 5.4). */
 import { canonicalText, type Json } from '../../base/canonical.ts'
 import { type Body, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
 import { loadOf } from '../shared/load.ts'
 import { electionView, raftLabel, raftParams } from './raftElection.ts'
-import type { ElectionMessage } from './raftElectionState.ts'
+import type { ElectionConfig, ElectionMessage } from './raftElectionState.ts'
 import { type Entry, logLine } from './raftEntries.ts'
 import { raftProgress } from './raftProgress.ts'
 import { raftSafety } from './raftProperties.ts'
@@ -21,7 +21,7 @@ type Message = ElectionMessage | ReplicationMessage | { readonly type: 'submit';
 
 function server(rule: RaftLogRules) {
   const log = replication<LogState>(rule, { apply: (_state, _ctx, index) => ({ type: 'submit_ok', index }) })
-  return defineNode<LogState, Message>({
+  return defineNode<LogState, Message, ElectionConfig>({
     start: log.start,
     on: {
       ...log.on,
@@ -29,6 +29,7 @@ function server(rule: RaftLogRules) {
         log.submit(state, ctx, [{ client: { from, op }, command }]),
     },
     timers: log.timers,
+    view: (state) => logView(state, commandText),
   })
 }
 
@@ -47,16 +48,15 @@ export const raftLog = defineProtocol({
   },
   properties: [...raftSafety, raftProgress],
   situations: logSituations,
-  load: loadOf(12, (_dice, i) => ({ type: 'submit', command: `x${i}` })),
+  load: loadOf(12, (_rng, i) => ({ type: 'submit', command: `x${i}` })),
   label: (body) => logLabel(body, commandText),
-  view: (state) => logView(state, commandText),
 })
 
 function commandText(command: Json): string {
   return typeof command === 'string' ? command : canonicalText(command)
 }
 
-/** The text of messages and outputs in a picture. */
+/** Labels a message or an output in a diagram. `textOf` formats a command. */
 export function logLabel(body: Body, textOf: (command: Json) => string): string {
   const { type } = body
   const command = () => textOf(body['command'] ?? null)
@@ -67,8 +67,8 @@ export function logLabel(body: Body, textOf: (command: Json) => string): string 
   if (type === 'submit_ok') return `ok, at ${String(body['index'])}`
   if (type === 'error') return String(body['text'])
   if (type === 'AppendEntriesResult') {
-    const said = body['success'] === true ? 'ok' : 'no'
-    return `${said} T${String(body['term'])}${body['success'] === true ? ` to ${String(body['answered'])}` : ''}`
+    const result = body['success'] === true ? 'ok' : 'no'
+    return `${result} T${String(body['term'])}${body['success'] === true ? ` to ${String(body['answered'])}` : ''}`
   }
   const entries = body['entries'] as readonly Entry[] | undefined
   if (type !== 'AppendEntries' || entries === undefined) return raftLabel(body)
@@ -78,9 +78,9 @@ export function logLabel(body: Body, textOf: (command: Json) => string): string 
     : `Append T${String(body['term'])} ${after}+${entries.map((entry) => textOf(entry.command)).join(' ')}`
 }
 
-/** The state of a server in a picture, with its log in one line. */
-export function logView(state: unknown, textOf: (command: Json) => string) {
-  const { log, lastIncluded, commitIndex, matchIndex, role } = state as LogState
+/** Returns the fields that diagrams show for a server, with its log on one line. */
+export function logView(state: LogState, textOf: (command: Json) => string) {
+  const { log, lastIncluded, commitIndex, matchIndex, role } = state
   return {
     ...electionView(state),
     ...(lastIncluded.index > 0 && { snapshot: `up to ${lastIncluded.index}` }),

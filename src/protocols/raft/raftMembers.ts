@@ -1,15 +1,18 @@
-/** Raft whose servers can be added and removed while it works (Ongaro's thesis, chapter 4 and section 3.10). */
+/**
+ * Raft with online membership changes and leadership transfer (Ongaro's thesis, chapter 4 and section 3.10).
+ */
 import type { Json } from '../../base/canonical.ts'
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
-import { assignAlike, defineProtocol } from '../../world/protocol.ts'
-import type { ElectionMessage } from './raftElectionState.ts'
+import { assignAlike, defineProtocol, rulesOf } from '../../world/protocol.ts'
+import type { ElectionConfig, ElectionMessage } from './raftElectionState.ts'
 import {
   clientCommand,
   commandText,
   emptyMap,
   type KeyValueState,
+  keyValueLabel,
   keyValueMachine,
-  pictureOf,
+  keyValueView,
   type RaftKeyValueRules,
   type Request,
   type RequestMessage,
@@ -20,42 +23,49 @@ import {
   type Client,
   type LogState,
   type Machine,
+  type Replication,
   type ReplicationMessage,
   replication,
   termOf,
 } from './raftReplication.ts'
 
-/** The members of the cluster. While a joint change is under way, `before` has the old ones. */
-interface Configuration {
+/** A cluster configuration. During joint consensus, `before` lists the old members. */
+type Configuration = {
   readonly members: readonly string[]
   readonly before?: readonly string[] | undefined
 }
 
-/** What a leader knows when it is asked for a change. */
+/** The conditions that a leader checks before it starts a membership change. */
 interface Readiness {
-  /** True if an entry of its own term is committed. */
+  /** Whether the leader has committed an entry in its current term. */
   readonly hasCommitted: boolean
-  /** True if the last change is not committed yet. */
+  /** Whether the previous change is still uncommitted. */
   readonly isChanging: boolean
-  /** True if the new members have all committed entries. */
+  /** Whether the new members have caught up on all committed entries. */
   readonly haveLog: boolean
 }
 
-/** The rules of the protocol. Each file in `flawed/` replaces one of them at a time. */
+/** The rules of the protocol. See `raftMembersFlaws.ts` for faulty variants. */
 export interface RaftMembersRules extends RaftKeyValueRules {
-  /** True if a change of so many servers needs joint consensus (4.3). */
+  /** Whether adding or removing `changed` servers at once requires joint consensus (4.3). */
   needsBoth(changed: number): boolean
-  /** The groups that decide during a joint change: a majority in each of them. */
+  /** Returns the groups that must each supply a majority during joint consensus. */
   groups(members: readonly string[], before: readonly string[]): readonly (readonly string[])[]
-  /** True if a server uses the configuration at this index of its log. It does not wait until the entry is committed (4.1). */
+  /**
+   * Whether the configuration at `index` is in effect. It takes effect when appended, not when committed
+   * (4.1).
+   */
   isInForce(index: number, commitIndex: number): boolean
   mayChange(leader: Readiness): boolean
-  /** True if a server may become a candidate. One whose removal is not committed may still be needed as leader (4.2.2). */
+  /**
+   * Whether a server may become a candidate. A removed server may still be needed as leader until its removal
+   * is committed (4.2.2).
+   */
   mayStand(isMember: boolean, isRemovalCommitted: boolean): boolean
 }
 
 const rules: RaftMembersRules = {
-  ...(raftKeyValue.rules as unknown as RaftKeyValueRules),
+  ...rulesOf(raftKeyValue),
   needsBoth: (changed) => changed > 1,
   groups: (members, before) => [before, members],
   isInForce: () => true,
@@ -64,20 +74,18 @@ const rules: RaftMembersRules = {
 }
 
 const configurationIn = (command: Json): Configuration | null =>
-  typeof command === 'object' && command !== null && 'members' in command
-    ? (command as unknown as Configuration)
-    : null
+  typeof command === 'object' && command !== null && 'members' in command ? (command as Configuration) : null
 
 const missingIn = (some: readonly string[], others: readonly string[]) =>
   some.filter((name) => !others.includes(name))
 const isSame = (some: readonly string[], others: readonly string[]) =>
   some.length === others.length && missingIn(some, others).length === 0
 
-type LoggedConfiguration = Configuration & { readonly index: number }
+export type LoggedConfiguration = Configuration & { readonly index: number }
 
-/** What a server knows when it decides about its members. Index 1 is the first entry of its log. */
+/** The information that a server uses for membership decisions. Log indexes start at 1. */
 interface MembershipView {
-  /** The configurations in its log, the latest one last. The first one has index 0: it is that of the first start. */
+  /** The configurations in the server's log, oldest first. The initial configuration has index 0. */
   readonly configurations: readonly LoggedConfiguration[]
   readonly commitIndex: number
 }
@@ -86,17 +94,20 @@ interface LeaderView extends MembershipView {
   readonly term: number
   /** The term of the last committed entry. */
   readonly committedTerm: number
-  /** The last entry that each other server has, as far as the leader knows. */
+  /** The last entry known to be replicated on each of the other servers. */
   readonly matchIndex: { readonly [name: string]: number }
 }
 
-/** All decisions about members. The rest of the server does what they say. */
+/** The membership policy, which the rest of the server consults for every decision about members. */
 export interface Membership {
-  /** A decision needs a majority in each of these groups. */
+  /** Returns the groups that must each supply a majority. */
   groups(view: MembershipView, ctx: Context): readonly (readonly string[])[]
-  /** The configuration that the leader logs next; null to wait. `wanted` are the members that somebody has asked for. */
+  /**
+   * Returns the configuration that the leader should append next, or null to wait. `wanted` is the requested
+   * membership, if any.
+   */
   next(view: LeaderView, wanted: readonly string[] | null, ctx: Context): Configuration | null
-  /** True if this server may lead, or become a candidate. */
+  /** Whether this server may remain leader or become a candidate. */
   mayLead(view: MembershipView, ctx: Context): boolean
 }
 
@@ -128,24 +139,29 @@ export function membershipOf(rule: RaftMembersRules): Membership {
   }
 }
 
-/** A change that somebody has asked the leader of this term for. */
+/** A membership change requested from the leader of `term`. */
 interface Change {
   readonly client: Client
   readonly members: readonly string[]
   readonly term: number
 }
 
+export type MembersConfig = ElectionConfig & { members: readonly string[] }
+
 export interface MembersState extends LogState {
-  /** The changes that are not done yet, in the order in which they were asked for. */
+  /** The pending changes, in the order they were requested. */
   changes: readonly Change[]
-  /** The last configuration that was applied. Only servers with snapshots have it: their log may begin after its entry. */
+  /**
+   * The last applied configuration. Set only on servers that take snapshots, which may compact its entry
+   * away.
+   */
   applied?: LoggedConfiguration
 }
 
-/** The members of the first start. */
-export const firstConfiguration = (ctx: Context): LoggedConfiguration => ({
+/** Returns the configuration that the cluster was bootstrapped with. */
+export const initialConfiguration = (ctx: Context<MembersConfig>): LoggedConfiguration => ({
   index: 0,
-  members: ctx.config['members'] as readonly string[],
+  members: ctx.config.members,
 })
 
 interface Received<B> {
@@ -159,15 +175,16 @@ export type MembersMessage =
   | { readonly type: 'transfer'; readonly to: string }
   | { readonly type: 'TimeoutNow'; readonly term: number }
 
-type Replication<State extends LogState> = ReturnType<typeof replication<State>>
-
-/** What a server with a log needs so that its members can change. `log` is that log, which is made with `machine`. */
-export function changingMembers<State extends MembersState>(
+/**
+ * Creates the hooks and handlers for membership changes. `log` returns the server's replication module, which
+ * must be built with the `machine` returned here.
+ */
+export function changingMembers<State extends MembersState, Config extends MembersConfig>(
   membership: Membership,
-  log: () => Replication<State>,
+  log: () => Replication<State, Config>,
 ) {
-  const viewOf = (state: State, ctx: Context): MembershipView => {
-    const { applied = firstConfiguration(ctx), commitIndex } = state
+  const viewOf = (state: State, ctx: Context<Config>): MembershipView => {
+    const { applied = initialConfiguration(ctx), commitIndex } = state
     const logged = state.log.flatMap(({ command }, i) => {
       const found = configurationIn(command)
       const index = state.lastIncluded.index + i + 1
@@ -176,8 +193,8 @@ export function changingMembers<State extends MembersState>(
     return { configurations: [applied, ...logged], commitIndex }
   }
 
-  /** Tells a client that its change is done, and logs what comes next. */
-  function proceed(state: State, ctx: Context): void {
+  /** Replies to clients whose changes are complete, and appends the next configuration if there is one. */
+  function advanceChanges(state: State, ctx: Context<Config>): void {
     const view = viewOf(state, ctx)
     const { index, members, before } = latestOf(view)
     const isStable = index <= state.commitIndex && before === undefined
@@ -189,7 +206,7 @@ export function changingMembers<State extends MembersState>(
     }
     if (!membership.mayLead(view, ctx)) {
       log().stepDown(state, ctx)
-      // It does not lead any more, so those who wait get an error.
+      // The server is no longer the leader, so `submit` replies to the waiting clients with an error.
       const waiting = state.changes.map(({ client }) => ({ client, command: null }))
       state.changes = []
       return log().submit(state, ctx, waiting)
@@ -198,12 +215,12 @@ export function changingMembers<State extends MembersState>(
     const leader = { ...view, term: state.currentTerm, committedTerm, matchIndex: state.matchIndex }
     const wanted = state.changes.find((change) => !isLogged(change))?.members ?? null
     const next = membership.next(leader, wanted, ctx)
-    if (next !== null) log().submit(state, ctx, [{ client: null, command: next as unknown as Json }])
+    if (next !== null) log().submit(state, ctx, [{ client: null, command: next as Json }])
   }
 
   return {
-    /** The same machine, which now also applies changes of the members. */
-    machine: (machine: Machine<State>): Machine<State> => ({
+    /** Extends a state machine so that it also applies configuration entries. */
+    machine: (machine: Machine<State, Config>): Machine<State, Config> => ({
       ...machine,
       apply(state, ctx, index, entry) {
         const found = configurationIn(entry.command)
@@ -213,11 +230,15 @@ export function changingMembers<State extends MembersState>(
       },
       groups: (state, ctx) => membership.groups(viewOf(state, ctx), ctx),
       learners: (_state, ctx) => ctx.peers,
-      answered: (state, ctx) => proceed(state, ctx),
+      answered: (state, ctx) => advanceChanges(state, ctx),
     }),
-    mayLead: (state: State, ctx: Context) => membership.mayLead(viewOf(state, ctx), ctx),
+    mayLead: (state: State, ctx: Context<Config>) => membership.mayLead(viewOf(state, ctx), ctx),
     on: {
-      change(state: State, { from, op, body }: Received<MembersMessage & { type: 'change' }>, ctx: Context) {
+      change(
+        state: State,
+        { from, op, body }: Received<MembersMessage & { type: 'change' }>,
+        ctx: Context<Config>,
+      ) {
         const members = [...new Set(body.members)].sort()
         const unknown = missingIn(members, [ctx.self, ...ctx.peers])
         const error = (text: string) => ctx.reply({ from, op }, { type: 'error', code: 12, text })
@@ -225,24 +246,30 @@ export function changingMembers<State extends MembersState>(
         if (unknown.length > 0) return error(`there is no server ${unknown.join(', ')}`)
         const client = { from, op }
         if (state.role !== 'leader') return log().submit(state, ctx, [{ client, command: null }])
-        // The network may have copied the request.
-        const isKnown = state.changes.some((one) => one.client.from === from && one.client.op?.n === op?.n)
-        if (isKnown) return ctx.refuse()
+        // The network may have duplicated the request.
+        const isDuplicate = state.changes.some(
+          (one) => one.client.from === from && one.client.op?.n === op?.n,
+        )
+        if (isDuplicate) return ctx.refuse()
         state.changes = [...state.changes, { client, members, term: state.currentTerm }]
-        proceed(state, ctx)
+        advanceChanges(state, ctx)
       },
-      /** The leader hands over to another server, which need not wait for its timer (3.10). */
+      /** Transfers leadership by making the target server start an election immediately (3.10). */
       transfer(
         state: State,
         { from, op, body: { to } }: Received<MembersMessage & { type: 'transfer' }>,
-        ctx: Context,
+        ctx: Context<Config>,
       ) {
         const client = { from, op }
         if (state.role !== 'leader') return log().submit(state, ctx, [{ client, command: null }])
         ctx.send(to, { type: 'TimeoutNow', term: state.currentTerm })
         ctx.reply(client, { type: 'transfer_ok' })
       },
-      TimeoutNow(state: State, { body }: Received<MembersMessage & { type: 'TimeoutNow' }>, ctx: Context) {
+      TimeoutNow(
+        state: State,
+        { body }: Received<MembersMessage & { type: 'TimeoutNow' }>,
+        ctx: Context<Config>,
+      ) {
         if (body.term !== state.currentTerm || state.role === 'leader') return ctx.refuse()
         log().campaign(state, ctx)
       },
@@ -252,22 +279,25 @@ export function changingMembers<State extends MembersState>(
 
 type State = KeyValueState & MembersState
 
-/** A server with a map, whose members change as `membership` says. */
+/** Defines a key-value server whose membership changes follow the `membership` policy. */
 export function membersServer(rule: RaftKeyValueRules, membership: Membership) {
-  const members = changingMembers<State>(membership, () => log)
-  const log: Replication<State> = replication(rule, members.machine(keyValueMachine(rule)))
-  const submit = (state: State, message: RequestMessage, ctx: Context) =>
+  const members = changingMembers<State, MembersConfig>(membership, () => log)
+  const log: Replication<State, MembersConfig> = replication(rule, members.machine(keyValueMachine(rule)))
+  const submit = (state: State, message: RequestMessage, ctx: Context<MembersConfig>) =>
     log.submit(state, ctx, [clientCommand(message)])
-  return defineNode<State, ElectionMessage | ReplicationMessage | Request | MembersMessage>({
+  return defineNode<State, ElectionMessage | ReplicationMessage | Request | MembersMessage, MembersConfig>({
     start: (ctx) => ({ ...log.start(ctx), ...emptyMap(), changes: [] }),
     on: { ...log.on, ...members.on, read: submit, write: submit, cas: submit },
     timers: {
       ...log.timers,
-      /** A server that may not lead waits until it hears a leader again. */
+      /**
+       * Starts an election only if this server is eligible to lead. Otherwise it waits to hear from a leader.
+       */
       election(state, ctx) {
         if (members.mayLead(state, ctx)) return log.timers.election(state, ctx)
       },
     },
+    view: (state) => keyValueView(state, entryText),
   })
 }
 
@@ -297,11 +327,11 @@ export const raftMembers = defineProtocol({
     transfer: { to: 'server', fields: { to: 'n2' }, says: 'asks the leader to hand over to this server' },
   },
   properties: [...raftKeyValue.properties, changeDone],
-  load(dice, cluster, forMs) {
-    const changes = Array.from({ length: dice.integer(0, 3) }, (_, i) => {
-      const members = cluster.names.filter(() => dice.chance(0.6))
-      const atMs = dice.integer(0, Math.floor(forMs))
-      // Only the leader carries it out, so all servers are asked.
+  load(rng, cluster, forMs) {
+    const changes = Array.from({ length: rng.integer(0, 3) }, (_, i) => {
+      const members = cluster.names.filter(() => rng.chance(0.6))
+      const atMs = rng.integer(0, Math.floor(forMs))
+      // Only the leader can make the change, so send the request to every server.
       return cluster.names.map((to) => ({
         atMs,
         client: `ops${i + 1} at ${to}`,
@@ -309,15 +339,18 @@ export const raftMembers = defineProtocol({
         body: { type: 'change', members },
       }))
     })
-    return [...raftKeyValue.load!(dice, cluster, forMs), ...changes.flat()]
+    return [...raftKeyValue.load!(rng, cluster, forMs), ...changes.flat()]
   },
-  ...pictureOf((command) => {
-    const found = configurationIn(command)
-    return found === null ? commandText(command) : textOf(found)
-  }),
+  label: (body) => keyValueLabel(body, entryText),
 })
 
-/** `{n1 n2 n3}`; during a joint change `{n1 n2 n3}+{n3 n4 n5}`. */
+/** Formats a command, which is either a client request or a configuration. */
+export function entryText(command: Json): string {
+  const found = configurationIn(command)
+  return found === null ? commandText(command) : textOf(found)
+}
+
+/** Formats a configuration as `{n1 n2 n3}`, or as `{n1 n2 n3}+{n3 n4 n5}` during joint consensus. */
 function textOf({ members, before }: Configuration): string {
   const text = (names: readonly string[]) => `{${names.join(' ')}}`
   return before === undefined ? text(members) : `${text(before)}+${text(members)}`

@@ -1,4 +1,4 @@
-/** The reference Zab: an atomic broadcast of commands, as ZooKeeper uses it for its writes. */
+/** Zab, the atomic broadcast protocol that ZooKeeper uses for writes, applied to opaque commands. */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
@@ -8,8 +8,9 @@ import { answered } from '../shared/clients.ts'
 import { appliedByAll } from '../shared/consensus.ts'
 import { loadOf } from '../shared/load.ts'
 import {
-  type Report,
+  type FollowerState,
   type Transaction,
+  type ZabConfig,
   type ZabMessage,
   type ZabRules,
   type ZabState,
@@ -27,10 +28,17 @@ function server(rule: ZabRules) {
     ctx.output({ type: 'apply', index, zxid: zxid(transaction), command: transaction.command })
     return { type: 'submit_ok', index }
   })
-  return defineNode<ZabState, Message>({
+  return defineNode<ZabState, Message, ZabConfig>({
     start: zab.start,
     on: { ...zab.on, submit: (state, message, ctx) => zab.submit(state, ctx, message, message.body.command) },
     timers: zab.timers,
+    view: ({ role, promised, current, history, delivered }) => ({
+      role,
+      promised: promised === 0 ? EMPTY_TEXT : `epoch ${promised}`,
+      synced: current === 0 ? EMPTY_TEXT : `epoch ${current}`,
+      history: history.map((one) => `${zxid(one)} ${String(one.command)}`).join(', ') || EMPTY_TEXT,
+      delivered,
+    }),
   })
 }
 
@@ -61,23 +69,13 @@ export const zab = defineProtocol({
     nothingLost,
     successor,
   ],
-  load: loadOf(12, (_dice, i) => ({ type: 'submit', command: `x${i}` })),
+  load: loadOf(12, (_rng, i) => ({ type: 'submit', command: `x${i}` })),
   label: labelOf,
-  view(state) {
-    const { role, promised, current, history, delivered } = state as unknown as ZabState
-    return {
-      role,
-      promised: promised === 0 ? EMPTY_TEXT : `epoch ${promised}`,
-      synced: current === 0 ? EMPTY_TEXT : `epoch ${current}`,
-      history: history.map((one) => `${zxid(one)} ${String(one.command)}`).join(', ') || EMPTY_TEXT,
-      delivered,
-    }
-  },
 })
 
 const textOf = (history: readonly Transaction[]) => history.map(zxid).join(' ') || 'nothing'
 
-/** The text of messages and outputs in a picture. */
+/** Labels a message or an output in a diagram. */
 function labelOf(body: { readonly type: string; readonly [field: string]: unknown }): string {
   const { type } = body
   const epoch = String(body['epoch'])
@@ -85,7 +83,7 @@ function labelOf(body: { readonly type: string; readonly [field: string]: unknow
     case 'newEpoch':
       return `epoch ${epoch}?`
     case 'ackEpoch': {
-      const { current, history } = body['report'] as Report
+      const { current, history } = body['report'] as FollowerState
       return `${current}: ${textOf(history)}`
     }
     case 'newLeader':

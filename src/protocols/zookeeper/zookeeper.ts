@@ -1,6 +1,9 @@
-/** ZooKeeper's consistency: writes go through Zab, and each server answers reads from its own memory. */
+/**
+ * ZooKeeper's consistency model, in which writes go through Zab and each server serves reads from local
+ * state.
+ */
 import type { Json } from '../../base/canonical.ts'
-import { type Context, defineNode, type Message as Received } from '../../node/node.ts'
+import { defineNode, type Message as Received } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { leaderElected } from '../raft/raftProgress.ts'
 import { stateMachineSafety } from '../raft/raftProperties.ts'
@@ -8,18 +11,27 @@ import { answered, linearizableMap, monotonicMap } from '../shared/clients.ts'
 import { appliedByAll } from '../shared/consensus.ts'
 import { loadOf } from '../shared/load.ts'
 import { zab } from './zab.ts'
-import { type ZabMessage, type ZabRules, type ZabState, zabBroadcast, zabRules } from './zabBroadcast.ts'
+import {
+  type ZabConfig,
+  type ZabMessage,
+  type ZabRules,
+  type ZabState,
+  zabBroadcast,
+  zabRules,
+} from './zabBroadcast.ts'
 
 type ZooKeeperRules = ZabRules & {
-  /** True if a server may answer a client that has seen so many writes. */
+  /**
+   * Whether a server that has applied `applied` writes may serve a client that has observed `seen` of them.
+   */
   mayAnswer(applied: number, seen: number): boolean
-  /** True if a server asks its leader before it answers `sync`. */
+  /** Whether a follower contacts the leader before it replies to `sync`. */
   asksLeader(): boolean
 }
 
 const rules: ZooKeeperRules = {
   ...zabRules,
-  // Two clients may write the same.
+  // Identical writes are not duplicates, because they may come from different clients.
   isNew: () => true,
   mayAnswer: (applied, seen) => applied >= seen,
   asksLeader: () => true,
@@ -29,20 +41,22 @@ type Write = { readonly key: string; readonly value: Json }
 
 type Request =
   | ({ readonly type: 'write' } & Write)
-  /** `seen` is the number of writes that the client has seen the result of. It carries that from one server to the next. */
+  /** `seen` is the number of writes that the client has observed, which it carries from server to server. */
   | { readonly type: 'read'; readonly key: string; readonly seen?: number }
   | { readonly type: 'sync' }
 
 type Message =
   | ZabMessage
   | Request
-  /** A follower asks its leader where the history ends now. The answer comes behind all commits that the leader has sent. */
+  /**
+   * A follower's round trip to the leader. The reply arrives after every commit that the leader sent earlier.
+   */
   | { readonly type: 'flush'; readonly id: number }
   | { readonly type: 'flushed'; readonly id: number }
 
 interface State extends ZabState {
   data: Map<string, Json>
-  /** The clients that wait for an answer to `sync`, by the number of the question to the leader. */
+  /** The clients waiting on `sync`, keyed by the ID of the `flush` request. */
   syncs: Map<number, Pick<Received, 'from' | 'op'>>
   questions: number
 }
@@ -52,14 +66,14 @@ const NO_LEADER = { type: 'error', code: 11, text: 'follows no leader' }
 function server(rule: ZooKeeperRules) {
   const broadcast = zabBroadcast<State>(rule, (state, ctx, index, { command }) => {
     const { key, value } = command as Write
-    // A server that has restarted applies the history again.
+    // A restarted server replays its history from the beginning.
     if (index === 1) state.data = new Map()
     state.data.set(key, value)
     ctx.output({ type: 'apply', index, command: `${key}=${String(value)}` })
     return { type: 'write_ok' }
   })
-  return defineNode<State, Message>({
-    start: (ctx: Context) => ({ ...broadcast.start(ctx), data: new Map(), syncs: new Map(), questions: 0 }),
+  return defineNode<State, Message, ZabConfig>({
+    start: (ctx) => ({ ...broadcast.start(ctx), data: new Map(), syncs: new Map(), questions: 0 }),
     on: {
       ...broadcast.on,
       write(state, message, ctx) {
@@ -96,6 +110,10 @@ function server(rule: ZooKeeperRules) {
       },
     },
     timers: broadcast.timers,
+    view({ role, leader, promised, delivered, data }) {
+      const entries = [...data].map(([key, value]) => `${key}=${String(value)}`)
+      return { role, leader, epoch: promised, applied: delivered, data: entries.join(', ') || '(empty)' }
+    },
   })
 }
 
@@ -104,8 +122,8 @@ export const zookeeper = defineProtocol({
   name: 'zookeeper',
   source: "Apache ZooKeeper, ZooKeeper Programmer's Guide, Consistency Guarantees",
   says: 'a map on Zab: the leader takes writes, and every server answers reads from its memory',
-  rules: rules as never,
-  roles: (rule) => ({ server: server(rule as unknown as ZooKeeperRules) }),
+  rules,
+  roles: (rule) => ({ server: server(rule) }),
   requests: {
     write: { to: 'server', fields: { key: 'x', value: 1 }, says: 'asks the leader to set a value' },
     read: {
@@ -117,16 +135,16 @@ export const zookeeper = defineProtocol({
   },
   properties: [
     stateMachineSafety,
-    // Reads are old by design, and random clients do not say what they have seen.
+    // Reads can be stale by design, and the random workload's clients don't send `seen`.
     { ...linearizableMap, byName: 'always' },
     { ...monotonicMap, byName: 'always' },
     leaderElected,
     appliedByAll,
     answered,
   ],
-  load: loadOf(12, (dice, i) => {
-    const key = dice.choose(['x', 'y'])
-    return dice.chance(0.5) ? { type: 'write', key, value: i } : { type: 'read', key }
+  load: loadOf(12, (rng, i) => {
+    const key = rng.choose(['x', 'y'])
+    return rng.chance(0.5) ? { type: 'write', key, value: i } : { type: 'read', key }
   }),
   label(body, fits) {
     const value = String(body['value'])
@@ -141,10 +159,5 @@ export const zookeeper = defineProtocol({
     return /^(?:write_ok|sync_ok|sync|flush|flushed)$/.test(body.type)
       ? body.type.replace('_', ' ')
       : (zab.label?.(body, fits) ?? body.type)
-  },
-  view(state) {
-    const { role, leader, promised, delivered, data } = state as unknown as State
-    const entries = [...data].map(([key, value]) => `${key}=${String(value)}`)
-    return { role, leader, epoch: promised, applied: delivered, data: entries.join(', ') || '(empty)' }
   },
 })

@@ -1,10 +1,15 @@
-/** The lock of ZooKeeper's recipes: each worker creates a numbered node, and whoever has the lowest number has the lock. */
+/**
+ * The lock recipe from ZooKeeper, in which each worker creates a sequential znode and the one with the lowest
+ * number holds the lock.
+ */
+import type { Json } from '../../base/canonical.ts'
 import { type Context, defineNode } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { fencedStorage, type StorageRules, storageRules } from '../locks/fencedStorage.ts'
 import { fencedMonotonic } from '../locks/leaseProperties.ts'
 import { doneLabel, workersProgress } from '../locks/lockProperties.ts'
+import type { Millis } from '../shared/millis.ts'
 import {
   type EphemeralNodeRules,
   ephemeralNodeRules,
@@ -14,7 +19,9 @@ import {
 
 type ZooKeeperLockRules = EphemeralNodeRules &
   StorageRules & {
-    /** The node that a waiting worker watches. `before` has the numbers before its own, in order. */
+    /**
+     * Returns the znode that a waiting worker watches. `before` lists the lower numbers in ascending order.
+     */
     watched(before: readonly number[]): number
   }
 
@@ -26,39 +33,54 @@ const rules: ZooKeeperLockRules = {
 
 type ToWorker = FromService | { readonly type: 'written' | 'refused'; readonly token: number }
 
+type WorkerConfig = {
+  service: Json
+  store: Json
+  times: number
+  workMs: Millis
+  pingMs: Millis
+  retryMs: Millis
+}
+
 interface Worker {
-  /** The number of restarts, of sessions since the last one, and of locks in this session. Together they make ids that are never used twice. */
+  /**
+   * Counters of boots, of sessions since the last boot, and of lock attempts in this session. Together they
+   * form IDs that are never reused.
+   */
   life: number
   session: number
   round: number
-  /** Its own node; null before it is created. */
+  /** The number of this worker's znode, or null until it has been created. */
   number: number | null
-  /** The node that it waits for. */
+  /** The number of the znode being watched. */
   waitsFor: number | null
   holds: boolean
-  /** True until it knows that its node is gone. Otherwise it could wait for itself. */
+  /**
+   * Whether the worker is waiting for its znode to be deleted. If it moved on sooner, it could wait on
+   * itself.
+   */
   releases: boolean
   left: number
 }
 
-const sessionOf = ({ life, session }: Worker, ctx: Context) => `${ctx.self}-${life}.${session}`
-const idOf = (state: Worker, ctx: Context) => `${sessionOf(state, ctx)}.${state.round}`
+const sessionOf = ({ life, session }: Worker, ctx: Context<WorkerConfig>) => `${ctx.self}-${life}.${session}`
+const idOf = (state: Worker, ctx: Context<WorkerConfig>) => `${sessionOf(state, ctx)}.${state.round}`
 
 function worker(rule: ZooKeeperLockRules) {
-  /** Asks what it has to know next. Without an answer it asks the same again. */
-  function goOn(state: Worker, ctx: Context): void {
+  /** Sends the request for the worker's current phase, and schedules a retry in case there is no reply. */
+  function sendNextRequest(state: Worker, ctx: Context<WorkerConfig>): void {
     const { number, waitsFor, holds, releases } = state
-    const service = String(ctx.config['service'])
+    const service = String(ctx.config.service)
     const session = sessionOf(state, ctx)
     if (releases) ctx.send(service, { type: 'remove', session, number: number! })
-    else if (holds) ctx.send(String(ctx.config['store']), { type: 'write', token: number!, value: ctx.self })
+    else if (holds) ctx.send(String(ctx.config.store), { type: 'write', token: number!, value: ctx.self })
     else if (number === null) ctx.send(service, { type: 'create', session, id: idOf(state, ctx) })
     else if (waitsFor === null) ctx.send(service, { type: 'list', session })
     else ctx.send(service, { type: 'watch', session, number: waitsFor })
-    ctx.arm('retry', Number(ctx.config['retryMs']))
+    ctx.arm('retry', Number(ctx.config.retryMs))
   }
 
-  function begin(state: Worker, ctx: Context): void {
+  function startAttempt(state: Worker, ctx: Context<WorkerConfig>): void {
     Object.assign(state, {
       round: state.round + 1,
       number: null,
@@ -66,16 +88,16 @@ function worker(rule: ZooKeeperLockRules) {
       holds: false,
       releases: false,
     })
-    goOn(state, ctx)
+    sendNextRequest(state, ctx)
   }
 
-  return defineNode<Worker, ToWorker>({
+  return defineNode<Worker, ToWorker, WorkerConfig>({
     start(ctx) {
       const life = (ctx.disk.read<number>('lives') ?? 0) + 1
       ctx.disk.write('lives', life)
       ctx.disk.sync()
-      const left = Number(ctx.config['times'])
-      // It does not know any more what it has done, so it begins again.
+      const left = ctx.config.times
+      // A restart loses the worker's progress, so it starts over.
       if (ctx.boot === 'restart') ctx.output({ type: 'worked', left })
       const state = {
         life,
@@ -87,15 +109,15 @@ function worker(rule: ZooKeeperLockRules) {
         releases: false,
         left,
       }
-      begin(state, ctx)
-      ctx.arm('ping', Number(ctx.config['pingMs']))
+      startAttempt(state, ctx)
+      ctx.arm('ping', Number(ctx.config.pingMs))
       return state
     },
     on: {
       created(state, { body: { id, number } }, ctx) {
         if (id !== idOf(state, ctx) || state.number !== null) return
         state.number = number
-        goOn(state, ctx)
+        sendNextRequest(state, ctx)
       },
       nodes(state, { body: { numbers } }, ctx) {
         const { number, waitsFor, holds, releases } = state
@@ -104,26 +126,27 @@ function worker(rule: ZooKeeperLockRules) {
         state.holds = before.length === 0
         if (!state.holds) {
           state.waitsFor = rule.watched(before)
-          return goOn(state, ctx)
+          return sendNextRequest(state, ctx)
         }
         ctx.output({ type: 'holds', number })
-        ctx.arm('retry', Number(ctx.config['workMs']))
+        ctx.arm('retry', Number(ctx.config.workMs))
       },
-      // The node before may have belonged to somebody who was waiting too, so it looks again.
+      // The deleted znode may have belonged to another waiter rather than the holder, so list the znodes
+      // again.
       gone(state, { body: { number } }, ctx) {
         if (number !== state.waitsFor) return
         state.waitsFor = null
-        goOn(state, ctx)
+        sendNextRequest(state, ctx)
       },
       written(state, { body: { token } }, ctx) {
         if (!state.holds || token !== state.number) return
         Object.assign(state, { holds: false, releases: true, left: state.left - 1 })
         ctx.output({ type: 'worked', left: state.left })
-        goOn(state, ctx)
+        sendNextRequest(state, ctx)
       },
       removed(state, { body: { number } }, ctx) {
         if (!state.releases || number !== state.number) return
-        if (state.left > 0) return begin(state, ctx)
+        if (state.left > 0) return startAttempt(state, ctx)
         state.releases = false
         ctx.disarm('retry')
         ctx.disarm('ping')
@@ -134,30 +157,33 @@ function worker(rule: ZooKeeperLockRules) {
         session === sessionOf(state, ctx) ? loseSession(state, ctx) : undefined,
     },
     timers: {
-      /** It has worked for long enough, or there was no answer. */
-      retry: goOn,
+      /** Fires when the worker has finished its work or a request has timed out. */
+      retry: sendNextRequest,
       ping(state, ctx) {
-        ctx.send(String(ctx.config['service']), { type: 'ping', session: sessionOf(state, ctx) })
-        ctx.arm('ping', Number(ctx.config['pingMs']))
+        ctx.send(String(ctx.config.service), { type: 'ping', session: sessionOf(state, ctx) })
+        ctx.arm('ping', Number(ctx.config.pingMs))
       },
     },
   })
 
-  /** Its nodes are gone, and with them the lock. */
-  function loseSession(state: Worker, ctx: Context): void {
+  /** Handles session expiry, which deletes the worker's znodes and so releases its lock. */
+  function loseSession(state: Worker, ctx: Context<WorkerConfig>): void {
     if (state.left === 0) {
       ctx.disarm('retry')
       return ctx.disarm('ping')
     }
     if (state.holds) ctx.output({ type: 'worked', left: state.left })
     Object.assign(state, { session: state.session + 1, round: 0 })
-    begin(state, ctx)
+    startAttempt(state, ctx)
   }
 }
 
 type Holders = { readonly holder: string | null; readonly two: string | null }
 
-/** Needs the outputs `holds`, and `worked` when a worker gives the lock back or learns that it has lost it. */
+/**
+ * Claims that two workers never believe they hold the lock at the same time. Workers emit `holds` on
+ * acquiring it, and `worked` on releasing it or learning that they have lost it.
+ */
 const oneHolder = property<Holders>({
   name: 'OneHolder',
   says: 'One holder: at no moment do two workers think that they have the lock',
