@@ -1,6 +1,7 @@
 /**
- * runScript: runs the built program, and keeps its compiled code for the next start. Node's own cache keeps only what is
- * compiled while a module loads. Most of the first frame is compiled later, when React and Ink draw it.
+ * Runs the built program and caches its compiled code for the next start. Node's own compile cache stores
+ * only the code compiled while a module loads, but most of the code for the first frame is compiled later,
+ * when React and Ink render it.
  */
 'use strict'
 
@@ -10,26 +11,30 @@ const { pathToFileURL } = require('node:url')
 const { getHeapCodeStatistics } = require('node:v8')
 const { Script } = require('node:vm')
 
-/** Commands that open a screen. Their code includes what the others run. */
+/** The commands that open a screen. They compile a superset of the code that the other commands need. */
 const SCREENS = [undefined, 'start', 'learn', 'open', 'debug', 'repl']
 
-/** How many bytes come before the compiled code: what kind of command compiled it, how much that was, and of which build. */
-const HEAD = 64
-/** Code is kept again if so many times as much was compiled, such as by the first lesson after the map. */
-const GROWN = 1.1
+/**
+ * The size of the cache file's header, which holds the kind of command, the bytecode size and the build hash.
+ */
+const HEADER_BYTES = 64
+/**
+ * The cache is rewritten when the bytecode has grown by this factor, for example after the first lesson is
+ * opened.
+ */
+const GROWTH_FACTOR = 1.1
 
 /**
  * @param {string} file
- * @param {string} cacheFolder in a place of this user's own: what lies there is run
+ * @param {string} cacheFolder must be writable only by this user, because its contents are executed
  */
 module.exports = function runScript(file, cacheFolder) {
-  // The build writes ASCII only.
-  const source = readFileSync(file, 'latin1')
+  const source = readFileSync(file, 'utf8')
   const place = dirname(file).replaceAll(/\W+/g, '-').slice(-100)
-  const kept = join(cacheFolder, `program-${process.version}-${process.arch}${place}`)
-  // V8 compares only the length of the source.
+  const cacheFile = join(cacheFolder, `program-${process.version}-${process.arch}${place}`)
+  // V8 validates cached code only by the length of the source, so compare the build hash too.
   const build = source.slice(source.lastIndexOf('//') + 2).trim()
-  const cached = readCompiled(kept, build)
+  const cached = readCompiled(cacheFile, build)
   const script = new Script(source, {
     filename: file,
     ...(cached !== null && { cachedData: cached.code }),
@@ -40,7 +45,7 @@ module.exports = function runScript(file, cacheFolder) {
   if (!isUsed || kind === 'screens')
     process.on('exit', () => {
       const size = getHeapCodeStatistics().bytecode_and_metadata_size
-      if (size > GROWN * known) keepCompiled(kept, `${kind} ${size} ${build}`, script)
+      if (size > GROWTH_FACTOR * known) writeCompiled(cacheFile, `${kind} ${size} ${build}`, script)
     })
   return script.runInThisContext()(require, {
     url: pathToFileURL(file).href,
@@ -55,8 +60,8 @@ module.exports = function runScript(file, cacheFolder) {
 function readCompiled(file, build) {
   try {
     const bytes = readFileSync(file)
-    const [kind, size, of] = bytes.toString('latin1', 0, HEAD).trim().split(' ')
-    return of === build ? { kind, size: Number(size), code: bytes.subarray(HEAD) } : null
+    const [kind, size, of] = bytes.toString('latin1', 0, HEADER_BYTES).trim().split(' ')
+    return of === build ? { kind, size: Number(size), code: bytes.subarray(HEADER_BYTES) } : null
   } catch {
     return null
   }
@@ -67,14 +72,14 @@ function readCompiled(file, build) {
  * @param {string} head
  * @param {import('node:vm').Script} script
  */
-function keepCompiled(file, head, script) {
-  const whole = `${file}.${process.pid}`
+function writeCompiled(file, header, script) {
+  const draft = `${file}.${process.pid}`
   try {
     mkdirSync(dirname(file), { recursive: true })
-    writeFileSync(whole, Buffer.concat([Buffer.from(head.padEnd(HEAD)), script.createCachedData()]))
-    renameSync(whole, file)
+    writeFileSync(draft, Buffer.concat([Buffer.from(header.padEnd(HEADER_BYTES)), script.createCachedData()]))
+    renameSync(draft, file)
   } catch {
-    // The next start takes longer. A full disk or a folder without rights is no reason to say so.
-    if (existsSync(whole)) rmSync(whole)
+    // The cache is optional, so a full disk or a read-only folder isn't worth reporting.
+    if (existsSync(draft)) rmSync(draft)
   }
 }

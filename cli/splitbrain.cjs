@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * The first file that runs: it only decides whether this Node is new enough to read the others.
- * Written so that even Node 4 can read it. The same range stands in package.json; a test compares them.
+ * The entry point, which checks that Node is new enough to load the rest of the program. It uses only syntax
+ * that Node 4 can parse. A test checks that the supported versions match `engines` in package.json.
  */
 'use strict'
 

@@ -1,4 +1,4 @@
-/** Prepares the process for the course, in a clone rebuilds what is older than its source, and opens the course. */
+/** Sets up the environment, rebuilds a clone whose source has changed, and runs the program. */
 'use strict'
 
 const { existsSync } = require('node:fs')
@@ -7,26 +7,26 @@ const { homedir } = require('node:os')
 const { isAbsolute, join } = require('node:path')
 const runScript = require('./runScript.cjs')
 
-// A user without an entry in the list of users has no home, and Node throws. Docker gives such a user the root folder.
+// `homedir` throws for a user with no entry in the password database. Docker sets such a user's home to `/`.
 try {
   homedir()
 } catch {
   process.env['HOME'] = '/'
 }
-// The terminal's colour library looks at FORCE_COLOR only.
+// Ink's color library reads only FORCE_COLOR.
 if (process.env['NO_COLOR']) process.env['FORCE_COLOR'] = '0'
-// In a folder of this user's own: what lies there is run.
+// Cached code is executed, so it must be in a folder that only this user can write to.
 const compiled = process.env['NODE_COMPILE_CACHE'] || join(cacheFolder(), 'splitbrain', 'compiled')
 module_.enableCompileCache?.(compiled)
 
 open().catch((error) => {
-  // What cannot be built has said its place in its message; the stack would be the bundler's.
-  console.error(error?.name === 'Error' && (error.errors || error.isTold) ? error.message : error)
-  process.exitCode = error?.isTold ? 2 : 70
+  // A build error already names its source location, and its stack would only show the bundler.
+  console.error(error?.name === 'Error' && (error.errors || error.isUserError) ? error.message : error)
+  process.exitCode = error?.isUserError ? 2 : 70
 })
 
 function cacheFolder() {
-  // A relative path counts as none: https://specifications.freedesktop.org/basedir/latest/
+  // Relative paths are ignored, as required by https://specifications.freedesktop.org/basedir/latest/
   const own = process.env['XDG_CACHE_HOME']
   if (own && isAbsolute(own)) return own
   return join(homedir(), process.platform === 'darwin' ? 'Library/Caches' : '.cache')

@@ -1,6 +1,6 @@
 /**
- * ansi-tokenize with a cache of parsed lines. Ink parses every line of the screen again for each frame, and most lines
- * have not changed.
+ * Wraps ansi-tokenize with a cache of parsed lines. Ink parses every line on the screen for each frame,
+ * although most of them haven't changed.
  */
 import * as library from '#ansi-tokenize'
 

@@ -1,4 +1,7 @@
-/** Builds what runs: `.build/` from src/ and cli/. In a clone the launcher and the tests call it when a source is newer. */
+/**
+ * Builds `.build/` from `src/` and `cli/`. In a clone, the launcher and the tests call it when a source file
+ * has changed.
+ */
 import { execFile } from 'node:child_process'
 import {
   copyFileSync,
@@ -17,38 +20,44 @@ import { promisify } from 'node:util'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const out = join(root, '.build')
-/** Written last, with the time at which the build began. If no source is newer than this file, the build is current. */
+/**
+ * This file is written last and dated to the start of the build. The build is current if no source file is
+ * newer.
+ */
 const stamp = join(out, 'cli.cjs')
-/** How long parts of older builds are kept. A program that is still running may load them. */
+/** How long to retain chunks from earlier builds, which a running program may still load. */
 const KEEP_MS = 24 * 3_600_000
 
-/** Libraries that are loaded from node_modules when they are needed: programs of their own, or too large to bundle. */
+/**
+ * Packages that are loaded from node_modules on demand, because they are standalone tools or too large to
+ * bundle.
+ */
 export const EXTERNAL = ['bullmq', 'esbuild', 'ioredis', 'typescript', 'tsx', 'vite', 'vitest', 'vitest/*']
 
 const NODE_ENV = { 'process.env.NODE_ENV': '"production"' }
 
-/** How the other entries are built, which are modules. */
+/** Options for every entry point other than the program. These are built as ES modules. */
 const MODULES = {
   splitting: true,
   chunkNames: 'part-[hash]',
-  // Libraries in CommonJS call require for Node's own modules.
+  // CommonJS libraries call `require` to load Node's built-in modules.
   banner: {
     js: "import { createRequire as createRequire_ } from 'node:module'; const require = createRequire_(import.meta.url);",
   },
 }
 
-/** Modules that stand in for others in the bundle, by the name that is imported. */
+/** Replacement modules, keyed by the import that they replace. */
 export const ALIAS = {
-  // Ink asks for React's developer tools, which are not installed.
+  // Ink imports React's developer tools, which are not installed.
   'react-devtools-core': join(root, 'cli', 'build', 'emptyModule.mjs'),
-  // These two start 50 ms sooner: they build no segmenter and no pattern of all emoji.
+  // These two load faster because they don't build a segmenter or a regular expression for every emoji.
   'string-width': 'fast-string-width',
   'wrap-ansi': join(root, 'cli', 'build', 'wrapAnsi.mjs'),
-  // A frame takes half the time when Ink does not parse unchanged lines again.
+  // Caching parsed lines halves the time that Ink needs for a frame.
   '@alcalzone/ansi-tokenize': join(root, 'cli', 'build', 'ansiTokenize.mjs'),
 }
 
-/** Builds if a file or folder under src/ or cli/ is newer than the build. The test takes a few milliseconds. */
+/** Rebuilds if anything in `src/` or `cli/` is newer than the build. The check takes a few milliseconds. */
 export async function freshen() {
   const built = modified(stamp)
   const sources = [join(root, 'package.json'), ...['src', 'cli'].flatMap((name) => tree(join(root, name)))]
@@ -64,16 +73,18 @@ export async function freshen() {
     const owner = 'Somebody who may write there can build it: npm start'
     if (built === 0) {
       const message = `This clone was never built, and you may not write to ${out}. ${owner}`
-      throw Object.assign(new Error(message), { isTold: true })
+      throw Object.assign(new Error(message), { isUserError: true })
     }
     console.error(`The sources are newer than the program, and you may not write to ${out}. ${owner}`)
   }
 }
 
-/** The errors of a clone that belongs to another user. */
+/** The error codes that indicate a read-only clone, such as one owned by another user. */
 const UNWRITABLE = ['EACCES', 'EPERM', 'EROFS']
 
-/** Files that are loaded beside the program, by name: the libraries, and the entry files of threads and processes. They share common parts. */
+/**
+ * The entry points besides the program: the libraries, worker threads and child processes. They share chunks.
+ */
 export const ENTRIES = {
   index: 'src/index.ts',
   checks: 'src/checks.ts',
@@ -91,11 +102,10 @@ export const ENTRIES = {
 }
 
 /**
- * Builds everything: `cli.cjs` the program; `index.js`, which others import as `splitbrain`, and `checks.js`, which hidden
- * checks import as `splitbrain/checks`, with their types; the other entries; and `NAME.mjs` for every plain script under
- * src/, copied as it is.
- * Two builds at once are safe: each works in a folder of its own and moves finished files into place.
- * `keepMs`: parts of earlier builds are removed when they are older than this.
+ * Builds the program (`cli.cjs`), the entry points in `ENTRIES`, the type declarations and the license
+ * notices, and copies every `.mjs` file in `src/`. Concurrent builds are safe, because each works in its own
+ * folder and then moves the finished files into place. Chunks from earlier builds are removed once they are
+ * older than `keepMs`.
  */
 export async function build(keepMs = 0) {
   const began = new Date()
@@ -148,8 +158,8 @@ export async function build(keepMs = 0) {
 }
 
 /**
- * Writes the types of `splitbrain`, of `splitbrain/checks` and of answers. A type error does not stop the build: `npm run check`
- * reports it.
+ * Writes the type declarations for `splitbrain`, `splitbrain/checks` and answers. Type errors don't stop the
+ * build; `npm run lint` reports them.
  * @param {string} folder
  */
 async function declarations(folder) {
@@ -159,7 +169,7 @@ async function declarations(folder) {
 }
 
 /**
- * Moves finished files into place, the stamp last, and removes old parts of earlier builds.
+ * Moves the finished files into place, with the stamp last, and removes expired chunks.
  * @param {string} from
  * @param {string} to
  * @param {number} keepMs
@@ -179,7 +189,7 @@ function place(from, to, keepMs) {
 }
 
 /**
- * Files are moved after the files that they import.
+ * Orders files so that each is moved after the files it imports.
  * @param {string} file
  */
 function moveOrder(file) {
@@ -187,7 +197,7 @@ function moveOrder(file) {
   return basename(file).startsWith('part-') ? 0 : 1
 }
 
-/** Removes the folders of builds that were killed. */
+/** Removes the work folders left by builds that were killed. */
 function clearLeftovers() {
   for (const name of readdirSync(out)) {
     const pid = Number(/^making-(\d+)$/.exec(name)?.[1])
@@ -201,7 +211,7 @@ function codeOf(error) {
 }
 
 /**
- * Removes a folder, which another start may be removing too.
+ * Removes a folder, tolerating a concurrent removal by another process.
  * @param {string} folder
  */
 function remove(folder) {
@@ -217,13 +227,14 @@ function isRunning(pid) {
   try {
     return process.kill(pid, 0)
   } catch (error) {
-    // EPERM: it runs, and belongs to another user.
+    // EPERM means that the process exists but belongs to another user.
     return codeOf(error) === 'EPERM'
   }
 }
 
 /**
- * A folder and everything in it. The folder itself counts, because its date changes when a file in it is removed.
+ * Lists a folder and its contents recursively. Folders are included because deleting a file changes their
+ * modification time.
  * @param {string} folder
  */
 function tree(folder) {
@@ -242,6 +253,6 @@ function modified(file) {
   return statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0
 }
 
-// The first npx in a clone prepares it again, which npm ci has just done.
+// The first `npx` in a clone runs `prepare` again, so skip the build if `npm ci` has just done it.
 if (process.argv[1] === fileURLToPath(import.meta.url))
   await (process.env['npm_command'] === 'exec' ? freshen() : build())

@@ -1,4 +1,4 @@
-/** cacheCourse: writes a cache of all lessons, their glossary and all exercises beside the program. */
+/** Caches the parsed lessons, glossary and exercises in the build folder. */
 import { join } from 'node:path'
 import { cacheExercises } from '../../src/exercise/exerciseCache.ts'
 import { ExerciseProblem, exerciseFolders } from '../../src/exercise/exerciseFolders.ts'
@@ -8,8 +8,8 @@ import { cacheGlossary } from '../../src/lesson/glossary.ts'
 import { cacheLessons } from '../../src/lesson/lessonCache.ts'
 
 /**
- * With the cache, a command can list lessons and exercises without parsing them. An invalid one is left out, and the command
- * that uses it reports the mistake.
+ * Writes the caches that let commands list lessons and exercises without parsing them. Invalid ones are left
+ * out, and their errors are reported when a command uses them.
  */
 export function cacheCourse(root: string, folder: string): void {
   const texts = join(root, 'lessons')

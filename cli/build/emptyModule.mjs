@@ -1,2 +1,2 @@
-/** An empty module, in place of an optional library that the course does not use. */
+/** An empty module that replaces an optional dependency the course doesn't use. */
 export default {}

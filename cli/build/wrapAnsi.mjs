@@ -1,2 +1,2 @@
-/** wrapAnsi: fast-wrap-ansi as the default export, which is how wrap-ansi is imported. */
+/** Re-exports fast-wrap-ansi as a default export, so that it can replace wrap-ansi. */
 export { wrapAnsi as default } from 'fast-wrap-ansi'

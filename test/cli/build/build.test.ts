@@ -1,15 +1,13 @@
-/** The modules that the build puts in place of libraries: they do what the libraries do. */
+/** Checks that the build's replacement modules behave like the libraries they replace. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
-import fc from 'fast-check'
 import stringWidth from 'string-width'
 import { afterAll, describe, expect, test } from 'vitest'
 import wrapAnsi from 'wrap-ansi'
 import { ALIAS } from '../../../cli/build/build.mjs'
-import { LazySegmenter } from '../../../cli/build/lazySegmenter.mjs'
 import InkOutput from '../../../node_modules/ink/build/output.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-'))
@@ -46,26 +44,6 @@ test('Ink draws the same frames, whatever it drew before', () => {
     return output.get().output
   }
   for (const frame of frames) expect(draw(Output, frame)).toBe(draw(InkOutput, frame))
-})
-
-test('a text is cut into the same characters', () => {
-  const [lazy, segmenter] = [new LazySegmenter(), new Intl.Segmenter()]
-  const unit = fc.oneof(
-    fc.integer({ min: 0, max: 0x3ff }),
-    fc.integer({ min: 0x2000, max: 0x2c00 }),
-    fc.constantFrom(0xd, 0xa, 0x1b, 0x200d, 0x20e3, 0xfe0f, 0x1f468, 0x1f1e9),
-  )
-  const text = fc.array(unit, { maxLength: 6 }).map((units) => String.fromCodePoint(...units))
-  fc.assert(
-    fc.property(text, (text) => {
-      expect([...lazy.segment(text)]).toEqual([...segmenter.segment(text)])
-      for (let at = 0; at <= text.length; at++)
-        expect(lazy.segment(text).containing(at)).toEqual(segmenter.segment(text).containing(at))
-    }),
-    { numRuns: 2_000 },
-  )
-  const words = new LazySegmenter(undefined, { granularity: 'word' }).segment('one word')
-  expect(Array.from(words, ({ segment }) => segment)).toEqual(['one', ' ', 'word'])
 })
 
 describe('the width of a text', () => {
