@@ -10,67 +10,11 @@ export interface Size {
   readonly rows: number
 }
 
-/** A rendered screen. `cursor` is null unless a text input is active. */
-interface RenderedScreen {
-  readonly lines: readonly Line[]
-  readonly cursor: { readonly x: number; readonly y: number } | null
-}
-
-interface Framed {
-  /** The breadcrumbs for the title bar, outermost first. */
-  readonly where: readonly string[]
-  /** Text shown at the right end of the title bar. */
-  readonly status: Line
-  /** Renders the body in the space left by the rest of the frame. */
-  readonly body: (width: number, height: number) => readonly Line[]
-  /** A prompt or question shown between the body and the footer. */
-  readonly bar?: readonly Line[]
-  /** The cursor's column in the last line of the bar, if the bar has a text input. */
-  readonly cursor?: number | null
-  /** The cursor's position in the body, if the body has a text input. */
-  readonly bodyCursor?: { readonly x: number; readonly y: number } | null
-  readonly keys: readonly Binding[]
-  /** A message shown above the footer until the next key press. */
-  readonly notice?: Line | null
-}
-
 const MIN_SIZE: Size = { columns: 40, rows: 10 }
 
 /** Returns the number of rows available to the body, given the height of the bar. */
 export function bodyHeight(size: Size, bar: number): number {
   return Math.max(1, size.rows - (isRoomy(size) ? 4 : 2) - bar)
-}
-
-export function frame(size: Size, framed: Framed): RenderedScreen {
-  const { columns: width } = size
-  if (isTooSmall(size)) {
-    const lines = tooSmallLines(size)
-    while (lines.length < size.rows) lines.push(plain(''))
-    return { lines, cursor: null }
-  }
-  const bar = framed.bar ?? []
-  const height = bodyHeight(size, bar.length)
-  const body = framed.body(width, height).slice(0, height)
-  const filler = Array.from({ length: height - body.length }, () => plain(''))
-  const noticeRows = framed.notice ? noticeLines(framed.notice, width) : []
-  const rule = isRoomy(size) ? [ruleLine('', width)] : []
-  const page = [...body, ...filler, ...rule]
-  const lines = [
-    titleLine(framed.where, framed.status, width),
-    ...rule,
-    ...page.slice(0, page.length - noticeRows.length),
-    ...noticeRows,
-    ...bar,
-    footerLine(framed.keys, width),
-  ].map((line) => cutLine(line, width))
-  return { lines, cursor: cursorIn(framed, lines.length - 2, 1 + rule.length, width) }
-}
-
-/** Returns the cursor's screen position. `barRow` is the bar's last row and `bodyRow` the body's first. */
-function cursorIn(framed: Framed, barRow: number, bodyRow: number, width: number): RenderedScreen['cursor'] {
-  const { cursor = null, bodyCursor = null } = framed
-  if (cursor !== null) return { x: Math.min(cursor, width - 1), y: barRow }
-  return bodyCursor === null ? null : { x: Math.min(bodyCursor.x, width - 1), y: bodyRow + bodyCursor.y }
 }
 
 /** Renders breadcrumbs such as `09 Two-phase commit · links`, with the status aligned right. */

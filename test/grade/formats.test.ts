@@ -61,7 +61,7 @@ describe('the CSV table', () => {
     '1234567890123',
   ])('prefixes %j with an apostrophe', (text) => expect(spreadsheetText(text)).toBe(`'${text}`))
 
-  test.each(['leaves %j unchanged', '12', 'O=1', '1 of 2', '0'])('%j stays as it is', (text) =>
+  test.each(['Jane', '12', 'O=1', '1 of 2', '0'])('leaves %j unchanged', (text) =>
     expect(spreadsheetText(text)).toBe(text),
   )
 

@@ -1,13 +1,13 @@
 /**
  * Tests that every known answer gets the same report from a shared checker process as from a dedicated one.
  */
-import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { startFiles } from '../../src/exercise/answerFiles.ts'
 import { Checker } from '../../src/exercise/check/checker.ts'
 import { SharedChecker } from '../../src/exercise/check/sharedChecker.ts'
 import type { CheckReport } from '../../src/exercise/exercise.ts'
 import { loadExercises } from '../../src/exercise/loadExercise.ts'
+import { solutionFiles } from '../../src/exercise/solution.ts'
 import { AnswerFolder, answerThat } from '../exercise/answers.ts'
 
 /**
@@ -29,12 +29,11 @@ const RUNAWAY_ANSWERS: { readonly [file: string]: string } = {
 
 describe.each(loadExercises())('$number-$id', (exercise) => {
   test('shared and dedicated checkers produce the same reports', { timeout: 3_600_000 }, async () => {
-    const hidden = (...names: string[]) => join(exercise.folder, 'hidden', ...names)
     const answers = new AnswerFolder()
     const files = [
       ...Object.entries(RUNAWAY_ANSWERS).map(([name, text]) => answers.write(name, text)),
       startFiles(exercise)[0]!.path,
-      hidden('solution.ts'),
+      solutionFiles(exercise)[0]!.path,
       ...(await Promise.all(
         [...exercise.right, ...exercise.wrong].map((name) =>
           answers.writeKnown(exercise, name.replace(/\.ts$/, '')),

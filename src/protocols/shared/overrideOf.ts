@@ -1,5 +1,5 @@
 /** overrideOf: defines the faulty variants of one protocol's rules. */
-import type { AnyRules, Protocol, Replacement, RuleOverride } from '../../world/model.ts'
+import type { Protocol, Replacement, RuleOverride } from '../../world/model.ts'
 
 /** `says` is a clause that describes the bug, such as "the shop asks only once". */
 export type DefineOverride<Rules> = <Name extends keyof Rules & string>(
@@ -10,9 +10,9 @@ export type DefineOverride<Rules> = <Name extends keyof Rules & string>(
 ) => RuleOverride
 
 /** The compiler checks the name and the signature of each variant against the protocol's rules. */
-export function overrideOf<Rules = AnyRules>(protocol: Protocol<Rules> | string): DefineOverride<Rules> {
+export function overrideOf<Rules>(protocol: Protocol<Rules>): DefineOverride<Rules> {
   return (rule, name, says, is) => ({
-    protocol: typeof protocol === 'string' ? protocol : protocol.name,
+    protocol: protocol.name,
     rule,
     name,
     says,

@@ -169,7 +169,7 @@ function lieToAll(session: Session, node: string, spec: LieSpec): void {
     throw new ScenarioProblem(
       spec.column,
       sent.length === 0
-        ? `${node} has nothing${spec.type === undefined ? '' : ` findByLabel ${spec.type.text}`} in flight that it could change`
+        ? `${node} has nothing${spec.type === undefined ? '' : ` called ${spec.type.text}`} in flight that it could change`
         : `nothing that ${node} has in flight has these fields; there is ${fields.join(', ') || 'no field'}`,
     )
   }

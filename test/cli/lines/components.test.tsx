@@ -1,7 +1,7 @@
-/** Tests the building blocks of screens: the prompt, frame, progress bar, pages and themes. */
+/** Tests the building blocks of screens: the prompt, progress bar, pages and themes. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { footerLine, frame, titleLine } from '../../../cli/lines/frame.ts'
+import { footerLine, titleLine } from '../../../cli/lines/frame.ts'
 import { type Block, type LineCache, Pages, type Place } from '../../../cli/lines/pages.ts'
 import { problemLines } from '../../../cli/lines/problem.ts'
 import { type Part, progressLine } from '../../../cli/lines/progressLine.ts'
@@ -10,7 +10,6 @@ import { parseKeys } from '../../../cli/terminal/keyPresses.ts'
 import { KEYS } from '../../../cli/terminal/keys.ts'
 import { asciiText, COLOUR, PLAIN, paint, themeFor } from '../../../cli/terminal/theme.ts'
 import { lineText, plain } from '../../../src/base/view.ts'
-import { lineWidth } from '../../../src/draw/wrap.ts'
 
 const words = ['crash', 'check', 'cluster']
 const complete = (head: string) => words.filter((word) => word.startsWith(/\S*$/.exec(head)![0]))
@@ -76,23 +75,6 @@ describe('the prompt', () => {
 })
 
 describe('the frame', () => {
-  test('fills the terminal exactly', () => {
-    for (const [columns, rows] of [
-      [80, 24],
-      [120, 40],
-      [40, 10],
-      [20, 5],
-      [1, 1],
-    ] as const) {
-      const { lines } = frame(
-        { columns, rows },
-        { where: ['Splitbrain'], status: plain('x'), body: () => [], keys: KEYS.map },
-      )
-      expect(lines).toHaveLength(rows)
-      for (const line of lines) expect(lineWidth(line)).toBeLessThanOrEqual(columns)
-    }
-  })
-
   test('a narrow footer keeps the first hint and the help key', () => {
     expect(lineText(footerLine(KEYS.lesson, 30))).toMatch(/\[Enter\] read on.*\? keys/)
     expect(lineText(footerLine(KEYS.lesson, 90))).toMatch(/q map.*\? keys/)
