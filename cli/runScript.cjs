@@ -69,7 +69,7 @@ function readCompiled(file, build) {
 
 /**
  * @param {string} file
- * @param {string} head
+ * @param {string} header
  * @param {import('node:vm').Script} script
  */
 function writeCompiled(file, header, script) {

@@ -3,10 +3,10 @@ import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import process from 'node:process'
 import {
+  builtInCourse,
   COURSE_FILE,
   type CourseFolder,
   CourseProblem,
-  kitCourse,
   readCourseFolder,
 } from '../../src/lesson/courseFolder.ts'
 import { setCurrentCourse } from '../../src/lesson/currentCourse.ts'
@@ -38,7 +38,7 @@ export async function chooseCourse(
 
 /** Finds a course by path, or by the name of a package installed in or above the working directory. */
 function findCourse(word: string): CourseFolder {
-  if (word === BUILT_IN_COURSE) return kitCourse()
+  if (word === BUILT_IN_COURSE) return builtInCourse()
   const folder = resolve(word)
   const found = existsSync(folder) ? folder : packageFolder(word, process.cwd())
   if (found === null)

@@ -1,7 +1,7 @@
 /** Renders the completion and usage hints shown below a prompt. */
 import { type Line, plain, toned } from '../../src/base/view.ts'
 import { cutLine, lineWidth, padLine, textWidth } from '../../src/draw/wrap.ts'
-import { fittingMessages } from '../../src/scenario/commands/parcels.ts'
+import { matchingMessages } from '../../src/scenario/commands/parcels.ts'
 import type { Session } from '../../src/scenario/session.ts'
 import type { Prompt } from './prompt.ts'
 
@@ -37,7 +37,7 @@ function explain(word: string, before: string, session: Session): string {
   if (command === '') return session.commands.find(({ name }) => name === word)?.says ?? ''
   if (others.length > 0 || session.run === null) return ''
   if (word === 'all') return 'everything that is on its way'
-  const messages = fittingMessages(session, [word])
+  const messages = matchingMessages(session, [word])
   const routes = [...new Set(messages.map(({ from, to }) => `${from} to ${to}`))]
   const many = messages.length > 1 ? `, ${messages.length} on their way` : ''
   return routes.length === 0 ? '' : `${routes.slice(0, 3).join(', ')}${many}`

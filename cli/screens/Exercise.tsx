@@ -4,7 +4,7 @@ import { plain, toned } from '../../src/base/view.ts'
 import { textWidth as widthOf } from '../../src/draw/wrap.ts'
 import type { CheckReport } from '../../src/exercise/exercise.ts'
 import type { StoryWalk } from '../../src/exercise/kit/story.ts'
-import { NOT_TRIED, standingOf, withHints } from '../../src/workspace/progress.ts'
+import { exerciseStatusOf, NOT_TRIED, withHints } from '../../src/workspace/progress.ts'
 import { Frame } from '../components/Frame.tsx'
 import { Page } from '../components/Page.tsx'
 import { moreLines } from '../components/Reading.tsx'
@@ -275,7 +275,7 @@ function heldText({ checks, problem }: CheckReport, width: number): string {
 function standing({ exercise, edition }: ExerciseSession, { progress }: Course): string {
   const known = progress.exercises[exercise.id]
   const { earned, points } = known ?? NOT_TRIED
-  switch (standingOf(known, edition, true)) {
+  switch (exerciseStatusOf(known, edition, true)) {
     case 'passed':
       return `passed · ${earned} of ${points} points`
     case 'stale':

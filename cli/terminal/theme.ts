@@ -10,7 +10,7 @@ export interface Theme {
   readonly links: boolean
 }
 
-export const COLOUR: Theme = {
+export const COLOR: Theme = {
   name: 'colour',
   links: false,
   tones: {
@@ -139,8 +139,8 @@ function colorsFor(
 ): Theme {
   const forced = env['FORCE_COLOR']
   if (env['NO_COLOR'] !== undefined && env['NO_COLOR'] !== '') return PLAIN
-  if (forced !== undefined && forced !== '') return forced === '0' || forced === 'false' ? PLAIN : COLOUR
-  return stream.isTTY === true && env['TERM'] !== 'dumb' ? COLOUR : PLAIN
+  if (forced !== undefined && forced !== '') return forced === '0' || forced === 'false' ? PLAIN : COLOR
+  return stream.isTTY === true && env['TERM'] !== 'dumb' ? COLOR : PLAIN
 }
 
 /**

@@ -30,7 +30,7 @@ export function lookalikeRemedy({ plain }: Lookalike): string {
 }
 
 /** Returns the lookalike quoted in a compiler error such as `Expected ";" but found "；"`, or null. */
-export function lookalikeInMistake(message: string): Lookalike | null {
+export function lookalikeInError(message: string): Lookalike | null {
   const [, code, sign = ''] = /(?:found|Unexpected) "(?:\\u([0-9a-f]{4})|(.))/.exec(message) ?? []
   return lookalikeIn(code === undefined ? sign : String.fromCharCode(Number.parseInt(code, 16)))
 }

@@ -44,7 +44,7 @@ export class CourseProblem extends Error {
 export const COURSE_FILE = 'course.yaml'
 
 /** Returns the built-in course. */
-export function kitCourse(): CourseFolder {
+export function builtInCourse(): CourseFolder {
   return { id: null, title: 'Splitbrain', folder: packageRoot(), plan: null }
 }
 
@@ -53,7 +53,7 @@ export function kitCourse(): CourseFolder {
  * `CourseProblem` if the course is invalid.
  */
 export function readCourseFolder(folder: string): CourseFolder {
-  if (folder === packageRoot()) return kitCourse()
+  if (folder === packageRoot()) return builtInCourse()
   const file = join(folder, COURSE_FILE)
   if (existsSync(file)) return parseCourse(folder, decodeText(readCourseFile(file)))
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())

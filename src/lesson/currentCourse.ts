@@ -1,12 +1,12 @@
 /** Holds the course that this process is working with. */
-import { type CourseFolder, kitCourse } from './courseFolder.ts'
+import { builtInCourse, type CourseFolder } from './courseFolder.ts'
 import type { Lesson } from './lesson.ts'
 
 let current: CourseFolder | null = null
 
 /** Returns the course set by `setCurrentCourse`, or the built-in course by default. */
 export function currentCourse(): CourseFolder {
-  current ??= kitCourse()
+  current ??= builtInCourse()
   return current
 }
 

@@ -74,7 +74,7 @@ export interface ForeignReport {
 }
 
 /** The default mean message latency. */
-export const USUAL_LATENCY_MS = 5
+export const DEFAULT_LATENCY_MS = 5
 /** The minimum client timeout. The outcome of a request that times out is unknown. */
 const MIN_CLIENT_TIMEOUT_MS = 1000
 /** The client timeout is also at least this multiple of the message latency. */
@@ -128,7 +128,7 @@ class ForeignRun {
     private readonly workload: Workload,
     private readonly options: ForeignOptions,
   ) {
-    const { command, nodes, faults, seed, forMs, patienceMs, latencyMs = USUAL_LATENCY_MS } = options
+    const { command, nodes, faults, seed, forMs, patienceMs, latencyMs = DEFAULT_LATENCY_MS } = options
     const names = nodeNames(nodes, options.fromZero)
     this.answers = new Map(names.map((name) => [name, []]))
     this.network = new Network(command, names, seed, patienceMs, workload.before ?? null, latencyMs)

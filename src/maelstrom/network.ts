@@ -5,8 +5,8 @@ import { join, sep } from 'node:path'
 import process from 'node:process'
 import { randomStream } from '../base/random.ts'
 import { Child, type ExitStatus } from './child.ts'
+import { crashReason } from './crashReason.ts'
 import type { PlannedFault } from './faults.ts'
-import { lastWords } from './lastWords.ts'
 import { startWatchdog } from './leftoverProcesses.ts'
 import { Member, type MessageInFlight, type NodeLife } from './member.ts'
 import {
@@ -241,7 +241,7 @@ export class Network {
     const child = member.detach()!
     const how = signal === null ? `ended by itself with ${exitText(code)}` : `was ended by ${signal}`
     const half = partialLine === '' || isWhole ? '' : `, in the middle of a line: ${lineShown(partialLine)}`
-    const last = lastWords(child.stderr)
+    const last = crashReason(child.stderr)
     const says = last === '' ? '' : `; the last it said: ${shown(last, 200)}`
     this.fail('StaysUp', member, `${how}${half}${says}`)
   }

@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import type { BuildOptions, Message } from 'esbuild'
-import { lookalikeInMistake, lookalikeRemedy, lookalikeText } from '../base/lookalike.ts'
+import { lookalikeInError, lookalikeRemedy, lookalikeText } from '../base/lookalike.ts'
 import { addFuel, CANNOT_WAIT, CodeProblem, type FueledCode, type Segment } from './addFuel.ts'
 import { esbuild } from './esbuild.ts'
 import { findDeclarations } from './findDeclarations.ts'
@@ -185,7 +185,7 @@ function problemOf({ text, location, notes }: Message): CompileProblem {
   const place =
     location === null ? null : { file: location.file, line: location.line, column: location.column + 1 }
   if (/\bawait\b/i.test(text)) return { ...CANNOT_WAIT, place }
-  const sign = lookalikeInMistake(text)
+  const sign = lookalikeInError(text)
   if (sign !== null) return { message: lookalikeText(sign), place, next: lookalikeRemedy(sign) }
   return {
     message: text,

@@ -1,7 +1,7 @@
 /** Compiles a line of TypeScript typed at a prompt, or reports its first error. */
 import type { Message } from 'esbuild'
 import type MagicString from 'magic-string'
-import { lookalikeInMistake, lookalikeText } from '../base/lookalike.ts'
+import { lookalikeInError, lookalikeText } from '../base/lookalike.ts'
 import { addFuel, CodeProblem, type Tree } from './addFuel.ts'
 import { esbuild } from './esbuild.ts'
 import { NAMES } from './globals.ts'
@@ -76,7 +76,7 @@ async function read(
     const first = (error as { errors?: readonly Message[] }).errors?.[0]
     if (first === undefined) throw error
     const { line, column } = first.location ?? { line: 1, column: 0 }
-    const sign = lookalikeInMistake(first.text)
+    const sign = lookalikeInError(first.text)
     return {
       kind: 'mistake',
       message: sign === null ? plainMessage(first.text) : lookalikeText(sign),

@@ -1,7 +1,7 @@
 /** Saves a run as its cluster configuration and trace, and restores it by replaying the trace. */
 import type { Json } from '../base/canonical.ts'
 import type { Story } from '../run/story/token.ts'
-import { isAnother } from '../run/story/worldHash.ts'
+import { hasDiverged } from '../run/story/worldHash.ts'
 import type { Budgets } from '../world/budgets.ts'
 import type { RuleOverride } from '../world/model.ts'
 import { ScenarioProblem } from './problem.ts'
@@ -31,7 +31,7 @@ export function replayRun(session: Session, story: Story): string | null {
 
 /** Returns a warning if a completed replay ended in a different state than the recorded run, or null. */
 export function changedSince(session: Session, story: Story): string | null {
-  if (!isAnother(story, session.current.worlds)) return null
+  if (!hasDiverged(story, session.current.worlds)) return null
   return `${story.program} has changed since this story was recorded. The same choices now lead to another state`
 }
 

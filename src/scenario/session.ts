@@ -9,10 +9,10 @@ import { stateView } from '../draw/state.ts'
 import { timelineOf } from '../draw/timeline.ts'
 import type { HistoryEvent } from '../history/read.ts'
 import type { ExploreOptions } from '../run/explore/explore.ts'
-import type { Helpers } from '../run/explore/searchTogether.ts'
+import type { Helpers } from '../run/explore/parallelSearch.ts'
 import type { FuzzRun, LostRun, RunOptions } from '../run/fuzz/fuzzRuns.ts'
 import { type Story, tokenOf } from '../run/story/token.ts'
-import { metBy } from '../run/story/worldHash.ts'
+import { traceHash } from '../run/story/worldHash.ts'
 import { apply, begin } from '../world/apply.ts'
 import type { Budgets } from '../world/budgets.ts'
 import type { Choice } from '../world/choice.ts'
@@ -311,7 +311,7 @@ export class Session {
       options: { ...origin.options, ...options },
       budgets,
       trace: whole,
-      met: metBy({ ...model, options: { ...model.options, ...options } }, whole),
+      met: traceHash({ ...model, options: { ...model.options, ...options } }, whole),
     })
   }
 

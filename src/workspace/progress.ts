@@ -258,7 +258,7 @@ export type Standing = 'not started' | 'started' | 'passed' | 'stale'
 /**
  * Returns an exercise's status, given the current checks version and whether the learner has begun an answer.
  */
-export function standingOf(
+export function exerciseStatusOf(
   progress: ExerciseProgress | undefined,
   edition: string,
   hasAnswer: boolean,

@@ -84,7 +84,7 @@ function noClock(event: Event, arities: readonly number[]): StepResult {
 const CLOCKLESS = 'called ctx.now(), but no time passes in this search'
 
 /** Returns whether a verdict's reason is that a handler read the clock in an untimed search. */
-export function wantsClock(why: string): boolean {
+export function isUntimedClockRead(why: string): boolean {
   return why.includes(CLOCKLESS)
 }
 

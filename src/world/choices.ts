@@ -5,7 +5,7 @@ import { allOutcomes } from './allOutcomes.ts'
 import { type Budgets, clockStepsUs, corruptionsOf, tickRates } from './budgets.ts'
 import { type Choice, type HandlerPath, linksBetween, parcelOf } from './choice.ts'
 import { isAwaited } from './clients.ts'
-import { liesInstead, liesUnasked } from './lies.ts'
+import { replacementLies, unsolicitedLies } from './lies.ts'
 import type { Model } from './model.ts'
 import { roundsIn, turnOf } from './rounds.ts'
 import {
@@ -22,7 +22,7 @@ import {
  * Returns the fault-free subset of `choices`: deliveries and timers with every handler path, a tick without
  * drift if anything is waiting for time to pass, and the resumption of paused nodes.
  */
-export function calmChoices(model: Model, world: World, budgets: Budgets): Choice[] {
+export function faultFreeChoices(model: Model, world: World, budgets: Budgets): Choice[] {
   return [
     ...events(model, world, budgets),
     ...(isPending(world) ? waits(model, world, budgets).slice(0, 1) : []),
@@ -66,7 +66,7 @@ function events(model: Model, world: World, budgets: Budgets): Choice[] {
   const ending = turn === null ? null : model.cluster.names[turn.node]!
   if (turn?.ending === true) return fires(model, world, budgets, ending)
   const heads = model.options.wire === 'fifo' ? firstOnLinks(world) : world.wire
-  for (const parcel of parcelsOnTheWire({ wire: heads })) {
+  for (const parcel of messagesInFlight({ wire: heads })) {
     if (
       world.nodes[parcel.to]?.up === false ||
       world.nodes[parcel.to]?.paused ||
@@ -125,13 +125,13 @@ function resumes(model: Model, world: World): Choice[] {
 function lies(model: Model, world: World, budgets: Budgets): Choice[] {
   const found: Choice[] = []
   if (world.spent.lies >= budgets.lies) return found
-  for (const parcel of parcelsOnTheWire(world))
+  for (const parcel of messagesInFlight(world))
     if (world.traitors.includes(parcel.from))
-      for (const body of liesInstead(model, world, parcel))
+      for (const body of replacementLies(model, world, parcel))
         found.push({ kind: 'lie', node: parcel.from, to: parcel.to, instead: parcel, body })
   for (const node of world.traitors)
     if (world.nodes[node]!.up && !world.nodes[node]!.paused)
-      for (const { to, body } of liesUnasked(model, world, node))
+      for (const { to, body } of unsolicitedLies(model, world, node))
         found.push({ kind: 'lie', node, to, instead: null, body })
   return found
 }
@@ -139,7 +139,7 @@ function lies(model: Model, world: World, budgets: Budgets): Choice[] {
 function lossesAndDuplicates(model: Model, world: World, budgets: Budgets): Choice[] {
   const found: Choice[] = []
   if (model.options.wire !== 'set') {
-    const parcels = parcelsOnTheWire(world)
+    const parcels = messagesInFlight(world)
     if (world.spent.drops < budgets.drops) for (const parcel of parcels) found.push({ kind: 'drop', parcel })
     if (world.spent.duplicates < budgets.duplicates && model.options.wire === 'bag')
       for (const parcel of parcels) found.push({ kind: 'duplicate', parcel })
@@ -171,7 +171,7 @@ function clockJumpsAndCorruptions(model: Model, world: World, budgets: Budgets):
     for (const node of budgets.badClocks ?? model.cluster.names)
       for (const stepUs of clockStepsUs(budgets)) found.push({ kind: 'clock', node, stepUs, rate: null })
   if (world.spent.corruptions < budgets.corruptions)
-    for (const parcel of parcelsOnTheWire(world))
+    for (const parcel of messagesInFlight(world))
       for (const into of corruptionsOf(model, parcel)) found.push({ kind: 'corrupt', parcel, into })
   return found
 }
@@ -210,7 +210,7 @@ export function splitsOf(names: readonly string[]): readonly (readonly string[])
 }
 
 /** Returns the distinct messages in flight, in canonical order. */
-export function parcelsOnTheWire(world: Pick<World, 'wire'>) {
+export function messagesInFlight(world: Pick<World, 'wire'>) {
   const byContent = new Map(world.wire.map((envelope) => [envelopeText(envelope), parcelOf(envelope)]))
   return [...byContent].sort(([a], [b]) => byText(a, b)).map(([, parcel]) => parcel)
 }

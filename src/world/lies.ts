@@ -10,7 +10,7 @@ type Knowledge = Pick<World, 'traitors' | 'heard'>
 /**
  * Returns the possible replacements for a message: null (withhold it), then other bodies in canonical order.
  */
-export function liesInstead(
+export function replacementLies(
   model: Model,
   known: Knowledge,
   { from, body }: Parcel,
@@ -24,7 +24,7 @@ export function liesInstead(
 }
 
 /** Returns the unsolicited messages that a Byzantine node can send to each peer, replayed or fabricated. */
-export function liesUnasked(
+export function unsolicitedLies(
   model: Model,
   known: Knowledge,
   node: string,

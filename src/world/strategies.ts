@@ -2,7 +2,7 @@
 import { canonicalText } from '../base/canonical.ts'
 import type { Body } from '../node/node.ts'
 import type { Parcel } from './choice.ts'
-import { fabricatedMessages, liesInstead } from './lies.ts'
+import { fabricatedMessages, replacementLies } from './lies.ts'
 import type { Model } from './model.ts'
 import type { World } from './world.ts'
 
@@ -19,7 +19,7 @@ export const STRATEGIES = ['equivocate', 'withhold', 'replay', 'forge'] as const
 export type Strategy = (typeof STRATEGIES)[number]
 
 /** Returns the bodies that a strategy may substitute for a message. Null means that it is withheld. */
-export function insteadBy(
+export function strategyReplacements(
   strategy: Strategy,
   model: Model,
   known: Pick<World, 'traitors' | 'heard'>,
@@ -27,7 +27,7 @@ export function insteadBy(
 ): readonly (Body | null)[] {
   switch (strategy) {
     case 'equivocate':
-      return liesInstead(model, known, parcel).filter((body) => body !== null)
+      return replacementLies(model, known, parcel).filter((body) => body !== null)
     case 'withhold':
       return [null]
     case 'replay':

@@ -4,13 +4,13 @@ import { exploreRows } from './explore.ts'
 import { fuzzRows } from './fuzz.ts'
 import { historyRows } from './history.ts'
 import type { Figures } from './measure.ts'
-import { searchTogetherRows } from './searchTogether.ts'
+import { parallelSearchRows } from './parallelSearch.ts'
 import { simulateRows } from './simulate.ts'
 import { terminalRows } from './terminal.ts'
 
 const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...exploreRows,
-  ...searchTogetherRows,
+  ...parallelSearchRows,
   ...simulateRows,
   ...fuzzRows,
   ...historyRows,

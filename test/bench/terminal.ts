@@ -8,7 +8,7 @@ import { type IPty, spawn } from '@lydell/node-pty'
 import headless from '@xterm/headless'
 import { build } from 'esbuild'
 import { newSession } from '../../cli/course/newSession.ts'
-import { type PageLook, pieceBlock } from '../../cli/lines/lesson/pageBlocks.ts'
+import { type PageProps, pieceBlock } from '../../cli/lines/lesson/pageBlocks.ts'
 import { piecesOf } from '../../cli/lines/lesson/pieces.ts'
 import { type LineCache, Pages, type Place } from '../../cli/lines/pages.ts'
 import { LessonModel } from '../../cli/screens/lesson/lessonModel.ts'
@@ -322,7 +322,7 @@ function lessonOf(cells: number): { readonly lines: number; readonly ms: number 
   )
   const model = new LessonModel(lesson, fakeCourse([lesson]))
   const cache: LineCache = new Map()
-  const look: PageLook = {
+  const look: PageProps = {
     lesson,
     version: 0,
     isOpen: () => false,

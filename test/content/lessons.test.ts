@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, inject, test } from 'vitest'
 import { kitFile } from '../../src/exercise/check/warmVitest.ts'
 import { exerciseFolders } from '../../src/exercise/exerciseFolders.ts'
-import { kitCourse } from '../../src/lesson/courseFolder.ts'
+import { builtInCourse } from '../../src/lesson/courseFolder.ts'
 import { courseIssues } from '../../src/lesson/courseRules.ts'
 import { parseLesson } from '../../src/lesson/parseLesson.ts'
 import { auditLesson } from '../../src/notebook/auditLesson.ts'
@@ -58,5 +58,5 @@ describe.each(lessons)('$file', ({ file, source, lesson }) => {
 
 test('the lesson texts pass the static audit rules', () => {
   const exercises = exerciseFolders().map(({ id }) => id)
-  expect(courseIssues(kitCourse(), exercises)).toEqual([])
+  expect(courseIssues(builtInCourse(), exercises)).toEqual([])
 })

@@ -3,7 +3,7 @@
  * next step each time. Cells answer with what the lesson says that they print: `lessons.test.ts` and `exercises.test.ts` run them.
  */
 import { describe, expect, test } from 'vitest'
-import { commandToGoOn, nextCommand } from '../../cli/commands/exercise/nextCommand.ts'
+import { nextCommand, resumeCommand } from '../../cli/commands/exercise/nextCommand.ts'
 import { newNotebook } from '../../cli/course/newSession.ts'
 import { readExercises } from '../../cli/course/readExercises.ts'
 import { readLessons } from '../../cli/course/readLessons.ts'
@@ -107,7 +107,7 @@ describe('from the first lesson to the last', () => {
     expect(await mapStatus(course)).toMatch(
       `0 of ${lessons.length} lessons · 0 of ${exercises.length} exercises`,
     )
-    expect(commandToGoOn(course.progress)).toMatch(commandFor(all[0]!))
+    expect(resumeCommand(course.progress)).toMatch(commandFor(all[0]!))
   })
 
   test.each(all.map((item, at) => ({ name: `${item.kind} ${item.id}`, item, next: all[at + 1] })))(
@@ -139,7 +139,7 @@ describe('from the first lesson to the last', () => {
     expect(await mapStatus(course)).toMatch(
       `${ofLessons} of ${ofLessons} lessons · ${ofExercises} of ${ofExercises} exercises · all read`,
     )
-    expect(commandToGoOn(course.progress)).toBeNull()
+    expect(resumeCommand(course.progress)).toBeNull()
   })
 
   test('every word of the glossary was introduced once', () => {

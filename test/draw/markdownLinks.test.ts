@@ -1,6 +1,6 @@
 /** Tests how Markdown links are rendered in plain text and in the terminal UI. */
 import { expect, test } from 'vitest'
-import { COLOUR, PLAIN, paint, themeFor } from '../../cli/terminal/theme.ts'
+import { COLOR, PLAIN, paint, themeFor } from '../../cli/terminal/theme.ts'
 import { type Line, lineText } from '../../src/base/view.ts'
 import { renderMarkdown } from '../../src/draw/markdown.ts'
 
@@ -43,8 +43,8 @@ test('a URL cannot inject escape sequences and is not encoded twice', () => {
 test('links are underlined in color mode and clickable in terminals that support hyperlinks', () => {
   const link = [{ text: 'words', tone: 'accent', href: 'https://example.org/' }] as const
   expect(paint(link, PLAIN)).toBe('words')
-  expect(paint(link, COLOUR)).toBe('\u001b[36;4mwords\u001b[0m')
-  expect(paint(link, { ...COLOUR, links: true })).toBe(
+  expect(paint(link, COLOR)).toBe('\u001b[36;4mwords\u001b[0m')
+  expect(paint(link, { ...COLOR, links: true })).toBe(
     '\u001b]8;;https://example.org/\u0007\u001b[36;4mwords\u001b[0m\u001b]8;;\u0007',
   )
 })

@@ -5,7 +5,7 @@ import { sightSections } from '../../src/draw/inspectView.ts'
 import { stepsOf } from '../../src/draw/steps.ts'
 import { viewText } from '../../src/draw/text.ts'
 import { alternatives, protocols } from '../../src/protocols/index.ts'
-import { brokenNow } from '../../src/run/explore/evaluateProperties.ts'
+import { currentViolation } from '../../src/run/explore/evaluateProperties.ts'
 import { nextChoices } from '../../src/run/explore/nextChoices.ts'
 import { commands } from '../../src/scenario/commands/index.ts'
 import { Session } from '../../src/scenario/session.ts'
@@ -120,7 +120,7 @@ describe('properties', () => {
           for (const [i, property] of defaultProperties(model).entries()) {
             const { judge } = property
             if (judge.kind !== 'always' && judge.kind !== 'atRest' && judge.kind !== 'nonBlocking') continue
-            const why = brokenNow(model, worlds[at]!, property)
+            const why = currentViolation(model, worlds[at]!, property)
             expect([properties[i]!.kind === 'broken', property.name]).toEqual([why !== null, property.name])
           }
         }

@@ -7,7 +7,7 @@ import type { Verdict } from '../../src/base/verdict.ts'
 import { type Exploration, explore } from '../../src/run/explore/explore.ts'
 import { fuzz } from '../../src/run/fuzz/fuzz.ts'
 import { limitsOf, type RunOptions } from '../../src/run/fuzz/fuzzRuns.ts'
-import { limitWords, SWARM_LIMITS, SYNCHRONOUS_LIMITS } from '../../src/run/fuzz/swarm.ts'
+import { describeLimits, SWARM_LIMITS, SYNCHRONOUS_LIMITS } from '../../src/run/fuzz/swarm.ts'
 import { apply, begin } from '../../src/world/apply.ts'
 import { budgetsOf, budgetWords } from '../../src/world/budgets.ts'
 import type { Model } from '../../src/world/model.ts'
@@ -143,8 +143,8 @@ function runsOf(model: Model, search: FlawSearch): RunOptions {
 /** Describes the fault limits that differ from the fuzzer's defaults, and the starting state. */
 function boundOf(model: Model, search: FlawSearch): string {
   const usual = model.protocol.rounds === undefined ? SWARM_LIMITS : SYNCHRONOUS_LIMITS
-  const limits = limitWords(limitsOf(model, search.limits === undefined ? {} : { limits: search.limits }))
-  const other = limits.filter((word) => !limitWords(usual).includes(word))
+  const limits = describeLimits(limitsOf(model, search.limits === undefined ? {} : { limits: search.limits }))
+  const other = limits.filter((word) => !describeLimits(usual).includes(word))
   const words = limits.length === 0 ? ['no faults'] : other
   return [...words, ...startOf(search)].map((word) => `, ${word}`).join('')
 }

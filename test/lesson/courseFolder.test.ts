@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { CourseFileProblem } from '../../src/courseFiles.ts'
 import { loadLessonsOf } from '../../src/lesson/course.ts'
-import { CourseProblem, kitCourse, lessonFiles, readCourseFolder } from '../../src/lesson/courseFolder.ts'
+import { builtInCourse, CourseProblem, lessonFiles, readCourseFolder } from '../../src/lesson/courseFolder.ts'
 import { courseIssues } from '../../src/lesson/courseRules.ts'
 import { packageRoot } from '../../src/packageRoot.ts'
 
@@ -70,8 +70,8 @@ test('reports the path if course.yaml is a folder or lessons/ is a file', () => 
 })
 
 test('loads the built-in course like any other', () => {
-  expect(readCourseFolder(packageRoot())).toEqual(kitCourse())
-  expect(loadLessonsOf(kitCourse()).lessons[0]).toMatchObject({ id: 'first-faults', number: '01' })
+  expect(readCourseFolder(packageRoot())).toEqual(builtInCourse())
+  expect(loadLessonsOf(builtInCourse()).lessons[0]).toMatchObject({ id: 'first-faults', number: '01' })
 })
 
 test.each([

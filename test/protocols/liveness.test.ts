@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import type { AnyNode } from '../../src/node/node.ts'
 import { protocols } from '../../src/protocols/index.ts'
 import { explore } from '../../src/run/explore/explore.ts'
-import { askedAtRandom } from '../../src/run/fuzz/swarm.ts'
+import { randomRequests } from '../../src/run/fuzz/swarm.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import type { Model, Protocol } from '../../src/world/model.ts'
 import { makeModel } from '../../src/world/protocol.ts'
@@ -55,7 +55,7 @@ function withRoles(protocol: Protocol, roles: Roles): Model {
 }
 
 function loadsOf(model: Model) {
-  return Array.from({ length: LOADS }, (_, i) => askedAtRandom(model, i + 1, 1000))
+  return Array.from({ length: LOADS }, (_, i) => randomRequests(model, i + 1, 1000))
 }
 
 function isBrokenInSearch(model: Model): boolean {

@@ -2,7 +2,7 @@
 import { Redis } from 'ioredis'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import type { QueueAddress } from '../../src/queue/queueAddress.ts'
-import { type RunningWorker, takeTasks } from '../../src/queue/takeTasks.ts'
+import { type RunningWorker, startWorker } from '../../src/queue/startWorker.ts'
 import type { Task } from '../../src/queue/task.ts'
 import { WorkQueue } from '../../src/queue/workQueue.ts'
 import { startRedis, type TestRedis } from './startRedis.ts'
@@ -37,7 +37,7 @@ async function worker(
   work: (task: Task, isLastAttempt: boolean) => object,
   build = 'a',
 ): Promise<RunningWorker> {
-  const running = await takeTasks(
+  const running = await startWorker(
     { ...address, build },
     {
       atOnce: 1,

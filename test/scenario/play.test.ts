@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, test } from 'vitest'
 import { alternatives, protocols } from '../../src/protocols/index.ts'
-import { askedAtRandom } from '../../src/run/fuzz/swarm.ts'
+import { randomRequests } from '../../src/run/fuzz/swarm.ts'
 import { simulate } from '../../src/run/simulate/simulate.ts'
 import { CLUSTER_WORDS } from '../../src/scenario/commands/cluster.ts'
 import { commands } from '../../src/scenario/commands/index.ts'
@@ -91,7 +91,7 @@ describe('simulate', () => {
           partitionMs: 125,
           pauseMs: 125,
         },
-        requests: askedAtRandom(session.current.model, seed, 500),
+        requests: randomRequests(session.current.model, seed, 500),
       })
       expect(session.current.moments.map((step) => step.choice)).toEqual(trace)
       expect(session.world).toEqual(last)

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   type ExerciseProgress,
+  exerciseStatusOf,
   hintsSoFar,
   mergeProgress,
   NO_PROGRESS,
@@ -10,7 +11,6 @@ import {
   type Progress,
   progressText,
   readStoredProgress,
-  standingOf,
   withExercise,
 } from '../../src/workspace/progress.ts'
 
@@ -91,15 +91,15 @@ test('a worse later result keeps the best score but moves the hints to its faili
 
 test('an exercise that has changed since it was passed is stale until it is passed again', () => {
   const passed = result({ passed: true, passedEditions: ['first'], earned: 20 })
-  expect(standingOf(undefined, 'first', false)).toBe('not started')
-  expect(standingOf(undefined, 'first', true)).toBe('started')
-  expect(standingOf(result({ earned: 5 }), 'first', true)).toBe('started')
-  expect(standingOf(passed, 'first', true)).toBe('passed')
-  expect(standingOf(passed, 'second', true)).toBe('stale')
+  expect(exerciseStatusOf(undefined, 'first', false)).toBe('not started')
+  expect(exerciseStatusOf(undefined, 'first', true)).toBe('started')
+  expect(exerciseStatusOf(result({ earned: 5 }), 'first', true)).toBe('started')
+  expect(exerciseStatusOf(passed, 'first', true)).toBe('passed')
+  expect(exerciseStatusOf(passed, 'second', true)).toBe('stale')
   const progress = { ...NO_PROGRESS, exercises: { x: passed } }
   const failedNow = withExercise(progress, 'x', result({ edition: 'second', earned: 4 })).exercises['x']!
   expect(failedNow).toMatchObject({ earned: 4, edition: 'second', passed: true })
-  expect(standingOf(failedNow, 'second', true)).toBe('stale')
+  expect(exerciseStatusOf(failedNow, 'second', true)).toBe('stale')
 })
 
 test('the hint count is preserved while the same check fails', () => {
@@ -115,7 +115,7 @@ test('progress from an older version is read as intact', () => {
   const old =
     '{ "schemaVersion": 1, "exercises": { "x": { "held": 1, "checks": 1, "earned": 2, "points": 2, "passed": true } } }'
   const { progress, state } = readStoredProgress(old)
-  expect(standingOf(progress.exercises['x'], 'any', true)).toBe('passed')
+  expect(exerciseStatusOf(progress.exercises['x'], 'any', true)).toBe('passed')
   expect(state).toBe('whole')
 })
 

@@ -16,7 +16,7 @@ export function nextCommand({ id }: Exercise, progress: Progress): string {
  * Returns the command for the item after the last passed exercise, or for the first unfinished item if no
  * exercise has been passed. Returns null if everything is done.
  */
-export function commandToGoOn(progress: Progress): string | null {
+export function resumeCommand(progress: Progress): string | null {
   const items = allItems(progress)
   const last = items.findLast((item) => item.kind === 'exercise' && isDone(item))
   const next = last === undefined ? items.find((item) => !isDone(item)) : itemAfter(items, last)

@@ -6,12 +6,12 @@ import { checksVersion } from '../../../src/exercise/checksVersion.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
 import { displayPath } from '../../../src/workspace/displayPath.ts'
 import { programName } from '../../../src/workspace/programName.ts'
-import { NOT_TRIED, type Standing, standingOf } from '../../../src/workspace/progress.ts'
+import { exerciseStatusOf, NOT_TRIED, type Standing } from '../../../src/workspace/progress.ts'
 import { ProgressFile } from '../../../src/workspace/progressFile.ts'
 import { answerFile, hasAnswer, workspaceFolder } from '../../../src/workspace/workspace.ts'
 import { readExercises } from '../../course/readExercises.ts'
 import { alignColumns, type CliCommand, EXIT, print, printJson } from '../command.ts'
-import { commandToGoOn } from './nextCommand.ts'
+import { resumeCommand } from './nextCommand.ts'
 
 export const status: CliCommand = {
   usage: 'status',
@@ -34,7 +34,7 @@ export const status: CliCommand = {
     )
     const stale = all.find((one) => one.standing === 'stale')
     const next =
-      commandToGoOn(progressFile.progress) ??
+      resumeCommand(progressFile.progress) ??
       (stale === undefined ? null : `${programName()} check ${stale.id} --watch`)
     if (next !== null) print(io, [plain(''), toned('dim', `next  ${next}`)])
     return EXIT.good
@@ -49,7 +49,7 @@ function entryOf(exercise: Exercise, progressFile: ProgressFile, folder: string)
     id: exercise.id,
     number: exercise.number,
     title: exercise.title,
-    standing: standingOf(progress, version, hasAnswer({ folder }, exercise)),
+    standing: exerciseStatusOf(progress, version, hasAnswer({ folder }, exercise)),
     held,
     checks: progress?.checks || exercise.checks.length,
     earned,

@@ -9,7 +9,7 @@ import { type GradedAnswer, pointsOf, reasonOf } from '../../../src/grade/classR
 import { type Answer, findAnswers } from '../../../src/grade/findAnswers.ts'
 import { gradeClass } from '../../../src/grade/gradeClass.ts'
 import type { GradeOptions } from '../../../src/grade/gradeJobs.ts'
-import { mostJudges } from '../../../src/grade/mostJudges.ts'
+import { maxJudges } from '../../../src/grade/maxJudges.ts'
 import { ResultCache } from '../../../src/grade/resultCache.ts'
 import { WorkQueue } from '../../../src/queue/workQueue.ts'
 import { DEFAULT_LIMITS, type Limits } from '../../../src/sandbox/limits.ts'
@@ -158,7 +158,7 @@ function settingsOf(options: Options): Settings {
       `choose one of ${Object.keys(SEPARATORS).join(', ')}`,
     )
   return {
-    judges: numberOf(options, 'judges', mostJudges(), 1, 64),
+    judges: numberOf(options, 'judges', maxJudges(), 1, 64),
     seeds: [seed, ...secret],
     limits: {
       ...DEFAULT_LIMITS,

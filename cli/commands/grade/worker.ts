@@ -5,10 +5,10 @@ import { kitFile } from '../../../src/exercise/check/warmVitest.ts'
 import { AnswerGrader } from '../../../src/grade/answerGrader.ts'
 import { pointsOf } from '../../../src/grade/classResult.ts'
 import type { JudgeJob } from '../../../src/grade/judgeJob.ts'
-import { mostJudges } from '../../../src/grade/mostJudges.ts'
+import { maxJudges } from '../../../src/grade/maxJudges.ts'
 import { runFuzzTask } from '../../../src/notebook/kernel/fuzzTask.ts'
 import { placeOf } from '../../../src/queue/openRedis.ts'
-import { takeTasks } from '../../../src/queue/takeTasks.ts'
+import { startWorker } from '../../../src/queue/startWorker.ts'
 import type { Task } from '../../../src/queue/task.ts'
 import type { FuzzJob } from '../../../src/scenario/session.ts'
 import { programName } from '../../../src/workspace/programName.ts'
@@ -33,7 +33,7 @@ export const worker: CliCommand = {
         'worker needs the queue from which it takes its work',
         `${programName()} worker --queue redis://HOST:PORT`,
       )
-    const atOnce = numberOf(options, 'judges', mostJudges(), 1, 64)
+    const atOnce = numberOf(options, 'judges', maxJudges(), 1, 64)
     const notify = (sentence: string): void => io.err(`${safeLine(sentence)}\n`)
     const grader = new AnswerGrader(atOnce, listExercises())
     const stopped = new Promise<void>((resolve) =>
@@ -43,7 +43,7 @@ export const worker: CliCommand = {
       }),
     )
     try {
-      const running = await takeTasks(queueOf(io, url), {
+      const running = await startWorker(queueOf(io, url), {
         atOnce,
         notify,
         async work(task, isLast) {

@@ -10,7 +10,7 @@ import { CellRunner } from '../../../src/notebook/claims/cellRunner.ts'
 import { describeFlaw } from '../../../src/notebook/claims/describeFlaw.ts'
 import {
   type ClaimProof,
-  isNoticed,
+  isDetected,
   proveClaim,
   type RunOneCell,
 } from '../../../src/notebook/claims/proveClaim.ts'
@@ -121,7 +121,7 @@ function rowLines(row: Row, lesson: Lesson, width: number): Line[] {
     { text: ` ${row.statement}`, tone: 'plain' },
   ]
   const proof = row.proven ? [provenText(row)] : row.missing.map((what) => unprovenText(row, what))
-  const flaws = row.proven ? row.flaws.filter(isNoticed) : []
+  const flaws = row.proven ? row.flaws.filter(isDetected) : []
   const sentences = new Set(flaws.map((flaw) => describeFlaw(lesson, flaw, { protocols, alternatives })))
   return [
     ...wrapSpans(claim, width, { first: [], rest: plain('  ') }),
@@ -137,7 +137,7 @@ function rowLines(row: Row, lesson: Lesson, width: number): Line[] {
 function provenText({ home, verdict, flaws, noFlaw }: Row): Line {
   if (verdict === 'opinion' && flaws.length === 0)
     return plain(`An opinion has no proof. Its cells in ${home} are examples, so there is no flaw to try.`)
-  const isTested = flaws.some(isNoticed)
+  const isTested = flaws.some(isDetected)
   const sentences = [
     ...(noFlaw === null ? [] : [`No ${isTested ? 'other ' : ''}flaw was tried: ${noFlaw}`]),
     ...(isTested ? ['With a flaw the proof fails, as it should:'] : []),

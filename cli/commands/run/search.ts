@@ -10,7 +10,7 @@ import { WorkQueue } from '../../../src/queue/workQueue.ts'
 import { problemWithSetting } from '../../../src/scenario/problem.ts'
 import { programName } from '../../../src/workspace/programName.ts'
 import { begin } from '../../../src/world/apply.ts'
-import { CALM } from '../../../src/world/budgets.ts'
+import { FAULT_FREE } from '../../../src/world/budgets.ts'
 import { choices } from '../../../src/world/choices.ts'
 import type { AnyProperty } from '../../../src/world/property.ts'
 import { makeModel } from '../../../src/world/protocol.ts'
@@ -150,7 +150,7 @@ function suggestRequest(name: string): string[] {
   const [request] = Object.entries(protocol?.requests ?? {})
   if (protocol === undefined || request === undefined) return []
   const model = makeModel(protocol)
-  if (choices(model, begin(model).world, { ...CALM, timeouts: 1 }).length > 0) return []
+  if (choices(model, begin(model).world, { ...FAULT_FREE, timeouts: 1 }).length > 0) return []
   const [type, { to }] = request
   const { names, roleOf } = model.cluster
   const node = names.find((one) => roleOf[one] === to) ?? names[0]!

@@ -1,7 +1,7 @@
 /** Implements `simulate --exec`, which runs external programs as cluster nodes and checks the history. */
 
 import { FAULTS, type FaultKind } from '../../../src/maelstrom/faults.ts'
-import { type ForeignOptions, foreignRun, USUAL_LATENCY_MS } from '../../../src/maelstrom/foreignRun.ts'
+import { DEFAULT_LATENCY_MS, type ForeignOptions, foreignRun } from '../../../src/maelstrom/foreignRun.ts'
 import { WORKLOADS } from '../../../src/maelstrom/workloads.ts'
 import { nearest } from '../../../src/scenario/words.ts'
 import { UsageProblem } from '../../errors.ts'
@@ -100,7 +100,7 @@ function optionsOf(options: Options): ForeignOptions {
     seed: integer('seed', 1, 0, 2 ** 31),
     forMs: 1000 * number('seconds', 10, 0.5, 3600),
     rate: number('rate', 50, 0.1, 1000),
-    latencyMs: integer('latency', USUAL_LATENCY_MS, 0, 1000),
+    latencyMs: integer('latency', DEFAULT_LATENCY_MS, 0, 1000),
     patienceMs: 1000 * number('patience', 20, 0.1, 600),
     settleMs: 1000 * number('settle', 10, 0.1, 600),
   }

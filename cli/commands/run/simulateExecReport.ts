@@ -4,6 +4,7 @@ import { count } from '../../../src/base/verdict.ts'
 import { plain, toned } from '../../../src/base/view.ts'
 import { safeText, wrapSpans } from '../../../src/draw/wrap.ts'
 import { LEVELS } from '../../../src/history/transactions/levels.ts'
+import { crashReason, lastLines } from '../../../src/maelstrom/crashReason.ts'
 import { faultText } from '../../../src/maelstrom/faults.ts'
 import {
   type ForeignOptions,
@@ -11,7 +12,6 @@ import {
   nodeNames,
   operationsText,
 } from '../../../src/maelstrom/foreignRun.ts'
-import { lastLines, lastWords } from '../../../src/maelstrom/lastWords.ts'
 import type { NodeLife } from '../../../src/maelstrom/member.ts'
 import { lineShown } from '../../../src/maelstrom/message.ts'
 import { WORKLOADS } from '../../../src/maelstrom/workloads.ts'
@@ -209,7 +209,7 @@ export function execReportToJson(options: ForeignOptions, report: ForeignReport)
     operations: { ok: 0, fail: 0, info: 0, ...outcomes },
     misdeed,
     hint: namesHint(options, report) ?? busyHint(report),
-    nodes: nodes.map(({ stderr, ...life }) => ({ ...life, lastWords: lastWords(stderr) })),
+    nodes: nodes.map(({ stderr, ...life }) => ({ ...life, crashReason: crashReason(stderr) })),
     ...rest,
   }
 }

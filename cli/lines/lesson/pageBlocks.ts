@@ -11,7 +11,7 @@ import { type CellProps, INDENTED } from './cellParts.ts'
 import { cellLines } from './cells.ts'
 import type { Piece } from './pieces.ts'
 
-export interface PageLook {
+export interface PageProps {
   readonly lesson: Lesson
   /** A number that changes whenever any cell needs to be re-rendered. */
   readonly version: number
@@ -21,7 +21,7 @@ export interface PageLook {
 }
 
 /** Returns the block for a piece. Each block ends with a blank line. */
-export function pieceBlock(piece: Piece, page: PageLook): Block {
+export function pieceBlock(piece: Piece, page: PageProps): Block {
   const isOpen = page.isOpen(piece.id)
   return {
     id: piece.id,
@@ -33,7 +33,7 @@ export function pieceBlock(piece: Piece, page: PageLook): Block {
   }
 }
 
-function depsOf(piece: Piece, page: PageLook, isOpen: boolean): readonly unknown[] {
+function depsOf(piece: Piece, page: PageProps, isOpen: boolean): readonly unknown[] {
   switch (piece.kind) {
     case 'intro':
     case 'sources':
@@ -51,7 +51,7 @@ function depsOf(piece: Piece, page: PageLook, isOpen: boolean): readonly unknown
   }
 }
 
-function drawPiece(piece: Piece, page: PageLook, isOpen: boolean, width: number): DrawnBlock {
+function drawPiece(piece: Piece, page: PageProps, isOpen: boolean, width: number): DrawnBlock {
   const room = width - 2
   switch (piece.kind) {
     case 'intro':

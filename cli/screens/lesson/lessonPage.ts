@@ -2,7 +2,7 @@
 import { useLayoutEffect, useMemo, useState } from 'react'
 import type { Line } from '../../../src/base/view.ts'
 import { isNamed, isRun, type PredictCell } from '../../../src/lesson/lesson.ts'
-import { type PageLook, pieceBlock } from '../../lines/lesson/pageBlocks.ts'
+import { type PageProps, pieceBlock } from '../../lines/lesson/pageBlocks.ts'
 import { END, type Piece, piecesOf, sectionOf, sectionsOf } from '../../lines/lesson/pieces.ts'
 import { type LineCache, Pages, type Place, type Row } from '../../lines/pages.ts'
 import type { LessonModel } from './lessonModel.ts'
@@ -103,7 +103,7 @@ export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end
   const shown = (gate < 0 ? pieces : pieces.slice(0, gate + 1)).filter(
     ({ fold }) => fold === null || open.has(fold),
   )
-  const look: PageLook = {
+  const look: PageProps = {
     lesson: text,
     version: lesson.revision,
     isOpen: (fold) => open.has(fold),

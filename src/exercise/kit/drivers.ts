@@ -3,7 +3,7 @@ import { type Bound, count, type Verdict } from '../../base/verdict.ts'
 import { type ExploreOptions, explore } from '../../run/explore/explore.ts'
 import { simulate } from '../../run/simulate/simulate.ts'
 import type { SimulateOptions } from '../../run/simulate/simulator.ts'
-import { wantsClock } from '../../world/allOutcomes.ts'
+import { isUntimedClockRead } from '../../world/allOutcomes.ts'
 import type { Choice } from '../../world/choice.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
@@ -58,7 +58,7 @@ function search(start: ScriptedRun, options: SearchOptions): DriverResult {
   const searchWith = (budgets: NonNullable<ExploreOptions['budgets']>) =>
     explore(start.model, { ...options, budgets, from: start.world })
   let { verdicts } = searchWith(options.budgets ?? {})
-  if (verdicts.some((verdict) => verdict.kind === 'broken' && wantsClock(verdict.why)))
+  if (verdicts.some((verdict) => verdict.kind === 'broken' && isUntimedClockRead(verdict.why)))
     verdicts = searchWith({ ...options.budgets, ...CLOCK }).verdicts
   return { model: start.model, verdicts: verdicts.map((verdict) => withStart(start, acceptPartial(verdict))) }
 }

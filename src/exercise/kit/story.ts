@@ -9,7 +9,7 @@ import { timelineOf } from '../../draw/timeline.ts'
 import { nextChoices } from '../../run/explore/nextChoices.ts'
 import { replay } from '../../run/replay.ts'
 import { type Story as TokenStory, tokenOf } from '../../run/story/token.ts'
-import { isAnother, metBy } from '../../run/story/worldHash.ts'
+import { hasDiverged, traceHash } from '../../run/story/worldHash.ts'
 import { apply, begin } from '../../world/apply.ts'
 import type { Choice } from '../../world/choice.ts'
 import type { DiskEffect } from '../../world/disk.ts'
@@ -60,7 +60,7 @@ export function storyOf(
   takeLines: TakeLines = () => [],
 ): Story & { readonly picture: TimelineView } {
   const { cluster, params, options } = model
-  const met = metBy(model, trace)
+  const met = traceHash(model, trace)
   const token = tokenOf({ program, rules: [], names: cluster.names, params, options, trace, met })
   const { worlds, moments } = walk(model, trace, takeLines)
   return { steps: trace.length, token, picture: diagramOf(model, worlds, moments) }
@@ -92,7 +92,7 @@ export function walkedStory(
         ? null
         : `The story cannot go on: step ${stopped.step} of ${trace.length} is not possible now, because ${stopped.why}.`,
     changed:
-      stopped === null && isAnother(story, worlds)
+      stopped === null && hasDiverged(story, worlds)
         ? 'The answer has changed since this story was recorded. The same choices now lead to another state.'
         : null,
   }

@@ -56,7 +56,7 @@ export async function tryFlaws(lesson: Lesson, claim: ClaimCell, run: RunOneCell
   const missing: string[] = []
   const record = (tried: readonly FlawVerdict[]): void => {
     flaws.push(...tried)
-    if (!tried.some(isNoticed)) missing.push(explainUndetected(tried))
+    if (!tried.some(isDetected)) missing.push(explainUndetected(tried))
   }
   for (const { cell, words } of claim.flaws ?? []) {
     const held = claim.proof.filter((proof) => mustHold(proof) && proof.cell === cell)
@@ -65,13 +65,13 @@ export async function tryFlaws(lesson: Lesson, claim: ClaimCell, run: RunOneCell
   if (missing.length > 0 || (claim.noFlaw ?? null) !== null) return { missing, flaws }
   const contested = contestedProperties(claim)
   for (const property of contested) {
-    if (flaws.some((one) => isNoticed(one) && one.property === property)) continue
+    if (flaws.some((one) => isDetected(one) && one.property === property)) continue
     const rules = ruleFlaws(lesson, claim, property)
     if (rules.length === 0) missing.push(askForFlaw(claim, property))
     for (const { words, cells } of rules) {
       const tried: FlawVerdict[] = []
       for (const cell of cells)
-        if (!tried.some(isNoticed)) tried.push(await tryFlaw(lesson, cell, property, words, run))
+        if (!tried.some(isDetected)) tried.push(await tryFlaw(lesson, cell, property, words, run))
       record(tried)
     }
   }
@@ -79,7 +79,7 @@ export async function tryFlaws(lesson: Lesson, claim: ClaimCell, run: RunOneCell
   return { missing, flaws }
 }
 
-export function isNoticed({ verdict }: FlawVerdict): boolean {
+export function isDetected({ verdict }: FlawVerdict): boolean {
   return verdict === 'broken'
 }
 

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os'
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
 import type { ExploreOptions } from '../../run/explore/explore.ts'
 import type { SearchMemory } from '../../run/explore/levelExpander.ts'
-import type { Helpers } from '../../run/explore/searchTogether.ts'
+import type { Helpers } from '../../run/explore/parallelSearch.ts'
 import type { SavedRun } from '../../scenario/session.ts'
 import type { Counters, SupervisorStart, WorkerStart } from './fuzzPoolMessages.ts'
 

@@ -3,8 +3,8 @@ import type { Choice } from '../../world/choice.ts'
 import { choicesAlong, pathTo } from './choicesAlong.ts'
 import type { FinishedSearch } from './judgeFutures.ts'
 import { lossText, minimizeLosses } from './minimizeLosses.ts'
+import type { Finding } from './parallelSearch.ts'
 import { Row } from './rows.ts'
-import type { Finding } from './searchTogether.ts'
 import type { Aftermath } from './space.ts'
 
 /** Describes how the rows of a search were reached. */

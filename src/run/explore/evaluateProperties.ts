@@ -22,7 +22,7 @@ interface Lookahead {
 }
 
 /** Returns the reason that this state violates the property, or null if it does not. */
-export function brokenNow(model: Model, world: World, property: AnyProperty): string | null {
+export function currentViolation(model: Model, world: World, property: AnyProperty): string | null {
   const seen = violationNow(model, world, property)
   return seen === 'ahead' ? lookAhead(model, world, [property])(property).why : seen
 }

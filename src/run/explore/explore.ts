@@ -25,9 +25,9 @@ import { firstBootError, NO_THROW } from '../judgeRun.ts'
 import { replay } from '../replay.ts'
 import { counterexampleOf } from './counterexample.ts'
 import { type FinishedSearch, isFutureJudge, judgeFutures, SearchStopped } from './judgeFutures.ts'
+import { type Finding, type Helpers, searchInParallel } from './parallelSearch.ts'
 import { rootsOf } from './roots.ts'
 import { expectedCollisions, Row, RowSet } from './rows.ts'
-import { type Finding, type Helpers, searchInParallel } from './searchTogether.ts'
 import { Space } from './space.ts'
 
 /** The starting state, properties and limits of a search. */

@@ -1,5 +1,5 @@
 /** Lists the choices available for manual stepping, allowing one more fault of each kind. */
-import { type Budgets, CALM } from '../../world/budgets.ts'
+import { type Budgets, FAULT_FREE } from '../../world/budgets.ts'
 import type { Choice } from '../../world/choice.ts'
 import { choices } from '../../world/choices.ts'
 import type { Model } from '../../world/model.ts'
@@ -9,7 +9,7 @@ import type { World } from '../../world/world.ts'
 export function nextChoices(model: Model, world: World): Choice[] {
   const { spent } = world
   const budgets: Budgets = {
-    ...CALM,
+    ...FAULT_FREE,
     crashes: spent.crashes + 1,
     drops: spent.drops + 1,
     duplicates: spent.duplicates + 1,

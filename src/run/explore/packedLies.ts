@@ -1,7 +1,7 @@
 /** Computes and caches the messages that Byzantine nodes can substitute or fabricate. */
 import { canonicalText } from '../../base/canonical.ts'
 import type { Body } from '../../node/node.ts'
-import { liesInstead, liesUnasked } from '../../world/lies.ts'
+import { replacementLies, unsolicitedLies } from '../../world/lies.ts'
 import type { Model } from '../../world/model.ts'
 import { Interner } from '../intern.ts'
 import type { PackedParcels } from './packedParcels.ts'
@@ -33,7 +33,7 @@ export class PackedLies {
     return this.memoize(this.insteadAt, knowledge, parcel, () => {
       const original = this.parcels.value(parcel)
       const place = this.parcels.places[parcel]!
-      return liesInstead(this.model, knowledge, original).map((body) =>
+      return replacementLies(this.model, knowledge, original).map((body) =>
         body === null ? WITHHELD : this.parcels.id({ ...original, body }, place),
       )
     })
@@ -42,7 +42,7 @@ export class PackedLies {
   unasked(knowledge: Traitors, node: number): readonly number[] {
     const from = this.model.cluster.names[node]!
     return this.memoize(this.unaskedAt, knowledge, node, () =>
-      liesUnasked(this.model, knowledge, from).map(({ to, body }) =>
+      unsolicitedLies(this.model, knowledge, from).map(({ to, body }) =>
         this.parcels.id({ from, to, body, op: null }),
       ),
     )

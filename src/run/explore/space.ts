@@ -1,6 +1,6 @@
 /** The state space of a model, which generates each row's successors and the choices that lead to them. */
 
-import { type Budgets, CALM } from '../../world/budgets.ts'
+import { type Budgets, FAULT_FREE } from '../../world/budgets.ts'
 import type { Choice } from '../../world/choice.ts'
 import type { Model } from '../../world/model.ts'
 import { turnOf } from '../../world/rounds.ts'
@@ -198,7 +198,7 @@ export class Space extends PackedWorlds {
   /** Visits the timers that may fire. The round timer may fire only at the node `ending`. */
   private timers(row: Row, crashes: boolean, ending: number, visit: Visit): void {
     const { calm, spent } = this.phaseOf(row)
-    const limit = calm ? CALM.timeouts : this.budgets.timeouts
+    const limit = calm ? FAULT_FREE.timeouts : this.budgets.timeouts
     const mayTimeOut = spent.timeouts < limit
     if (!mayTimeOut && ending < 0) return
     for (let node = 0; node < this.names.length; node++) {

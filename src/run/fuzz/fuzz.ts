@@ -15,7 +15,7 @@ import {
   runModel,
 } from './fuzzRuns.ts'
 import { type ShrinkOptions, shrink } from './shrink.ts'
-import { limitWords } from './swarm.ts'
+import { describeLimits } from './swarm.ts'
 
 /** The default number of runs. */
 export const DEFAULT_SEEDS = 200
@@ -220,7 +220,7 @@ class Fuzzer {
     return {
       driver: 'simulate',
       runs,
-      budgets: [...limitWords(limitsOf(this.model, this.options), hasTraitors), ...situations],
+      budgets: [...describeLimits(limitsOf(this.model, this.options), hasTraitors), ...situations],
     }
   }
 }

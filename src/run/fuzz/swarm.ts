@@ -116,7 +116,7 @@ export function drawPlan(
 }
 
 /** Describes the limits as verdicts print them. `hasTraitors` is set if some node is already Byzantine. */
-export function limitWords(limits: SwarmLimits, hasTraitors = false): string[] {
+export function describeLimits(limits: SwarmLimits, hasTraitors = false): string[] {
   const mayLie = hasTraitors || limits.traitors !== 0
   const percent = (chance: number, what: string) =>
     chance > 0 ? [`${what} up to ${Math.round(chance * 1000) / 10}%`] : []
@@ -153,7 +153,7 @@ function drawByzantineFaults(rng: RandomStream, { traitors, lies }: SwarmLimits)
 }
 
 /** Returns the random client requests for a seed, all issued within the first `forMs` milliseconds. */
-export function askedAtRandom(model: Model, seed: number, forMs: number): SwarmPlan['requests'] {
+export function randomRequests(model: Model, seed: number, forMs: number): SwarmPlan['requests'] {
   return drawRequests(model, randomStream(seed, 'requests'), forMs)
 }
 

@@ -10,7 +10,7 @@ import type { Choice, Parcel } from '../../world/choice.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
 import type { AnyProperty } from '../../world/property.ts'
-import { insteadBy, STRATEGIES } from '../../world/strategies.ts'
+import { STRATEGIES, strategyReplacements } from '../../world/strategies.ts'
 import { localUs, type World } from '../../world/world.ts'
 import type { Due } from '../due.ts'
 import { NO_THROW } from '../judgeRun.ts'
@@ -214,7 +214,7 @@ export class Simulator {
     const rng = this.random.lies
     if (!byzantine.traitors.includes(node) || !rng.chance(lies) || strategies.length === 0) return due
     const strategy = rng.choose(strategies)
-    const bodies = insteadBy(strategy, this.model, byzantine, parcel)
+    const bodies = strategyReplacements(strategy, this.model, byzantine, parcel)
     if (bodies.length === 0) return due
     const fabricated = strategy === 'replay' || strategy === 'forge'
     if (fabricated && ++this.fabricated > MAX_FABRICATED) return due

@@ -20,7 +20,7 @@ export interface Story {
   /** The budgets for a search that continues from this trace, if they differ from the defaults. */
   readonly budgets?: Partial<Budgets> | undefined
   readonly trace: readonly Choice[]
-  /** The hash from `metBy` at the time the token was created, if known. */
+  /** The hash from `traceHash` at the time the token was created, if known. */
   readonly met?: string | undefined
 }
 

@@ -20,13 +20,13 @@ export function worldHash(world: World): string {
  * Returns one hash of all the states that a trace passes through from the initial state, or undefined if the
  * trace does not replay to its end. The hash has 32 bits to keep tokens short.
  */
-export function metBy(model: Model, trace: readonly Choice[]): string | undefined {
+export function traceHash(model: Model, trace: readonly Choice[]): string | undefined {
   const { worlds, stopped } = replay(model, begin(model).world, trace)
   return stopped === null ? pathHash(worlds) : undefined
 }
 
 /** Returns whether a complete replay passed through different states than the original run. */
-export function isAnother({ met }: Pick<Story, 'met'>, worlds: readonly World[]): boolean {
+export function hasDiverged({ met }: Pick<Story, 'met'>, worlds: readonly World[]): boolean {
   return met !== undefined && met !== pathHash(worlds)
 }
 

@@ -4,7 +4,7 @@
 import type { Verdict } from '../../base/verdict.ts'
 import type { VerdictView, View } from '../../base/view.ts'
 import { verdictView } from '../../draw/verdict.ts'
-import { brokenNow } from '../../run/explore/evaluateProperties.ts'
+import { currentViolation } from '../../run/explore/evaluateProperties.ts'
 import { type ExploreOptions, explore as exploreModel } from '../../run/explore/explore.ts'
 import type { Budgets } from '../../world/budgets.ts'
 import type { Choice } from '../../world/choice.ts'
@@ -148,7 +148,7 @@ interface CurrentVerdict {
 
 /** Checks a property in the current state. Any lookahead that it needs assumes no further faults. */
 export function checkCurrentState(session: Session, property: AnyProperty): CurrentVerdict {
-  const why = brokenNow(session.current.model, session.world, property)
+  const why = currentViolation(session.current.model, session.world, property)
   return { property: property.name, kind: why === null ? 'held' : 'broken', why }
 }
 

@@ -23,7 +23,7 @@ export function findParcel(session: Session, words: readonly Word[]): Parcel {
     )
   if (from !== undefined && from.text !== 'from')
     throw new ScenarioProblem(from.column, `expected "from", found "${from.text}"`, 'from')
-  const [first] = fittingMessages(
+  const [first] = matchingMessages(
     session,
     words.map(({ text }) => text),
   )
@@ -41,7 +41,7 @@ export function findParcel(session: Session, words: readonly Word[]): Parcel {
  * Returns the messages that match a selector such as `vote tm from rm2`, in deadline order. The first word is
  * a message type or, if no message has that type, the first word of a message's timeline label.
  */
-export function fittingMessages(session: Session, words: readonly string[]): readonly Envelope[] {
+export function matchingMessages(session: Session, words: readonly string[]): readonly Envelope[] {
   const [type = '', to, , sender] = words
   const { wire } = session.world
   const byType = wire.filter(({ body }) => body.type === type)
@@ -64,7 +64,7 @@ function textOf(session: Session, { body }: Envelope): string {
 
 /** Returns a note that lists the other messages matching the selector, or an empty string if it is unique. */
 export function ambiguityNote(session: Session, words: readonly Word[]): string {
-  const texts = fittingMessages(
+  const texts = matchingMessages(
     session,
     words.map(({ text }) => text),
   ).map((one) => `${textOf(session, one)} (${one.from} to ${one.to})`)
@@ -78,9 +78,9 @@ export function completeParcel(session: Session, before: readonly string[]): rea
   const { wire } = session.world
   const [type = '', to] = before
   if (before.length === 0) return wire.flatMap((one) => [nameOf(session, one), one.body.type])
-  if (before.length === 1) return fittingMessages(session, [type]).map((one) => one.to)
+  if (before.length === 1) return matchingMessages(session, [type]).map((one) => one.to)
   if (before.length === 2) return ['from']
-  return fittingMessages(session, [type, to!]).map((one) => one.from)
+  return matchingMessages(session, [type, to!]).map((one) => one.from)
 }
 
 /** Field assignments such as `yes=false`. */

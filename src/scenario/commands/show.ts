@@ -2,7 +2,7 @@
 import { linesView, type View } from '../../base/view.ts'
 import { brief, stateView, wireView } from '../../draw/state.ts'
 import { begin } from '../../world/apply.ts'
-import { CALM } from '../../world/budgets.ts'
+import { FAULT_FREE } from '../../world/budgets.ts'
 import { bodyText, choiceText } from '../../world/choice.ts'
 import { choices } from '../../world/choices.ts'
 import { ScenarioProblem } from '../problem.ts'
@@ -20,7 +20,8 @@ const VIEWS: { readonly [what: string]: (session: Session) => View } = {
     columns: ['property', 'says'],
     rows: session.current.model.properties.map((p) => [{ text: p.name, tone: 'strong' }, { text: p.says }]),
   }),
-  choices: (session) => linesView(...choices(session.current.model, session.world, CALM).map(choiceText)),
+  choices: (session) =>
+    linesView(...choices(session.current.model, session.world, FAULT_FREE).map(choiceText)),
   costs: costsView,
 }
 

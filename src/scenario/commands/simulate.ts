@@ -2,7 +2,7 @@
 import { count } from '../../base/verdict.ts'
 import { linesView, type View } from '../../base/view.ts'
 import { dueInOrder } from '../../run/due.ts'
-import { askedAtRandom } from '../../run/fuzz/swarm.ts'
+import { randomRequests } from '../../run/fuzz/swarm.ts'
 import { simulate as simulateModel } from '../../run/simulate/simulate.ts'
 import type { SimulateOptions } from '../../run/simulate/simulator.ts'
 import type { StepRecord } from '../../world/draft.ts'
@@ -156,6 +156,6 @@ function readOptions(session: Session, words: readonly Word[]): SimulateOptions 
       partitionMs: maxFaultMs,
       pauseMs: maxFaultMs,
     },
-    requests: needsWorkload ? askedAtRandom(model, seed, faultsMs) : [],
+    requests: needsWorkload ? randomRequests(model, seed, faultsMs) : [],
   }
 }

@@ -3,9 +3,9 @@ import { canonicalText } from '../../base/canonical.ts'
 import { linesView } from '../../base/view.ts'
 import type { Body } from '../../node/node.ts'
 import type { Choice } from '../../world/choice.ts'
-import { parcelsOnTheWire } from '../../world/choices.ts'
+import { messagesInFlight } from '../../world/choices.ts'
 import { fabricatedMessages } from '../../world/lies.ts'
-import { insteadBy, STRATEGIES, type Strategy } from '../../world/strategies.ts'
+import { STRATEGIES, type Strategy, strategyReplacements } from '../../world/strategies.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, type Result, type Session } from '../session.ts'
 import { endOf, oneOf } from '../words.ts'
@@ -81,7 +81,7 @@ function resultSince(session: Session, from: number): Result {
 function strategyLies(session: Session, node: string, strategy: Strategy, column: number): readonly Choice[] {
   const { model } = session.current
   const { world } = session
-  const sent = parcelsOnTheWire(session.world).filter((e) => e.from === node)
+  const sent = messagesInFlight(session.world).filter((e) => e.from === node)
   const inFlight = (choices: readonly Choice[]) => {
     if (choices.length > 0) return choices
     throw new ScenarioProblem(
@@ -97,7 +97,7 @@ function strategyLies(session: Session, node: string, strategy: Strategy, column
     case 'equivocate':
       return inFlight(
         (sent.length === 1 ? sent : sent.filter((_, i) => i % 2 === 1)).flatMap((parcel): Choice[] => {
-          const [body] = insteadBy(strategy, model, world, parcel)
+          const [body] = strategyReplacements(strategy, model, world, parcel)
           return body === undefined ? [] : [{ kind: 'lie', node, to: parcel.to, instead: parcel, body }]
         }),
       )

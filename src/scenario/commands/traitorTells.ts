@@ -3,8 +3,8 @@ import { byText, canonicalText } from '../../base/canonical.ts'
 import { labelOf } from '../../draw/timeline.ts'
 import type { Body } from '../../node/node.ts'
 import { bodyText, type Choice, type Parcel } from '../../world/choice.ts'
-import { parcelsOnTheWire } from '../../world/choices.ts'
-import { fabricatedMessages, liesInstead } from '../../world/lies.ts'
+import { messagesInFlight } from '../../world/choices.ts'
+import { fabricatedMessages, replacementLies } from '../../world/lies.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import type { Session } from '../session.ts'
 import { endOf, jsonOf, nearest, oneOf, setting } from '../words.ts'
@@ -125,11 +125,11 @@ function parseBareWords(
   end: number,
 ): Pick<LieSpec, 'type' | 'changes' | 'saying'> {
   const { model } = session.current
-  const sent = parcelsOnTheWire(session.world).filter(
+  const sent = messagesInFlight(session.world).filter(
     (e) => e.from === node && (to === ALL_RECEIVERS || e.to === to),
   )
   const lies = sent.flatMap((parcel) =>
-    liesInstead(model, session.world, parcel).filter((body) => body !== null),
+    replacementLies(model, session.world, parcel).filter((body) => body !== null),
   )
   const bodies = [...sent.map(({ body }) => body), ...lies, ...sendableBodies(session, node)]
   const types = bodies.map((body) => body.type)
@@ -159,7 +159,7 @@ function bodyEntries(body: Body) {
 
 /** Applies the same change to all of the node's messages in flight, skipping those that lack the fields. */
 function lieToAll(session: Session, node: string, spec: LieSpec): void {
-  const sent = parcelsOnTheWire(session.world).filter(
+  const sent = messagesInFlight(session.world).filter(
     (e) => e.from === node && (spec.type === undefined || e.body.type === spec.type.text),
   )
   const has = ({ body }: Parcel) => spec.changes.every(({ name }) => Object.hasOwn(body, name))
@@ -187,10 +187,10 @@ function lieToAll(session: Session, node: string, spec: LieSpec): void {
  */
 function sentTo(session: Session, node: string, { to, type, saying }: LieSpec): Parcel | null {
   const { model } = session.current
-  const sent = parcelsOnTheWire(session.world).filter((e) => e.from === node && e.to === to)
+  const sent = messagesInFlight(session.world).filter((e) => e.from === node && e.to === to)
   if (saying !== null) {
     const matches = (body: Body | null) => body !== null && labelOf(model, body) === saying.text
-    return sent.find((parcel) => liesInstead(model, session.world, parcel).some(matches)) ?? null
+    return sent.find((parcel) => replacementLies(model, session.world, parcel).some(matches)) ?? null
   }
   const types = [...new Set(sent.map(({ body }) => body.type))]
   const fabricated = fabricatedMessages(model, session.world, node).map((body) => body.type)
@@ -204,7 +204,7 @@ function sentTo(session: Session, node: string, { to, type, saying }: LieSpec): 
  */
 function bodyFor(session: Session, parcel: Parcel, { changes, saying, silent }: LieSpec): Body | null {
   if (silent) return null
-  const lies = liesInstead(session.current.model, session.world, parcel).filter((body) => body !== null)
+  const lies = replacementLies(session.current.model, session.world, parcel).filter((body) => body !== null)
   if (saying !== null) return findByLabel(session, saying, [...lies, ...sendableBodies(session, parcel.from)])
   const into = changedBody(parcel.body, changes)
   return lies.find((body) => matches(body, changes)) ?? into

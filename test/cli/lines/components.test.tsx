@@ -8,7 +8,7 @@ import { type Part, progressLine } from '../../../cli/lines/progressLine.ts'
 import { EMPTY_PROMPT, insertedLines, type Prompt, press, promptLine } from '../../../cli/lines/prompt.ts'
 import { parseKeys } from '../../../cli/terminal/keyPresses.ts'
 import { KEYS } from '../../../cli/terminal/keys.ts'
-import { asciiText, COLOUR, PLAIN, paint, themeFor } from '../../../cli/terminal/theme.ts'
+import { asciiText, COLOR, PLAIN, paint, themeFor } from '../../../cli/terminal/theme.ts'
 import { lineText, plain } from '../../../src/base/view.ts'
 
 const words = ['crash', 'check', 'cluster']
@@ -189,14 +189,14 @@ describe('colors', () => {
 
   test('the plain theme emits no escape sequences', () => {
     expect(paint(line, PLAIN)).toBe('broken')
-    expect(paint(line, COLOUR)).toContain('\u001b[')
+    expect(paint(line, COLOR)).toContain('\u001b[')
   })
 
   test('the theme depends on NO_COLOR, FORCE_COLOR and whether the stream is a terminal', () => {
     expect(themeFor({ isTTY: true }, { NO_COLOR: '1' })).toEqual(PLAIN)
-    expect(themeFor({ isTTY: true }, {})).toEqual(COLOUR)
+    expect(themeFor({ isTTY: true }, {})).toEqual(COLOR)
     expect(themeFor({}, {})).toEqual(PLAIN)
-    expect(themeFor({}, { FORCE_COLOR: '1' })).toEqual(COLOUR)
+    expect(themeFor({}, { FORCE_COLOR: '1' })).toEqual(COLOR)
   })
 
   test('ASCII mode replaces each symbol with one character', () => {

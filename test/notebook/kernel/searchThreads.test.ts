@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { kitFile } from '../../../src/exercise/check/warmVitest.ts'
 import { READY, searchThreads } from '../../../src/notebook/kernel/searchThreads.ts'
 import { alternatives, protocols } from '../../../src/protocols/index.ts'
-import type { Helpers } from '../../../src/run/explore/searchTogether.ts'
+import type { Helpers } from '../../../src/run/explore/parallelSearch.ts'
 import { commands } from '../../../src/scenario/commands/index.ts'
 import { type SearchObserver, Session } from '../../../src/scenario/session.ts'
 

@@ -15,7 +15,7 @@ import { Session } from '../../../src/scenario/session.ts'
 import { apply, begin } from '../../../src/world/apply.ts'
 import type { Budgets } from '../../../src/world/budgets.ts'
 import { choiceText, parcelOf } from '../../../src/world/choice.ts'
-import { fabricatedMessages, liesInstead } from '../../../src/world/lies.ts'
+import { fabricatedMessages, replacementLies } from '../../../src/world/lies.ts'
 import type { Protocol } from '../../../src/world/model.ts'
 import { makeModel, variant } from '../../../src/world/protocol.ts'
 import { canBreak } from './everyLie.ts'
@@ -224,7 +224,7 @@ describe('SM(m)', () => {
     const told = apply(model, { ...world, traitors: ['l1'] }, { kind: 'deliver', parcel: parcelOf(parcel) })
     if (told.kind === 'refused') throw new Error(told.why)
     const relayed = parcelOf(told.world.wire.find(({ from }) => from === 'l1')!)
-    const [, lie] = liesInstead(model, { traitors: ['l1'], heard: [] }, relayed)
+    const [, lie] = replacementLies(model, { traitors: ['l1'], heard: [] }, relayed)
     const [first, second] = lie!['chain'] as { by: string; signature: string }[]
     const text = (chain: readonly unknown[]) => canonicalText({ order: 'retreat', chain } as Json)
     expect(lie!['value']).toBe('retreat')

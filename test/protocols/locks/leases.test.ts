@@ -13,7 +13,7 @@ import { lead, reading, searched, storyOf } from '../stories.ts'
 
 const TIME = { ticks: 3, timeouts: Number.POSITIVE_INFINITY }
 const DRIFT = { ...TIME, drift: [1, 10] as const }
-const CALM = { ticks: 1, timeouts: 0 }
+const FAULT_FREE = { ticks: 1, timeouts: 0 }
 
 const NO_FAULTS = { loss: 0, duplicate: 0, crashInside: 0, crashes: 0, partitions: 0, pauses: 0, driftPpm: 0 }
 
@@ -79,7 +79,7 @@ describe('in every schedule', () => {
     [
       'with a concurrent request from a second cache',
       { ...ONE, names: ['server', 'a', 'b'], steps: [...HELD, asks('carl', get('b'))] },
-      { budgets: CALM },
+      { budgets: FAULT_FREE },
     ],
   ])('there are no stale reads %s', (_, at, options) => {
     for (const property of ['NoStaleReadUnderLease', 'Linearizable', 'NoOvertaking'])
@@ -90,7 +90,7 @@ describe('in every schedule', () => {
     const budgets = { ...TIME, drops: 1, crashes: 1, mayCrash: ['a'] }
     expect(verdictOf(leases, [], 'Progress', setup, { budgets })).toBe('held')
     const again: Setup = { ...ONE, clients: { bob: [put('server', 'A'), get('a'), get('a')] } }
-    expect(verdictOf(leases, [], 'ReadsFromCopy', again, { budgets: CALM })).toBe('held')
+    expect(verdictOf(leases, [], 'ReadsFromCopy', again, { budgets: FAULT_FREE })).toBe('held')
   })
 
   // With 30% drift, 32.7 ms on a slow clock is 46.7 ms of real time, and 40 ms on a fast clock is 30.8 ms.
@@ -126,21 +126,21 @@ describe('faulty variants', () => {
     ['until=from-arrival', leases, 'NoStaleReadUnderLease', 'broken in 9', { ...ONE, steps: ASKED }, TIME],
     ['mayRead=always', leases, 'NoStaleReadUnderLease', 'broken in 6', setup, TIME],
     ['answered=everyone', leases, 'Linearizable', 'broken in 10', { ...ONE, steps: ASKED }, TIME],
-    ['mayWrite=at-once', leases, 'Linearizable', 'broken in 4', setup, CALM],
-    ['mayGrant=always', leases, 'NoOvertaking', 'broken in 3', another, CALM],
-    ['expires=never', leases, 'Progress', 'broken in 3', setup, { ...CALM, drops: 1 }],
+    ['mayWrite=at-once', leases, 'Linearizable', 'broken in 4', setup, FAULT_FREE],
+    ['mayGrant=always', leases, 'NoOvertaking', 'broken in 3', another, FAULT_FREE],
+    ['expires=never', leases, 'Progress', 'broken in 3', setup, { ...FAULT_FREE, drops: 1 }],
     [
       'recoverMs=at-once',
       leases,
       'NoStaleReadUnderLease',
       'broken in 5',
       setup,
-      { ...CALM, crashes: 1, mayCrash: ['server'] },
+      { ...FAULT_FREE, crashes: 1, mayCrash: ['server'] },
     ],
     ['until=from-arrival', writeLease, 'Linearizable', 'broken in 14', reader, TIME],
     ['mayUse=always', writeLease, 'Linearizable', 'broken in 14', reader, TIME],
-    ['mayGrant=always', writeLease, 'SingleGrant', 'broken in 4', writers, CALM],
-    ['mayGrant=always', writeLease, 'Linearizable', 'broken in 11', reader, CALM],
+    ['mayGrant=always', writeLease, 'SingleGrant', 'broken in 4', writers, FAULT_FREE],
+    ['mayGrant=always', writeLease, 'Linearizable', 'broken in 11', reader, FAULT_FREE],
     ['accepts=always', writeLease, 'FencedMonotonic', 'broken in 11', writers, TIME],
   ])('%s (%#)', (flaw, protocol, property, verdict, at, budgets) => {
     expect(verdictOf(protocol, [flaw], property, at, { budgets })).toBe(verdict)
@@ -243,7 +243,9 @@ describe('exclusive leases', () => {
   const setup: Setup = { clients: { ann: [put('a', 'A'), get('a')], bob: [put('b', 'B'), get('a')] } }
   test.each(['FencedMonotonic', 'Linearizable', 'SingleGrant'])('%s holds', (property) => {
     expect(verdictOf(writeLease, [], property, setup, { budgets: TIME })).toBe('held')
-    expect(verdictOf(writeLease, [], property, setup, { budgets: { ...CALM, crashes: 1 } })).toBe('held')
+    expect(verdictOf(writeLease, [], property, setup, { budgets: { ...FAULT_FREE, crashes: 1 } })).toBe(
+      'held',
+    )
   })
 
   // Three holders write concurrently. Message delays are short compared with the 40 ms term.

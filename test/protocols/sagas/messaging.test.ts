@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { alternatives, protocols } from '../../../src/protocols/index.ts'
 import { halfMessage } from '../../../src/protocols/sagas/halfMessage.ts'
 import { outbox } from '../../../src/protocols/sagas/outbox.ts'
-import { brokenNow } from '../../../src/run/explore/evaluateProperties.ts'
+import { currentViolation } from '../../../src/run/explore/evaluateProperties.ts'
 import { explore } from '../../../src/run/explore/explore.ts'
 import { commands } from '../../../src/scenario/commands/index.ts'
 import { Session } from '../../../src/scenario/session.ts'
@@ -143,7 +143,7 @@ describe('the half message', () => {
       afterCrash,
     )
     const noLostEvent = model.properties.find(({ name }) => name === 'NoLostEvent')!
-    expect(brokenNow(model, again, noLostEvent)).toBe(null)
+    expect(currentViolation(model, again, noLostEvent)).toBe(null)
   })
 
   test('the broker checks back on a half message even while new ones keep arriving', () => {

@@ -9,7 +9,7 @@ import { simulate } from '../../../src/run/simulate/simulate.ts'
 import { apply, begin } from '../../../src/world/apply.ts'
 import { type Budgets, DEFAULT_BUDGETS } from '../../../src/world/budgets.ts'
 import type { Choice } from '../../../src/world/choice.ts'
-import { calmChoices, choices, isCut } from '../../../src/world/choices.ts'
+import { choices, faultFreeChoices, isCut } from '../../../src/world/choices.ts'
 import type { Model, ModelInput } from '../../../src/world/model.ts'
 import { property } from '../../../src/world/property.ts'
 import { makeModel, requestBody, variant } from '../../../src/world/protocol.ts'
@@ -152,7 +152,7 @@ function trapOfPlainWorlds(
     const world = worlds[at]!
     for (const choice of choices(model, world, budgets)) after(world, choice)
     edges.push(
-      calmChoices(model, world, budgets)
+      faultFreeChoices(model, world, budgets)
         .filter((choice) => !('crash' in choice))
         .map((choice) => {
           const { picks: _picks, ...event } = choice as Choice & { picks?: unknown }

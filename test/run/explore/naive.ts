@@ -6,9 +6,9 @@ import { canonicalText } from '../../../src/base/canonical.ts'
 import { rootsOf } from '../../../src/run/explore/roots.ts'
 import { fairTrap, type Graph } from '../../../src/run/explore/weakFairness.ts'
 import { apply, begin } from '../../../src/world/apply.ts'
-import { type Budgets, budgetsOf, CALM } from '../../../src/world/budgets.ts'
+import { type Budgets, budgetsOf, FAULT_FREE } from '../../../src/world/budgets.ts'
 import type { Choice } from '../../../src/world/choice.ts'
-import { calmChoices, choices, isCut, parcelsOnTheWire } from '../../../src/world/choices.ts'
+import { choices, faultFreeChoices, isCut, messagesInFlight } from '../../../src/world/choices.ts'
 import type { Model } from '../../../src/world/model.ts'
 import type { AnyProperty, Obligation } from '../../../src/world/property.ts'
 import { NOTHING_SPENT, type World, worldText } from '../../../src/world/world.ts'
@@ -114,12 +114,14 @@ export function judgeNaively(
   for (const [p, { name, judge }] of model.properties.entries()) {
     if (judge.kind !== 'afterRepair' && judge.kind !== 'eventually') continue
     const isRepaired = judge.kind === 'afterRepair'
-    const limits = isRepaired ? CALM : budgets
+    const limits = isRepaired ? FAULT_FREE : budgets
     const calm = new PlainGraph(model, limits, maxWorlds)
     for (const world of found.worlds)
       for (const one of losses === 'every' ? withLosses(model, world, isRepaired) : [world])
         calm.add(isRepaired ? { ...worldAfter(model, one, { kind: 'repair' }), spent: NOTHING_SPENT } : one)
-    if (!calm.close((world) => calmChoices(model, world, limits).filter((choice) => !('crash' in choice))))
+    if (
+      !calm.close((world) => faultFreeChoices(model, world, limits).filter((choice) => !('crash' in choice)))
+    )
       return null
     verdicts.set(name, judge.kind === 'eventually' ? mustMeet(calm, judge, p) : canMeet(calm, judge, p))
   }
@@ -129,7 +131,7 @@ export function judgeNaively(
 /** Returns one state per subset of lost messages. Client requests are lost only if a repair follows. */
 function withLosses(model: Model, world: World, isRepaired: boolean): World[] {
   let worlds = [world]
-  for (const parcel of parcelsOnTheWire(world))
+  for (const parcel of messagesInFlight(world))
     if (isRepaired || model.cluster.names.includes(parcel.from))
       worlds = worlds.flatMap((one) => [one, worldAfter(model, one, { kind: 'drop', parcel })])
   return worlds

@@ -7,7 +7,7 @@ import { replay } from '../../../src/run/replay.ts'
 import { simulate } from '../../../src/run/simulate/simulate.ts'
 import type { SimulateOptions } from '../../../src/run/simulate/simulator.ts'
 import { storyOf, tokenOf } from '../../../src/run/story/token.ts'
-import { metBy } from '../../../src/run/story/worldHash.ts'
+import { traceHash } from '../../../src/run/story/worldHash.ts'
 import { defineProtocol, makeModel, requestBody, variant } from '../../../src/world/protocol.ts'
 import { worldText } from '../../../src/world/world.ts'
 
@@ -181,7 +181,7 @@ describe('tokens', () => {
         options: { wire: 'bag', seed },
         budgets: { crashes: 1, timeouts: seed % 2 === 0 ? 3 : Number.POSITIVE_INFINITY },
         trace,
-        met: metBy(model, trace)!,
+        met: traceHash(model, trace)!,
       } as const
       expect(storyOf(tokenOf(story))).toEqual(story)
     }

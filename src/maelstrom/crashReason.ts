@@ -10,7 +10,7 @@ const RUST_PANIC = /panicked at .*:\d+:\d+:$/
  * Returns the last crash reason in `stderr`, falling back to its last line. Returns `''` if `stderr` is
  * empty.
  */
-export function lastWords(stderr: string): string {
+export function crashReason(stderr: string): string {
   const lines = stderr.trimEnd().split('\n')
   const at = lines.findLastIndex((line) => REASON.test(line))
   const line = lines[at] ?? lines.at(-1)!

@@ -35,7 +35,7 @@ export interface RunningWorker {
 }
 
 /** Starts the worker. Throws `QueueProblem` if the queue cannot be used. */
-export async function takeTasks(
+export async function startWorker(
   address: QueueAddress,
   { atOnce, work, notify }: TaskWorker,
 ): Promise<RunningWorker> {

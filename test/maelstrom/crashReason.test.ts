@@ -1,6 +1,6 @@
 /** Tests that the crash reason is found above the stack trace in the stderr of several languages. */
 import { describe, expect, test } from 'vitest'
-import { lastLines, lastWords } from '../../src/maelstrom/lastWords.ts'
+import { crashReason, lastLines } from '../../src/maelstrom/crashReason.ts'
 
 const stack = (line: string) => Array.from({ length: 12 }, (_, i) => `${line}${i}`).join('\n')
 
@@ -38,7 +38,7 @@ describe.each([
   ['any other', `Error handling is on\nreceived read\nfatal: the end\n`, 'fatal: the end'],
 ])('%s', (_language, log, words) => {
   test('finds the crash reason and includes it in the excerpt', () => {
-    expect(lastWords(log)).toBe(words)
+    expect(crashReason(log)).toBe(words)
     const lines = lastLines(log, 8)
     expect(lines.length).toBeLessThanOrEqual(8)
     expect(lines.join(' ')).toContain(words)
@@ -46,5 +46,5 @@ describe.each([
 })
 
 test('returns nothing for empty stderr', () => {
-  expect([lastWords(''), lastLines('\n', 8)]).toEqual(['', ['']])
+  expect([crashReason(''), lastLines('\n', 8)]).toEqual(['', ['']])
 })

@@ -4,7 +4,7 @@ import { kitFile } from '../../src/exercise/check/warmVitest.ts'
 import { searchThreads } from '../../src/notebook/kernel/searchThreads.ts'
 import { alternatives, protocols } from '../../src/protocols/index.ts'
 import { explore } from '../../src/run/explore/explore.ts'
-import type { Helpers } from '../../src/run/explore/searchTogether.ts'
+import type { Helpers } from '../../src/run/explore/parallelSearch.ts'
 import { commands } from '../../src/scenario/commands/index.ts'
 import { keep } from '../../src/scenario/replayRun.ts'
 import { Session } from '../../src/scenario/session.ts'
@@ -12,7 +12,7 @@ import { type Figures, timed } from './measure.ts'
 
 const OPTIONS = { properties: ['AC1', 'AC3'], budgets: { crashes: 2, duplicates: 1, timeouts: 3 } }
 
-export const searchTogetherRows: { readonly [name: string]: () => Figures } = {
+export const parallelSearchRows: { readonly [name: string]: () => Figures } = {
   'explore two-phase commit, one thread and two threads': () => {
     // AC1 breaks, which gives a story to compare. AC3 holds, so that the search goes on to its end.
     const session = new Session({ protocols, alternatives, commands })
