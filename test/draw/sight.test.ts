@@ -138,7 +138,7 @@ describe('properties', () => {
   })
 })
 
-test('the choices offered at any point of a trace can be applied', () => {
+test('the choices offered at any point of a trace can be applied', { tags: 'full' }, () => {
   for (const { name } of protocols) {
     const session = played(`cluster ${name}`)
     session.execute('simulate until=40ms')

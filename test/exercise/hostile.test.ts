@@ -59,7 +59,7 @@ test('process.exit is not available', { tags: 'full' }, async () => {
   )
 })
 
-test('unbounded memory growth is stopped', async () => {
+test('unbounded memory growth is stopped', { tags: 'full' }, async () => {
   const report = await answers.check(
     answerThat('const all: unknown[] = []; while (true) all.push(new Array(1e4).fill(state.n))'),
     // Raise the time limits, or the machine's speed would decide which limit is reached first.
@@ -141,7 +141,7 @@ test.each([
   },
 )
 
-test('a command that is killed midway leaves no process or file behind', async () => {
+test('a command that is killed midway leaves no process or file behind', { tags: 'full' }, async () => {
   const file = answers.write('start.ts', answerThat('let n = 7n; for (;;) n = n ** 9n'))
   const files = readdirSync(answers.folder)
   // On a busy machine the answer may time out before the command is killed, so retry.

@@ -51,7 +51,9 @@ async function checked(checks: string, answer = ANSWER): Promise<CheckReport> {
 const told = ({ checks }: CheckReport) =>
   checks.map(({ name, verdict, happened }) => `${verdict} ${name}${happened === null ? '' : `: ${happened}`}`)
 
-test('checks can use test.each, fixtures, generators, spies and inline snapshots', async () => {
+test('checks can use test.each, fixtures, generators, spies and inline snapshots', {
+  tags: 'full',
+}, async () => {
   const report = await checked(`
 let calls = 0
 beforeEach(({ task }) => { calls = task.name.length })

@@ -45,11 +45,14 @@ test('a single-file solution inherits nothing', () => {
   expect(solutionText(exercise)).toBe(RIGHT)
 })
 
-test('the audit runs the solution and a wrong answer that edits an inherited file', async () => {
+test('the audit runs the solution and a wrong answer that edits an inherited file', {
+  tags: 'full',
+  timeout: 300_000,
+}, async () => {
   const { problems, wrong } = await audit(inheriting, { lessons: [lesson] })
   expect(problems).toEqual([])
   expect(wrong).toContainEqual({ name: 'stuck.ts', expected: 'counts', actual: 'counts' })
-}, 300_000)
+})
 
 test('the solution can be checked by its path', async () => {
   const report = await checkExercise(inheriting, join(inheriting.folder, 'hidden', 'solution', 'start.ts'))

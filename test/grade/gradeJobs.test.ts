@@ -51,7 +51,7 @@ const filesIn = (name: string) =>
     .sort()
     .map((file) => [file, readFileSync(join(folder.folder, name, 'kept', file), 'utf8')])
 
-test('cached results match those from two judge processes', { timeout: 300_000 }, async () => {
+test('cached results match those from two judge processes', { tags: 'full', timeout: 300_000 }, async () => {
   const two = await graded('two', 2)
   expect(two.grades.map((grade) => pointsOf({ grade: grade! })?.earned ?? null)).toEqual([
     17,

@@ -241,7 +241,7 @@ function random(seed: number): readonly Transaction[] {
   })
 }
 
-test('random histories match the oracles, and stronger levels imply weaker ones', () => {
+test('random histories match the oracles, and stronger levels imply weaker ones', { tags: 'full' }, () => {
   const seen = { Serializable: 0, SnapshotIsolated: 0, neither: 0 }
   for (let seed = 1; seed <= 2000; seed++) {
     const all = random(seed)

@@ -52,7 +52,7 @@ test('a completed run is reported as dismissed, and its fork has exited', async 
   expect(pids[0]).not.toBe(pids[1])
 })
 
-test('a run that exceeds its timeout is killed', async () => {
+test('a run that exceeds its timeout is killed', { tags: 'full' }, async () => {
   const ending = await runAnswer(
     program(supply(), () => new Promise(() => {})),
     { ...DEFAULT_LIMITS, totalMs: 1500 },

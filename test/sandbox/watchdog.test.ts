@@ -30,10 +30,10 @@ function endingAfter(rounds: number) {
   return JSON.parse(output[CHANNEL]!.trim().split('\n').at(-1)!).ending
 }
 
-test('a call whose memory keeps growing is stopped by the memory limit', () => {
+test('a call whose memory keeps growing is stopped by the memory limit', { tags: 'full' }, () => {
   expect(endingAfter(100)).toEqual({ kind: 'memory', label: 'on.prepare' })
 })
 
-test('a call whose memory stops growing is stopped by the time limit', () => {
+test('a call whose memory stops growing is stopped by the time limit', { tags: 'full' }, () => {
   expect(endingAfter(5)).toEqual({ kind: 'hung', label: 'on.prepare', ms: DEFAULT_LIMITS.enteredMs })
 })

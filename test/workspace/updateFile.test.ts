@@ -28,7 +28,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const file = (name = 'progress.json') => join(folder, name)
 
-test('four processes that each add fifty items lose none of them', async () => {
+test('four processes that each add fifty items lose none of them', { tags: 'full' }, async () => {
   const script = `
     import { changeKept } from ${JSON.stringify(kitFile('index.js').href)}
     for (let i = 0; i < 50; i++)
@@ -58,7 +58,10 @@ test('the lock of a killed process does not block, regardless of its timestamp',
   }
 })
 
-test('a lock held from another machine is stolen after a few seconds', { timeout: 20_000 }, () => {
+test('a lock held from another machine is stolen after a few seconds', {
+  tags: 'full',
+  timeout: 20_000,
+}, () => {
   writeFileSync(file('progress.json.lock'), `${process.pid} another-machine`)
   const tomorrow = new Date(Date.now() + 24 * 3_600_000)
   utimesSync(file('progress.json.lock'), tomorrow, tomorrow)

@@ -47,7 +47,9 @@ test('Ink draws the same frames, whatever it drew before', () => {
 })
 
 describe('the width of a text', () => {
-  test('is the same for Latin, Greek and Cyrillic letters, punctuation, arrows, boxes, and CJK', () => {
+  test('is the same for Latin, Greek and Cyrillic letters, punctuation, arrows, boxes, and CJK', {
+    tags: 'full',
+  }, () => {
     const ranges = [
       [0x20, 0xac],
       [0xae, 0x5ff],

@@ -120,7 +120,7 @@ describe('for any keys and terminal size', () => {
   )
   const size = fc.record({ columns: fc.integer({ min: 1, max: 130 }), rows: fc.integer({ min: 1, max: 50 }) })
 
-  test('the screen fills the terminal height and no line exceeds its width', async () => {
+  test('the screen fills the terminal height and no line exceeds its width', { tags: 'full' }, async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(fc.tuple(key, size), { minLength: 1, maxLength: 30 }), async (steps) => {
         const course = fakeCourse()

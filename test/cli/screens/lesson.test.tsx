@@ -267,7 +267,7 @@ describe('the prompt', () => {
     expect(screen.text).toContain(' › crash tm')
   })
 
-  test('an error in a wrapped line is shown with an excerpt around it', async () => {
+  test('an error in a wrapped line is shown with an excerpt around it', { tags: 'full' }, async () => {
     const words = 'again '.repeat(20)
     const cell = await inLesson(lessonOf(RUN.replace('deliver all', `deliver ${words}`)))
     await cell.type('<enter>')
@@ -324,7 +324,9 @@ test('t opens the run in the debugger, and Esc returns to the lesson', async () 
   expect(screen.text).toMatch(/✓ blocked +ran/)
 })
 
-test('t opens a counterexample found by the cell, and also lists the run itself', async () => {
+test('t opens a counterexample found by the cell, and also lists the run itself', {
+  tags: 'full',
+}, async () => {
   const screen = await inLesson()
   await screen.type(
     'n:cluster dual-write orders inventory<enter>request client orders place tx=t1<enter>explore AC1 drops=1<enter><esc>t',

@@ -134,7 +134,7 @@ describe('a diff that does not apply', () => {
   })
 })
 
-test('the diff printed for a mutant reproduces that mutant', () => {
+test('the diff printed for a mutant reproduces that mutant', { tags: 'full' }, () => {
   const lines = (source: string) => source.split('\n').flatMap((line) => line.trim() || [])
   // The second solution has functions with duplicate lines.
   const some = loadExercises().filter(({ id }) => ['two-phase-commit', 'raft-log'].includes(id))

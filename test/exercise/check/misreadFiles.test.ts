@@ -28,7 +28,7 @@ test.each([
   })
 })
 
-test('a fence inside a comment is allowed', async () => {
+test('a fence inside a comment is allowed', { tags: 'full' }, async () => {
   expect((await answers.check(`/**\n\`\`\`ts\nconst a = 1\n\`\`\`\n*/\n${solution}`)).verdict).toBe('passed')
 })
 
@@ -62,7 +62,7 @@ test.each([
   })
 })
 
-test('an answer may use require and exports', async () => {
+test('an answer may use require and exports', { tags: 'full' }, async () => {
   const source = changed(
     "import { type Context, defineNode } from 'splitbrain'",
     "const { defineNode } = require('splitbrain')",
@@ -72,7 +72,7 @@ test('an answer may use require and exports', async () => {
   expect((await answers.check(source)).verdict).toBe('passed')
 })
 
-test('an answer in start.js is reported if start.ts is unchanged', async () => {
+test('an answer in start.js is reported if start.ts is unchanged', { tags: 'full' }, async () => {
   const folder = new AnswerFolder()
   folder.write('start.js', solution)
   const start = folder.write('start.ts', readFileSync(join(exercise.folder, 'start.ts'), 'utf8'))

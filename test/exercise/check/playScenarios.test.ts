@@ -54,7 +54,9 @@ function played(): Promise<CheckReport> {
 const short = ({ file, verdict, held, line, column, happened }: ScenarioResult) =>
   `${[file, line, column].filter((part) => part !== null).join(':')} ${verdict} ${held}${happened === null ? '' : ` ${happened}`}`
 
-test('a scenario result reports the failing or invalid line and earns no points', async () => {
+test('a scenario result reports the failing or invalid line and earns no points', {
+  tags: 'full',
+}, async () => {
   own.write('start.ts', solution)
   own.write(
     'a-holds.scenario',
@@ -119,7 +121,7 @@ test('every scenario reports an answer that throws while loading or lacks an exp
   })
 })
 
-test('an answer that loops or hangs aborts only the current scenario', async () => {
+test('an answer that loops or hangs aborts only the current scenario', { tags: 'full' }, async () => {
   own.write(
     'start.ts',
     preparing(`      if (tx === 'loop') for (;;) {}
@@ -151,7 +153,9 @@ test('scenarios still run after a check has killed the fork', { tags: 'full' }, 
   expect(scenarios.map(short)).toEqual(['one.scenario passed 1'])
 })
 
-test('stepping through a scenario yields every state up to the line at which it stops', async () => {
+test('stepping through a scenario yields every state up to the line at which it stops', {
+  tags: 'full',
+}, async () => {
   own.write('start.ts', preparing("      if (tx === 't2') throw new Error('boom')"))
   const file = join(own.folder, 'start.ts')
   const walk = (text: string) => checker.walk(file, { name: 'x.scenario', text })

@@ -76,7 +76,7 @@ describe('the result does not depend on the number of workers', () => {
       expect(resultOf({ lines: [RARE, `${fuzz} workers=${workers}`], crew })).toBe(one)
   })
 
-  test('reports the violation with the smallest seed, even if it finishes last', () => {
+  test('reports the violation with the smallest seed, even if it finishes last', { tags: 'full' }, () => {
     expect(resultOf({ lines: [ELECTION, 'fuzz ElectionSafety seeds=15 seed=6'] })).toContain('broken')
     const one = resultOf({ lines: [ELECTION, 'fuzz ElectionSafety seeds=20'] })
     expect(one).toContain('ElectionSafety: seed 5,')

@@ -150,7 +150,7 @@ test('a thread that fails on startup is not restarted forever, and each request 
   expect(kernel.stop()).toBe(false)
 })
 
-test('a line that is stopped mid-run reports it, and the next line runs', async () => {
+test('a line that is stopped mid-run reports it, and the next line runs', { tags: 'full' }, async () => {
   start()
   // With this many servers each step is slow, so the run cannot finish before it is stopped.
   await line(`cluster raft-log ${Array.from({ length: 200 }, (_, i) => `n${i}`).join(' ')}`)

@@ -56,7 +56,7 @@ describe('a search with helpers', () => {
     expect(levels()).toBeGreaterThan(1)
   })
 
-  test('continues if a helper thread exits', { timeout: 120_000 }, () => {
+  test('continues if a helper thread exits', { tags: 'full', timeout: 120_000 }, () => {
     const text = `import { workerData } from 'node:worker_threads'
       Atomics.add(workerData.counters, ${READY}, 1)
       Atomics.wait(workerData.counters, 0, 0)

@@ -14,7 +14,7 @@ interface Members {
 }
 const stateOf = ({ nodes }: World, name: string) => nodes[name]!.state as unknown as Members
 
-test('stays safe under faults with frequent membership changes and snapshots', () => {
+test('stays safe under faults with frequent membership changes and snapshots', { tags: 'full' }, () => {
   const model = makeModel(raftComplete, { params: { electionMs: 50, heartbeatMs: 20, snapshotEvery: 3 } })
   const properties = ['Linearizable', 'StateMachineSafety', 'LeaderCompleteness', 'ElectionSafety']
   const { verdicts } = fuzz(model, { seeds: 15, properties, calmMs: 0 })
@@ -42,7 +42,7 @@ test('the configuration survives compaction, both on restart and when a snapshot
   expect(stateOf(healed, 'n3').applied).toEqual(applied)
 })
 
-test('a local read without a round of heartbeats can be stale', () => {
+test('a local read without a round of heartbeats can be stale', { tags: 'full' }, () => {
   const params = { electionMs: 50, heartbeatMs: 20 }
   const model = reading(raftComplete, ['readsNeedRound=never'], { params })
   const { verdicts } = fuzz(model, { seeds: 40, properties: ['Linearizable'], calmMs: 0, shrink: false })

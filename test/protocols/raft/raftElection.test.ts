@@ -103,7 +103,9 @@ describe('at most one leader per term', () => {
     },
   )
 
-  test('counting a vote from an earlier term elects two leaders in 7 steps, the first of them scripted', () => {
+  test('counting a vote from an earlier term elects two leaders in 7 steps, the first of them scripted', {
+    tags: 'full',
+  }, () => {
     const input = { params: { terms: 2 }, options: { refusals: 'stay' } } as const
     const found = (flaws: string[]) =>
       searched(reading(raftElection, flaws, input), 'ElectionSafety', {

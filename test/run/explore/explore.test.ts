@@ -152,7 +152,9 @@ describe("the course's two-phase commit", () => {
     }
   })
 
-  test('stopping during a liveness pass keeps the earlier verdicts and gives up on the rest', () => {
+  test('stopping during a liveness pass keeps the earlier verdicts and gives up on the rest', {
+    tags: 'full',
+  }, () => {
     const { model, from } = started({ options: { wire: 'set' } })
     const looked = (properties: readonly string[], until: number) => {
       let looks = 0

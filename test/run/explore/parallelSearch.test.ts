@@ -126,7 +126,7 @@ test('matches a sequential search on random protocols, budgets and limits', {
 describe('built-in protocols', () => {
   const rng = randomStream(1, 'together')
 
-  test('two-phase commit, including liveness properties', () => {
+  test('two-phase commit, including liveness properties', { tags: 'full' }, () => {
     const { model, from } = started({ names: ['tm', 'rm1', 'rm2'], params: { votes: 'any' } })
     expect(both(model, { from, budgets: { crashes: 1, timeouts: 1 } }, rng)).toBeGreaterThan(10)
   })

@@ -85,7 +85,7 @@ describe('a lease', () => {
   })
 })
 
-test('the two explorers count the same states with ticks', () => {
+test('the two explorers count the same states with ticks', { tags: 'full' }, () => {
   let [worlds, drifted] = [0, 0]
   for (let seed = 1; seed <= 60 && worlds < 1500; seed++) {
     const rng = randomStream(seed, 'random protocols with clocks')

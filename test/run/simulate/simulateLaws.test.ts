@@ -7,7 +7,7 @@ import { protocols } from '../../../src/protocols/index.ts'
 import { expectLawfulChoices, expectLawfulRun } from '../lawful.ts'
 
 describe.each(protocols.map((p, i) => [p.name, p, i + 1] as const))('%s', (_name, protocol, seed) => {
-  test('a run matches the reference backend and replays to the same state', () => {
+  test('a run matches the reference backend and replays to the same state', { tags: 'full' }, () => {
     expectLawfulRun(protocol, seed)
   })
 
