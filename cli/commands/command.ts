@@ -9,7 +9,7 @@ export const EXIT = {
   /** A check or a property failed. */
   failed: 1,
   usage: 2,
-  /** A lesson or exercise file is invalid. */
+  /** An input file, such as a lesson, history or trace, is invalid. */
   invalid: 3,
   gaveUp: 4,
   /** A bug in splitbrain. */
@@ -28,7 +28,9 @@ export interface Io {
   /** The terminal width, or 80 if it is unknown. */
   readonly columns: number
   readonly theme: Theme
-  /** Whether both input and output are attached to a terminal. */
+  /**
+   * Whether the interactive UI can be used: input and output are terminals, and plain output is not required.
+   */
   readonly interactive: boolean
   readonly ascii: boolean
   /** Whether output goes to a screen reader, in which case diagrams are rendered as sentences. */

@@ -1,4 +1,4 @@
-/** Grades the answers of a class and flags nearly identical ones. */
+/** Grades a class's answers and flags near-duplicates. */
 import { readFileSync } from 'node:fs'
 import { startFiles } from '../exercise/answerFiles.ts'
 import type { Exercise } from '../exercise/exercise.ts'

@@ -85,7 +85,9 @@ export function cycle(edges: readonly Edge[]): readonly Edge[] | null {
   return best
 }
 
-/** Repeatedly removes the edges out of versions that have no predecessor, since they cannot be on a cycle. */
+/**
+ * Repeatedly removes sources and their outgoing edges, as in Kahn's algorithm. A source cannot be on a cycle.
+ */
 function withoutSources(edges: readonly Edge[]): readonly Edge[] {
   const from = new Map<Version, Edge[]>()
   const inDegree = new Map<Version, number>()

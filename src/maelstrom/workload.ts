@@ -31,7 +31,10 @@ export interface Workload {
   call(request: WireBody, answer: WireBody | null): Call | string
   /** Returns the successful reply that an error code is equivalent to, or null if it is a real error. */
   means?(request: WireBody, code: Json): WireBody | null
-  /** Whether `judge` needs a final reply from every node, and the nodes may need time to converge. */
+  /**
+   * Whether the workload is eventually consistent. If so, the nodes get time to converge, and `judge` needs a
+   * final reply from each.
+   */
   readonly settles: boolean
   /** Whether the final request needs to succeed on only one node. The others may reject it. */
   readonly oneIsEnough?: true

@@ -1,4 +1,7 @@
-/** The `export` command, which writes a lesson and its output to a file, or the course to a website. */
+/**
+ * The `export` command, which exports one lesson with its output as a file, or the whole course as a static
+ * site.
+ */
 
 import type { Lesson } from '../../../src/lesson/lesson.ts'
 import { exportHtml } from '../../../src/notebook/export/exportHtml.ts'

@@ -195,7 +195,7 @@ function printJudgement(io: Io, level: LevelName | null, judgement: Judgement, m
 const JOINED =
   'The operations of each client stand together, without a time. If these were files of several clients, nobody knows who was first: write a time into each record.'
 
-/** Removes any line breaks that came from the input file. */
+/** Sanitizes text from the input file and flattens it to one line. */
 function oneLine(line: Line): Line {
   return line.map((span) => ({ ...span, text: safeLine(span.text) }))
 }

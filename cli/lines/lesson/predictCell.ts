@@ -38,7 +38,10 @@ function olderAnswer({ state }: CellProps, width: number): Line[] {
   return [plain(''), ...wrapSpans(toned('warn', words), width, INDENTED)]
 }
 
-/** Renders all options, with explanations for the right and the chosen one, or for all if none was chosen. */
+/**
+ * Renders every option, and explains the correct one and the learner's choice. If nothing was chosen,
+ * explains them all.
+ */
 export function answerLines(cell: PredictCell, chosen: number | null, width: number): Line[] {
   return [
     toned('strong', chosen === null ? 'What happens' : 'What you expected, and what happens'),

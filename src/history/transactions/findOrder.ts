@@ -65,7 +65,7 @@ class OrderSearch implements Theory {
   private readonly solver = new Solver(this)
   private readonly pairs: Pair[] = []
   private readonly variables = new Map<number, number>()
-  /** The number of added edges before each assignment, used for backtracking. */
+  /** The edge count just before each assignment, saved for backtracking. */
   private readonly lengths: number[] = []
 
   constructor(
@@ -222,7 +222,9 @@ class OrderSearch implements Theory {
     this.lengths.length = count
   }
 
-  /** Returns the transactions on a cycle and the writers of the versions that its literals order. */
+  /**
+   * Returns the transactions on a cycle, plus the writers of the versions ordered by the cycle's literals.
+   */
   private factsOf({ labels, nodes }: Cycle): readonly number[] {
     const writers = labels.flatMap((literal) =>
       this.versionsOf(literal).map((version) => this.versions[version]!.writer),

@@ -26,7 +26,7 @@ export function externalOrderOf({ kind, order }: Edge): 'process' | 'realtime' |
 /** The outgoing edges of each transaction. */
 export type Graph = readonly (readonly Edge[])[]
 
-/** An upper estimate of the size of an edge: an object with five fields and its array slot. */
+/** A conservative estimate of an edge's size: a five-field object plus its array slot. */
 export const EDGE_BYTES = 80
 
 /** Builds the graph, or returns null if it exceeds the memory budget. */

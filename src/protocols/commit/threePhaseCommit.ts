@@ -17,7 +17,10 @@ interface ThreePhaseCommitRules {
   afterVotes(): 'preCommit' | 'commit'
   /** Returns a new coordinator's next step, given the phases of all operational processes. */
   terminate(phases: readonly Phase[]): Decision | 'preCommit'
-  /** Returns the action to take when the coordinator fails. `terminate` runs the termination protocol. */
+  /**
+   * Returns the action to take when the coordinator fails. Returning `'terminate'` starts the termination
+   * protocol.
+   */
   onSilence(phase: Phase): 'terminate' | 'wait' | Decision
 }
 

@@ -62,7 +62,10 @@ export function sizeOf(model: Model, trace: readonly Choice[]): number {
   return size
 }
 
-/** Returns the smaller distances to try: zero, then half, three quarters and so on, up to one step less. */
+/**
+ * Returns candidate distances in increasing order: 0, 1/2, 3/4 and so on of `distance`, each rounded down to
+ * a multiple of `step`.
+ */
 export function smallerDistances({ distance, step }: ShrinkableValue): readonly number[] {
   const found: number[] = []
   for (let gap = distance; gap > 0; gap = Math.floor(gap / 2)) {
@@ -133,7 +136,7 @@ function ofClock(choice: Choice & { kind: 'clock' }): readonly ShrinkableValue[]
   return rate === null ? [jump] : [jump, rateValue(rate, (slower) => ({ ...choice, rate: slower }))]
 }
 
-/** Measures how far a clock rate deviates from 1, in units of its denominator. */
+/** Measures how far the clock rate n/d is from 1, in steps of 1/d. */
 function rateValue([n, d]: Rates[string], at: (rate: Rates[string]) => Choice): ShrinkableValue {
   return plain(Math.abs(n - d), (distance) => at([n < d ? d - distance : d + distance, d]))
 }

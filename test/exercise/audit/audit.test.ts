@@ -39,21 +39,18 @@ test('the audit reports every problem of an exercise that violates many rules', 
   ])
 })
 
-test(
-  'a sampled audit runs one wrong answer for each of the first two levels and no right answers',
-  { tags: 'full', timeout: async () => { },
-  {
-    timeout: 300_000,
-  },
-    const files = { 'hidden/wrong/mute.ts': `// fails: answers\n${SILENT}` }
-    const found = await audit(exerciseOf('sampled', files), { lessons: [lesson], sample: true })
-    expect(found).toMatchObject({ start: 'failed', solution: 'passed', right: [], problems: [] })
-    expect(found.wrong).toEqual([
-      { name: 'forgets.ts', expected: 'counts', actual: 'counts' },
-      { name: 'mute.ts', expected: 'answers', actual: 'answers' },
-    ])
-  },
-)
+test('a sampled audit runs one wrong answer for each of the first two levels and no right answers', {
+  tags: 'full',
+  timeout: 300_000,
+}, async () => {
+  const files = { 'hidden/wrong/mute.ts': `// fails: answers\n${SILENT}` }
+  const found = await audit(exerciseOf('sampled', files), { lessons: [lesson], sample: true })
+  expect(found).toMatchObject({ start: 'failed', solution: 'passed', right: [], problems: [] })
+  expect(found.wrong).toEqual([
+    { name: 'forgets.ts', expected: 'counts', actual: 'counts' },
+    { name: 'mute.ts', expected: 'answers', actual: 'answers' },
+  ])
+})
 
 describe('before any answer runs', () => {
   const REFUSED: readonly (readonly [

@@ -75,21 +75,18 @@ test('diff answers and file answers are listed together, sorted by name', async 
   ])
 })
 
-test(
-  'each wrong answer fails the check that it names, and the right answers pass',
-  { tags: 'full', timeout: async () => { },
-  {
-    timeout: 300_000,
-  },
-    const { problems, wrong, right } = await audit(several, { lessons: [lesson] })
-    expect(problems).toEqual([])
-    expect(wrong.every(({ expected, actual }) => expected === actual)).toBe(true)
-    expect(right).toEqual([
-      { name: 'adds-first.ts', verdict: 'passed' },
-      { name: 'same.ts', verdict: 'passed' },
-    ])
-  },
-)
+test('each wrong answer fails the check that it names, and the right answers pass', {
+  tags: 'full',
+  timeout: 300_000,
+}, async () => {
+  const { problems, wrong, right } = await audit(several, { lessons: [lesson] })
+  expect(problems).toEqual([])
+  expect(wrong.every(({ expected, actual }) => expected === actual)).toBe(true)
+  expect(right).toEqual([
+    { name: 'adds-first.ts', verdict: 'passed' },
+    { name: 'same.ts', verdict: 'passed' },
+  ])
+})
 
 test('a right answer that fails or has a type error is reported with its line', {
   tags: 'full',

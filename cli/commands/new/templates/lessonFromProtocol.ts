@@ -11,7 +11,7 @@ export interface LessonSubject {
   newSession(): Session
 }
 
-/** The fault budgets to try, cheapest first, each with its description. */
+/** The fault budgets to try, in order of preference, each with its description. */
 const FAULTS: { readonly [words: string]: string } = {
   'crashes=1': ', with a crash at any point',
   'dups=1': ', with one message that arrives twice',
