@@ -1,4 +1,7 @@
-/** How long a learner waits: from a save to the verdict, warm, and for a cold command beside a bare Vitest. */
+/**
+ * Measures how long a learner waits for a verdict: after a save in watch mode, and from a cold start beside
+ * an empty Vitest run.
+ */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,7 +14,7 @@ const SAVES = 30
 const COLD_RUNS = 7
 /** Linux counts processor time in hundredths of a second. */
 const MS_A_TICK = 10
-/** Enough for the next spare to be ready. */
+/** Long enough for the next spare process to be ready. */
 const BETWEEN_MS = 900
 
 /** The bench runs as `.build/bench.mjs`, beside the program. */
@@ -84,7 +87,7 @@ export const checkRows: { readonly [name: string]: () => Promise<Figures> } = {
   },
 }
 
-/** Processor time of the processes that this one has started, the fork among them. 0 where Linux is not. */
+/** Returns the CPU time of this process's descendants, or 0 outside Linux. */
 function childrenCpuMs(): number {
   if (process.platform !== 'linux') return 0
   const ticks = readdirSync('/proc')
@@ -102,7 +105,7 @@ function childrenCpuMs(): number {
   return ticks.reduce((sum, one) => sum + one, 0) * MS_A_TICK
 }
 
-/** A run that ends otherwise than it should is no measure of anything. */
+/** Times a command, and throws if it exits with an unexpected code. */
 function elapsed(words: readonly string[], exit: number): number {
   const began = performance.now()
   const { status } = spawnSync(process.execPath, words, { stdio: 'ignore' })

@@ -1,4 +1,4 @@
-/** explore against the plain-object world, on models of over 100,000 worlds. */
+/** Compares `explore` with a search over plain objects, on models of over 100,000 states. */
 
 import { twoPhaseCommit } from '../../src/protocols/commit/twoPhaseCommit.ts'
 import { paxos } from '../../src/protocols/paxos/paxos.ts'
@@ -12,7 +12,7 @@ import { makeModel, requestBody } from '../../src/world/protocol.ts'
 import { exploreNaively } from '../run/explore/naive.ts'
 import { type Figures, heldBytes, peakBytes, timed } from './measure.ts'
 
-/** The plain-object world is slow, and the same at any size: it need not see the whole space. */
+/** The baseline is slow and its rate is constant, so it searches only part of the state space. */
 const NAIVE_WORLDS = 4000
 
 const put = (to: string, value: string) => ({ to, body: { type: 'put', value } })

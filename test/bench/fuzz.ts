@@ -1,4 +1,4 @@
-/** fuzz with two workers against one, on the same seeds; and beside it what two threads gain that share nothing. */
+/** Compares `fuzz` on two workers and on one, beside the speedup of two threads that share nothing. */
 import { Worker } from 'node:worker_threads'
 import { kitFile } from '../../src/exercise/check/warmVitest.ts'
 import { fuzzPool } from '../../src/notebook/kernel/fuzzPool.ts'
@@ -11,7 +11,7 @@ const SEEDS = 2000
 
 export const fuzzRows: { readonly [name: string]: () => Promise<Figures> } = {
   "fuzz Raft's log, three servers, one worker and two workers": async () => {
-    // Nothing is warm: as it is for whoever types the command.
+    // Measure from a cold start, as a user would see it.
     const one = fuzzed(1)
     const two = fuzzed(2)
     const alone = await counting(1)
@@ -29,7 +29,7 @@ export const fuzzRows: { readonly [name: string]: () => Promise<Figures> } = {
   },
 }
 
-/** The times of one fuzz, its threads included; it has to hold. */
+/** Times one fuzz run, including its threads. Every property must hold. */
 function fuzzed(workers: number): { readonly seconds: number; readonly clockSeconds: number } {
   const session = new Session({ protocols, alternatives, commands })
   const crew = fuzzPool({ fuzzer: kitFile('fuzzWorker.js'), supervisor: kitFile('fuzzSupervisor.js') })
@@ -44,7 +44,7 @@ function fuzzed(workers: number): { readonly seconds: number; readonly clockSeco
   return { seconds, clockSeconds }
 }
 
-/** Seconds of the clock until so many threads have counted, each as far as the others. */
+/** Returns the wall time that this many threads need to run the same busy loop. */
 async function counting(threads: number): Promise<number> {
   const began = performance.now()
   const count = 'let sum = 0; for (let i = 0; i < 2e9; i++) sum = (sum + i) | 0'

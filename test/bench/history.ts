@@ -1,4 +1,4 @@
-/** linearizable against reading the same history from a file. */
+/** Measures the history checkers, with the time to read the same history as a baseline. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -108,7 +108,10 @@ export const historyRows: { readonly [name: string]: () => Figures } = {
 const ROUNDS = 11
 const MEGABYTES = 64
 
-/** As many clients write at once, two of them the same, and one that reads meanwhile sees the first value again after the second. */
+/**
+ * Builds a history of concurrent writes, two of the same value, during which a reader sees that value before
+ * and after another.
+ */
 function hopeless(clients: number): HistoryEvent[] {
   const event = (type: 'invoke' | 'ok', process: string, f: string, value: number | null): HistoryEvent => ({
     ...{ type, process, f, value: ['k', value] },

@@ -1,11 +1,10 @@
 /**
- * `npm run bench`: how fast the drivers and the checkers are, each next to its baseline in the same run.
- * Prints a table, or with `--json` the figures; `.build/bench.json` keeps the latest of every row. Words name the
- * rows to run.
+ * `npm run bench` measures the drivers and checkers, each beside a baseline in the same run. Arguments select
+ * rows by name. It prints a table, or JSON with `--json`, and saves the latest result of every row in
+ * `.build/bench.json`. Each row runs in its own process, so that peak memory and compiled code aren't shared.
  *
- * `--bugs`: how many seeds or worlds it takes to find each flawed reading of a protocol; exit code 1 where one is not found.
- *
- * Each row has a process of its own, so that its peak memory and what it compiled are its own.
+ * With `--bugs`, it counts the seeds or states needed to find each faulty variant, and exits with 1 if one
+ * isn't found.
  */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'

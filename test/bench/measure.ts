@@ -1,9 +1,12 @@
-/** Measuring: time of the processor, and peak memory. */
+/** Measures CPU time and peak memory. */
 
-/** Figures by what they are; budgets stand in the names. */
+/** Results by label. A label may include its target in brackets. */
 export type Figures = { readonly [what: string]: number | string }
 
-/** Seconds of processor time that `work` took, in all threads (compiling and collecting included), and its result. */
+/**
+ * Returns the result of `work` and its CPU time in seconds across all threads, including compilation and
+ * garbage collection.
+ */
 export function timed<T>(work: () => T): { readonly result: T; readonly seconds: number } {
   const before = process.cpuUsage()
   const result = work()
@@ -11,18 +14,18 @@ export function timed<T>(work: () => T): { readonly result: T; readonly seconds:
   return { result, seconds: (user + system) / 1e6 }
 }
 
-/** What the process holds now. Compare with `peakBytes` to see what some work needed at its height. */
+/** Returns the current memory use. Subtract it from `peakBytes` to find what some work needed. */
 export function heldBytes(): number {
   ;(globalThis as { gc?: () => void }).gc?.()
   return process.memoryUsage().rss
 }
 
-/** The most that the process has held so far. */
+/** Returns the peak memory use so far. */
 export function peakBytes(): number {
   return process.resourceUsage().maxRSS * 1024
 }
 
-/** The value below which this part of all values lies: 0.5 is the median. */
+/** Returns a quantile, such as the median for 0.5. */
 export function quantile(values: readonly number[], part: number): number {
   const sorted = [...values].sort((a, b) => a - b)
   return sorted[Math.min(sorted.length - 1, Math.floor(part * sorted.length))] ?? Number.NaN

@@ -1,4 +1,4 @@
-/** explore with a second thread against one thread, on the same search. */
+/** Compares `explore` on two threads and on one. */
 import { isDeepStrictEqual } from 'node:util'
 import { kitFile } from '../../src/exercise/check/warmVitest.ts'
 import { searchThreads } from '../../src/notebook/kernel/searchThreads.ts'
@@ -14,7 +14,7 @@ const OPTIONS = { properties: ['AC1', 'AC3'], budgets: { crashes: 2, duplicates:
 
 export const parallelSearchRows: { readonly [name: string]: () => Figures } = {
   'explore two-phase commit, one thread and two threads': () => {
-    // AC1 breaks, which gives a story to compare. AC3 holds, so that the search goes on to its end.
+    // AC1 is violated, which gives a counterexample to compare. AC3 holds, so the search runs to completion.
     const session = new Session({ protocols, alternatives, commands })
     session.execute('cluster two-phase-commit tm rm1 rm2 votes=any rule.forceVote=never')
     session.execute('request client tm begin tx=t1')
@@ -46,7 +46,7 @@ export const parallelSearchRows: { readonly [name: string]: () => Figures } = {
   },
 }
 
-/** What a search has found, with its counts, and its times, with those of its threads. */
+/** Runs a search and returns its results, counts and times. */
 function searched({ current, world }: Session, helpers?: Helpers) {
   const options = { ...OPTIONS, from: world, ...(helpers !== undefined && { helpers }) }
   const began = performance.now()

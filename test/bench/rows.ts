@@ -1,4 +1,7 @@
-/** The rows of the bench, by name. Times are of the processor, which a busy machine changes least, unless a figure says otherwise. */
+/**
+ * The benchmark's rows, by name. Unless a label says otherwise, times are CPU times, which vary least on a
+ * busy machine.
+ */
 import { checkRows } from './check.ts'
 import { exploreRows } from './explore.ts'
 import { fuzzRows } from './fuzz.ts'

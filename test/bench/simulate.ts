@@ -1,4 +1,6 @@
-/** simulate beside the same handlers called directly, on mutable states, without a trace and without checks. */
+/**
+ * Compares `simulate` with calling the same handlers directly on mutable state, without tracing or checking.
+ */
 import { randomStream } from '../../src/base/random.ts'
 import { type Body, type Context, type OperationId, REFUSED } from '../../src/node/node.ts'
 import { raftLog } from '../../src/protocols/raft/raftLog.ts'
@@ -40,7 +42,7 @@ export const simulateRows: { readonly [name: string]: () => Figures } = {
       })),
     )
     const options = { requests, untilMs: MS, maxSteps: 1_000_000 }
-    // Each is warm before it is measured, and both do the same seeds: events are what handlers were called for.
+    // Both are warmed up and use the same seeds. An event is one handler call.
     for (const seed of WARM_UP) {
       simulate(model, { ...options, seed })
       direct(model, seed, requests)
@@ -70,7 +72,7 @@ export const simulateRows: { readonly [name: string]: () => Figures } = {
   },
 }
 
-/** Runs the model's handlers with nothing around them; answers how many ran. */
+/** Calls the model's handlers directly, and returns the number of calls. */
 function direct(
   model: Model,
   seed: number,

@@ -1,4 +1,7 @@
-/** How the terminal feels: first frame beside a bare Ink program, key to frame, bytes, and what a long lesson costs. */
+/**
+ * Measures the terminal UI: time to first frame beside a bare Ink program, key latency, bytes written, and
+ * the cost of a long lesson.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -20,7 +23,7 @@ const STARTS = 6
 const KEYS = 120
 const IDLE_MS = 5_000
 const SIZE = { columns: 120, rows: 40 }
-/** What ends a frame: the terminal may show it now. */
+/** The sequence that ends a synchronized frame. */
 const FRAME_END = '\u001b[?2026l'
 
 /** The bench runs as `.build/bench.mjs`, beside the program. */
@@ -32,14 +35,14 @@ export const terminalRows: { readonly [name: string]: () => Promise<Figures> } =
     const bare = await bareProgram()
     const times: { [what: string]: number[] } = { bare: [], map: [], lesson: [], debugger: [] }
     const token = storyToken()
-    // One after the other, so that what else the machine does falls on all of them.
+    // Interleave the runs, so that background load affects them equally.
     for (let i = 0; i < STARTS; i++) {
       times['bare']!.push(await firstFrame([bare], 'a bare program'))
       times['map']!.push(await firstFrame([PROGRAM], ' keys'))
       times['lesson']!.push(await firstFrame([PROGRAM, 'learn', '09'], ' keys'))
       times['debugger']!.push(await firstFrame([PROGRAM, 'debug', token], ' keys'))
     }
-    // The first of each warms the caches of the disk and of compiled code.
+    // The first run of each warms the disk and code caches.
     const p50 = (what: string): number => quantile(times[what]!.slice(1), 0.5)
     const ratio = (what: string): number =>
       quantile(
@@ -146,7 +149,7 @@ render(<App />, { alternateScreen: true, incrementalRendering: true, maxFps: 60,
   return file
 }
 
-/** What a key costs where nothing else is done. */
+/** Measures key latency in a program that does nothing else. */
 async function barePressed(): Promise<Pressed> {
   const seat = await Seat.open([await bareProgram()], 'a bare program')
   try {
@@ -156,23 +159,23 @@ async function barePressed(): Promise<Pressed> {
   }
 }
 
-/** From the start of a process to the first frame that shows a text. */
+/** Returns the time from process start to the first frame that shows the text. */
 async function firstFrame(words: readonly string[], text: string): Promise<number> {
   const began = performance.now()
   const seat = await Seat.open(words, text)
   const took = seat.shownAt - began
-  // What was compiled is kept at an end of its own, for the next start.
+  // The code cache is written only on a clean exit.
   await seat.leave()
   return took
 }
 
-/** What came of keys pressed one by one, each when the frame of the one before was out. */
+/** The measurements for a series of keys, each pressed after the previous frame was drawn. */
 interface Pressed {
   readonly ms: number[]
   readonly bytes: number[]
 }
 
-/** Someone in front of a program, with a terminal that answers it. */
+/** A simulated user with a terminal emulator. */
 class Seat {
   readonly pty: IPty
   shownAt = 0
@@ -188,7 +191,7 @@ class Seat {
   private constructor(words: readonly string[]) {
     const workspace = join(this.home, 'workspace')
     mkdirSync(workspace)
-    // Somebody who has begun sees the map first.
+    // A returning learner starts at the map.
     const lessons = { 'first-faults': { finished: true } }
     writeFileSync(join(workspace, 'progress.json'), JSON.stringify({ schemaVersion: 1, lessons }))
     const { CI: _, NODE_ENV: __, NO_COLOR: ___, ...env } = process.env
@@ -198,7 +201,7 @@ class Seat {
       name: 'xterm-256color',
       env: {
         ...env,
-        // The caches of this user are warm, as they are from the second start on.
+        // Use warm caches, as on every start after the first.
         XDG_STATE_HOME: join(this.home, 'state'),
         SPLITBRAIN_WORKSPACE: workspace,
         TERM: 'xterm-256color',
@@ -229,7 +232,7 @@ class Seat {
     await this.quiet()
   }
 
-  /** Presses keys in turn; the first ones warm up and do not count. */
+  /** Presses the keys in turn. The first presses are a warm-up and aren't measured. */
   async keys(keys: readonly string[]): Promise<Pressed> {
     await this.quiet()
     const pressed: Pressed = { ms: [], bytes: [] }
@@ -255,12 +258,12 @@ class Seat {
     return this.written.length - before
   }
 
-  /** How often the whole screen was cleared after the first frame. */
+  /** The number of full-screen clears after the first frame. */
   get clears(): number {
     return this.written.slice(this.written.indexOf(FRAME_END)).split('\u001b[2J').length - 1
   }
 
-  /** Ends the program as the terminal's window does. */
+  /** Ends the program as closing the window would. */
   async leave(): Promise<void> {
     const ended = new Promise<void>((resolve) => this.pty.onExit(() => resolve()))
     this.pty.kill('SIGHUP')
@@ -277,7 +280,7 @@ class Seat {
     for (let before = -1; before !== this.written.length; await pause(300)) before = this.written.length
   }
 
-  /** Resolves as soon as it is so; with false if it does not come about. */
+  /** Resolves to true once the condition holds, or to false on timeout. */
   private when(what: () => boolean, ms = 60_000): Promise<boolean> {
     if (what()) return Promise.resolve(true)
     return new Promise((resolve) => {
@@ -302,14 +305,17 @@ function latencies(what: string, { ms }: Pressed): Figures {
   }
 }
 
-/** A run of 3 servers that elect a leader and take a request: some two dozen steps. */
+/**
+ * Returns the token of a run of about two dozen steps, in which three servers elect a leader and handle a
+ * request.
+ */
 function storyToken(): string {
   const session = newSession()
   for (const line of ['cluster raft-election', 'run 400ms']) session.execute(line)
   return session.token()
 }
 
-/** A lesson of so many cells, scrolled line by line from its beginning. */
+/** Scrolls line by line through a lesson with this many cells. */
 function lessonOf(cells: number): { readonly lines: number; readonly ms: number } {
   const text = Array.from(
     { length: cells },

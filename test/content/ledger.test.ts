@@ -1,4 +1,4 @@
-/** The ledger of claims is closed: none is lost, none stands twice, and each says what proves it. */
+/** Checks the list of claims: none is missing or duplicated, and each names its proof. */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { claimRows } from '../../cli/commands/lesson/claims.ts'
@@ -7,8 +7,8 @@ import type { RunOneCell } from '../../src/notebook/claims/proveClaim.ts'
 import { packageRoot } from '../../src/packageRoot.ts'
 
 /**
- * The last claim of each series. Workspaces, texts and other lessons refer to claims by their ids, so a claim that the course
- * once had stays. New claims and new series need no line here until they have been released.
+ * The last released claim of each series. Workspaces and lessons refer to claims by id, so a released claim
+ * must stay. Add new claims and series here when they are released.
  */
 const LAST: { readonly [series: string]: string } = {
   MS: '9',
@@ -36,7 +36,7 @@ const LAST: { readonly [series: string]: string } = {
 
 const { lessons } = loadCourse(join(packageRoot(), 'lessons'))
 
-/** The ledger as `splitbrain claims` lists it, without the runs: `test/course/lessons` has them. */
+/** A stub that lists the claims without running them. `lessons.test.ts` runs them. */
 const notRun: RunOneCell = async () => ({
   status: 'idle',
   matches: null,
@@ -47,12 +47,12 @@ const notRun: RunOneCell = async () => ({
 const ledger = (await Promise.all(lessons.map((lesson) => claimRows(lesson, lessons, notRun)))).flat()
 const ids = ledger.map(({ id }) => id)
 
-test('each claim has one place', () => {
+test('each claim id is unique', () => {
   const again = ledger.filter(({ id }, i) => ids.indexOf(id) < i).map(({ id, at }) => `${at}: ${id}`)
   expect(again).toEqual([])
 })
 
-test('no series has a gap, and none ends earlier than it did', () => {
+test('no series has a gap or has lost a released claim', () => {
   const series = new Map(Object.entries(LAST).map(([name, last]) => [name, [last]]))
   for (const id of ids) {
     const [, name, number] = /^(.+)-(\d+)[a-z]?$/.exec(id) ?? [null, id, '']
@@ -66,7 +66,7 @@ test('no series has a gap, and none ends earlier than it did', () => {
   expect(missing).toEqual([])
 })
 
-test('each claim quotes somebody, and names cells of its lesson as its proof', () => {
+test('each claim has a quotation, and names cells of its lesson as its proof', () => {
   const bare = ledger.filter(({ statement, cells }) => !/^["“].+["”]$/.test(statement) || cells.length === 0)
   expect(bare.map(({ id, at }) => `${at}: ${id}`)).toEqual([])
 })

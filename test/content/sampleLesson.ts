@@ -1,15 +1,15 @@
-/** sampleLesson: the part of a lesson that `npm test` runs. */
+/** Selects the part of a lesson that `npm test` runs. */
 import { type Cell, cellsOf, chainTo, type Lesson } from '../../src/lesson/lesson.ts'
 
-/** The commands that take long. */
+/** The slow commands. */
 const SEARCHES = ['explore', 'fuzz', 'simulate']
 
-/** How many scenarios run, each with those that continue it. */
+/** The number of scenarios to consider, each with the cells that continue it. */
 const MAX_CHAINS = 6
 
 /**
- * The lesson with few of its cells: its first scenarios without a search, or the very first one if all of them search. Cells
- * that continue each other stay together, and a cell may refer to one above it. TypeScript, claims and challenges are left out.
+ * Returns the lesson reduced to its first scenarios that don't search, or to the very first one if they all
+ * do. Chained cells stay together. TypeScript cells, claims and challenges are left out.
  */
 export function sampleLesson(lesson: Lesson): Lesson {
   const scenarios = cellsOf(lesson).filter((cell) => cell.kind === 'scenario')

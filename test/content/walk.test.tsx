@@ -1,6 +1,6 @@
 /**
- * The whole course in one walk. A learner who begins with nothing does every cell and every exercise, and is shown the right
- * next step each time. Cells answer with what the lesson says that they print: `lessons.test.ts` and `exercises.test.ts` run them.
+ * Takes the whole course as a new learner, and checks that the right next step is offered each time. Cells
+ * return their expected output without running; `lessons.test.ts` and `exercises.test.ts` run them.
  */
 import { describe, expect, test } from 'vitest'
 import { nextCommand, resumeCommand } from '../../cli/commands/exercise/nextCommand.ts'
@@ -25,14 +25,14 @@ import { Mounted } from '../cli/screens/mounted.tsx'
 const { lessons } = readLessons()
 const exercises = readExercises()
 
-/** The course of this installation with a learner who has done nothing. */
+/** Opens the built-in course with no progress. */
 function newCourse(): FakeCourse {
   const course = fakeCourse(lessons, exercises)
   course.kernel = recordedKernel
   return course
 }
 
-/** Answers at once with what the lesson expects. The last line of its solution does a challenge. */
+/** A fake kernel that returns the expected output. A challenge is solved by the last line of its solution. */
 function recordedKernel(lesson: Lesson): KernelClient {
   const notebook = newNotebook(lesson)
   let open: CellState | null = null
@@ -61,7 +61,7 @@ function recordedKernel(lesson: Lesson): KernelClient {
   }
 }
 
-/** Does every cell of a lesson, and closes it. */
+/** Completes every cell of a lesson and closes it. */
 function take(course: FakeCourse, lesson: Lesson) {
   const model = new LessonModel(lesson, course)
   model.enter()
@@ -92,7 +92,7 @@ function pass(course: FakeCourse, { id, checks }: Exercise): void {
 const commandFor = ({ kind, id }: MapItem): RegExp =>
   new RegExp(kind === 'lesson' ? ` learn ${id}$` : ` check ${id} --watch$`)
 
-/** What the map says in its title. */
+/** Returns the map's title. */
 async function mapStatus(course: FakeCourse): Promise<string> {
   const map = await Mounted.open(<CourseMap course={course} start={null} />)
   return map.lines[0]!
@@ -151,7 +151,7 @@ describe('from the first lesson to the last', () => {
   })
 })
 
-describe('on other ways', () => {
+describe('out of order', () => {
   const finish = (course: FakeCourse, isDone: (lesson: Lesson) => boolean): void => {
     for (const lesson of lessons.filter(isDone))
       course.record((progress) => withLesson(progress, lesson.id, { finished: true }))
@@ -159,19 +159,19 @@ describe('on other ways', () => {
   const last = lessons.at(-1)!
   const called = ({ number, title }: Lesson): string => `${number} ${title}`
 
-  test('who has skipped a lesson is led back to it after the last one', () => {
+  test('a skipped lesson is offered after the last one', () => {
     const course = newCourse()
     finish(course, ({ id }) => id !== 'base')
     expect(take(course, last).next).toContain('06 BASE and replicated data')
   })
 
-  test('who reads a lesson again is led to the first one that is open, and not to one that is done', () => {
+  test('rereading a lesson leads on to the first unfinished one', () => {
     const course = newCourse()
     finish(course, ({ number }) => number <= '10')
     expect(take(course, lessons[0]!).next).toEqual([called(lessons[10]!)])
   })
 
-  test('who has read everything is led to the exercises that are left', () => {
+  test('after the last lesson, the remaining exercises are offered', () => {
     const course = newCourse()
     finish(course, () => true)
     expect(take(course, last).next).toEqual([
@@ -179,7 +179,7 @@ describe('on other ways', () => {
     ])
   })
 
-  test('a lesson that was finished when it had fewer cells stays finished, and says what is new', () => {
+  test('a finished lesson that has gained cells stays finished, and shows what is new', () => {
     const course = newCourse()
     const [lesson] = lessons
     const [added, ...old] = countedCells(lesson!)

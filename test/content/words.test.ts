@@ -1,4 +1,6 @@
-/** No word of the glossary is used before it is explained, because a learner takes the lessons in their order. */
+/**
+ * Checks that no glossary term is used before it is explained, because learners take the lessons in order.
+ */
 import { basename, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { linkedLesson } from '../../src/draw/markdown.ts'
@@ -8,14 +10,14 @@ import { readGlossary } from '../../src/lesson/glossary.ts'
 import type { Lesson } from '../../src/lesson/lesson.ts'
 import { packageRoot } from '../../src/packageRoot.ts'
 
-/** What the eye takes in at once: a paragraph, a list, a table or a question. */
+/** A paragraph, list, table or question. */
 interface Paragraph {
   readonly line: number
-  /** The number of the section in which it stands. */
+  /** The index of its section. */
   readonly section: number
-  /** Without code, and without quotes: what others say is explained below it. */
+  /** The text without code or quotations, since a quotation is explained after it. */
   readonly text: string
-  /** What is in bold or in italics. */
+  /** The bold and italic text. */
   readonly stressed: readonly string[]
   /** Names in code, such as a command or a property. */
   readonly names: readonly string[]
@@ -26,16 +28,16 @@ const paragraphs = new Map(lessons.map((lesson) => [lesson.id, paragraphsOf(less
 const terms = readGlossary().map((entry) => ({ ...entry, pattern: patternOf(entry.term) }))
 const words = terms.map((entry) => ({
   ...entry,
-  /** "Snapshot isolation" is no use of "snapshot". */
+  /** Longer terms that contain this one: "snapshot isolation" is not a use of "snapshot". */
   longer: terms.filter(({ term }) => term !== entry.term && entry.pattern.test(term)),
-  /** The beginnings of its parts: "the clock drifts" explains "clock drift". */
+  /** The stems of its words, so that "the clock drifts" explains "clock drift". */
   stems: entry.term.split(/[ -]/).map((part) => new RegExp(`\\b${part.slice(0, 5)}`, 'i')),
 }))
 type Word = (typeof words)[number]
 
 const placeOf = (id: string): number => lessons.findIndex((lesson) => lesson.id === id)
 
-test('a word stands in a lesson before its own only with a link to that one, or with an explanation', () => {
+test('a term used before its lesson has a link to that lesson or an explanation', () => {
   const early = words
     .filter(({ earlier }) => earlier === undefined)
     .flatMap((word) =>
@@ -49,7 +51,7 @@ test('a word stands in a lesson before its own only with a link to that one, or 
   expect(early).toEqual([])
 })
 
-test('the first lesson of a word shows it in bold or as a name, and not in a section above', () => {
+test('the lesson that introduces a term highlights it in the first section that uses it', () => {
   const late = words.flatMap((word) => {
     const lesson = lessons[placeOf(word.lessons[0]!)]!
     const all = paragraphs.get(lesson.id)!
@@ -63,7 +65,7 @@ test('the first lesson of a word shows it in bold or as a name, and not in a sec
   expect(late).toEqual([])
 })
 
-test('a task uses only words that its lesson or an earlier one explains, or that it explains itself', () => {
+test('a task uses only terms that it, its lesson or an earlier lesson explains', () => {
   const early = loadExercises().flatMap(({ task, lesson: id, folder }) => {
     const ownLesson = paragraphs.get(id ?? '') ?? []
     return words
@@ -84,7 +86,7 @@ test('a lesson says what each of its exercises is about', () => {
   expect(silent).toEqual([])
 })
 
-/** The first paragraph that uses a word if none up to there has it in bold or in italics; else null. */
+/** Returns the first paragraph that uses a term before the term is highlighted, or null. */
 function unexplained(all: readonly Paragraph[], word: Word): Paragraph | null {
   const used = all.findIndex((one) => isUsed(one, word))
   const isExplained = all.slice(0, used + 1).some((one) => isStressed(one, word))
@@ -142,7 +144,7 @@ function isUsed({ text }: Paragraph, { pattern, longer }: Word): boolean {
   return pattern.test(rest.replace(/\]\([^)]*\)/g, ']'))
 }
 
-/** One part of the word is stressed, and the others are near. */
+/** Whether one word of the term is highlighted and the others are nearby. */
 function isNearlyStressed({ text, stressed }: Paragraph, { stems }: Word): boolean {
   return (
     stems.every((stem) => stem.test(text)) && stressed.some((one) => stems.some((stem) => stem.test(one)))

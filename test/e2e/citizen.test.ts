@@ -1,4 +1,7 @@
-/** The program among others: Ctrl-Z and fg, a screen that crashes, a pipe that closes, a terminal that changes its size. */
+/**
+ * Job control and terminal handling: Ctrl-Z and `fg`, a crashing screen, a closed pipe, and a resized
+ * terminal.
+ */
 import { spawn } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -16,7 +19,7 @@ afterEach(() => {
   terminal = null
 })
 
-/** What a shell needs to have back: the page it was on, and a cursor that shows. */
+/** Checks that the shell gets its main screen and a visible cursor back. */
 function isGivenBack({ written }: Terminal): boolean {
   const last = (sequence: string) => written.lastIndexOf(`\u001b[?${sequence}`)
   return last('1049l') > last('1049h') && isCursorShown({ written })
@@ -58,7 +61,7 @@ test.each([
   },
 )
 
-test('a screen that crashes gives the terminal back, says so, and the exit code is not 0', {
+test('a crashing screen restores the terminal, reports the error, and exits with a nonzero code', {
   timeout: 60_000,
 }, async () => {
   const file = fileURLToPath(new URL('./crashing.tsx', import.meta.url))
@@ -77,26 +80,22 @@ test.each([
   ['the course map', ''],
   ['a lesson', 'learn first-faults'],
   ['the prompt', 'repl two-phase-commit'],
-])(
-  'a window that is closed on %s ends the program as a signal does',
-  { timeout: 60_000 },
-  async (_, words) => {
-    const folder = mkdtempSync(join(tmpdir(), 'splitbrain-closed-'))
-    const code = join(folder, 'code')
-    const t = new Terminal({
-      columns: 80,
-      rows: 24,
-      run: ['bash', '-c', `trap 'true' HUP; ${COMMAND} ${words}; echo $? > '${code}'`],
-    })
-    terminal = t
-    await t.sees(/\? keys|two-phase-commit: tm/)
-    t.hangUp()
-    await vi.waitFor(() => expect(readFileSync(code, 'utf8')).toBe('129\n'), 20_000)
-    rmSync(folder, { recursive: true })
-  },
-)
+])('closing the window on %s ends the program like a signal', { timeout: 60_000 }, async (_, words) => {
+  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-closed-'))
+  const code = join(folder, 'code')
+  const t = new Terminal({
+    columns: 80,
+    rows: 24,
+    run: ['bash', '-c', `trap 'true' HUP; ${COMMAND} ${words}; echo $? > '${code}'`],
+  })
+  terminal = t
+  await t.sees(/\? keys|two-phase-commit: tm/)
+  t.hangUp()
+  await vi.waitFor(() => expect(readFileSync(code, 'utf8')).toBe('129\n'), 20_000)
+  rmSync(folder, { recursive: true })
+})
 
-test('a pipe that closes early ends the program without a word', async () => {
+test('a pipe that closes early ends the program silently', async () => {
   const program = spawn(NODE, [PROGRAM, 'learn', '09', '--plain'], { stdio: ['ignore', 'pipe', 'pipe'] })
   let said = ''
   program.stderr.on('data', (text) => {

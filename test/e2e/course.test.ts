@@ -1,4 +1,4 @@
-/** The course in a real terminal: the map, a lesson, a run walked in time, and a clean end. */
+/** The course in a real terminal: the map, a lesson, stepping through a run, and exiting cleanly. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -21,7 +21,7 @@ describe.each([
   [80, 24],
   [120, 40],
 ])('in %i columns and %i rows', (columns, rows) => {
-  test('from the map into a lesson, through a run in both directions, and out', async () => {
+  test('opens a lesson from the map, steps through a run in both directions, and exits', async () => {
     const t = open({ columns, rows })
     await t.sees('[Enter] begin with 01 First faults')
     t.type('m')
@@ -52,7 +52,7 @@ describe.each([
   })
 })
 
-test('a screen that nothing happens on writes nothing, and is never cleared', async () => {
+test('an idle screen writes nothing and is never cleared', async () => {
   const t = open()
   await t.sees('? keys')
   await t.quiet()
@@ -66,7 +66,7 @@ test('a screen that nothing happens on writes nothing, and is never cleared', as
   expect(t.written.slice(before)).not.toContain('\u001b[2J')
 })
 
-test('a change of one line costs few bytes', async () => {
+test('changing one line writes few bytes', async () => {
   const t = open({ words: ['learn', '09'] })
   await t.sees('? keys')
   await t.toFirstRun()
@@ -80,7 +80,7 @@ test('a change of one line costs few bytes', async () => {
   expect(t.written.length - before).toBeLessThan(400)
 })
 
-test('a prediction, a prompt with a mistake, and its completion', async () => {
+test('answers a prediction, reports an error at the prompt, and completes a command', async () => {
   const t = open({ words: ['learn', '09'] })
   await t.sees('? keys')
   t.type('n1')
@@ -96,7 +96,7 @@ test('a prediction, a prompt with a mistake, and its completion', async () => {
   await t.sees('? keys')
 })
 
-test('y puts the cell on the clipboard of the terminal, and draws only what it says', async () => {
+test("y copies the cell to the terminal's clipboard and redraws only the notice", async () => {
   const t = open({ words: ['learn', '09'] })
   t.type('ny')
   await t.sees('Copied this cell')
@@ -104,7 +104,7 @@ test('y puts the cell on the clipboard of the terminal, and draws only what it s
   expect(Buffer.from(base64, 'base64').toString()).toMatch(/\n1 .+\n2 /)
 })
 
-test('SIGTERM gives the terminal back, and the next visit begins where this one ended', async () => {
+test('SIGTERM restores the terminal, and the next visit resumes at the same place', async () => {
   const workspace = mkdtempSync(join(tmpdir(), 'splitbrain-'))
   try {
     const t = open({ workspace, words: ['learn', '09'] })
@@ -116,14 +116,14 @@ test('SIGTERM gives the terminal back, and the next visit begins where this one 
     expect(t.written).toContain('\u001b[?1049l')
     t.close()
     const again = open({ workspace })
-    // What the cell printed is there again, and which cell is current.
+    // The cell's output and the current cell are both restored.
     await again.sees(/┃ [✓✗] \S+ +(?:ran|held|broken)/)
   } finally {
     rmSync(workspace, { recursive: true, force: true })
   }
 })
 
-test('Ctrl-C leaves with 130 and gives the terminal back', async () => {
+test('Ctrl-C exits with 130 and restores the terminal', async () => {
   const t = open()
   await t.sees('? keys')
   t.type(KEYS.ctrlC)
@@ -132,7 +132,7 @@ test('Ctrl-C leaves with 130 and gives the terminal back', async () => {
   expect(t.written).toContain('\u001b[?25h')
 })
 
-test('a terminal that is too small gets one sentence, and works again when it grows', async () => {
+test('a terminal that is too small shows a message, and recovers when it grows', async () => {
   const t = open({ columns: 20, rows: 8 })
   await t.sees('columns and 8 rows')
   t.resize(80, 24)
@@ -145,7 +145,7 @@ test('a terminal that is too small gets one sentence, and works again when it gr
   expect(await t.ended()).toBe(0)
 })
 
-test('what is typed while the course starts is not written into its first line', async () => {
+test('keys typed during start-up are not echoed into the first line', async () => {
   const t = open({ words: ['learn', '09'] })
   t.type('#'.repeat(51))
   await t.sees('? keys')
@@ -156,7 +156,7 @@ test('what is typed while the course starts is not written into its first line',
   expect(t.text()).not.toContain('##')
 })
 
-test('NO_COLOR leaves weight, and what is reversed', async () => {
+test('NO_COLOR keeps bold and reverse video', async () => {
   const t = open({ env: { NO_COLOR: '1', FORCE_COLOR: '' } })
   await t.sees('? keys')
   expect(t.written).not.toMatch(/\u001b\[(?:\d+;)*(?:3|4|9|10)\d(?:;\d+)*m/)

@@ -1,4 +1,6 @@
-/** A program whose screen throws when a key is pressed: the debugger, on a story with a place that nobody can look at. */
+/**
+ * A program whose screen throws on a key press: the debugger, on a trace with a step that can't be inspected.
+ */
 
 import { newSession } from '../../cli/course/newSession.ts'
 import { sessionWalk, type Walk } from '../../cli/course/walk.ts'

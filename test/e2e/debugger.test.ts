@@ -1,4 +1,7 @@
-/** The world debugger in a real terminal: a story of a token walked, branched from, copied and saved, at three sizes. */
+/**
+ * The debugger in a real terminal at three sizes: stepping through a token's trace, branching, copying and
+ * saving.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
@@ -54,7 +57,7 @@ test.each([
   expect(t.written).toContain('\u001b[?1049l')
 })
 
-test('a branch made in the debugger of a lesson changes nothing in the lesson', {
+test('branching in the debugger leaves the lesson unchanged', {
   timeout: 60_000,
 }, async () => {
   const t = new Terminal({ columns: 100, rows: 40, words: ['learn', '09'] })
@@ -79,7 +82,7 @@ test('a branch made in the debugger of a lesson changes nothing in the lesson', 
   expect(t.text()).toBe(before)
 })
 
-test('the prompt offers to go on from a branch, and from the original nothing', async () => {
+test('the prompt offers to continue from a branch, but not from the original run', async () => {
   const t = new Terminal({ columns: 100, rows: 40, words: ['repl', 'two-phase-commit'] })
   terminal = t
   await t.sees('two-phase-commit: tm rm1 rm2')

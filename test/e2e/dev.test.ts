@@ -1,4 +1,6 @@
-/** `npm run dev`: the course from its source, with a kernel thread and fuzz workers, and a check in a fork. */
+/**
+ * `npm run dev` runs the course from source, including its kernel thread, fuzz workers and check processes.
+ */
 import { afterEach, expect, test } from 'vitest'
 import { packageRoot } from '../../src/packageRoot.ts'
 import { KEYS, Terminal } from './terminal.ts'
@@ -8,7 +10,7 @@ let terminal: Terminal | null = null
 
 afterEach(() => terminal?.close())
 
-test('from the map to the prompt of a lesson, where fuzz runs', { timeout: 200_000 }, async () => {
+test('opens a lesson from the map and runs fuzz at its prompt', { timeout: 200_000 }, async () => {
   terminal = new Terminal({ columns: 100, rows: 30, run: DEV })
   const t = terminal
   await t.sees('see the whole course', 60_000)
@@ -18,7 +20,7 @@ test('from the map to the prompt of a lesson, where fuzz runs', { timeout: 200_0
   await t.sees('› two-phase')
   t.type(KEYS.enter)
   await t.sees('What do you expect?', 60_000)
-  // The first question is skipped: before it is answered, no cell runs.
+  // Skip the first question, because no cell runs until it is answered.
   t.type('n')
   await t.sees('cell 2 of')
   t.type(':')

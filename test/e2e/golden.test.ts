@@ -1,4 +1,4 @@
-/** Golden screens: what a learner sees, as the pictures that the docs show. `npm run test:all -- golden --update` draws them anew. */
+/** Compares screens with the images shown in the docs. `npm run test:all -- golden --update` redraws them. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -23,7 +23,10 @@ afterEach(() => {
   rmSync(workspace, { recursive: true, force: true })
 })
 
-/** Compares the screen with its picture. `again` does once more what a busy machine may have cut short. */
+/**
+ * Compares the screen with its golden image. `again` repeats an action that a busy machine may have cut
+ * short.
+ */
 async function golden(name: string, t: Terminal, again: () => Promise<void> = async () => {}): Promise<void> {
   const file = join(GOLDEN, `${name}.svg`)
   await t.quiet()
@@ -63,7 +66,7 @@ test('a lesson with a run', async () => {
   await golden('lesson', terminal)
 })
 
-test('the world debugger, on the story of a coordinator that is lost', async () => {
+test('the debugger, on a trace in which the coordinator crashes', async () => {
   const token = sessionAfter(LOST_COORDINATOR).token()
   terminal = new Terminal({ columns: 100, rows: 30, workspace, words: ['debug', token] })
   await terminal.sees('step 7 of 7')
@@ -90,7 +93,7 @@ test('a check that fails', { timeout: 120_000 }, async () => {
   writeFileSync(answer, forgets)
   await terminal.sees(/\d+ of \d+ checks held/, 60_000)
   const t = terminal
-  // The title says when the answer was saved. This change is a save too.
+  // The title shows when the answer was saved, and this edit counts as a save.
   utimesSync(answer, SAVED, SAVED)
   await t.sees(/saved 14:02 +\d+ of \d+ checks held/, 60_000)
   await golden('check', t, async () => {

@@ -1,4 +1,7 @@
-/** A search of millions of worlds in a real terminal: the screen lives on, Esc stops it, Ctrl-C leaves nothing behind. */
+/**
+ * A search of millions of states in a real terminal: the screen stays responsive, and Esc and Ctrl-C stop the
+ * search.
+ */
 import { afterEach, describe, expect, test } from 'vitest'
 import { KEYS, type Start, Terminal } from './terminal.ts'
 
@@ -11,7 +14,7 @@ afterEach(() => {
   terminal = null
 })
 
-/** At the prompt of a lesson, with the search under way. */
+/** Opens a lesson's prompt and starts the search. */
 async function searching(start: Partial<Start> = {}): Promise<Terminal> {
   terminal = new Terminal({ columns: 80, rows: 24, words: ['learn', '01'], ...start })
   const t = terminal
@@ -29,7 +32,7 @@ describe.each([
   [80, 24],
   [120, 40],
 ])('in %i columns and %i rows', (columns, rows) => {
-  test('what is typed meanwhile is seen; Esc stops, and the next line runs', async () => {
+  test('input is echoed during the search, Esc stops it, and the next line runs', async () => {
     const t = await searching({ columns, rows })
     t.type('check ElectionSafety')
     await t.sees('› check ElectionSafety', 2_000)
@@ -40,7 +43,7 @@ describe.each([
   })
 })
 
-test('Ctrl-C stops the search first, and leaves with the second', async () => {
+test('the first Ctrl-C stops the search, and the second exits', async () => {
   const t = await searching()
   t.type(KEYS.ctrlC)
   await t.sees('stopped by hand')

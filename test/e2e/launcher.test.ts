@@ -1,4 +1,4 @@
-/** The launcher in a clone: what it prepares, and that nobody runs yesterday's code. */
+/** The launcher in a clone: it sets up the environment and never runs a stale build. */
 import { spawn } from 'node:child_process'
 import {
   chmodSync,
@@ -21,7 +21,7 @@ import { packageRoot } from '../../src/packageRoot.ts'
 const LAUNCHER = globSync(['cli/*.cjs', 'cli/build/*.mjs'], { cwd: packageRoot() })
 let clone: string
 
-/** A clone with a program of one line. */
+/** Creates a clone with a one-line program. */
 beforeEach(() => {
   clone = mkdtempSync(join(tmpdir(), 'splitbrain-clone-'))
   for (const file of [...LAUNCHER, 'package.json', 'tsconfig.json', '.tsconfig.types.json'])
@@ -41,7 +41,7 @@ describe('in a clone', () => {
     expect(await start()).toEqual({ code: 0, stdout: 'second\n', stderr: '' })
   })
 
-  test('the first npx builds only what has changed', async () => {
+  test('the first npx rebuilds only if a source has changed', async () => {
     const npx = () => start({ npm_command: 'exec' }, {}, 'build/build.mjs')
     const built = () => statSync(join(clone, '.build', 'cli.cjs')).ino
     await npx()
@@ -53,14 +53,14 @@ describe('in a clone', () => {
     expect((await start()).stdout).toBe('second\n')
   })
 
-  test('two starts at once both build and both run', async () => {
+  test('concurrent starts all build and run', async () => {
     const runs = await Promise.all([start(), start(), start()])
     expect(runs.map((run) => run.stdout)).toEqual(['first\n', 'first\n', 'first\n'])
     change('export const said: string = "second"\n')
     expect((await Promise.all([start(), start()])).map((run) => run.stdout)).toEqual(['second\n', 'second\n'])
   })
 
-  test('a source that cannot be built is our bug: its place, and exit code 70', async () => {
+  test('a build error is reported with its location and exit code 70', async () => {
     change('export const said = \n')
     const run = await start()
     expect(run.code).toBe(70)
@@ -69,8 +69,8 @@ describe('in a clone', () => {
   })
 })
 
-describe('in a clone of another user', () => {
-  test('the last build runs, with a sentence that says who can build it anew', async () => {
+describe('in a clone owned by another user', () => {
+  test('the last build runs, with a message that says who can rebuild it', async () => {
     await start()
     change('export const said: string = "second"\n')
     const { code, stdout, stderr } = await startAsGuest()
@@ -78,21 +78,21 @@ describe('in a clone of another user', () => {
     expect(stderr).toMatch(/^The sources are newer than the program, and you may not write to .*npm start\n$/)
   })
 
-  test('without a build there is one sentence, and no stack', async () => {
+  test('a missing build is reported in one sentence, without a stack trace', async () => {
     const { code, stderr } = await startAsGuest()
     expect(code).toBe(2)
     expect(stderr).toMatch(/^This clone was never built, and you may not write to .*npm start\n$/)
   })
 })
 
-/** Starts the program as somebody who may only read the clone. */
+/** Starts the program as a user with read-only access to the clone. */
 async function startAsGuest(): Promise<Awaited<ReturnType<typeof start>>> {
   const isRoot = process.geteuid?.() === 0
   const build = join(clone, '.build')
   chmodSync(clone, isRoot ? 0o755 : 0o500)
   if (existsSync(build)) chmodSync(build, isRoot ? 0o755 : 0o500)
   try {
-    // Root may write everywhere, and so becomes "nobody".
+    // Root can write anywhere, so switch to the user `nobody`.
     return await start({ HOME: clone, NODE_COMPILE_CACHE: '' }, isRoot ? { uid: 65_534, gid: 65_534 } : {})
   } finally {
     chmodSync(clone, 0o700)
@@ -101,7 +101,7 @@ async function startAsGuest(): Promise<Awaited<ReturnType<typeof start>>> {
 }
 
 describe('the environment', () => {
-  test('is handed on as it is: an editor that the course starts must not take itself for production', async () => {
+  test("is passed on unchanged, so that an editor started by the course doesn't inherit NODE_ENV=production", async () => {
     program("console.log(Reflect.get(process.env, 'NODE_ENV'))\n")
     expect((await start({ NODE_ENV: 'development' })).stdout).toBe('development\n')
   })
@@ -116,7 +116,7 @@ describe('the environment', () => {
     expect((await start(env)).stdout).toBe(`${expected}\n`)
   })
 
-  test('an exit code set by the program is the exit code', async () => {
+  test("the program's exit code is preserved", async () => {
     program('process.exitCode = 4\n')
     expect((await start()).code).toBe(4)
   })
@@ -126,7 +126,7 @@ function program(text: string): void {
   writeFileSync(join(clone, 'cli', 'main.ts'), text)
 }
 
-/** Changes a source, a moment later than the build: a file system may count whole seconds. */
+/** Edits a source file and dates it after the build, since some file systems store only whole seconds. */
 function change(text: string): void {
   const file = join(clone, 'src', 'index.ts')
   writeFileSync(file, text)

@@ -1,4 +1,6 @@
-/** The learner's loop with the built program: a workspace, a verdict after every save, hints, a story, and no process left. */
+/**
+ * A learner's workflow with the built program: creating a workspace, checking on save, hints and debugging.
+ */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { appendFileSync, copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -44,7 +46,7 @@ function splitbrain(...words: string[]): { code: number | null; out: string; err
   return { code: status, out: stdout, err: stderr }
 }
 
-test('init makes a folder for every exercise, and status says that none is passed', () => {
+test('init creates a folder for every exercise, and status reports none as passed', () => {
   expect(made).toMatchObject({ code: 0, err: '' })
   expect(made.out).toMatch(/^Next: (?:npx )?splitbrain check \S+ --watch$/m)
   expect(readFileSync(answer, 'utf8')).toContain('defineNode')
@@ -54,7 +56,7 @@ test('init makes a folder for every exercise, and status says that none is passe
   expect(out).not.toContain('passed')
 })
 
-test('hints come one after the other, and only after a check', () => {
+test('hints are given one at a time, and only after a check', () => {
   expect(splitbrain('hint', 'two-phase-commit').err).toContain('has not been checked yet')
   expect(splitbrain('check', 'two-phase-commit').code).toBe(1)
   const hints = [1, 2, 3].map(() => splitbrain('hint', 'two-phase-commit').out)
@@ -67,12 +69,12 @@ test('hints come one after the other, and only after a check', () => {
   expect(splitbrain('hint', 'two-phase-commit', '9').err).toContain('this check has hints 1 to 2')
 })
 
-test('debug tells the story of the check that fails first', () => {
+test('debug shows the trace of the first failing check', () => {
   const { code, out } = splitbrain('debug', 'two-phase-commit')
   expect([code, out]).toEqual([0, expect.stringMatching(/tm.*rm1[\s\S]*begin/)])
 })
 
-test("a scenario of one's own is played with the checks, and debug walks it", () => {
+test("a learner's scenario runs with the checks, and debug opens it", () => {
   const own = join(workspace, 'answers', 'two-phase-commit', 'mine.scenario')
   writeFileSync(own, 'cluster two-phase-commit tm rm1 rm2\nrequest ann tm begin tx=t1\nexpct AC1\n')
   const checked = splitbrain('check', 'two-phase-commit', '--json')
@@ -89,7 +91,7 @@ test("a scenario of one's own is played with the checks, and debug walks it", ()
   rmSync(own)
 })
 
-test('--all: a line for every answer, the first failure at the end', () => {
+test('--all prints a line per answer, followed by the first failure', () => {
   copyFileSync(join(HIDDEN, 'solution.ts'), answer)
   appendFileSync(join(workspace, 'answers', 'outbox', 'start.ts'), '\n// begun\n')
   const own = join(workspace, 'answers', 'two-phase-commit', 'mine.scenario')
@@ -114,7 +116,7 @@ test('--all: a line for every answer, the first failure at the end', () => {
   rmSync(own)
 })
 
-test('--watch: a save is checked, one during a run ends that run, and an interrupt leaves no process', async () => {
+test('--watch checks each save, cancels an outdated run, and leaves no process after an interrupt', async () => {
   copyFileSync(join(HIDDEN, 'solution.ts'), answer)
   const command = spawn(process.execPath, [PROGRAM, 'check', 'two-phase-commit', '--watch'], { env })
   try {
@@ -123,7 +125,7 @@ test('--watch: a save is checked, one during a run ends that run, and an interru
     copyFileSync(join(packageRoot(), 'exercises', '09-two-phase-commit', 'start.ts'), answer)
     await said('Expected')
     await said('Waiting for the next save')
-    // The second save comes while the first is being checked: only its verdict is told.
+    // The second save arrives while the first is being checked, so only the second gets a verdict.
     copyFileSync(await answers.writeKnown(exercise, 'no-sync'), answer)
     await said('Checking your answer')
     copyFileSync(join(HIDDEN, 'solution.ts'), answer)
@@ -143,7 +145,7 @@ test('--watch: a save is checked, one during a run ends that run, and an interru
   }
 })
 
-/** Waits until the words are printed, after what was waited for before. Returns what was printed before them. */
+/** Waits until the text appears after the previous match, and returns the output in between. */
 function follow(command: ChildProcess): (words: string | RegExp) => Promise<string> {
   let text = ''
   command.stdout!.setEncoding('utf8').on('data', (chunk: string) => {

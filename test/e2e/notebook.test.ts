@@ -1,4 +1,7 @@
-/** The notebook in a real terminal: the editor, a lesson's file that changes, two programs at once, a killed one. */
+/**
+ * The notebook in a real terminal: external editors, changes to the lesson file, concurrent programs, and
+ * termination.
+ */
 import {
   cpSync,
   mkdirSync,
@@ -41,7 +44,7 @@ let course: string
 let workspace: string
 const file = () => join(course, 'lessons', '09-two-phase-commit.md')
 
-/** The program as it is installed, with one lesson of its own. */
+/** Creates an installed copy of the program that has a single lesson. */
 beforeAll(() => {
   course = realpathSync(mkdtempSync(join(tmpdir(), 'splitbrain-')))
   for (const name of ['.build', 'cli', 'package.json'])
@@ -83,7 +86,7 @@ test.each([
   [120, 40],
   [40, 20],
 ])(
-  'in %i by %i a cell is added, run, and there again after the program was terminated',
+  'at %i by %i, an added cell runs and is restored after the program is terminated',
   async (columns, rows) => {
     begin()
     const t = await visit({ columns, rows })
@@ -106,7 +109,7 @@ test.each([
   },
 )
 
-test('a cell of TypeScript looks at the world above; a mistake has a caret at its place; it is there again', async () => {
+test('a TypeScript cell sees the state above it, marks an error with a caret, and is restored later', async () => {
   begin()
   const t = await visit()
   t.type('O')
@@ -123,7 +126,7 @@ test('a cell of TypeScript looks at the world above; a mistake has a caret at it
   await t.sees('missing is not defined')
 })
 
-test('$EDITOR has the terminal while it runs, and the cell has what it wrote', async () => {
+test('$EDITOR takes over the terminal, and its text is saved to the cell', async () => {
   begin()
   const editor = join(workspace, 'editor.sh')
   writeFileSync(editor, '#!/bin/sh\nprintf "EDITING %s" "$1"; read line; echo "$line" >> "$1"\n', {
@@ -141,7 +144,7 @@ test('$EDITOR has the terminal while it runs, and the cell has what it wrote', a
   expect(await t.ended()).toBe(0)
 })
 
-test('a change of the file is seen at once; one that does not parse shows its line until it does', async () => {
+test('a change to the lesson file is shown immediately, and a parse error is shown with its line until fixed', async () => {
   begin()
   const t = await visit()
   t.type(KEYS.enter)
@@ -158,7 +161,7 @@ test('a change of the file is seen at once; one that does not parse shows its li
   expect(t.text()).not.toContain('expected name=value')
 })
 
-test('two programs at the same lesson lose nothing', async () => {
+test('two programs in the same lesson lose nothing', async () => {
   begin()
   const a = await visit()
   const b = await visit()
@@ -171,7 +174,7 @@ test('two programs at the same lesson lose nothing', async () => {
   }
   a.type(CTRL_R)
   b.type(CTRL_R)
-  // The other one's cell may have come to stand above it: what it ran on is then said to be of an older text.
+  // The other program's cell may now be above this one, in which case this output is marked as outdated.
   for (const t of [a, b]) await t.sees(/mine-\d +yours · (?:ran|of an older text)/)
   a.type('q')
   b.type('q')

@@ -1,4 +1,4 @@
-/** The launcher on a Node that is too old: one sentence and a usage exit code, never a stack. */
+/** On an unsupported Node, the launcher prints one sentence and exits with the usage code. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -26,7 +26,7 @@ test('the launcher and package.json name the same range', () => {
   expect(engines.node).toBe('^22.12.0 || ^24.0.0 || >=26.0.0')
 })
 
-test('the launcher can be read by Node 4', () => {
+test('the launcher uses only syntax that Node 4 can parse', () => {
   const newer = /\?\.|\?\?|\basync\b|\bawait\b|\bimport\b|=>|\.\.\.|\*\*[^/]|\bcatch \{/
   const code = readText('cli/splitbrain.cjs').replace(/\/\*[\s\S]*?\*\//g, '')
   expect(code.split('\n').filter((line) => newer.test(line))).toEqual([])
@@ -37,7 +37,7 @@ const older = machines.filter((file) =>
   /^v(?:\d|1\d|20|21)\./.test(spawnSync(file, ['--version']).stdout.toString()),
 )
 
-test.runIf(older.length > 0)("the machine's own Node, where it is older", () => {
+test.runIf(older.length > 0)("the system's Node is rejected if it is too old", () => {
   const run = spawnSync(older[0]!, [launcher, '--version'], { encoding: 'utf8' })
   expect(run.status).toBe(2)
   expect(run.stderr.trim().split('\n')).toHaveLength(1)
@@ -47,7 +47,7 @@ function sentence(version: string): string {
   return `splitbrain needs Node.js 22.12 or later in line 22, any 24, or 26 and later; this is ${version}.\n`
 }
 
-/** Starts the launcher under a Node that says it is of another version. */
+/** Starts the launcher with a faked Node version. */
 function startOn(version: string) {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-node-'))
   const preload = join(folder, 'version.cjs')

@@ -1,4 +1,4 @@
-/** What is published: packed, installed in an empty folder and used there, as somebody without a clone would. */
+/** Packs the package, installs it in an empty folder, and uses it there without a clone. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -27,7 +27,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 describe('the tarball', () => {
-  test('holds every lesson and all that a learner is checked with', () => {
+  test('contains every lesson and every file needed to check an answer', () => {
     const wanted = [
       ...filesUnder('lessons'),
       ...filesUnder('exercises').filter(
@@ -37,7 +37,7 @@ describe('the tarball', () => {
     expect(wanted.filter((file) => !packed.includes(file))).toEqual([])
   })
 
-  test('holds the program, its types and its papers', () => {
+  test('contains the program, its types and its main documents', () => {
     const papers = ['README.md', 'LICENSE', 'SECURITY.md']
     const wanted = ['.build/cli.cjs', '.build/index.js', '.build/index.d.ts', 'cli/splitbrain.cjs', ...papers]
     expect(wanted.filter((file) => !packed.includes(file))).toEqual([])
@@ -72,7 +72,7 @@ describe('the tarball', () => {
     expect(sections.filter((section) => !terms.test(section))).toEqual([])
   })
 
-  test('holds no known answers beside the solution, no sources and no tests', () => {
+  test('contains no known wrong or right answers, no sources and no tests', () => {
     const surplus = /\/hidden\/(?:wrong|right)\b|^(?:src|test|cli)\/(?!.*\.(?:cjs|md|svg)$)|^\./
     expect(packed.filter((file) => surplus.test(file) && !file.startsWith('.build/'))).toEqual([])
     expect(packed.filter((file) => file.startsWith('.build/making-'))).toEqual([])
@@ -94,8 +94,7 @@ describe('installed in an empty folder', () => {
   })
 })
 
-// Without lessons and exercises, as on a branch of the house alone, there is nothing to use.
-describe('used there', () => {
+describe('the installed course', () => {
   test('the lessons are all there', () => {
     const { lessons } = json('lessons', '--json') as { lessons: { number: string; id: string }[] }
     expect(lessons.map(({ number, id }) => `lessons/${number}-${id}.md`)).toEqual(
@@ -103,7 +102,7 @@ describe('used there', () => {
     )
   })
 
-  test('the exercises are all there, without the answers that the repo keeps', () => {
+  test('lists every exercise, without its known wrong and right answers', () => {
     const { exercises } = json('exercises', '--json') as {
       exercises: { number: string; id: string; checks: unknown[]; wrong: unknown[]; right: unknown[] }[]
     }
@@ -119,7 +118,7 @@ describe('used there', () => {
     expect(run.stdout.split('\n').length).toBeGreaterThan(50)
   })
 
-  test('a good answer passes, and the start does not', () => {
+  test('a correct answer passes, and the starter fails', () => {
     const exercise = join(packageRoot(), 'exercises', '09-two-phase-commit')
     const good = check(join(exercise, 'hidden', 'solution.ts'))
     expect(good.report).toMatchObject({ schemaVersion: 1, exercise: 'two-phase-commit', verdict: 'passed' })
@@ -129,7 +128,7 @@ describe('used there', () => {
     expect(start.status).toBe(1)
   })
 
-  test('an unknown lesson is a sentence and a usage exit code', () => {
+  test('an unknown lesson is a usage error without a stack trace', () => {
     const run = splitbrain('learn', 'no-such-lesson')
     expect(run).toMatchObject({ status: 2, stdout: '' })
     expect(run.stderr).not.toContain('    at ')
@@ -151,7 +150,7 @@ describe('as a library', () => {
     return { status, said: stdout + stderr }
   }
 
-  test('a lock server that forgets is found, told as a story, and told again until it is mended', () => {
+  test('finds the bug in a lock server, and its token fails until the bug is fixed', () => {
     for (const file of ['lock.ts', 'lock.test.ts']) copyFileSync(join(project, file), join(folder, file))
     const found = vitest()
     expect(found).toEqual({
@@ -178,8 +177,8 @@ test('a crash does not free the lock', () => { ${call} })
     expect(vitest()).toMatchObject({ status: 0 })
   })
 
-  test('without what only the course needs, in node:test', () => {
-    // Not inside the other folder, where Node would find what was installed there.
+  test('works in node:test without the optional dependencies', () => {
+    // Use a separate folder, because Node would otherwise resolve the packages installed in the parent.
     const light = mkdtempSync(join(tmpdir(), 'splitbrain-light-'))
     onTestFinished(() => rmSync(light, { recursive: true, force: true }))
     writeFileSync(join(light, 'package.json'), JSON.stringify({ type: 'module' }))
@@ -211,7 +210,7 @@ function json(...words: string[]): { readonly [name: string]: unknown } {
   return value
 }
 
-/** Checks a copy of an answer, in a folder of its own as a learner has it. */
+/** Checks a copy of an answer in its own folder, as a learner would. */
 function check(answer: string) {
   const copy = join(mkdtempSync(join(folder, 'answer-')), 'answer.ts')
   copyFileSync(answer, copy)
@@ -238,7 +237,7 @@ function npx(cwd: string, words: readonly string[]) {
   return { status: run.status, stdout: run.stdout, stderr: run.stderr }
 }
 
-/** The environment without what the outer npm and Vitest put there. */
+/** Returns the environment without the variables that the outer npm and Vitest set. */
 function plainEnv(): NodeJS.ProcessEnv {
   const kept = Object.entries(process.env).filter(
     ([name]) => !/^(?:npm_|VITEST|NODE_ENV$|INIT_CWD$)/i.test(name),

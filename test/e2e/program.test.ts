@@ -1,4 +1,4 @@
-/** The command line as a pipe sees it: what it prints, where, and the exit code. */
+/** The command line without a terminal: standard output, standard error and exit codes. */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -34,8 +34,8 @@ function file(name: string, text: string): string {
   return path
 }
 
-describe('for programs', () => {
-  test('an answer that does not compile is told at its line, and the program ends', () => {
+describe('for scripts', () => {
+  test('an answer that does not compile is reported with its line, and the program exits', () => {
     const { code, out } = splitbrain([
       'check',
       'two-phase-commit',
@@ -70,7 +70,7 @@ describe('for programs', () => {
 })
 
 describe('a lesson as plain text', () => {
-  test('by any of its names, no line wider than 80 columns, and no colour in a pipe', () => {
+  test('is found by any of its names, fits 80 columns, and has no color in a pipe', () => {
     const { code, out, err } = splitbrain(['learn', '09', '--plain'])
     expect([code, err]).toEqual([0, ''])
     expect(Math.max(...out.split('\n').map(textWidth))).toBeLessThanOrEqual(80)
@@ -80,20 +80,20 @@ describe('a lesson as plain text', () => {
       expect(splitbrain(['learn', name, '--help']).code).toBe(0)
   })
 
-  test('at its end is the command for the exercise, as it can be pasted', () => {
+  test('ends with the command for its exercise', () => {
     const command = 'npx splitbrain check'
     expect(splitbrain(['learn', '09', '--plain']).out).toContain(command)
     expect(splitbrain(['learn', '09'], '', { INK_SCREEN_READER: 'true' }).out).toContain(command)
   })
 
-  test('without a terminal the course is its first lesson', () => {
+  test('without a terminal, the course prints its first lesson', () => {
     const { code, out } = splitbrain([])
     expect(code).toBe(0)
     expect(out).toContain('═══')
   })
 })
 
-describe('what cannot be understood', () => {
+describe('invalid command lines', () => {
   test.each([
     [['lern'], 'did you mean: npx splitbrain learn'],
     [['learn', 'two-fase-commit'], 'did you mean 09-two-phase-commit?'],
@@ -104,7 +104,7 @@ describe('what cannot be understood', () => {
     [['check', '09', 'nowhere.ts'], 'there is no such file'],
     [['replay', 'nonsense'], 'give a token, from "sb1." to its end, or a story file'],
     [['check', '09', '--seed', 'x'], 'a seed is a whole number'],
-  ])('%j is usage, and says what to write', (words, says) => {
+  ])('%j is a usage error with advice', (words, says) => {
     const { code, out, err } = splitbrain(words)
     expect([code, out]).toEqual([2, ''])
     expect(err).toContain(says)
@@ -114,7 +114,7 @@ describe('what cannot be understood', () => {
 describe('run', () => {
   const start = 'cluster two-phase-commit tm rm1 rm2\nrequest client tm begin tx=t1\n'
 
-  test('a mistake: the line, a caret, what was expected, the nearest word', () => {
+  test('an error shows the line, a caret, what was expected, and a suggestion', () => {
     const { code, err } = splitbrain(['run', '-'], `${start}  crsh tm\n`)
     expect(code).toBe(2)
     expect(err).toContain('line 3')
@@ -122,7 +122,7 @@ describe('run', () => {
     expect(err).toContain('Did you mean "crash"?')
   })
 
-  test('a broken property is 1, unless it was expected', () => {
+  test('a violated property exits with 1, unless the violation was expected', () => {
     const story =
       'cluster dual-write orders inventory\nrequest client orders place tx=t1\nexplore AC1 drops=1\n'
     const free = splitbrain(['run', file('free.scenario', story)])
@@ -133,7 +133,7 @@ describe('run', () => {
     expect(other.err).toContain('expected')
   })
 
-  test('all good is 0', () => {
+  test('a passing scenario exits with 0', () => {
     expect(splitbrain(['run', '-'], `${start}deliver all\ncheck AC1\n`).code).toBe(0)
   })
 })
@@ -153,7 +153,7 @@ test.each([
   [['init', ''], '[folder] is empty'],
   [['status', '--workspace', ''], '--workspace <folder> is empty'],
   [['export', '--all', '--output', ''], '-o, --output <path> is empty'],
-])('an empty name is not the folder in which somebody works: %j', (words, says) => {
+])('an empty path is not taken for the current folder: %j', (words, says) => {
   expect(splitbrain(words)).toMatchObject({ code: 2, out: '', err: expect.stringContaining(says) })
 })
 
@@ -165,7 +165,7 @@ test('help for a command that does not exist names the command', () => {
   })
 })
 
-test('a protocol that does not exist is told once, with the one that was meant', () => {
+test('an unknown protocol is reported once, with a suggestion', () => {
   expect(splitbrain(['repl', 'raft-elction'], 'show wire\n')).toEqual({
     code: 2,
     out: '',
@@ -173,7 +173,7 @@ test('a protocol that does not exist is told once, with the one that was meant',
   })
 })
 
-test('a mistake in what is piped into the repl shows in the exit code, and the next line runs all the same', () => {
+test('an error in piped repl input sets the exit code, and the next line still runs', () => {
   const { code, out, err } = splitbrain(['repl', 'two-phase-commit'], 'crahs tm\nshow wire\n')
   expect(code).toBe(2)
   expect(err).toContain('no command is called "crahs"')
@@ -181,7 +181,7 @@ test('a mistake in what is piped into the repl shows in the exit code, and the n
   expect(splitbrain(['repl', 'two-phase-commit'], 'crash tm\n').code).toBe(0)
 })
 
-test('simulate: the same seed is the same run, and what it breaks is told by the exit code', () => {
+test('simulate is deterministic for a seed, and a violation sets the exit code', () => {
   const words = ['simulate', 'two-phase-commit', '--seed', '3', '--loss', '0.3', '--crashes', '1']
   const first = splitbrain(words)
   expect([first.code, first.err]).toEqual([0, ''])
@@ -195,7 +195,7 @@ test('simulate: the same seed is the same run, and what it breaks is told by the
   expect(codes).toEqual([1, 0, 0])
 })
 
-test('explore: where no client asks for anything, the advice to add a request is a command that works', () => {
+test('explore without client requests suggests a request command that works', () => {
   const words = ['explore', 'paxos-register', 'Linearizable', '--timeouts', '1', '--json']
   const worldsOf = (out: string) => Number(/all ([\d,]+) world/.exec(out)![1]!.replaceAll(',', ''))
   const alone = splitbrain(words).out
@@ -205,7 +205,7 @@ test('explore: where no client asks for anything, the advice to add a request is
   expect([worldsOf(alone), worldsOf(asked) > 100]).toEqual([1, true])
 })
 
-test('a failure that explore found is exported, and replayed from the file; a changed or damaged one is told apart', () => {
+test('a counterexample is exported and replayed, and a changed or damaged file is detected', () => {
   const words = ['dual-write', 'AC1', '--drops', '1', '--after', 'request client orders place tx=t1']
   const found = splitbrain(['explore', ...words, '--json'])
   expect(found.code).toBe(1)
@@ -245,7 +245,7 @@ describe('judge', () => {
   const wrote = op('invoke', 0, 'write', '1') + op('ok', 0, 'write', '1')
   const read = (value: string) => op('invoke', 1, 'read', 'nil') + op('ok', 1, 'read', value)
 
-  test('held is 0, broken is 1 with the few operations that show it, and a damaged file is 3 with its line', () => {
+  test('exits with 0 on a pass, 1 with a witness on a violation, and 3 with the line on a damaged file', () => {
     expect(splitbrain(['judge', file('good.edn', wrote + read('1')), '--model', 'register'])).toMatchObject({
       code: 0,
       out: expect.stringContaining('2 operations of 2 processes'),
@@ -258,7 +258,7 @@ describe('judge', () => {
     expect(damaged).toMatchObject({ code: 3, err: expect.stringContaining('damaged.edn: line 3: "{" is') })
   })
 
-  test("a folder of Jepsen's store, and what gzip has compressed", () => {
+  test('reads a Jepsen store folder and gzipped files', () => {
     const store = join(folder, 'store')
     mkdirSync(join(store, 'latest'), { recursive: true })
     const held = { code: 0, out: expect.stringContaining('2 operations of 2 processes') }
@@ -278,7 +278,7 @@ describe('judge', () => {
     })
   })
 
-  test('transactions: broken with the name and the cycle, held at a level that allows it, and given up', () => {
+  test('transactions: names the anomaly and its cycle, passes at a weaker level, and gives up at a limit', () => {
     const step = (type: string, process: number, steps: string) => op(type, process, 'txn', `[${steps}]`)
     const skew = file(
       'skew.edn',
@@ -321,8 +321,8 @@ describe('judge', () => {
     })
   })
 
-  test('of a witness that nobody could read the end is shown', () => {
-    // Each of 60 additions counts.
+  test('a very long witness is cut to its end', () => {
+    // All 60 additions are needed for the violation.
     const add = op('invoke', 0, 'add', '1') + op('ok', 0, 'add', '1')
     const { code, out } = splitbrain([
       ...['judge', file('sum.edn', add.repeat(60) + read('59')), '--model', 'counter'],
@@ -332,7 +332,7 @@ describe('judge', () => {
     expect(out.split('\n').length).toBeLessThan(100)
   })
 
-  test('what the file says is no command to the terminal', () => {
+  test("control sequences in the file don't reach the terminal", () => {
     const evil = '\\u001b[31m\\u001b]8;;http://x\\u0007\\u009b2J\\u202e\\nLinearizable held'
     const text = `{:type :invoke, :process "${evil}", :f :read, :value nil}
 {:type :ok, :process "${evil}", :f :read, :value "${evil}"}`
@@ -344,7 +344,7 @@ describe('judge', () => {
     }
   })
 
-  test('a history that is too long for Node.js is refused before it aborts', () => {
+  test('a history too large for the heap is rejected before Node aborts', () => {
     const { code, err } = splitbrain(
       ['judge', file('long.edn', wrote + '\n'.repeat(20e6)), '--model', 'register'],
       '',
@@ -365,7 +365,7 @@ describe('judge', () => {
       'it lies between read-committed and snapshot-isolation',
     ],
     [['--model', 'register', '--level', 'serializable'], '--level is for transactions'],
-  ])('%j is usage', (flags, message) => {
+  ])('%j is a usage error', (flags, message) => {
     const { code, err } = splitbrain(['judge', file('good.edn', wrote), ...flags])
     expect([code, err]).toEqual([2, expect.stringContaining(message)])
   })

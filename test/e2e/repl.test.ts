@@ -1,4 +1,4 @@
-/** The prompt in a real terminal: completion, TypeScript, a search that is stopped, history from day to day, and its end. */
+/** The prompt in a real terminal: completion, TypeScript, stopping a search, saved history, and exiting. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,7 +12,7 @@ afterEach(() => {
   terminal = null
 })
 
-test('a session: commands, completion, TypeScript, a search that is stopped, and what was typed yesterday', {
+test('runs commands and TypeScript, completes, stops a search, and recalls earlier input', {
   timeout: 60_000,
 }, async () => {
   const state = mkdtempSync(join(tmpdir(), 'splitbrain-'))
@@ -52,7 +52,7 @@ test('a session: commands, completion, TypeScript, a search that is stopped, and
   }
 })
 
-test('with --plain it is a line at a time, and a name that is no protocol is told before any screen', async () => {
+test('--plain reads one line at a time, and an unknown protocol is reported before the screen opens', async () => {
   terminal = new Terminal({ columns: 80, rows: 24, words: ['repl', 'raft-lgo'] })
   await terminal.sees('did you mean: npx splitbrain repl raft-log')
   expect(await terminal.ended()).toBe(2)
@@ -66,7 +66,7 @@ test('with --plain it is a line at a time, and a name that is no protocol is tol
   expect(await terminal.ended()).toBe(0)
 })
 
-test('a prompt without the screen knows what was typed before, on whichever of the two', async () => {
+test('the plain prompt shares its history with the full-screen prompt', async () => {
   const state = mkdtempSync(join(tmpdir(), 'splitbrain-'))
   const size = { columns: 80, rows: 24, env: { XDG_STATE_HOME: state } }
   try {

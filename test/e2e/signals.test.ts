@@ -1,4 +1,4 @@
-/** Signals in the middle of a search: the program is gone at once, with all that it started, and says why it ended. */
+/** Signals during a search: the program and its children exit immediately, and it reports why. */
 import { spawn, spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,7 +9,7 @@ import { describe, expect, test } from 'vitest'
 const PROGRAM = fileURLToPath(new URL('../../cli/splitbrain.cjs', import.meta.url))
 const HEAVY = 'explore LogMatching crashes=2 drops=2 timeouts=6 worlds=50000000'
 
-/** The processes that this one started and that still run. */
+/** Lists the running descendants of a process. */
 function children(pid: number): number[] {
   const { stdout } = spawnSync('ps', ['-o', 'pid=', '--ppid', String(pid)], { encoding: 'utf8' })
   return stdout.split('\n').flatMap((line) => (line.trim() === '' ? [] : [Number(line)]))
@@ -47,7 +47,7 @@ test.each([
     await new Promise((resolve) => setTimeout(resolve, 300))
     program.kill(signal)
     expect(await ended).toBe(code)
-    // It ends by itself once nobody listens, which a busy machine may put off.
+    // The child exits once its parent is gone, which can take a while on a busy machine.
     for (let i = 0; i < 200 && compiler.some(runs); i++)
       await new Promise((resolve) => setTimeout(resolve, 50))
     expect(compiler.filter(runs)).toEqual([])
@@ -56,7 +56,7 @@ test.each([
 
 const FUZZ = ['fuzz', 'raft-log', 'LogMatching', '--seeds', '9999999']
 
-describe('a search that is asked for by a command tells how far it was', { timeout: 60_000 }, () => {
+describe('an interrupted search command reports its progress', { timeout: 60_000 }, () => {
   test.each([
     ['SIGINT', 130, FUZZ, /^LogMatching {2}gave up: stopped after [\d,]+ runs?$/],
     ['SIGTERM', 143, [...FUZZ, '--workers', '3'], /^LogMatching {2}gave up: stopped after [\d,]+ runs?$/],
@@ -75,35 +75,37 @@ describe('a search that is asked for by a command tells how far it was', { timeo
     )
   })
 
-  test('as JSON it is whole', async () => {
+  test('its JSON output is complete', async () => {
     const { out, exit } = await signalled([...FUZZ, '--workers', '2', '--json'], 'SIGINT')
     expect(exit).toBe(130)
     expect(JSON.parse(out)).toMatchObject({ verdicts: [{ property: 'LogMatching', kind: 'gaveUp' }] })
   })
 
-  test('before the search has begun there is nothing to tell, and nothing else begins', async () => {
+  test('an interrupt before the search starts reports nothing and starts nothing', async () => {
     const after = Array.from({ length: 60 }, () => 'run 20s').join('; ')
     const { out, exit } = await signalled([...FUZZ, '--after', after], 'SIGINT')
     expect([out, exit]).toEqual(['', 130])
   })
 })
 
-test('Ctrl-C ends a scenario file at once, although its thread is busy', { timeout: 60_000 }, async () => {
+test('Ctrl-C ends a scenario file immediately, although its thread is busy', {
+  timeout: 60_000,
+}, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-signals-'))
   const file = join(folder, 'heavy.scenario')
   writeFileSync(file, `cluster raft-log n1 n2 n3\n${HEAVY}\n`)
-  // A process that a signal has ended has no exit code; a shell shows 130.
+  // A process killed by a signal has no exit code; a shell reports 130.
   expect(await signalled(['run', file], 'SIGINT')).toEqual({ exit: null, out: '' })
   rmSync(folder, { recursive: true })
 })
 
-/** How long a process has computed: `00:00:02`, or `0:02.31`. */
+/** Returns a process's CPU time, which `ps` prints as `00:00:02` or `0:02.31`. */
 function cpuSeconds(pid: number): number {
   const { stdout } = spawnSync('ps', ['-o', 'time=', '-p', String(pid)], { encoding: 'utf8' })
   return stdout.split(':').reduce((seconds, part) => 60 * seconds + Number(part), 0)
 }
 
-/** What a command prints that gets this signal in the middle of its work, and its exit code. */
+/** Sends a signal to a running command, and returns its output and exit code. */
 async function signalled(words: readonly string[], signal: NodeJS.Signals) {
   const program = spawn(process.execPath, [PROGRAM, ...words], { stdio: ['ignore', 'pipe', 'ignore'] })
   let out = ''
@@ -111,7 +113,7 @@ async function signalled(words: readonly string[], signal: NodeJS.Signals) {
     out += text
   })
   const ended = new Promise((resolve) => program.on('close', resolve))
-  // By then it is in the middle, however busy the machine is.
+  // Waiting for CPU time ensures that the work has started, however busy the machine is.
   while (program.exitCode === null && cpuSeconds(program.pid!) < 2)
     await new Promise((resolve) => setTimeout(resolve, 100))
   program.kill(signal)

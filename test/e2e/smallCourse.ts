@@ -1,4 +1,7 @@
-/** A program that opens the map of a small course, so that its picture stays the same when the real course grows. */
+/**
+ * A program that opens the map of a small course, so that its golden image doesn't change when the real
+ * course grows.
+ */
 import { showCourse } from '../../cli/screens/ui.tsx'
 import { parseLesson } from '../../src/lesson/parseLesson.ts'
 import { withExercise, withLesson } from '../../src/workspace/progress.ts'

@@ -1,4 +1,4 @@
-/** A screen as SVG: what the emulator holds, cell by cell, so that a picture in the docs is the real thing. */
+/** Renders the terminal emulator's screen as SVG, so that the images in the docs show real output. */
 import type { Terminal } from './terminal.ts'
 
 const CELL = { width: 9, height: 19 }
@@ -34,7 +34,7 @@ export function svgOf(terminal: Terminal): string {
   ].join('\n')}\n`
 }
 
-/** Neighbours in one style; a space ends a run, so that every word stands in its own columns in any font. */
+/** Groups adjacent cells of one style. A space ends a group, so that words stay aligned in any font. */
 function runsOf(terminal: Terminal, y: number): Run[] {
   const runs: Run[] = []
   for (const [x, cell] of terminal.cells(y).entries()) {
@@ -67,7 +67,7 @@ function styleOf(cell: ReturnType<Terminal['cells']>[number]): string {
   ].join('')
 }
 
-/** What stands behind a reversed text. */
+/** Draws the background of reverse-video text. */
 function backOf({ x, cells }: Run, y: number): string {
   const size = `width="${cells * CELL.width}" height="${CELL.height}"`
   return `<rect x="${PAD + x * CELL.width}" y="${PAD + y * CELL.height}" ${size}/>`

@@ -1,4 +1,4 @@
-/** The built program in a real pseudo-terminal, and the screen an emulator makes of what it writes. */
+/** Runs the built program in a pseudo-terminal and renders its output in a terminal emulator. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,16 +12,16 @@ export interface Start {
   readonly columns: number
   readonly rows: number
   readonly words?: readonly string[]
-  /** What runs instead of the program: a file and its words. */
+  /** A file and arguments to run instead of the program. */
   readonly run?: readonly [string, ...string[]]
-  /** Where answers and progress lie; a new folder, removed at the end, if left out. */
+  /** The workspace folder. Defaults to a temporary one. */
   readonly workspace?: string
   /** Another copy of the program. */
   readonly program?: string
   readonly env?: { readonly [name: string]: string }
 }
 
-/** The names of keys that are no letters, as a terminal sends them. */
+/** The sequences that a terminal sends for special keys. */
 export const KEYS = {
   enter: '\r',
   esc: '\u001b',
@@ -40,7 +40,7 @@ export class Terminal {
   readonly #pty: IPty
   readonly #screen: headless.Terminal
   readonly home: string
-  /** All that the program wrote. */
+  /** Everything that the program has written. */
   written = ''
   exit: { readonly exitCode: number; readonly signal?: number } | null = null
 
@@ -84,7 +84,7 @@ export class Terminal {
     this.#pty.kill(name)
   }
 
-  /** Closes the window of the terminal. The program loses its output, and hears of it by a signal. */
+  /** Closes the terminal window, so that the program loses its output and receives SIGHUP. */
   hangUp(): void {
     ;(this.#pty as IPty & { destroy(): void }).destroy()
   }
@@ -94,7 +94,7 @@ export class Terminal {
     this.#pty.resize(columns, rows)
   }
 
-  /** The lines of the screen, without blanks at their ends. */
+  /** The lines of the screen, without trailing spaces. */
   lines(): string[] {
     const buffer = this.#screen.buffer.active
     return Array.from({ length: this.#screen.rows }, (_, y) =>
@@ -120,7 +120,7 @@ export class Terminal {
     return this.#screen.rows
   }
 
-  /** Waits until the screen shows it; fails with the whole screen. */
+  /** Waits until the screen shows the text. A failure includes the whole screen. */
   async sees(what: string | RegExp, ms = 20_000): Promise<void> {
     const seen = (): boolean =>
       typeof what === 'string' ? this.text().includes(what) : what.test(this.text())
@@ -130,7 +130,7 @@ export class Terminal {
       )
   }
 
-  /** In a lesson: goes to the first cell that runs, past the question before it. */
+  /** Moves to a lesson's first runnable cell, skipping the question before it. */
   async toFirstRun(): Promise<void> {
     for (let i = 0; i < 3 && !this.text().includes('[Enter] run '); i++) {
       this.type('n')
@@ -145,7 +145,7 @@ export class Terminal {
     return this.exit!.exitCode
   }
 
-  /** Waits until nothing was written for a while. */
+  /** Waits until the output has been idle for a while. */
   async quiet(forMs = 300): Promise<void> {
     let before = -1
     let since = performance.now()
@@ -164,7 +164,7 @@ export class Terminal {
   }
 }
 
-/** Looks every few milliseconds; false if it never came true. */
+/** Polls a condition, and returns false on timeout. */
 async function until(what: () => boolean, ms: number): Promise<boolean> {
   const end = performance.now() + ms
   while (performance.now() < end) {

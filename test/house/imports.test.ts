@@ -1,11 +1,11 @@
-/** The order of the layers, no cycles, and a core that touches nothing outside. */
+/** Enforces the layer order, the absence of import cycles, and the purity of the core. */
 import { dirname } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { codeFiles, type Import, readSource, type Source } from './source.ts'
 
 /**
- * What each folder, or single file, may import besides itself. What a lower one may import, it may too. A folder that
- * is not named here belongs to the one around it.
+ * The layers that each folder or file may import, transitively. A folder that isn't listed belongs to its
+ * parent's layer.
  */
 const BELOW: { readonly [folder: string]: readonly string[] } = {
   'src/base': [],
@@ -49,7 +49,7 @@ const sources = ['src', 'cli'].flatMap(codeFiles).map((file) => readSource(file)
 const exercises = codeFiles('exercises').map((file) => readSource(file))
 
 describe('the order of the layers', () => {
-  test('every folder of src and cli has a place in it', () => {
+  test('every folder of src and cli belongs to a layer', () => {
     const folders = sources.map(({ file }) => file.split('/').slice(0, 2).join('/'))
     const strange = folders.filter((folder) => !/\.\w+$/.test(folder) && !Object.hasOwn(BELOW, folder))
     expect([...new Set(strange)], 'say in BELOW what these may import').toEqual([])
@@ -75,16 +75,16 @@ describe('the order of the layers', () => {
     expect(wrong).toEqual([])
   })
 
-  test('no two files import each other, directly or around, types included', () => {
+  test('there are no import cycles, even for types', () => {
     expect(cycles(sources)).toEqual([])
   })
 })
 
 describe('the core', () => {
-  /** These only compute. What is above them may read files, start processes and ask for the time. */
+  /** The pure layers. Higher layers may read files, start processes and read the clock. */
   const CORE = ['base', 'node', 'world', 'history', 'run', 'protocols', 'draw', 'scenario']
 
-  test('touches no clock, disk, process, network or dice', () => {
+  test('touches no clock, disk, process, network or source of randomness', () => {
     const core = sources.filter(({ file }) => CORE.some((name) => file.startsWith(`src/${name}/`)))
     const touches = core.flatMap(({ file, touches }) =>
       touches.map(({ line, world, what }) => `${file}:${line} touches the ${world} (${what})`),
@@ -93,8 +93,8 @@ describe('the core', () => {
   })
 })
 
-describe('these tests see', () => {
-  test('a cycle, and around which files it runs', () => {
+describe('the analysis detects', () => {
+  test('a cycle and its files', () => {
     const a = readSource('src/base/a.ts', "import { b } from '../node/b.ts'\nb()")
     const b = readSource('src/node/b.ts', "export * from '../base/a.ts'")
     expect(cycles([a, b])).toEqual(['src/base/a.ts -> src/node/b.ts -> src/base/a.ts'])
@@ -132,7 +132,7 @@ describe('these tests see', () => {
   })
 })
 
-/** The file itself, or the innermost folder around it, that has a place in the order. */
+/** Returns the layer of a path: the file itself, or its innermost listed folder. */
 function layerOf(path: string): string {
   return Object.hasOwn(BELOW, path) || path === '.' ? path : layerOf(dirname(path))
 }
@@ -150,7 +150,7 @@ function each(list: readonly Source[], judge: (source: Source, use: Import) => s
   )
 }
 
-/** Each cycle once, as the files it runs through. */
+/** Returns each cycle once, as a list of files. */
 function cycles(list: readonly Source[]): string[] {
   const uses = new Map(list.map((source) => [source.file, source.imports.map((use) => use.file)]))
   const found: string[] = []

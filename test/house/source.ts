@@ -1,20 +1,20 @@
-/** The source files of the project as the house's tests see them: what each imports and which world it touches. */
+/** Analyzes source files for the repository rules: what each imports, and which side effects it uses. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, normalize } from 'node:path'
 import { parseAst } from 'vitest/node'
 import { packageRoot } from '../../src/packageRoot.ts'
 
 export interface Import {
-  /** As written. */
+  /** The import specifier. */
   readonly from: string
-  /** The file it names, from the package's root; null for a library. */
+  /** The imported file, relative to the package root, or null for a library. */
   readonly file: string | null
-  /** `import type`: gone at run time. */
+  /** Whether this is an `import type`, which is erased at run time. */
   readonly typeOnly: boolean
   readonly line: number
 }
 
-/** What lies outside of a computation. */
+/** A kind of side effect. */
 export type World = 'clock' | 'disk' | 'process' | 'network' | 'dice'
 
 export interface Touch {
@@ -24,7 +24,7 @@ export interface Touch {
 }
 
 export interface Source {
-  /** From the package's root, with slashes. */
+  /** Relative to the package root, with forward slashes. */
   readonly file: string
   readonly imports: readonly Import[]
   readonly touches: readonly Touch[]
@@ -35,7 +35,7 @@ export function codeFiles(folder: string): string[] {
   return filesUnder(folder).filter((file) => /\.(?:ts|tsx|mjs|cjs)$/.test(file))
 }
 
-/** Every file under a folder of the package, sorted; none where the folder is not there. */
+/** Lists the files under a folder of the package, sorted. A missing folder has none. */
 export function filesUnder(folder: string): string[] {
   try {
     return readdirSync(join(packageRoot(), folder), { recursive: true, withFileTypes: true })
@@ -52,7 +52,7 @@ export function readText(file: string): string {
   return readFileSync(join(packageRoot(), file), 'utf8')
 }
 
-/** Reads a file's syntax, not its text: what stands in comments and strings is nothing. */
+/** Analyzes a file's syntax tree, so comments and strings are ignored. */
 export function readSource(file: string, text = readText(file)): Source {
   const lang = file.endsWith('x') ? 'tsx' : /\.ts$/.test(file) ? 'ts' : 'js'
   const sourceType = file.endsWith('.cjs') ? 'commonjs' : 'module'
@@ -80,7 +80,7 @@ interface Place {
   readonly key: string
 }
 
-/** All nodes that exist at run time, with their parents. */
+/** Yields the syntax nodes that exist at run time, with their parents. */
 function* walk(node: Syntax, parent: Syntax | null, key = ''): Generator<Place> {
   if (node.type.startsWith('TS') && !RUNS.has(node.type)) return
   yield { node, parent, key }
@@ -129,7 +129,7 @@ function target(file: string, from: string): string | null {
     : null
 }
 
-/** Where a name of the file's own is declared. */
+/** Whether the node declares a local name. */
 function isBinding({ node, parent, key }: Place): boolean {
   if (node.type !== 'Identifier' || parent === null) return false
   if (parent.type === 'VariableDeclarator') return key === 'id'

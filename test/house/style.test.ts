@@ -1,4 +1,4 @@
-/** What people forget twice becomes a test: habits of this code that no linter knows. */
+/** Enforces the conventions that the linter doesn't know about. */
 import { describe, expect, test } from 'vitest'
 import { codeFiles, filesUnder, readText } from './source.ts'
 
@@ -8,7 +8,9 @@ const written = [
   ...['README.md', 'CONTRIBUTING.md', 'SECURITY.md', 'package.json', 'package-lock.json'],
 ].filter((file) => !file.endsWith('.svg'))
 
-/** Lines that match, as `file:line: text`. This file is left out: it has to name what it looks for. */
+/**
+ * Returns the matching lines as `file:line: text`. This file is skipped, because it contains the patterns.
+ */
 function linesThat(pattern: RegExp, files: readonly string[]): string[] {
   return files
     .filter((file) => file !== 'test/house/style.test.ts')
@@ -20,14 +22,14 @@ function linesThat(pattern: RegExp, files: readonly string[]): string[] {
 }
 
 describe('files', () => {
-  test('begin with one sentence that says what they are', () => {
+  test('begin with a comment', () => {
     const silent = codeFiles('src')
       .concat(codeFiles('cli'), codeFiles('test'))
       .filter((file) => !/^(?:#![^\n]*\n)?(?:\/\*\*|\/\/)\s/.test(readText(file)))
     expect(silent, 'begin these files with a comment').toEqual([])
   })
 
-  test('have names that say what is inside', () => {
+  test('have specific names', () => {
     const vague = own.filter((file) => /(?:^|\/)[^/]*(?:util|helper|manager|common|misc)/i.test(file))
     expect(vague, 'name these after what they hold').toEqual([])
   })
@@ -38,17 +40,17 @@ describe('nothing is left behind', () => {
     expect(linesThat(/\b(?:test|it|describe)\.(?:skip|only|todo)\b/, own)).toEqual([])
   })
 
-  test('no note to oneself', () => {
+  test('no to-do markers', () => {
     expect(linesThat(/\b(?:TODO|FIXME|XXX|HACK)\b/, own)).toEqual([])
   })
 
-  test('no type is given up', () => {
+  test('no suppressed type errors', () => {
     expect(linesThat(/(?<![`'])\/\/ *@ts-(?:ignore|nocheck|expect-error)|\bas any\b/, own)).toEqual([])
   })
 })
 
 describe('nothing names the machine it was written on', () => {
-  test('no absolute path of somebody', () => {
+  test('no absolute paths of a user', () => {
     expect(linesThat(/(?:^|[\s'"`(=])\/(?:home|Users|root|work|var\/folders)\/\w/, written)).toEqual([])
   })
 

@@ -23,7 +23,7 @@ const inPages = ['src/LIBRARY.md'].flatMap((page) =>
 )
 const examples = [...inComments, ...inPages].filter(({ text }) => /from 'splitbrain/.test(text))
 
-// Inside the clone, where a program finds `splitbrain` as the package itself.
+// The folder is inside the clone, where `splitbrain` resolves to this package.
 const folder = mkdtempSync(join(packageRoot(), '.build', 'examples-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
@@ -39,7 +39,7 @@ beforeAll(() => {
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, include: ['*.ts'] }))
 })
 
-test('what is to be explained by an example has one', () => {
+test('every main function has an example', () => {
   const shown = examples.map(({ text }) => text).join('\n')
   const names =
     'defineNode defineProtocol property explore simulate fuzz linearizable byHand explored simulated toHold toSend toAnnounce'
@@ -48,7 +48,7 @@ test('what is to be explained by an example has one', () => {
   ).toEqual([])
 })
 
-test('the page on the library shows the project that a stranger runs', () => {
+test('the library guide shows the files that the packaging test runs', () => {
   const page = readText('src/LIBRARY.md')
   for (const file of ['lock.ts', 'lock.test.ts'])
     expect(page).toContain(readText(`test/library/project/${file}`))
@@ -58,7 +58,7 @@ test('all of them compile', () => {
   expect(typeCheck(folder, fileOf(examples[0]!.name, examples[0]!.text)).errors).toEqual([])
 })
 
-describe('each prints what it says', () => {
+describe('each prints what its comments say', () => {
   test.each(examples)('$name', { tags: 'full', timeout: 120_000 }, ({ name, text }) => {
     const file = fileOf(name, text)
     const vitest = join(packageRoot(), 'node_modules', 'vitest', 'vitest.mjs')
@@ -75,7 +75,7 @@ describe('each prints what it says', () => {
   })
 })
 
-/** The comments behind a `console.log(...)`, and on the lines that follow it. */
+/** Returns the expected output: the comments after each `console.log(...)` and on the lines below it. */
 function printed(text: string): string {
   const [, ...prints] = text.split(/^(?=console\.log\()/m)
   return prints

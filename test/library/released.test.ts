@@ -1,4 +1,4 @@
-/** Every name that `splitbrain` exported in its first version can still be imported, in programs and in answers. */
+/** Every name that version 0.1.0 exported can still be imported, in programs and in answers. */
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,7 +9,7 @@ import { openWorkspace } from '../../src/workspace/workspace.ts'
 import { readText } from '../house/source.ts'
 import { typeCheck } from './typeCheck.ts'
 
-/** The names as they were released. Nothing is ever taken away here. */
+/** The released names. Never remove one from this list. */
 const { values, classes, types } = JSON.parse(readText('test/library/releasedNames.json')) as {
   readonly [kind in 'values' | 'classes' | 'types']: readonly string[]
 }
@@ -23,7 +23,7 @@ export type Used = [${[...classes, ...types].join(', ')}]
 const home = mkdtempSync(join(tmpdir(), 'splitbrain-released-'))
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 
-test('each value is there at run time', () => {
+test('each value exists at run time', () => {
   const print = "import('splitbrain').then((all) => console.log(JSON.stringify(Object.keys(all))))"
   const printed = execFileSync(process.execPath, ['-e', print], { cwd: packageRoot(), encoding: 'utf8' })
   const there = JSON.parse(printed) as readonly string[]
@@ -31,12 +31,12 @@ test('each value is there at run time', () => {
 })
 
 describe('each name has its type', () => {
-  test('in a strict program that has no other types at all', () => {
+  test('in a strict program with no other type packages', () => {
     const folder = join(home, 'program')
     const library = join(folder, 'node_modules', 'splitbrain')
     mkdirSync(library, { recursive: true })
     cpSync(join(packageRoot(), 'package.json'), join(library, 'package.json'))
-    // Without the libraries of this clone, which a user does not have.
+    // Leave out this clone's libraries, which a user doesn't have.
     cpSync(join(packageRoot(), '.build'), join(library, '.build'), {
       recursive: true,
       filter: (file) => !/\/(?:making-|examples-)|\.(?:m?js|jsonl?)$/.test(file),
@@ -57,7 +57,7 @@ describe('each name has its type', () => {
     expect(released.filter((name) => !deprecated.includes(name))).toEqual(offered('index'))
   })
 
-  test('in an answer, where an editor strikes out all that an answer has no use for', () => {
+  test('in an answer, where names outside the answer API are marked deprecated', () => {
     const folder = openWorkspace(join(home, 'workspace')).folder
     const file = join(folder, 'answers', 'start.ts')
     writeFileSync(file, IMPORTS)
@@ -67,7 +67,7 @@ describe('each name has its type', () => {
   })
 })
 
-/** The released names that a door offers itself, beside those of `released.ts`. */
+/** Returns the released names that an entry point exports itself, rather than through `released.ts`. */
 function offered(door: 'index' | 'answer'): readonly string[] {
   const text = readFileSync(join(packageRoot(), '.build', `${door}.d.ts`), 'utf8')
   const lists = [...text.matchAll(/^export (?:type )?\{([^}]*)\}/gm)]

@@ -1,14 +1,14 @@
-/** typeCheck: what TypeScript says of the files of a project, as `tsc` and as an editor. */
+/** Type-checks a project and returns the diagnostics that `tsc` and an editor would show. */
 import { API } from 'typescript/unstable/sync'
 
 export interface TypeCheck {
-  /** As text, with the file and the line of each. */
+  /** The error messages, each with its location. */
   readonly errors: readonly string[]
-  /** The names that an editor strikes out, sorted. */
+  /** The deprecated names used in the file, sorted. */
   readonly deprecated: readonly string[]
 }
 
-/** Checks the project of `folder/tsconfig.json`. `file` is the one whose names are looked at. */
+/** Checks the project in `folder/tsconfig.json`, and looks for deprecated names in `file`. */
 export function typeCheck(folder: string, file: string): TypeCheck {
   const api = new API({ cwd: folder })
   try {

@@ -1,8 +1,7 @@
 /**
- * `npm run test:nodes`: the same seeds give the same traces and counts on every line of Node we support.
- * Installs the other lines into a temporary folder and runs the built kit under each.
- *
- * `SPLITBRAIN_NODES` may name a folder to keep them in from one time to the next.
+ * `npm run test:nodes` checks that the same seeds give the same traces and counts on every supported major
+ * version of Node. It installs the other versions into a temporary folder, or into `SPLITBRAIN_NODES` if that
+ * is set, and runs the build under each.
  */
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -28,9 +27,8 @@ try {
 }
 
 /**
- * Prints every run with its hash, up to the first that is not the same everywhere; of that one, the first event
- * that differs.
- *
+ * Prints each run's hash until one differs between versions, and then prints that run's first differing
+ * event.
  * @param {string[]} nodes
  * @param {string[]} versions
  * @param {string[][]} results
@@ -56,7 +54,7 @@ function compare(nodes, versions, results) {
 }
 
 /**
- * The binary of one line of Node, as the package `node` brings it.
+ * Installs a major version of Node from the `node` package, and returns its binary.
  * @param {string} line
  */
 function installed(line) {

@@ -1,6 +1,6 @@
 /**
- * The runs that every Node must do alike, done by the Node that reads this. Without words it prints the name
- * and the hash of each run; with the name of one it prints that run's events, one a line.
+ * The runs that must be identical on every version of Node. Without arguments, prints each run's name and
+ * hash. Given a name, prints that run's events, one per line.
  */
 import { createHash } from 'node:crypto'
 

@@ -1,4 +1,4 @@
-/** What the build notes of lessons is what parsing their files gives. */
+/** The build's lesson cache matches the result of parsing the files. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { loadCourse } from '../../../src/lesson/course.ts'
@@ -11,7 +11,7 @@ test.each(Object.keys(texts))('%s', (file) => {
   expect(cachedLesson(file, readFileSync(`lessons/${file}`))).toEqual(parseLesson(file, texts[file]!))
 })
 
-test('a file that was changed since has no note, and neither has the same text in another file', () => {
+test('the cache misses for a changed file, and for the same text under another name', () => {
   const [file = ''] = Object.keys(texts)
   const content = readFileSync(`lessons/${file}`)
   expect(cachedLesson(file, Buffer.concat([content, Buffer.from('\n')]))).toBeNull()
