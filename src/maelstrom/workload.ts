@@ -41,7 +41,7 @@ export interface Workload {
   /** Whether the workload is transactional, and so is checked against an isolation level. */
   readonly hasLevel?: true
   /**
-   * Returns a number that increases while the nodes are converging. Each increase extends the final deadline.
+   * Returns a number that increases while the nodes are converging. Each increase extends the final deadline, up to a limit.
    */
   progress?(history: History, last: History): number
   /**

@@ -19,7 +19,7 @@ import type { World } from './world.ts'
 export const WIRES = ['bag', 'set', 'fifo'] as const
 export type Wire = (typeof WIRES)[number]
 
-/** A named design decision of a protocol, expressed as a function. Each protocol types its own rules. */
+/** A named design decision of a protocol, expressed as a function. Each protocol declares its signatures. */
 // biome-ignore lint/suspicious/noExplicitAny: must accept the rule signatures of every protocol
 export type Rule = (...args: any[]) => unknown
 
@@ -81,9 +81,9 @@ export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
   /** Situations in which the protocol is known to be fragile. `fuzz` also starts runs from them. */
   readonly situations?: readonly Situation[]
   /**
-   * Returns the messages that a Byzantine node may send instead of `said` or, if `said` is null, that it may
-   * send spontaneously. It can always withhold and replay messages as well. By default, a Byzantine node
-   * negates one boolean field of a message and fabricates nothing.
+   * Returns the messages that a Byzantine node may send in place of `said`. If `said` is null, returns the
+   * messages that it may send unprompted. It can always withhold and replay messages as well. By default, a
+   * Byzantine node negates one boolean field of a message and fabricates nothing.
    */
   lies?(said: Body | null, liar: Liar): readonly Body[]
   /**
@@ -103,7 +103,7 @@ export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
    */
   readonly refusals?: 'stay' | 'consume'
   /**
-   * With `refusals: 'stay'`, whether a delivery that changes nothing counts as refused. Default: `refused`.
+   * How to treat a delivery that changes nothing. Applies only with `refusals: 'stay'`. Default: `refused`.
    */
   readonly unchanged?: 'refused' | 'handled'
   /**
@@ -213,7 +213,10 @@ export interface ModelOptions {
   /** The duration of a disk sync in milliseconds. It delays messages sent after the sync. Default: 0. */
   readonly forcedWriteMs?: number
   readonly seed: number
-  /** The signature scheme: `tags` is short and fast, for searches, and `ed25519` produces real signatures. */
+  /**
+   * The signature scheme. `tags` uses short, cheap stand-ins suited to searches; `ed25519` uses real
+   * signatures.
+   */
   readonly signatures: 'tags' | 'ed25519'
   /**
    * The seed for the nodes' signing keys. Default: `seed`. Set it to reuse keys in a run with another seed.

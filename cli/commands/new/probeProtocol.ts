@@ -29,15 +29,14 @@ export interface ProtocolBehavior {
   readonly roles: readonly string[]
   readonly names: readonly string[]
   readonly properties: readonly { readonly name: string; readonly says: string }[]
-  /**
-   * The supported requests; empty if the protocol starts on its own. Searches and random runs use the first.
-   */
+  /** The requests that lead to a reply or an output. Searches and random runs use the first in the list. */
   readonly requests: readonly (ClientRequest & {
-    /** The node's immediate reaction to the request. `eventually` covers the next five seconds. */
+    /** The receiving node's immediate reaction. */
     readonly immediately: readonly ObservedMessage[]
+    /** The cluster's replies and outputs within five seconds. */
     readonly eventually: readonly ObservedMessage[]
   })[]
-  /** The outputs observed in the first five seconds when no request is sent. */
+  /** The outputs of the first five seconds without any request. Recorded only if `requests` is empty. */
   readonly spontaneous: readonly ObservedMessage[]
   readonly chaos: {
     readonly name: string
@@ -47,7 +46,7 @@ export interface ProtocolBehavior {
     readonly sometimes: string
   } | null
   readonly schedules: {
-    /** The clients that send the first request. Some bugs only appear with two. */
+    /** The clients that each send `requests[0]`. Some bugs appear only with two clients. */
     readonly clients: readonly string[]
     /** The properties that held in every schedule within the fault budgets below. */
     readonly properties: readonly string[]
@@ -109,8 +108,8 @@ export function probeProtocol(protocol: Protocol): ProtocolBehavior | null {
 }
 
 /**
- * Returns the distinct types of the messages and outputs produced by node `by`, or by all nodes except the
- * client if `by` is null. Returns an empty list if the run throws.
+ * Returns the distinct types of the messages and outputs produced by node `by`. If `by` is null, covers every
+ * node's outputs and its replies to the client. Returns an empty list if the run throws.
  */
 function observedMessages(play: () => ScriptedRun, by: string | null): readonly ObservedMessage[] {
   let run: ScriptedRun

@@ -28,10 +28,10 @@ export interface SolverLimits {
  * Searches for a version order that creates no forbidden cycle. `graph` must not contain one already.
  * `groups` holds the unordered versions of each key, and `rank` seeds the initial transaction order.
  *
- * Of any two versions of a key, one precedes the other together with all its readers. Each pair is thus a
- * Boolean variable, as in Cobra (Tan et al. 2020) and PolySI (Huang et al. 2023), but here the variables are
- * created lazily. The search maintains a topological order of the transactions. Whenever a read does not see
- * the latest preceding write in that order, it decides the order of the two writes and updates the
+ * For any two versions of a key, the earlier one and all its readers must precede the later one. Each pair is
+ * thus a Boolean variable, as in Cobra (Tan et al. 2020) and PolySI (Huang et al. 2023), but here the
+ * variables are created lazily. The solver maintains a topological order of the transactions. Whenever a read
+ * misses the latest preceding write in that order, the solver orders the two writes and updates the
  * topological order. Once no such read remains, the order explains every read.
  */
 export function findOrder(

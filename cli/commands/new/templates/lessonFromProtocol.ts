@@ -96,8 +96,8 @@ function verdictOf({ newSession }: LessonSubject, lines: readonly string[]): str
 }
 
 /**
- * Returns scenario lines in which two clients send the protocol's first usable request. The list is empty for
- * a protocol that starts on its own.
+ * Returns scenario lines in which two clients each send the same request: the first one whose role has a
+ * node. Returns no lines if there is no such request.
  */
 function requestLines(subject: LessonSubject): readonly string[] {
   const { protocol, newSession } = subject
@@ -107,11 +107,7 @@ function requestLines(subject: LessonSubject): readonly string[] {
   for (const [type, { to }] of Object.entries(protocol.requests ?? {})) {
     const node = names.find((name) => roleOf[name] === to)
     const lines = ['ann', 'bob'].map((client) => `request ${client} ${node} ${type}`)
-    if (
-      node !== undefined &&
-      verdictOf(subject, [`cluster ${protocol.name}`, ...lines, 'check']) !== undefined
-    )
-      return lines
+    if (node !== undefined) return lines
   }
   return []
 }
