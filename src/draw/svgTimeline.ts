@@ -2,7 +2,9 @@
 import type { Mark, TimelineRow, TimelineView, Tone } from '../base/view.ts'
 import { type Drawing, ROW, round, svgText, textPixels } from './svgParts.ts'
 
-const LABELS = 70
+/** The minimum width of the column of step numbers or times, and the space between it and the diagram. */
+const MIN_LABELS = 70
+const LABEL_GAP = 14
 const STEP = 24
 const MIN_GAP = 120
 
@@ -25,13 +27,20 @@ const SIGNS: { readonly [mark in Mark]: { readonly sign: string; readonly tone: 
 
 export function svgTimeline(view: TimelineView): Drawing {
   const gap = Math.max(MIN_GAP, ...view.rows.map(({ what }) => roomFor(what)))
-  const x = (lane: string) => LABELS + 30 + Math.max(0, view.lanes.indexOf(lane)) * gap
+  const labels = Math.max(
+    MIN_LABELS,
+    ...view.rows.map(({ label }) => Math.ceil(textPixels(label)) + LABEL_GAP),
+  )
+  const x = (lane: string) => labels + 30 + Math.max(0, view.lanes.indexOf(lane)) * gap
   const y = (row: number) => ROW + 22 + row * STEP
   const height = y(view.rows.length)
   const names = view.lanes.map((lane) => svgText(x(lane), 14, lane, 'strong', 'middle'))
-  const rows = view.rows.map((row, i) => rowBody(row, y(i), x))
+  const rows = view.rows.map((row, i) => rowBody(row, y(i), x, labels))
   return {
-    width: Math.max(x(view.lanes.at(-1) ?? '') + 60, ...view.rows.map(({ what }) => rightEdge(what, x))),
+    width: Math.max(
+      x(view.lanes.at(-1) ?? '') + 60,
+      ...view.rows.map(({ what }) => rightEdge(what, x, labels)),
+    ),
     height,
     body: [...names, ...view.lanes.map((lane) => laneBody(view, lane, x(lane), y, height)), ...rows].join(''),
   }
@@ -43,8 +52,8 @@ function roomFor(what: TimelineRow['what']): number {
 }
 
 /** Returns the x coordinate of the right edge of a row's text. */
-function rightEdge(what: TimelineRow['what'], x: (lane: string) => number): number {
-  if (what.kind === 'note') return LABELS + textPixels(what.text) + 20
+function rightEdge(what: TimelineRow['what'], x: (lane: string) => number, labels: number): number {
+  if (what.kind === 'note') return labels + textPixels(what.text) + 20
   if (what.kind === 'mark') return x(what.lane) + 16 + textPixels(what.text)
   return what.from === what.to ? x(what.from) + 16 + textPixels(`${what.text} (to itself)`) : 0
 }
@@ -74,8 +83,13 @@ function laneBody(
   return path === '' ? '' : `<path class="rule" d="${path}"/>`
 }
 
-function rowBody({ label, what }: TimelineRow, y: number, x: (lane: string) => number): string {
-  const left = label === '' ? '' : svgText(LABELS - 14, y + 4, label, 'dim', 'end')
+function rowBody(
+  { label, what }: TimelineRow,
+  y: number,
+  x: (lane: string) => number,
+  labels: number,
+): string {
+  const left = label === '' ? '' : svgText(labels - LABEL_GAP, y + 4, label, 'dim', 'end')
   switch (what.kind) {
     case 'message':
       return left + messageBody(what, y, x)
@@ -85,7 +99,7 @@ function rowBody({ label, what }: TimelineRow, y: number, x: (lane: string) => n
       return `${left}${svgText(at, y + 4, sign, tone, 'middle')}${svgText(at + 12, y + 4, what.text, tone)}`
     }
     case 'note':
-      return left + svgText(LABELS, y + 4, what.text, 'warn')
+      return left + svgText(labels, y + 4, what.text, 'warn')
   }
 }
 
