@@ -1,6 +1,7 @@
-/** Watches a folder and reports when an answer or lesson is saved. */
+/** Watches an answer or a folder of lessons, and reports when a file is saved. */
 import { readdirSync, statSync, watch } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
+import { importedFiles } from './importedFiles.ts'
 
 /** The debounce interval, needed because an editor may save a file in several writes. */
 export const SETTLE_MS = 40
@@ -13,30 +14,47 @@ export interface SaveWatcher {
   stop(): void
 }
 
-/** Matches the files that make up an answer, excluding dated backups and editors' temporary files. */
-const ANSWERS = /^[^.]+\.(?:ts|scenario)$/
+/** Matches scenario files, but not dated backups or editors' temporary files. */
+const SCENARIOS = /^[^.]+\.scenario$/
 
-/** Calls `saved` whenever a file matching `files` is saved. Keeps working if the folder is recreated. */
-export function watchSaves(folder: string, saved: () => void, files: RegExp = ANSWERS): SaveWatcher {
-  let known = fingerprint(folder, files)
+/** Calls `saved` whenever the answer, a file that it imports, or a scenario beside it is saved. */
+export function watchAnswer(answer: string, saved: () => void): SaveWatcher {
+  const folder = dirname(resolve(answer))
+  return watchFiles(folder, () => [...importedFiles(answer), ...filesIn(folder, SCENARIOS)], saved)
+}
+
+/** Calls `saved` whenever a file whose name matches `names` is saved in the folder. */
+export function watchSaves(folder: string, saved: () => void, names: RegExp): SaveWatcher {
+  return watchFiles(folder, () => filesIn(folder, names), saved)
+}
+
+/** Calls `list` again on every check, so it follows new files. Keeps working if a folder is recreated. */
+function watchFiles(folder: string, list: () => readonly string[], saved: () => void): SaveWatcher {
+  const subscriptions = new Map<string, () => void>()
+  const scan = (): string => {
+    const files = list()
+    for (const parent of [folder, ...files.map((file) => dirname(file))])
+      if (!subscriptions.has(parent)) subscriptions.set(parent, subscribe(parent, check))
+    return fingerprint(files)
+  }
   let timer: NodeJS.Timeout | undefined
   const check = (): void => {
-    const now = fingerprint(folder, files)
+    const now = scan()
     if (now === known || now === '') return
     known = now
     clearTimeout(timer)
     timer = setTimeout(saved, SETTLE_MS)
   }
-  const unsubscribe = subscribe(folder, check)
+  let known = scan()
   const poll = setInterval(check, POLL_MS)
   return {
     seen() {
-      known = fingerprint(folder, files)
+      known = scan()
     },
     stop() {
       clearTimeout(timer)
       clearInterval(poll)
-      unsubscribe()
+      for (const unsubscribe of subscriptions.values()) unsubscribe()
     },
   }
 }
@@ -52,18 +70,27 @@ function subscribe(folder: string, check: () => void): () => void {
   }
 }
 
-/** Returns a fingerprint made of the names, modification times and sizes of the matching files. */
-function fingerprint(folder: string, files: RegExp): string {
+function filesIn(folder: string, names: RegExp): string[] {
   try {
     return readdirSync(folder)
-      .filter((name) => files.test(name))
+      .filter((name) => names.test(name))
       .sort()
-      .map((name) => {
-        const stats = statSync(join(folder, name), { throwIfNoEntry: false })
-        return stats === undefined ? '' : `${name} ${stats.mtimeMs} ${stats.size}`
-      })
-      .join('\n')
+      .map((name) => join(folder, name))
   } catch {
-    return ''
+    return []
   }
+}
+
+/** Returns the paths, modification times and sizes of the files that exist. */
+function fingerprint(files: readonly string[]): string {
+  return files
+    .flatMap((file) => {
+      try {
+        const stats = statSync(file)
+        return stats.isFile() ? [`${file} ${stats.mtimeMs} ${stats.size}`] : []
+      } catch {
+        return []
+      }
+    })
+    .join('\n')
 }

@@ -16,7 +16,7 @@ import {
 } from '../../src/workspace/workspace.ts'
 import { CheckStopped, type ExerciseSession } from './course.ts'
 import { edit, editorCommand } from './editor.ts'
-import { type SaveWatcher, watchSaves } from './watchSaves.ts'
+import { type SaveWatcher, watchAnswer } from './watchSaves.ts'
 
 export class WorkspaceSession implements ExerciseSession {
   readonly #file: string
@@ -105,7 +105,7 @@ export class WorkspaceSession implements ExerciseSession {
   }
 
   watch(saved: () => void): () => void {
-    this.#saves = watchSaves(dirname(this.#file), saved)
+    this.#saves = watchAnswer(this.#file, saved)
     return () => this.#saves?.stop()
   }
 

@@ -1,9 +1,11 @@
 /** Provides the esbuild plugin that restricts what an answer may import. */
+
 import { realpathSync, statSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, relative, resolve, sep } from 'node:path'
 import type { OnResolveArgs, PartialMessage, Plugin } from 'esbuild'
 import { decodeText } from '../base/decodeText.ts'
+import { importCandidates } from './importCandidates.ts'
 import { MAX_SOURCE_BYTES } from './limits.ts'
 import { placeOfOffset } from './readSourceMap.ts'
 
@@ -58,7 +60,7 @@ function resolveImport(args: OnResolveArgs, folder: string) {
     ],
   }
   if (!path.startsWith(folder + sep)) return outside
-  const file = [path, `${path}.ts`, path.replace(/\.js$/, '.ts')].find((candidate) =>
+  const file = importCandidates(path).find((candidate) =>
     statSync(candidate, { throwIfNoEntry: false })?.isFile(),
   )
   if (file === undefined) return { errors: [{ text: `there is no file "${args.path}"` }] }

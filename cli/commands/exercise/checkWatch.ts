@@ -1,9 +1,8 @@
 /** Implements `check --watch` in plain text, printing a report after every save. */
-import { dirname } from 'node:path'
 import { plain, toned } from '../../../src/base/view.ts'
 import { Checker, type CheckOptions } from '../../../src/exercise/check/checker.ts'
 import type { CheckReport, Exercise } from '../../../src/exercise/exercise.ts'
-import { watchSaves } from '../../course/watchSaves.ts'
+import { watchAnswer } from '../../course/watchSaves.ts'
 import { EXIT, type Io, print } from '../command.ts'
 
 /**
@@ -42,7 +41,7 @@ export async function checkWatch(
       run.abort()
     }
   }
-  const saves = watchSaves(dirname(file), saved)
+  const saves = watchAnswer(file, saved)
   saved()
   try {
     for await (const line of io.lines('', () => [])) if (line.trim() === 'q') return EXIT.good
