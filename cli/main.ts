@@ -4,6 +4,7 @@ import { fstatSync, readFileSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Writable } from 'node:stream'
+import { stripControls } from '../src/draw/controlCharacters.ts'
 import { safeText } from '../src/draw/wrap.ts'
 import { currentCourse } from '../src/lesson/currentCourse.ts'
 import { packageRoot } from '../src/packageRoot.ts'
@@ -35,8 +36,8 @@ stdin.once('end', () => {
 })
 /** The reason why writing the output failed, or null if it has not. */
 let outputError: string | null = null
-const out = writerOf(stdout)
-const err = writerOf(stderr)
+const out = sanitizing(writerOf(stdout))
+const err = sanitizing(writerOf(stderr))
 /** Interrupts the running search so that it reports a partial result. Null if there is nothing to stop. */
 let stop: (() => boolean) | null = null
 /** The exit code for the signal that stopped the search. */
@@ -141,6 +142,10 @@ function settingIn(root: () => string | undefined): string | null {
 function windowClosed(): never {
   process.emit('SIGHUP')
   process.exit(EXIT.hungUp)
+}
+
+function sanitizing(write: (text: string) => void): Io['out'] {
+  return (text, mode) => write(mode === 'verbatim' ? text : stripControls(text))
 }
 
 function listen(): void {

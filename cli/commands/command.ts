@@ -1,5 +1,7 @@
 /** The command interface, exit codes and output helpers shared by all commands. */
+
 import { type Line, lineText } from '../../src/base/view.ts'
+import { escapeJsonControls } from '../../src/draw/controlCharacters.ts'
 import { spokenLine } from '../../src/draw/spokenText.ts'
 import { textWidth } from '../../src/draw/wrap.ts'
 import { paint, type Theme } from '../terminal/theme.ts'
@@ -22,9 +24,9 @@ export const EXIT = {
 
 /** The input, output and environment available to a command. */
 export interface Io {
-  /** Writes data to standard output. Use `err` for messages. */
-  out(text: string): void
-  err(text: string): void
+  /** Writes data to standard output. Use `err` for messages. Both remove control characters, unless the text is marked `verbatim`, as for the result of `paint`. */
+  out(text: string, mode?: 'verbatim'): void
+  err(text: string, mode?: 'verbatim'): void
   /** The terminal width, or 80 if it is unknown. */
   readonly columns: number
   readonly theme: Theme
@@ -101,16 +103,13 @@ export interface Options {
 /** Prints lines in the terminal's color theme, without trailing whitespace. */
 export function print(io: Io, lines: readonly Line[]): void {
   const spoken = io.aloud ? lines.map(spokenLine) : lines
-  io.out(spoken.map((line) => `${paint(trimEnd(line), io.theme, io.ascii)}\n`).join(''))
+  io.out(spoken.map((line) => `${paint(trimEnd(line), io.theme, io.ascii)}\n`).join(''), 'verbatim')
 }
 
 export function printJson(io: Io, value: { readonly [name: string]: unknown }): void {
   const text = JSON.stringify({ schemaVersion: 1, ...value }, null, 2)
-  // Escape the control characters that `JSON.stringify` leaves alone, since a terminal could interpret them.
-  const controls = /[\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/g
-  io.out(
-    `${text.replace(controls, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`)}\n`,
-  )
+  io.out(`${escapeJsonControls(text)}
+`)
 }
 
 function trimEnd(line: Line): Line {

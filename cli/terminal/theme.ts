@@ -1,5 +1,7 @@
 /** Maps tones to the 16 standard terminal colors, which are readable on dark and light backgrounds. */
+
 import type { Line, Tone } from '../../src/base/view.ts'
+import { stripLineControls } from '../../src/draw/controlCharacters.ts'
 
 /** The styling of each tone, and whether to emit hyperlinks. */
 export interface Theme {
@@ -63,9 +65,9 @@ export const PLAIN: Theme = {
   },
 }
 
-/** Converts a line to text with escape sequences. Each span resets its style at the end. */
+/** Converts a line to text with escape sequences. Control characters in the line itself are removed. */
 export function paint(line: Line, theme: Theme, ascii = false): string {
-  return line
+  return stripLineControls(line)
     .map(({ text: full, tone, href }) => {
       const text = ascii ? asciiText(full) : full
       if (text === '') return text

@@ -30,10 +30,10 @@ export function round(value: number): number {
   return Math.round(value * 100) / 100
 }
 
-/** Escapes text for XML and HTML. Replaces the control characters that XML forbids with spaces. */
+/** Escapes text for XML and HTML. Replaces control characters, and anything else that XML forbids, with spaces. */
 export function escapeXml(text: string): string {
   return text
-    .replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/g, ' ')
+    .replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u009f\ufffe\uffff\p{Surrogate}]/gu, ' ')
     .replace(/&/g, '&amp;')
     .replace(/</g, '&lt;')
     .replace(/>/g, '&gt;')

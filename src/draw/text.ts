@@ -1,4 +1,5 @@
 /** Renders views as lines of text, or as sentences for a screen reader. */
+
 import wrapAnsi from 'wrap-ansi'
 import {
   type Line,
@@ -10,6 +11,7 @@ import {
   type VerdictView,
   type View,
 } from '../base/view.ts'
+import { stripLineControls } from './controlCharacters.ts'
 import { paintTimeline } from './paint.ts'
 import { chartSentences, paintChart } from './paintChart.ts'
 import { cycleSentences, paintCycle } from './paintCycle.ts'
@@ -24,8 +26,12 @@ export interface TextOptions {
   readonly sentences?: boolean
 }
 
-/** Renders a view as styled lines no wider than `options.width`. */
+/** Renders a view as styled lines no wider than `options.width`, without control characters. */
 export function renderView(view: View, options: TextOptions): Line[] {
+  return layOut(view, options).map(stripLineControls)
+}
+
+function layOut(view: View, options: TextOptions): Line[] {
   switch (view.kind) {
     case 'lines':
       return view.lines.flatMap((line) => wrapLine(line, options.width))
@@ -48,7 +54,7 @@ export function renderView(view: View, options: TextOptions): Line[] {
         ? chartSentences(view).flatMap((sentence) => wrapLine(plain(sentence), options.width, '  '))
         : paintChart(view, options.width, options.ascii ?? false)
     case 'stack':
-      return view.views.flatMap((part, i) => [...(i > 0 ? [plain('')] : []), ...renderView(part, options)])
+      return view.views.flatMap((part, i) => [...(i > 0 ? [plain('')] : []), ...layOut(part, options)])
   }
 }
 

@@ -1,7 +1,9 @@
 /** Wraps and truncates styled lines by display width, measuring and wrapping text the same way as Ink. */
+
 import stringWidth from 'string-width'
 import wrapAnsi from 'wrap-ansi'
 import type { Line, Span, Tone } from '../base/view.ts'
+import { stripControls } from './controlCharacters.ts'
 
 /** Matches strings of ASCII and diagram characters, which always take one column each. */
 const SINGLE_WIDTH = /^[ -~·»–—‖“”‘’…›←↑→↓↵↻≠≡─-╿■▶▷▸▾◀◇○●✓✗•]*$/
@@ -21,12 +23,7 @@ export function lineWidth(line: Line): number {
  * characters and bidirectional formatting characters.
  */
 export function safeText(text: string): string {
-  return text
-    .normalize()
-    .replace(/\r\n?/g, '\n')
-    .replace(/\t/g, '  ')
-    .replace(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u2028\u2029]/g, '')
-    .replace(/[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g, '')
+  return stripControls(text.normalize().replace(/\r\n?/g, '\n').replace(/\t/g, '  '))
 }
 
 /** Like `safeText`, but also replaces newlines with spaces. */

@@ -78,7 +78,7 @@ function withNote(io: Io, work: () => Judgement): Judgement {
   try {
     return io.compute(work)
   } finally {
-    io.err(`\r${' '.repeat(NOTE.length)}\r`)
+    io.err(`\r${' '.repeat(NOTE.length)}\r`, 'verbatim')
   }
 }
 

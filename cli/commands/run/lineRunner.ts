@@ -55,13 +55,13 @@ export class LineRunner {
         { kind: 'line', line },
         {
           done: (outcome) => {
-            if (shown !== '') io.err(`\r${' '.repeat(shown.length)}\r`)
+            if (shown !== '') io.err(`\r${' '.repeat(shown.length)}\r`, 'verbatim')
             resolve(outcome)
           },
           seen: (progress, ms) => {
             if (!io.interactive) return
             const text = progressText(progress, ms, this.stopHint).slice(0, io.columns - 1)
-            io.err(`\r${text.padEnd(shown.length)}`)
+            io.err(`\r${text.padEnd(shown.length)}`, 'verbatim')
             shown = text
           },
         },

@@ -6,5 +6,6 @@ import type { Io } from '../command.ts'
 
 export function printScenarioError(io: Io, where: string, text: string, mistake: LineMistake): void {
   io.err(`${where}\n  ${text}\n`)
-  for (const one of problemLines(text, mistake, io.columns, 2)) io.err(`${paint(one, io.theme)}\n`)
+  for (const one of problemLines(text, mistake, io.columns, 2))
+    io.err(`${paint(one, io.theme)}\n`, 'verbatim')
 }

@@ -93,7 +93,7 @@ function printOutcome(io: Io, line: string, outcome: Outcome): boolean {
     }
     case 'problem':
       for (const one of problemLines(line, outcome.problem, io.columns, 2))
-        io.err(`${paint(one, io.theme)}\n`)
+        io.err(`${paint(one, io.theme)}\n`, 'verbatim')
       return false
     case 'ended':
       io.err(`${outcome.says}\n`)

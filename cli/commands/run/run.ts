@@ -45,7 +45,7 @@ function watchLines(io: Io, lines: number): (line: number) => void {
     const now = performance.now()
     if (!io.interactive || now - shownAt < SHOW_EVERY_MS) return
     shownAt = now
-    io.err(`\rline ${line} of ${lines}\r`)
+    io.err(`\rline ${line} of ${lines}\r`, 'verbatim')
   }
 }
 
@@ -82,6 +82,6 @@ function compareOutput(io: Io, printed: string, expected: string): number {
     ['expected', 'good', wanted[n]],
     ['printed ', 'bad', actual[n]],
   ] as const)
-    io.err(`  ${paint(toned(tone, `${label}  ${line ?? '(nothing)'}`), io.theme)}\n`)
+    io.err(`  ${paint(toned(tone, `${label}  ${line ?? '(nothing)'}`), io.theme)}\n`, 'verbatim')
   return EXIT.failed
 }

@@ -49,7 +49,7 @@ export const serve: CliCommand = {
           disk: nameIn(options, 'disk') ?? io.nodeDisk,
           trace: nameIn(options, 'trace'),
           keepsRefused: served.keepsRefused,
-          send: (line) => io.out(line),
+          send: (line) => io.out(line, 'verbatim'),
           log: (text) => io.err(`${safeText(text)}\n`),
         },
       )

@@ -1,5 +1,6 @@
 /** The `story` command, which exports a trace to a file that can be shared. */
 
+import { escapeJsonControls } from '../../../src/draw/controlCharacters.ts'
 import { programName } from '../../../src/workspace/programName.ts'
 import { shellWord } from '../../../src/workspace/shellWord.ts'
 import { newSession } from '../../course/newSession.ts'
@@ -31,7 +32,7 @@ export const story: CliCommand = {
       throw new UsageProblem(stopped, 'only a story that replays to its end can be exported')
     const text = storyText(session)
     const file = options['output']
-    if (typeof file !== 'string' || file === '-') io.out(text)
+    if (typeof file !== 'string' || file === '-') io.out(escapeJsonControls(text))
     else {
       io.writeFile(file, text)
       io.err(`wrote ${file}; to replay it: ${programName()} replay ${shellWord(file)}\n`)

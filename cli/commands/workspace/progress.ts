@@ -1,6 +1,7 @@
 /** The `progress` command, which exports the learner's progress or imports it on another machine. */
 
 import { count } from '../../../src/base/verdict.ts'
+import { escapeJsonControls } from '../../../src/draw/controlCharacters.ts'
 import { nearest } from '../../../src/scenario/words.ts'
 import { displayPath } from '../../../src/workspace/displayPath.ts'
 import { programName } from '../../../src/workspace/programName.ts'
@@ -53,7 +54,7 @@ function exportProgress(io: Io, file: string | undefined): number {
     )
   const text = progressText(progressFile.progress)
   if (file === undefined || file === '-') {
-    io.out(text)
+    io.out(escapeJsonControls(text))
     return EXIT.good
   }
   const before = io.readFile(file)

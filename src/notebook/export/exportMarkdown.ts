@@ -1,4 +1,5 @@
 /** Exports a lesson and the output of its cells as a single Markdown document. */
+
 import { linkedLesson } from '../../draw/markdown.ts'
 import { viewText } from '../../draw/text.ts'
 import {
@@ -11,13 +12,15 @@ import {
 } from '../../lesson/lesson.ts'
 import { VERDICT_WORDS } from '../claimWords.ts'
 import { type ExportInput, partsOf, proofWords, stateOf, TRY_IT, VERDICT_CHOICES } from './exportInput.ts'
+import { safeMarkdown } from './safeMarkdown.ts'
 
 export function exportMarkdown(input: ExportInput): string {
   const { lesson } = input
   const parts = lesson.parts.map((part) =>
     part.kind === 'prose' ? proseMarkdown(part.markdown) : cellMarkdown(part.cell, input),
   )
-  return `${[titleMarkdown(lesson), ...parts, endMarkdown(lesson)].filter((text) => text !== '').join('\n\n')}\n`
+  const sections = [titleMarkdown(lesson), ...parts, endMarkdown(lesson)].filter((text) => text !== '')
+  return safeMarkdown(`${sections.join('\n\n')}\n`)
 }
 
 export function titleMarkdown({ title, unit, minutes }: Lesson): string {

@@ -3,14 +3,17 @@
  *
  * Diagrams are embedded as HTML images, because GitHub and untrusted notebooks display SVG in no other form.
  */
+
 import { Buffer } from 'node:buffer'
 import type { View } from '../../base/view.ts'
+import { escapeJsonControls, stripControls } from '../../draw/controlCharacters.ts'
 import { isPicture, svgFile } from '../../draw/svg.ts'
 import { escapeXml } from '../../draw/svgParts.ts'
 import { viewText } from '../../draw/text.ts'
 import { isRun, type Part, type RunCell } from '../../lesson/lesson.ts'
 import { type ExportInput, partsOf, stateOf } from './exportInput.ts'
 import { cellMarkdown, endMarkdown, proseMarkdown, titleMarkdown } from './exportMarkdown.ts'
+import { safeMarkdown } from './safeMarkdown.ts'
 
 interface MarkdownCell {
   readonly cell_type: 'markdown'
@@ -57,7 +60,7 @@ export function exportNotebook(input: ExportInput): string {
     nbformat: 4,
     nbformat_minor: 5,
   }
-  return `${JSON.stringify(notebook, null, 1)}\n`
+  return `${escapeJsonControls(JSON.stringify(notebook, null, 1))}\n`
 }
 
 function howToRead(id: string): string {
@@ -65,7 +68,7 @@ function howToRead(id: string): string {
 }
 
 function markdownCell(id: string, text: string): readonly MarkdownCell[] {
-  const source = text.replace(/<!--[\s\S]*?-->/g, '').trim()
+  const source = safeMarkdown(text.replace(/<!--[\s\S]*?-->/g, '').trim())
   return source === '' ? [] : [{ cell_type: 'markdown', id, metadata: {}, source: linesOf(source) }]
 }
 
@@ -88,7 +91,7 @@ function codeCell(id: string, cell: RunCell, input: ExportInput, count: number |
 }
 
 function streamOutput(name: 'stdout' | 'stderr', text: string): Output {
-  return { output_type: 'stream', name, text: linesOf(`${text}\n`) }
+  return { output_type: 'stream', name, text: linesOf(`${stripControls(text)}\n`) }
 }
 
 /** Converts a view to an output: plain text, or a diagram with a text version below it. */

@@ -22,7 +22,8 @@ export interface HtmlWriter {
 }
 
 /** The tags that a lesson may use, without attributes. Any other tag is escaped. */
-const ALLOWED = /^<\/?(details|summary|br|sub|sup|kbd)>$/i
+export const ALLOWED_TAGS = 'details|summary|br|sub|sup|kbd'
+const ALLOWED = new RegExp(`^</?(${ALLOWED_TAGS})>$`, 'i')
 
 /**
  * Creates a writer. `pageOf` maps a lesson number to its page. A link to a lesson that has no page is
