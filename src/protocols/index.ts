@@ -37,15 +37,17 @@ const families = [
 const registeredProtocols: Protocol[] = families.flatMap((family) => family.protocols)
 const registeredFlaws: RuleOverride[] = families.flatMap((family) => family.flaws)
 
-/** Every protocol, named as in the literature. The protocols of an instructor's course are appended when it loads. */
+/**
+ * Every protocol, named as in the literature. Loading an instructor's course appends that course's protocols.
+ */
 export const protocols: readonly Protocol[] = registeredProtocols
 
 /** The faulty variants of rules, which a scenario selects with `rule.NAME=VALUE`. */
 export const alternatives: readonly RuleOverride[] = registeredFlaws
 
 /**
- * Registers the protocols of an instructor's course for every session in this thread. The lists grow in
- * place, so modules that have already imported them see the additions.
+ * Registers the protocols from an instructor's course, making them available to every session in this thread.
+ * The lists are extended in place, so modules that have already imported them see the additions.
  */
 export function addProtocols(own: readonly Protocol[], flaws: readonly RuleOverride[]): void {
   registeredProtocols.push(...own)

@@ -61,7 +61,7 @@ export const spares = property<Calls>({
   judge: { kind: 'always', broken: ({ why }) => why },
 })
 
-/** Returns the reason why a call should not have been sent, or null. `calls` is the sliding window size. */
+/** Explains why a call should not have been sent, or returns null. `calls` is the sliding window size. */
 function violationOf({ mode, probes, failures }: Calls, node: string, calls: number): string | null {
   if (mode === 'open') return `${node} sent a call while its breaker was open`
   if (mode === 'half-open' && probes <= 0) return `${node} sent one probe too many`

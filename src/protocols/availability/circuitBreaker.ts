@@ -1,6 +1,6 @@
 /**
  * A shop with a circuit breaker, which stops calling an unresponsive service and later probes it (Nygard,
- * Release It!, 2007; the counting follows Resilience4j).
+ * Release It!, 2007). Failures are counted as in Resilience4j.
  */
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -46,7 +46,7 @@ type Client = { readonly from: string; readonly op: OperationId | null }
 interface Call {
   /** The client to reply to, or null for a page refresh. */
   readonly client: Client | null
-  /** Whether the breaker is still in the state in which the call was sent. */
+  /** Whether the breaker has stayed in the same state since the call was sent. */
   readonly isCurrent: boolean
 }
 

@@ -32,11 +32,11 @@ export type Load = {
 
 /** The statistics for one second. */
 export type SecondStats = {
-  /** Calls that reached the service, including retries. */
+  /** The number of calls that reached the service, including retries. */
   load: number
-  /** Responses that arrived before the timeout. */
+  /** The number of responses that arrived before the timeout. */
   answered: number
-  /** Calls that were rejected immediately. */
+  /** The number of calls that were rejected immediately. */
   refused: number
 }
 
@@ -53,8 +53,9 @@ export type Overload = {
   busyUntilUs: number | null
   /** Whether a client is still waiting for the call that the server is processing. */
   isUseful: boolean
-  /** The tokens left in the retry budget (`retries`) and in the rate limiter (`places`). */
+  /** The tokens left in the retry budget. */
   retries: number
+  /** The tokens left in the rate limiter. */
   places: number
   breaker: Mode
   changedUs: number

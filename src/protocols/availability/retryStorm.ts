@@ -83,10 +83,9 @@ function loadError({ callsPerSecond, serviceMs, timeoutMs, stallAtMs, stallMs }:
 /** The health of one service since its stall ended. */
 type Health = {
   readonly seconds: number
-  /**
-   * The number of consecutive seconds in which at least 95% of calls succeeded (`good`) or none did (`bad`).
-   */
+  /** The number of consecutive seconds in which at least 95% of calls succeeded. */
   readonly good: number
+  /** The number of consecutive seconds in which no call succeeded. */
   readonly bad: number
   readonly wasDown: boolean
   readonly isBack: boolean

@@ -6,7 +6,7 @@ import { type Context, defineNode, type Message } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { yields } from '../shared/clients.ts'
 
-/** `cents` is the old field, and `amount` the new one. */
+/** A price message. The old version uses `cents`, and the new version introduces `amount`. */
 type Price = { readonly type: 'price'; readonly cents?: number; readonly amount?: string }
 type Fields = Pick<Price, 'cents' | 'amount'>
 
@@ -29,7 +29,10 @@ type Config = { readonly version: 'old' | 'new' }
 type Show = { readonly type: 'show' }
 type Ask = { readonly type: 'ask' }
 
-/** Creates a server that owns half of the prices and requests the rest from its peer. */
+/**
+ * Creates a server that fetches a price from its peer for each client request, and serves its peer's requests
+ * in turn.
+ */
 function server(rule: typeof rules) {
   const versionOf = (ctx: Context<Config>) => (ctx.config.version === 'old' ? OLD : rule)
   return defineNode<{ waiting: Message<Show>[] }, Show | Ask | Price, Config>({

@@ -1,6 +1,7 @@
 /**
- * Service instances behind a load balancer with sticky sessions. A user stays with one instance until it
- * times out, then moves to the next. The instances keep login sessions in a shared store.
+ * Service instances behind a load balancer with sticky sessions. The balancer routes a user to the same
+ * instance until a request times out, and then fails over to the next instance. The instances keep login
+ * sessions in a shared store.
  */
 import { type Context, defineNode, type Message } from '../../node/node.ts'
 import { property } from '../../world/property.ts'

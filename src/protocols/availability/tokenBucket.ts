@@ -8,14 +8,16 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { answered } from '../shared/clients.ts'
 
 /**
- * The bucket when a call arrives. Its level is measured in milliseconds, and one token is worth `everyMs`.
+ * The state of the bucket when a call arrives. The level is measured in milliseconds, and one token is worth
+ * `everyMs`.
  */
 export interface Bucket {
   readonly contentMs: number
   readonly fullMs: number
   readonly everyMs: number
-  /** The times of the previous call and the current one, on the limiter's clock. */
+  /** The time of the previous call, on the limiter's clock. */
   readonly lastMs: number
+  /** The time of the current call, on the limiter's clock. */
   readonly nowMs: number
 }
 
@@ -57,12 +59,15 @@ const limiter = (rule: typeof rules) =>
     },
   })
 
-/** The capacity in use, in milliseconds. Each admitted call adds `everyMs`, which drains as time passes. */
+/**
+ * The capacity in use, in milliseconds. Each admitted call adds `everyMs`, and the total drains as time
+ * passes.
+ */
 type Usage = { readonly usedMs: number; readonly atMs: number; readonly why: string | null }
 
 /**
- * Creates a property of the rate limit. `check` receives the capacity that would remain after the call, in
- * milliseconds; a negative value means that the call exceeds the limit.
+ * Creates a property that checks the rate limiter's decisions. `check` receives the capacity that would
+ * remain after the call, in milliseconds; a negative value means that the call exceeds the limit.
  */
 function limitProperty(
   name: string,

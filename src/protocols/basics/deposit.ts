@@ -22,9 +22,7 @@ type Rules = typeof rules
 type ShopConfig = { readonly patienceMs: number }
 
 interface Shop {
-  /**
-   * The payments that the bank has not confirmed yet, each with the client request that is waiting for it.
-   */
+  /** The payments that the bank has not confirmed yet, each with its pending client request. */
   open: Map<string, { client: string; op: OperationId | null }>
 }
 

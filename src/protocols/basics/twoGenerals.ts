@@ -19,7 +19,10 @@ const attack = (state: General, ctx: Context): void => {
   state.attacks = true
 }
 
-/** Sends the next letter, if any, and attacks once this general has sent or received its last letter. */
+/**
+ * Sends the next letter, if any. A general attacks as soon as it has sent or received the last letter in the
+ * plan.
+ */
 function followPlan(state: General, ctx: Context<Config>, n: number): void {
   const { letters } = ctx.config
   if (n < letters) ctx.send(ctx.peers[0]!, { type: 'letter', n: n + 1 })

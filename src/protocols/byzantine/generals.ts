@@ -12,7 +12,7 @@ export type Order = 'attack' | 'retreat'
 
 export const ORDERS: readonly Order[] = ['attack', 'retreat']
 
-/** The order that lieutenants obey when none arrives or none has a majority. */
+/** The order that a lieutenant obeys if no order arrives or there is no majority. */
 export const DEFAULT_ORDER: Order = 'retreat'
 
 export function otherOrder(order: Order): Order {
@@ -79,7 +79,7 @@ function trackOrders(fold: OrderHistory, seen: Observation): OrderHistory {
   return { ...fold, decided: { ...fold.decided, [seen.node]: order } }
 }
 
-/** With a single loyal lieutenant, IC1 requires only that it decides. */
+/** If there is only one loyal lieutenant, IC1 requires only that this lieutenant decides. */
 const ic1 = property<OrderHistory>({
   name: 'IC1',
   says: 'IC1: all loyal lieutenants decide, and decide the same',

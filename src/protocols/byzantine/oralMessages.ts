@@ -18,8 +18,8 @@ import {
 } from './generals.ts'
 
 /**
- * The generals that an order has passed through, from the commander to the sender. For example, an order that
- * `c` sent to `l1` and `l1` relayed to `l2` arrives from `l2` with the path `c l1 l2`.
+ * The generals that an order has passed through, from the commander to the sender. For example, if `c` sends
+ * an order to `l1`, which relays it to `l2`, then `l2` forwards it with the path `c l1 l2`.
  */
 type Path = readonly string[]
 type Message = { readonly type: 'order'; readonly path: Path; readonly value: Order }
@@ -38,8 +38,8 @@ interface OralMessagesRules {
    */
   absent(): Order | null
   /**
-   * Returns the orders that count toward one general's value. `own` came directly from that general, and
-   * `others` were relayed by other lieutenants.
+   * Returns the orders that count toward one general's value. The orders in `own` came directly from that
+   * general, and those in `others` were relayed by other lieutenants.
    */
   counted(own: readonly Order[], others: readonly Order[]): readonly Order[]
   /** Picks one of the orders. When there is no majority, all lieutenants must pick the same one. */
@@ -66,7 +66,7 @@ const commander = defineNode<Record<string, never>, never, CommanderConfig>({
 })
 
 interface Lieutenant {
-  /** The order received along each path. A key looks like `c l1`. */
+  /** The order received along each path, keyed by the path as text, such as `c l1`. */
   said: Map<string, Order>
   decided: boolean
 }
@@ -102,7 +102,7 @@ function lieutenant(rule: OralMessagesRules) {
       order(state, { from, body: { path, value } }, ctx) {
         const expected = pathsTo(ctx, path.length).some((one) => one.join(' ') === path.join(' '))
         if (!expected || path.length > rounds(ctx) || !rule.mayBelieve(from, path)) return ctx.refuse()
-        // Only the first order for a path counts, even if it is the default that replaced a missing order.
+        // Only the first order for a path counts, even if it was a default that stood in for a missing order.
         if (state.decided || state.said.has(path.join(' '))) return ctx.refuse()
         storeOrder(state, ctx, path, value)
       },

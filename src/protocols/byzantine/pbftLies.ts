@@ -4,8 +4,9 @@ import type { Body } from '../../node/node.ts'
 import type { Liar } from '../../world/model.ts'
 
 /**
- * Returns the messages that a Byzantine replica may send instead of `said`, or spontaneously if `said` is
- * null. They carry conflicting commands, or omit or forge certificates.
+ * Returns the messages that a Byzantine replica may send instead of `said`. If `said` is null, returns the
+ * messages that it may send unprompted. The messages carry conflicting commands, or they omit or forge
+ * certificates.
  */
 export function pbftLies(said: Body | null, liar: Liar): readonly Body[] {
   const heard = [
@@ -31,8 +32,8 @@ export function pbftLies(said: Body | null, liar: Liar): readonly Body[] {
   }
   const { type, view, seq, command } = said
   if (type === 'viewChange') {
-    // Send either no certificates or a forged one, which names every replica but carries only this replica's
-    // signature.
+    // Send either no certificates or a forged one. The forgery lists every replica as a signer but carries
+    // only this replica's signature.
     const change = (certificates: readonly Json[]) => {
       const content = { view: view!, certificates }
       return { type, by: liar.self, ...content, signature: liar.sign(liar.self, content) }

@@ -43,7 +43,7 @@ export const loyalAgreement = property<History>({
   },
 })
 
-/** Guards a search against passing vacuously, since replicas that execute nothing never disagree. */
+/** Keeps a search from passing vacuously, since replicas that execute nothing never disagree. */
 export const loyalExecutes = property<boolean>({
   name: 'SomeExecute',
   says: 'Some execute: in some run a replica executes a command',

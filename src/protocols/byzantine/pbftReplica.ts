@@ -63,13 +63,15 @@ interface PbftState {
   accepted: Map<number, string>
   /** Pre-prepares for this view that arrived before its new-view message. */
   early: readonly SignedProposal[]
-  /** The prepare signatures and the senders of commits, by proposal. */
+  /** The prepare signatures collected for each proposal. */
   prepares: Map<string, readonly Signed[]>
+  /** The replicas that have sent a commit for each proposal. */
   commits: Map<string, readonly string[]>
   /** The latest prepared certificate for each sequence number. */
   certificates: Map<number, Certificate>
-  /** The committed commands by sequence number, and how many of them have been executed. */
+  /** The committed commands, by sequence number. */
   committed: Map<number, string>
+  /** The number of commands executed so far. */
   executed: number
   /** The valid view-change messages collected so far. */
   changes: readonly ViewChange[]
@@ -112,8 +114,8 @@ export function pbftReplica(rule: PbftRules) {
     wanted.size > 0 || [...accepted.keys()].some((seq) => !committed.has(seq))
 
   /**
-   * Restarts or stops the view-change timer after progress. New requests must not restart the timer, or a
-   * busy client could keep a silent primary from being replaced.
+   * Restarts or stops the view-change timer after progress. New requests must not restart the timer;
+   * otherwise a busy client could keep a silent primary from being replaced.
    */
   function resetTimer(state: PbftState, ctx: Context<Config>): void {
     if (isWaiting(state)) startTimer(state, ctx)
@@ -194,8 +196,8 @@ export function pbftReplica(rule: PbftRules) {
   }
 
   /**
-   * Commits a proposal and executes commands in sequence order. A sequence number that a new view re-proposes
-   * is not executed again.
+   * Commits a proposal and executes commands in sequence order. A command that has already been executed is
+   * not executed again when a new view re-proposes it.
    */
   function execute(state: PbftState, ctx: Context<Config>, { seq, command }: Proposal): void {
     const before = state.executed
@@ -323,7 +325,8 @@ export function pbftReplica(rule: PbftRules) {
         else awaitCommand(state, ctx, command, [])
       },
       /**
-       * Catches up on commands that f + 1 replicas report as executed, since at least one of them is correct.
+       * Catches up on commands that f + 1 replicas report as executed. At least one of those replicas is
+       * correct.
        */
       history(state, { from, body: { commands } }, ctx) {
         state.histories.set(from, commands)

@@ -75,7 +75,7 @@ const commander = defineNode<Record<string, never>, never, CommanderConfig>({
 })
 
 interface Lieutenant {
-  /** The orders signed by the commander, sorted. */
+  /** The orders received with the commander's signature, sorted. */
   orders: readonly Order[]
   round: number
 }
@@ -135,7 +135,7 @@ export const signedMessages = defineProtocol({
     const general = String(liar.config['commander'] ?? liar.self)
     const heard = liar.heard.filter((body) => Array.isArray(body['chain'])) as Message[]
     const signed = heard.flatMap((message) => changedChains(message, liar))
-    // Without the commander's key, a traitor can only forge that signature and add its own.
+    // Without the commander's key, a traitor can only forge the commander's signature and add its own.
     const own = liar.traitors.includes(general) ? traitorChains(general, liar) : forgedChains(general, liar)
     return [...signed, ...own]
   },
@@ -151,8 +151,8 @@ export const signedMessages = defineProtocol({
 })
 
 /**
- * Returns the opposite order with the same signers. Traitors re-sign it, but the signatures of loyal generals
- * become invalid.
+ * Returns the opposite order with the same signers. The traitors re-sign the new order, but the loyal
+ * generals' signatures are no longer valid.
  */
 function changedOrder({ value, chain }: Message, liar: Liar): readonly Message[] {
   const other = otherOrder(value)
@@ -165,7 +165,8 @@ function changedOrder({ value, chain }: Message, liar: Liar): readonly Message[]
 }
 
 /**
- * Returns a received order with each prefix of its chain, with and without an extra signature by a traitor.
+ * Returns variants of a received order: one for each prefix of its signature chain, with and without an extra
+ * signature from a traitor.
  */
 function changedChains({ value, chain }: Message, liar: Liar): readonly Message[] {
   return chain.flatMap((_, i) => {
@@ -188,7 +189,8 @@ function traitorChains(general: string, liar: Liar): readonly Message[] {
 }
 
 /**
- * Returns orders that forge the commander's signature, with and without the traitor's own valid signature.
+ * Returns orders that carry a forged commander's signature, with and without the traitor's own valid
+ * signature.
  */
 function forgedChains(general: string, liar: Liar): readonly Message[] {
   const forged = [{ by: general, signature: 'forged' }]

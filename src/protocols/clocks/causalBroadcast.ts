@@ -7,7 +7,7 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { causalOrder, deliveredOnce, nothingHeldBack } from './causalOrder.ts'
 import type { VectorStamp } from './logicalClocks.ts'
 
-/** A broadcast message. `stamp` is the sender's vector clock, which already counts this post. */
+/** A broadcast message. `stamp` is the sender's vector clock, already incremented for this post. */
 type Post = { readonly type: 'post'; readonly text: string; readonly stamp: VectorStamp }
 type Write = { readonly type: 'write'; readonly text: string }
 

@@ -53,8 +53,9 @@ export const consistentCut: AnyProperty = property<Cut>({
 })
 
 /**
- * Requires the snapshot to account for every message sent before the cut. It is checked once all messages
- * have arrived and all nodes have taken a snapshot, and doesn't apply if a message was lost.
+ * Requires the snapshot to account for every message sent before the cut. The property is checked once all
+ * messages have arrived and all nodes have taken a snapshot. It doesn't apply to runs with message loss or
+ * crashes.
  */
 export const completeCut: AnyProperty = property<{
   readonly cut: Cut

@@ -59,7 +59,10 @@ export function clockCondition(before: Before): AnyProperty {
   })
 }
 
-/** Requires the converse: if event a has a smaller timestamp than event b, then a happened before b. */
+/**
+ * Requires the converse of the clock condition: if event a has a smaller timestamp than event b, then a
+ * happened before b.
+ */
 export function strongClockCondition(before: Before): AnyProperty {
   return property<readonly KnownEvent[]>({
     name: 'StrongClockCondition',
@@ -80,8 +83,8 @@ export function strongClockCondition(before: Before): AnyProperty {
 }
 
 /**
- * Requires an event for every request and every received message, because nodes could otherwise satisfy the
- * clock condition by ignoring them. It is checked once all messages have arrived.
+ * Requires an event for every request and every received message. Otherwise a node could satisfy the clock
+ * condition by ignoring its input. The property is checked once all messages have arrived.
  */
 export const nothingIgnored: AnyProperty = property<{
   readonly asked: number

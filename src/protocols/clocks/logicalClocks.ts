@@ -37,7 +37,7 @@ interface State<Stamp> {
 
 export interface ClockRules<Stamp extends Json> {
   readonly tick: Clock<Stamp>['tick']
-  /** Merges the timestamp of a message into the receiver's clock, before that clock ticks. */
+  /** Merges a message's timestamp into the receiver's clock. This happens before the clock ticks. */
   readonly onHear: (own: Stamp, heard: Stamp) => Stamp
   /** Returns true if the receiver must take its snapshot before it processes the message. */
   readonly recordFirst: (marked: boolean, recorded: boolean) => boolean
@@ -110,8 +110,8 @@ interface ClockDefinition<Stamp extends Json> {
 }
 
 /**
- * Creates a protocol that timestamps every event with the given clock. Its nodes perform local events, send
- * messages and take snapshots on request.
+ * Creates a protocol that timestamps every event with the given clock. On request, a node performs a local
+ * event, sends a message or takes a snapshot.
  */
 export function clockProtocol<Stamp extends Json>(
   definition: ClockDefinition<Stamp>,

@@ -27,7 +27,7 @@ export type Decision = 'commit' | 'abort'
 type Vote = { readonly node: string; readonly tx: string; readonly yes: boolean }
 type Decide = { readonly node: string; readonly tx: string; readonly decision: Decision }
 
-/** Returns the diagram label of a vote, a decision or an effect, or null for any other message. */
+/** Returns the diagram label for a vote, a decision or an effect, or null for any other message. */
 export function commitLabel(body: Body): string | null {
   if (body.type === 'decide') return String(body['decision'])
   if (body.type === 'vote') return body['yes'] === true ? 'yes' : 'no'
@@ -130,8 +130,9 @@ function commitValidity(role: string): AnyProperty {
 type Undisturbed = {
   /** Whether a fault has occurred, after which the property no longer applies. */
   readonly excused: boolean
-  /** The nodes that voted Yes, by transaction. `committed` likewise lists the nodes that committed. */
+  /** The nodes that voted Yes, by transaction. */
   readonly yes: GrowingRecord<readonly string[]>
+  /** The nodes that committed, by transaction. */
   readonly committed: GrowingRecord<readonly string[]>
 }
 
@@ -143,7 +144,8 @@ const UNDISTURBED: Undisturbed = {
 const EXCUSED: Undisturbed = { ...UNDISTURBED, excused: true }
 
 /**
- * AC4: if all participants vote Yes and there is no crash, message loss, partition or timeout, all commit.
+ * AC4: if all participants vote Yes and there is no crash, message loss, partition or timeout, then they all
+ * commit.
  */
 function nonTriviality(role: string): AnyProperty {
   return property<Undisturbed>({

@@ -1,11 +1,14 @@
-/** Properties that show that an in-doubt transaction blocks only the rows it has locked. */
+/** Properties showing that an in-doubt transaction blocks only the rows it has locked. */
 import { type GrowingRecord, growingRecord, lookUp, withValue } from '../../base/growingRecord.ts'
 import { property } from '../../world/property.ts'
 
 type Fold = {
   /** The row that each transaction writes, taken from the client's request. */
   readonly row: GrowingRecord<string>
-  /** Entries such as `t1 at rm1`, which means that `rm1` has voted Yes on `t1` but has not decided. */
+  /**
+   * The in-doubt transactions. The entry `t1 at rm1` means that `rm1` has voted Yes on `t1` but has not
+   * decided.
+   */
   readonly inDoubt: readonly string[]
   readonly wrong: string | null
 }

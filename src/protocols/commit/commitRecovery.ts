@@ -11,19 +11,19 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { atomicCommit, commitLabel, type Decision, someCommit } from './atomicCommit.ts'
 
 /**
- * The outcome to presume when the coordinator has no record. With `nothing`, it logs every decision and
- * retains the record until all participants have acknowledged it.
+ * The outcome to presume when the coordinator has no record. With `nothing`, the coordinator logs every
+ * decision and retains the record until all participants have acknowledged the decision.
  */
 type Presumption = 'nothing' | Decision
 
 /** The rules that the faulty variants in `commitRecoveryFlaws.ts` override. */
 interface CommitRecoveryRules {
   /**
-   * Returns true if the coordinator may delete its record while `missing` have yet to acknowledge the
-   * decision.
+   * Returns true if the coordinator may delete its record. `missing` lists the participants that have not yet
+   * acknowledged the decision.
    */
   mayForget(missing: readonly string[], all: readonly string[]): boolean
-  /** Forces the collecting record to disk before `prepare` is sent. Used only under presumed commit. */
+  /** Forces the `collecting` record to disk before `prepare` is sent. Used only under presumed commit. */
   forceBegin(ctx: Context): void
   /** Returns the nodes that an in-doubt participant asks for the decision. */
   asks(coordinator: string, peers: readonly string[]): readonly string[]
@@ -47,7 +47,10 @@ const rules: CommitRecoveryRules = {
 
 type Config = { readonly presumes: Presumption; readonly inquireMs: number }
 type CoordinatorConfig = Config & {
-  /** The participants in the second phase. Under either presumption, read-only ones are excluded. */
+  /**
+   * The participants that take part in the second phase. Under presumed abort and presumed commit, read-only
+   * participants are excluded.
+   */
   readonly writers: readonly string[]
   readonly patienceMs: number
 }
@@ -58,7 +61,8 @@ type ParticipantConfig = Config & {
 }
 
 /**
- * Returns true if participants must force and acknowledge the decision. The presumed outcome needs neither.
+ * Returns true if participants must force the decision to disk and acknowledge it. Neither step is needed for
+ * the presumed outcome.
  */
 const needsAck = (ctx: Context<Config>, decision: Decision) => decision !== ctx.config.presumes
 
@@ -78,8 +82,8 @@ type ToCoordinator =
 function coordinator(rule: CommitRecoveryRules) {
   function decide(state: Coordinator, ctx: Context<CoordinatorConfig>, decision: Decision): void {
     ctx.disarm('votes')
-    // Under either presumption an abort needs no record: recovery infers it from a missing record (presumed
-    // abort) or from the collecting record (presumed commit).
+    // Under either presumption, an abort needs no log record. Recovery infers the abort from the absence of a
+    // record (presumed abort) or from the `collecting` record (presumed commit).
     if (decision === 'commit' || ctx.config.presumes === 'nothing') {
       ctx.disk.write('record', decision)
       ctx.disk.sync()
@@ -122,7 +126,7 @@ function coordinator(rule: CommitRecoveryRules) {
         return { ...state, phase: 'collecting' }
       }
       const record = ctx.disk.read<'collecting' | Decision>('record')
-      // A collecting record means that the crash came before the decision. The votes are lost, so abort.
+      // A `collecting` record means that no commit was logged before the crash. The votes are lost, so abort.
       if (record !== null) broadcastDecision(state, ctx, record === 'collecting' ? 'abort' : record)
       return state
     },

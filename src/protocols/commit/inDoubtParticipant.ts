@@ -4,7 +4,10 @@ import type { Situation } from '../../world/model.ts'
 import { requestBody } from '../../world/protocol.ts'
 import { Walk } from '../../world/situation.ts'
 
-/** Leads into the window of uncertainty (Gray 1978), for a coordinator that sends `prepare` on `begin`. */
+/**
+ * Drives one participant into the window of uncertainty (Gray 1978). The coordinator must send `prepare` when
+ * it receives `begin`.
+ */
 export const inDoubtParticipant: Situation = {
   name: 'in-doubt participant',
   says: 'one participant has voted Yes and does not know what was decided',

@@ -57,7 +57,7 @@ type ToParticipant =
   | { readonly type: 'prepare' }
   | { readonly type: 'decision'; readonly decision: Decision }
 
-/** A participant. Its reply to `canCommit` is not binding; only its vote is, as in two-phase commit. */
+/** A participant. Its reply to `canCommit` is not binding. As in two-phase commit, only the vote is. */
 const participant = defineNode<
   { phase: 'working' | 'prepared' | Decision },
   ToParticipant,

@@ -5,8 +5,8 @@ import { ownValue } from '../../base/ownValue.ts'
 import { property } from '../../world/property.ts'
 
 /**
- * Treats all of a client's reads of one row, across several nodes, as a single query. Each reply `{ type:
- * 'read_ok', row, tx }` identifies the transaction that last wrote the row.
+ * Treats all of a client's reads of one row, across several nodes, as a single query. In each `read_ok`
+ * reply, `tx` identifies the transaction that last wrote `row`.
  */
 export const noFracturedRead = property<{ readonly [reader: string]: readonly string[] }>({
   name: 'NoFracturedRead',

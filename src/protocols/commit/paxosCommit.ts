@@ -49,7 +49,8 @@ interface PaxosCommitRules {
 const rules: PaxosCommitRules = {
   quorum: (coordinators) => Math.floor(coordinators / 2) + 1,
   mayStore: (ballot, promised) => ballot >= promised,
-  // If a majority reports no vote, then none can have been chosen, and the leader is free to propose No.
+  // If no coordinator in the quorum reports a vote, then no vote can have been chosen, and the leader is free
+  // to propose No.
   findVote: (reported) => [...reported].sort((a, b) => b.ballot - a.ballot)[0]?.yes ?? false,
   mayCommit: (yes, participants) => participants.every((name) => yes.includes(name)),
 }
@@ -98,7 +99,10 @@ function coordinator(rule: PaxosCommitRules) {
     ctx.arm('patience', [patienceMs, 2 * patienceMs])
   }
 
-  /** Accepts votes, and notifies the ballot's leader once there is one for every participant (phase 2b). */
+  /**
+   * Accepts votes, and notifies the ballot's leader once every participant's vote has been accepted (phase
+   * 2b).
+   */
   function store(state: Coordinator, ctx: Context<Config>, ballot: number, votes: StoredVotes): void {
     if (!rule.mayStore(ballot, state.promised)) return
     state.promised = Math.max(state.promised, ballot)

@@ -7,7 +7,8 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { atomicCommit, commitLabel, type Decision } from './atomicCommit.ts'
 
 /**
- * A process in `wait` has voted Yes and is uncertain. One in `preCommitted` knows that all have voted Yes.
+ * A process in `wait` has voted Yes and is uncertain of the outcome. A process in `preCommitted` knows that
+ * every participant has voted Yes.
  */
 type Phase = 'working' | 'wait' | 'preCommitted' | Decision
 
@@ -70,8 +71,9 @@ interface State {
  * Creates a process. All processes have the same handlers, because any participant may become the
  * coordinator.
  *
- * Skeen assumes a perfect failure detector, which is modeled by a `down` message to the others when a process
- * stops. With `detector=timeout`, processes also suspect an unresponsive coordinator, possibly wrongly.
+ * Skeen assumes a perfect failure detector. To model it, a process that stops sends a `down` message to the
+ * others. With `detector=timeout`, processes also suspect an unresponsive coordinator, and that suspicion may
+ * be wrong.
  */
 function site(rule: ThreePhaseCommitRules) {
   const others = (state: State, ctx: Context<Config>) =>
@@ -211,9 +213,7 @@ function site(rule: ThreePhaseCommitRules) {
         if (state.stopped || state.down.includes(message.body.who)) return ctx.refuse()
         markDown(state, ctx, message.body.who)
       },
-      /**
-       * The sender is the new coordinator, which implies that all processes before it in the order are down.
-       */
+      /** The sender is the new coordinator, so every process that precedes it in `order` must be down. */
       stateRequest(state, message, ctx) {
         if (ignores(state, message)) return ctx.refuse()
         const before = ctx.config.order.slice(0, ctx.config.order.indexOf(message.from))

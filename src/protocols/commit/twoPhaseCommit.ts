@@ -39,13 +39,19 @@ interface TwoPhaseCommitRules {
   mayCommit(yes: readonly string[], participants: readonly string[]): boolean
   /** Returns the action that an in-doubt participant takes when it times out waiting for the decision. */
   inDoubt(): 'ask' | 'wait' | Decision
-  /** Returns true if a participant in `phase` must apply the decision, and false if it is a duplicate. */
+  /**
+   * Returns true if a participant in `phase` must apply the decision, and false if the decision is a
+   * duplicate.
+   */
   isNew(phase: Phase, decision: Decision): boolean
-  /** Returns true if a transaction on `row` must wait for one that holds the lock on `locked`. */
+  /** Returns true if a transaction on `row` must wait for the transaction that holds the lock on `locked`. */
   conflicts(row: string, locked: string): boolean
   /** Returns the presumed outcome of a transaction that the coordinator has no record of. */
   unknown(): Decision
-  /** Returns true if the coordinator may delete its record, given the participants yet to acknowledge. */
+  /**
+   * Returns true if the coordinator may delete its record, given the participants that have not yet
+   * acknowledged the decision.
+   */
   mayForget(unacknowledged: readonly string[]): boolean
 }
 
@@ -216,7 +222,8 @@ function participant(rule: TwoPhaseCommitRules) {
       state.coordinators.set(tx, to)
       rule.forceVote(ctx.disk)
     }
-    // Voting No is a unilateral abort. Log it before sending the vote, so that it survives a crash.
+    // Voting No is a unilateral abort. Log the abort before sending the vote, so that the decision survives a
+    // crash.
     if (!yes) decide(state, ctx, tx, 'abort')
     sendVote(ctx, to, tx, yes)
     if (yes) ctx.arm('inquire', ctx.config.inquireMs, tx)
@@ -340,7 +347,7 @@ function sendVote(ctx: Context, to: string, tx: string, yes: boolean): void {
   ctx.send(to, { type: 'vote', tx, yes })
 }
 
-/** Emits a logged decision. Also called on restart, in case the node crashed before emitting it. */
+/** Emits a logged decision. Also called on restart, in case the node crashed before emitting the decision. */
 function emitDecision(ctx: Context, tx: string, decision: Decision, row: string | null): void {
   ctx.output({ type: 'decide', tx, decision })
   const times = ctx.disk.read<RowRecord>(`row ${row}`)?.times

@@ -13,7 +13,8 @@ interface Manager {
 }
 
 /**
- * A resource manager. The actions RMPrepare and RMChooseToAbort are timers that refuse to fire when disabled.
+ * A resource manager. The TLA+ actions RMPrepare and RMChooseToAbort are modeled as timers that fire only
+ * when the action is enabled.
  */
 const resourceManager = defineNode<Manager, Message>({
   start(ctx) {

@@ -1,6 +1,6 @@
 /**
- * A participant for commit protocols with several coordinators. It resends its vote on the only transaction,
- * `t1`, until it learns the decision.
+ * A participant for commit protocols with several coordinators. It resends its vote until it learns the
+ * decision. There is a single transaction, `t1`.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import type { Decision } from './atomicCommit.ts'
@@ -37,7 +37,8 @@ function emitPhase(phase: 'prepared' | Decision, ctx: Context<Config>): void {
 }
 
 /**
- * Arms the retry timer. An `inquireMs` of 0 disables retries, which shrinks a search without message loss.
+ * Arms the retry timer. An `inquireMs` of 0 disables retries, which shrinks the state space in searches that
+ * don't model message loss.
  */
 function waitForDecision(ctx: Context<Config>): void {
   const { inquireMs } = ctx.config
@@ -45,8 +46,8 @@ function waitForDecision(ctx: Context<Config>): void {
 }
 
 /**
- * Creates a participant whose peers are the coordinators. `voteTo` selects whether its first vote goes to all
- * of them or only to the sender of `prepare`. `ctx.config.votes` is `yes`, `no` or `any`.
+ * Creates a participant whose peers are the coordinators. `voteTo` selects whether the first vote goes to all
+ * coordinators or only to the sender of `prepare`. `ctx.config.votes` is `yes`, `no` or `any`.
  */
 export const votingParticipant = (voteTo: 'who asked' | 'all') =>
   defineNode<State, ToParticipant, Config>({

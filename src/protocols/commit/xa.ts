@@ -3,8 +3,8 @@
  * Processing: The XA Specification, 1991).
  *
  * Each transaction manager runs a recovery job that resolves the branches left in doubt by a crash. Several
- * transaction managers may share the resource managers. Each runs at most one transaction, whose id is
- * derived from its name, such as `tm1-1`.
+ * transaction managers may share the resource managers. A transaction manager runs at most one transaction,
+ * with an id derived from the manager's name, such as `tm1-1`.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -27,16 +27,23 @@ interface XaRules {
   recover(branch: FoundBranch): 'commit' | 'rollback' | null
   /** Returns true if the transaction may commit, given the resource managers that have prepared. */
   mayCommit(prepared: readonly string[], all: readonly string[]): boolean
-  /** Returns true if the commit record may be deleted while `missing` have yet to acknowledge the commit. */
+  /**
+   * Returns true if the commit record may be deleted. `missing` lists the resource managers that have not yet
+   * acknowledged the commit.
+   */
   mayForget(missing: readonly string[], all: readonly string[]): boolean
-  /** Handles `XAER_NOTA` (unknown id) in response to a commit: treat the branch as complete, or retry. */
+  /**
+   * Decides how to handle an `XAER_NOTA` (unknown id) response to a commit: treat the branch as complete, or
+   * retry.
+   */
   onUnknown(): 'ended' | 'repeat'
   /** Handles heuristic damage, where an operator has completed a branch contrary to the decision. */
   onDamage(report: () => void, forget: () => void): void
   /** Returns true if a prepared branch survives when its connection closes. */
   outlivesConnection(): boolean
   /**
-   * Returns true if the resource manager supports `prepare`. Otherwise it commits as soon as its work ends.
+   * Returns true if the resource manager supports `prepare`. A resource manager that doesn't support it
+   * commits as soon as its work ends.
    */
   canPrepare(isLast: boolean): boolean
 }
@@ -60,8 +67,8 @@ const rules: XaRules = {
 }
 
 /**
- * The calls that precede the decision, in order. Each completes on all resource managers before the next
- * starts.
+ * The calls that precede the decision, in order. Each call completes on all resource managers before the next
+ * one starts.
  */
 const CALLS = ['start', 'end', 'prepare'] as const
 type Call = (typeof CALLS)[number]
@@ -76,7 +83,10 @@ type ManagerConfig = {
 }
 
 interface Manager {
-  /** The call in progress, `commit` while the log has a commit record, or null otherwise. */
+  /**
+   * The call in progress before the decision. After the decision, this is `commit` for as long as the log has
+   * a commit record, and null otherwise.
+   */
   phase: Call | 'commit' | null
   /** The resource managers that have responded to the current call. */
   answered: readonly string[]

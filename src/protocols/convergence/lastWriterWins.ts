@@ -7,7 +7,7 @@ import { loadOf } from '../shared/load.ts'
 import { type GossipRules, gossipRules, type ReplicatedType, replica, replicas } from './replica.ts'
 import { convergence, noLostCount, strongConvergence } from './replicaProperties.ts'
 
-/** A value with a logical timestamp. `at` counts writes, and the writer's name (`by`) breaks ties. */
+/** A value with a logical timestamp. `at` is a write counter, and the writer's name (`by`) breaks ties. */
 export type Stamped = { readonly value: string | number | null; readonly at: number; readonly by: string }
 
 interface RegisterRules extends GossipRules {

@@ -7,7 +7,10 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { type GossipRules, gossipRules, type ReplicatedType, replica, replicas } from './replica.ts'
 import { replicatedSet } from './replicaProperties.ts'
 
-/** The added elements by tag, and the tags that have been removed. Both are grow-only. */
+/**
+ * The state of an OR-Set: the added elements, keyed by tag, and the removed tags. Both collections are
+ * grow-only.
+ */
 export type TaggedSet = {
   readonly added: { readonly [tag: string]: string }
   readonly removed: readonly string[]

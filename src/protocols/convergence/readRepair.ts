@@ -29,7 +29,10 @@ interface Read {
 
 interface State {
   copy: Stamped
-  /** The most recent client read. It outlives the reply, because more replicas may still respond. */
+  /**
+   * The most recent client read. It is kept after the client gets its reply, because more replicas may still
+   * respond.
+   */
   read: Read | null
 }
 

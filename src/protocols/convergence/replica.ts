@@ -34,7 +34,8 @@ export interface ReplicatedType<S> {
   /** Updates that the initial state already reflects. */
   readonly before?: readonly Update[]
   /**
-   * Garbage-collects tombstones when the `collect` timer fires. The timer is armed only if this is defined.
+   * Garbage-collects tombstones when the `collect` timer fires. The timer is armed only if the type defines
+   * this method.
    */
   collect?(state: S, knows: { readonly [peer: string]: S }, ctx: Context): S
   /** Returns the number of tombstones, which is reported to the properties. */
@@ -49,8 +50,8 @@ export interface GossipRules {
 export const gossipRules: GossipRules = { again: () => true }
 
 /**
- * A replica's full state. `heard` lists the updates that it reflects. The list serves the properties and
- * request deduplication; `merge` doesn't use it.
+ * A replica's full state. `heard` lists the updates that the state reflects. The list is used to check
+ * properties and to deduplicate requests; `merge` doesn't need it.
  */
 export type Gossip<S> = { readonly type: 'state'; readonly state: S; readonly heard: readonly Update[] }
 

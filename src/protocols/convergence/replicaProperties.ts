@@ -138,8 +138,8 @@ export function replicatedSet(): readonly AnyProperty[] {
 }
 
 /**
- * Returns the elements that a set should contain after these updates: those with an add that no remove
- * observed.
+ * Returns the elements that a set should contain after these updates. An element is present if it has at
+ * least one add that no remove observed.
  */
 export function presentElements(heard: readonly Update[]): readonly Json[] {
   const isSeen = (add: Update) =>

@@ -14,8 +14,8 @@ export type Rows = { readonly [element: string]: Row }
 
 interface TombstoneRules extends GossipRules {
   /**
-   * Returns true if a tombstone may be collected. `has` records, for each peer, whether its last known state
-   * contains the tombstone.
+   * Returns true if a tombstone may be collected. `has` has one entry per peer, which is true if that peer's
+   * last known state contains the tombstone.
    */
   mayGo(has: readonly boolean[]): boolean
 }

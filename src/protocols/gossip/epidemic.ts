@@ -9,7 +9,7 @@ import { defineProtocol } from '../../world/protocol.ts'
 
 /**
  * The parameters of one epidemic. Initially, one site has the update. In each round, every site contacts a
- * partner, and the exchange uses their states from the start of the round.
+ * partner, and each exchange is based on the two sites' states at the start of the round.
  */
 export type EpidemicInput = {
   readonly n: number
@@ -24,17 +24,18 @@ export type EpidemicInput = {
    * has the update.
    *
    * With `never`, the protocol is anti-entropy. With `counter`, a site stops after `k` consecutive
-   * unnecessary contacts, and with `coin` it stops with probability 1/k after each one. The blind variants
-   * get no feedback and treat every contact as unnecessary.
+   * unnecessary contacts. With `coin`, it stops with probability 1/k after each unnecessary contact. The
+   * blind variants get no feedback and treat every contact as unnecessary.
    */
   readonly stops: 'never' | 'counter' | 'coin' | 'blind-counter' | 'blind-coin'
   readonly k: number
-  /** The fraction of contacts that fail (`loss`) and of sites that are down (`down`), from 0 to 1. */
+  /** The fraction of contacts that fail, from 0 to 1. */
   readonly loss: number
+  /** The fraction of sites that are down, from 0 to 1. */
   readonly down: number
   /** The number of rounds between backup anti-entropy exchanges, or 0 to disable them. */
   readonly backstop: number
-  /** The maximum number of rounds. If 0 or undefined, the epidemic runs to completion. */
+  /** The maximum number of rounds. If 0 or undefined, the epidemic runs to completion, up to `MAX_ROUNDS`. */
   readonly rounds?: number
 }
 
@@ -52,8 +53,8 @@ export interface Epidemic {
 const MAX_ROUNDS = 20_000
 
 /**
- * Runs one epidemic until no site is spreading the update or, with anti-entropy, until every live site has
- * it.
+ * Runs one epidemic until no site is spreading the update. With anti-entropy, it runs until every live site
+ * has the update. In either case it stops at the round limit.
  */
 export function runEpidemic(input: EpidemicInput, rng: RandomStream): Epidemic {
   const { n, way, stops, backstop } = input
@@ -149,7 +150,8 @@ function upSites({ n, down }: EpidemicInput, rng: RandomStream): readonly boolea
 
 /**
  * Applies the loss-of-interest rule to this round's senders. Several pulls from the same site count as a
- * single contact, which was necessary if any recipient needed the update (footnote to Table 3 of the paper).
+ * single contact. That contact is necessary if any recipient needed the update (footnote to Table 3 of the
+ * paper).
  */
 function loseInterest(
   { stops, k }: EpidemicInput,

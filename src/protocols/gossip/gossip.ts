@@ -25,7 +25,7 @@ export interface GossipRules {
   partners(own: number, where: readonly number[]): readonly number[]
   /** Returns true if the incoming row replaces the local one. */
   wins(theirs: Stamped, mine: Stamped): boolean
-  /** Returns the row that a delete leaves behind, or null to leave nothing. */
+  /** Returns the row that a delete leaves behind, or null if the row is simply removed. */
   remains(certificate: Stamped): Stamped | null
   /** Returns true if the `collect` timer discards death certificates. */
   mayForget(): boolean
@@ -49,8 +49,8 @@ type Request = Change | { readonly type: 'get'; readonly key: string }
 
 type Exchange =
   /**
-   * The sender's row versions. The receiver replies with any newer rows and, if `push` is set, requests the
-   * rows that it lacks.
+   * The sender's row versions. The receiver replies with any newer rows that it has. If `push` is set, the
+   * receiver also requests the rows that it lacks.
    */
   | { readonly type: 'digest'; readonly versions: Versions; readonly push: boolean }
   /** Rows for the receiver, and the keys that the sender wants in return. */

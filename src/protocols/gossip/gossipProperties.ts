@@ -46,7 +46,7 @@ interface SiteRows {
 
 /**
  * A row that a site has deleted or overwritten never reappears on that site. Rows are identified by key and
- * value, so rows that clients have written more than once are ignored.
+ * value, so the check skips any row that clients have written more than once.
  */
 export const noResurrection = property<{
   readonly sites: SiteRows

@@ -89,9 +89,9 @@ function member(rule: HeartbeatRules) {
 }
 
 /**
- * Returns the time without a heartbeat after which the suspicion level reaches `phi`, meaning that only one
- * in 10^phi inter-arrival times is longer (Hayashibara et al., The φ Accrual Failure Detector, 2004). Like
- * Cassandra, this assumes an exponential distribution.
+ * Returns how long a member can be silent before its suspicion level reaches `phi` (Hayashibara et al., The φ
+ * Accrual Failure Detector, 2004). Only one in 10^phi inter-arrival times is expected to be longer. As in
+ * Cassandra, inter-arrival times are assumed to be exponentially distributed.
  */
 function phiTimeoutMs(phi: number, gaps: readonly number[]): number {
   const mean = gaps.reduce((sum, gap) => sum + gap, 0) / gaps.length

@@ -2,8 +2,8 @@
  * The completeness and accuracy properties of failure detectors.
  *
  * A member emits `{ type: 'lists', member, status }` when it changes a peer's status, and `{ type: 'stop' }`
- * when it stops permanently. After a restart it emits `{ type: 'begin' }`, which resets all its peers to
- * alive.
+ * when it stops permanently. After a restart it emits `{ type: 'begin' }`, which means that it considers all
+ * its peers alive again.
  */
 import {
   type AnyProperty,
@@ -53,7 +53,10 @@ function see(fold: Lists, seen: Observation): Lists {
   return { ...fold, lists, mistakes: { ...fold.mistakes, [pair]: count } }
 }
 
-/** Returns an obligation for each pair of a live member and a peer for which `check` reports a problem. */
+/**
+ * Calls `check` for each live member and each of that member's peers, and returns an obligation for every
+ * problem reported.
+ */
 function obligations(
   { stopped, lists }: Lists,
   { names }: Cluster,

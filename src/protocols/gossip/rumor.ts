@@ -1,6 +1,7 @@
 /**
- * Rumor mongering, in which a site sends a new row to random peers until enough of them already have it.
- * Anti-entropy then reaches the sites that the rumor missed (Demers et al., PODC 1987, sections 1.4 and 1.5).
+ * Rumor mongering, in which a site sends a new row to random peers and stops once it keeps finding peers that
+ * already have the row. Anti-entropy then reaches the sites that the rumor missed (Demers et al., PODC 1987,
+ * sections 1.4 and 1.5).
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -23,7 +24,7 @@ const rules: RumorRules = { wins: isLater, remains: (certificate) => certificate
 type RumorMessage =
   | { readonly type: 'put'; readonly key: string; readonly value: string }
   | { readonly type: 'rumor'; readonly rows: Rows }
-  /** The feedback to a rumor, listing the keys that the receiver already had. */
+  /** The response to a rumor, listing the keys that the rumor's recipient already had. */
   | { readonly type: 'known'; readonly keys: readonly string[] }
 
 type Config = {

@@ -1,8 +1,8 @@
 /**
- * The SWIM membership protocol. In each period a member pings a random peer. If no ack arrives, it probes the
- * peer indirectly through other members, and then suspects it. Every message piggybacks the sender's
- * membership list (Das, Gupta & Motivala, SWIM: Scalable Weakly-consistent Infection-style Process Group
- * Membership Protocol, DSN 2002).
+ * The SWIM membership protocol. In each period a member pings a random peer. If no ack arrives, the member
+ * probes the peer indirectly through other members, and if that fails too, it marks the peer as suspect. The
+ * sender's membership list is piggybacked on every message (Das, Gupta & Motivala, SWIM: Scalable
+ * Weakly-consistent Infection-style Process Group Membership Protocol, DSN 2002).
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
@@ -61,7 +61,7 @@ interface State {
   members: { [name: string]: MemberUpdate }
   /** The local time at which each member's status last changed. */
   sinceMs: { [name: string]: number }
-  /** The target of this period's ping, until it acknowledges. */
+  /** The target of this period's ping, or null once the target has acknowledged it. */
   pinged: string | null
   /** The number of protocol periods remaining, or null for no limit. */
   periods: number | null

@@ -15,7 +15,10 @@ type CrashInput = {
   readonly suspicion: number
 }
 
-/** The result of one trial, in periods since the crash. Null means not within `MAX_PERIODS`. */
+/**
+ * The result of one trial, in periods since the crash. A field is null if the event didn't occur within
+ * `MAX_PERIODS`.
+ */
 export interface Crash {
   /** The period in which a member first detects the crash. */
   readonly first: number | null
@@ -45,7 +48,7 @@ export function runCrash({ n, pings, suspicion }: CrashInput, rng: RandomStream)
         first ??= period
         next[member] = Math.max(next[member]!, SUSPECT)
       } else {
-        // Both the ping and its ack piggyback membership updates.
+        // Membership updates are piggybacked on both the ping and its ack.
         const merged = Math.max(statuses[member]!, statuses[other]!)
         next[member] = Math.max(next[member]!, merged)
         next[other] = Math.max(next[other]!, merged)

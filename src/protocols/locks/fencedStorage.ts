@@ -1,6 +1,6 @@
 /**
- * A storage node that holds one value and rejects requests whose fencing token is lower than the highest it
- * has seen.
+ * A storage node that holds one value. It rejects any request whose fencing token is lower than the highest
+ * token seen so far.
  */
 import type { Json } from '../../base/canonical.ts'
 import { type Context, defineNode } from '../../node/node.ts'
@@ -37,7 +37,7 @@ interface StoredValue {
 const EMPTY: StoredValue = { value: null, highest: 0, written: [] }
 
 /**
- * Creates the storage node. Each token is used for at most one write, so the token also identifies
+ * Creates the storage node. Each token is used for at most one write, so tokens also serve to detect
  * duplicates.
  */
 export function fencedStorage(rule: StorageRules) {

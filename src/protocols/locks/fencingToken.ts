@@ -1,6 +1,6 @@
 /**
  * A lock service whose leases carry increasing fencing tokens. The storage knows nothing about leases; it
- * simply rejects a write whose token is lower than one it has seen (Kleppmann, How to do distributed locking,
+ * simply rejects a write if it has already seen a higher token (Kleppmann, How to do distributed locking,
  * 2016). Chubby calls the token a sequencer (Burrows 2006, section 2.4).
  */
 import { type Context, defineNode, type Message } from '../../node/node.ts'
@@ -44,13 +44,11 @@ type WorkerConfig = {
 }
 
 interface WorkerState {
-  /**
-   * The boot count (`life`) and the number of requests since boot (`questions`), which form unique request
-   * IDs.
-   */
+  /** The boot count, which keeps request IDs unique across restarts. */
   life: number
+  /** The number of lease requests since boot. */
   questions: number
-  /** Queued client writes, oldest first. The first is in progress. */
+  /** Queued client writes, oldest first. The write at the head of the queue is in progress. */
   puts: Message<Put>[]
   /** The pending lease request. */
   asked: { readonly id: string; readonly askedMs: number } | null
@@ -118,7 +116,7 @@ function worker(rule: FencingTokenRules) {
     },
     timers: {
       // Resend the write with the same token even if the lease has expired, because only the storage knows
-      // whether it was applied.
+      // whether the write was applied.
       retry(state, ctx) {
         if (state.lease === null) requestLease(state, ctx)
         else write(state, ctx)

@@ -16,8 +16,8 @@ export interface LockRules {
 
 export const lockRules = {
   mayGrant: (isFree: boolean) => isFree,
-  // A holder measures the term from its request, so a request that was queued for a full term would yield an
-  // expired lease.
+  // A holder measures the term from the time of its request. If the request waited in the queue for a full
+  // term, the lease would already have expired when it was granted.
   keepsQuestions: () => false,
 }
 
@@ -35,8 +35,8 @@ export interface LockState {
   /** Requests waiting for the lock, oldest first, with at most one per holder. */
   waiting: Message<Acquire>[]
   /**
-   * Whether the service restarted less than one term ago, in which case a forgotten lease may still be in
-   * use.
+   * Whether the service restarted less than one term ago, in which case a lease granted before the crash may
+   * still be in use.
    */
   isRecovering: boolean
 }
@@ -72,7 +72,8 @@ export function leaseLock(
   }
 
   /**
-   * Notifies the next waiter that the lock is free. The waiter must request it again, and may lose the race.
+   * Notifies the next waiter that the lock is free. The waiter must request the lock again, and may lose the
+   * race. If `keepsQuestions` returns true, the waiter is granted the lock directly instead.
    */
   function notifyNext(state: LockState, ctx: Context<ServerConfig>): void {
     const [next, ...others] = state.waiting

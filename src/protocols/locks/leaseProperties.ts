@@ -51,7 +51,9 @@ export const noOvertaking = property<boolean>({
   },
 })
 
-/** Checks that some read is served from a cache, so that the other properties don't hold vacuously. */
+/**
+ * Checks that in some run a read is served from a cache, so that the other properties don't hold vacuously.
+ */
 export const readsFromCopy = property<boolean>({
   name: 'ReadsFromCopy',
   says: 'in some run a cache reads from its own copy after something was written',
@@ -92,7 +94,10 @@ function countRead(fold: Reads, cache: string, by: number): Reads {
   return { ...fold, asked, twice: asked[cache]! > 1 ? `${cache} had to ask for a second read as well` : null }
 }
 
-/** Illustrates the benefit of a short term: the leases have expired by the time a later write arrives. */
+/**
+ * Requires that no write ever waits for a lease. This illustrates the benefit of a short term: the leases
+ * have expired by the time a later write arrives.
+ */
 export const neverWaits = property<boolean>({
   name: 'NeverWaits',
   says: 'Never waits: no write has to wait for a lease',
@@ -138,8 +143,8 @@ export const singleGrant = property<Outstanding>({
 })
 
 /**
- * Every request is eventually served. The state is the set of holders with pending requests; a restart clears
- * a holder's entry.
+ * Every request is eventually served. The property tracks the holders that have pending requests, and clears
+ * a holder's entry when that holder restarts.
  */
 export const holdersProgress = property<{ readonly [holder: string]: boolean }>({
   name: 'Progress',

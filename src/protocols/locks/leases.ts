@@ -1,6 +1,6 @@
 /**
- * Read leases on a single value. A cache that holds a lease serves reads without contacting the server, and a
- * write waits until every holder has approved it or the holder's lease has expired (Gray and Cheriton,
+ * Read leases on a single value. A cache that holds a lease serves reads without contacting the server. A
+ * write waits until each holder has either approved the write or let its lease expire (Gray and Cheriton,
  * Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache Consistency, SOSP 1989).
  */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
@@ -30,16 +30,16 @@ export interface LeaseGrant {
 
 /** The rules that the faulty variants in `leaseFlaws.ts` replace. */
 interface LeaseRules {
-  /** Returns the time on the holder's clock until which it may use the lease. */
+  /** Returns the time at which the holder must stop using the lease, by its own clock. */
   until(lease: LeaseGrant): number
   /** Returns true if a grant carries an absolute expiry time from the server's clock. */
   isDated(): boolean
   /** Returns true if a holder may serve a read from its cache, under a lease that expires at `untilMs`. */
   mayRead(nowMs: number, untilMs: number): boolean
   /**
-   * Returns the number of pending reads that a grant may serve. `pendingAtRequest` reads were waiting when
-   * the holder requested the lease, and `pendingNow` are waiting now. `isLive` is false if the lease has
-   * already expired.
+   * Returns the number of pending reads that a grant may serve. `pendingAtRequest` is the number of reads
+   * that were waiting when the holder requested the lease, and `pendingNow` is the number waiting now.
+   * `isLive` is false if the lease has already expired.
    */
   answered(isLive: boolean, pendingAtRequest: number, pendingNow: number): number
   /** Returns true if a write may be applied now. `leases` is the number of outstanding leases. */
@@ -64,7 +64,8 @@ const rules: LeaseRules = {
   isDated: () => false,
   // Check the clock on every read, because an expiry timer could fire late.
   mayRead: (nowMs, untilMs) => nowMs < untilMs,
-  // If the lease has expired, a newer value may have been written before the later reads began.
+  // If the lease has expired, serve only the reads that preceded the request. A newer value may have been
+  // written before the later reads began.
   answered: (isLive, pendingAtRequest, pendingNow) => (isLive ? pendingNow : pendingAtRequest),
   mayWrite: (leases) => leases === 0,
   // Granting leases while a write is waiting could starve the write.
@@ -112,7 +113,10 @@ function server(rule: LeaseRules) {
     ctx.send(from, { type: 'grant', id, ...readStored(ctx), ...endsMs })
   }
 
-  /** Applies the writes that are no longer blocked. If none remain, grants the deferred lease requests. */
+  /**
+   * Applies the writes that are no longer blocked. Once no writes are pending, grants the deferred lease
+   * requests.
+   */
   function applyWrites(state: ServerState, ctx: Context<ServerConfig>): void {
     while (
       state.writes.length > 0 &&
@@ -189,11 +193,9 @@ type ToHolder =
   | { readonly type: 'recall'; readonly id: string }
 
 interface HolderState {
-  /**
-   * The boot count (`life`) and the number of requests since boot (`questions`), which form unique request
-   * IDs.
-   */
+  /** The boot count, which keeps request IDs unique across restarts. */
   life: number
+  /** The number of lease requests since boot. */
   questions: number
   /** The pending lease request. A grant for any other request is stale. */
   asked: { readonly id: string; readonly askedMs: number; readonly reads: number } | null
@@ -255,7 +257,7 @@ function holder(rule: LeaseRules) {
       },
       recall(state, { from, body: { id } }, ctx) {
         if (state.lease?.id === id) state.lease = null
-        // The grant may still be in flight. Sending a new request ensures that it will be ignored.
+        // The grant may still be in flight. Sending a new request ensures that the old grant will be ignored.
         if (state.asked?.id === id) requestLease(state, ctx)
         ctx.send(from, { type: 'approve', id })
       },

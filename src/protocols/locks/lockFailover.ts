@@ -1,5 +1,5 @@
 /**
- * A lock on a master server with a replica that is promoted when the master is suspected to have failed.
+ * A lock stored on a master server. If the master is suspected of having failed, its replica is promoted.
  * Redis replicates asynchronously, so a failover can lose the lock (Redis documentation, Distributed Locks
  * with Redis).
  */
@@ -10,7 +10,7 @@ import { lockLabel, lockWorker, lockWorkerParams } from './lockWorker.ts'
 
 /** The rules that the faulty variants in `lockFlaws.ts` replace. */
 interface LockFailoverRules {
-  /** Returns true if the master grants the lock only after the replica has acknowledged it. */
+  /** Returns true if the master waits for the replica's acknowledgment before it grants the lock. */
   awaitsCopy(): boolean
 }
 
@@ -34,7 +34,7 @@ type ToServer =
 
 const untilMs = (ctx: Context<Config>) => ctx.now() + ctx.config.termMs
 
-/** Acquires the lock for a worker. Returns false if it is held under another ID. */
+/** Acquires the lock for a worker. Returns false if the lock is already held under another ID. */
 function tryAcquire(state: Server, id: string, worker: string, ctx: Context<Config>): boolean {
   if (state.lock !== null && state.lock.id !== id && ctx.now() < state.lock.untilMs) return false
   state.lock = { id, worker, untilMs: untilMs(ctx) }

@@ -3,8 +3,9 @@ import type { Body } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
 
 /**
- * Requires `wrote` outputs with the new value (`value`), the overwritten value (`before`) and the value that
- * the writer read (`read`). If `read` is missing, the update is assumed to be an increment by one.
+ * Detects lost updates from `wrote` outputs, which carry the new value (`value`), the overwritten value
+ * (`before`) and the value that the writer read (`read`). If `read` is missing, the update is assumed to be
+ * an increment by one.
  */
 export const noLostUpdate = property<string | null>({
   name: 'NoLostUpdate',
@@ -20,8 +21,8 @@ export const noLostUpdate = property<string | null>({
 })
 
 /**
- * Requires `wrote` outputs whose `notZero` field counts the nonzero rows. Each row represents a doctor, and 1
- * means on call.
+ * Detects write skew from `wrote` outputs, whose `notZero` field counts the nonzero rows. Each row represents
+ * a doctor, and 1 means that the doctor is on call.
  */
 export const noWriteSkew = property<boolean>({
   name: 'NoWriteSkew',
@@ -33,7 +34,8 @@ export const noWriteSkew = property<boolean>({
 })
 
 /**
- * Requires `worked` outputs whose `left` field is the number of times that the worker still needs the lock.
+ * Every worker eventually finishes. Workers must emit `worked` outputs whose `left` field says how many more
+ * times they need the lock.
  */
 export const workersProgress = property<{ readonly [worker: string]: number }>({
   name: 'Progress',
@@ -63,9 +65,10 @@ export const doneLabel = ({ left }: Body): string => (left === 0 ? 'done' : `${S
 type Beliefs = { readonly until: { readonly [worker: string]: number }; readonly two: string | null }
 
 /**
- * Mutual exclusion from the workers' point of view. A worker emits `holds` with `fromMs` and `untilMs` from
- * its own clock, and `worked` when it releases the lock. The property compares times across workers, so their
- * clocks must be accurate. No lock can stop a paused worker from believing that it is still the holder.
+ * Mutual exclusion from the workers' point of view. A worker emits `holds` when it acquires the lock, with
+ * `fromMs` and `untilMs` read from its own clock. It emits `worked` when it releases the lock. The property
+ * compares times across workers, so their clocks must be accurate. No lock can stop a paused worker from
+ * believing that it is still the holder.
  */
 export const singleBelief = property<Beliefs>({
   name: 'SingleBelief',

@@ -1,6 +1,6 @@
 /**
  * Workers that increment a stored number under a lock. The lock expires, so two workers can both believe that
- * they hold it, and the store must fence off the earlier one (Kleppmann, How to do distributed locking,
+ * they hold it, and the store must fence off the earlier holder (Kleppmann, How to do distributed locking,
  * 2016).
  */
 import { type Context, defineNode } from '../../node/node.ts'
@@ -24,11 +24,9 @@ type WorkerConfig = {
 }
 
 interface Worker {
-  /**
-   * The boot count (`life`) and the number of lock requests since boot (`asked`), which form unique request
-   * IDs.
-   */
+  /** The boot count, which keeps request IDs unique across restarts. */
   life: number
+  /** The number of lock requests since boot. */
   asked: number
   /** The fencing token, or null while the worker is waiting for the lock. */
   token: number | null
@@ -77,8 +75,8 @@ const worker = defineNode<Worker, ToWorker, WorkerConfig>({
       Object.assign(state, { asked: state.asked + 1, token: null, value: null })
       ctx.disarm('retry')
     },
-    // Another worker has a newer token, so the value read may be stale. Start over when the retry timer
-    // fires.
+    // Another worker has a newer token, so the value that this worker read may be stale. Start over when the
+    // retry timer fires.
     refused(state, { body: { token } }) {
       if (token === state.token) Object.assign(state, { token: null, value: null })
     },

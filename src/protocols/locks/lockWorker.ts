@@ -1,4 +1,6 @@
-/** A worker that requests a lock from several servers and holds it if a quorum grants it in time. */
+/**
+ * A worker that requests a lock from several servers, and acquires the lock if a quorum grants it in time.
+ */
 import { type Body, type Context, defineNode } from '../../node/node.ts'
 import { doneLabel } from './lockProperties.ts'
 
@@ -19,15 +21,17 @@ type Config = {
 type Reply = { readonly type: 'yes' | 'no'; readonly id: string }
 
 interface LockWorker {
-  /** The boot count (`life`) and the number of attempts since boot, which form unique request IDs. */
+  /** The boot count, which keeps request IDs unique across restarts. */
   life: number
+  /** The number of attempts since boot. */
   attempts: number
   askedMs: number
-  /** The servers that have granted (`yes`) or denied (`no`) the current attempt. */
+  /** The servers that have granted the current attempt. */
   yes: string[]
+  /** The servers that have denied the current attempt. */
   no: string[]
   phase: 'idle' | 'asking' | 'holding'
-  /** The number of times that the worker still needs the lock. */
+  /** How many more times the worker needs the lock. */
   left: number
 }
 
@@ -96,7 +100,8 @@ export const lockWorker = (quorum: (servers: number) => number) =>
   })
 
 /**
- * Releases the lock on every server that has not denied it, because a grant may have been lost in transit.
+ * Releases the lock on every server that has not denied the request, because a server's grant may have been
+ * lost in transit.
  */
 function release(state: LockWorker, ctx: Context<Config>): void {
   state.phase = 'idle'

@@ -13,8 +13,8 @@ interface RedlockRules {
   /** Returns true if a release request for `id` may delete the lock stored under `held`. */
   mayDelete(held: string, id: string): boolean
   /**
-   * Returns how long a restarted server denies all requests. It has lost its state, and a worker may still
-   * hold the lock.
+   * Returns how long a restarted server denies all requests. The delay is needed because the server has lost
+   * its state, while a worker may still hold the lock.
    */
   recoverMs(termMs: number): number
   /** Returns the number of servers that must grant the lock. */

@@ -1,7 +1,7 @@
 /** A database with row locks and row versions, and an asynchronous read replica. */
 import { type Context, defineNode, type Message } from '../../node/node.ts'
 
-/** A row's value and its version, which counts the writes to it. */
+/** A row's value and version. The version is incremented on every write. */
 export type Row = { readonly value: number; readonly version: number }
 export type Rows = { readonly [row: string]: Row }
 

@@ -14,8 +14,8 @@ const jobs: { readonly [job: string]: Decide } = {
   /** Increments a counter that all apps share. */
   count: (read, own) => read[own]!.value + 1,
   /**
-   * Takes a doctor off call if another one is still on call. Each app is a doctor, whose row is 1 while on
-   * call.
+   * Takes a doctor off call if another doctor is still on call. Each app represents a doctor, and its row
+   * holds 1 while that doctor is on call.
    */
   'go-home': (read, own) =>
     Object.keys(read).some((row) => row !== own && read[row]!.value === 1) ? 0 : null,

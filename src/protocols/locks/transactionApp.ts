@@ -1,12 +1,15 @@
-/** An application that runs transactions, each of which reads several rows and then writes its own. */
+/**
+ * An application that runs transactions. Each transaction reads several rows and then writes the
+ * application's own row.
+ */
 import { type Context, defineNode } from '../../node/node.ts'
 import type { Lock, Read, Row, Rows } from './rowDatabase.ts'
 
 /** The rules that the faulty variants in `lockFlaws.ts` replace. */
 export interface RowLocksRules {
   /**
-   * Returns the rows that a pessimistic transaction locks, in order. It reads `rows` (sorted by name) and
-   * writes `own`.
+   * Returns the rows that a pessimistic transaction locks, in locking order. The transaction reads `rows`
+   * (sorted by name) and writes `own`.
    */
   locked(rows: readonly string[], own: string): readonly string[]
   /** Returns the rows whose versions an optimistic transaction validates at commit. */

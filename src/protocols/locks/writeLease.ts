@@ -14,7 +14,7 @@ import type { LeaseGrant } from './leases.ts'
 
 /** The rules that the faulty variants in `leaseFlaws.ts` replace. */
 interface WriteLeaseRules extends LockRules {
-  /** Returns the time on the holder's clock until which it may use the lease. */
+  /** Returns the time at which the holder must stop using the lease, by its own clock. */
   until(lease: LeaseGrant): number
   /** Returns true if a holder may use a lease that expires at `untilMs`. */
   mayUse(nowMs: number, untilMs: number): boolean
@@ -34,7 +34,10 @@ const rules: WriteLeaseRules = {
   accepts: (isCurrent) => isCurrent,
 }
 
-/** A write under lease `number`. `life` is the holder's boot count, and `n` numbers its writes since boot. */
+/**
+ * A write made under lease `number`. `life` is the holder's boot count, and `n` is the write's sequence
+ * number since that boot.
+ */
 type Write = {
   readonly type: 'write'
   readonly number: number
@@ -93,22 +96,18 @@ type ToHolder =
   | { readonly type: 'refused'; readonly number: number; readonly n: number }
 
 interface HolderState {
-  /**
-   * The boot count (`life`) and the number of requests since boot (`questions`), which form unique request
-   * IDs.
-   */
+  /** The boot count, which keeps request IDs unique across restarts. */
   life: number
+  /** The number of lease requests since boot. */
   questions: number
   /** The pending lease request. */
   asked: { readonly id: string; readonly askedMs: number } | null
   lease: { readonly number: number; readonly untilMs: number; readonly value: string | null } | null
   /** Queued client requests, oldest first. */
   waiting: Message<Put | Get>[]
-  /**
-   * The number of writes since boot. Only one write (`open`) is in flight at a time, which keeps writes in
-   * order.
-   */
+  /** The number of writes since boot. */
   writes: number
+  /** The write in flight, if any. Sending one write at a time keeps the writes in order. */
   open: Message<Put> | null
 }
 
@@ -137,7 +136,7 @@ function holder(rule: WriteLeaseRules) {
     ctx.arm('retry', ctx.config.retryMs)
   }
 
-  /** Serves queued requests while the lease is valid, and requests a new lease otherwise. */
+  /** Serves queued requests while the lease is valid. If there is no valid lease, requests a new one. */
   function serveWaiting(state: HolderState, ctx: Context<HolderConfig>): void {
     while (state.open === null && state.waiting.length > 0) {
       if (!mayUse(state, ctx)) return state.asked === null ? requestLease(state, ctx) : undefined

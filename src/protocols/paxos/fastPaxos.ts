@@ -9,7 +9,7 @@ import { consensus, termination } from '../shared/consensus.ts'
 import { conflictFallsBack, firstBallotDecides } from './fastPaxosProperties.ts'
 import type { Acceptor as PaxosAcceptor, ProposerConfig, Vote } from './paxos.ts'
 
-/** The counts needed to interpret the votes reported from a fast ballot. */
+/** The counts needed to interpret the votes that acceptors report for a fast ballot. */
 interface Sample {
   readonly acceptors: number
   /** The number of acceptors that responded, including those that have not voted. */
@@ -40,7 +40,8 @@ export const fastPaxosRules: FastPaxosRules = {
   mayVote: (ballot, vballot) => ballot > vballot,
   asksFirst: () => true,
   chooseValue(votes, { acceptors, answers, fastQuorum }) {
-    // A proposer may have been forced to propose this value because an earlier ballot chose it.
+    // If all reported votes agree, keep their value. A proposer may have been forced to propose it because an
+    // earlier ballot chose it.
     if (new Set(votes).size === 1) return votes[0]!
     // The acceptors that did not respond may all have voted for the same value.
     const missing = acceptors - answers
@@ -68,8 +69,8 @@ type ToAcceptor =
   | { readonly type: 'accept'; readonly ballot: number; readonly value: string }
 
 /**
- * Defines an acceptor. Ballot 0 is fast and open from the start, because no vote can precede it and so it
- * needs no phase 1.
+ * Defines an acceptor. Ballot 0 is a fast ballot and is open from the start. It needs no phase 1, because no
+ * vote can precede it.
  */
 function acceptor(rule: FastPaxosRules) {
   function persist(state: Acceptor, ctx: Context): void {
@@ -128,7 +129,8 @@ type ToProposer =
 
 interface Proposer {
   /**
-   * The value to propose when any value is safe: the proposer's own, or else the first one it saw a vote for.
+   * The value to propose when any value is safe. This is the proposer's own value or, if it has none, the
+   * value of the first vote that it received.
    */
   value: string | null
   decided: string | null
@@ -159,8 +161,8 @@ function proposer(rule: FastPaxosRules) {
   }
 
   /**
-   * Starts this proposer's next ballot, or returns false if none is left. Each proposer owns pairs of
-   * ballots, consisting of a fast ballot and the classic ballot that follows it.
+   * Starts this proposer's next ballot, or returns false if no ballots are left. Proposers own ballots in
+   * pairs: a fast ballot and the classic ballot that follows it.
    */
   function beginBallot(state: Proposer, ctx: Context<ProposerConfig>): boolean {
     const { rank, proposers, ballots } = ctx.config

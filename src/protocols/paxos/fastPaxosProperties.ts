@@ -1,7 +1,9 @@
-/** Two common claims about Fast Paxos, expressed as properties that the protocol violates by design. */
+/**
+ * Two common misconceptions about Fast Paxos, expressed as properties that the protocol violates by design.
+ */
 import { property } from '../../world/property.ts'
 
-/** Claims that ballot 0 always decides. Proposers emit `{ type: 'decide', value, ballot }`. */
+/** Claims that every decision is reached in ballot 0. Proposers emit `{ type: 'decide', value, ballot }`. */
 export const firstBallotDecides = property<string | null>({
   name: 'FirstBallotDecides',
   says: 'First ballot decides: nothing is decided in a later ballot',

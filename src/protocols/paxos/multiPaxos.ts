@@ -18,7 +18,7 @@ import { type PaxosRules, paxosRules } from './paxos.ts'
 type MultiPaxosRules = Pick<PaxosRules, 'quorum' | 'ballot' | 'mayPromise' | 'mayAccept' | 'chooseValue'> & {
   /** Whether the promises that a leader has collected also cover all later slots. */
   coversLaterSlots(): boolean
-  /** Returns the slot to apply next, once its value is chosen. */
+  /** Returns the next slot to apply. That slot is applied as soon as its value is chosen. */
   nextToApply(applied: number, chosen: readonly number[]): number
 }
 
@@ -62,7 +62,8 @@ type Config = { rank: number; ballots: number; electionMs: Millis; heartbeatMs: 
 interface State {
   role: 'follower' | 'preparing' | 'leader'
   /**
-   * The highest ballot promised, initially -1. Persisted. A server that starts a ballot promises it first.
+   * The highest ballot promised, initially -1. Persisted. A server that starts a ballot makes the first
+   * promise for that ballot itself.
    */
   promised: number
   /** The highest ballot seen. The next ballot that this server starts will be higher. */
@@ -128,7 +129,8 @@ function server(rule: MultiPaxosRules) {
   }
 
   /**
-   * Becomes leader once a majority has promised, and re-proposes in every slot that may have been decided.
+   * Becomes leader once a majority has promised, and re-proposes a value for every slot that may have been
+   * decided.
    */
   function becomeLeader(state: State, ctx: Context<Config>): void {
     if (state.promises.size < rule.quorum(servers(ctx), 1)) return
@@ -265,7 +267,7 @@ function server(rule: MultiPaxosRules) {
       },
     },
     timers: {
-      /** Starts a ballot because the server has not heard from a leader before the timeout. */
+      /** Starts a new ballot when the server times out waiting to hear from a leader. */
       election(state, ctx) {
         if (!beginBallot(state, ctx)) return ctx.refuse()
       },

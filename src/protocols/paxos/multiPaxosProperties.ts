@@ -1,8 +1,11 @@
-/** Multi-Paxos properties that cover the order of commands and the round trip that a stable leader saves. */
+/**
+ * Multi-Paxos properties: all servers apply commands in the same order, and a stable leader needs only one
+ * round trip per command.
+ */
 import { property } from '../../world/property.ts'
 
 type Order = {
-  /** The commands in order, as recorded from whichever server applied each position first. */
+  /** The commands in log order. Each position records the command from the first server that applied it. */
   readonly log: readonly string[]
   /** The number of commands each server has applied since it last started. */
   readonly count: { readonly [node: string]: number }
@@ -38,7 +41,8 @@ export const sameOrder = property<Order>({
 type WaitingClients = { readonly clients: readonly string[]; readonly wrong: string | null }
 
 /**
- * Claims that no request ever waits for phase 1. Any leader change while a request is pending violates it.
+ * Claims that no request ever waits for phase 1. The claim fails if a leader is elected while a request is
+ * pending.
  */
 export const oneRoundTrip = property<WaitingClients>({
   name: 'OneRoundTrip',

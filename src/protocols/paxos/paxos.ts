@@ -53,7 +53,10 @@ export interface PaxosRules {
    * Returns the key under which a vote is counted. Only votes for the same ballot and value may share a key.
    */
   tally(ballot: number, value: string): string
-  /** Whether an acceptor votes for an accept request. It need not have received the matching prepare. */
+  /**
+   * Whether an acceptor votes for an accept request. The acceptor need not have received the matching prepare
+   * request.
+   */
   mayAccept(ballot: number, promised: number): boolean
 }
 
@@ -157,7 +160,7 @@ type ToProposer =
     }
 
 export type ProposerConfig = {
-  /** The value to propose at startup. Anything but a string means none. */
+  /** The value to propose at startup. If this is not a string, the proposer waits for a client's value. */
   value: Json
   rank: number
   proposers: number

@@ -78,7 +78,7 @@ type BallotResponse = { readonly type: 'promise' | 'accepted' | 'beaten'; readon
  * abandons a ballot as soon as an acceptor reports a higher one.
  */
 function proposer(rule: PaxosDuelRules) {
-  /** Sends a request to the next acceptor. Each proposer starts with a different one. */
+  /** Sends a request to the next acceptor. Each proposer starts with a different acceptor. */
   function sendRequest(state: Proposer, ctx: Context<ProposerConfig>, type: 'prepare' | 'accept'): void {
     const next = ctx.peers[(ctx.config.rank + state.yes) % ctx.peers.length]!
     ctx.send(next, { type, ballot: state.ballot })
@@ -98,7 +98,7 @@ function proposer(rule: PaxosDuelRules) {
 
   return defineNode<Proposer, BallotResponse, ProposerConfig>({
     start(ctx) {
-      // This model doesn't persist ballots, so a restarted proposer stays idle to avoid reusing one.
+      // This model doesn't persist ballots, so a restarted proposer stays idle to avoid reusing a ballot.
       if (ctx.boot === 'first') ctx.arm('attempt', 0)
       return { ballot: null, phase: 'idle', yes: 0, beatenBy: null, tries: triesOf(ctx.config.tries) }
     },

@@ -1,15 +1,18 @@
 /**
- * Paxos as specified in Lamport's TLA+ module, with a set of acceptors and a growing set of messages that
- * every ballot can read.
+ * Paxos as specified in Lamport's TLA+ module. The state consists of the acceptors and a grow-only set of
+ * messages, which the leader of any ballot can read.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 import { agreement, termination } from '../shared/consensus.ts'
 import { type Acceptor, type PaxosRules, paxosRules, type Vote } from './paxos.ts'
 
-/** The Paxos rules, plus two that can be violated only in this single-node model. */
+/** The Paxos rules, plus two rules that are specific to this single-node model. */
 interface PaxosLamportRules extends PaxosRules {
-  /** Whether a ballot may send another 2a message. `sent` lists the values that it has already proposed. */
+  /**
+   * Whether another 2a message may be sent in a ballot. `sent` lists the values already proposed in that
+   * ballot.
+   */
   mayPropose(sent: readonly string[]): boolean
   /** Returns an acceptor's state after a crash. Nothing is lost, because the whole state is durable. */
   survives(acceptor: Readonly<Acceptor>): Acceptor
@@ -40,8 +43,8 @@ type MessagesByType = { readonly [type in '1a' | '1b' | '2a' | '2b']: readonly (
 type Action = (state: State, ctx: Context<Config>) => void
 
 /**
- * Models the whole system as a single node whose timer picks one of the enabled actions. This lets a ballot
- * read all promises atomically, which a node that receives them one by one could not do.
+ * Models the whole system as a single node whose timer picks one of the enabled actions. This lets a ballot's
+ * leader read all promises atomically, which would be impossible if it received them one by one.
  */
 function system(rule: PaxosLamportRules) {
   return defineNode<State, never, Config>({

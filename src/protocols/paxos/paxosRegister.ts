@@ -1,5 +1,5 @@
 /**
- * A write-once register on Paxos, modeled on Stateright's `paxos` example, in which every server is a
+ * A write-once register built on Paxos and modeled on Stateright's `paxos` example. Every server is a
  * proposer, an acceptor and a learner.
  */
 import { type Context, defineNode, type OperationId } from '../../node/node.ts'
@@ -35,7 +35,8 @@ interface State {
 /** The Paxos rules, plus one for reads. */
 interface PaxosRegisterRules extends PaxosRules {
   /**
-   * Whether a server may serve a read. A value may have been chosen even if this server hasn't learned it.
+   * Whether a server may serve a read. It must know the decision first, because a value may have been chosen
+   * without this server learning of it.
    */
   mayRead(decided: boolean): boolean
 }

@@ -3,7 +3,7 @@ import { parcelOf } from '../../world/choice.ts'
 import type { Model, Situation } from '../../world/model.ts'
 import { Walk } from '../../world/situation.ts'
 
-/** Scripts a run of a cluster whose proposers each propose their own value at startup. */
+/** Scripts a run in which each proposer proposes its own value at startup. */
 class PaxosWalk extends Walk {
   attempt(proposer: string): boolean {
     return this.take({ kind: 'fire', node: proposer, timer: 'attempt', arg: null })

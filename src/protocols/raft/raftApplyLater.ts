@@ -21,7 +21,7 @@ export interface ApplyLaterState extends LogState {
   applies: boolean
 }
 
-/** Delays applying by `applyMs`, and then applies everything that has been committed by that time. */
+/** Waits `applyMs` after a commit, and then applies every entry that has been committed by that time. */
 export function applyLater<State extends ApplyLaterState, Config extends ApplyLaterConfig>(
   rule: ApplyLaterRules<State>,
   applyCommitted: (state: State, ctx: Context<Config>) => void,

@@ -1,6 +1,6 @@
 /**
- * The Raft key-value store with snapshots, batching, pipelining, parallel disk writes and asynchronous apply,
- * each of which is a separate module and disabled by default.
+ * The Raft key-value store with snapshots, batching, pipelining, parallel disk writes and asynchronous apply.
+ * Each feature is a separate module and is disabled by default.
  */
 import { type AnyNode, type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol, rulesOf } from '../../world/protocol.ts'

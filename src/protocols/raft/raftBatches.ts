@@ -1,6 +1,6 @@
 /**
- * Batching for Raft, which appends requests that arrive within a few milliseconds to the log together
- * (Ongaro's thesis, section 10.2).
+ * Batching for Raft. The leader collects requests for a few milliseconds and then appends them to the log
+ * together (Ongaro's thesis, section 10.2).
  */
 import type { Context } from '../../node/node.ts'
 import type { Millis } from '../shared/millis.ts'
@@ -24,8 +24,8 @@ export interface BatchState extends LogState {
 type Submit<State, Config> = (state: State, ctx: Context<Config>, commands: readonly ClientCommand[]) => void
 
 /**
- * Wraps `submit`, which appends commands to the log, so that all requests within `batchMs` share one fsync
- * and one message per follower.
+ * Wraps `submit`, the function that appends commands to the log. All requests that arrive within `batchMs`
+ * then share one fsync and one message per follower.
  */
 export function batches<State extends BatchState, Config extends BatchConfig>(
   rule: BatchRules,

@@ -1,6 +1,6 @@
 /**
- * CheckQuorum, which makes a leader step down when it loses contact with a majority, and makes servers ignore
- * candidates while they have a live leader (Ongaro's thesis, sections 4.2.3 and 6.2).
+ * CheckQuorum, which makes a leader step down when it loses contact with a majority. It also makes a server
+ * ignore candidates for as long as that server has a live leader (Ongaro's thesis, sections 4.2.3 and 6.2).
  */
 import type { Context } from '../../node/node.ts'
 import type { Election, ElectionConfig, ElectionState } from './raftElectionState.ts'
@@ -8,7 +8,8 @@ import type { Election, ElectionConfig, ElectionState } from './raftElectionStat
 /** The rules that apply when `checkQuorum` is enabled. */
 export interface CheckQuorumRules {
   /**
-   * Whether a leader stays in office, given whether a majority responded within the last election timeout.
+   * Whether a leader stays in office. `hasQuorum` is true if a majority responded within the last election
+   * timeout.
    */
   mayStay(hasQuorum: boolean): boolean
   /** Whether a server processes vote requests. If not, it neither updates its term nor grants a vote. */

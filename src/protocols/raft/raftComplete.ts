@@ -60,7 +60,10 @@ type State = ReadState & MembersState
 
 type Config = ReadConfig & MembersConfig & SnapshotConfig
 
-/** Adds the configuration to the snapshot, because the entry that defined it may be compacted away. */
+/**
+ * Adds the cluster configuration to the snapshot, because the log entry that defined the configuration may be
+ * compacted away.
+ */
 function imageOf(rule: Rules): Image<State> {
   const ofMap = imageOfMap(rule)
   return {
@@ -72,7 +75,10 @@ function imageOf(rule: Rules): Image<State> {
   }
 }
 
-/** Combines the modules into one server. When two of them define the same hook, both are called. */
+/**
+ * Combines the modules into one server. Reads and membership changes both define the `answered` hook, so the
+ * server calls both implementations.
+ */
 function server(rule: Rules): AnyNode {
   const reads = readPart<State, Config>(rule, () => log)
   const members = changingMembers<State, Config>(membershipOf(rule), () => log)

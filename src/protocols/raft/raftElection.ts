@@ -22,9 +22,12 @@ import { electionSituations } from './raftSituations.ts'
 export interface RaftElectionRules extends PreVoteRules, CheckQuorumRules {
   /** Syncs `currentTerm` and `votedFor` to disk before any message that depends on them is sent. */
   forceVote(disk: NodeDisk): void
-  /** Whether the server has not yet voted in this term, or has already voted for this candidate. */
+  /** Returns true if the server has either not voted in this term or already voted for this candidate. */
   isFree(votedFor: string | null, candidate: string): boolean
-  /** Whether the candidate's log is at least as up to date, comparing last terms and then lengths (5.4.1). */
+  /**
+   * Whether the candidate's log is at least as up to date as the voter's. Last terms are compared first, then
+   * log lengths (5.4.1).
+   */
   mayVote(candidate: LastEntry, own: LastEntry): boolean
   isMajority(votes: number, servers: number): boolean
   /** Whether a vote counts. Votes from other terms must be ignored. */
@@ -32,7 +35,7 @@ export interface RaftElectionRules extends PreVoteRules, CheckQuorumRules {
   /** Whether a message comes from the leader of an earlier term, and so must be rejected (5.1). */
   isStale(term: number, currentTerm: number): boolean
   /**
-   * Whether a server replies to stale messages. The reply is how a deposed leader learns the new term (5.1).
+   * Whether a server replies to stale messages. A deposed leader learns the new term from such a reply (5.1).
    */
   answersPast(): boolean
   /** Returns the range of the randomized election timeout, which keeps split votes from repeating (5.2). */

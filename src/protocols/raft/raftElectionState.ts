@@ -50,7 +50,8 @@ interface VoteResult<Type> {
 }
 
 /**
- * `PreVote` has the same fields as `RequestVote`, but for a term that has not started (thesis, section 9.6).
+ * The election messages. `PreVote` has the same fields as `RequestVote`, but refers to a term that has not
+ * started yet (thesis, section 9.6).
  */
 export type ElectionMessage =
   | VoteRequest<'RequestVote'>

@@ -1,6 +1,6 @@
 /**
- * Raft leader election, instrumented to measure whether a leader is elected, how stable it is, and how long
- * the cluster goes without one (Ongaro's thesis, chapter 9).
+ * Raft leader election, instrumented to measure whether a leader is elected, how stable the leadership is,
+ * and how long the cluster goes without a leader (Ongaro's thesis, chapter 9).
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'
@@ -38,8 +38,8 @@ type Message =
   | { readonly type: 'AppendEntriesResult'; readonly term: number }
 
 /**
- * Defines a server without a log. If `reignMs` is set, each leader fails within that time, as if it had lost
- * power.
+ * Defines a server without a log. If `reignMs` is set, each leader fails within that time after its election,
+ * as if it had lost power.
  */
 function server(rule: RaftElectionRules) {
   const vote = election<State, Config>(rule, {

@@ -4,8 +4,8 @@ import { canonicalText, type Json } from '../../base/canonical.ts'
 export type Entry = { readonly term: number; readonly command: Json }
 
 /**
- * A follower's hint about where its log diverges: the term of the conflicting entry and the first index of
- * that term. If the log is too short, they are 0 and the index just past its end.
+ * A follower's hint about where its log diverges: the term of the conflicting entry and the first index in
+ * that term. If the follower's log is too short, the term is 0 and the index is just past the end of the log.
  */
 export type Conflict = { readonly conflictTerm: number; readonly conflictIndex: number }
 

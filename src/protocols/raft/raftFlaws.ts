@@ -153,7 +153,7 @@ function describeWithoutLog({ rule, says }: RuleOverride): string {
 
 /**
  * Returns a variant's description for the key-value protocols. The `mayCommit` variant is safe there, because
- * a new leader first appends a no-op, and older entries reach a majority only together with it.
+ * a new leader first appends a no-op, and older entries reach a majority only together with that no-op.
  */
 function describeWithNoOp({ rule, says }: RuleOverride): string {
   return rule === 'mayCommit'
@@ -161,7 +161,7 @@ function describeWithNoOp({ rule, says }: RuleOverride): string {
     : says
 }
 
-/** Returns the variants of a key-value protocol, which has all the rules above. */
+/** Returns the faulty variants of a key-value protocol, which include all the variants above. */
 export const keyValueFlaws = (of: DefineOverride<RaftKeyValueRules>): readonly RuleOverride[] => [
   ...[...electionFlaws(of), ...logFlaws(of), ...clientFlaws(of)].map((flaw) => ({
     ...flaw,

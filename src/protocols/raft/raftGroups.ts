@@ -1,6 +1,6 @@
 /**
- * Multi-Raft, in which several groups with separate logs share the same servers and a cross-group transfer
- * needs an entry in each group.
+ * Multi-Raft, in which several groups with separate logs share the same servers. A transfer between groups
+ * needs a log entry in each of the two groups.
  */
 import { type Body, type Context, defineNode, type Message, type NodeDisk } from '../../node/node.ts'
 import { property } from '../../world/property.ts'
@@ -11,8 +11,8 @@ import type { ElectionConfig } from './raftElectionState.ts'
 import { type LogState, type Machine, raftLogRules, replication } from './raftReplication.ts'
 
 /**
- * The amounts that an entry adds to accounts. `next` is the part for another group, which is submitted there
- * once this entry has been applied.
+ * The amounts that a log entry adds to accounts. `next` is the part of the transfer that belongs to another
+ * group. It is submitted to that group once this entry has been applied.
  */
 type Booking = {
   readonly adds: readonly (readonly [account: string, amount: number])[]

@@ -28,7 +28,8 @@ import type { Image } from './raftSnapshots.ts'
 /** The rules of the protocol. See `raftFlaws.ts` for faulty variants. */
 export interface RaftKeyValueRules extends RaftLogRules {
   /**
-   * Whether a client's request `n` is a duplicate. `lastApplied` is the number of its last applied request.
+   * Whether a client's request `n` is a duplicate. `lastApplied` is the sequence number of that client's last
+   * applied request.
    */
   isRepeated(n: number, lastApplied: number): boolean
   /** Whether reads go through the log. If not, each server serves them from its local map. */
@@ -63,7 +64,7 @@ type Session = {
 /** The state of a key-value server. */
 export interface KeyValueState extends LogState {
   map: Map<string, Json>
-  /** The number and result of each client's last applied request. */
+  /** The sequence number and result of each client's last applied request. */
   sessions: Map<string, Session>
 }
 
@@ -83,7 +84,7 @@ export interface ImageRules {
 
 export const imageRules: ImageRules = { savedSessions: (sessions) => sessions }
 
-/** Returns the snapshot format for the state machine, which covers both the map and the client sessions. */
+/** Returns the state machine's snapshot format. A snapshot contains both the map and the client sessions. */
 export function imageOfMap(rule: ImageRules): Image<KeyValueState> {
   return {
     take: ({ map, sessions }) => ({

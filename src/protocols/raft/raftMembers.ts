@@ -52,8 +52,8 @@ export interface RaftMembersRules extends RaftKeyValueRules {
   /** Returns the groups that must each supply a majority during joint consensus. */
   groups(members: readonly string[], before: readonly string[]): readonly (readonly string[])[]
   /**
-   * Whether the configuration at `index` is in effect. It takes effect when appended, not when committed
-   * (4.1).
+   * Whether the configuration at `index` is in effect. A configuration takes effect when it is appended, not
+   * when it is committed (4.1).
    */
   isInForce(index: number, commitIndex: number): boolean
   mayChange(leader: Readiness): boolean
@@ -94,7 +94,7 @@ interface LeaderView extends MembershipView {
   readonly term: number
   /** The term of the last committed entry. */
   readonly committedTerm: number
-  /** The last entry known to be replicated on each of the other servers. */
+  /** The index of the last entry known to be replicated on each of the other servers. */
   readonly matchIndex: { readonly [name: string]: number }
 }
 
@@ -139,7 +139,7 @@ export function membershipOf(rule: RaftMembersRules): Membership {
   }
 }
 
-/** A membership change requested from the leader of `term`. */
+/** A requested membership change. `term` is the term of the leader that received the request. */
 interface Change {
   readonly client: Client
   readonly members: readonly string[]
@@ -152,8 +152,8 @@ export interface MembersState extends LogState {
   /** The pending changes, in the order they were requested. */
   changes: readonly Change[]
   /**
-   * The last applied configuration. Set only on servers that take snapshots, which may compact its entry
-   * away.
+   * The last applied configuration. Set only on servers that take snapshots, because a snapshot may replace
+   * the configuration's log entry.
    */
   applied?: LoggedConfiguration
 }
@@ -177,7 +177,7 @@ export type MembersMessage =
 
 /**
  * Creates the hooks and handlers for membership changes. `log` returns the server's replication module, which
- * must be built with the `machine` returned here.
+ * must be built with the `machine` that this function returns.
  */
 export function changingMembers<State extends MembersState, Config extends MembersConfig>(
   membership: Membership,
@@ -291,7 +291,8 @@ export function membersServer(rule: RaftKeyValueRules, membership: Membership) {
     timers: {
       ...log.timers,
       /**
-       * Starts an election only if this server is eligible to lead. Otherwise it waits to hear from a leader.
+       * Starts an election only if this server is eligible to lead. Otherwise the server waits to hear from a
+       * leader.
        */
       election(state, ctx) {
         if (members.mayLead(state, ctx)) return log.timers.election(state, ctx)

@@ -3,7 +3,10 @@ import { property } from '../../world/property.ts'
 
 type Changes = {
   readonly leader: string | null
-  /** The change requests that this leader has not yet replied to, or null after a fault that excuses them. */
+  /**
+   * The change requests that this leader has not yet replied to. Null after a fault, because the leader is
+   * then no longer required to reply.
+   */
   readonly open: readonly string[] | null
 }
 

@@ -1,6 +1,6 @@
 /**
- * Parallel disk writes, in which the leader writes entries to its own disk while it replicates them (Ongaro's
- * thesis, section 10.2).
+ * Parallel disk writes, in which the leader writes entries to its own disk while replicating them to its
+ * followers (Ongaro's thesis, section 10.2).
  */
 import type { Context, NodeDisk } from '../../node/node.ts'
 import { type LogState, lastOf, type Machine } from './raftReplication.ts'
@@ -22,8 +22,8 @@ interface Log<State, Config> {
 }
 
 /**
- * Creates the hooks for `parallel`, which lets a leader send entries first and sync its log from a timer.
- * Followers always sync before they reply.
+ * Creates the hooks for the `parallel` setting, which lets a leader send entries first and sync its log
+ * later, when a timer fires. Followers always sync before they reply.
  */
 export function parallelWrite<State extends ParallelWriteState, Config extends ParallelWriteConfig>(
   rule: ParallelWriteRules & { forceLog(disk: NodeDisk): void },

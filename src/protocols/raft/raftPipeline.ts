@@ -8,8 +8,8 @@ export type PipelineConfig = { pipeline: boolean }
 
 /**
  * Advances `nextIndex` optimistically. Without pipelining, every message carries all unacknowledged entries.
- * With it, a lost message causes the follower to reject the next one, and the leader backs up to the missing
- * entry.
+ * With pipelining, a lost message causes the follower to reject the next message, and the leader then resends
+ * from the missing entry.
  */
 export const pipeline = {
   sent(state, ctx, to, index) {

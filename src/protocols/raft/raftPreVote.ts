@@ -26,7 +26,7 @@ export function preVote<State extends ElectionState, Config extends ElectionConf
   }
 
   return {
-    /** Requests pre-votes from all servers. The election starts once a majority has granted one. */
+    /** Requests pre-votes from all servers. The election starts once a majority has granted them. */
     requestPreVotes(state: State, ctx: Context<Config>): void {
       const before = state.currentTerm
       state.currentTerm = rule.askingTerm(before)

@@ -11,7 +11,7 @@ import { property } from '../../world/property.ts'
  */
 
 type Progress = {
-  /** The latest leader and the index of the last entry from its term, or null before the first election. */
+  /** The latest leader and the index of the last entry in its term, or null before the first election. */
   readonly leader: { readonly node: string; readonly term: number; readonly last: number } | null
   /** The index of the last entry that this leader has committed. */
   readonly committed: number
@@ -29,8 +29,9 @@ export const leaderElected = property<boolean>({
 })
 
 /**
- * Checks only the latest leader and the entries from its term. That leader may discard entries from earlier
- * terms, or commit them later along with its own.
+ * Requires the latest leader's entries to be committed and applied everywhere. Entries from earlier terms are
+ * not checked directly, because they may either be discarded or be committed later along with the leader's
+ * own entries.
  */
 export const raftProgress = property<Progress>({
   name: 'Progress',

@@ -26,7 +26,7 @@ import { type AnyProperty, property } from '../../world/property.ts'
  * A server may repeat an output after a restart.
  */
 
-/** Returns the canonical text by which commands are compared. */
+/** Returns the canonical text used to compare commands. */
 function commandText(command: Json | undefined): string {
   return typeof command === 'object' ? canonicalText(command) : String(command)
 }
@@ -101,7 +101,8 @@ type Completeness = {
   /** The lowest term in which each entry was committed, keyed by `INDEX TERM`. */
   readonly committed: GrowingRecord<number>
   /**
-   * The log of each term's leader when it was elected, given as the terms of the entries after its snapshot.
+   * Each leader's log at the time of its election, keyed by term. `log` lists the terms of the entries that
+   * follow the snapshot.
    */
   readonly leaders: { readonly [term: string]: { readonly after: number; readonly log: readonly number[] } }
 }
@@ -172,7 +173,7 @@ export const stateMachineSafety = property<Applied>({
   judge: { kind: 'always', broken: (fold) => fold.wrong },
 })
 
-/** The number of consecutive leaderless terms that violates `electionEnds`. */
+/** `electionEnds` is violated after this many consecutive terms without a leader. */
 const LEADERLESS_TERMS = 10
 
 /**
@@ -222,8 +223,8 @@ export const steadyLeader = property<{ readonly leader: string | null; readonly 
 })
 
 /**
- * A deposed leader eventually steps down. Intended for runs without crashes. Servers must emit `deposed {
- * term }` when they step down.
+ * A deposed leader eventually steps down. Intended for runs without crashes. Servers must emit `deposed` with
+ * their `term` when they step down.
  */
 export const deposedLearns = property<Leading>({
   name: 'DeposedLearns',

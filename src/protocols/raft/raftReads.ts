@@ -1,6 +1,6 @@
 /**
- * Raft reads that bypass the log, which a server serves from its local map once it knows that the map is
- * recent enough (Ongaro's thesis, section 6.4).
+ * Raft reads that bypass the log. A server serves such a read from its local map once it knows that the map
+ * is recent enough (Ongaro's thesis, section 6.4).
  */
 import type { Json } from '../../base/canonical.ts'
 import { type Context, defineNode } from '../../node/node.ts'
@@ -34,9 +34,9 @@ import {
 /** The rules for reads. See `raftReadsFlaws.ts` for faulty variants. */
 export interface RaftReadRules {
   /**
-   * Returns how many ReadIndex requests a follower's acknowledgment confirms. `askedBefore` counts the
-   * requests received before the acknowledged message was sent, and `askedNow` counts all requests so far.
-   * Only the earlier ones are confirmed.
+   * Returns how many ReadIndex requests are confirmed by a follower's acknowledgment. `askedBefore` counts
+   * the requests that the leader had received when it sent the acknowledged message, and `askedNow` counts
+   * all requests so far. Only the first `askedBefore` requests are confirmed.
    */
   confirmedUpTo(askedBefore: number, askedNow: number): number
   /** Whether the leader's commit index covers everything that earlier leaders committed. */
@@ -60,8 +60,8 @@ export const raftReadRules: RaftReadRules = {
 }
 
 /**
- * The messages with which a follower obtains a read index from the leader. `read` identifies the read and
- * stays unique across restarts.
+ * The messages that a follower and the leader exchange to establish a read index. `read` identifies the read
+ * and stays unique across restarts.
  */
 export type ReadMessage =
   | { readonly type: 'ReadIndex'; readonly read: string }
@@ -78,19 +78,20 @@ export type ReadConfig = ElectionConfig & {
 export interface ReadState extends KeyValueState {
   /** The pending reads. `index` is null until the leader has supplied the read index. */
   reads: readonly { readonly name: string; readonly message: RequestMessage; readonly index: number | null }[]
-  /** The number of ReadIndex requests received, and those still awaiting confirmation. Leader only. */
+  /** The number of ReadIndex requests received. Leader only. */
   asked: number
+  /** The ReadIndex requests that are still awaiting confirmation. Leader only. */
   questions: readonly { readonly n: number; readonly from: string; readonly read: string }[]
   /**
-   * For each follower, the last ReadIndex request that it has confirmed and the start of its lease. Leader
-   * only.
+   * For each follower, the last ReadIndex request that it has confirmed and the start time of the lease that
+   * it has granted. Leader only.
    */
   answered: { readonly [follower: string]: { readonly asked: number; readonly leaseFromMs: number | null } }
 }
 
 /**
- * Metadata that the leader attaches to each AppendEntries and followers echo back: the number of ReadIndex
- * requests received so far and, if leases are enabled, the send time.
+ * Metadata that the leader attaches to each AppendEntries, and that followers echo back. It holds the number
+ * of ReadIndex requests received so far and, if leases are enabled, the send time.
  */
 type Stamp = {
   readonly asked: number
@@ -99,7 +100,7 @@ type Stamp = {
 
 /**
  * Creates the hooks, handlers and timers for reads. `log` returns the server's replication module, which must
- * be built with the `machine` returned here.
+ * be built with the `machine` that this function returns.
  */
 export function readPart<State extends ReadState, Config extends ReadConfig>(
   rule: RaftReadRules,
@@ -113,7 +114,7 @@ export function readPart<State extends ReadState, Config extends ReadConfig>(
 
   /**
    * Queues a ReadIndex request until the leader has confirmed its leadership. One round of heartbeats
-   * confirms all requests that arrived before it.
+   * confirms all requests that arrived before the round started.
    */
   function queueReadIndex(state: State, ctx: Context<Config>, from: string, read: string): void {
     if (state.questions.some((other) => other.from === from && other.read === read)) return
@@ -137,8 +138,9 @@ export function readPart<State extends ReadState, Config extends ReadConfig>(
   }
 
   /**
-   * Returns true if no other server could have been leader when request `n` arrived. That is the case if a
-   * majority has since acknowledged this leader or still grants it a lease.
+   * Returns true if no other server could have been leader when request `n` arrived. That is the case if each
+   * server in some majority has either acknowledged this leader since then or granted it a lease that is
+   * still valid.
    */
   function isLeadershipConfirmed(state: State, ctx: Context<Config>, n: number): boolean {
     const supporters = Object.entries(state.answered)
@@ -204,8 +206,8 @@ export function readPart<State extends ReadState, Config extends ReadConfig>(
       answered: {},
     }),
     /**
-     * Serves a read once the map reflects all entries up to `index`. If `index` is null, obtains it from the
-     * leader.
+     * Serves a read once the map reflects all entries up to `index`. If `index` is null, first obtains a read
+     * index from the leader.
      */
     read(state: State, message: RequestMessage, ctx: Context<Config>, index: number | null): void {
       const { client, n } = message.op ?? { client: message.from, n: 0 }

@@ -1,6 +1,6 @@
 /**
- * Raft log replication, in which the leader replicates entries to its followers, commits them and applies
- * them (Ongaro & Ousterhout 2014, sections 5.3 and 5.4).
+ * Raft log replication, in which the leader sends entries to its followers, commits the entries that a
+ * majority has stored, and applies them (Ongaro & Ousterhout 2014, sections 5.3 and 5.4).
  */
 import type { Json } from '../../base/canonical.ts'
 import type { Body, Context, NodeDisk, OperationId } from '../../node/node.ts'
@@ -13,8 +13,8 @@ export interface RaftLogRules extends RaftElectionRules {
   /** Syncs the log to disk before an entry counts toward a majority. This applies to the leader too. */
   forceLog(disk: NodeDisk): void
   /**
-   * Returns the command that a new leader appends first, or null for none. An entry from its own term lets
-   * the leader commit earlier entries right away (section 8).
+   * Returns the command that a new leader appends first, or null for none. Appending an entry in its own term
+   * lets the leader commit earlier entries without waiting for a client request (section 8).
    */
   firstEntry(): Json
   /**
@@ -23,7 +23,8 @@ export interface RaftLogRules extends RaftElectionRules {
    */
   refusalCode(): number
   /**
-   * Performs the consistency check. Returns where the log diverges from the leader's, or null if it matches.
+   * Performs the AppendEntries consistency check. Returns the point where the log diverges from the leader's,
+   * or null if the logs match.
    */
   conflict(log: readonly Entry[], prevLogIndex: number, prevLogTerm: number): Conflict | null
   /**
@@ -34,20 +35,20 @@ export interface RaftLogRules extends RaftElectionRules {
   /** Returns a follower's new commit index, which must cover only entries known to match the leader's log. */
   followerCommit(leaderCommit: number, lastNewIndex: number, lastIndex: number): number
   /**
-   * Returns the last index that a follower is known to have, which is the last one in the message that it
-   * acknowledged. The leader's log may have grown since.
+   * Returns the last index that a follower is known to have. This is the index of the last entry in the
+   * acknowledged message; the leader's log may have grown since that message was sent.
    */
   matched(answered: number, lastIndex: number): number
   /**
-   * Returns the index to try after a rejection. This is just past the leader's last entry of the conflicting
-   * term or, if the leader has none, the follower's first index of that term.
+   * Returns the index to try after a rejection. If the leader has entries from the conflicting term, this is
+   * the index just past the last of them. Otherwise it is the follower's first index in that term.
    */
   backtrack(nextIndex: number, conflict: Conflict, log: readonly Entry[]): number
   /** Returns the highest index replicated on a majority, given each server's match index. */
   onMajority(matchIndexes: readonly number[]): number
   /**
-   * Whether an entry may be committed by counting replicas. Entries from earlier terms may not (5.4.2, Figure
-   * 8).
+   * Whether an entry may be committed by counting replicas. This is not allowed for entries from earlier
+   * terms (5.4.2, Figure 8).
    */
   mayCommit(entryTerm: number, currentTerm: number): boolean
 }
@@ -105,7 +106,10 @@ type Received<Type> = {
 
 export interface LogState extends ElectionState {
   log: readonly Entry[]
-  /** The last entry in the snapshot, after which `log` starts. Both fields are 0 if there is no snapshot. */
+  /**
+   * The last entry that the snapshot covers; `log` starts right after it. Both fields are 0 if there is no
+   * snapshot.
+   */
   lastIncluded: LastEntry
   commitIndex: number
   lastApplied: number
@@ -142,7 +146,8 @@ export interface Machine<State, Config = ElectionConfig> {
   /** Returns additional servers that receive the log but don't count toward a majority. */
   learners?(state: State, ctx: Context<Config>): readonly string[]
   /**
-   * Returns a value that AppendEntries carries and the reply echoes, so the leader can tell when it was sent.
+   * Returns a value to attach to AppendEntries. The follower echoes the value, so the leader can tell when
+   * the acknowledged message was sent.
    */
   stamp?(state: State, ctx: Context<Config>): Json
   /**
@@ -161,8 +166,8 @@ export interface Machine<State, Config = ElectionConfig> {
    */
   behind?(state: State, ctx: Context<Config>, to: string): void
   /**
-   * Called after entries are appended, to sync them to disk now or later. By default they are synced
-   * immediately.
+   * Called after entries are appended. The hook syncs them to disk, either now or later. By default they are
+   * synced immediately.
    */
   store?(state: State, ctx: Context<Config>): void
   /**
@@ -272,14 +277,19 @@ export function replication<State extends LogState, Config extends ElectionConfi
     scheduleApply(state, ctx)
   }
 
-  /** Applies newly committed entries, or lets the state machine schedule that. */
+  /**
+   * Applies newly committed entries, unless the state machine has a `committed` hook that decides when to
+   * apply them.
+   */
   function scheduleApply(state: State, ctx: Context<Config>): void {
     if (state.lastApplied === state.commitIndex) return
     if (machine.committed === undefined) applyCommitted(state, ctx)
     else machine.committed(state, ctx)
   }
 
-  /** Applies committed entries in order. A leader replies to a client only after applying its entry. */
+  /**
+   * Applies committed entries in order. A leader replies to a client only after applying that client's entry.
+   */
   function applyCommitted(state: State, ctx: Context<Config>): void {
     while (state.lastApplied < Math.min(state.commitIndex, lastOf(state).index)) {
       const index = ++state.lastApplied
@@ -292,7 +302,7 @@ export function replication<State extends LogState, Config extends ElectionConfi
     }
   }
 
-  /** Recognizes the sender as leader. Returns false if its term is stale. */
+  /** Recognizes the sender as leader. Returns false if the sender's term is stale. */
   function followLeader(state: State, ctx: Context<Config>, from: string, term: number): boolean {
     const isNew = vote.observeTerm(state, ctx, term)
     if (rule.isStale(term, state.currentTerm)) return false
@@ -356,8 +366,8 @@ export function replication<State extends LogState, Config extends ElectionConfi
             success,
             answered,
             conflict,
-            // Don't echo the stamp of a stale request. Its sender may have been re-elected since, and must
-            // not take this reply as confirming its new term.
+            // Don't echo the stamp of a stale request. The sender may have been re-elected since then, and
+            // must not mistake this reply for an acknowledgment in its new term.
             ...(stamp !== undefined && term === state.currentTerm && { stamp }),
           })
         if (!followLeader(state, ctx, from, term))

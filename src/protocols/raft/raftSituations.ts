@@ -14,7 +14,8 @@ class RaftWalk extends Walk {
   }
 
   /**
-   * Has `node` start a new term and win it with the votes of `voters`. No other server learns of the term.
+   * Makes `node` start a new term and win the election with the votes of `voters`. No other server learns of
+   * the term.
    */
   elect(node: string, voters: readonly string[]): boolean {
     if (!this.timeOut(node) || !voters.every((voter) => this.deliverLatest('RequestVote', node, voter)))
@@ -77,7 +78,8 @@ const isolateLeader: Play = (walk, names, model) => {
 }
 
 /**
- * Runs `isolateLeader`, then has the other servers elect a second leader, which appends a different entry.
+ * Runs `isolateLeader`, and then makes the other servers elect a second leader, which appends a different
+ * entry.
  */
 const depose: Play = (walk, names, model) => {
   const [, second = '', ...others] = names

@@ -103,7 +103,8 @@ export function snapshots<State extends LogState, Config extends SnapshotConfig>
     } satisfies Machine<State, Config>,
 
     /**
-     * Loads the snapshot from disk and returns its last included entry and state, or null if there is none.
+     * Loads the snapshot from disk. Returns its last included entry and the restored state, or null if there
+     * is no snapshot.
      */
     restore(ctx: Context<Config>): { readonly last: LastEntry; readonly state: Partial<State> } | null {
       const snapshot = ctx.disk.read<Snapshot>('snapshot')
@@ -113,8 +114,8 @@ export function snapshots<State extends LogState, Config extends SnapshotConfig>
     },
 
     /**
-     * Creates the follower's handler. `followLeader` recognizes the sender as leader, or returns false if its
-     * term is stale.
+     * Creates the follower's handler. `followLeader` recognizes the sender as leader, or returns false if the
+     * sender's term is stale.
      */
     on: (followLeader: (state: State, ctx: Context<Config>, from: string, term: number) => boolean) => ({
       InstallSnapshot(state: State, { from, body }: Received, ctx: Context<Config>) {

@@ -20,9 +20,12 @@ interface AbdRules {
    * value.
    */
   writeBack(): boolean
-  /** Returns the tag for a new value. Two writers that saw the same tag must produce different ones. */
+  /** Returns the tag for a new value. Two writers that saw the same tag must produce different new tags. */
   next(seen: Tag, self: string): Tag
-  /** Whether a client's write number `n` is a duplicate. `last` is the number of its last executed write. */
+  /**
+   * Whether a client's write with sequence number `n` is a duplicate. `last` is the sequence number of that
+   * client's last executed write.
+   */
   isRepeated(n: number, last: number): boolean
 }
 
@@ -73,13 +76,17 @@ type Config = { durable: boolean }
 
 interface State {
   copy: TaggedValue
-  /** The number of each client's last write on this server, so that a duplicate cannot undo a later write. */
+  /**
+   * The sequence number of each client's last write on this server. It keeps a duplicate from undoing a later
+   * write.
+   */
   written: { readonly [client: string]: number }
   phase: Phase | null
 }
 
 /**
- * Defines a server, which stores one replica and handles one request at a time, refusing others meanwhile.
+ * Defines a server, which stores one replica. It handles one client request at a time and refuses other
+ * requests in the meantime.
  */
 function server(rule: AbdRules) {
   const quorum = (ctx: Context<Config>) => rule.quorum(ctx.peers.length + 1)
@@ -143,7 +150,7 @@ function server(rule: AbdRules) {
     persist(state, ctx)
   }
 
-  /** Syncs the replica to disk before any message reveals it. */
+  /** Syncs the replica to disk before any message reveals its value. Does nothing unless `durable` is set. */
   function persist(state: State, ctx: Context<Config>): void {
     if (ctx.config.durable !== true) return
     ctx.disk.write('copy', { copy: state.copy, written: state.written })

@@ -61,8 +61,8 @@ interface State {
 
 function server(rule: ReplicatedRegisterRules) {
   /**
-   * Executes a request locally or forwards it to the primary. If the client has seen a newer version than
-   * this replica has, its read is refused until that version arrives.
+   * Executes a request locally or forwards it to the primary. If the client has seen a version that this
+   * replica doesn't have yet, the read is refused until that version arrives.
    */
   function handle(state: State, request: Put | Get, client: ClientOperation, ctx: Context<Config>) {
     const primary = String(ctx.config.primary)

@@ -1,6 +1,6 @@
 /**
- * A register on a single server, which is the behavior that every linearizable register must emulate (modeled
- * on Stateright's example).
+ * A register on a single server, modeled on Stateright's example. Every linearizable register must behave
+ * like this one.
  */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { defineNode } from '../../node/node.ts'

@@ -1,7 +1,7 @@
 /**
- * A message broker with at-least-once delivery, and an idempotent consumer. The broker redelivers the message
- * at the head of its single queue until it is acknowledged. The consumer deduplicates deliveries with an
- * inbox table.
+ * A message broker with at-least-once delivery, and an idempotent consumer. The broker has a single queue,
+ * and it redelivers the message at the head until the consumer acknowledges that message. The consumer
+ * deduplicates deliveries with an inbox table.
  */
 import { ownValue } from '../../base/ownValue.ts'
 import { type Context, defineNode } from '../../node/node.ts'
@@ -20,7 +20,8 @@ export interface BrokerRules {
 
 export interface ConsumerRules {
   /**
-   * Handles one delivery. `processed` indicates whether its id is in the inbox and in the in-memory cache.
+   * Handles one delivery. `processed.database` is true if the message's id is in the inbox, and
+   * `processed.memory` is true if the id is in the in-memory cache.
    */
   consume(processed: { readonly database: boolean; readonly memory: boolean }, actions: ConsumerActions): void
 }
@@ -135,7 +136,9 @@ export const brokerTimers = {
   redeliver: (_state: object, ctx: Context<BrokerConfig>) => deliverFirst(ctx, readQueue(ctx)),
 }
 
-/** Recovers the broker by emitting its dead letters again and redelivering the head of the queue. */
+/**
+ * Starts the broker. After a restart, this emits the dead letters again and redelivers the head of the queue.
+ */
 export function startBroker(ctx: Context<BrokerConfig>): object {
   const queue = readQueue(ctx)
   for (const tx of queue.dead) ctx.output({ type: 'dead-letter', tx })

@@ -22,7 +22,10 @@ import {
 import { eventLabel, messaging, payRequests } from './messagingProperties.ts'
 
 interface HalfMessageRules extends BrokerRules, ConsumerRules {
-  /** Returns the producer's response to a check-back. `committed` indicates where the commit is recorded. */
+  /**
+   * Returns the producer's response to a check-back. `committed` says whether the commit is recorded in the
+   * database and whether it is recorded in memory.
+   */
   checkBack(committed: { readonly database: boolean; readonly memory: boolean }): 'commit' | 'rollback'
 }
 
@@ -57,7 +60,7 @@ interface Producer {
       readonly op: { readonly client: string; readonly n: number } | null
     }
   }
-  /** The half message number of each order committed since the last restart. */
+  /** The sequence number of the half message for each order committed since the last restart. */
   done: { [tx: string]: number }
 }
 
@@ -180,7 +183,10 @@ function broker(rule: HalfMessageRules) {
     },
     timers: {
       ...brokerTimers,
-      /** Checks back on every half message, because the outcome of the oldest may not be known yet. */
+      /**
+       * Checks back on all half messages, not just the oldest, because the producer may not know the oldest
+       * one's outcome yet.
+       */
       check(_state, ctx) {
         const halves = readHalves(ctx)
         if (halves.length === 0) return ctx.refuse()

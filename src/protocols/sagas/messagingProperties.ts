@@ -2,9 +2,9 @@
  * The properties of an event published by a local transaction: the event is never lost, has no effect unless
  * the transaction commits, and doesn't block other events.
  *
- * The producer emits `{ type: 'decide', tx, decision }`, the consumer `{ type: 'effect', id, times }` and the
- * broker `{ type: 'dead-letter', tx }`. After a restart, each node emits these outputs again from its durable
- * state. The request that starts a transaction has the fields `tx` and `poison`.
+ * The producer emits `{ type: 'decide', tx, decision }`, the consumer emits `{ type: 'effect', id, times }`,
+ * and the broker emits `{ type: 'dead-letter', tx }`. After a restart, each node emits these outputs again
+ * from its durable state. The request that starts a transaction has the fields `tx` and `poison`.
  */
 import type { Body } from '../../node/node.ts'
 import { type AnyProperty, type Cluster, type Observation, property } from '../../world/property.ts'
@@ -162,7 +162,7 @@ export const payRequests = {
   },
 }
 
-/** Returns the diagram label of a message. */
+/** Returns the diagram label for a message or an output. */
 export function eventLabel(body: Body): string {
   switch (body.type) {
     case 'decide':

@@ -1,7 +1,7 @@
 /**
  * The transactional outbox (Richardson, Microservices Patterns, 2018, chapter 3). The producer inserts the
- * event into an outbox table in the same local transaction as the business change. A relay later publishes it
- * to the broker at least once.
+ * event into an outbox table in the same local transaction as the business change. A relay later publishes
+ * the event to the broker at least once.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -17,7 +17,7 @@ import {
 import { eventLabel, inOrder, messaging, payRequests } from './messagingProperties.ts'
 
 interface OutboxRules extends BrokerRules, ConsumerRules {
-  /** Handles the payment of an order by calling the producer's actions in sequence. */
+  /** Handles an order's payment by calling the producer's actions in sequence. */
   place(actions: ProducerActions): void
   /** Returns the outbox rows that the relay publishes next. `rows` is ordered oldest first. */
   sends(rows: readonly EventMessage[]): readonly EventMessage[]
@@ -26,9 +26,11 @@ interface OutboxRules extends BrokerRules, ConsumerRules {
 }
 
 interface ProducerActions {
-  /** Writes the change and the outbox row in one transaction. Returns false if it rolled back. */
+  /**
+   * Writes the change and the outbox row in one transaction. Returns false if the transaction rolled back.
+   */
   commitWithRow(): boolean
-  /** Writes the change without an outbox row. Returns false if it rolled back. */
+  /** Writes the change without an outbox row. Returns false if the transaction rolled back. */
   commit(): boolean
   /** Publishes the event directly to the broker. */
   publish(): void
@@ -40,7 +42,8 @@ const rules: OutboxRules = {
   place: (actions) => void actions.commitWithRow(),
   // Publish one row at a time, because the network may reorder messages.
   sends: (rows) => rows.slice(0, 1),
-  // The row is deleted only when the broker acknowledges it, so it is published again after a crash.
+  // The row is deleted only after the broker acknowledges the event, so a crash just causes the event to be
+  // published again.
   relay: (actions) => actions.publish(),
 }
 

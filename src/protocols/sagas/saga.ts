@@ -27,8 +27,8 @@ interface SagaRules extends ServiceRules {
    */
   onSilence(at: number, pivot: number): { readonly way: 'forward' | 'backward'; readonly at: number }
   /**
-   * Handles the rejection of step `at`. Returns the highest step to compensate and the order to do it in,
-   * `retry` to call the service again, or null to stop without compensating.
+   * Handles the rejection of step `at`. To compensate, returns the highest step to undo and the order of the
+   * compensations. Otherwise returns `retry` to call the service again, or null to stop without compensating.
    */
   onRefusal(
     at: number,
@@ -53,8 +53,8 @@ interface Entry {
   readonly way: 'forward' | 'backward' | 'completed' | 'compensated'
   readonly at: number
   /**
-   * The step at which compensation stops. It is -1 except in the faulty variant that compensates in forward
-   * order.
+   * The exclusive bound at which compensation stops. It is -1, except in the faulty variant that compensates
+   * in forward order.
    */
   readonly until: number
 }
@@ -130,7 +130,7 @@ function orchestrator(rule: SagaRules) {
       begin(state, message, ctx) {
         const { saga } = message.body
         const entry = read(ctx, saga)
-        // A client may retry after a lost reply or a restart of the orchestrator.
+        // A client may retry after a lost reply or an orchestrator restart.
         if (entry !== null && isOver(entry))
           return ctx.reply(message, { type: 'begin_ok', saga, outcome: entry.way })
         state.asked[saga] = { from: message.from, op: message.op }
@@ -263,7 +263,7 @@ export const saga = defineProtocol({
   label: sagaLabel,
 })
 
-/** Returns the diagram label of a message or an output. */
+/** Returns the diagram label for a message or an output. */
 export function sagaLabel(body: { readonly type: string; readonly [field: string]: unknown }): string {
   switch (body.type) {
     case 'step':

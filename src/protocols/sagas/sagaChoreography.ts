@@ -1,6 +1,7 @@
 /**
  * A choreographed saga, which has no orchestrator (Richardson 2018, chapter 4). Each service executes its
- * step and notifies the next service. A service that rejects its step asks the previous one to compensate.
+ * step and notifies the next service. A service that rejects its step asks the previous service to
+ * compensate.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'
@@ -19,7 +20,7 @@ import {
 } from './sagaService.ts'
 
 interface ChoreographyRules extends ServiceRules {
-  /** Returns whether a service resends a message until it is acknowledged, or sends it only once. */
+  /** Returns a service's retry policy: resend each message until it is acknowledged, or send it only once. */
   tell(): 'until heard' | 'once'
 }
 

@@ -9,7 +9,10 @@ import { ownValue } from '../../base/ownValue.ts'
 import { type AnyProperty, type Cluster, type Observation, property } from '../../world/property.ts'
 
 type Fold = {
-  /** For each saga, the number of times each step is applied, and the compensated steps in order. */
+  /**
+   * The state of each saga: `now` counts how many times each step is applied, and `undone` lists the steps in
+   * the order in which they were compensated.
+   */
   readonly [saga: string]: {
     readonly now: { readonly [step: string]: number }
     readonly undone: readonly number[]
@@ -101,7 +104,7 @@ function observe(fold: Fold, seen: Observation, cluster: Cluster): Fold {
     : { ...fold, [saga]: { ...entry, now: { ...entry.now, [step]: times } } }
 }
 
-/** The status of each saga that has executed a step. It is `over` once the outcome has been emitted. */
+/** The status of each saga that has executed a step. A saga is `over` once its outcome has been emitted. */
 type Ends = { readonly [saga: string]: 'open' | 'over' }
 
 /** Requires every saga that has executed a step to eventually complete or be compensated. */
@@ -132,7 +135,8 @@ export const sagaEnds = property<Ends>({
 })
 
 /**
- * Requires some saga to complete, because services that reject every step satisfy all the other properties.
+ * Requires a saga to complete in some run, because services that rejected every step would satisfy all the
+ * other properties.
  */
 export const completes = property<boolean>({
   name: 'Completes',
@@ -146,7 +150,8 @@ export const completes = property<boolean>({
 type Pivots = { readonly decided: readonly string[]; readonly undone: string | null }
 
 /**
- * Forbids compensation after the pivot has committed. The pivot's service marks its outputs with `isPivot`.
+ * Forbids compensation after the pivot step has committed. The service that runs the pivot marks its outputs
+ * with `isPivot`.
  */
 export const pivotStays = property<Pivots>({
   name: 'PivotStays',

@@ -17,8 +17,8 @@ export interface ServiceRules {
  * The state of a step.
  *
  * `refused` is final. Otherwise a delayed duplicate of the request could take a seat that has since become
- * free, and it would never be compensated. `fenced` means that the compensation arrived first, so the step
- * must no longer execute.
+ * free, and that booking would never be compensated. `fenced` means that the compensation arrived before the
+ * step, so the step must no longer execute.
  */
 type StepState = 'nothing' | 'done' | 'refused' | 'undone' | 'fenced'
 
@@ -27,7 +27,7 @@ export const serviceRules: ServiceRules = {
   onUndo: (before) => (before === 'done' ? 'undo' : before === 'nothing' ? 'note' : 'answer'),
 }
 
-/** A message to a neighboring service, which is stored until that service acknowledges it. */
+/** A message to a neighboring service. The sender stores the message until the neighbor acknowledges it. */
 export interface Notification {
   readonly to: string
   readonly type: 'do' | 'undo'
@@ -73,8 +73,8 @@ interface StepOptions {
    */
   readonly mustHappen?: boolean
   /**
-   * Returns the message to send to a neighbor for this result. It is written in the same transaction as the
-   * step, so that a crash can't lose it.
+   * Returns the message to send to a neighbor for this result. The message is written in the same transaction
+   * as the step, so that a crash can't lose it.
    */
   notificationFor?(result: 'done' | 'refused'): Notification | null
 }

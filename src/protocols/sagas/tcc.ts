@@ -28,7 +28,7 @@ interface TccRules {
   onCancel(note: FenceStatus): 'give back' | 'note' | 'answer'
   /** Writes a transaction's row. The amounts and the status must change in the same local transaction. */
   save(write: (entry: Entry) => void, before: Entry, after: Entry): void
-  /** Forces the transaction's begin record to disk before the first Try is sent. */
+  /** Forces the transaction's `begin` record to disk before the first Try is sent. */
   forceBegin(ctx: Context): void
   /** Forces the decision to disk before the first Confirm or Cancel is sent. */
   forceDecision(ctx: Context): void
@@ -105,7 +105,10 @@ function account(rule: TccRules) {
         if (action === 'note') save(ctx, tx, { note: 'cancelled' })
         ctx.send(from, { type: 'done', tx })
       },
-      /** Replies with the available amount and, if there is one, a transaction that holds a reservation. */
+      /**
+       * Replies with the available amount and the id of a transaction that holds a reservation, if there is
+       * one.
+       */
       read(_state, message, ctx) {
         const tx = transactions(ctx).find((id) => entryOf(ctx, id).reserved !== 0) ?? null
         ctx.reply(message, { type: 'read_ok', available: available(ctx), tx })

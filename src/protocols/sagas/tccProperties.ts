@@ -4,7 +4,7 @@ import { type Observation, property } from '../../world/property.ts'
 
 type Reserved = { readonly tx: string; readonly amount: number }
 
-/** The latest `{ type: 'account', available, has, reserved }` output of each account. */
+/** Each account's latest `{ type: 'account', available, has, reserved }` output. */
 type Accounts = {
   readonly [node: string]: {
     readonly available: number
@@ -19,7 +19,7 @@ function observe(fold: Accounts, seen: Observation): Accounts {
   return { ...fold, [seen.node]: { available, has, reserved } }
 }
 
-/** Checked in every state, because a purchase could spend a wrong balance that is later corrected. */
+/** Checked in every state, because even a temporarily wrong balance could be spent by a purchase. */
 export const resourceConservation = property<Accounts>({
   name: 'ResourceConservation',
   says: 'Resource conservation: an account never has more available than it has, nor less than nothing, and no reservation is below zero',

@@ -6,8 +6,8 @@ import { hashText } from '../../base/random.ts'
 
 /**
  * Rebalances the partition table `before` across `nodes`. Each unowned partition goes to the least loaded
- * node. Partitions then move from the most loaded node to the least loaded until their counts differ by at
- * most one. No other partition moves.
+ * node. Partitions then move from the most loaded node to the least loaded node until all partition counts
+ * are within one of each other. No other partition moves.
  */
 export function assignPartitions(
   before: readonly (string | null)[],

@@ -1,6 +1,6 @@
 /**
- * Consistent hashing, in which each node owns points on a ring of 2^32 positions and a key belongs to the
- * next point clockwise (Karger et al. 1997).
+ * Consistent hashing, in which each node owns points on a ring of 2^32 positions. A key belongs to the owner
+ * of the next point clockwise (Karger et al. 1997).
  */
 import { hashText } from '../../base/random.ts'
 
@@ -55,8 +55,9 @@ export function preferenceList(points: readonly RingPoint[], at: number, count: 
 }
 
 /**
- * Returns a key's node under multi-probe consistent hashing (Appleton & O'Reilly 2015). The key is hashed to
- * several positions, and the probe that is closest to its next point wins. Ties go to the earlier probe.
+ * Returns the node that owns a key under multi-probe consistent hashing (Appleton & O'Reilly 2015). The key
+ * is hashed to several positions, called probes. The probe with the shortest clockwise distance to a point
+ * wins, and ties go to the earlier probe.
  */
 export function multiProbe(points: readonly RingPoint[], key: string, probes: number): string {
   let nearest = 2 ** 32
@@ -74,7 +75,8 @@ export function multiProbe(points: readonly RingPoint[], key: string, probes: nu
 }
 
 /**
- * Returns a node's capacity under bounded loads: `factor` times the mean, rounded up (Mirrokni et al. 2018).
+ * Returns a node's capacity under consistent hashing with bounded loads: `factor` times the mean load,
+ * rounded up (Mirrokni et al. 2018).
  */
 export function maxLoad(items: number, nodes: number, factor: number): number {
   return Math.ceil((factor * items) / nodes)

@@ -1,4 +1,7 @@
-/** Redis Cluster's MOVED and ASK redirections, which let a client read keys while their slot is migrating. */
+/**
+ * Redis Cluster's MOVED and ASK redirections, which let a client read keys while the slot that holds them is
+ * migrating.
+ */
 
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { ownValue } from '../../base/ownValue.ts'
@@ -47,10 +50,10 @@ const rules = {
    * have migrated yet.
    */
   askIsMoved: (): boolean => false,
-  /** Returns true if a server serves a command for a slot that it is importing. */
+  /** Returns true if a server accepts a command for a slot that it is still importing. */
   servesImporting: (asking: boolean): boolean => asking,
   /**
-   * Returns true if a server serves a multi-key command even though some of the keys are on another server.
+   * Returns true if a server executes a multi-key command even though some of the keys are on another server.
    */
   servesHalf: (): boolean => false,
 }
@@ -124,7 +127,7 @@ interface Server {
   data: { [key: string]: string }
   /** The slot map. Slots that are not listed belong to the first server. */
   owners: { [slot: number]: string }
-  /** The target server of each slot that is migrating away from this one. */
+  /** The destination server for each slot that is migrating away from this server. */
   migrating: { [slot: number]: string }
   importing: number[]
 }

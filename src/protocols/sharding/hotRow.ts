@@ -1,6 +1,6 @@
 /**
- * A hot row, whose lock is always contended, so that throughput depends on the lock hold time and the batch
- * size.
+ * A hot row, whose lock is always contended. Throughput therefore depends on how long the lock is held and on
+ * the batch size.
  */
 import { defineNode } from '../../node/node.ts'
 import { defineProtocol } from '../../world/protocol.ts'

@@ -21,8 +21,8 @@ import {
 
 const rules = {
   /**
-   * Returns the index of the point that owns a key, or null if none does. `index` is the first point at or
-   * after the key.
+   * Returns the index of the point that owns a key, or null if no point does. `index` identifies the first
+   * point at or after the key's position, and equals `size` if there is no such point.
    */
   next: (index: number, size: number): number | null => wrapIndex(index, size),
   /** Returns the nodes that store a key: the first `count` distinct nodes clockwise. */
@@ -33,8 +33,9 @@ type Rules = typeof rules
 
 interface State {
   nodes: string[]
-  /** The number of keys and the number of requests per node. */
+  /** The number of keys per node. */
   keysAt: { [node: string]: number }
+  /** The number of requests per node. */
   requestsAt: { [node: string]: number }
   /** The number of keys that the last membership change moved. */
   moved: number

@@ -6,7 +6,7 @@ import { type AnyProperty, property } from '../../world/property.ts'
 /** The highest load that still counts as balanced, as a multiple of the mean. */
 const MAX_IMBALANCE = 1.25
 
-/** Requires `spread` outputs whose `nowhere` field counts the keys without an owner. */
+/** Every key has an owner. The `nowhere` field of each `spread` output counts the keys without one. */
 export const placed = property<{ readonly nowhere: number }>({
   name: 'Placed',
   says: 'Placed: every key has a node',
@@ -22,8 +22,8 @@ export const placed = property<{ readonly nowhere: number }>({
 })
 
 /**
- * Requires `moved` outputs that count the keys that moved (`moved`) and those that moved unnecessarily
- * (`needless`).
+ * No key moves unnecessarily. Each `moved` output counts all the keys that moved (`moved`) and those that
+ * didn't have to (`needless`).
  */
 export const monotone = property<{ readonly why: string | null }>({
   name: 'Monotone',
@@ -39,7 +39,10 @@ export const monotone = property<{ readonly why: string | null }>({
   judge: { kind: 'always', broken: ({ why }) => why },
 })
 
-/** Requires `moved` outputs whose `lost` field counts the keys that only the departed node stored. */
+/**
+ * No key is lost when a node leaves. The `lost` field of each `moved` output counts the keys that were stored
+ * only on that node.
+ */
 export const nothingLost = property<{ readonly why: string | null }>({
   name: 'NothingLost',
   says: 'NothingLost: when a node fails, each of its keys is on another node as well',

@@ -16,15 +16,18 @@ export interface SchemeInput {
   /** The number of ring positions that each key is hashed to. */
   readonly probes: number
   /**
-   * Returns the index of the point that owns a key, or null if none does. `index` is the first point at or
-   * after the key.
+   * Returns the index of the point that owns a key, or null if no point does. `index` identifies the first
+   * point at or after the key's position, and equals `size` if there is no such point.
    */
   next(index: number, size: number): number | null
   /** The owner of each partition, for the `partitions` scheme. */
   readonly table?: readonly string[]
 }
 
-/** The size of the Maglev lookup table. The paper recommends a prime above 100 times the number of nodes. */
+/**
+ * The size of the Maglev lookup table. The paper recommends a prime greater than 100 times the number of
+ * nodes.
+ */
 const MAGLEV_TABLE_SIZE = 10_007
 
 /** Returns the ring's points, allocated to nodes in proportion to their weights. */

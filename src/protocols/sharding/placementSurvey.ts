@@ -103,8 +103,8 @@ export function keysLostWith(
 }
 
 /**
- * Returns the number of requests for each key. With a `skew` of 0, every key gets one. Otherwise they follow
- * Zipf's law, and key i gets a share proportional to 1/i^skew.
+ * Returns the number of requests for each key. With a `skew` of 0, every key gets one request. Otherwise the
+ * counts follow Zipf's law, so that key i gets a share proportional to 1/i^skew.
  */
 function requestsOf(keys: number, skew: number): readonly number[] {
   if (skew === 0) return new Array<number>(keys).fill(1)

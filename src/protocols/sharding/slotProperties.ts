@@ -1,4 +1,7 @@
-/** The properties of Redis Cluster: reads find every existing key, and keys stay on their servers. */
+/**
+ * Properties for Redis Cluster: reads find every existing key, and keys stay on their servers. Slot migration
+ * violates the second property by design.
+ */
 import { property } from '../../world/property.ts'
 
 /**
@@ -24,8 +27,8 @@ export const found = property<{ readonly missed: string | null }>({
 })
 
 /**
- * A property that a hash ring satisfies. A server must emit `holds` when it receives a key from another
- * server.
+ * Keys move only when a server joins or leaves. A hash ring satisfies this property, but slot migration
+ * doesn't. A server must emit `holds` when it receives a key from another server.
  */
 export const keysStay = property<{ readonly moved: string | null }>({
   name: 'KeysStay',

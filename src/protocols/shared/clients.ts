@@ -26,7 +26,9 @@ export const linearizableRegister = registerProperty(
   'Linearizable: every read and write takes effect at one moment between its question and its answer',
 )
 
-/** The results are consistent with a total order that preserves each client's own order (Lamport 1979). */
+/**
+ * The results are consistent with a total order that preserves each client's program order (Lamport 1979).
+ */
 export const sequentialRegister = registerProperty(
   'SequentiallyConsistent',
   'Sequentially consistent: one order of all reads and writes, which keeps that of each client, explains the answers',
@@ -51,8 +53,8 @@ export const sessionGuarantees: readonly AnyProperty[] = [
 
 /**
  * Availability as defined by Gilbert and Lynch (2002): every request that a node receives gets a non-error
- * response. It is checked once the system can make no more progress without a repair. A crash does not excuse
- * a missing response.
+ * response. The property is checked once the system can make no more progress without a repair. A crash does
+ * not excuse a missing response.
  */
 export const available = property<Clients>({
   name: 'Available',
@@ -138,7 +140,7 @@ export const yields = property<NonNullable<OpenRequests>>({
 
 /**
  * Tracks each client's pending request. A new request replaces the previous one, because the client has
- * stopped waiting for that reply and will never receive it.
+ * stopped waiting for the earlier reply and will never receive it.
  */
 function trackPending(open: NonNullable<OpenRequests>, seen: Observation): NonNullable<OpenRequests> {
   if (seen.kind !== 'invoke' && seen.kind !== 'return') return open
@@ -248,7 +250,7 @@ function recordRegister(clients: Clients, seen: Observation): Clients {
   return recordOnly(REGISTER_REQUESTS, clients, seen)
 }
 
-/** Records only operations of the given types, since others don't involve the register or map. */
+/** Records only operations of the given types, since other operations don't involve the register or map. */
 function recordOnly(types: readonly string[], clients: Clients, seen: Observation): Clients {
   if (seen.kind === 'invoke' && !types.includes(seen.body.type)) return clients
   if (seen.kind === 'return' && !clients[seen.op.client]?.some(({ n }) => n === seen.op.n)) return clients

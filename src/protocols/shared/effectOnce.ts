@@ -1,11 +1,11 @@
-/** The `EffectOnce` property, which allows each request at most one durable effect per node. */
+/** The `EffectOnce` property, which requires each request to take effect at most once per node. */
 import { findEntry, type GrowingRecord, growingRecord, lookUp, withValue } from '../../base/growingRecord.ts'
 import { property } from '../../world/property.ts'
 
 /**
  * Each request takes effect at most once per node. Nodes emit `{ type: 'effect', id, times }`, where `times`
- * is how many times the effect is now recorded on disk. Because it is a total, a node can safely emit the
- * same output again after a crash.
+ * is how many times the effect is now recorded on disk. Because `times` is a running total, a node can safely
+ * emit the same output again after a crash.
  */
 export const effectOnce = property<GrowingRecord<number>>({
   name: 'EffectOnce',

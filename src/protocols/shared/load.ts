@@ -4,7 +4,7 @@ import type { Body } from '../../node/node.ts'
 import type { ProtocolDefinition } from '../../world/model.ts'
 
 /**
- * Returns a workload in which up to three clients send between 1 and `maxRequests` requests to random
+ * Returns a workload of 1 to `maxRequests` requests in total, which up to three clients send to random
  * servers. `makeBody` returns the body of request `i`, counting from 1.
  */
 export function loadOf(

@@ -1,7 +1,9 @@
-/** overrideOf: defines the faulty variants of one protocol's rules. */
+/** A typed helper for defining the faulty variants of a protocol's rules. */
 import type { Protocol, Replacement, RuleOverride } from '../../world/model.ts'
 
-/** `says` is a clause that describes the bug, such as "the shop asks only once". */
+/**
+ * Defines one faulty variant. `says` is a clause that describes the bug, such as "the shop asks only once".
+ */
 export type DefineOverride<Rules> = <Name extends keyof Rules & string>(
   rule: Name,
   name: string,
@@ -9,7 +11,10 @@ export type DefineOverride<Rules> = <Name extends keyof Rules & string>(
   is: Replacement<Rules[Name]>,
 ) => RuleOverride
 
-/** The compiler checks the name and the signature of each variant against the protocol's rules. */
+/**
+ * Returns a function that defines variants of `protocol`. The compiler checks each variant's rule name and
+ * signature against the protocol's rules.
+ */
 export function overrideOf<Rules>(protocol: Protocol<Rules>): DefineOverride<Rules> {
   return (rule, name, says, is) => ({
     protocol: protocol.name,

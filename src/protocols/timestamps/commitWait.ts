@@ -12,7 +12,7 @@ import { externalConsistency, noInversion } from './externalConsistency.ts'
 
 /** The rules that the faulty variants in `timestampFlaws.ts` override. */
 interface CommitWaitRules {
-  /** Returns the commit timestamp of a write, given the clock reading and its error bound. */
+  /** Returns a write's commit timestamp, given the clock reading and its error bound. */
   date(nowMs: number, epsilonMs: number): number
   /** Returns the time that the local clock must pass before the write becomes visible and is acknowledged. */
   shownAfterMs(dateMs: number, epsilonMs: number): number
@@ -46,7 +46,7 @@ interface State {
 const readVisible = (ctx: Context) => ctx.disk.read<TimestampedValue>('shown')
 
 function server(rule: CommitWaitRules) {
-  /** Commits the writes whose commit wait is over, and sets a timer for the next one. */
+  /** Commits the writes whose commit wait is over, and sets a timer for the next write. */
   function commitReady(state: State, ctx: Context<Config>): void {
     while (state.waiting.length > 0) {
       const { dateMs, put } = state.waiting[0]!

@@ -1,8 +1,8 @@
 /**
  * External consistency, as defined for Spanner (Corbett et al., OSDI 2012).
  *
- * Each reply carries `dateMs`, the commit timestamp of the value that was written or read. A write that
- * starts after any client has observed a timestamp must get a later one.
+ * Each reply carries `dateMs`, the commit timestamp of the value that was written or read. Once any client
+ * has observed a timestamp, every write that starts afterward must get a higher timestamp.
  */
 import { type AnyProperty, type Observation, property } from '../../world/property.ts'
 
@@ -49,7 +49,7 @@ function timestampProperty(
 }
 
 /**
- * Requires a transaction that starts after another has committed to get a higher timestamp (section 4.1.2).
+ * If a transaction starts after another one has committed, it must get a higher timestamp (section 4.1.2).
  */
 export const externalConsistency: AnyProperty = timestampProperty(
   'ExternalConsistency',

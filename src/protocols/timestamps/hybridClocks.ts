@@ -1,6 +1,6 @@
 /**
- * Hybrid logical clocks, whose timestamps respect happens-before like Lamport's but stay close to physical
- * time (Kulkarni, Demirbas, Madappa, Avva & Leone, Logical Physical Clocks, OPODIS 2014).
+ * Hybrid logical clocks. Like Lamport timestamps, their timestamps respect happens-before, but they also stay
+ * close to physical time (Kulkarni, Demirbas, Madappa, Avva & Leone, Logical Physical Clocks, OPODIS 2014).
  */
 import { type AnyProperty, type Observation, property } from '../../world/property.ts'
 import { clockProtocol } from '../clocks/logicalClocks.ts'
@@ -26,8 +26,8 @@ type Event = {
 type ReadingHistory = { readonly events: readonly Event[]; readonly wrong: string | null }
 
 /**
- * Creates an invariant that calls `violation` for each event, with the physical part of its timestamp and the
- * highest clock reading in its causal past.
+ * Creates an invariant that calls `violation` for each event. The arguments include the physical part of the
+ * event's timestamp and the highest clock reading in the event's causal past.
  *
  * Events must be emitted as `{ stamp, sent, heard, readingMs, apartMs }`, where `readingMs` is the node's
  * physical time and `apartMs` is the bound on clock skew.
@@ -51,7 +51,7 @@ function readingProperty(
       const why = violation(ms, largestMs, readingMs, Number(body['apartMs']))
       if (why !== null) return { events: [], wrong: `${node} ${why}` }
       const event: Event = { node, sent: body['sent'] as string | null, largestMs }
-      // Retain each node's latest event, and every send event because its message may still arrive.
+      // Retain each node's latest event. Also retain every send event, because its message may still arrive.
       const retained = fold.events.filter((e) => e.node !== node || e.sent !== null)
       return { events: [...retained, event].sort(compareEvents), wrong: null }
     },
@@ -72,7 +72,10 @@ const largestReading = readingProperty(
     ms === largestMs ? null : `stamped ${ms} ms, and the largest reading that it knew of was ${largestMs} ms`,
 )
 
-/** It follows that a timestamp never lags the local clock, and leads it by at most the maximum skew. */
+/**
+ * A timestamp never lags the local clock, and is ahead of it by at most the maximum skew. This follows from
+ * `largestReading`.
+ */
 const nearTheClock = readingProperty(
   'NearTheClock',
   "Near the clock: the time in a stamp is not behind the node's clock, and ahead by no more than clocks are apart",

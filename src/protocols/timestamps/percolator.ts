@@ -36,8 +36,8 @@ const jobs: { readonly [job: string]: { readonly first: readonly number[]; reado
     job: (reads, [row = ''], client) => ({ [row]: reads[row]! + 2 ** client }),
   },
   /**
-   * The write skew example. Each client is a doctor whose row is 1 while on call, and goes off call if
-   * another doctor is still on call.
+   * The write skew example. Each client represents a doctor, whose row holds 1 while the doctor is on call. A
+   * doctor goes off call if another doctor is still on call.
    */
   'go-home': {
     first: [1],

@@ -1,7 +1,7 @@
 /**
  * A Percolator client, which reads all rows and writes some of them in one transaction. Each client
- * coordinates its own commit. If it crashes, the next client that encounters one of its locks rolls the
- * transaction forward or back.
+ * coordinates its own commit. If a client crashes, the next client to encounter one of the abandoned locks
+ * rolls the transaction forward or back.
  */
 import { type Context, defineNode } from '../../node/node.ts'
 import type { Lock } from './percolatorRow.ts'
@@ -74,7 +74,9 @@ interface Client {
 
 const FRESH = { start: null, writes: null, locked: [], committed: [], commit: null, found: null }
 
-/** Returns a distinct id for each timestamp request, so that a late reply can't be matched to a newer one. */
+/**
+ * Returns a distinct id for each timestamp request, so that a late reply can't be matched to a newer request.
+ */
 const oracleRequestId = ({ begun, start }: Client) => `${start === null ? 'start' : 'commit'} ${begun}`
 
 export function percolatorClient(rule: ClientRules, jobs: { readonly [job: string]: Job }) {
@@ -165,7 +167,8 @@ export function percolatorClient(rule: ClientRules, jobs: { readonly [job: strin
         if (at !== state.start || state.reads[from] !== undefined || state.found !== null) return
         if (!rule.mayEndOthers()) return
         state.found = { row: from, start, primary }
-        // The lock's owner may still be running, so unless its outcome is known, wait for the retry timer.
+        // The lock's owner may still be running. Unless that transaction's outcome is already known, wait for
+        // the retry timer before resolving the lock.
         if (state.outcomes[start] !== undefined) advance(state, ctx)
       },
       prewritten(state, { from, body: { start } }, ctx) {

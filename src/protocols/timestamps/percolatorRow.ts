@@ -11,12 +11,15 @@ export interface Lock {
   readonly primary: string
 }
 
-/** The `data`, `lock` and `write` columns of the paper. */
+/** A row's `data`, `lock` and `write` columns, as described in the paper. */
 interface Row {
   /** The versions of the value, by start timestamp. */
   readonly data: { readonly [start: number]: number }
   readonly locks: readonly Lock[]
-  /** The write records, which map start to commit timestamps. A null `commit` marks a rollback. */
+  /**
+   * The write records, each of which maps a start timestamp to a commit timestamp. A null `commit` marks a
+   * rollback.
+   */
   readonly writes: readonly { readonly start: number; readonly commit: number | null }[]
 }
 

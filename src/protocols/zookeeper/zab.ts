@@ -1,4 +1,6 @@
-/** Zab, the atomic broadcast protocol that ZooKeeper uses for writes, applied to opaque commands. */
+/**
+ * Zab, the atomic broadcast protocol that ZooKeeper uses for writes. This version broadcasts opaque commands.
+ */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { defineNode } from '../../node/node.ts'
 import { assignAlike, defineProtocol } from '../../world/protocol.ts'

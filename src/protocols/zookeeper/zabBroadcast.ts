@@ -27,7 +27,7 @@ export type ZabRules = {
   quorum(n: number): number
   /** Whether a server may promise to follow `epoch`. One promise per epoch ensures one leader per epoch. */
   mayPromise(epoch: number, promised: number): boolean
-  /** Whether `a` has a newer history than `b`, comparing first the current epoch and then the last zxid. */
+  /** Whether `a` has a newer history than `b`. Current epochs are compared first, then the last zxids. */
   isNewer(a: FollowerState, b: FollowerState): boolean
   /** Returns the command that a new leader logs with counter 0 to open its epoch, or null for none. */
   opensWith(): string | null
@@ -80,14 +80,17 @@ export type ZabMessage =
   | { readonly type: 'newEpoch'; readonly epoch: number }
   /** A promise not to follow the leader of any earlier epoch. */
   | { readonly type: 'ackEpoch'; readonly epoch: number; readonly report: FollowerState }
-  /** The epoch's initial history, followed by everything proposed in the epoch so far. */
+  /**
+   * The new leader's history: the epoch's initial history, followed by everything proposed in the epoch so
+   * far.
+   */
   | { readonly type: 'newLeader'; readonly epoch: number; readonly history: readonly Transaction[] }
   | { readonly type: 'propose'; readonly epoch: number; readonly next: Transaction }
   /** Acknowledges that the sender has the first `length` transactions of the leader's history on disk. */
   | { readonly type: 'ack'; readonly epoch: number; readonly length: number }
   | { readonly type: 'commit'; readonly epoch: number; readonly length: number }
   | { readonly type: 'ping'; readonly epoch: number; readonly length: number; readonly committed: number }
-  /** A request for the leader's history from a follower that has missed a message. */
+  /** A follower's request for the leader's history, sent when the follower has missed a message. */
   | { readonly type: 'sync'; readonly epoch: number }
   | { readonly type: 'refused'; readonly epoch: number }
 
@@ -139,7 +142,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
     ctx.arm('election', [electionMs, 2 * electionMs])
   }
 
-  /** Steps down as leader or candidate. Pending commands may still be applied by a later leader. */
+  /** Steps down as leader or candidate. A later leader may still commit the pending commands. */
   function becomeFollower(state: State, ctx: Context<ZabConfig>): void {
     if (state.role === 'leader') {
       ctx.disarm('ping')
@@ -175,7 +178,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
     tryBecomeLeader(state, ctx)
   }
 
-  /** Becomes leader once a quorum has promised, adopts the newest reported history, and broadcasts it. */
+  /** Once a quorum has promised, becomes leader, adopts the newest reported history and broadcasts it. */
   function tryBecomeLeader(state: State, ctx: Context<ZabConfig>): void {
     if (!isQuorum(ctx, state.reports.size)) return
     const best = [...state.reports.values()].reduce((a, b) => (rule.isNewer(b, a) ? b : a))
@@ -246,8 +249,8 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
   }
 
   /**
-   * Returns true if this server is synchronized with the leader of `epoch`. Otherwise it rejects the message
-   * as stale or requests the leader's history.
+   * Returns true if this server is synchronized with the leader of `epoch`. If it isn't, the server either
+   * rejects the message as stale or requests the leader's history.
    */
   function isFollowing(state: State, ctx: Context<ZabConfig>, from: string, epoch: number): boolean {
     if (epoch < state.promised) ctx.send(from, { type: 'refused', epoch: state.promised })
@@ -374,7 +377,7 @@ export function zabBroadcast<State extends ZabState>(rule: ZabRules, deliver: De
     },
 
     timers: {
-      /** Starts a new epoch because the server has not heard from a leader before the timeout. */
+      /** Starts a new epoch when the server times out waiting to hear from a leader. */
       election: campaign,
       ping(state: State, ctx: Context<ZabConfig>) {
         const { promised: epoch, history, delivered: committed } = state

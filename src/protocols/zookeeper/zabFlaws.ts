@@ -77,7 +77,8 @@ const ofZooKeeper = overrideOf(zookeeper)
 const ofLock = overrideOf(zookeeperLock)
 
 /**
- * ZooKeeper inherits all of Zab's rules, but one variant is enough to show that its writes need a majority.
+ * All the faulty variants in this family. The `zookeeper` protocol inherits all of Zab's rules, but it gets
+ * only one of Zab's variants, which is enough to show that writes need a majority.
  */
 export const flawedZab: readonly RuleOverride[] = [
   ...zabFlaws,

@@ -89,7 +89,8 @@ type Succession = {
 }
 
 /**
- * Another server can take over as leader. Intended for searches that permanently partition the leader away.
+ * Another server can take over as leader. Intended for searches in which the leader is permanently cut off by
+ * a network partition.
  */
 export const successor = property<Succession>({
   name: 'Successor',

@@ -22,7 +22,8 @@ import {
 
 type ZooKeeperRules = ZabRules & {
   /**
-   * Whether a server that has applied `applied` writes may serve a client that has observed `seen` of them.
+   * Whether a server may serve a client's read. `applied` is the number of writes that the server has
+   * applied, and `seen` is the number that the client has observed.
    */
   mayAnswer(applied: number, seen: number): boolean
   /** Whether a follower contacts the leader before it replies to `sync`. */
@@ -41,7 +42,10 @@ type Write = { readonly key: string; readonly value: Json }
 
 type Request =
   | ({ readonly type: 'write' } & Write)
-  /** `seen` is the number of writes that the client has observed, which it carries from server to server. */
+  /**
+   * `seen` is the number of writes that the client has observed. The client sends it to whichever server it
+   * reads from.
+   */
   | { readonly type: 'read'; readonly key: string; readonly seen?: number }
   | { readonly type: 'sync' }
 

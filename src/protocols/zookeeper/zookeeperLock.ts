@@ -1,6 +1,6 @@
 /**
- * The lock recipe from ZooKeeper, in which each worker creates a sequential znode and the one with the lowest
- * number holds the lock.
+ * The lock recipe from ZooKeeper, in which each worker creates a sequential znode. The worker whose znode has
+ * the lowest number holds the lock.
  */
 import type { Json } from '../../base/canonical.ts'
 import { type Context, defineNode } from '../../node/node.ts'
@@ -20,7 +20,8 @@ import {
 type ZooKeeperLockRules = EphemeralNodeRules &
   StorageRules & {
     /**
-     * Returns the znode that a waiting worker watches. `before` lists the lower numbers in ascending order.
+     * Returns the znode that a waiting worker watches. `before` lists the numbers of the znodes ahead of the
+     * worker's own, in ascending order.
      */
     watched(before: readonly number[]): number
   }
@@ -43,12 +44,11 @@ type WorkerConfig = {
 }
 
 interface Worker {
-  /**
-   * Counters of boots, of sessions since the last boot, and of lock attempts in this session. Together they
-   * form IDs that are never reused.
-   */
+  /** The boot count. Together with `session` and `round`, it forms IDs that are never reused. */
   life: number
+  /** The number of sessions since the last boot. */
   session: number
+  /** The number of lock attempts in the current session. */
   round: number
   /** The number of this worker's znode, or null until it has been created. */
   number: number | null
@@ -56,8 +56,8 @@ interface Worker {
   waitsFor: number | null
   holds: boolean
   /**
-   * Whether the worker is waiting for its znode to be deleted. If it moved on sooner, it could wait on
-   * itself.
+   * Whether the worker is waiting for its znode to be deleted. If the worker started another attempt sooner,
+   * it could end up waiting for its own old znode.
    */
   releases: boolean
   left: number
@@ -181,8 +181,8 @@ function worker(rule: ZooKeeperLockRules) {
 type Holders = { readonly holder: string | null; readonly two: string | null }
 
 /**
- * Claims that two workers never believe they hold the lock at the same time. Workers emit `holds` on
- * acquiring it, and `worked` on releasing it or learning that they have lost it.
+ * Claims that two workers never believe they hold the lock at the same time. A worker emits `holds` when it
+ * acquires the lock. It emits `worked` when it releases the lock or learns that it has lost the lock.
  */
 const oneHolder = property<Holders>({
   name: 'OneHolder',
