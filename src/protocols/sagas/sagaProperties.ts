@@ -6,7 +6,7 @@
  * currently applied, and `{ type: 'undone', saga }` after it compensates the step.
  */
 import { ownValue } from '../../base/ownValue.ts'
-import { type AnyProperty, type Cluster, type Observation, property } from '../../world/property.ts'
+import { type AnyProperty, type PropertyDefinition, property } from '../../world/property.ts'
 
 type Fold = {
   /**
@@ -21,7 +21,12 @@ type Fold = {
 
 /** Returns the saga properties. `serviceRole` is the role of the nodes that execute the steps. */
 export function sagaProperties(serviceRole = 'service'): readonly AnyProperty[] {
-  return [allOrCompensated(serviceRole), reverseOrder, effectPerStep]
+  const see = observeSteps(serviceRole)
+  return [
+    allOrCompensated(serviceRole),
+    property({ ...reverseOrder, see }),
+    property({ ...effectPerStep, see }),
+  ]
 }
 
 function allOrCompensated(role: string): AnyProperty {
@@ -29,7 +34,7 @@ function allOrCompensated(role: string): AnyProperty {
     name: 'AllOrCompensated',
     says: 'All or compensated: in the end every step of a saga is in effect, or each that was has been undone',
     first: {},
-    see: observe,
+    see: observeSteps(role),
     judge: {
       kind: 'afterRepair',
       open: (fold, cluster) =>
@@ -55,11 +60,10 @@ function others(all: readonly string[], some: readonly string[]): string {
 }
 
 /** Requires strict reverse order, although in practice compensations that commute could run concurrently. */
-const reverseOrder = property<Fold>({
+const reverseOrder: Omit<PropertyDefinition<Fold>, 'see'> = {
   name: 'ReverseOrder',
   says: 'Reverse order: of two steps that took effect the later is undone first',
   first: {},
-  see: observe,
   judge: {
     kind: 'always',
     broken(fold) {
@@ -70,13 +74,12 @@ const reverseOrder = property<Fold>({
       return null
     },
   },
-})
+}
 
-const effectPerStep = property<Fold>({
+const effectPerStep: Omit<PropertyDefinition<Fold>, 'see'> = {
   name: 'EffectOnce',
   says: 'Effect once: a step of a saga is in effect at most once, however often it is asked for',
   first: {},
-  see: observe,
   judge: {
     kind: 'always',
     broken(fold) {
@@ -87,21 +90,23 @@ const effectPerStep = property<Fold>({
       return null
     },
   },
-})
+}
 
-function observe(fold: Fold, seen: Observation, cluster: Cluster): Fold {
-  if (seen.kind !== 'output' || (seen.body.type !== 'step' && seen.body.type !== 'undone')) return fold
-  const saga = String(seen.body['saga'])
-  const step = cluster.names.filter((name) => cluster.roleOf[name] === 'service').indexOf(seen.node)
-  const entry = ownValue(fold, saga) ?? { now: {}, undone: [] }
-  if (seen.body.type === 'undone')
-    return entry.undone.includes(step)
+function observeSteps(role: string): PropertyDefinition<Fold>['see'] {
+  return (fold, seen, cluster) => {
+    if (seen.kind !== 'output' || (seen.body.type !== 'step' && seen.body.type !== 'undone')) return fold
+    const saga = String(seen.body['saga'])
+    const step = cluster.names.filter((name) => cluster.roleOf[name] === role).indexOf(seen.node)
+    const entry = ownValue(fold, saga) ?? { now: {}, undone: [] }
+    if (seen.body.type === 'undone')
+      return entry.undone.includes(step)
+        ? fold
+        : { ...fold, [saga]: { ...entry, undone: [...entry.undone, step] } }
+    const times = Number(seen.body['times'])
+    return entry.now[step] === times
       ? fold
-      : { ...fold, [saga]: { ...entry, undone: [...entry.undone, step] } }
-  const times = Number(seen.body['times'])
-  return entry.now[step] === times
-    ? fold
-    : { ...fold, [saga]: { ...entry, now: { ...entry.now, [step]: times } } }
+      : { ...fold, [saga]: { ...entry, now: { ...entry.now, [step]: times } } }
+  }
 }
 
 /** The status of each saga that has executed a step. A saga is `over` once its outcome has been emitted. */
