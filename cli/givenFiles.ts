@@ -85,7 +85,10 @@ function withWriteErrors(file: string, work: () => void): void {
   }
 }
 
-/** Returns true for `/dev/stdout` and other paths that are not regular files. */
+/**
+ * Returns true for paths under `/dev/`, such as `/dev/stdout`, and for existing paths that are not regular
+ * files.
+ */
 function isDevice(file: string): boolean {
   return file.startsWith('/dev/') || statSync(file, { throwIfNoEntry: false })?.isFile() === false
 }

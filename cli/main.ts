@@ -30,11 +30,12 @@ for (const stream of [stdout, stderr])
     if (error.code === 'EIO') windowClosed()
     throw error
   })
-// A shell that outlives its window sends no SIGHUP. In raw mode, input only ends when the window is gone.
+// A shell that outlives its terminal window doesn't send SIGHUP. In raw mode, input ends only when the window
+// has closed.
 stdin.once('end', () => {
   if (stdin.isRaw) windowClosed()
 })
-/** The reason why writing the output failed, or null if it has not. */
+/** The error that occurred while writing the output, or null if there has been none. */
 let outputError: string | null = null
 const out = sanitizing(writerOf(stdout))
 const err = sanitizing(writerOf(stderr))
@@ -103,7 +104,8 @@ async function ioOf(flags: GlobalFlags): Promise<Io> {
     writeFile,
     requireWritable,
     compute(work) {
-      // A busy thread never runs signal handlers, so remove them to restore the default of terminating.
+      // Signal handlers can't run while the thread is busy, so remove them. A signal then terminates the
+      // process by default.
       for (const [signal, handler] of Object.entries(signals)) process.off(signal, handler)
       try {
         return work()
@@ -126,7 +128,10 @@ function programWithFlags({ workspace, course }: GlobalFlags): string {
   return [programName(), ...args].join(' ')
 }
 
-/** Returns the workspace's course setting. A missing workspace is left for the command to report. */
+/**
+ * Returns the workspace's course setting. If the workspace is missing, returns null and leaves it to the
+ * command to report the error.
+ */
 function settingIn(root: () => string | undefined): string | null {
   let folder: string | undefined
   try {
@@ -153,9 +158,9 @@ function listen(): void {
 }
 
 /**
- * Returns a function that writes to the stream. Files and devices are written in a synchronous loop, because
- * Node.js silently drops the rest of the text when the disk fills up. Pipes and terminals use the stream's
- * own `write`.
+ * Returns a function that writes to the stream. For files and devices, it calls `writeSync` in a loop,
+ * because the stream silently drops the rest of the text when the disk fills up. For pipes and terminals, it
+ * uses the stream's own `write`.
  */
 function writerOf(
   stream: Writable & { readonly fd: number; readonly isTTY?: boolean },

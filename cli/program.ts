@@ -51,7 +51,10 @@ export async function runProgram(program: Program, words: readonly string[]): Pr
   }
 }
 
-/** Returns the commands to load: only the named one, or all of them for `--help` or an unknown name. */
+/**
+ * Returns the names of the commands to load. Normally that is just the command being run, but `--help` and
+ * unknown names need all of them.
+ */
 function commandsToLoad(program: Program, words: readonly string[]): readonly string[] {
   const first = firstWord(words)
   if (first === undefined && !words.some((word) => word === '-h' || word === '--help'))
@@ -128,7 +131,7 @@ function buildParser(
 
 /**
  * Throws `UsageProblem` if a file or folder argument is empty. An empty path would resolve to the working
- * directory, but it usually comes from an unset shell variable.
+ * directory, but it is usually the result of an unset shell variable.
  */
 function requireNames(given: readonly (readonly [usage: string, value: unknown])[]): void {
   const empty = given.find(

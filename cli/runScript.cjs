@@ -1,7 +1,7 @@
 /**
- * Runs the built program and caches its compiled code for the next start. Node's own compile cache stores
- * only the code compiled while a module loads, but most of the code for the first frame is compiled later,
- * when React and Ink render it.
+ * Runs the built program and caches its compiled code for the next run. Node's own compile cache stores only
+ * the code that is compiled while a module loads. Most of the code for the first frame is compiled later,
+ * when React and Ink render that frame.
  */
 'use strict'
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * The entry point, which checks that Node is new enough to load the rest of the program. It uses only syntax
- * that Node 4 can parse. A test checks that the supported versions match `engines` in package.json.
+ * The entry point, which checks that Node is new enough to load the rest of the program. This file uses only
+ * syntax that Node 4 can parse. A test verifies that the supported versions match `engines` in package.json.
  */
 'use strict'
 

@@ -1,6 +1,6 @@
 /**
- * Wraps ansi-tokenize with a cache of parsed lines. Ink parses every line on the screen for each frame,
- * although most of them haven't changed.
+ * Wraps ansi-tokenize with a cache of parsed lines. Ink parses every line on the screen for each frame, even
+ * though most lines haven't changed.
  */
 import * as library from '#ansi-tokenize'
 

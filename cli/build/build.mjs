@@ -21,8 +21,8 @@ import { promisify } from 'node:util'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const out = join(root, '.build')
 /**
- * This file is written last and dated to the start of the build. The build is current if no source file is
- * newer.
+ * The build's timestamp file. It is written last, and its modification time is set to the start of the build.
+ * The build is up to date if no source file is newer.
  */
 const stamp = join(out, 'cli.cjs')
 /** How long to retain chunks from earlier builds, which a running program may still load. */
@@ -46,11 +46,12 @@ const MODULES = {
   },
 }
 
-/** Replacement modules, keyed by the import that they replace. */
+/** Replacement modules, keyed by the name of the module that each one replaces. */
 export const ALIAS = {
   // Ink imports React's developer tools, which are not installed.
   'react-devtools-core': join(root, 'cli', 'build', 'emptyModule.mjs'),
-  // These two load faster because they don't build a segmenter or a regular expression for every emoji.
+  // These two replacements load faster because they don't build a segmenter or a regular expression that
+  // matches every emoji.
   'string-width': 'fast-string-width',
   'wrap-ansi': join(root, 'cli', 'build', 'wrapAnsi.mjs'),
   // Caching parsed lines halves the time that Ink needs for a frame.
@@ -83,7 +84,8 @@ export async function freshen() {
 const UNWRITABLE = ['EACCES', 'EPERM', 'EROFS']
 
 /**
- * The entry points besides the program: the libraries, worker threads and child processes. They share chunks.
+ * The entry points other than the main program: the libraries, worker threads and child processes. Their
+ * common code goes into shared chunks.
  */
 export const ENTRIES = {
   index: 'src/index.ts',
@@ -253,6 +255,6 @@ function modified(file) {
   return statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0
 }
 
-// The first `npx` in a clone runs `prepare` again, so skip the build if `npm ci` has just done it.
+// The first `npx` in a clone runs `prepare` again, so skip the build if `npm ci` has already made one.
 if (process.argv[1] === fileURLToPath(import.meta.url))
   await (process.env['npm_command'] === 'exec' ? freshen() : build())

@@ -34,7 +34,10 @@ export async function bundleProgram(common) {
   return metafile
 }
 
-/** A dynamic import of an external package. A cached script can't import, so `runScript` does it on the script's behalf. */
+/**
+ * Matches a dynamic import of an external package. A cached script can't use `import()`, so `runScript`
+ * performs the import on its behalf.
+ */
 const DYNAMIC_IMPORT = /\bimport\((?="[\w:/]+"\))/g
 
 /** Turns imports of Node's built-in modules into `require` calls, because a script can't have import statements. */

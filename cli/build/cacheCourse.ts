@@ -8,8 +8,8 @@ import { cacheGlossary } from '../../src/lesson/glossary.ts'
 import { cacheLessons } from '../../src/lesson/lessonCache.ts'
 
 /**
- * Writes the caches that let commands list lessons and exercises without parsing them. Invalid ones are left
- * out, and their errors are reported when a command uses them.
+ * Writes the caches that let commands list lessons and exercises without parsing them. An invalid lesson or
+ * exercise is not cached, and its errors are reported when a command uses it.
  */
 export function cacheCourse(root: string, folder: string): void {
   const texts = join(root, 'lessons')

@@ -4,7 +4,10 @@ import { join } from 'node:path'
 
 const NOTICE_FILE = /^(?:licen[cs]e|notice|copying)/i
 
-/** The copyright lines of MIT-licensed packages that are published without a license file, from their source headers. */
+/**
+ * Copyright lines for MIT-licensed packages that are published without a license file. The lines are copied
+ * from the packages' source headers.
+ */
 const MIT_COPYRIGHTS = new Map([['yoga-layout', 'Copyright (c) Meta Platforms, Inc. and affiliates.']])
 
 /**

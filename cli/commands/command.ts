@@ -24,14 +24,18 @@ export const EXIT = {
 
 /** The input, output and environment available to a command. */
 export interface Io {
-  /** Writes data to standard output. Use `err` for messages. Both remove control characters, unless the text is marked `verbatim`, as for the result of `paint`. */
+  /**
+   * Writes data to standard output. Use `err` for messages. Both methods strip control characters unless
+   * `mode` is `verbatim`, which is needed for the styled text that `paint` returns.
+   */
   out(text: string, mode?: 'verbatim'): void
   err(text: string, mode?: 'verbatim'): void
   /** The terminal width, or 80 if it is unknown. */
   readonly columns: number
   readonly theme: Theme
   /**
-   * Whether the interactive UI can be used: input and output are terminals, and plain output is not required.
+   * Whether the interactive UI can be used. It requires both input and output to be terminals, and is
+   * disabled when plain output is requested.
    */
   readonly interactive: boolean
   readonly ascii: boolean
@@ -40,13 +44,13 @@ export interface Io {
   /** Version information for bug reports, such as `splitbrain 0.1.0, Node 24.1.0, linux`. */
   readonly versions: string
   /**
-   * The workspace folder, or undefined for the default. An instructor's course uses a subfolder. Reading this
-   * property throws `WorkspaceProblem` if the folder no longer exists.
+   * The workspace folder, or undefined to use the default. For an instructor's course, this is a subfolder of
+   * `workspaceRoot`. Reading this property throws `WorkspaceProblem` if the folder no longer exists.
    */
   readonly workspace: string | undefined
   /** The top-level workspace folder, which contains the folders of all courses. */
   readonly workspaceRoot: string | undefined
-  /** The default data folder for a node run by `serve`, or null if it has no disk. */
+  /** The default data folder for a node that `serve` runs, or null if none is configured. */
   readonly nodeDisk: string | null
   /** Reads all of standard input. */
   read(): string
@@ -63,7 +67,10 @@ export interface Io {
   onInterrupt(stop: (() => boolean) | null): void
   /** Runs long synchronous work, during which Ctrl-C exits immediately without any cleanup. */
   compute<T>(work: () => T): T
-  /** Yields each input line. Esc and Ctrl-C call `stop`; Ctrl-C exits if `stop` returns false. */
+  /**
+   * Yields each input line. Both Esc and Ctrl-C call `stop`. If it returns false, Ctrl-C also exits the
+   * program.
+   */
   lines(
     prompt: string,
     complete: (line: string) => readonly string[],
@@ -88,7 +95,10 @@ export interface CliCommand {
   readonly summary?: string
   /** The command's flags, such as `--seed <n>`, each with its help text. */
   readonly options?: readonly (readonly [flags: string, says: string])[]
-  /** Returns true if the command selects or creates a course, so the workspace's course is not opened. */
+  /**
+   * Returns true if the command selects or creates a course. In that case, the workspace's own course is not
+   * loaded.
+   */
   choosesCourse?(words: readonly (string | undefined)[]): boolean
   /** Advice for users who pass a flag from another tool, keyed by that flag. */
   readonly foreignOptions?: { readonly [flag: string]: string }

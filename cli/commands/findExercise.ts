@@ -6,15 +6,15 @@ import { findByName } from '../course/findByName.ts'
 import { listExercises } from '../course/listExercises.ts'
 
 /**
- * Finds an exercise. Rejects with `UsageProblem` if the name is unknown, or `ExerciseProblem` if its folder
- * is invalid.
+ * Finds an exercise. Rejects with `UsageProblem` if the name is unknown, or with `ExerciseProblem` if the
+ * exercise's folder is invalid.
  */
 export async function findExercise(word: string): Promise<Exercise> {
   const { folder } = findByName(listExercises(), word, 'exercise')
   const cached = cachedExercise(folder)
   if (cached !== null) return cached
-  // The exercise has changed since the build, so parse its files. The parser is slow to load, so it is
-  // imported lazily.
+  // The exercise is not cached or has changed since the build, so parse its files. The parser is slow to
+  // load, so it is imported lazily.
   const { loadExercise } = await import('../../src/exercise/loadExercise.ts')
   return loadExercise(folder)
 }

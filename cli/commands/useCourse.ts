@@ -2,7 +2,10 @@
 import type { Course } from '../course/course.ts'
 import { EXIT, type Io } from './command.ts'
 
-/** Runs `show` and returns its exit code. Success becomes `EXIT.usage` if some work was not saved. */
+/**
+ * Runs `show` and returns its exit code. If `show` succeeded but some work could not be saved, returns
+ * `EXIT.usage` instead.
+ */
 export async function useCourse(io: Io, show: (course: Course) => Promise<number>): Promise<number> {
   const { openCourse } = await import('../course/openCourse.ts')
   const course = openCourse(io.workspace)

@@ -1,4 +1,4 @@
-/** Positions the terminal cursor at a text input, of which only one may be mounted at a time. */
+/** Positions the terminal cursor in a text input. Only one cursor may be shown at a time. */
 import { useCursor } from 'ink'
 import { use } from 'react'
 import { FrontContext } from '../hooks/navigation.ts'

@@ -24,7 +24,7 @@ interface FrameProps {
   readonly progress?: Line
   /** A label in the bottom rule that describes the content below the viewport. */
   readonly below?: string
-  /** The active key bindings. The first is the current action of Enter. */
+  /** The active key bindings. The first binding describes what Enter currently does. */
   readonly keys: readonly Binding[]
   readonly notice?: Line | null
   /** A prompt or question shown between the body and the footer. Pass its height to `useRoom`. */

@@ -13,8 +13,8 @@ import { QueryBar } from './QueryBar.tsx'
 interface ReadingProps {
   readonly title: string
   /**
-   * Renders the page at `width`, filtered by the search `words`. The result is memoized, so pass the same
-   * function until the content changes.
+   * Renders the page at the given width, filtered by the search query `words`. The result is memoized, so
+   * keep passing the same function as long as the content is unchanged.
    */
   readonly linesAt: (width: number, words: string) => readonly Line[]
   readonly canFind?: boolean

@@ -1,4 +1,4 @@
-/** Selects the course that a command operates on and loads its protocols. */
+/** Selects the course that a command operates on, and loads that course's protocols. */
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import process from 'node:process'
@@ -18,9 +18,9 @@ import { UsageProblem } from '../errors.ts'
 export const BUILT_IN_COURSE = 'splitbrain'
 
 /**
- * Sets the current course from `word`, the value of `--course`, or else from the workspace's `setting`.
- * Returns one message per protocol file that failed to load. Throws `UsageProblem` if the course does not
- * exist.
+ * Sets the current course. `word` is the value of `--course`, and takes precedence over the workspace's
+ * `setting`. Returns one message per protocol file that failed to load. Throws `UsageProblem` if the course
+ * does not exist.
  */
 export async function chooseCourse(
   word: string | undefined,
@@ -36,7 +36,10 @@ export async function chooseCourse(
   return loadProtocols(protocols)
 }
 
-/** Finds a course by path, or by the name of a package installed in or above the working directory. */
+/**
+ * Finds a course by path or by package name. Packages are looked up in the `node_modules` folders of the
+ * working directory and its ancestors.
+ */
 function findCourse(word: string): CourseFolder {
   if (word === BUILT_IN_COURSE) return builtInCourse()
   const folder = resolve(word)

@@ -16,7 +16,10 @@ export interface Course {
   readonly progress: Progress
   /** Updates the progress and saves it. */
   record(change: (progress: Progress) => Progress): void
-  /** A warning that progress cannot be saved or its file was damaged, or null. May change after `record`. */
+  /**
+   * A warning that progress cannot be saved or that the progress file was damaged. Null if there is no
+   * problem. The value may change after a call to `record`.
+   */
   readonly saveWarning: string | null
   /** The prompt history, oldest first. */
   readonly history: readonly string[]
@@ -27,7 +30,9 @@ export interface Course {
   notebook(lesson: Lesson): NotebookStore
   /** Calls `read` whenever the lesson's file changes. Returns a function that stops watching. */
   watch(lesson: Lesson, read: (text: LessonText) => void): () => void
-  /** Opens text in the editor and waits for it to exit. `extension` is a file extension such as `.ts`. */
+  /**
+   * Opens text in the editor and waits for the editor to exit. `extension` is a file extension such as `.ts`.
+   */
   editText(text: string, extension: string): EditedText
   openExercise(exercise: Exercise): ExerciseSession
   /** Saves a trace in the workspace and returns a message for the learner. */
@@ -50,13 +55,13 @@ export interface ExerciseSession {
   readonly shown: string
   /** The modification time of the learner's file, or null if it does not exist. */
   readonly savedAt: Date | null
-  /** A hash of the checks, used to detect that they have changed. */
+  /** A hash of the checks, used to detect when they change. */
   readonly edition: string
   /** Creates the learner's file if it does not exist. Returns an error message, or null on success. */
   prepare(): string | null
   /** Runs the checks, calling `onResult` for each result. Rejects with `CheckStopped` if `stop` is called. */
   check(onResult: (result: CheckResult) => void): Promise<CheckReport>
-  /** Replays the trace of a check, recording the state after each step. */
+  /** Replays a check's trace, recording the state after each step. */
   retell(token: string): Promise<StoryReplay>
   /** Runs a scenario file from the answer's folder, recording the state after each step. */
   walk(scenario: string): Promise<ScenarioWalk>
@@ -66,9 +71,15 @@ export interface ExerciseSession {
   watch(saved: () => void): () => void
   /** The editor command, or null if none is configured. */
   readonly editor: string | null
-  /** Opens the file in the editor and waits for it to exit. Returns an error message, or null on success. */
+  /**
+   * Opens the file in the editor and waits for the editor to exit. Returns an error message, or null on
+   * success.
+   */
   edit(): string | null
-  /** Replaces the answer with the starter. Returns the path of the backup, or null if there was no answer. */
+  /**
+   * Replaces the answer with the starter code. Returns the backup's path, or null if there was no answer to
+   * back up.
+   */
   reset(): string | null
   /** Terminates all processes started by this session. */
   close(): void

@@ -14,7 +14,9 @@ export function editorCommand(): string | null {
 /** The shell's exit codes for a command that is not executable or not found. */
 const NOT_STARTED = [126, 127]
 
-/** Opens a file in the editor and waits for it to exit. Returns an error message, or null on success. */
+/**
+ * Opens a file in the editor and waits for the editor to exit. Returns an error message, or null on success.
+ */
 export function edit(file: string): string | null {
   const command = editorCommand()
   if (command === null) return '$EDITOR is not set'

@@ -5,12 +5,15 @@ import { decodeText } from '../../src/base/decodeText.ts'
 import { importCandidates } from '../../src/sandbox/importCandidates.ts'
 import { MAX_SOURCE_BYTES } from '../../src/sandbox/limits.ts'
 
-/** A pattern is used instead of a parser so that files with syntax errors are followed too. */
+/**
+ * Matches a relative import. Unlike a parser, a regular expression also finds the imports in files with
+ * syntax errors.
+ */
 const RELATIVE_IMPORT = /\b(?:from|import|require)\s*\(?\s*(['"])(\..*?)\1/g
 
 /**
- * Returns the answer and every path in its folder that it imports, directly or indirectly. Paths that don't exist are
- * included, because creating one of them changes the answer.
+ * Returns the answer's path and the paths of all files in the same folder tree that it imports, directly or
+ * indirectly. Paths that don't exist yet are included, because creating such a file changes the answer.
  */
 export function importedFiles(answer: string): readonly string[] {
   const folder = dirname(resolve(answer)) + sep
@@ -22,7 +25,10 @@ export function importedFiles(answer: string): readonly string[] {
   return [...files]
 }
 
-/** Returns an empty string for a file that can't be compiled anyway. The check reports the reason. */
+/**
+ * Returns a file's text, or an empty string if the file is unreadable or too large to compile. Checking the
+ * answer reports the problem.
+ */
 function sourceOf(file: string): string {
   try {
     const stats = statSync(file)

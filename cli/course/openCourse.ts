@@ -14,7 +14,10 @@ import { readLessons, watchLesson } from './readLessons.ts'
 import { WorkspaceSession } from './workspaceSession.ts'
 
 interface OpenedCourse extends Course {
-  /** Lines to print on exit: the reasons why saving failed and the unsaved text. Empty if all was saved. */
+  /**
+   * The lines to print on exit, which explain why saving failed and include the unsaved text. Empty if
+   * everything was saved.
+   */
   readonly unsaved: readonly string[]
 }
 

@@ -15,7 +15,10 @@ import { watchSaves } from './watchSaves.ts'
 
 export interface Lessons {
   readonly lessons: readonly Lesson[]
-  /** One message per invalid lesson file and per missing lesson listed in `course.yaml`. */
+  /**
+   * One message for each invalid lesson file, and one for each lesson that `course.yaml` lists but that
+   * doesn't exist.
+   */
   readonly problems: readonly string[]
   /** The source text of each file, keyed by file name. */
   readonly texts: { readonly [file: string]: string }
@@ -33,8 +36,8 @@ export function readLessons(): Lessons {
 }
 
 /**
- * Calls `changed` whenever the lesson's file changes, using `known` as its initial text. Returns a function
- * that stops watching.
+ * Calls `changed` whenever the lesson's file changes. `known` is the text that the caller already has.
+ * Returns a function that stops watching.
  */
 export function watchLesson(
   file: string,
@@ -61,7 +64,10 @@ export function watchLesson(
   return () => saves.stop()
 }
 
-/** Returns the folder that contains a lesson file, which for a built-in lesson is outside the course. */
+/**
+ * Returns the folder that contains a lesson file. A built-in lesson's folder may be outside the current
+ * course.
+ */
 export function lessonFolder(file: string): string {
   const course = currentCourse()
   return lessonFiles(course).files.find((one) => one.file === file)?.folder ?? join(course.folder, 'lessons')
@@ -82,7 +88,10 @@ export function findLesson(word: string): Lesson {
   }
 }
 
-/** Returns a more helpful error if `word` names a built-in lesson that this course omits, or else null. */
+/**
+ * Returns a more helpful error if `word` names a built-in lesson that this course omits. Otherwise returns
+ * null.
+ */
 function otherCourseProblem(word: string, message: string): UsageProblem | null {
   if (currentCourse().id === null) return null
   const found = lessonNames(join(packageRoot(), 'lessons')).find(({ id, number }) =>

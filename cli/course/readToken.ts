@@ -9,7 +9,7 @@ import type { Session } from '../../src/scenario/session.ts'
 import { nearest } from '../../src/scenario/words.ts'
 import { InvalidFiles, UsageProblem } from '../errors.ts'
 
-/** Replays a trace in a session. Returns the reason if it stopped early, or null if it completed. */
+/** Replays a trace in a session. Returns the reason why the replay stopped early, or null if it completed. */
 export function replayStory(session: Session, story: Story): string | null {
   if (!protocols.some((one) => one.name === story.program)) throw unknownProgram(story.program)
   try {

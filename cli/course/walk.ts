@@ -24,17 +24,23 @@ export interface Walk {
   sightAt(at: number): StepDetails
   /** Returns a one-sentence description of the step that led to a position. Much faster than `sightAt`. */
   saysAt(at: number): string
-  /** Returns the replay token for the trace up to a position, or null for a scenario file's trace. */
+  /**
+   * Returns the replay token for the trace up to a position. Returns null if the trace comes from a scenario
+   * file.
+   */
   token(at: number): string | null
   /** Returns all choices available at a position. */
   nextAt(at: number): Promise<readonly Choice[]>
-  /** Returns a new trace that branches at a position by taking `choice`. Rejects if that is not possible. */
+  /**
+   * Returns a new trace that branches off at a position by applying `choice`. Rejects if the choice can't be
+   * applied.
+   */
   take(at: number, choice: Choice): Promise<Walk>
   /** Returns the contents of a file that replays the trace. Throws if the trace cannot be saved. */
   text(): string
 }
 
-/** A trace with a display name, for choosing among several. */
+/** A trace and the name under which it appears in a list of traces. */
 export interface NamedWalk {
   readonly name: string
   readonly walk: Walk
@@ -125,8 +131,8 @@ export class StoryCannotContinue extends Error {
 type ReplayToken = (token: string) => Promise<StoryReplay>
 
 /**
- * Wraps the trace of an answer as a `Walk`. Only the process that runs the answer can continue the trace, so
- * branching goes through `replay`. A scenario's trace has no token and cannot branch.
+ * Wraps a trace of the learner's answer as a `Walk`. Only the process that runs the answer can extend the
+ * trace, so branching goes through `replay`. A trace from a scenario has no token and cannot branch.
  */
 export function answerWalk(walked: StoryWalk, token: string | null, replay: ReplayToken | null): Walk {
   const { picture, nodes, steps, sights } = walked
@@ -205,7 +211,10 @@ export interface OpenStory {
   readonly walk: Walk
   /** The reason why the replay stopped early, or null. */
   readonly stopped: string | null
-  /** A warning that the replay ended in a different state than the original run, or null if none is known. */
+  /**
+   * A warning that the replay ended in a different state than the original run did, or null if no difference
+   * was detected.
+   */
   readonly changed: string | null
   /** Terminates the processes that replay the trace. */
   close(): Promise<void>

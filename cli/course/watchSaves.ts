@@ -17,7 +17,10 @@ export interface SaveWatcher {
 /** Matches scenario files, but not dated backups or editors' temporary files. */
 const SCENARIOS = /^[^.]+\.scenario$/
 
-/** Calls `saved` whenever the answer, a file that it imports, or a scenario beside it is saved. */
+/**
+ * Calls `saved` whenever the user saves the answer, a file that the answer imports, or a scenario in the same
+ * folder.
+ */
 export function watchAnswer(answer: string, saved: () => void): SaveWatcher {
   const folder = dirname(resolve(answer))
   return watchFiles(folder, () => [...importedFiles(answer), ...filesIn(folder, SCENARIOS)], saved)
@@ -28,7 +31,10 @@ export function watchSaves(folder: string, saved: () => void, names: RegExp): Sa
   return watchFiles(folder, () => filesIn(folder, names), saved)
 }
 
-/** Calls `list` again on every check, so it follows new files. Keeps working if a folder is recreated. */
+/**
+ * Watches the files that `list` returns. It calls `list` again on every scan to pick up new files, and it
+ * keeps working if a folder is recreated.
+ */
 function watchFiles(folder: string, list: () => readonly string[], saved: () => void): SaveWatcher {
   const subscriptions = new Map<string, () => void>()
   const scan = (): string => {

@@ -5,7 +5,10 @@ import { useCallback } from 'react'
 import { type Line, toned } from '../../src/base/view.ts'
 import { clipboardSequence, copiedNotice } from '../terminal/clipboard.ts'
 
-/** Returns a function that copies `text` and returns a notice, in which the text is called `what`. */
+/**
+ * Returns a function that copies `text` to the clipboard and returns a notice for the user. `what` describes
+ * the text in that notice.
+ */
 export function useCopy(): (text: string, what: string) => Line {
   const { stdout } = useStdout()
   return useCallback(

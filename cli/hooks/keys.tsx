@@ -1,4 +1,4 @@
-/** Dispatches key presses to the foreground screen one at a time, rendering after each. */
+/** Dispatches key presses to the foreground screen one at a time, and renders the screen between them. */
 import { useApp, useInput, usePaste, useStdout } from 'ink'
 import {
   createContext,
@@ -16,7 +16,7 @@ import { lentTerminal } from '../terminal/lentTerminal.ts'
 
 /** Receives key presses and pasted text while its screen is in the foreground. */
 interface Listener {
-  /** Called before every key press is handled. */
+  /** Called before each key press is handled. */
   before?(): void
   /** Handles a key press. Returns false if the key is not bound. */
   press?(key: KeyPress): boolean
@@ -37,7 +37,10 @@ const KeyboardContext = createContext<Keyboard>({
 })
 
 interface KeysProps {
-  /** Whether to dispatch keys. While false, for example when a screen is loading, they are queued. */
+  /**
+   * Whether to dispatch key presses. While this is false, for example when a screen is loading, key presses
+   * are queued.
+   */
   readonly isReady?: boolean
   readonly children: ReactNode
 }
@@ -59,8 +62,8 @@ export function Keys({ isReady = true, children }: KeysProps) {
       for (const listener of newestFirst) listener.before?.()
       if (!newestFirst.some(event)) continue
       isBusy.current = true
-      // This update is batched with the key's own, so once it renders, the listeners are ready for the next
-      // key.
+      // React batches this update with the updates that the key handler made. Once it has rendered, the
+      // listeners are ready for the next key.
       setDrawn((count) => count + 1)
     }
   })
@@ -114,12 +117,15 @@ export function everyAction<S extends ScreenName>(table: S, act: (key: KeyPress)
 
 interface KeysOptions {
   readonly isActive?: boolean
-  /** Receives text from unbound keys, and also pasted text unless `pasted` is set. */
+  /**
+   * Receives the text typed with keys that have no binding. Also receives pasted text, unless `pasted` is
+   * set.
+   */
   readonly typed?: (text: string) => unknown
   readonly pasted?: (text: string) => unknown
 }
 
-/** Binds the keys of a screen or mode while the screen is in the foreground. */
+/** Binds a screen's or mode's keys for as long as the screen is in the foreground. */
 export function useKeys<S extends ScreenName>(
   table: S,
   actions: Actions<S>,
@@ -142,7 +148,10 @@ export function useBeforeKeys(callback: () => void): void {
   useLayoutEffect(() => listen({ before }), [listen])
 }
 
-/** Intercepts Ctrl-C. `stop` returns true if it stopped something, which consumes the key. */
+/**
+ * Intercepts Ctrl-C. `stop` should return true if it stopped something, in which case the key press is
+ * consumed.
+ */
 export function useInterrupt(stop: () => boolean): void {
   const { listen } = use(KeyboardContext)
   const press = useEffectEvent((key: KeyPress): boolean => key.name === 'ctrl-c' && stop())

@@ -13,9 +13,9 @@ export interface Navigation {
   /** Like `visit`, but first closes the open lessons and exercises, so that going back leads to the map. */
   goOn(place: Place): boolean
   /**
-   * Pushes a screen. The previous screen keeps its state but receives no keys. `closed` is called when the
-   * new screen is removed; use it to release resources that must stay alive while the screen is merely
-   * hidden, such as a kernel or a file watcher.
+   * Pushes a screen onto the stack. The previous screen keeps its state but receives no keys. `closed` is
+   * called when the new screen is removed. Use it to release resources such as a kernel or a file watcher,
+   * which must stay alive while the screen is merely hidden.
    */
   show(screen: ReactElement, closed?: () => void): void
   /** Returns to the previous screen, or exits if there is none. */
@@ -34,7 +34,10 @@ const NO_NAVIGATION: Navigation = {
 
 export const NavigationContext = createContext<Navigation>(NO_NAVIGATION)
 
-/** Zero for background screens. Otherwise a number that changes each time the screen becomes active. */
+/**
+ * Zero for a background screen. For the foreground screen, a number that changes each time the screen returns
+ * to the foreground.
+ */
 export const FrontContext = createContext(1)
 
 export function useNavigation(): Navigation {

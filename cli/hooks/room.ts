@@ -2,10 +2,13 @@
 import { createContext, use } from 'react'
 import { bodyHeight, type Size } from '../lines/frame.ts'
 
-/** The terminal size, shared so that a screen returning to the foreground has it for its first render. */
+/**
+ * The terminal size. It is shared through a context so that a screen that returns to the foreground has the
+ * current size on its first render.
+ */
 export const SizeContext = createContext<Size>({ columns: 80, rows: 24 })
 
-/** The maximum width of text, since longer lines are hard to read. */
+/** The maximum text width. Longer lines are hard to read. */
 const MAX_TEXT_WIDTH = 78
 
 export interface Room {

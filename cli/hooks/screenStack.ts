@@ -11,7 +11,7 @@ export interface OpenScreen {
   readonly closed?: (() => void) | undefined
 }
 
-/** Loads the screen for a lesson or exercise, or returns null if it does not exist. */
+/** Loads the screen for a lesson or exercise. Returns null if there is no such lesson or exercise. */
 export type OpenPlace = (place: Place, navigation: Navigation) => Promise<OpenScreen> | null
 
 export class ScreenStack extends Store implements Navigation {

@@ -2,8 +2,8 @@
 import { useState } from 'react'
 
 /**
- * Returns the first visible line of a `count`-line page and a function that scrolls it. The position resets
- * to the top when `page` changes.
+ * Returns the index of the first visible line and a function that scrolls the page. `count` is the total
+ * number of lines. The position resets to the top when `page` changes.
  */
 export function useScroll(
   count: number,

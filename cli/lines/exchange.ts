@@ -4,7 +4,10 @@ import type { Outcome } from '../../src/notebook/kernel/kernel.ts'
 import type { Exchange } from '../../src/notebook/savedNotebook.ts'
 import { problemLines } from './problem.ts'
 
-/** Builds the exchange for a line. `skipped` is the number of later lines that its failure prevented. */
+/**
+ * Builds the exchange for a line. `skipped` is the number of later lines that didn't run because this one
+ * failed.
+ */
 export function exchangeOf(line: string, outcome: Outcome, skipped: number, width: number): Exchange {
   switch (outcome.kind) {
     case 'done':

@@ -12,7 +12,10 @@ export interface Size {
 
 const MIN_SIZE: Size = { columns: 40, rows: 10 }
 
-/** Returns the number of rows available to the body, given the height of the bar. */
+/**
+ * Returns the number of rows available to the body. `bar` is the height of any prompt between the body and
+ * the footer.
+ */
 export function bodyHeight(size: Size, bar: number): number {
   return Math.max(1, size.rows - (isRoomy(size) ? 4 : 2) - bar)
 }
@@ -44,8 +47,9 @@ export function ruleLine(words: string, width: number): Line {
 }
 
 /**
- * Renders as many key hints as fit. The first is the current action of Enter and is always shown, in reverse
- * video. Right-aligned hints get space next, starting with the last one, which opens the help.
+ * Renders as many key hints as fit. The first hint describes what Enter currently does, and is always shown,
+ * with its key in reverse video. Right-aligned hints have the next highest priority, starting with the
+ * rightmost one, which opens the help.
  */
 export function footerLine(bindings: readonly Binding[], width: number): Line {
   const [first, ...others] = bindings.filter(({ label = '' }) => label !== '')
@@ -72,7 +76,10 @@ function joined(items: readonly Line[]): Line {
   return items.flatMap((item, i) => (i === 0 ? item : [...plain(GAP), ...item]))
 }
 
-/** Wraps a notice to at most three lines, which replace the bottom rule and the lines above it. */
+/**
+ * Wraps a notice to at most three lines. The notice is drawn in place of the bottom rule and, if needed, the
+ * last lines of the body.
+ */
 export function noticeLines(notice: Line, width: number): Line[] {
   const margin = plain(' ')
   return wrapSpans(notice, width - 1, { first: margin, rest: margin }).slice(0, 3)

@@ -39,7 +39,10 @@ function activeBindings(screen: ScreenName, about: readonly ScreenName[]): reado
   return screen === 'prompt' && about.includes('repl') ? all.filter(({ action }) => action !== 'leave') : all
 }
 
-/** The width below which the key column shrinks. Keys that don't fit then go above their description. */
+/**
+ * The terminal width below which the key column is narrower. Keys that don't fit in that column are shown
+ * above their description.
+ */
 const NARROW = 60
 
 /** Renders a binding's keys, followed by its description. */

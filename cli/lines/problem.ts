@@ -8,8 +8,8 @@ import { charactersIn } from '../terminal/caret.ts'
 export type LineMistake = Pick<ScenarioProblem, 'column' | 'message' | 'suggestion'>
 
 /**
- * Renders the lines to print under the offending line, whose text starts at column `indent`. If that line
- * spans several rows, the row with the error is repeated above the caret.
+ * Renders the lines to print under the offending line, whose text starts at column `indent`. If the offending
+ * line takes up several rows, the row that contains the error is repeated above the caret.
  */
 export function problemLines(line: string, problem: LineMistake, width: number, indent = 0): Line[] {
   const isOneRow = !line.includes('\n') && indent + textWidth(line) <= width

@@ -4,7 +4,10 @@ import type { Line, Span } from '../../src/base/view.ts'
 /** The status of one lesson, cell, check or step. */
 export type Part = 'done' | 'open' | 'broken'
 
-/** Renders a bar `width` columns wide, with a marker on part `at`. Skipped parts appear as thin gaps. */
+/**
+ * Renders a bar `width` columns wide, with a marker on part `at`. Unfinished parts are drawn as thin
+ * segments.
+ */
 export function progressLine(parts: readonly Part[], at: number | null, width: number): Line {
   const here = at === null || parts.length === 0 ? -1 : Math.floor(((at + 0.5) * width) / parts.length)
   const spans: { text: string; tone: Span['tone'] }[] = []
@@ -25,7 +28,7 @@ const SIGNS = {
   broken: ['✗', 'bad'],
 } as const satisfies { readonly [part in Part]: readonly [string, Span['tone']] }
 
-/** Returns the status shown in column `x`. A failed part always gets exactly one symbol, at its center. */
+/** Returns the status shown in column `x`. A failed part is marked only in the column at its center. */
 function partAt(parts: readonly Part[], x: number, width: number): Part {
   const first = Math.floor((x * parts.length) / width)
   const last = Math.max(first + 1, Math.ceil(((x + 1) * parts.length) / width))

@@ -11,7 +11,7 @@ export interface Prompt {
   readonly cursor: number
   /** The previously submitted lines, oldest first. */
   readonly history: readonly string[]
-  /** The number of entries back in the history, where 0 is the line being typed. */
+  /** How far back in the history the prompt is, in entries. Zero means the line that is being typed. */
   readonly back: number
   /** The unfinished line, saved while the user browses the history. */
   readonly draft: string
@@ -71,8 +71,8 @@ export function press(prompt: Prompt, key: KeyPress, complete: Complete): Prompt
 }
 
 /**
- * Inserts pasted text without its control characters. Complete lines are submitted, except while a bracket is
- * unclosed, and the remainder stays in the prompt.
+ * Inserts pasted text, removing any control characters. Each complete line is submitted unless a bracket is
+ * still open. Text after the last line break stays in the prompt.
  */
 export function insertedLines(
   prompt: Prompt,

@@ -27,7 +27,10 @@ export function App({ stack }: { readonly stack: ScreenStack }) {
   )
 }
 
-/** Binds the global keys. It is mounted before the screens, so it only sees keys that they don't handle. */
+/**
+ * Binds the global keys. This component is mounted before the screens, so it receives only the keys that no
+ * screen handles.
+ */
 function GlobalKeys({ stack }: { readonly stack: ScreenStack }): ReactNode {
   const lend = useLend()
   useKeys('everywhere', {

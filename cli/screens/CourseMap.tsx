@@ -37,7 +37,10 @@ interface CourseMapProps {
   readonly start: Place | null
 }
 
-/** The width of the unit column, which fits each unit's name and symbols and a short preview below them. */
+/**
+ * The width of the unit column. It has room for each unit's name and symbols, and for a short preview below
+ * the list of units.
+ */
 const UNITS_WIDTH = 35
 const LIST_WIDTH = 45
 
@@ -131,7 +134,10 @@ export function CourseMap({ course, start }: CourseMapProps) {
   )
 }
 
-/** Returns the index of the selected item, or of the next item if it has been completed since. */
+/**
+ * Returns the index of the selected item. If the learner has completed that item since selecting it, returns
+ * the index of the next one.
+ */
 function markedAt(items: readonly MapItem[], chosen: MapItem | undefined): number {
   const at = items.findIndex((item) => chosen !== undefined && isSameItem(item, chosen))
   const wasOpen = chosen !== undefined && !isDone(chosen)

@@ -33,13 +33,16 @@ interface DebuggerProps {
   readonly stories: readonly [NamedWalk, ...NamedWalk[]]
   /** Saves a trace under a name and returns a message for the learner. */
   readonly saveStory: (name: string, text: string) => Line
-  /** An initial notice about the trace, such as the reason why its replay stopped. */
+  /** An initial notice about the trace, such as an explanation of why its replay stopped early. */
   readonly notice?: string | null
-  /** Called with the current branch if the learner exits while viewing one. */
+  /** Called with the current branch if the learner leaves the debugger while viewing a branch. */
   readonly leftOnBranch?: (branch: Walk) => void
 }
 
-/** A trace, the learner's position in it, and whether it is a branch created in the debugger. */
+/**
+ * A trace that is open in the debugger, with the learner's position in it. `isBranch` is true if the trace
+ * was created in the debugger.
+ */
 interface OpenStory extends NamedWalk {
   readonly at: number
   readonly isBranch: boolean
@@ -81,7 +84,10 @@ export function Debugger({
     const here = by > 0 ? stops.findLastIndex((stop) => stop <= at) : stops.findIndex((stop) => stop >= at)
     go(stops[Math.max(0, Math.min(stops.length - 1, here + by))]!)
   }
-  /** Moves to the nearest step in direction `by` that satisfies `is`, or shows the message `none`. */
+  /**
+   * Moves to the nearest step in direction `by` that satisfies the predicate `is`. If there is no such step,
+   * shows the message `none`.
+   */
   const find = (by: 1 | -1, is: (step: Walk['steps'][number]) => boolean, none: string): void => {
     for (let step = at - 1 + by; step >= 0 && step < last; step += by)
       if (is(walk.steps[step]!)) {
@@ -241,7 +247,8 @@ export function Debugger({
     ...(filter.faultsOnly ? ['faults only'] : []),
     ...hiddenText(filter),
   ]
-  // The progress bar marks crashes, partitions and recoveries, but not lost messages, which are too many.
+  // The progress bar marks crashes, partitions and recoveries. It doesn't mark message faults such as losses,
+  // because there are too many of them.
   const parts = walk.steps.map(({ isFault, types }, i) =>
     isFault && types.length === 0 ? 'broken' : i < at ? 'done' : 'open',
   )

@@ -1,4 +1,4 @@
-/** The exercise screen, which shows the task and the result of checking each save. */
+/** The exercise screen, which shows the task and checks the answer after every save. */
 import { useEffect, useMemo, useState } from 'react'
 import { plain, toned } from '../../src/base/view.ts'
 import { textWidth as widthOf } from '../../src/draw/wrap.ts'
@@ -45,7 +45,10 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
   const lend = useLend()
   const [notice, say] = useNotice(problem === null ? null : toned('bad', problem))
   const [isResetting, setResetting] = useState(false)
-  /** The run during which the learner switched to the task. A later run's verdict is shown automatically. */
+  /**
+   * The number of the run whose report was showing when the learner switched to the task, or -1. The verdict
+   * of any later run replaces the task automatically.
+   */
   const [taskInRun, setTaskInRun] = useState(-1)
   const [hinted, setHinted] = useState({ check: '', count: 0 })
   const { width, height, textWidth } = useRoom(isResetting ? 1 : 0)
@@ -211,7 +214,8 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
 const HELP = ['exercise', 'world'] as const
 
 /**
- * Replays traces against the answer and opens them in the debugger, unless the learner has left the screen.
+ * Replays traces against the answer and opens them in the debugger. A trace is not opened if the learner has
+ * left the screen in the meantime.
  */
 function useStory(checks: AnswerChecks, walk: ExerciseProps['walk'], say: (text: string | null) => void) {
   const { session } = checks

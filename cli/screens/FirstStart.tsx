@@ -1,4 +1,6 @@
-/** The welcome screen, which precedes the course map until a lesson or exercise has been opened. */
+/**
+ * The welcome screen, which is shown before the course map until the learner has opened a lesson or exercise.
+ */
 import { Box } from 'ink'
 import { Frame, Lines } from '../components/Frame.tsx'
 import type { Course } from '../course/course.ts'

@@ -70,7 +70,10 @@ export function Repl({ repl, saveStory }: ReplProps) {
     pageDown: turn(height - 1),
   })
 
-  /** Handles an exit key by stopping any running line or asking to confirm. Returns true once confirmed. */
+  /**
+   * Handles an exit key. It stops the running line if there is one, and otherwise asks for confirmation.
+   * Returns true once the user has confirmed.
+   */
   const confirmExit = (): boolean => {
     if (repl.stop()) return false
     if (isLeaving) return true

@@ -1,4 +1,4 @@
-/** The screen for filtering a trace by node, by message type or to faults only. */
+/** The screen for filtering a trace by node or by message type, or for showing only its faults. */
 import { Box } from 'ink'
 import { useState } from 'react'
 import { type Line, plain, toned } from '../../src/base/view.ts'

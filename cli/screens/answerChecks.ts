@@ -7,7 +7,10 @@ import { reportSoFar } from '../lines/exercise/exercisePage.ts'
 import { firstFailure } from '../lines/exercise/report.ts'
 
 export class AnswerChecks extends Store {
-  /** The latest report, which is partial if a check has failed in the current run. Initially null. */
+  /**
+   * The latest report, or null if there is none yet. Once a check fails in the current run, this holds that
+   * run's partial report.
+   */
   report: CheckReport | null = null
   /** The run that `report` belongs to. */
   reportedRun = 0
@@ -31,7 +34,7 @@ export class AnswerChecks extends Store {
     this.#unwatch = session.watch(() => this.start())
   }
 
-  /** Starts checking the answer. A run in progress is now out of date, so it is stopped first. */
+  /** Starts checking the answer. Any run that is still in progress is out of date, so it is stopped first. */
   readonly start = (): void => {
     if (this.#isClosed) return
     if (this.results !== null) {
@@ -61,7 +64,10 @@ export class AnswerChecks extends Store {
     return true
   }
 
-  /** Replaces the answer with the starter. Returns the path of the backup, or null if there was no answer. */
+  /**
+   * Replaces the answer with the starter code. Returns the backup's path, or null if there was no answer to
+   * back up.
+   */
   reset(): string | null {
     this.stop()
     const backup = this.session.reset()

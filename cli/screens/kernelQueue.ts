@@ -5,7 +5,7 @@ import { Store } from '../hooks/store.ts'
 import { progressText } from '../lines/searchProgress.ts'
 
 export class KernelQueue<Job extends { readonly request: KernelRequest }> extends Store {
-  /** The queued jobs. The first is the one that is running. */
+  /** The queued jobs, starting with the one that is running. */
   jobs: readonly Job[] = []
   /** The progress text of the running search, or null if there is none. */
   progress: string | null = null

@@ -1,4 +1,6 @@
-/** The state of a presentation, including the current slide and cell results, none of which is saved. */
+/**
+ * The state of a presentation, including the current slide and the cell results. None of this state is saved.
+ */
 import { isRun } from '../../src/lesson/lesson.ts'
 import type { CellState } from '../../src/notebook/cellState.ts'
 import type { KernelClient } from '../../src/notebook/kernel/kernel.ts'

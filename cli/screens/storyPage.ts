@@ -8,7 +8,7 @@ import { sightPage } from '../lines/story/sight.ts'
 import { type Column, type StateLines, stateColumns, VALUE_COLUMN } from '../lines/story/stateColumns.ts'
 import { shownPicture, type TimelineFilter, timeRows, walkTimeline } from '../lines/story/timeline.ts'
 
-/** The layouts: the timeline with the state below it, or either one alone. */
+/** The available layouts: the timeline with the state below it, the timeline alone, or the state alone. */
 export const PARTS = ['both', 'timeline', 'state'] as const
 export type Part = (typeof PARTS)[number]
 
@@ -27,7 +27,10 @@ interface StoryPage {
   /** The number of state lines below the viewport. */
   readonly below: number
   scroll(by: number): void
-  /** Moves to the next or previous section of the state or, if only one node fits, to the adjacent node. */
+  /**
+   * Moves to the next or previous section of the state. If only one node fits on the screen, switches to the
+   * next or previous node instead.
+   */
   nextSection(by: 1 | -1): void
 }
 
@@ -103,7 +106,7 @@ export function useStoryPage({ walk, at, filter, part, width, height }: StoryPag
   }
 }
 
-/** Returns the timeline's height, which is at most slightly more than half of the page. */
+/** Returns the timeline's height, which is capped at a little over half the page. */
 function timelineHeight(rows: number, height: number): number {
   return Math.max(3, Math.min(rows, Math.ceil((height - 1) * 0.55)))
 }

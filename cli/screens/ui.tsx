@@ -1,4 +1,4 @@
-/** Runs the full-screen interface and restores the terminal however it exits. */
+/** Runs the full-screen interface, and restores the terminal no matter how the program exits. */
 import process from 'node:process'
 import { render } from 'ink'
 import type { Exercise } from '../../src/exercise/exercise.ts'
@@ -33,7 +33,7 @@ export async function showCourse(course: Course, options: CourseOptions): Promis
   const stack = new ScreenStack(placesOf(course))
   const place = options.at ?? course.progress.last
   stack.show(<CourseMap course={course} start={place} />)
-  // Open it before the first render, so that the course map doesn't flash by first.
+  // Open the lesson or exercise before the first render, so that the course map doesn't flash on the screen.
   if (place !== null) await stack.open(place)
   else if (isUntouched(course.progress)) stack.show(<FirstStart course={course} />)
   return show(stack, options.ascii)
@@ -93,8 +93,8 @@ export async function showPresentation(kernel: KernelClient, ascii: boolean): Pr
 }
 
 async function show(stack: ScreenStack, ascii: boolean): Promise<number> {
-  // From now on, a signal first closes the screens, which save their position, and then restores the
-  // terminal.
+  // From now on, a signal closes the screens so that they save their position, and only then is the terminal
+  // restored.
   for (const [signal] of SIGNALS) process.removeAllListeners(signal)
   // Keys typed during startup were echoed and moved the cursor. Disable echo and return to the first column.
   process.stdin.setRawMode(true)

@@ -1,7 +1,7 @@
 /** Copies text through the terminal with OSC 52, which also works over SSH. */
 import { type Line, toned } from '../../src/base/view.ts'
 
-/** A size that every terminal with clipboard support accepts. Some ignore longer text. */
+/** A size limit that every terminal with clipboard support accepts. Some terminals ignore longer text. */
 const MAX_BYTES = 74_000
 
 /** Returns the escape sequence that copies `text`, or null if the text is too long. */
@@ -11,8 +11,8 @@ export function clipboardSequence(text: string): string | null {
 }
 
 /**
- * Returns the notice shown after copying. Terminals don't confirm the copy, and tmux often blocks it until
- * configured, so the notice includes advice.
+ * Returns the notice shown after copying. Terminals don't confirm that the copy worked, and tmux often blocks
+ * it by default, so the notice includes troubleshooting advice.
  */
 export function copiedNotice(what: string, env: { readonly [name: string]: string | undefined }): Line {
   const unless =

@@ -43,7 +43,10 @@ const FLAG_NAMES = {
   delete: 'delete',
 } as const
 
-/** Parses one call of Ink's input hook, which holds several keys if the terminal sent them in one write. */
+/**
+ * Parses the arguments from one call of Ink's input hook. They can hold several keys if the terminal sent
+ * those keys in a single write.
+ */
 export function parseKeys(input: string, flags: InkKeyFlags): KeyPress[] {
   for (const [flag, name] of Object.entries(FLAG_NAMES))
     if (flags[flag as keyof typeof FLAG_NAMES]) return [{ name: modified(name, flags), text: '' }]

@@ -39,7 +39,10 @@ const EDITING_KEYS = [
   { action: 'eraseToEnd', keys: ['ctrl-k'], says: 'erase to the end' },
 ] as const satisfies readonly Binding[]
 
-/** The bindings of each screen, most important first, because a narrow footer omits later ones. */
+/**
+ * The bindings for each screen. They are listed in order of importance, because a narrow footer omits the
+ * later ones.
+ */
 export const KEYS = {
   firstStart: [
     { action: 'begin', keys: ['enter'], label: 'begin', says: 'begin with the first lesson' },

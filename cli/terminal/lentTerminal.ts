@@ -16,8 +16,8 @@ export async function lentTerminal(
   process.on('SIGINT', ignore)
   try {
     await run()
-    // Signals received in the meantime are delivered only now, so wait for them before restoring the
-    // handlers.
+    // Signals that arrived while the other program ran are delivered only now, so wait for them before
+    // restoring the handlers.
     await new Promise((resolve) => setTimeout(resolve, 20))
   } finally {
     process.off('SIGINT', ignore)
@@ -29,9 +29,9 @@ export async function lentTerminal(
 function ignore(): void {}
 
 /**
- * Suspends the process until the shell's `fg`. The signal goes to the whole process group, because a parent
- * npm or npx would otherwise hold on to the terminal. Without job control, nothing is suspended and the
- * promise resolves almost immediately.
+ * Suspends the process until the user resumes it with `fg`. The signal goes to the whole process group,
+ * because a parent npm or npx process would otherwise hold on to the terminal. Without job control, nothing
+ * is suspended and the promise resolves almost immediately.
  */
 export function stopUntilContinued(): Promise<void> {
   return new Promise((resolve) => {

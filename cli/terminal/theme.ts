@@ -3,7 +3,7 @@
 import type { Line, Tone } from '../../src/base/view.ts'
 import { stripLineControls } from '../../src/draw/controlCharacters.ts'
 
-/** The styling of each tone, and whether to emit hyperlinks. */
+/** The styles for terminal output, including hyperlink support. */
 export interface Theme {
   readonly name: 'colour' | 'plain'
   /** The SGR parameters for each tone, or an empty string for no styling. */
@@ -126,7 +126,10 @@ export function themeFor(
   return { ...colors, links: stream.isTTY === true && hasLinks(env) }
 }
 
-/** Selects the theme for screens. `NO_COLOR` removes only colors, since reverse video marks the selection. */
+/**
+ * Selects the theme for the interactive screens. `NO_COLOR` disables colors but not text attributes, because
+ * the selection is marked with reverse video.
+ */
 export function screenTheme(
   stream: { readonly isTTY?: boolean },
   env: { readonly [name: string]: string | undefined },
@@ -146,8 +149,8 @@ function colorsFor(
 }
 
 /**
- * Returns true if the environment identifies a terminal with hyperlink support, which cannot be detected
- * inside tmux or screen. `FORCE_HYPERLINK` overrides the result with 1 or 0.
+ * Returns true if the environment identifies a terminal that supports hyperlinks. Support cannot be detected
+ * inside tmux or screen. Setting `FORCE_HYPERLINK` to 1 or 0 overrides the detection.
  */
 function hasLinks(env: { readonly [name: string]: string | undefined }): boolean {
   const forced = env['FORCE_HYPERLINK']

@@ -1,6 +1,6 @@
 /**
- * Converts plain data to a canonical order, so that equal values serialize identically and handlers see the
- * same iteration order under every driver.
+ * Puts plain data into a canonical order, so that equal values serialize identically and handlers see the
+ * same iteration order whether they are scripted, simulated or explored.
  */
 
 import { entriesOf, isGrowing } from './growingRecord.ts'
@@ -10,8 +10,8 @@ import { makePrivateTag } from './privateTag.ts'
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json }
 
 /**
- * A value that node state can contain: JSON plus `Map` and `Set`. Disks are limited to JSON, which can be
- * frozen and shared between states.
+ * A value that a node's state can contain: JSON plus `Map` and `Set`. Disks can hold only JSON, because JSON
+ * values can be frozen and shared between states.
  */
 export type Value =
   | null
@@ -52,7 +52,10 @@ export function canonical(value: unknown, path = 'value'): Value {
   return copied === BAILOUT ? copy(value, path, true, []) : copied
 }
 
-/** Like `canonical`, but accepts only JSON and freezes the result. Reuses parts that it froze earlier. */
+/**
+ * Like `canonical`, but accepts only JSON and freezes the result. Parts that an earlier call froze are reused
+ * instead of copied.
+ */
 export function canonicalJson(value: unknown, path = 'message'): Json {
   if (typeof value === 'object' && value !== null && frozen.has(value)) return value as Json
   const copied = quickCopy(value, false, MAX_QUICK_DEPTH)
@@ -162,7 +165,10 @@ const EMPTY: readonly Json[] = shared([])
 
 /** Returned by the fast path for an invalid or very deep value. The caller then falls back to `copy`. */
 const BAILOUT = Symbol('odd')
-/** The depth limit of the fast path. It exceeds any realistic state and stops the recursion on cycles. */
+/**
+ * The fast path's depth limit. It is deeper than any realistic state, and it prevents infinite recursion on
+ * cyclic data.
+ */
 const MAX_QUICK_DEPTH = 64
 
 /**
@@ -252,7 +258,8 @@ function firstKey(record: Record<string, unknown>): string {
 }
 
 /**
- * Returns a template of a record. Primitive values are preserved so that the engine picks a faster layout.
+ * Returns a template with the same keys as a record. Primitive values are preserved so that the JavaScript
+ * engine picks a faster object layout.
  */
 function templateOf(record: Record<string, Value>): Record<string, Value> {
   const template = { ...record }

@@ -1,9 +1,9 @@
 /** Decodes a user's text file, detecting the encoding that their editor used. */
 
 /**
- * Decodes UTF-8, UTF-16, or Windows-1252, which Excel uses for CSV files. Strips any byte order mark and
- * replaces invalid bytes with U+FFFD. Converts a lone carriage return, the line ending of classic Mac OS and
- * of "CSV (Macintosh)", to a line feed.
+ * Decodes text in UTF-8, UTF-16 or Windows-1252, which is the encoding that Excel uses for CSV files. Strips
+ * any byte order mark and replaces invalid bytes with U+FFFD. A lone carriage return becomes a line feed,
+ * because classic Mac OS and the "CSV (Macintosh)" format use it as the line ending.
  */
 export function decodeText(bytes: Uint8Array): string {
   const text = new TextDecoder(encodingOf(bytes)).decode(bytes)
@@ -12,8 +12,8 @@ export function decodeText(bytes: Uint8Array): string {
 }
 
 /**
- * Decodes the bytes as Windows-1252. Returns null if they look like damaged UTF-8, which has other valid
- * non-ASCII characters, or like binary data, which has control characters.
+ * Decodes the bytes as Windows-1252. Returns null if they also contain valid non-ASCII UTF-8, which suggests
+ * a damaged UTF-8 file, or if they contain control characters, which suggests binary data.
  */
 function decodeWestern(bytes: Uint8Array, asUtf8: string): string | null {
   if (/[^\0-\x7f\ufffd]/.test(asUtf8)) return null
@@ -22,7 +22,10 @@ function decodeWestern(bytes: Uint8Array, asUtf8: string): string | null {
   return /[\0-\x08\x0e-\x1f\x7f-\x9f]|\u00ef\u00bf\u00bd/.test(text) ? null : text
 }
 
-/** Detects UTF-16 by its byte order mark, or by the zero bytes of the ASCII that most files start with. */
+/**
+ * Detects UTF-16 from its byte order mark. Without one, it looks for the zero bytes that UTF-16 uses to pad
+ * ASCII characters, since most files start with ASCII.
+ */
 function encodingOf([first, second, third, fourth]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
   if (first === 0xff && second === 0xfe) return 'utf-16le'
   if (first === 0xfe && second === 0xff) return 'utf-16be'

@@ -1,9 +1,13 @@
-/** Computes fingerprints of integer arrays as two 32-bit lanes, each a sum of per-element hashes. */
+/**
+ * Computes fingerprints of integer arrays. A fingerprint consists of two 32-bit halves called lanes, each of
+ * which is a sum of per-element hashes.
+ */
 import { signedAvalanche } from './random.ts'
 
 /**
- * Each lane needs its own odd multiplier and salts, or collisions would silently drop states from a search.
- * The constants are signed 32-bit integers because engines store larger numbers as floats.
+ * Each lane needs its own odd multiplier and its own salts. Otherwise, hash collisions would silently drop
+ * states from a search. The constants are signed 32-bit integers because JavaScript engines store larger
+ * numbers as floats.
  */
 const MULTIPLIER_0 = 0x9e3779b1 | 0
 const MULTIPLIER_1 = 0x85ebca77 | 0
@@ -21,7 +25,10 @@ export function laneSalts(lane: 0 | 1, positions: number): Int32Array {
   return salts
 }
 
-/** Returns the hash that `id` contributes to a lane at the position with `salt`. Add them in any order. */
+/**
+ * Returns the hash that `id` contributes to a lane. `salt` is the salt for the element's position. The
+ * contributions can be summed in any order.
+ */
 export function laneShare(lane: 0 | 1, id: number, salt: number): number {
   return signedAvalanche(Math.imul(id + 1, lane === 0 ? MULTIPLIER_0 : MULTIPLIER_1) ^ salt)
 }

@@ -11,7 +11,9 @@ export type GrowingRecord<T> = {
   readonly [PARTS]: readonly Part<T>[]
 }
 
-/** A run of sorted entries. An update copies one part and shares the rest with the previous version. */
+/**
+ * A sorted chunk of entries. An update copies one part and shares all the others with the previous version.
+ */
 type Part<T> = { readonly keys: readonly string[]; readonly values: readonly T[] }
 
 const MAX_PART_SIZE = 64

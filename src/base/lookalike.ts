@@ -2,8 +2,9 @@
 
 interface Lookalike {
   readonly at: number
-  /** The character found. `plain` is its ASCII equivalent, or empty if the character is invisible. */
+  /** The character that was found. */
   readonly sign: string
+  /** Its ASCII equivalent, or an empty string if the character is invisible. */
   readonly plain: string
 }
 

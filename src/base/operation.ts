@@ -19,8 +19,8 @@ export type Operation = {
   readonly outcome: Outcome
   readonly answer: Json
   /**
-   * The number of operations that each other client had completed when this one was invoked. This captures
-   * the real-time order.
+   * The number of operations that every other client had completed when this operation was invoked, keyed by
+   * client. This captures the real-time order.
    */
   readonly after: { readonly [client: string]: number }
 }

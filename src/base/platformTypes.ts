@@ -1,7 +1,7 @@
 /**
- * Types for platform classes that resolve to the importing program's own declarations. TypeScript gets these
- * from the `dom` library or `@types/node`. Users need neither, because each type falls back to the members
- * that this package uses.
+ * Types for the platform's `URL` and `AbortSignal` classes. They resolve to the importing program's own
+ * declarations, which come from TypeScript's `dom` library or from `@types/node`. If the program has neither,
+ * each type falls back to just the members that this package uses.
  */
 export type PlatformUrl = typeof globalThis extends { URL: { prototype: infer Url } }
   ? Url

@@ -11,8 +11,8 @@ export interface RandomStream {
 }
 
 /**
- * Creates a named random stream from a seed. Streams with different names are independent, so an extra draw
- * from one doesn't affect the others.
+ * Creates a named random stream from a seed. Streams with different names are independent, so drawing an
+ * extra number from one stream doesn't affect the others.
  */
 export function randomStream(seed: number, name: string): RandomStream {
   const next = mulberry32(hashText(`${seed}/${name}`))
@@ -68,7 +68,10 @@ export function avalanche(value: number): number {
   return signedAvalanche(value) >>> 0
 }
 
-/** Like `avalanche`, but returns a signed integer, which engines can store without using a float. */
+/**
+ * Like `avalanche`, but returns a signed integer, which JavaScript engines can store without converting it to
+ * a float.
+ */
 export function signedAvalanche(value: number): number {
   let h = value | 0
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b)

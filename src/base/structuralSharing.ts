@@ -17,8 +17,9 @@ import {
 import { makePrivateTag } from './privateTag.ts'
 
 /**
- * Tags arrays that contain only primitives and shared records, for which a shallow copy is enough. The arrays
- * aren't frozen, because engines are about forty times slower on frozen arrays.
+ * Tags arrays that contain only primitives and shared records, so that a shallow copy of the array is enough.
+ * The arrays themselves aren't frozen, because JavaScript engines are about forty times slower on frozen
+ * arrays.
  */
 const flat = makePrivateTag()
 
@@ -85,10 +86,16 @@ export function commitDraft(draft: unknown, before: Value, path = 'value'): Valu
   return normalized === undefined ? canonical(draft, path) : normalized
 }
 
-/** The depth limit of the fast path. It exceeds any realistic state and stops the recursion on cycles. */
+/**
+ * The fast path's depth limit. It is deeper than any realistic state, and it prevents infinite recursion on
+ * cyclic data.
+ */
 const MAX_DEPTH = 64
 
-/** Canonicalizes a value against `before`. Returns undefined if it is invalid or nested too deeply. */
+/**
+ * Canonicalizes a value, reusing the unchanged parts of `before`. Returns undefined if the value is invalid
+ * or nested too deeply.
+ */
 function normalize(value: unknown, before: Value | undefined, depth: number): Value | undefined {
   switch (typeof value) {
     case 'boolean':
@@ -128,7 +135,10 @@ function isRecord(value: Value | undefined): value is { readonly [key: string]: 
   )
 }
 
-/** Returns `before` if nothing changed. Avoids sorting the keys again if they are the same as before. */
+/**
+ * Canonicalizes a record, returning `before` itself if nothing changed. The keys are sorted again only if the
+ * set of keys has changed.
+ */
 function normalizeRecord(
   record: Record<string, unknown>,
   before: { readonly [key: string]: Value },

@@ -1,5 +1,6 @@
 /**
- * An error for an unknown name, which carries the known names so that callers can suggest the closest one.
+ * An error for an unknown name. It carries the list of known names so that callers can suggest the closest
+ * match.
  */
 export class UnknownName extends RangeError {
   override readonly name = 'RangeError'

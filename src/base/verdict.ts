@@ -7,7 +7,7 @@ export interface Bound {
   /** The number of distinct states that a search visited. The simulator reports `runs` instead. */
   readonly worlds?: number
   readonly runs?: number
-  /** The number of runs in which a fault waived the property. */
+  /** The number of runs in which the property was not required to hold because a fault occurred. */
   readonly excused?: number
   /** The search depth, counted as in TLC: the initial state has depth 1. */
   readonly depth?: number
@@ -69,7 +69,10 @@ export function grouped(n: number): string {
 
 const MAX_LISTED = 4
 
-/** Joins the last four items of a list, eliding the rest: `..., c, d, e, f`. */
+/**
+ * Joins a list with commas. If there are more than four items, shows only the last four, as in `..., c, d, e,
+ * f`.
+ */
 export function lastFew(list: readonly string[]): string {
   return list.length <= MAX_LISTED ? list.join(', ') : `..., ${list.slice(-MAX_LISTED).join(', ')}`
 }

@@ -41,7 +41,6 @@ export type View =
   | ChartView
   | { readonly kind: 'stack'; readonly views: readonly View[] }
 
-/** A table cell. */
 export interface TableCell {
   readonly text: string
   readonly tone?: Tone
@@ -55,9 +54,9 @@ export interface TimelineView {
 }
 
 export interface TimelineRow {
-  /** A time such as `3 ms` or a step number. Empty for all but the first row of a step. */
+  /** A time such as `3 ms`, or a step number. Only the first row of a step has a label. */
   readonly label: string
-  /** The index in the trace of the step that this row belongs to. */
+  /** The zero-based index of the trace step that this row belongs to. */
   readonly step: number
   readonly what:
     | {
@@ -72,8 +71,9 @@ export interface TimelineRow {
 }
 
 /**
- * An event on a single lane. `ask` and `answer` mark the invocation and response of a client operation, and
- * `within` marks a continuation line of the invocation. `doubt` marks an unresolved state.
+ * An event on a single lane. `ask` marks the invocation of a client operation, `within` marks a continuation
+ * line of that invocation, and `answer` marks the response. `doubt` marks something that is still unresolved
+ * at the end, such as an operation without a response.
  */
 export type Mark =
   | 'crash'

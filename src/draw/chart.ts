@@ -129,7 +129,10 @@ export function axisRange(view: CurveView, axis: 'x' | 'y'): { readonly from: nu
   return to > from ? { from, to } : { from, to: from + 1 }
 }
 
-/** Formats a number with thousands separators in any locale. Fractions get four significant digits. */
+/**
+ * Formats a number with commas as thousands separators, regardless of the locale. Non-integers are rounded to
+ * four significant digits.
+ */
 export function shortNumber(value: number): string {
   if (Number.isInteger(value)) return String(value).replace(/\B(?=(\d{3})+$)/g, ',')
   const rounded = Number(value.toPrecision(4))
@@ -137,5 +140,8 @@ export function shortNumber(value: number): string {
   return /e/.test(text) ? text : text.replace(/^(-?\d+)/, (whole) => whole.replace(/\B(?=(\d{3})+$)/g, ','))
 }
 
-/** The tones that distinguish series and owners. Markers also distinguish them, so color isn't required. */
+/**
+ * The tones that distinguish chart series and ring owners. Each series or owner also has its own marker, so a
+ * chart is readable without color.
+ */
 export const SERIES_TONES: readonly Tone[] = ['accent', 'warn', 'good', 'strong', 'bad', 'code']

@@ -8,7 +8,7 @@ export function stripControls(text: string): string {
   return text.replace(CONTROLS, '')
 }
 
-/** Returns the line itself if it has no control characters. */
+/** Removes control characters from a line. If there are none, returns the same object. */
 export function stripLineControls(line: Line): Line {
   if (line.every(({ text }) => text.search(CONTROLS) < 0)) return line
   return line.map((span) => ({ ...span, text: stripControls(span.text) }))

@@ -9,7 +9,10 @@ import type { Model } from '../world/model.ts'
 import { linkText, localUs, type World } from '../world/world.ts'
 import { brief, type Change, diffFacts, type Fact, memoryFacts } from './state.ts'
 
-/** The maximum number of states to search per step, which keeps the debugger responsive. */
+/**
+ * The maximum number of states to search when evaluating the properties at one step. The limit keeps the
+ * debugger responsive.
+ */
 export const LOOK_AHEAD = 1_000
 
 /** A fact about a node and the way the last step changed it. */
@@ -54,8 +57,8 @@ export interface StepDetails {
 }
 
 /**
- * Returns the details of a state. `before` is the previous state and `step` is the step that led from it.
- * Both are null for the initial state.
+ * Returns the details of a state. `before` is the previous state, and `step` is the step that led from it to
+ * this one. Both are null for the initial state.
  */
 export function sightOf(
   model: Model,
@@ -136,7 +139,10 @@ function sameText(a: Parameters<typeof canonicalText>[0] | undefined, b: typeof 
   return a !== undefined && b !== undefined && canonicalText(a) === canonicalText(b)
 }
 
-/** Lists operations by the number of operations that preceded their invocation, then by client. */
+/**
+ * Lists the client operations, sorted by how many operations preceded their invocation and then by client
+ * name.
+ */
 function clientsOf(world: World, before: World | null): StepDetails['clients'] {
   const asked = Object.values(world.clients).flat()
   const order = ({ after, n }: Operation) => Object.values(after).reduce((sum, m) => sum + m, n)

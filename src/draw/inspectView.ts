@@ -11,7 +11,10 @@ export interface Section {
   readonly sentences: readonly string[]
 }
 
-/** Returns the sections, with violated properties first. `nodes` filters by node, and null includes all. */
+/**
+ * Returns the sections, starting with any violated properties. `nodes` selects the nodes to show, and null
+ * selects all of them.
+ */
 export function sightSections(details: StepDetails, nodes: ReadonlySet<string> | null = null): Section[] {
   const has = (node: string): boolean => nodes === null || nodes.has(node)
   const broken = details.properties.filter((now) => now.kind === 'broken')
@@ -144,7 +147,10 @@ function clockSection({ clocks, timeUs }: StepDetails, has: (node: string) => bo
   }
 }
 
-/** Lists the properties that hold on one line, and each open or violated property with its reason. */
+/**
+ * Builds a property section. Each open or violated property gets its own line with the reason, and the
+ * properties that hold share a single line.
+ */
 function propertySection(title: string, properties: readonly Now[]): Section {
   if (properties.length === 0) return emptySection(title, 'nothing is demanded here')
   const held = properties.filter(({ kind }) => kind === 'holds').map(({ property }) => property)

@@ -5,9 +5,9 @@ import { highlight } from './highlight.ts'
 import { cutLine, lineWidth, type Margin, padLine, safeText, wrapSpans } from './wrap.ts'
 
 /**
- * Renders Markdown with a blank line between blocks. For widths of 20 or more, no line exceeds `width`. A
- * link's target is printed after its text, unless `links` is `follow`, which is for screens where links can
- * be opened.
+ * Renders Markdown with a blank line between blocks. If `width` is at least 20, no line exceeds it. By
+ * default, a link's target is printed after the link text. Pass `follow` as `links` to omit the target on
+ * screens where links can be opened.
  */
 export function renderMarkdown(markdown: string, width: number, links: 'told' | 'follow' = 'told'): Line[] {
   const tokens = marked.lexer(markdown)
@@ -241,8 +241,8 @@ function linked(token: Tokens.Link, tone: Tone): Span[] {
 }
 
 /**
- * Returns a link's target in parentheses. Omits it if the link text contains it, or if it is neither a lesson
- * nor a web URL.
+ * Returns a link's target in parentheses. Returns nothing if the link text already contains the target, or if
+ * the target is neither a lesson nor a web URL.
  */
 function target({ href, tokens }: Tokens.Link): Span[] {
   const lesson = linkedLesson(href)
@@ -258,7 +258,7 @@ export function linkedLesson(href: string): string | null {
   return /^(?:\.\/)?(\d\d)-[a-z0-9-]+\.md(?:#.*)?$/.exec(href)?.[1] ?? null
 }
 
-/** Decodes a URL so that it isn't encoded twice. Returns a malformed URL unchanged. */
+/** Decodes a URL so that it won't be encoded twice. A malformed URL is returned unchanged. */
 function decoded(href: string): string {
   try {
     return decodeURI(href)

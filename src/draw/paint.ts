@@ -122,7 +122,10 @@ export function laneColumns(
 
 /** Draws a timeline row by row, tracking which lanes are blank because a node is down or a client is idle. */
 class Canvas {
-  /** The width of the longest label, which grows with the timestamps. Notes and lanes must not overlap it. */
+  /**
+   * The width of the label column, which grows as the timestamps get longer. Notes and lanes must not overlap
+   * this column.
+   */
   private readonly labelWidth: number
   /** The column of the first lane. */
   private readonly start: number
@@ -223,7 +226,8 @@ class Canvas {
         this.view.lanes.some((lane) => this.x(lane) === x && !this.down.has(lane)) ? cross : bar,
         tone,
       )
-    // If one gap is too narrow, the label may extend over the lanes that the arrow crosses.
+    // If the gap between two adjacent lanes is too narrow, the label may extend over the lanes that the arrow
+    // crosses.
     const room = Math.max(this.gap - 2, high - low - 3 > this.gap ? high - low - 3 : 0)
     const text = what.text.length > room ? `${what.text.slice(0, room - 1)}${this.glyphs.more}` : what.text
     if (text !== what.text) this.margin(cells, what.text, tone)

@@ -139,7 +139,8 @@ function legend(names: readonly string[], markers: readonly string[], width: num
 }
 
 /**
- * The height of the ring. It spans twice as many columns because a character is about half as wide as tall.
+ * The ring's height in rows. The ring spans about twice as many columns, because a character is about half as
+ * wide as it is tall.
  */
 const RING_ROWS = 13
 
@@ -203,7 +204,10 @@ function joined(cells: readonly Span[]): Span[] {
   return spans
 }
 
-/** Formats a value with its plural unit, which becomes singular for 1: `4 messages`, `1 message`. */
+/**
+ * Formats a value with its unit, as in `4 messages`. The unit is given in the plural and is made singular if
+ * the value is 1.
+ */
 function amount(value: number, unit: string): string {
   if (unit === '') return shortNumber(value)
   return `${shortNumber(value)} ${value === 1 ? unit.replace(/s$/, '') : unit}`

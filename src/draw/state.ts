@@ -14,7 +14,7 @@ export interface Fact {
   readonly text: string
 }
 
-/** Returns a table with one row per fact. `before` is the previous state, or null at the start. */
+/** Returns a table with one row per fact. `before` is the previous state, or null for the initial state. */
 export function stateView(model: Model, world: World, before: World | null): View {
   const rows = model.cluster.names.flatMap((name) => nodeRows(model, name, world, before))
   return { kind: 'table', columns: ['', 'node', 'what', 'now'], rows }
@@ -36,8 +36,8 @@ export function wireView(world: World): View {
 export type Change = '+' | '~' | '-' | ' '
 
 /**
- * Marks each current fact with its change since `then`, and appends the facts that were removed. If `then` is
- * null, all facts are marked as unchanged.
+ * Marks each current fact with how it has changed since `then`, and appends the facts that were removed. If
+ * `then` is null, all facts are marked as unchanged.
  */
 export function diffFacts(
   now: readonly Fact[],
@@ -111,7 +111,10 @@ function diskFacts(slot: NodeSlot): Fact[] {
   return [{ name: 'disk', text: `${parts.join('; ')}${hasUnsynced(slot.disk) ? '  (not all synced)' : ''}` }]
 }
 
-/** Formats a value compactly: map entries as `t1 prepared`, and list items separated by spaces. */
+/**
+ * Formats a value compactly. A map entry is written as its key and value, such as `t1 prepared`, and list
+ * items are separated by spaces.
+ */
 export function brief(value: Value): string {
   if (value === null) return EMPTY_TEXT
   if (typeof value !== 'object') return String(value)

@@ -1,4 +1,4 @@
-/** Summarizes each step of a trace by the nodes, messages and faults involved. */
+/** Summarizes each step of a trace, listing the nodes, messages and faults involved. */
 import type { Mark } from '../base/view.ts'
 import type { Body } from '../node/node.ts'
 import { bodyText, type Choice } from '../world/choice.ts'
@@ -9,7 +9,10 @@ import { brief } from './state.ts'
 import { labelOf, shownOutputs } from './timeline.ts'
 
 export interface Step {
-  /** The node or client at which the step happens, or null for network events and the passage of time. */
+  /**
+   * The node or client at which the step happens. Null for client requests, network events and the passage of
+   * time.
+   */
   readonly node: string | null
   /** The nodes involved in the step. */
   readonly who: readonly string[]
@@ -17,9 +20,12 @@ export interface Step {
   readonly types: readonly string[]
   /** Whether the step is a fault or a repair. */
   readonly isFault: boolean
-  /** Whether the step is externally visible: an output, a handler error, a crash or a reply to a client. */
+  /**
+   * Whether the step is externally visible. That is the case for an output, a handler error, a crash or a
+   * reply to a client.
+   */
   readonly isSeen: boolean
-  /** The sends, writes and syncs of the step, which the timeline's arrows don't show. */
+  /** The step's sends, writes and syncs, which the timeline's arrows don't show. */
   readonly did: readonly { readonly node: string; readonly mark: Mark; readonly text: string }[]
 }
 
@@ -109,7 +115,7 @@ function effectText(effect: DiskEffect): string {
   }
 }
 
-/** The maximum length of an effect's description, which is a single line. The disk view shows full values. */
+/** The maximum length of an effect's one-line description. The disk view shows the full values. */
 const MAX_LENGTH = 500
 
 function shortened(text: string): string {

@@ -10,8 +10,8 @@ const TEXT_WIDTH = 80
 const PAD = 14
 
 /**
- * The stylesheet for diagrams, with a dark theme that follows the reader's preference. Each file must include
- * it once.
+ * The stylesheet for diagrams. It switches to a dark theme if the reader's system prefers one. Every file
+ * that contains diagrams must include it once.
  */
 export const SVG_STYLE = [
   '.sb{--ink:#1f2430;--dim:#68707f;--back:#fbfbfd;--line:#c9ced8;--good:#1a7f37;--bad:#b3261e;--warn:#8a5a00;--accent:#1558b0}',

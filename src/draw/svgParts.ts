@@ -8,7 +8,7 @@ export interface Drawing {
   readonly body: string
 }
 
-/** The width of a character and the height of a line, in pixels. */
+/** The width of a character in pixels. `ROW` is the corresponding line height. */
 const CHARACTER_WIDTH = 7.8
 export const ROW = 19
 

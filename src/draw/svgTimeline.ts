@@ -2,7 +2,10 @@
 import type { Mark, TimelineRow, TimelineView, Tone } from '../base/view.ts'
 import { type Drawing, ROW, round, svgText, textPixels } from './svgParts.ts'
 
-/** The minimum width of the column of step numbers or times, and the space between it and the diagram. */
+/**
+ * The minimum width of the column that holds step numbers or times. `LABEL_GAP` separates that column from
+ * the diagram.
+ */
 const MIN_LABELS = 70
 const LABEL_GAP = 14
 const STEP = 24

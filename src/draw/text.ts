@@ -136,8 +136,8 @@ const MIN_READABLE_WIDTH = 16
 
 /**
  * Renders a table with each column as wide as its widest cell. The last column wraps to fit the remaining
- * space. If too little remains, the widest column wraps instead, and as a last resort a long final cell moves
- * below its row.
+ * space. If too little space remains, the widest column wraps instead. As a last resort, a long final cell is
+ * moved below its row.
  */
 function renderTable(
   columns: readonly string[],

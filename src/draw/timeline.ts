@@ -7,7 +7,7 @@ import type { Model } from '../world/model.ts'
 import type { World } from '../world/world.ts'
 
 interface TimelineOptions {
-  /** Whether to label rows with the virtual time or the step number. */
+  /** Selects the row labels, which show either the virtual time or the step number. */
   readonly labels: 'time' | 'step'
   /** The final state. It currently has no effect on the timeline. */
   readonly last?: World
@@ -66,7 +66,10 @@ function rowsOfStep(model: Model, record: StepRecord, labels: TimelineOptions['l
   return rows
 }
 
-/** Returns the text of a step's outputs, omitting hidden ones and those that a message already shows. */
+/**
+ * Returns the text of a step's outputs. Omits an output if the protocol hides it, or if the node sent a
+ * message of the same type in that step.
+ */
 export function shownOutputs(model: Model, { outputs, sent }: StepRecord): { node: string; text: string }[] {
   return outputs.flatMap(({ node, body }) => {
     const text = outputText(model, body)
@@ -104,12 +107,14 @@ function rowsOfChoice(model: Model, { choice }: StepRecord, labels: TimelineOpti
     case 'crash':
       return []
     case 'wait':
-      // Timestamps already show that time has passed, but numbered steps need a row to avoid a gap.
+      // Timestamps already show that time has passed. With step numbers, the step needs its own row so that
+      // no number is skipped.
       return labels === 'time' && choice.rates === undefined
         ? []
         : [{ kind: 'note', text: choiceText(choice) }]
     case 'request':
-      // With timestamps, the delivery arrow is enough, but numbered steps need a row to avoid a gap.
+      // With timestamps, the delivery arrow is enough. With step numbers, the step needs its own row so that
+      // no number is skipped.
       return labels === 'time'
         ? []
         : [
@@ -159,7 +164,10 @@ function rowsOfChoice(model: Model, { choice }: StepRecord, labels: TimelineOpti
   }
 }
 
-/** Describes a lie together with the original message, because the arrow shows only the lie. */
+/**
+ * Describes a Byzantine node's lie, including the original message, because the arrow shows only the altered
+ * one.
+ */
 function lieText(model: Model, { to, instead, body }: Choice & { kind: 'lie' }): string {
   const said = body === null ? '' : labelOf(model, body)
   if (instead === null) return `tells ${to} unasked: ${said}`

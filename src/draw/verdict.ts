@@ -19,10 +19,7 @@ export interface Stage {
   readonly token?: string
 }
 
-/**
- * Returns a view of a verdict and its counterexample. Print it with `viewText(verdictView(verdict, { model
- * }))`.
- */
+/** Returns a view of a verdict and its counterexample. Use `viewText` to render the view as text. */
 export function verdictView(verdict: Verdict<Choice>, stage: Stage): VerdictView {
   const base = { kind: 'verdict', verdict: verdict.kind, property: verdict.property } as const
   switch (verdict.kind) {

@@ -1,4 +1,4 @@
-/** Wraps and truncates styled lines by display width, measuring and wrapping text the same way as Ink. */
+/** Wraps and truncates styled lines by display width. Text is measured and wrapped the same way as in Ink. */
 
 import stringWidth from 'string-width'
 import wrapAnsi from 'wrap-ansi'
@@ -100,7 +100,7 @@ export function justify(left: Line, right: Line, width: number): Line {
   return cutLine(left, width)
 }
 
-/** Created lazily, because constructing it takes longer than most commands take to run. */
+/** Created lazily, because constructing a segmenter takes longer than most commands take to run. */
 let segmenter: Intl.Segmenter | null = null
 
 /** Returns the longest prefix of a string that fits in `room` columns. */

@@ -18,9 +18,9 @@ export interface Picked {
 }
 
 /**
- * Returns every outcome of an event at a node. Enumerates all combinations of picks depth first and, if
- * `mayCrash` is set, all crash points for each. Outcomes with the same slot and effects are merged. `nowUs`
- * is the node's local time, or null in an untimed search.
+ * Returns every outcome of an event at a node. Enumerates all combinations of `ctx.pick` results depth first.
+ * If `mayCrash` is set, also enumerates all crash points for each combination. Outcomes with the same node
+ * state and the same effects are merged. `nowUs` is the node's local time, or null in an untimed search.
  */
 export function allOutcomes(
   model: Model,
@@ -44,7 +44,7 @@ export function allOutcomes(
   return distinctOutcomes(found, nowUs)
 }
 
-/** In an untimed search, any timer may fire at any point and handlers may not read the clock. */
+/** In an untimed search, any timer may fire at any point, and handlers can't read the clock. */
 const UNTIMED: Arm = () => ({ dueUs: 0, fromUs: 0, order: 0 })
 
 /** Returns an `Arm` for a timed search, in which a timer may fire once its minimum delay has elapsed. */
@@ -52,7 +52,7 @@ function armAt(nowUs: number): Arm {
   return ([earliestMs]) => ({ dueUs: 0, fromUs: nowUs + minDelayUs(earliestMs), order: 0 })
 }
 
-/** Runs the handler once for every combination of picks. */
+/** Runs the handler once for every combination of `ctx.pick` results. */
 export function allPicks(
   model: Model,
   name: string,
@@ -83,7 +83,7 @@ function noClock(event: Event, arities: readonly number[]): StepResult {
 
 const CLOCKLESS = 'called ctx.now(), but no time passes in this search'
 
-/** Returns whether a verdict's reason is that a handler read the clock in an untimed search. */
+/** Returns whether a verdict's explanation says that a handler read the clock in an untimed search. */
 export function isUntimedClockRead(why: string): boolean {
   return why.includes(CLOCKLESS)
 }
@@ -97,8 +97,8 @@ function* crashes(
   result: StepResult & { kind: 'done' },
 ): Generator<LocalOutcome> {
   const boundaries = result.effects.filter(isVisible).length
-  // Skip a crash before the first effect unless it consumes a message. A start that crashes immediately just
-  // leaves the node down, and on a `set` network the message stays in flight.
+  // A crash before the first effect matters only if it consumes a message, so skip it otherwise. A node that
+  // crashes immediately on startup just stays down, and on a `set` network the message stays in flight.
   const nothingHappened = event.kind !== 'receive' || model.options.wire === 'set'
   for (let after = nothingHappened ? 1 : 0; after < boundaries; after++) {
     const { survivors } = writeAll(slot.disk, firstVisible(result.effects, after), model.options.disk)

@@ -10,7 +10,7 @@ export type Applied =
   | { readonly kind: 'applied'; readonly world: World; readonly moment: StepRecord }
   | { readonly kind: 'refused'; readonly why: string }
 
-/** Returns the initial state, in which every node has started in cluster order, and the startup steps. */
+/** Returns the initial state and the startup steps that produced it. The nodes start in cluster order. */
 export function begin(model: Model): { readonly world: World; readonly moments: readonly StepRecord[] } {
   const draft = new Draft(model, {
     timeUs: 0,

@@ -4,7 +4,8 @@ import type { Body, OperationId } from '../node/node.ts'
 import { type Envelope, linkText } from './world.ts'
 
 /**
- * A message identified by its content. Among identical messages in flight, it refers to the one due first.
+ * A message identified by its content. If several identical messages are in flight, a parcel refers to the
+ * one that is due first.
  */
 export interface Parcel {
   readonly from: string
@@ -13,7 +14,10 @@ export interface Parcel {
   readonly op: OperationId | null
 }
 
-/** A crash after the first `after` visible effects of a step. `disk` is an index into `Disk.survivors`. */
+/**
+ * A crash in the middle of a step. `after` is the number of visible effects that happen before the crash, and
+ * `disk` is an index into `Disk.survivors`.
+ */
 interface CrashPoint {
   readonly after: number
   readonly disk: number
@@ -30,7 +34,7 @@ export interface Timed {
   readonly atUs?: number
 }
 
-/** Clock rates by node, as fractions of real time. */
+/** Each node's clock rate relative to real time, as a numerator and a denominator. */
 export interface Rates {
   readonly [node: string]: readonly [number, number]
 }
@@ -49,8 +53,8 @@ export type Choice =
       Timed)
   | ({ readonly kind: 'restart'; readonly node: string } & HandlerPath)
   /**
-   * A crash. A numeric `disk` selects which writes survive a power failure. With `cache`, only the process
-   * crashes and no writes are lost.
+   * A node crashes. A numeric `disk` means a power failure, and selects which writes survive it. If `disk` is
+   * `cache`, only the process crashes and no writes are lost.
    */
   | { readonly kind: 'crash'; readonly node: string; readonly disk: number | 'cache' }
   | { readonly kind: 'drop'; readonly parcel: Parcel }
@@ -78,7 +82,7 @@ export type Choice =
     }
   /** The process pauses or resumes. Its clock keeps running while it is paused. */
   | { readonly kind: 'pause' | 'resume'; readonly node: string }
-  /** The node's clock jumps by `stepUs` and, unless `rate` is null, runs at that rate from now on. */
+  /** The node's clock jumps by `stepUs`. Unless `rate` is null, the clock also runs at `rate` from now on. */
   | {
       readonly kind: 'clock'
       readonly node: string

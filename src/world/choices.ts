@@ -19,8 +19,8 @@ import {
 } from './world.ts'
 
 /**
- * Returns the fault-free subset of `choices`: deliveries and timers with every handler path, a tick without
- * drift if anything is waiting for time to pass, and the resumption of paused nodes.
+ * Returns the fault-free subset of `choices`. It consists of deliveries and timers with every handler path,
+ * the resumption of paused nodes, and, if anything is waiting for time to pass, one tick without clock drift.
  */
 export function faultFreeChoices(model: Model, world: World, budgets: Budgets): Choice[] {
   return [
@@ -86,7 +86,10 @@ function events(model: Model, world: World, budgets: Budgets): Choice[] {
   return [...found, ...fires(model, world, budgets, found.length === 0 ? ending : null)]
 }
 
-/** Returns the enabled timers: ordinary timeouts, plus the end-of-round timer of the node `ending`. */
+/**
+ * Returns the timers that can fire. These are the ordinary timeouts, plus the end-of-round timer of the node
+ * named by `ending`.
+ */
 function fires(model: Model, world: World, budgets: Budgets, ending: string | null): Choice[] {
   const { rounds } = model.protocol
   const timed = budgets.ticks > 0 && { atUs: world.timeUs }
@@ -103,7 +106,10 @@ function fires(model: Model, world: World, budgets: Budgets, ending: string | nu
   return found
 }
 
-/** Returns the ways in which one tick can pass: first without drift, then with each combination of drift. */
+/**
+ * Returns the ways in which one tick can pass. The tick without clock drift comes first, followed by each
+ * combination of drifting clocks.
+ */
 function waits(model: Model, world: World, budgets: Budgets): Choice[] {
   if (world.spent.ticks >= budgets.ticks) return []
   const baseRates = model.cluster.names.map((name) => world.nodes[name]!.clock.rate)
@@ -121,7 +127,10 @@ function resumes(model: Model, world: World): Choice[] {
   )
 }
 
-/** Returns the ways Byzantine nodes can alter their messages in flight, then the messages they can inject. */
+/**
+ * Returns the choices in which a Byzantine node alters or withholds one of its messages in flight, followed
+ * by those in which it injects a message.
+ */
 function lies(model: Model, world: World, budgets: Budgets): Choice[] {
   const found: Choice[] = []
   if (world.spent.lies >= budgets.lies) return found
@@ -177,8 +186,9 @@ function clockJumpsAndCorruptions(model: Model, world: World, budgets: Budgets):
 }
 
 /**
- * Returns whether an exhausted budget cuts this state off. That is the case if a timer is armed but no
- * timeouts are left, or if no ticks are left while a timer is not yet due or a message is in flight.
+ * Returns whether the search is cut off at this state because a budget is exhausted. That is the case if a
+ * timer is armed but no timeouts are left. It is also the case if no ticks are left but a message is in
+ * flight or a timer is not yet due.
  */
 export function isCut(model: Model, world: World, budgets: Budgets): boolean {
   const nodes = Object.values(world.nodes)
@@ -196,7 +206,10 @@ function isPending({ wire, nodes, timeUs }: World): boolean {
   return wire.length > 0 || Object.values(nodes).some(isEarly)
 }
 
-/** Returns the cut links of every partition into two sides: two-way partitions first, then one-way ones. */
+/**
+ * Returns every way to partition the nodes into two sides, each as a list of cut links. Two-way partitions
+ * come before one-way partitions.
+ */
 export function splitsOf(names: readonly string[]): readonly (readonly string[])[] {
   const sides = Array.from({ length: 2 ** names.length - 2 }, (_, i) => i + 1).map((mask) => [
     names.filter((_, bit) => (mask >> bit) & 1),
@@ -224,7 +237,10 @@ function mayCrash(world: World, budgets: Budgets, node: string): boolean {
   return world.spent.crashes < budgets.crashes && (budgets.mayCrash?.includes(node) ?? true)
 }
 
-/** Returns every path through the event's handler, or none if the event is refused and not consumed. */
+/**
+ * Returns every path through the event's handler. Returns an empty list if the node refuses the event, unless
+ * the event is a message that is discarded when refused.
+ */
 function handlerPaths(
   model: Model,
   world: World,

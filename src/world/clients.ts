@@ -16,7 +16,10 @@ export function nextRequest(
   return model.clients[client]?.[operations.length] ?? null
 }
 
-/** Returns the number of completed operations for each client other than `except`. */
+/**
+ * Returns the number of completed operations for each client other than `except`. Clients with no completed
+ * operations are omitted.
+ */
 export function answeredBy(
   clients: { readonly [client: string]: readonly Operation[] },
   except: string,

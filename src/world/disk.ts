@@ -6,7 +6,7 @@ import type { DiskImage } from '../node/input.ts'
 import { type Effect, TORN } from '../node/node.ts'
 
 /**
- * The unsynced writes that may survive a power failure:
+ * Determines which unsynced writes may survive a power failure:
  * - `lose-all`: none.
  * - `prefix`: any prefix, in write order.
  * - `subset`: any subset of the key writes, and any prefix of each log.

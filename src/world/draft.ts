@@ -44,7 +44,8 @@ export interface StepRecord {
 export const NONE: readonly never[] = Object.freeze([])
 
 /**
- * Returns an exact-size copy or a shared empty list, to save memory because all step records are retained.
+ * Returns an exact-size copy of a list, or a shared empty list. This saves memory, which matters because all
+ * step records are retained.
  */
 function orNone<T>(list: readonly T[]): readonly T[] {
   return list.length > 0 ? list.slice() : NONE
@@ -171,7 +172,7 @@ export class Draft {
     for (const { from, to, body, op } of parcels) this.sendOne(from, to, body, op)
   }
 
-  /** Sends a handler's messages, delaying each by the time that the preceding syncs take. */
+  /** Sends a handler's messages, delaying each message by the duration of the disk syncs that precede it. */
   private sendAfterWrites(from: string, effects: readonly Effect[]): void {
     let waitsMs = 0
     for (const effect of effects)

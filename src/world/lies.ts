@@ -8,7 +8,8 @@ import type { World } from './world.ts'
 type Knowledge = Pick<World, 'traitors' | 'heard'>
 
 /**
- * Returns the possible replacements for a message: null (withhold it), then other bodies in canonical order.
+ * Returns the possible replacements for a message. The first is null, which means that the message is
+ * withheld. The alternative bodies follow in canonical order.
  */
 export function replacementLies(
   model: Model,
@@ -23,7 +24,10 @@ export function replacementLies(
   ]
 }
 
-/** Returns the unsolicited messages that a Byzantine node can send to each peer, replayed or fabricated. */
+/**
+ * Returns the unsolicited messages that a Byzantine node can send to each of the other nodes. They include
+ * both replayed and fabricated messages.
+ */
 export function unsolicitedLies(
   model: Model,
   known: Knowledge,
@@ -46,7 +50,8 @@ export function addHeard(heard: readonly Body[], body: Body): readonly Body[] {
 
 /**
  * Returns every set of additional nodes that can become Byzantine within `bound`, smallest first. The nodes
- * in `already` count toward a numeric bound. If `bound` is a list of names, returns only that set.
+ * in `already` count toward a numeric bound. If `bound` is a list of names, the result is a single set that
+ * contains the listed nodes that aren't Byzantine yet.
  */
 export function traitorSets(
   names: readonly string[],

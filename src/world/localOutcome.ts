@@ -62,7 +62,7 @@ export function runHandler(
   return checkReceivers(model, result, event)
 }
 
-/** Converts the result to a handler error if it sends a message to an unknown node. */
+/** Converts the result to a handler error if the handler sent a message to an unknown node. */
 function checkReceivers(model: Model, result: StepResult, event: Event): StepResult {
   if (result.kind !== 'done') return result
   const { effects } = result
@@ -145,7 +145,10 @@ function countsAsRefused(
   return !effects.some(isVisible) && slotText(before) === slotText(after)
 }
 
-/** Returns whether an effect leaves the node or touches its disk. A crash can occur between such effects. */
+/**
+ * Returns whether an effect is visible outside the node or touches its disk. A crash can occur between any
+ * two such effects.
+ */
 export function isVisible(effect: Effect): boolean {
   return effect.kind !== 'arm' && effect.kind !== 'disarm' && effect.kind !== 'log'
 }

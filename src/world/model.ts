@@ -82,14 +82,15 @@ export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
   readonly situations?: readonly Situation[]
   /**
    * Returns the messages that a Byzantine node may send in place of `said`. If `said` is null, returns the
-   * messages that it may send unprompted. It can always withhold and replay messages as well. By default, a
-   * Byzantine node negates one boolean field of a message and fabricates nothing.
+   * messages that the node may send unprompted. A Byzantine node can always withhold and replay messages as
+   * well. By default, it negates one boolean field of a message and fabricates nothing.
    */
   lies?(said: Body | null, liar: Liar): readonly Body[]
   /**
    * For a synchronous protocol, the name of the timer that ends a round. The timer's argument is the round
-   * number. A search then assumes that a round outlasts every message delay: messages arrive in the round in
-   * which they were sent, all nodes end a round together, and doing so doesn't count as a timeout.
+   * number. If this is set, a search assumes that a round outlasts every message delay. Messages arrive in
+   * the round in which they were sent, all nodes end a round together, and ending a round doesn't count as a
+   * timeout.
    */
   readonly rounds?: string
   readonly wire?: Wire
@@ -98,8 +99,8 @@ export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
   /** Returns the possible corrupted versions of a message. Required for the `corruptions` budget. */
   corrupt?(body: Body): readonly Body[]
   /**
-   * The treatment of a refused message. With `stay`, it remains in flight and its delivery isn't enabled.
-   * With `consume`, it is discarded. Default: `consume`.
+   * Determines what happens to a message that its receiver refuses. With `stay`, the message remains in
+   * flight and its delivery isn't enabled. With `consume`, it is discarded. Default: `consume`.
    */
   readonly refusals?: 'stay' | 'consume'
   /**
@@ -119,8 +120,9 @@ export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
 }
 
 /**
- * A protocol with its defaults filled in. `_Rules` records the type of its rules for `Flaw` and `RulesOf`. It
- * doesn't affect assignability, so any protocol can be used in place of any other.
+ * A protocol with its defaults filled in. The `_Rules` parameter records the type of the protocol's rules for
+ * `Flaw` and `RulesOf`. The parameter doesn't affect assignability, so any protocol can be used in place of
+ * any other.
  */
 export interface Protocol<_Rules = AnyRules> extends ProtocolDefinition {
   readonly source: string
@@ -202,7 +204,7 @@ export interface Liar {
   sign(by: string, value: Json): string
 }
 
-/** The settings of a model that apply to any protocol, such as the network and disk models. */
+/** The model settings that apply to any protocol, such as the network and disk behavior. */
 export interface ModelOptions {
   readonly wire: Wire
   readonly refusals: 'stay' | 'consume'
@@ -214,8 +216,8 @@ export interface ModelOptions {
   readonly forcedWriteMs?: number
   readonly seed: number
   /**
-   * The signature scheme. `tags` uses short, cheap stand-ins suited to searches; `ed25519` uses real
-   * signatures.
+   * The signature scheme. `tags` uses short, cheap stand-ins that are suitable for searches. `ed25519` uses
+   * real signatures.
    */
   readonly signatures: 'tags' | 'ed25519'
   /**

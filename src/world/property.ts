@@ -56,7 +56,8 @@ export interface Obligation {
  */
 export type Judge<F> = {
   /**
-   * Returns whether a fault has waived the property. The verdict reports how many random runs were excused.
+   * Returns whether a fault has occurred after which the property is no longer required to hold. The verdict
+   * reports how many random runs were excused in this way.
    */
   excused?(fold: F): boolean
 } & (
@@ -68,18 +69,19 @@ export type Judge<F> = {
 
 /**
  * The argument to `property`. Storing every output would blow up the state space, so a property folds its
- * observations into the smallest summary it needs, starting from `first`. `see` must return a new fold
- * without modifying the old one.
+ * observations into the smallest summary it needs. This summary is called the fold, and its initial value is
+ * `first`. `see` must return a new fold without modifying the old one.
  */
 export interface PropertyDefinition<F extends Value = Value, Output = Body> {
   readonly name: string
   /** A one-sentence description of the requirement. */
   readonly says?: string
   /**
-   * Whether the property is checked only when requested by name. If true, `explore` and `check` skip it by
-   * default, which is useful if it needs a lookahead and the state space is unbounded. Random runs still
-   * check it. If `always`, random runs skip it too. Use that for a property that the protocol violates by
-   * design and that is listed only for comparison with another protocol.
+   * Restricts when the property is checked without being requested by name. If this is `true`, `explore` and
+   * `check` skip the property by default, but random runs still check it. That is useful if the property
+   * needs a lookahead and the state space is unbounded. If this is `always`, random runs skip the property
+   * too. Use `always` for a property that the protocol violates by design and that is listed only for
+   * comparison with another protocol.
    */
   readonly byName?: boolean | 'always'
   readonly first: F

@@ -60,8 +60,9 @@ type View = NonNullable<ProtocolDefinition['view']>
 const derivedViews = new WeakSet<View>()
 
 /**
- * Returns the protocol's own `view` if it has one, or else a view that delegates to each role's node. A
- * protocol created by spreading another inherits that protocol's views for nodes that don't define one.
+ * Returns the protocol's own `view` if it has one. Otherwise, returns a view that delegates to each role's
+ * node. If a protocol was created by spreading another one, any node without its own view falls back to the
+ * original protocol's view.
  */
 function viewOf({ view, roles, rules = {} }: ProtocolDefinition): View {
   if (view !== undefined && !derivedViews.has(view)) return view
@@ -74,7 +75,7 @@ function viewOf({ view, roles, rules = {} }: ProtocolDefinition): View {
   return derived
 }
 
-/** Returns the rules of a protocol with their types, for a protocol that builds on it. */
+/** Returns a protocol's rules with their precise types, so that another protocol can build on them. */
 export function rulesOf<Rules>(protocol: Protocol<Rules>): Rules {
   return protocol.rules as Rules
 }
@@ -170,8 +171,8 @@ export function makeModel(protocol: Protocol, input: ModelInput = {}): Model {
 }
 
 /**
- * Returns the properties to check when none are named. Omits those marked `byName`, unless the model was
- * given its own list of properties.
+ * Returns the properties to check when the user doesn't name any. Properties marked `byName` are omitted,
+ * unless the model was given its own list of properties.
  */
 export function defaultProperties({ properties, protocol }: Model): Model['properties'] {
   return properties === protocol.properties ? properties.filter(({ byName }) => !byName) : properties

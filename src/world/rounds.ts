@@ -3,8 +3,8 @@ import type { Model } from './model.ts'
 import type { NodeSlot, World } from './world.ts'
 
 /**
- * The index of the next node to end its round. `ending` is set once some node has ended the round, after
- * which nothing else may happen until all of them have.
+ * The next node to end its round. `node` is its index in the cluster. `ending` is true once some node has
+ * ended the round, after which nothing else may happen until all nodes have ended it.
  */
 interface Turn {
   readonly node: number
@@ -12,7 +12,8 @@ interface Turn {
 }
 
 /**
- * Returns the first node in the lowest round, given each node's round, or null if no round is in progress.
+ * Given each node's current round, returns the turn of the first node that is in the lowest round. Returns
+ * null if no round is in progress.
  */
 export function turnOf(rounds: readonly (number | null)[]): Turn | null {
   let [node, min, max] = [-1, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]

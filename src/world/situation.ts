@@ -34,7 +34,10 @@ export class Walk {
     return true
   }
 
-  /** Delivers the oldest message of a type to a node. Returns false if no such message can be delivered. */
+  /**
+   * Delivers the oldest message of the given type that is addressed to the node `to`. Returns false if there
+   * is no such message or it can't be delivered.
+   */
   deliver(type: string, to: string): boolean {
     const envelope = this.world.wire.find((e) => e.body.type === type && e.to === to)
     return envelope !== undefined && this.take({ kind: 'deliver', parcel: parcelOf(envelope) })

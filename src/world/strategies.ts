@@ -18,7 +18,10 @@ import type { World } from './world.ts'
 export const STRATEGIES = ['equivocate', 'withhold', 'replay', 'forge'] as const
 export type Strategy = (typeof STRATEGIES)[number]
 
-/** Returns the bodies that a strategy may substitute for a message. Null means that it is withheld. */
+/**
+ * Returns the bodies that a strategy may substitute for a message. A null entry means that the message is
+ * withheld.
+ */
 export function strategyReplacements(
   strategy: Strategy,
   model: Model,

@@ -104,7 +104,8 @@ export function take(draft: Draft, choice: Choice): string | { envelope: Envelop
       const slot = world.nodes[choice.node]
       if (slot === undefined) return `${choice.node} is no node`
       draft.setSlot(choice.node, setClock(slot, choice, world.timeUs))
-      // Random runs set every clock at the start, even to its current rate, which isn't a disturbance.
+      // Random runs set every clock at the start, even if its rate stays the same. That doesn't count as a
+      // disturbance.
       const isUnchanged = choice.stepUs === 0 && sameRate(choice.rate ?? slot.clock.rate, slot.clock.rate)
       draft.spend('clockSteps', isUnchanged ? null : 'clock')
       return { envelope: null }

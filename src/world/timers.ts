@@ -56,8 +56,8 @@ function byTimer(a: Timer, b: Timer): number {
 }
 
 /**
- * Converts a timer's minimum delay to whole microseconds. A positive delay never rounds to 0, because a node
- * that arms a timer for the time remaining until a deadline would otherwise loop forever at one instant.
+ * Converts a timer's minimum delay to whole microseconds. A positive delay never rounds to 0. Otherwise, a
+ * node that arms a timer for the time remaining until a deadline could loop forever without time advancing.
  */
 export function minDelayUs(delayMs: number): number {
   return Math.round(delayMs * 1000) || (delayMs > 0 ? 1 : 0)

@@ -25,7 +25,10 @@ export interface Timer {
   readonly order: number
 }
 
-/** A node's local clock. It read `localUs` at real time `sinceUs` and runs at `rate[0] / rate[1]` speed. */
+/**
+ * A node's local clock. At real time `sinceUs` its reading was `localUs`, and it has run at the rate `rate[0]
+ * / rate[1]` since then.
+ */
 export interface Clock {
   readonly rate: readonly [number, number]
   readonly sinceUs: number
@@ -156,14 +159,18 @@ export function placesOf(wire: readonly Pick<Envelope, 'from' | 'to'>[]): number
   })
 }
 
-/** Serializes a message with its queue position. The text sorts directly after the one for position 0. */
+/**
+ * Serializes a message together with its position in the link's queue. The result sorts directly after the
+ * text of the same message at earlier positions.
+ */
 export function placedText(parcel: Pick<Envelope, 'from' | 'to' | 'body' | 'op'>, place: number): string {
   return place === 0 ? envelopeText(parcel) : `${envelopeText(parcel)}\0${String.fromCharCode(place)}`
 }
 
 /**
- * Serializes a state so that a search can recognize duplicates. `ordered` includes the send order on each
- * link. `timed` includes clock readings, but not the times at which messages were sent.
+ * Serializes a state so that a search can recognize duplicates. If `ordered` is set, the text includes the
+ * send order on each link. If `timed` is set, it includes the clock readings, but not the times at which
+ * messages were sent.
  */
 export function worldText(world: World, ordered = false, timed = false): string {
   const places = ordered ? placesOf(world.wire) : []

@@ -34,7 +34,10 @@ import {
   runLessons,
 } from './auditLessons.ts'
 
-/** Most of the time is spent starting processes, so more than two workers only slow each other down. */
+/**
+ * The worker pool. Most of the time is spent starting processes, so adding more than two workers only slows
+ * the audit down.
+ */
 const WORKERS = [1, 2]
 
 export const audit: CliCommand = {
@@ -72,7 +75,10 @@ export const audit: CliCommand = {
   },
 }
 
-/** Returns the lesson and exercise with this name or, without a name, all that the course itself defines. */
+/**
+ * Returns the lesson and the exercise with the given name. Without a name, returns all the lessons and
+ * exercises that the course itself defines.
+ */
 function selectTargets(
   name: string | undefined,
   onlyLessons: boolean,
@@ -143,7 +149,10 @@ async function writeAnswer(chosen: readonly Exercise[], name: string, io: Io): P
   return EXIT.good
 }
 
-/** Audits several exercises in parallel. For a single exercise, runs its answers in parallel instead. */
+/**
+ * Audits the exercises in parallel. If there is only one exercise, its answers are checked in parallel
+ * instead.
+ */
 async function auditAll(exercises: readonly Exercise[], io: Io): Promise<readonly Audit[]> {
   const { lessons } = readLessons()
   const linked = lessons.map((lesson) => ({ ...lesson, headings: headingsOf(lesson) }))

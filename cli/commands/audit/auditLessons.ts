@@ -36,7 +36,10 @@ export function lessonsToAudit(): readonly Lesson[] {
   return ownLessons(currentCourse(), readLessons().lessons)
 }
 
-/** Returns the issues found without running any cells. With `isWhole`, also covers `course.yaml`. */
+/**
+ * Returns the issues that can be found without running any cells. If `isWhole` is set, also includes issues
+ * in other files, such as `course.yaml`.
+ */
 export function readIssues(lessons: readonly Lesson[], isWhole: boolean): readonly AuditedLesson[] {
   const builtIn = exerciseFolders(join(packageRoot(), 'exercises'))
   const issues = courseIssues(
@@ -65,8 +68,8 @@ export function readIssues(lessons: readonly Lesson[], isWhole: boolean): readon
 }
 
 /**
- * Runs the cells, claims and challenges of these lessons. With `updates`, writes the output of the cells back
- * to the lesson files.
+ * Runs the cells, claims and challenges in these lessons. If `updates` is set, writes the cell output back to
+ * the lesson files.
  */
 export async function runLessons(
   io: Io,
@@ -107,7 +110,7 @@ export function isMistake({ isAdvice = false }: LessonIssue): boolean {
   return !isAdvice
 }
 
-/** Lists each lesson, followed by the location, rule, message and suggested fix of each issue. */
+/** Lists each lesson and its issues, giving the location, rule, message and suggested fix for each issue. */
 export function lessonLines(audited: readonly AuditedLesson[], width: number): Line[] {
   return audited.flatMap(({ id, file, cells, issues }) => {
     const isGood = !issues.some(isMistake)

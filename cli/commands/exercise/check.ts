@@ -41,8 +41,8 @@ export const check: CliCommand = {
       return checkAll(io, checkOptions, options['json'] === true)
     }
     const exercise = await findExercise(id!)
-    // The report suggests a next step, so it needs the workspace even when another file is checked. Read the
-    // property now so that a missing workspace is reported before the checks run.
+    // The report suggests a next step, so it needs the workspace even when the file being checked is outside
+    // it. Read the property now so that a missing workspace is reported before the checks run.
     const { workspace } = io
     if (given !== undefined) requireFile(io, given)
     const file = given ?? openAnswer(openWorkspace(workspaceFolder(workspace)), exercise)

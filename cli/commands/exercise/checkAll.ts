@@ -56,7 +56,10 @@ export async function checkAll(io: Io, options: CheckOptions, json: boolean): Pr
   return exitOf(found.map((one) => one.report))
 }
 
-/** Returns the exit code when not all exercises passed. A failure takes precedence over giving up. */
+/**
+ * Returns the exit code for a run in which some exercises did not pass. A failure takes precedence over an
+ * inconclusive result.
+ */
 function exitOf(reports: readonly CheckReport[]): number {
   return reports.some(({ verdict }) => verdict === 'failed' || verdict === 'error')
     ? EXIT.failed
@@ -64,8 +67,8 @@ function exitOf(reports: readonly CheckReport[]): number {
 }
 
 /**
- * Summarizes how many checks and learner scenarios passed. On a narrow screen, the scenario count moves to a
- * second line.
+ * Summarizes how many of the checks and the learner's scenarios passed. On a narrow screen, the scenario
+ * count moves to a second line.
  */
 function summary(exercise: Exercise, report: CheckReport, width: number): Line[] {
   const passed = report.verdict === 'passed'

@@ -6,8 +6,8 @@ import { watchAnswer } from '../../course/watchSaves.ts'
 import { EXIT, type Io, print } from '../command.ts'
 
 /**
- * Checks the answer on every save until the user quits, and passes each report to `show`. Saving during a
- * check aborts it and starts a new one.
+ * Checks the answer on every save until the user quits, and passes each report to `show`. If the user saves
+ * during a check, that check is aborted and a new one starts.
  */
 export async function checkWatch(
   io: Io,
@@ -45,7 +45,7 @@ export async function checkWatch(
   saved()
   try {
     for await (const line of io.lines('', () => [])) if (line.trim() === 'q') return EXIT.good
-    // Standard input is closed and is not a terminal, so keep watching until a signal arrives.
+    // Standard input has ended. In non-interactive mode, keep watching until a signal arrives.
     if (!io.interactive) await new Promise<never>(() => {})
     return EXIT.good
   } finally {

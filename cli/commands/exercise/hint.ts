@@ -1,4 +1,4 @@
-/** The `hint` command, which prints the next hint for the first check that failed in the last run. */
+/** The `hint` command, which prints the next hint for the most recent run's first failed check. */
 
 import { plain, toned } from '../../../src/base/view.ts'
 import { wrapSpans } from '../../../src/draw/wrap.ts'
@@ -56,7 +56,10 @@ export const hint: CliCommand = {
   },
 }
 
-/** Returns the requested hint number or, by default, the next one, capped at the last hint. */
+/**
+ * Returns the requested hint number. If none was given, returns `next`, or the number of the last hint if
+ * `next` is past it.
+ */
 function numberOf(word: string | undefined, hints: number, next: number): number {
   if (hints === 0)
     throw new UsageProblem('this check has no hint', 'read what the check expected, and its story')

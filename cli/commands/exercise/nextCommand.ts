@@ -13,8 +13,8 @@ export function nextCommand({ id }: Exercise, progress: Progress): string {
 }
 
 /**
- * Returns the command for the item after the last passed exercise, or for the first unfinished item if no
- * exercise has been passed. Returns null if everything is done.
+ * Returns the command that opens the next unfinished item after the last passed exercise. If no exercise has
+ * been passed, uses the first unfinished item. Returns null if everything is done.
  */
 export function resumeCommand(progress: Progress): string | null {
   const items = allItems(progress)

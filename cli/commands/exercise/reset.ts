@@ -1,4 +1,4 @@
-/** The `reset` command, which restores an exercise's starter and saves a dated backup of the answer. */
+/** The `reset` command, which restores an exercise's starter code and saves a dated backup of the answer. */
 
 import { answerFile, openWorkspace, resetAnswer, workspaceFolder } from '../../../src/workspace/workspace.ts'
 import { type CliCommand, EXIT } from '../command.ts'

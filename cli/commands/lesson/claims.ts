@@ -33,7 +33,10 @@ interface Row extends ClaimProof {
   readonly lessons: readonly string[]
   readonly cells: readonly string[]
   readonly proven: boolean
-  /** The author's reason for not naming a (further) faulty variant, or null. */
+  /**
+   * The author's reason for not testing a faulty variant, or for not testing any more of them. Null if no
+   * reason is given.
+   */
   readonly noFlaw: string | null
   /** The source location of the claim, such as `05-cap.md:120`. */
   readonly at: string
@@ -111,7 +114,10 @@ export async function claimRows(
   )
 }
 
-/** Formats a claim, followed by the bugs that its proof detects or the reasons why it is unproven. */
+/**
+ * Formats a claim. A proven claim is followed by the bugs that its proof detects, and an unproven one by the
+ * reasons why the proof failed.
+ */
 function rowLines(row: Row, lesson: Lesson, width: number): Line[] {
   const [, tone] = VERDICT_STYLES[row.verdict]
   const claim: Line = [

@@ -1,6 +1,6 @@
 /**
- * The `export` command, which exports one lesson with its output as a file, or the whole course as a static
- * site.
+ * The `export` command, which exports either a single lesson and its output as a file, or the whole course as
+ * a static site.
  */
 
 import type { Lesson } from '../../../src/lesson/lesson.ts'

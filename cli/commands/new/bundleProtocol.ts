@@ -1,4 +1,4 @@
-/** Bundles the nodes of a protocol into a single file that can serve as an exercise answer. */
+/** Bundles a protocol's node definitions into a single file that can serve as an exercise answer. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { Plugin } from 'esbuild'
@@ -26,7 +26,8 @@ export const leaderCompleteness = null, logMatching = null, stateMachineSafety =
 const PROPERTY_FACTORIES = ['property', 'atomicCommit', 'consensus']
 
 /**
- * Protocol fields used only by checkers and diagrams. Including them would reveal how answers are checked.
+ * Protocol fields that an answer doesn't need, such as those used by checkers and diagrams. Including them
+ * would reveal how answers are checked.
  */
 const NON_NODE_FIELDS = [
   'source',
@@ -63,7 +64,7 @@ export async function bundleProtocol(protocol: Protocol, maxBytes: number): Prom
     import('esbuild'),
     import('../../../src/exercise/audit/syntax.ts'),
   ])
-  /** Strips the `OMITTED_FIELDS` from the source, so that code used only by them is tree-shaken. */
+  /** Strips the `OMITTED_FIELDS` from the source, so that code that only those fields use is tree-shaken. */
   const onlyNodes = (text: string): string => {
     const edits: { readonly start: number; readonly end: number; readonly by: string }[] = []
     walk(parseSource(text), [], '', (node) => {
@@ -147,8 +148,8 @@ function sourceOf({ name }: Protocol): string | null {
 }
 
 /**
- * Generates an entry module that exports one node per role. It imports the protocol by name if it finds a
- * plain `export const` declaration, and otherwise searches all exports.
+ * Generates an entry module that exports one node per role. If the file declares the protocol with a plain
+ * `export const`, the module imports it by name. Otherwise, the module searches all of the file's exports.
  */
 function entry(file: string, { name, roles, rules }: Protocol): string {
   const declaration = new RegExp(`export const (\\w+) = defineProtocol\\(\\{\\s*name: '${name}',`)

@@ -5,7 +5,10 @@ import { fileURLToPath } from 'node:url'
 import { kitFile } from '../../../src/exercise/check/warmVitest.ts'
 import { answerCompilerOptions } from '../../../src/workspace/workspace.ts'
 
-/** Returns the file's text. Its paths point into this installation, so it only works on this machine. */
+/**
+ * Returns the file's text. The paths in it point into this installation, so the file works only on this
+ * machine.
+ */
 export function courseTsconfig(): string {
   const compilerOptions = {
     ...answerCompilerOptions(),

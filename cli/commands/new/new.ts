@@ -48,9 +48,9 @@ export const newFiles: CliCommand = {
 }
 
 /**
- * Adds a number prefix to a name that lacks one, which is allowed in an instructor's course. A lesson and an
- * exercise with the same name share a number. Any other name gets the next number after all existing ones,
- * including the built-in lessons.
+ * Adds a number prefix to a name that lacks one. The prefix is optional only in an instructor's course. A
+ * lesson and an exercise with the same name share a number. Any other name gets the next number after the
+ * highest one in use, counting the built-in lessons.
  */
 function withNumber(word: string): string {
   const course = currentCourse()

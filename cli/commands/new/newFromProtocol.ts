@@ -18,7 +18,7 @@ import { type ProtocolBehavior, probeProtocol } from './probeProtocol.ts'
 import type { Subject } from './templates/exercise.ts'
 import { type FromProtocol, filesFromProtocol, type WrongChange } from './templates/fromProtocol.ts'
 
-/** The time limit on the search for wrong answers. */
+/** The time limit for the search for wrong answers. */
 const SEARCH_MS = 90_000
 const WORKERS = 2
 

@@ -8,7 +8,7 @@ import type { Budgets } from '../../../src/world/budgets.ts'
 import type { Model, Protocol } from '../../../src/world/model.ts'
 import { makeModel, requestBody } from '../../../src/world/protocol.ts'
 
-/** The type of a message that a node sent or of an output that it emitted. */
+/** A message that a node sent or an output that it emitted, identified by its type. */
 export interface ObservedMessage {
   readonly verb: 'sent' | 'announced'
   readonly type: string
@@ -29,14 +29,20 @@ export interface ProtocolBehavior {
   readonly roles: readonly string[]
   readonly names: readonly string[]
   readonly properties: readonly { readonly name: string; readonly says: string }[]
-  /** The requests that lead to a reply or an output. Searches and random runs use the first in the list. */
+  /**
+   * The protocol's requests, or an empty list if none of them leads to a reply or an output. The first entry
+   * always leads to one, and it is the request that searches and random runs use.
+   */
   readonly requests: readonly (ClientRequest & {
     /** The receiving node's immediate reaction. */
     readonly immediately: readonly ObservedMessage[]
     /** The cluster's replies and outputs within five seconds. */
     readonly eventually: readonly ObservedMessage[]
   })[]
-  /** The outputs of the first five seconds without any request. Recorded only if `requests` is empty. */
+  /**
+   * The outputs emitted in the first five seconds when no request is sent. Recorded only if `requests` is
+   * empty.
+   */
   readonly spontaneous: readonly ObservedMessage[]
   readonly chaos: {
     readonly name: string
@@ -108,8 +114,8 @@ export function probeProtocol(protocol: Protocol): ProtocolBehavior | null {
 }
 
 /**
- * Returns the distinct types of the messages and outputs produced by node `by`. If `by` is null, covers every
- * node's outputs and its replies to the client. Returns an empty list if the run throws.
+ * Returns the distinct message and output types that node `by` produced. If `by` is null, returns the types
+ * of all nodes' outputs and of their replies to the client. Returns an empty list if the run throws.
  */
 function observedMessages(play: () => ScriptedRun, by: string | null): readonly ObservedMessage[] {
   let run: ScriptedRun
@@ -146,7 +152,10 @@ function propertiesThatHeld(protocol: Protocol, first: ClientRequest | undefined
   return protocol.properties.map(({ name }) => name).filter((name) => !broken.has(name))
 }
 
-/** Explores every schedule under the first entry of `BUDGETS` for which at least one property holds. */
+/**
+ * Explores every schedule under each entry of `BUDGETS` in turn, and returns the first result in which at
+ * least one property holds.
+ */
 function searchedSchedules(model: Model, first: ClientRequest | undefined): ProtocolBehavior['schedules'] {
   const clientSets = first === undefined ? [[]] : [CLIENTS, CLIENTS.slice(0, 1)]
   for (const { is, text, says } of BUDGETS)

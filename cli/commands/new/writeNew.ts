@@ -59,15 +59,19 @@ export function printSteps(io: Io, files: readonly string[], what: string, steps
   return EXIT.good
 }
 
-/** Returns the path relative to the working directory, unless that would climb two or more levels. */
+/**
+ * Returns the path relative to the working directory. Falls back to `displayPath` if the relative path would
+ * go up two or more levels.
+ */
 export function shortPath(folder: string): string {
   const path = relative(process.cwd(), folder) || '.'
   return path.startsWith(join('..', '..')) ? displayPath(folder) : path
 }
 
 /**
- * Appends a lesson to the list in `course.yaml`. If the name is already listed, the new lesson replaces the
- * built-in one instead. Returns a message for the author, or an empty string if the course has no list.
+ * Appends a lesson to the list in `course.yaml`. If the name is already listed, the list is left unchanged
+ * and the new lesson overrides the built-in lesson with that name. Returns a message for the author, or an
+ * empty string if the course has no lesson list.
  */
 export function listLesson({ name, slug }: { readonly name: string; readonly slug: string }): string {
   const { folder, plan } = currentCourse()
@@ -85,8 +89,8 @@ export function listLesson({ name, slug }: { readonly name: string; readonly slu
 }
 
 /**
- * Adds an exercise to the front matter of the lesson with the same name. Returns false if the author has to
- * add it manually.
+ * Adds an exercise to the front matter of the lesson that has the same name. Returns false if the author has
+ * to add the exercise manually.
  */
 export function linkExercise(io: Io, exercise: { readonly name: string; readonly slug: string }): boolean {
   const course = currentCourse()

@@ -8,7 +8,7 @@ export const LEVEL_NAMES = Object.keys(LEVELS)
 const BETWEEN =
   'it lies between read-committed and snapshot-isolation: what breaks the first breaks it, and what keeps the second keeps it'
 
-/** Advice for the levels in Elle and in databases that are not supported under the same name. */
+/** Advice for isolation level names that Elle or databases use but that this program doesn't accept. */
 const OTHERS: { readonly [name: string]: string } = {
   'strong-serializable': 'it is strict-serializable',
   'conflict-serializable': 'it is serializable',

@@ -3,8 +3,9 @@ import { UsageProblem } from '../../errors.ts'
 import type { Options } from '../command.ts'
 
 /**
- * Returns the value of the option with the camel-case key `name`, such as `secretSeed`. Throws `UsageProblem`
- * unless it is an integer in range.
+ * Returns the value of an integer option, or `fallback` if the option was not given. `name` is the option's
+ * camel-case key, such as `secretSeed`. Throws `UsageProblem` unless the value is an integer from `min` to
+ * `max`.
  */
 export function numberOf(options: Options, name: string, fallback: number, min: number, max: number): number {
   const word = options[name]

@@ -38,8 +38,8 @@ export const progress: CliCommand = {
 }
 
 /**
- * Writes the progress to `file`, or to standard output if it is omitted or `-`. Fails instead of writing a
- * partial export.
+ * Writes the progress to `file`, or to standard output if `file` is omitted or is `-`. Throws `UsageProblem`
+ * if the stored progress is unusable or empty.
  */
 function exportProgress(io: Io, file: string | undefined): number {
   const progressFile = new ProgressFile(io.workspace)

@@ -1,4 +1,4 @@
-/** Renders one student's results as an HTML page, with the trace of each answer's first failure. */
+/** Renders one student's results as an HTML page, including a trace of the first failure in each answer. */
 
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { escapeXml } from '../../../src/draw/svgParts.ts'

@@ -1,4 +1,4 @@
-/** Renders the body of the exercise screen: the task, or the complete or partial check results. */
+/** Renders the body of the exercise screen, which shows either the task or the check results so far. */
 
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { renderMarkdown } from '../../../src/draw/markdown.ts'
@@ -28,7 +28,10 @@ interface VerdictOptions {
   readonly unit: Line
 }
 
-/** Renders the verdict for a screen, so that the main result is visible without scrolling. */
+/**
+ * Renders the verdict for the interactive screen, laid out so that the main result is visible without
+ * scrolling.
+ */
 export function verdictPage(report: CheckReport, options: VerdictOptions): Line[] {
   return verdictLines(report, {
     ...options,

@@ -57,7 +57,9 @@ function happened(check: CheckResult, options: ReportOptions): Line[] {
   return says === null ? [] : wrapSpans(says, options.width, { first: margin, rest: margin })
 }
 
-/** Formats a check's text as a sentence. The first word stays lowercase if it is a node name. */
+/**
+ * Capitalizes a check's text and ends it with a period. The first word stays lowercase if it is a node name.
+ */
 function sentence(words: string | null, { trace }: CheckResult): Line | null {
   if (words === null || words === '') return null
   const first = /^[a-z]+(?= )/.exec(words)?.[0]
@@ -70,7 +72,10 @@ function lanesOf(view: View | null): readonly string[] {
   return view?.kind === 'timeline' ? view.lanes : []
 }
 
-/** Renders the answer's log. Only needed without a trace, which shows each log line at its step. */
+/**
+ * Renders the answer's log output. This is needed only when there is no trace, because a trace shows each log
+ * line at the step that produced it.
+ */
 function logged({ log }: CheckResult, options: ReportOptions): Line[] {
   return log
     .slice(0, MAX_LOGGED)
@@ -101,7 +106,9 @@ function others({ checks }: CheckReport, failed: CheckResult, options: ReportOpt
   return labelled('Then', words.length === 0 ? null : plain(words.join('; ')), options)
 }
 
-/** Names the first two checks and counts the rest, which often fail for the same reason. */
+/**
+ * Names the first two checks and only counts the rest, because later checks often fail for the same reason.
+ */
 function namesOf(checks: readonly CheckResult[]): string {
   const shown = checks.slice(0, 2).map((check) => check.name)
   const more = checks.length - shown.length

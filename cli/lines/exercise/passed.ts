@@ -5,7 +5,10 @@ import { type Line, plain, toned } from '../../../src/base/view.ts'
 import type { CheckReport, Cost } from '../../../src/exercise/exercise.ts'
 import { checkLines, labelled, mark, type ReportOptions } from './reportOptions.ts'
 
-/** Renders the summary, then the individual checks. It deliberately never calls the answer "correct". */
+/**
+ * Renders the summary, then the individual checks. The wording deliberately avoids calling the answer
+ * "correct".
+ */
 export function passedLines(report: CheckReport, options: ReportOptions): Line[] {
   const points = report.checks.reduce((sum, check) => sum + check.points, 0)
   const earned = report.checks.reduce((sum, check) => sum + check.earned, 0)
@@ -19,7 +22,8 @@ export function passedLines(report: CheckReport, options: ReportOptions): Line[]
     ...listed('Shown', shownIn(report), options),
     ...listed('Not shown', options.exercise?.notShown ?? [], options),
     ...listed('Reference', costsOf(report), options),
-    // On a screen, show the next step early so that it is visible. Command output prints it last.
+    // On the interactive screen, show the next step early so that it is visible without scrolling. In command
+    // output, it comes last.
     ...(options.keys && options.next.length > 0 ? [plain(''), ...options.next] : []),
     plain(''),
     toned('strong', 'Every check'),
@@ -38,7 +42,10 @@ function listed(label: string, items: readonly string[], options: ReportOptions)
   })
 }
 
-/** Lists the bounds of the checks that cover many runs, and counts those that cover a single trace. */
+/**
+ * Lists the bound of each check that covers many runs, followed by the number of checks that cover only a
+ * single trace.
+ */
 function shownIn({ checks }: CheckReport): readonly string[] {
   const bounds = checks.flatMap(({ bound }) => (bound === null ? [] : boundPhrases(bound)))
   const stories = checks.filter(({ bound }) => bound === null).length
@@ -46,8 +53,8 @@ function shownIn({ checks }: CheckReport): readonly string[] {
 }
 
 /**
- * Splits a bound into phrases, so that `120 random runs; loss, partitions` becomes `120 random runs with
- * loss, partitions`. The text may contain several bounds.
+ * Rewrites the text of one or more bounds as a list of phrases. For example, `120 random runs; loss,
+ * partitions` becomes `120 random runs with loss, partitions`.
  */
 function boundPhrases(bound: string): string[] {
   const phrases: string[] = []

@@ -1,4 +1,7 @@
-/** Renders a check report, which focuses on the first failure or, after a pass, on what was verified. */
+/**
+ * Renders a check report. The report focuses on the first failure or, if all checks passed, on what was
+ * verified.
+ */
 
 import { type Line, plain, type Tone, toned } from '../../../src/base/view.ts'
 import { justify, wrapSpans } from '../../../src/draw/wrap.ts'

@@ -11,11 +11,14 @@ export interface ReportOptions {
   readonly aloud: boolean
   /** The number of revealed hints for the failed check. */
   readonly hints: number
-  /** Whether to count the checks that passed before the failure instead of listing them. */
+  /**
+   * Whether to show only a count of the checks that passed before the failure. Up to three such checks are
+   * always listed by name.
+   */
   readonly brief: boolean
   /** Whether to suggest keys, as on an interactive screen, instead of shell commands. */
   readonly keys: boolean
-  /** The exercise, which supplies its lesson and the list of things that a pass does not show. */
+  /** The exercise, which is used to link to its lesson and to list what passing the checks does not prove. */
   readonly exercise: Exercise | null
   /** The screen height. If set, the start of a long diagram is trimmed to keep the violation visible. */
   readonly height?: number
@@ -26,7 +29,9 @@ export interface ReportOptions {
 /** The width below which there is no room for a label column. */
 export const NARROW = 48
 
-/** Renders text with a label, in a separate column if there is room and as a prefix otherwise. */
+/**
+ * Renders text with a label. The label gets its own column if there is room, and becomes a prefix otherwise.
+ */
 export function labelled(label: string, words: Line | null, options: ReportOptions): Line[] {
   if (words === null) return []
   const wide = options.width >= NARROW

@@ -60,7 +60,10 @@ function bodyOf(one: ScenarioResult, options: ReportOptions): Line[] {
   ]
 }
 
-/** Explains a failure, with a caret under an invalid line or with the expected and actual behavior. */
+/**
+ * Explains a failure. An invalid line gets a caret under the error. Other failures show the expected and
+ * actual behavior.
+ */
 function stopped(one: ScenarioResult, options: ReportOptions): Line[] {
   if (one.verdict === 'invalid' && one.text !== null && one.column !== null) {
     const { text, happened, suggestion, column } = one
@@ -92,7 +95,7 @@ function isSearch({ text }: ScenarioResult): boolean {
   return /^\s*(?:explore|fuzz|simulate)\b/.test(text ?? '')
 }
 
-/** Renders the answer's log, unless a trace that already includes it is shown. */
+/** Renders the answer's log output, unless the failure has a trace, which already includes the log. */
 function logged(one: ScenarioResult, options: ReportOptions): Line[] {
   if (one.verdict !== 'passed' && one.trace !== null) return []
   const rest = one.log.length - MAX_LOGGED

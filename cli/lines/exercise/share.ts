@@ -1,4 +1,6 @@
-/** Formats a check report for sharing, as 72-column plain text with instructions to reproduce it. */
+/**
+ * Formats a check report for sharing, as 72-column plain text with instructions for reproducing the result.
+ */
 
 import { type Line, lineText, plain } from '../../../src/base/view.ts'
 import type { CheckReport, Exercise } from '../../../src/exercise/exercise.ts'

@@ -56,8 +56,8 @@ const HEIGHT = 5
 const SPACE = 3
 
 /**
- * Renders the text centered, in the larger of two sizes that fits. Returns null if neither fits or the font
- * lacks one of the characters.
+ * Renders centered text in the large size, or in the small size if the large one doesn't fit. Returns null if
+ * neither size fits or if the font lacks one of the characters.
  */
 export function blockLetters(text: string, width: number, height: number): readonly string[] | null {
   const words = text

@@ -15,7 +15,7 @@ export interface CellProps {
   readonly ranBefore: boolean
   /** The lines entered at the prompt under the cell, with their results. */
   readonly exchanges: readonly Exchange[]
-  /** For a claim, the cells of its proof that have not run yet. */
+  /** For a claim, the ids of the supporting cells that have not run yet. */
   readonly missing: readonly string[]
   /** The progress of a challenge, or null if it has not been started. */
   readonly goal: ChallengeState | null
@@ -31,7 +31,7 @@ export interface CellLines {
   readonly resultAt: number
 }
 
-/** Returns the title of a cell: its id if it is a named run, and otherwise `kind`. */
+/** Returns a cell's title. A runnable cell that has a name uses that name, and any other cell uses `kind`. */
 export function nameOf(cell: Cell, kind: string): string {
   return isRun(cell) && isNamed(cell.id) ? cell.id : kind
 }

@@ -6,8 +6,8 @@ import type { Exchange } from '../../../src/notebook/savedNotebook.ts'
 import { goldenText } from '../../../src/scenario/play.ts'
 
 /**
- * Returns the cell's text. A run becomes a scenario that includes the lines entered under it, so that it
- * reproduces the same state.
+ * Returns the cell's text. A runnable cell is exported as a scenario that includes the prompt lines entered
+ * under the cell, so running the scenario reproduces the same state.
  */
 export function cellText({ cell, output }: CellState, typed: readonly Exchange[]): string {
   switch (cell.kind) {

@@ -82,7 +82,7 @@ function sourceLines(cell: RunCell, width: number): Line[] {
 /** The left margin of text that is being edited. */
 const BOX_MARGIN: Span = { text: '    ', tone: 'plain' }
 
-/** Returns the width of the editor in a cell with the given inner width. */
+/** Returns the editor's width, given the cell's inner width. */
 function boxWidth(inner: number): number {
   return inner - BOX_MARGIN.text.length
 }
@@ -94,8 +94,8 @@ export function boxCursor(box: TextBox, width: number): { readonly x: number; re
 }
 
 /**
- * Renders the title's status, which shows whether the learner edited the cell and how its run ended. The
- * short form prefers the result of the run.
+ * Renders the status in a cell's title, which shows whether the learner edited the cell and how its run
+ * ended. If both apply, the short form shows only the result of the run.
  */
 function status(props: CellProps, isShort = false): Line {
   const { cell } = props.state
@@ -180,7 +180,8 @@ function challengeLines(cell: ChallengeCell, props: CellProps, width: number): C
     ...indent(renderMarkdown(cell.says, width - 2)),
     ...cell.commands.flatMap(({ text }) => commandLines(text, width)),
   ]
-  // The diagram already shows each line's effect, so print the last line only if it has an error or output.
+  // The diagram already shows each line's effect, so print the last line only if it produced an error or
+  // output.
   const last = exchanges.at(-1)
   const showsLast = last !== undefined && (last.problem !== null || last.output !== null)
   const diagram = [...text, ...outcomeLines(state, width), ...goalLines(props, width)]

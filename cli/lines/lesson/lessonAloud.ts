@@ -107,7 +107,9 @@ function questionAloud(cell: PredictCell, width: number): Line[] {
   ]
 }
 
-/** Renders a question's answers. They go at the end of the section to give the listener time to think. */
+/**
+ * Renders a question's answers. They are placed at the end of the section to give the listener time to think.
+ */
 function answersAloud(cell: PredictCell, width: number): Line[] {
   const reasons = cell.answers.flatMap(({ text, right, reason }, i) =>
     paragraph(`Answer ${i + 1} is ${right ? 'right' : 'wrong'}: ${text}\n\n${reason}`, width),

@@ -7,10 +7,10 @@ import { listed } from '../../../src/notebook/claimWords.ts'
 
 export interface LessonSummary {
   readonly title: string
-  /** The names of the unfinished cells. An unnamed cell is listed under its section's name. */
+  /** The names of the unfinished cells. An unnamed cell is identified by its kind and its section's title. */
   readonly missing: readonly string[]
   readonly cells: number
-  /** The violations found in challenges, such as `EffectOnce, in 4 steps`. */
+  /** The violations found in challenges, such as `EffectOnce in 4 steps`. */
   readonly broken: readonly string[]
   readonly claims: readonly ClaimVerdict[]
   readonly predictions: number
@@ -29,7 +29,7 @@ export interface NextPlace {
   readonly id: string
   /** The display title, such as `02 Order`. */
   readonly title: string
-  /** The length, such as `30 min`. */
+  /** The size of the lesson or exercise, such as `30 min` or `6 checks`. */
   readonly size: string
   /** The opening sentences of the lesson or task. */
   readonly says: string

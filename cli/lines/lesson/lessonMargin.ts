@@ -1,4 +1,7 @@
-/** Renders the sidebar of a lesson on wide terminals, with its outline and relevant glossary terms. */
+/**
+ * Renders the sidebar that wide terminals show next to a lesson. It contains the lesson's outline and
+ * relevant glossary terms.
+ */
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { cutLine, justify, wrapSpans } from '../../../src/draw/wrap.ts'
 import type { Term } from '../../../src/lesson/glossary.ts'
@@ -29,8 +32,8 @@ export function lessonMargin(content: MarginContent, width: number, height: numb
 }
 
 /**
- * Renders one line per section, with a symbol for each cell. If they don't all fit, shows the sections around
- * the current one.
+ * Renders one line per section, with a symbol for each cell. If there are too many sections to fit, shows
+ * only those around the current one.
  */
 function sectionLines(
   { sections, here, counted, current, done }: MarginContent,

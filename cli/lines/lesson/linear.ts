@@ -1,4 +1,7 @@
-/** Renders a whole lesson as plain text, with the answers to its questions at the end of each section. */
+/**
+ * Renders a whole lesson as plain text. The answers to each section's questions appear at the end of that
+ * section.
+ */
 
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { renderMarkdown } from '../../../src/draw/markdown.ts'

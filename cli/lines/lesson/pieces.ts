@@ -21,7 +21,9 @@ export type Piece =
 
 const TAG = /<details[^>]*>\s*(?:<summary>([\s\S]*?)<\/summary>)?|<\/details>/gi
 
-/** Returns a lesson's pieces in order. In a collapsible section, `fold` holds the id of that section. */
+/**
+ * Returns a lesson's pieces in order. For a piece inside a collapsible section, `fold` is the section's id.
+ */
 export function piecesOf(lesson: Lesson, older: readonly SavedCell[] = []): Piece[] {
   const pieces: Piece[] = [{ kind: 'intro', id: '#intro', fold: null }]
   let fold: string | null = null
@@ -98,8 +100,8 @@ export function sectionsOf(pieces: readonly Piece[]): Section[] {
 }
 
 /**
- * Maps each piece with `part`, and appends the `answers` to a section's questions at the end of that section.
- * This gives readers of a printed lesson time to think.
+ * Renders each piece with `part`. The answers to a section's questions are rendered with `answers` and placed
+ * at the end of that section, which gives readers of a printed lesson time to think.
  */
 export function withAnswers<T>(
   pieces: readonly Piece[],

@@ -39,8 +39,8 @@ function olderAnswer({ state }: CellProps, width: number): Line[] {
 }
 
 /**
- * Renders every option, and explains the correct one and the learner's choice. If nothing was chosen,
- * explains them all.
+ * Renders every option, with an explanation for the correct option and for the one that the learner chose. If
+ * `chosen` is null, every option gets its explanation.
  */
 export function answerLines(cell: PredictCell, chosen: number | null, width: number): Line[] {
   return [

@@ -8,7 +8,7 @@ interface Range {
   readonly to: number
 }
 
-/** One occurrence of the query, as one range for each line that it spans, in order. */
+/** One occurrence of the query. It has one range for each line that it spans, from top to bottom. */
 export type Match = readonly Range[]
 
 /** Returns all matches from top to bottom, ignoring case, repeated whitespace and the bars beside cells. */
@@ -31,7 +31,10 @@ interface Flow {
   readonly positions: readonly Position[]
 }
 
-/** A cache, because a page is searched on every key press and reuses its lines until they change. */
+/**
+ * Caches the flow for each list of lines. The page is searched on every key press, and the same lists are
+ * reused until the content changes.
+ */
 const FLOW_CACHE = new WeakMap<readonly Line[], Flow>()
 
 function flowOf(lines: readonly Line[]): Flow {

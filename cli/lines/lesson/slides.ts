@@ -44,13 +44,13 @@ export function nextOf(slide: Slide, isOpen: boolean): string | null {
   }
 }
 
-/** The maximum width of text, since longer lines are hard to read from a distance. */
+/** The maximum text width. Longer lines are hard to read from a distance. */
 const TEXT_WIDTH = 60
 
 /**
- * Renders a slide centered in the available space. `state` is the result of its cell. With `isOpen`, the
- * output, answer or verdict replaces the question. The result may exceed `height`, in which case the caller
- * must scroll.
+ * Renders a slide centered in the available space. `state` is the result of the slide's cell. If `isOpen` is
+ * set, the slide shows the output, answer or verdict instead of the cell itself. The result may be taller
+ * than `height`, in which case the caller must scroll.
  */
 export function slideLines(
   slide: Slide,
@@ -71,7 +71,7 @@ export function slideLines(
 /** A paragraph, diagram or list item. */
 interface Block {
   readonly lines: readonly Line[]
-  /** Whether the block continues a list, so that the blank line before it can be dropped to save space. */
+  /** Whether the block continues a list. If so, the blank line before it can be dropped to save space. */
   readonly isItem?: boolean
 }
 

@@ -82,7 +82,10 @@ function applyAction(box: TextBox, action: ActionOf<'edit'>): TextBox {
   }
 }
 
-/** Extends a deletion over the line break if the cursor is at the end of a line, as most editors do. */
+/**
+ * Returns the position after the line break if the cursor is at the end of a line, and the cursor position
+ * otherwise. This lets "erase to the end" join two lines, as in most editors.
+ */
 function caretAfterAtEnd(box: TextBox): number {
   return box.cursor === lineEnd(box) ? caretAfter(box) : box.cursor
 }
@@ -105,8 +108,8 @@ function lineEnd({ text, cursor }: TextBox): number {
 }
 
 /**
- * Moves the cursor up or down a line, staying as close to its column as possible. From the first or last
- * line, it moves to the start or end of the text.
+ * Moves the cursor up or down one line, keeping it as close to its preferred column as possible. Moving up
+ * from the first line goes to the start of the text, and moving down from the last line goes to the end.
  */
 function moveVertically(box: TextBox, by: 1 | -1): TextBox {
   const start = lineStart(box)
@@ -124,7 +127,10 @@ function moveVertically(box: TextBox, by: 1 | -1): TextBox {
   return { text: box.text, cursor, goal }
 }
 
-/** Renders the text within `width` columns and locates the cursor, whose line scrolls horizontally. */
+/**
+ * Renders the text within `width` columns and returns the cursor's position. The line that contains the
+ * cursor scrolls horizontally to keep the cursor visible.
+ */
 export function boxLines(
   box: TextBox,
   width: number,

@@ -45,8 +45,8 @@ function openClaim({ lesson, progress }: Extract<MapItem, { kind: 'lesson' }>): 
 }
 
 /**
- * Returns the first paragraph of a lesson or task as plain sentences, omitting any that end in a colon
- * because they introduce a diagram.
+ * Returns the first paragraph of a lesson or task as a list of plain-text sentences. Sentences that end in a
+ * colon are omitted, because they introduce a diagram.
  */
 export function openingOf(item: MapItem): string[] {
   const markdown =

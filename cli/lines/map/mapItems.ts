@@ -1,4 +1,4 @@
-/** Orders the lessons and exercises of a course and formats their entries on the course map. */
+/** Sorts a course's lessons and exercises and formats their entries on the course map. */
 import { type Line, plain, type Tone, toned } from '../../../src/base/view.ts'
 import { justify, textWidth } from '../../../src/draw/wrap.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
@@ -108,7 +108,7 @@ export function titleOf(item: MapItem): string {
 
 const NONE_DONE = { done: 0, of: 0 }
 
-/** Counts a lesson's completed and required cells. */
+/** Returns the number of required cells in a lesson, and how many of them the learner has completed. */
 export function cellsDone({ lesson, progress }: Extract<MapItem, { kind: 'lesson' }>): {
   readonly done: number
   readonly of: number
@@ -170,7 +170,10 @@ export function unitsOf(items: readonly MapItem[]): Unit[] {
   return names.map((name) => ({ name, items: items.filter(({ unit }) => unit === name) }))
 }
 
-/** Renders one status symbol per lesson, or a solid line once the unit's exercises are also done. */
+/**
+ * Renders one status symbol per lesson, or a solid line once all of the unit's lessons and exercises are
+ * done.
+ */
 export function unitSigns({ items }: Unit): Line {
   const lessons = items.filter((item) => item.kind === 'lesson')
   const shown = lessons.length === 0 ? items : lessons

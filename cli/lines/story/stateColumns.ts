@@ -12,11 +12,14 @@ export interface Column {
   readonly width: number
 }
 
-/** The column where row labels start. Their values start at `VALUE_COLUMN`. */
+/** The column at which row labels start. The values start at `VALUE_COLUMN`. */
 const LABEL_COLUMN = 3
 export const VALUE_COLUMN = 12
 
-/** The rendered state. Violations are stored separately in `broken` because they never scroll away. */
+/**
+ * The rendered state. Violations are stored separately in `broken` because they stay on screen while the rest
+ * scrolls.
+ */
 export interface StateLines extends SightPage {
   readonly broken: readonly Line[]
 }

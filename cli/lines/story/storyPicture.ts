@@ -18,7 +18,10 @@ interface DiagramOptions {
   readonly ascii: boolean
   /** Whether to render one sentence per step for a screen reader. */
   readonly aloud: boolean
-  /** The maximum height, unlimited by default. The start is collapsed because the violation is at the end. */
+  /**
+   * The maximum height, which is unlimited by default. A taller diagram has its first steps collapsed,
+   * because the violation is at the end.
+   */
   readonly rows?: number
 }
 
@@ -66,7 +69,10 @@ function isRepeat({ what }: TimelineRow, next: TimelineRow | undefined): boolean
   return next.what.mark === 'timer' && next.what.lane === what.lane
 }
 
-/** Drops lanes that are idle from `row` onward, down to `MAX_LANES`, to leave more room for labels. */
+/**
+ * Removes lanes that are idle from `row` onward, which leaves more room for labels. Stops once only
+ * `MAX_LANES` remain.
+ */
 function withoutIdle(view: TimelineView, row: number): TimelineView {
   const used = new Set(view.rows.slice(row).flatMap(lanesOf))
   const idle = view.lanes.filter((lane) => !used.has(lane))

@@ -31,7 +31,7 @@ export function isShown(step: Step, filter: TimelineFilter): boolean {
   return step.who.length === 0 || step.who.some((node) => !filter.hiddenNodes.has(node))
 }
 
-/** Returns the positions where the cursor can stop: the start, the end and after each visible step. */
+/** Returns the positions where the cursor can stop: at the start, after each visible step, and at the end. */
 export function stopsOf(steps: readonly Step[], filter: TimelineFilter): number[] {
   return [0, ...steps.flatMap((step, i) => (isShown(step, filter) || i === steps.length - 1 ? [i + 1] : []))]
 }
@@ -42,7 +42,10 @@ interface TimeRow {
   readonly line: Line
 }
 
-/** Applies a filter's zoom level to a timeline and drops hidden lanes that no visible row involves. */
+/**
+ * Applies a filter's zoom level to a timeline. Also removes the lanes of hidden nodes, unless a visible row
+ * involves them.
+ */
 export function shownPicture(
   picture: TimelineView,
   steps: readonly Step[],
@@ -113,7 +116,7 @@ export function walkTimeline(
   ].map((line) => cutLine(line, width))
 }
 
-/** Adds rows under each step for the node's effects that the arrows don't show. */
+/** Adds rows under each step for the effects that the arrows don't show, such as disk writes. */
 function withDetails(rows: readonly TimelineRow[], steps: readonly Step[]): TimelineRow[] {
   return rows.flatMap((row, i) => {
     if (rows[i + 1]?.step === row.step) return [row]
@@ -142,8 +145,8 @@ function foldRow(steps: number, step: number): TimeRow {
 }
 
 /**
- * Highlights the current step, `now`, and dims later steps. `above` is the previous row's step, which is
- * needed because only a step's first row gets the pointer.
+ * Highlights a row if it belongs to the current step, `now`, and dims it if it belongs to a later step.
+ * `above` is the previous row's step, which is needed because only the first row of a step gets the pointer.
  */
 function marked({ step, line }: TimeRow, above: number, now: number, ascii: boolean): Line {
   const pointer = above === step ? '  ' : ascii ? '> ' : '▶ '

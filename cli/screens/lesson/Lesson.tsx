@@ -49,7 +49,10 @@ interface LessonProps {
 const PAGE_WIDTH = 80
 /** The number of spare columns needed to show the sidebar. */
 const MARGIN_WIDTH = 30
-/** The notice shown when the first runnable cell follows an open question, whose answer it would reveal. */
+/**
+ * The notice shown when the first runnable cell comes after an unanswered question. Running the cell would
+ * reveal the answer.
+ */
 const ANSWER_FIRST = 'The first run comes after the question: answer it, or skip it with n.'
 
 export function Lesson({ lesson, course }: LessonProps) {

@@ -1,4 +1,7 @@
-/** The sidebar shown next to a lesson on wide terminals, with its outline and relevant glossary terms. */
+/**
+ * The sidebar that wide terminals show next to a lesson. It contains the lesson's outline and relevant
+ * glossary terms.
+ */
 import { Box } from 'ink'
 import { useMemo } from 'react'
 import { lineText } from '../../../src/base/view.ts'

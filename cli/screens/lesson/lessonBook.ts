@@ -1,4 +1,7 @@
-/** The learner's copy of a lesson, which combines its current text with their edits and saved output. */
+/**
+ * The learner's copy of a lesson, which combines the lesson's current text with the learner's edits and saved
+ * output.
+ */
 
 import { cellsOf, isRun, type Lesson, type RunCell } from '../../../src/lesson/lesson.ts'
 import { applyEdits } from '../../../src/notebook/applyEdits.ts'
@@ -67,7 +70,10 @@ export class LessonBook {
     return this.#run(id)?.kind ?? 'scenario'
   }
 
-  /** Replaces a cell's source. `seen` is the text that the edit was based on. Blank text calls `remove`. */
+  /**
+   * Replaces a cell's source. `seen` is the text that the edit was based on. If the new text is blank, this
+   * has the same effect as `remove`.
+   */
   setText(id: string, text: string, seen: string): void {
     if (text.trim() === '') return this.remove(id)
     if (text === seen) return

@@ -1,4 +1,4 @@
-/** Determines the current action of the Enter key in a lesson, and its footer label. */
+/** Determines what the Enter key currently does in a lesson, and how the footer labels it. */
 import { nameOf } from '../../lines/lesson/cellParts.ts'
 import type { NextPlace } from '../../lines/lesson/lessonEnd.ts'
 import type { LessonModel } from './lessonModel.ts'
@@ -20,7 +20,7 @@ interface EnterActs {
   say(words: string): void
 }
 
-/** Returns Enter's action. It only scrolls until the current piece has been displayed to its end. */
+/** Returns Enter's current action. Until the end of the current piece is visible, the action is to scroll. */
 export function enterAct(lesson: LessonModel, page: LessonPage, acts: EnterActs): EnterAct {
   const readOn = { label: 'read on', act: page.readOn }
   const { current } = page

@@ -1,4 +1,4 @@
-/** Watches the file of an open lesson, reloading it when idle and reporting any parse error. */
+/** Watches an open lesson's file, reloads it when the lesson is idle, and reports any parse error. */
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { wrapSpans } from '../../../src/draw/wrap.ts'
 import type { Course, LessonText } from '../../course/course.ts'
@@ -14,7 +14,7 @@ export class LessonFile {
   constructor(
     readonly course: Course,
     readonly book: LessonBook,
-    /** Returns true while a cell is running or being edited, when a reload must wait. */
+    /** Returns true while a cell is running or being edited. Reloads are deferred during that time. */
     readonly busy: () => boolean,
     readonly redraw: () => void,
   ) {}

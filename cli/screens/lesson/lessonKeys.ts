@@ -1,4 +1,4 @@
-/** Selects the key hints for a lesson's footer, starting with the current action of Enter. */
+/** Selects the key hints for a lesson's footer. The first hint describes what Enter currently does. */
 import { isRun } from '../../../src/lesson/lesson.ts'
 import { type Binding, labelled } from '../../terminal/keys.ts'
 import type { LessonModel } from './lessonModel.ts'

@@ -1,4 +1,4 @@
-/** The state of an open lesson, including its text, the learner's edits and their saved progress. */
+/** The state of an open lesson, including its text and the learner's edits and saved progress. */
 import { type Line, toned } from '../../../src/base/view.ts'
 import { type Cell, type ClaimCell, cellsOf, type Lesson } from '../../../src/lesson/lesson.ts'
 import { cellsOfProof } from '../../../src/notebook/claimWords.ts'
@@ -140,7 +140,10 @@ export class LessonModel extends LessonRuns {
     this.changed()
   }
 
-  /** Saves the edited text. If it is empty, an added cell is deleted and a lesson's cell is reverted. */
+  /**
+   * Saves the edited text. If the text is empty, a cell that the learner added is deleted, and any other cell
+   * reverts to its original text.
+   */
   finishWriting(): void {
     if (this.writing === null) return
     const { id, seen, box } = this.writing
@@ -150,7 +153,7 @@ export class LessonModel extends LessonRuns {
     this.changed()
   }
 
-  /** Renders the parse error in the lesson's file, if any, for its author. */
+  /** Renders the lesson file's parse error, if there is one. It is meant for the lesson's author. */
   fileProblem(width: number): readonly Line[] {
     return this.#file.lines(width)
   }
@@ -168,7 +171,7 @@ export class LessonModel extends LessonRuns {
     }
   }
 
-  /** Saves the results of the cells and the progress in the lesson. */
+  /** Saves the cell results and the learner's progress through the lesson. */
   protected override save(): void {
     this.book.save(this.results)
     const states = this.kernel.notebook.cells
@@ -179,7 +182,8 @@ export class LessonModel extends LessonRuns {
     const chosen = Object.fromEntries(
       states.flatMap((state) => (state.chosen === null ? [] : [[state.cell.id, state.chosen]])),
     )
-    // A finished lesson stays finished if cells are added later. Its summary lists the new ones.
+    // A finished lesson stays finished even if cells are added later. The lesson's summary lists the new
+    // cells.
     const finished = this.progress.finished || this.counted.every((id) => all.includes(id))
     const isNewlyFinished = finished && !this.progress.finished
     this.course.record((p) => withLesson(p, this.lesson.id, { done: all, chosen, finished }))

@@ -1,4 +1,4 @@
-/** A hook that tracks the scroll position and the focused cell of a lesson. */
+/** A hook that tracks a lesson's scroll position and focused cell. */
 import { useLayoutEffect, useMemo, useState } from 'react'
 import type { Line } from '../../../src/base/view.ts'
 import { isNamed, isRun, type PredictCell } from '../../../src/lesson/lesson.ts'
@@ -11,8 +11,8 @@ import type { LessonModel } from './lessonModel.ts'
 export type Stop = Extract<Piece, { kind: 'cell' | 'fold' | 'end' }>
 
 /**
- * The content that should be visible. `from` is the previous scroll position, from which the page moves as
- * little as possible. The actual position is recomputed on every render, so it stays correct when output
+ * The content that should be visible. `from` is the previous scroll position, and the page scrolls as little
+ * as possible from there. The actual position is recomputed on every render, so it stays correct when output
  * arrives or the terminal is resized.
  */
 type Target =
@@ -22,7 +22,7 @@ type Target =
   | { readonly kind: 'cell'; readonly id: string; readonly from: Place }
   /** The last line of a cell. */
   | { readonly kind: 'end'; readonly id: string; readonly from: Place }
-  /** A cell's result, through its last line if that fits. */
+  /** A cell's result. All of it is shown if it fits, and otherwise its beginning. */
   | { readonly kind: 'result'; readonly id: string; readonly from: Place }
   | { readonly kind: 'line'; readonly place: Place; readonly from: Place }
 
@@ -65,8 +65,8 @@ export interface LessonPage {
   /** Reveals the content hidden by unanswered questions. */
   showAll(): void
   /**
-   * Returns the cell that a prompt opened at `stop` would attach to: the nearest runnable cell at or above
-   * it, or else the first one on the page.
+   * Returns the id of the cell that a prompt opened at `stop` would attach to. That is the nearest runnable
+   * cell at or above `stop` or, if there is none, the first runnable cell on the page.
    */
   worldAt(stop: Stop | null): string | null
   /** Returns the index in `ids` of the nearest cell at or above the focus, or -1 if there is none. */
@@ -158,7 +158,8 @@ export function useLessonPage(lesson: LessonModel, { width, height, isWhole, end
     linesOf: (piece) => pages.linesOf(pieceBlock(piece, look)),
     readOn() {
       if (next === null) return
-      // Overlap by two lines: one for context, and one that a pinned cell title may cover.
+      // Overlap the pages by two lines. One provides context, and the other may be covered by a pinned cell
+      // title.
       const page = pages.move(top, Math.max(1, height - 2))
       const isNear = !pages.isAbove(pages.move(page, height - 1), lastTextLine(pages, next.id))
       if (!isNear) return setTarget({ kind: 'top', place: page })
@@ -225,7 +226,10 @@ function isStop(piece: Piece): piece is Stop {
   return piece.kind === 'cell' || piece.kind === 'fold' || piece.kind === 'end'
 }
 
-/** Returns the index of the first question after the last completed cell that was not skipped, or -1. */
+/**
+ * Returns the index of the first unskipped question that follows the last completed cell, or -1 if there is
+ * none.
+ */
 function openQuestionAt(pieces: readonly Piece[], lesson: LessonModel, skipped: ReadonlySet<string>): number {
   const lastDone = pieces.findLastIndex((piece) => piece.kind === 'cell' && lesson.isDone(piece.id))
   return pieces.findIndex(
@@ -238,7 +242,7 @@ function openQuestionAt(pieces: readonly Piece[], lesson: LessonModel, skipped: 
   )
 }
 
-/** Returns the ids of the pieces above the saved position, so that questions there count as skipped. */
+/** Returns the ids of the pieces above the saved position. Any questions among them count as skipped. */
 function questionsBefore(pieces: readonly Piece[], place: LessonModel['place']): ReadonlySet<string> {
   const at = pieces.findIndex(({ id }) => id === place?.block)
   const focus = pieces.findIndex(({ id }) => id === place?.focus)
@@ -293,7 +297,10 @@ function sameTarget(target: Target, before: readonly Piece[], now: readonly Piec
   }
 }
 
-/** Maps the focused piece to a new version of the lesson, falling back to the nearest one above it. */
+/**
+ * Maps the focused piece to a new version of the lesson. If the piece no longer exists, returns the nearest
+ * focusable piece above it.
+ */
 function sameStop(id: string, before: readonly Piece[], now: readonly Piece[]): string | null {
   const exists = (one: string): boolean => now.some((piece) => piece.id === one)
   const at = before.findIndex((piece) => piece.id === id)
@@ -303,7 +310,10 @@ function sameStop(id: string, before: readonly Piece[], now: readonly Piece[]): 
   return stops.map((stop) => sameId(stop.id, before, now)).findLast(exists) ?? null
 }
 
-/** Maps a piece's id to a new version by matching its text, because generated ids are positional. */
+/**
+ * Returns a piece's id in a new version of the lesson. Generated ids depend on position, so the piece is
+ * matched by its text.
+ */
 function sameId(id: string, before: readonly Piece[], now: readonly Piece[]): string {
   const piece = before.find((one) => one.id === id)
   const text = piece === undefined ? null : textOf(piece)

@@ -1,4 +1,4 @@
-/** Runs the cells and prompt lines of a lesson and stores their results. */
+/** Runs a lesson's cells and prompt lines and stores their results. */
 import { count } from '../../../src/base/verdict.ts'
 import { type Line, plain, toned, type View } from '../../../src/base/view.ts'
 import { chainTo, isRun } from '../../../src/lesson/lesson.ts'
@@ -17,12 +17,15 @@ import { KernelQueue } from '../kernelQueue.ts'
 interface Job {
   readonly request: KernelRequest
   readonly cell: string
-  /** For a line that is being rerun, its index among the cell's lines. Otherwise null. */
+  /** For a line that is being rerun, its index among the cell's lines. Null for all other jobs. */
   readonly index: number | null
 }
 
 export abstract class LessonRuns extends Store {
-  /** The cell whose state the kernel currently holds, including the lines entered under it, or null. */
+  /**
+   * The id of the cell whose state the kernel currently holds, or null. That state includes the effects of
+   * the prompt lines entered under the cell.
+   */
   world: string | null = null
   /** The message from the last action, shown until the next key press. */
   message: Line | null = null
@@ -88,7 +91,10 @@ export abstract class LessonRuns extends Store {
     return this.#queue.jobs[0]?.cell ?? null
   }
 
-  /** A short description of the running search or batch. Null when idle or running a single plain job. */
+  /**
+   * A short description of the running search or batch. Null if nothing is running, or if the only job is not
+   * a search.
+   */
   get activity(): string | null {
     const { jobs, progress } = this.#queue
     if (progress !== null) return progress
@@ -98,7 +104,7 @@ export abstract class LessonRuns extends Store {
     return `running ${this.#batch.size - jobs.length + 1} of ${this.#batch.size}: ${what} · Ctrl-C stops`
   }
 
-  /** Runs a cell and its dependencies, discarding the lines entered under it. */
+  /** Runs a cell and its dependencies. Discards any prompt lines that were entered under the cell. */
   run(id: string): void {
     this.#typed.delete(id)
     this.#run([cellJob(id)])
@@ -109,7 +115,7 @@ export abstract class LessonRuns extends Store {
     this.#run(this.#rerunJobs(id))
   }
 
-  /** Runs all cells from the top, stopping after `last` if it is given. */
+  /** Runs all cells from the top. If `last` is given, stops after that cell. */
   runAll(last: string | null = null): void {
     const cells = this.kernel.notebook.cells
     const end = last === null ? cells.length : cells.findIndex(({ cell }) => cell.id === last) + 1
@@ -247,7 +253,10 @@ export abstract class LessonRuns extends Store {
     return this.#queue.jobs.slice(1).some((job) => job.cell === id && job.index !== null)
   }
 
-  /** Cancels the queued jobs. If that skips a cell's lines, the kernel no longer holds that cell's state. */
+  /**
+   * Cancels the queued jobs. If any of a cell's prompt lines are canceled, the kernel no longer holds that
+   * cell's state.
+   */
   #cancelQueued(): void {
     for (const { cell, index } of this.#queue.clear()) {
       if (index === null) continue
@@ -289,7 +298,7 @@ export abstract class LessonRuns extends Store {
     this.changed()
   }
 
-  /** The results of the cells, in the form in which they are saved. */
+  /** The cell results in their saved form. */
   protected get results(): readonly SavedCell[] {
     return this.kernel.notebook.cells.flatMap(({ cell }) => this.#resultOf(this.state(cell.id)) ?? [])
   }

@@ -63,8 +63,9 @@ export function surprisesIn(lesson: LessonModel): readonly string[] {
 }
 
 /**
- * Returns the lesson's unfinished exercises, followed by one more item: the next unfinished lesson, or else
- * the next unfinished exercise, or else simply the following lesson.
+ * Returns the lesson's unfinished exercises, followed by one more suggestion. That suggestion is the next
+ * unfinished lesson or, if all lessons are done, the next unfinished exercise. If everything is done, it is
+ * simply the following lesson.
  */
 export function nextPlaces({ lesson: { id } }: LessonModel, course: Course): readonly NextPlace[] {
   const here = { kind: 'lesson', id } as const

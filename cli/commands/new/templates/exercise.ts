@@ -1,4 +1,6 @@
-/** The file templates for a new exercise, a working ticket server example for the author to adapt. */
+/**
+ * The file templates for a new exercise. They form a working ticket server example for the author to adapt.
+ */
 import { UNIQUE } from './protocol.ts'
 
 export interface Subject {

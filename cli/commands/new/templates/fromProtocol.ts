@@ -7,11 +7,14 @@ export interface FromProtocol {
   readonly behavior: ProtocolBehavior
   /** The protocol's nodes bundled into one file, or null if they could not be bundled. */
   readonly solution: string | null
-  /** The protocol's path relative to the checks, and its export name. Null for a built-in protocol. */
+  /**
+   * The file and export that the checks import the protocol from, or null for a built-in protocol. The path
+   * is relative to the checks.
+   */
   readonly own?: { readonly file: string; readonly exportName: string } | null
   /**
-   * Wrong answers, each with the first check that it fails, or null before they have been searched for.
-   * Checks that catch no wrong answer are omitted from the exercise.
+   * The wrong answers, each with the first check that it fails. Null if the search for wrong answers hasn't
+   * run. Checks that catch no wrong answer are omitted from the exercise.
    */
   readonly wrong?: readonly WrongChange[] | null
 }
@@ -194,7 +197,10 @@ function group(name: string, all: readonly (Check | null)[], kept: ReadonlySet<s
 
 type Request = ProtocolBehavior['requests'][number]
 
-/** Builds a check that the answer's immediate reaction to a request matches the reference. */
+/**
+ * Builds a check that compares the answer's immediate reaction to a request with the reference protocol's
+ * reaction.
+ */
 function reactsTo({ type, to, body, immediately: does }: Request): Check | null {
   if (does.length === 0) return null
   return {

@@ -19,7 +19,7 @@ const FAULTS: { readonly [words: string]: string } = {
   '': '',
 }
 const MAX_WORLDS = 20_000
-/** The time limit on the search for a proof. */
+/** The time limit for the search for a proof. */
 const SEARCH_MS = 20_000
 
 export function lessonFromProtocol(subject: LessonSubject): string {
@@ -96,8 +96,8 @@ function verdictOf({ newSession }: LessonSubject, lines: readonly string[]): str
 }
 
 /**
- * Returns scenario lines in which two clients each send the same request: the first one whose role has a
- * node. Returns no lines if there is no such request.
+ * Returns scenario lines in which two clients send the same request. Uses the first request type that some
+ * node in the cluster can handle, and returns no lines if there is none.
  */
 function requestLines(subject: LessonSubject): readonly string[] {
   const { protocol, newSession } = subject

@@ -1,4 +1,4 @@
-/** The template for a new protocol, a working ticket server for the author to adapt. */
+/** The template for a new protocol. It is a working ticket server for the author to adapt. */
 
 /** The source code of the ticket server's invariant. */
 export const UNIQUE = `const unique = property<{ readonly given: readonly number[]; readonly twice: number | null }>({
