@@ -1,4 +1,4 @@
-/** Limits the configurations and memory that all searches of one check may use in total. */
+/** Limits the total number of configurations and the total memory used by the searches in one check. */
 import { grouped } from '../base/verdict.ts'
 
 export interface SearchLimits {

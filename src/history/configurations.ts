@@ -8,9 +8,9 @@ const INITIAL_ROWS = 64
  * A hash set of configurations. A configuration consists of the position in each lane, the set of optional
  * operations (those of unknown outcome) used so far, and the model's state.
  *
- * Optional operations never have to be used, so a configuration subsumes any other that has the same
- * positions and state but has used a superset of them. Subsumed configurations need not be explored. Lowe
- * (2017) memoizes only equal ones.
+ * Optional operations never have to be used. So if two configurations have the same positions and state, and
+ * A has used a subset of the optional operations that B has, then A subsumes B, and B need not be explored.
+ * Lowe (2017) skips a configuration only if it equals an earlier one.
  */
 export class Configurations {
   /** Fixed-width rows: next row in the bucket, state, lane positions, bit set of used optional operations. */

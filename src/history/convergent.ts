@@ -36,9 +36,9 @@ export function uniqueIds(history: History): HistoryVerdict {
 }
 
 /**
- * Checks a grow-only set with the operations `broadcast` (or `add`) and `read`. No read may contain an
- * element before its addition was invoked. `last` holds the final read of each node, which must contain every
- * acknowledged element.
+ * Checks a grow-only set with the operations `broadcast` (or `add`) and `read`. A read may contain an element
+ * only if its addition was invoked before the read returned. `last` holds each node's final read, and each of
+ * those reads must contain every acknowledged element.
  */
 export function eventualSet(history: History, last: History): HistoryVerdict {
   const property = 'EventualSet'
@@ -77,8 +77,8 @@ const ADDED = { done: 'added', member: 'member' }
 
 /**
  * Checks a counter with the operations `add` and `read`. Every read must be within the range allowed by the
- * additions invoked so far. `last` holds the final read of each node. These must all be equal, and must be
- * the sum of all acknowledged additions plus some subset of those of unknown outcome.
+ * additions invoked so far. `last` holds each node's final read. The final reads must all return the same
+ * value: the sum of all acknowledged additions and any subset of the additions whose outcome is unknown.
  */
 export function eventualCounter(history: History, last: History): HistoryVerdict {
   const property = 'EventualCounter'

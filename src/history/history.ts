@@ -98,8 +98,9 @@ export function valueText(value: Json | undefined): string {
   return `[${some(value.slice(0, ITEMS_PER_END))},… ${value.length - 2 * ITEMS_PER_END} more …,${some(value.slice(-ITEMS_PER_END))}]`
 }
 
-/** The maximum length of a value in a message, and the number of items shown at each end of a long list. */
+/** The length above which a value is abbreviated in a message. */
 const MAX_LENGTH = 80
+/** The number of items shown at each end of an abbreviated list. */
 const ITEMS_PER_END = 3
 
 /** Matches a trailing high surrogate, left behind when truncation splits a surrogate pair. */

@@ -1,4 +1,6 @@
-/** Checks small transaction histories by brute force, which gives clearer explanations than cycles do. */
+/**
+ * Checks small transaction histories by brute force, which explains violations better than cycle detection.
+ */
 import { canonicalText, type Json } from '../base/canonical.ts'
 import {
   byInvoke,
@@ -77,7 +79,9 @@ export function readCommitted(history: History): HistoryVerdict {
   })
 }
 
-/** Checks that no transaction observes one write of another transaction but misses a second one. */
+/**
+ * Checks that a transaction that observes one of another transaction's writes doesn't miss any of the rest.
+ */
 export function noFracturedRead(history: History): HistoryVerdict {
   return runCheck('NoFracturedRead', history, (all) => {
     for (const reader of all)
@@ -194,7 +198,10 @@ function commit({ writes }: Transaction, store: Store): Store {
   return new Map([...store, ...writes])
 }
 
-/** Returns null if some serial order is valid. Otherwise explains why the longest prefixes failed. */
+/**
+ * Returns null if some serial order is valid. Otherwise explains why the longest valid prefixes can't be
+ * extended.
+ */
 function inSomeOrder(all: readonly Transaction[], realTime: boolean): string | null {
   const deadEnds: { readonly path: readonly Transaction[]; readonly why: string }[] = []
   const seen = new Set<string>()

@@ -30,7 +30,8 @@ export const registerJudges: { readonly [property: string]: (history: History) =
 }
 
 /**
- * Uses brute force on short histories, because it explains violations best, and cycle detection otherwise.
+ * Uses brute force for short histories, where it gives the clearest explanations, and cycle detection for
+ * long ones.
  */
 const byLength =
   (bruteForce: (history: History) => HistoryVerdict, level: LevelName) =>

@@ -1,4 +1,4 @@
-/** Checks whether every operation can have taken effect atomically between its invocation and response. */
+/** Checks whether every operation could have taken effect atomically between its invocation and response. */
 import { count } from '../base/verdict.ts'
 import { Budget, type SearchLimits } from './budget.ts'
 import { type History, type HistoryOperation, operationText } from './history.ts'

@@ -20,7 +20,7 @@ export type Applied<S> = { readonly ok: true; readonly state: S } | { readonly o
 /** A sequential data type. States are immutable values, and equal states must have the same `text`. */
 export interface SequentialModel<S extends Value = Value> {
   readonly name: string
-  /** The names of all operations. `reads` lists the read-only ones. */
+  /** The names of all supported operations, including the read-only ones in `reads`. */
   readonly operations: readonly string[]
   readonly reads: readonly string[]
   readonly init: S
@@ -81,7 +81,7 @@ export function casRegister(init: Json = null): SequentialModel<string> {
 }
 
 /**
- * Returns a string register with `append`, as used by the key-value stores of course labs. Null counts as the
+ * Returns a string register with `append`, as used by the key-value stores in course labs. Null counts as the
  * empty string, and other non-string values are converted to JSON.
  */
 function textRegister(): SequentialModel<string> {
@@ -163,9 +163,9 @@ export function queue(): SequentialModel<readonly Json[]> {
 }
 
 /**
- * Returns a grow-only set with `add` and `read`, which returns all members in any order. The state is a bit
- * set, indexed by the order in which the model first saw each value, so that it stays small even with
- * thousands of members.
+ * Returns a grow-only set with the operations `add` and `read`. A read returns all members in any order. The
+ * state is a bit set, so it stays small even with thousands of members. Bits are assigned to values in the
+ * order that the model first sees them.
  */
 export function growSet(): SequentialModel<string> {
   const bitIndexes = new Map<string, number>()
@@ -216,7 +216,7 @@ function withBit(bits: string, bitIndex: number): string {
   )
 }
 
-/** Returns a counter with `add`, whose argument may be negative, and `read`. */
+/** Returns a counter with the operations `add` and `read`. The amount added may be negative. */
 export function counter(init = 0): SequentialModel<number> {
   return {
     name: 'counter',

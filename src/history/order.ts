@@ -7,7 +7,7 @@ import { byInvoke, type HistoryOperation } from './history.ts'
  *
  * Operation `i` may be linearized next if all of the following hold:
  * - It is optional, or it is the first remaining operation of its lane.
- * - No remaining operation of any lane returned before it was invoked (`until >= from[i]`).
+ * - No remaining operation of any lane returned before it was invoked (`until > from[i]`).
  * - At least `need[i]` operations of lane `needLane[i]` are linearized, or exactly that many if `strict[i]`.
  *
  * An optional operation with a finite `until` cannot follow an operation that was invoked after that time.
@@ -25,7 +25,8 @@ export interface Order {
 
 /**
  * Returns the real-time order (Herlihy and Wing 1990), in which `a` precedes `b` if `a` returned before `b`
- * was invoked. The number of lanes is the maximum number of concurrent operations.
+ * was invoked. The number of lanes is the largest number of successful operations that overlap at any one
+ * time.
  */
 export function realTime(history: readonly HistoryOperation[]): Order {
   const order = emptyOrder(history)

@@ -11,9 +11,9 @@ interface Item {
 
 /**
  * Returns the priority of each operation; lower values are tried first. An enqueue's priority is the earliest
- * dequeue response among its own item and all items that must be behind it in the queue. One item is behind
- * another if it was enqueued or dequeued later in real time. This is exact if all items are distinct.
- * Otherwise it is a guess, and a wrong guess only costs time.
+ * time at which a dequeue returned either its item or an item that must be behind it in the queue. One item
+ * is behind another if it was enqueued or dequeued later in real time. The ranking is exact if all items are
+ * distinct. Otherwise it is a guess, but a wrong guess only costs time.
  */
 export function queuePriority(history: readonly HistoryOperation[]): (operation: HistoryOperation) => number {
   const dequeues = new Map<string, HistoryOperation>()

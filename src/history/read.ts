@@ -149,7 +149,7 @@ function keyedValue(
   return { key: typeof value[0] === 'string' ? value[0] : JSON.stringify(value[0]), value: value[1] ?? null }
 }
 
-/** Synonyms used by key-value stores. */
+/** Maps the operation names used by key-value stores to the names used by the models. */
 const SYNONYMS: { readonly [type: string]: string } = { put: 'write', get: 'read' }
 
 /**

@@ -51,7 +51,9 @@ export function findGarbageRead(
   return null
 }
 
-/** Returns the value an operation observed (a read's result or the expected value of a `cas`), or null. */
+/**
+ * Returns the value that an operation observed (a read's result or the expected value of a `cas`), or null.
+ */
 function observedValue(operation: HistoryOperation): string | null {
   if (operation.f === 'cas') return slot(operation, part(operation.value, 0))
   return operation.f === 'read' ? slot(operation, operation.result) : null

@@ -6,7 +6,7 @@ import type { ModelCall, SequentialModel } from './models.ts'
 import type { Order } from './order.ts'
 import { States } from './states.ts'
 
-/** A configuration derived from a frame's own by applying zero or more optional operations. */
+/** A configuration reached by applying zero or more optional operations to a frame's first configuration. */
 interface Item {
   readonly state: number
   readonly optional: Int32Array
@@ -21,8 +21,9 @@ const NO_LANES: readonly number[] = []
 /** A stack frame: a configuration on the current path, and the progress made through its successors. */
 interface Frame {
   readonly items: Item[]
-  /** The index of the current item. `lanes` lists the lanes that can advance from it, in priority order. */
+  /** The index of the current item in `items`. */
   item: number
+  /** The lanes that can advance from the current item, in priority order. */
   lanes: readonly number[]
   states: readonly number[]
   next: number
@@ -33,12 +34,15 @@ interface Frame {
   stuck: boolean
 }
 
-/** A configuration from which no successful operation can be linearized. */
+/** A configuration from which no further successful operation can be linearized. */
 export interface DeadEnd {
   /** The operations linearized so far, as indexes into `order.operations`. */
   readonly path: readonly number[]
-  /** The states possible at this point. `tried` lists the optional operations that produce some of them. */
+  /**
+   * The states that are possible at this point, including those reached through the operations in `tried`.
+   */
   readonly states: readonly Value[]
+  /** The optional operations that were tried at this point. */
   readonly tried: readonly number[]
   /** The operations that the order allows next but whose results the model rejects. */
   readonly rejected: readonly number[]
@@ -46,8 +50,8 @@ export interface DeadEnd {
 
 /**
  * The algorithm of Wing and Gong (1993) with Lowe's memoization (2017): a depth-first search that visits each
- * configuration at most once. Optional operations (those of unknown outcome) are tried last, and as few of
- * them as possible.
+ * configuration at most once. Optional operations (those of unknown outcome) are tried last, and the search
+ * uses as few of them as it can.
  *
  * Two reductions prune the search without affecting the result. A read that matches the current state is
  * linearized immediately, and identical optional operations are used in invocation order.
@@ -231,7 +235,10 @@ export class Search {
     return this.order.lanes[lane]![this.done[lane]!]!
   }
 
-  /** Returns the earliest response among the remaining operations. Nothing invoked later may come next. */
+  /**
+   * Returns the earliest response time among the remaining operations. An operation invoked after that time
+   * can't be linearized next.
+   */
   private limit(): number {
     const { lanes, until } = this.order
     let limit = Number.POSITIVE_INFINITY
@@ -251,7 +258,10 @@ export class Search {
       .filter((operation): operation is number => operation !== undefined && from[operation]! < limit)
   }
 
-  /** Records the result and frees memory. If memory ran out, the last step was incomplete and is ignored. */
+  /**
+   * Records the result and frees memory. Does nothing if memory ran out, because the last step was then
+   * incomplete.
+   */
   private finish(result: 'held' | 'broken'): void {
     if (this.budget.outOfMemory) return
     this.result = result
@@ -284,8 +294,8 @@ function hasBit(words: Int32Array, bit: number): boolean {
 }
 
 /**
- * Returns, for each optional operation, the index of the previous one that has the same effect and is enabled
- * whenever it is, or -1 if there is none.
+ * Returns the twin of each optional operation, as an index into `optional`, or -1 if it has none. A twin is
+ * the closest earlier operation that has the same effect and is enabled whenever the later one is.
  */
 function twinsOf(
   { operations, optional, until, needLane, need, strict }: Order,

@@ -1,4 +1,7 @@
-/** Checks whether some total order that respects program order, but not real time, explains all responses. */
+/**
+ * Checks whether all responses are explained by a total order that respects program order. Real time is
+ * ignored.
+ */
 import { Budget, type SearchLimits } from './budget.ts'
 import type { History } from './history.ts'
 import { checkParts } from './linearizable.ts'
@@ -11,9 +14,9 @@ import { explain } from './witness.ts'
 
 /**
  * Checks sequential consistency (Lamport 1979). Unlike linearizability, it is not a local property: every key
- * may be sequentially consistent while the map is not. Up to three searches therefore share the limits. The
- * first accepts a history that is linearizable, the second rejects one in which a single key is not
- * sequentially consistent, and the third searches the whole history.
+ * may be sequentially consistent while the map as a whole is not. The check therefore runs up to three
+ * searches, which share the limits. The first accepts the history if it is linearizable. The second rejects
+ * it if any single key is not sequentially consistent. The third searches the whole history.
  *
  * An operation of unknown outcome follows the operations that its process had already completed, but does not
  * block later ones. Throws `HistoryProblem` for operations that the model does not support.

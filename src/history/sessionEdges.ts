@@ -1,4 +1,7 @@
-/** Derives the version-order constraints that responses and session guarantees imply, each with a reason. */
+/**
+ * Derives constraints on the version order from responses and session guarantees. Each constraint has a
+ * reason.
+ */
 import { byInvoke, type HistoryOperation, valueText } from './history.ts'
 import { type Access, type Edge, push, type Version } from './versions.ts'
 
@@ -57,7 +60,8 @@ function inRealTime(versions: readonly Version[]): readonly Edge[] {
 }
 
 /**
- * Orders each session's writes to a register. A write of unknown outcome may take effect after later ones.
+ * Returns edges that put each session's writes to a register in program order. A write of unknown outcome may
+ * take effect after the session's later writes.
  */
 export function ownWrites(sessions: Sessions, fromGuarantee: boolean): readonly Edge[] {
   return eachSession(sessions, (accesses, edges) => {
@@ -74,7 +78,7 @@ export function ownWrites(sessions: Sessions, fromGuarantee: boolean): readonly 
   })
 }
 
-/** Orders the version that a session reads after the versions it previously read or wrote. */
+/** Returns edges that place each version a session reads after the versions it previously read or wrote. */
 export function observations(sessions: Sessions, guarantee: Guarantee): readonly Edge[] {
   const writesShow = guarantee === 'MonotonicWrites' || guarantee === 'WritesFollowReads'
   return eachSession(sessions, (accesses, edges) => {
@@ -113,7 +117,7 @@ export function observations(sessions: Sessions, guarantee: Guarantee): readonly
   })
 }
 
-/** Orders each write after every version of that register that the session had read. */
+/** Returns edges that place each write after every version of the register that its session had read. */
 export function readsThenWrites(sessions: Sessions): readonly Edge[] {
   return eachSession(sessions, (accesses, edges) => {
     const reads = new Map<string, Access[]>()

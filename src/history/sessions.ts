@@ -17,9 +17,10 @@ export interface SessionOptions {
   /** The initial value of each register. Default: null. */
   readonly init?: Json
   /**
-   * The assumptions about version order. With `sessions`, each client's writes to a register are ordered as
-   * issued, and a `cas` follows the version it read. `realTime` also orders a write before any write invoked
-   * after it returned. That holds with a single primary or log, but not when timestamps decide.
+   * What to assume about the version order. With `sessions`, each client's writes to a register take effect
+   * in the order they were issued, and a `cas` follows the version it read. `realTime` also assumes that a
+   * write precedes any write invoked after it returned. That is true with a single primary or log, but not
+   * when timestamps determine the order.
    */
   readonly versions?: 'sessions' | 'realTime'
 }
@@ -47,14 +48,14 @@ export function monotonicReads(history: History, options: SessionOptions = {}): 
 
 /**
  * Checks that a client's writes become visible in order: a reader that has observed the later write must not
- * see a version older than the earlier write. A reader that regresses past both also violates
- * `MonotonicReads`, because clients cannot distinguish the two cases.
+ * see a version older than the earlier write. A reader that goes back to a version older than both writes
+ * also violates `MonotonicReads`, because clients cannot distinguish the two cases.
  */
 export function monotonicWrites(history: History, options: SessionOptions = {}): HistoryVerdict {
   return check('MonotonicWrites', history, options)
 }
 
-/** Checks that a client that observes a write also observes everything the writer had read before it. */
+/** Checks that a client that observes a write also observes everything the writer had read before writing. */
 export function writesFollowReads(history: History, options: SessionOptions = {}): HistoryVerdict {
   return check('WritesFollowReads', history, options)
 }

@@ -15,8 +15,8 @@ export interface Explanation {
 }
 
 /**
- * Budgets for shrinking, counted in configurations and operations visited. The total and the budget for a
- * single probe both grow with the length of the history.
+ * Budgets for shrinking, measured in configurations and operations visited. Both the total budget and the
+ * budget for a single probe grow with the length of the history.
  */
 const TOTAL_BUDGET = 300_000
 const TOTAL_BUDGET_PER_OPERATION = 300
@@ -25,7 +25,8 @@ const PROBE_BUDGET_PER_OPERATION = 40
 /** The approximate cost of setting up a search, in configurations per operation. */
 const SETUP_COST = 4
 /**
- * The maximum number of preceding operations that the sentence mentions. The witness contains all of them.
+ * The maximum number of preceding operations that the explanation mentions. The witness is not limited in
+ * this way.
  */
 const MAX_SHOWN = 4
 /** The history length above which old operations are dropped in bulk. */
@@ -94,8 +95,8 @@ function shortestInvalidPrefix(
         .map((o) => (o.return !== null && o.return > end ? asOptional(o, null) : o)),
       model,
     )
-  // The last few responses are often enough to show that a prefix is invalid. Showing that it is valid takes
-  // a full search.
+  // The last few responses are often enough to show that a prefix is invalid, whereas showing that it is
+  // valid takes a full search.
   const isInvalidPrefix = (operations: Operations) =>
     (operations.length > BULK_THRESHOLD &&
       relaxOldest(operations, model, isInvalid, BULK_THRESHOLD) !== null) ||
@@ -111,8 +112,8 @@ function shortestInvalidPrefix(
 }
 
 /**
- * Makes all but the last few completed operations optional, leaving fewer than `maxRequired` required.
- * Returns null if no such relaxation is still invalid.
+ * Makes all but the last few completed operations optional. Fewer than `maxRequired` operations remain
+ * required. Returns null if none of the relaxed histories tried is shown to be invalid.
  */
 function relaxOldest(
   start: Operations,
@@ -134,9 +135,9 @@ function relaxOldest(
 }
 
 /**
- * Merges identical optional operations that returned before the first required one was invoked into a single
- * operation that spans them all. Only the register's value at that point is observable, so this only relaxes
- * the history.
+ * Merges identical optional operations into a single operation that spans them all. This applies only to
+ * operations that returned before the first required operation was invoked. All that can be observed of them
+ * is the register's value at that point, so merging only relaxes the history.
  */
 function mergeIdentical(operations: Operations): Operations {
   const first = operations.reduce((min, o) => (o.outcome === 'ok' ? Math.min(min, o.invoke) : min), Infinity)
@@ -155,7 +156,10 @@ function mergeIdentical(operations: Operations): Operations {
   return [...merged.values(), ...others]
 }
 
-/** Makes as many operations optional as possible, reads first, in shrinking chunks as in delta debugging. */
+/**
+ * Makes as many operations optional as possible, starting with reads. Works in ever smaller chunks, as in
+ * delta debugging.
+ */
 function minimize(
   start: Operations,
   model: SequentialModel,

@@ -14,8 +14,9 @@ interface Value {
 
 /** A group of operations that must be linearized consecutively, with no other write between them. */
 interface Cluster {
-  /** The earliest response in the cluster. `lastInvocation` is the latest invocation. */
+  /** The earliest response time in the cluster. */
   readonly firstResponse: number
+  /** The latest invocation time in the cluster. */
   readonly lastInvocation: number
 }
 
@@ -76,15 +77,15 @@ function valuesOf(
 }
 
 /**
- * Chains values into clusters. Returns `invalid` if a `cas` replaced a value that was never written, two
- * replaced the same value, the chain is cyclic, or its order contradicts real time.
+ * Chains values into clusters. Returns `invalid` if a `cas` replaced a value that was never written, if two
+ * `cas` operations replaced the same value, or if a chain is cyclic or contradicts real time.
  */
 function clustersOf(values: ReadonlyMap<string, Value>): readonly Cluster[] | 'invalid' {
   const next = new Map<string, string>()
   for (const [text, { expected }] of values) {
     if (expected === null) continue
     if (!values.has(expected)) return 'invalid'
-    // If two operations replaced the same value, one becomes unreachable and is detected below.
+    // If two operations replaced the same value, one of them becomes unreachable, which is detected below.
     next.set(expected, text)
   }
   const clusters: Cluster[] = []

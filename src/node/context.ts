@@ -48,7 +48,7 @@ export class Call {
     return this.requested.length === 0 ? NONE : this.requested
   }
 
-  /** The number of options in each `ctx.pick` call so far. */
+  /** The number of options passed to each `ctx.pick` call so far. */
   get arities(): readonly number[] {
     return this.lengths.length === 0 ? NONE : this.lengths
   }

@@ -27,7 +27,8 @@ export interface StepInput {
   readonly nowMs: number
   readonly signatures: Signatures
   /**
-   * The indexes that `ctx.pick` selects, in call order. A missing index comes from `draw` or defaults to 0.
+   * The indexes that `ctx.pick` selects, in call order. When the list runs out, further indexes come from
+   * `draw`, or are 0 if there is no `draw`.
    */
   readonly picks: readonly number[]
   /** Chooses an index for a `ctx.pick` call with `arity` options and appends it to `picks`. */

@@ -43,7 +43,7 @@ export type Effect =
 /** The placeholder returned for a log record that a crash left partially written. */
 export const TORN: Json = Object.freeze({ torn: true })
 
-/** The value of `ctx.refuse()`. If a handler returns it, the handler's changes are discarded. */
+/** The value returned by `ctx.refuse()`. If a handler returns this value, its changes are discarded. */
 export const REFUSED: unique symbol = Symbol('refused')
 export type Refusal = typeof REFUSED
 
@@ -85,8 +85,8 @@ export interface Context<Config = AnyConfig> {
   /** This node's configuration, as assigned by the protocol. */
   readonly config: Readonly<Config>
   /**
-   * Whether this is the first boot or a restart after a crash. An empty disk doesn't distinguish the two.
-   * Available only in `start`.
+   * Tells the first boot apart from a restart after a crash. The disk can't do that, because it may be empty
+   * in both cases. Available only in `start`.
    */
   readonly boot: 'first' | 'restart'
   readonly disk: NodeDisk

@@ -2,7 +2,9 @@
 import { createHmac, createPrivateKey, createPublicKey, type KeyObject, sign, verify } from 'node:crypto'
 import { hashText } from '../base/random.ts'
 
-/** Signs and verifies strings on behalf of nodes. Handlers can access it only through their own `ctx`. */
+/**
+ * Signs and verifies strings on behalf of nodes. A handler can access the scheme only through its own `ctx`.
+ */
 export interface Signatures {
   /** Whether any node has signed something. If so, a replay needs the same keys. */
   readonly used: boolean
@@ -11,10 +13,10 @@ export interface Signatures {
 }
 
 /**
- * Creates a signature scheme for searches that uses short tags: HMAC-SHA-256, truncated to 96 bits. Handlers
- * never see the keys, so they can't derive new tags from existing ones and can sign only by calling their own
- * `ctx.sign` while they run. The keys are derived from the seed, so the tags provide no security outside the
- * simulation.
+ * Creates a signature scheme with short tags (HMAC-SHA-256, truncated to 96 bits) for use in searches.
+ * Handlers never see the keys, so they can't derive new tags from existing ones. The only way for a running
+ * handler to sign is to call its own `ctx.sign`. The keys are derived from the seed, so the tags provide no
+ * security outside the simulation.
  */
 export function tags(seed: number): Signatures {
   const tag = (by: string, text: string) => {

@@ -1,4 +1,7 @@
-/** Runs a handler as a pure function from a node's state, disk and an event to a new state and effects. */
+/**
+ * Runs a handler as a pure function that maps a node's state, its disk and an event to a new state and
+ * effects.
+ */
 import { canonical, canonicalText, sameCanonical, type Value, ValueProblem } from '../base/canonical.ts'
 import { draftEquals } from '../base/structuralSharing.ts'
 import { Call, CallContext } from './context.ts'
@@ -10,7 +13,7 @@ export type StepResult =
       readonly kind: 'done'
       readonly state: Value
       readonly effects: readonly Effect[]
-      /** The number of options in each `ctx.pick` call. */
+      /** The number of options passed to each `ctx.pick` call. */
       readonly arities: readonly number[]
       readonly readClock: boolean
     }
@@ -29,7 +32,9 @@ export interface HandlerError {
   readonly stack: string
 }
 
-/** Runs one handler without modifying the input state. Discards the effects if it refuses or throws. */
+/**
+ * Runs one handler without modifying the input state. Discards the effects if the handler refuses or throws.
+ */
 export function step(input: StepInput): StepResult {
   return detached(run(input), input.event)
 }
@@ -101,7 +106,9 @@ function done(state: unknown, { effects, arities, readClock }: Call): RawResult 
   return { kind: 'done', state, effects, arities, readClock }
 }
 
-/** Replaces the result's state with a canonical copy. Returns a `threw` result if it isn't a `Value`. */
+/**
+ * Replaces the result's state with a canonical copy. Returns a `threw` result if the state isn't a `Value`.
+ */
 function detached(result: RawResult, event: Event): StepResult {
   return commitResult(result, event, copyState)
 }
@@ -110,7 +117,7 @@ function copyState(state: unknown): Value {
   return canonical(state, 'state')
 }
 
-/** Passes the result's state through `commitState`. Returns a `threw` result if it isn't a `Value`. */
+/** Passes the result's state through `commitState`. Returns a `threw` result if the state isn't a `Value`. */
 export function commitResult(
   result: RawResult,
   event: Event,

@@ -1,4 +1,7 @@
-/** Strategies for running handlers efficiently with structural sharing and for detecting nondeterminism. */
+/**
+ * Strategies for running handlers. They use structural sharing for speed, or rerun steps to detect
+ * nondeterminism.
+ */
 import type { Value } from '../base/canonical.ts'
 import { commitDraft, deepCopy, draftOf } from '../base/structuralSharing.ts'
 import type { StepInput } from './input.ts'
@@ -31,7 +34,7 @@ export function doubleRunStepping(): Stepping {
 }
 
 /**
- * Runs one handler on a draft that shares rarely modified parts with the state, which must come from
+ * Runs one handler on a draft that shares rarely modified parts with the state. The state must come from
  * `commitDraft`. A handler that throws may have tried to modify a frozen shared part, so it is retried on a
  * deep copy. If the retry succeeds, all of that node's handlers get deep copies from then on.
  */
@@ -42,7 +45,9 @@ function stepShared(input: StepInput): StepResult {
   return commitResult(result, input.event, (state) => commitDraft(state, input.state, 'state'))
 }
 
-/** Runs `stepShared` and repeats the step. Like `stepTwice`, reports any difference as a handler error. */
+/**
+ * Runs `stepShared`, then repeats the step. Any difference is reported as a handler error, as in `stepTwice`.
+ */
 export function stepSharedTwice(input: StepInput): StepResult {
   const first = stepShared(input)
   const again = run(input, needsDeepCopy.has(input.node) ? deepCopy : draftOf)

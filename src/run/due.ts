@@ -13,9 +13,9 @@ export interface Due {
 type Candidate = Due & { readonly order: number }
 
 /**
- * Applies the earliest event that is possible by `untilUs`, or returns null. A message to a crashed node or
- * across a partition is lost. An event that its handler refuses is deferred until something else has
- * happened. Pass `due` to restrict the candidates.
+ * Applies the earliest possible event that is due by `untilUs`, or returns null if there is none. A message
+ * is lost if its receiver is down or on the other side of a partition. An event that its handler refuses is
+ * deferred until something else has happened. Pass `due` to restrict the candidates.
  */
 export function applyNextDue(
   model: Model,
@@ -43,7 +43,9 @@ export function dueInOrder(world: Pick<World, 'wire' | 'nodes' | 'cut'>): readon
   return candidates.sort((a, b) => a.dueUs - b.dueUs || a.order - b.order)
 }
 
-/** Returns the delivery of a message, or its loss if the receiver is down or the link is partitioned. */
+/**
+ * Returns the event that delivers a message, or the one that drops it if the receiver is down or unreachable.
+ */
 export function lossOrArrival({ nodes, cut }: Pick<World, 'nodes' | 'cut'>, envelope: Envelope): Due {
   const parcel = parcelOf(envelope)
   const { from, to } = parcel

@@ -8,7 +8,7 @@ import type { AnyProperty } from '../world/property.ts'
 import type { World } from '../world/world.ts'
 import { applyNextDue, dueInOrder } from './due.ts'
 
-/** The implicit property of every model that no handler throws. */
+/** The name of the property that no handler throws. Every model has this property implicitly. */
 export const NO_THROW = 'NoThrow'
 
 /** Returns the error message if a node throws during its first boot, and null otherwise. */
@@ -42,8 +42,8 @@ export interface Judge {
 /**
  * Returns a checker for one property. If `thrown` is given, `NoThrow` counts only errors with that message,
  * since a different error is a different bug. Throws `RangeError` if the model has no such property.
- * `nonBlocking` properties are never reported as violated, because a single run cannot show that a state is
- * unreachable.
+ * `nonBlocking` and `sometimes` properties are never reported as violated, because a single run cannot show
+ * that a state is unreachable.
  */
 export function judgeOf(
   model: Model,
@@ -135,8 +135,8 @@ export function disturbs(choice: Choice): boolean {
 }
 
 /**
- * The maximum time that an event may be overdue in a run that is checked at its end. Traces derived from a
- * run may have different delays, and pauses have the same limit.
+ * The maximum time by which an event may be overdue in a run that is checked at its end. Some slack is needed
+ * because a trace derived from a run may have different delays. Pauses have the same limit.
  */
 const MAX_LATE_MS = 500
 

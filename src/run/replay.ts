@@ -10,7 +10,9 @@ export interface Replayed {
   /** The states in order. `worlds[0]` is the initial state, and `worlds[i]` follows step `moments[i - 1]`. */
   readonly worlds: readonly World[]
   readonly moments: readonly StepRecord[]
-  /** The first choice that is no longer possible and the reason, or null if the whole trace was replayed. */
+  /**
+   * The first choice that is no longer possible, with the reason why. Null if the whole trace was replayed.
+   */
   readonly stopped: { readonly step: number; readonly choice: Choice; readonly why: string } | null
 }
 

@@ -15,7 +15,10 @@ export function keep(session: Session): SavedRun | null {
   return { ...run.origin, budgets: run.budgets, trace: run.moments.map((moment) => moment.choice) }
 }
 
-/** Replays a trace in a session as far as possible. Returns the reason if it stops early, or null. */
+/**
+ * Replays a trace in a session as far as possible. Returns the reason if the replay stops early, and null
+ * otherwise.
+ */
 export function replayRun(session: Session, story: Story): string | null {
   createCluster(session, story, story.budgets ?? {})
   for (const [i, choice] of story.trace.entries()) {
@@ -29,13 +32,19 @@ export function replayRun(session: Session, story: Story): string | null {
   return null
 }
 
-/** Returns a warning if a completed replay ended in a different state than the recorded run, or null. */
+/**
+ * Returns a warning if a completed replay ended in a different state than the recorded run did, and null
+ * otherwise.
+ */
 export function changedSince(session: Session, story: Story): string | null {
   if (!hasDiverged(story, session.current.worlds)) return null
   return `${story.program} has changed since this story was recorded. The same choices now lead to another state`
 }
 
-/** Creates the cluster for a trace in its initial state. Throws `ScenarioProblem` for an unknown protocol. */
+/**
+ * Creates the cluster that `origin` describes, in its initial state. Throws `ScenarioProblem` for an unknown
+ * protocol.
+ */
 export function createCluster(session: Session, origin: Origin, budgets: Partial<Budgets>): void {
   const protocol = session.protocols.find((one) => one.name === origin.program)
   if (protocol === undefined)

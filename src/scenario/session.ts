@@ -23,7 +23,7 @@ import type { World } from '../world/world.ts'
 import { ScenarioProblem, type Word } from './problem.ts'
 import { nearest, normalizeQuotes, splitWords } from './words.ts'
 
-/** Words that users often try, mapped to the command to suggest. */
+/** Maps words that users often try to the commands to suggest instead. */
 const COMMAND_SUGGESTIONS: { readonly [word: string]: string } = {
   undo: 'back',
   wait: 'run',
@@ -96,7 +96,7 @@ export interface SearchObserver {
   helpers?(run: SavedRun, search: Pick<ExploreOptions, 'properties' | 'budgets'>): Helpers | null
 }
 
-/** A range of seeds to run and the run to start from, as plain data. */
+/** A fuzzing job as plain data: a range of seeds, and the saved run to start from. */
 export interface FuzzJob {
   readonly kept: SavedRun
   /** The options shared by all runs. Each run starts from the final state of `kept`. */
@@ -181,7 +181,7 @@ export class Session {
     this.commands = input.commands
   }
 
-  /** Executes one scenario line. Leaves the run unchanged if it throws `ScenarioProblem`. */
+  /** Executes one scenario line. If the line fails with a `ScenarioProblem`, the run is left unchanged. */
   execute(line: string): Result {
     const [first, ...rest] = splitWords(line)
     if (first === undefined) return NOTHING
@@ -301,7 +301,8 @@ export class Session {
   }
 
   /**
-   * Returns a replay token for the run so far followed by `trace`, with `options` overriding the run's own.
+   * Returns a replay token for the run so far, followed by `trace`. `options` overrides the run's own
+   * options.
    */
   token(trace: readonly Choice[] = [], options: Story['options'] = {}): string {
     const { origin, budgets, model, moments } = this.current
@@ -321,7 +322,9 @@ export class Session {
     return stateView(model, worlds[at]!, at > 0 ? worlds[at - 1]! : null)
   }
 
-  /** Returns the timeline from `fromMs` on. It includes the earlier crash of any node that is still down. */
+  /**
+   * Returns the timeline from `fromMs` on. If a node is down at that time, its earlier crash is included too.
+   */
   timelineView(fromMs = 0): TimelineView {
     const { model, moments, worlds } = this.current
     const whole = timelineOf(model, moments, { labels: 'time', last: this.world })
@@ -349,7 +352,8 @@ export class Session {
 }
 
 /**
- * Returns an error for a Unicode lookalike in a failed line, since that is the most likely cause, or null.
+ * Returns an error if a failed line contains a Unicode lookalike, since that is the most likely cause of the
+ * failure. Otherwise returns null.
  */
 function lookalikeProblem(line: string): ScenarioProblem | null {
   const outsideQuotes = normalizeQuotes(line)
@@ -364,7 +368,7 @@ function lookalikeProblem(line: string): ScenarioProblem | null {
     : new ScenarioProblem(found.at, lookalikeText(found), found.plain)
 }
 
-/** Returns the column of `name` among the words, where it appears alone or as the name of a setting. */
+/** Returns the column at which `name` appears among the words, either alone or as the name of a setting. */
 function columnOf(name: string, words: readonly Word[]): number {
   for (const { text, column } of words) {
     const [before = ''] = text.split('=')

@@ -123,7 +123,8 @@ export function oneOf(word: Word | undefined, list: readonly string[], what: str
 }
 
 /**
- * Formats the candidates for an error message. Shortens a long list, preferring those that contain `text`.
+ * Formats the candidates for an error message. A long list is shortened, and candidates that contain `text`
+ * are preferred.
  */
 function candidatesText(text: string, list: readonly string[]): string {
   if (list.length <= 20) return list.join(', ') || 'none'
@@ -148,7 +149,10 @@ export function nearest(text: string, list: readonly string[]): string | null {
   return best
 }
 
-/** Returns whether `text` starts with `word` and a separator, as `heal-all` and `heal_all` do with `heal`. */
+/**
+ * Returns whether `text` starts with `word` followed by a separator. For example, `heal-all` starts with
+ * `heal`.
+ */
 function isFirstPart(word: string, text: string): boolean {
   return text.startsWith(word) && /[-_]/.test(text[word.length] ?? '')
 }

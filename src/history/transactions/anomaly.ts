@@ -66,9 +66,10 @@ export function nameCycle(
 const SUFFIXES = ['-realtime', '-process']
 
 /**
- * Returns the strongest name that is justified when at least one of `cycles` exists but it is unknown which.
- * That is the least severe of their classes, with the strongest suffix that any of them needs. If a cycle is
- * `forced`, or the write order is only `likely`, it is the least severe class that the level forbids.
+ * Returns the strongest name that is justified when we know that one of `cycles` exists, but not which one.
+ * The name combines the least severe of their classes with the strongest suffix that any of them needs. If a
+ * cycle is `forced`, or the write order is only `likely`, the least severe class that the level forbids is
+ * used instead.
  */
 export function nameOfAny(
   cycles: readonly NamedCycle[],

@@ -1,7 +1,9 @@
 /** Explains an unsatisfiable core by finding two writes that create a cycle in either order. */
 import { type Ends, Precedence } from './precedence.ts'
 
-/** A version's writer and readers, as indexes into the graph. `source` identifies it in the result. */
+/**
+ * A version's writer and readers, as indexes into the graph. `source` identifies the version in the result.
+ */
 export interface OpenVersion<T> {
   readonly source: T
   readonly writer: number
@@ -9,9 +11,9 @@ export interface OpenVersion<T> {
 }
 
 /**
- * A proof that no write order exists. Each pair in `forced` follows from the graph and the preceding pairs,
- * because the opposite order would create a cycle. Given those, the two writes in `either` cannot be ordered
- * either way.
+ * A proof that no valid write order exists. Each pair in `forced` follows from the graph and the preceding
+ * pairs, because the opposite order would create a cycle. Once those pairs are fixed, both orders of the two
+ * writes in `either` create a cycle.
  */
 interface Contradiction<T> {
   readonly forced: readonly (readonly [T, T])[]

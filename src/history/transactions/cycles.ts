@@ -22,7 +22,10 @@ export const CLASSES: readonly CycleClass[] = [
   { code: 'G2-item', goal: 0, step: () => 0 },
 ]
 
-/** The broadest forbidden class for each `rw` setting. It includes all the more severe classes. */
+/**
+ * The broadest forbidden class for each `rw` setting. Each of these classes includes all the more severe
+ * ones.
+ */
 export const FORBIDDEN = { never: CLASSES[1]!, apart: CLASSES[3]!, all: CLASSES[4]! } as const
 
 export function weakestOf({ rw, dirtyReads = false }: Level): CycleClass {
@@ -30,9 +33,9 @@ export function weakestOf({ rw, dirtyReads = false }: Level): CycleClass {
 }
 
 /**
- * Returns the strongly connected groups of transactions that lie on a closed walk of the class. The result is
- * empty if there is no such cycle. Valid only for the classes in `FORBIDDEN`, for which any cycle in the
- * product of the graph and the automaton is a member of the class.
+ * Returns the strongly connected groups of transactions that lie on a closed walk of the given class. The
+ * result is empty if there is no such walk. This works only for G0 and the classes in `FORBIDDEN`, because it
+ * assumes that every cycle in the product of the graph and the automaton belongs to the class.
  */
 export function cyclicComponents(graph: Graph, { step }: CycleClass): readonly (readonly number[])[] {
   const groups = components(graph.length * 2, (state, visit) => {
@@ -87,11 +90,12 @@ function components(
   return found
 }
 
-/** The number of edges after which the search settles for the shortest cycle found so far. */
+/** The number of edge visits after which the search settles for the shortest cycle found so far. */
 const MAX_EDGES = 20_000_000
 
 /**
- * Returns a shortest cycle of the class within the transactions `among`, or null. `edgesFrom` returns a
+ * Returns a shortest cycle of the given class that uses only the transactions in `among`, or null. After
+ * `MAX_EDGES` edge visits, it settles for the shortest cycle found so far. `edgesFrom` returns a
  * transaction's outgoing edges. Ties go to the cycle that starts earliest in the history.
  */
 export function smallestCycle(

@@ -5,7 +5,8 @@ import type { Json } from '../../base/canonical.ts'
 import type { Transaction } from './transaction.ts'
 
 /**
- * A version of a key. Transactions are indexes into `Evidence.transactions`; writer -1 is the initial state.
+ * A version of a key. `writer` and `readers` are indexes into `Evidence.transactions`. The initial version's
+ * writer is -1.
  */
 export interface Version {
   readonly key: string
@@ -34,7 +35,7 @@ export interface KeyEvidence {
    * `later` is only known to follow `first`.
    */
   readonly order: readonly Order[]
-  /** The versions whose relative order the reads do not fully determine. */
+  /** The versions whose relative order is not fully determined by the reads. */
   readonly unordered: readonly Version[]
 }
 

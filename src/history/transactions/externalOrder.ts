@@ -1,6 +1,4 @@
-/**
- * Computes the external orders on transactions, process order and real time, which do not depend on reads.
- */
+/** Computes process order and real-time order, the two external orders. Neither depends on what was read. */
 import type { Transaction } from './transaction.ts'
 
 type Pair = readonly [number, number]

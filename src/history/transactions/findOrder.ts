@@ -18,7 +18,7 @@ export type OrderResult =
   | { readonly kind: 'none'; readonly among: readonly number[] }
   | { readonly kind: 'unknown'; readonly pairs: number }
 
-/** The maximum numbers of solver conflicts and edge visits. */
+/** Limits on the number of solver conflicts and the number of edge visits. */
 export interface SolverLimits {
   readonly conflicts: number
   readonly edges: number
@@ -54,8 +54,9 @@ type Pair = readonly [number, number]
 class OrderSearch implements Theory {
   private readonly versions: readonly Version[]
   private readonly keyOf: Int32Array
-  /** The versions that each transaction wrote. `read` holds the versions that it read. */
+  /** The versions that each transaction wrote. */
   private readonly wrote: number[][]
+  /** The versions that each transaction read. */
   private readonly read: number[][]
   private readonly order: TopologicalOrder
   private readonly ofKey: readonly number[][]
@@ -65,7 +66,7 @@ class OrderSearch implements Theory {
   private readonly solver = new Solver(this)
   private readonly pairs: Pair[] = []
   private readonly variables = new Map<number, number>()
-  /** The edge count just before each assignment, saved for backtracking. */
+  /** The number of removable edges just before each assignment, saved for backtracking. */
   private readonly lengths: number[] = []
 
   constructor(
@@ -109,7 +110,7 @@ class OrderSearch implements Theory {
     return withinBudget ? { kind: 'some' } : { kind: 'unknown', pairs: this.pairs.length }
   }
 
-  /** Queues the keys of a transaction that has moved in the order, so that they are checked again. */
+  /** Queues the keys of a transaction that has moved in the order, so that those keys are checked again. */
   private requeue(transaction: number): void {
     for (const list of [this.wrote[transaction]!, this.read[transaction]!])
       for (const version of list) {
@@ -121,8 +122,9 @@ class OrderSearch implements Theory {
   }
 
   /**
-   * Returns the adjacent versions of a key for which the current order is invalid: the earlier version is
-   * read after the later one is written or, under snapshot isolation, their writers overlap.
+   * Returns the pairs of adjacent versions of a key that make the current order invalid. In such a pair, the
+   * earlier version is read after the later one is written or, under snapshot isolation, the two writers
+   * overlap.
    */
   private violatedPairs(key: number): readonly Pair[] {
     const { position } = this.order
@@ -223,7 +225,7 @@ class OrderSearch implements Theory {
   }
 
   /**
-   * Returns the transactions on a cycle, plus the writers of the versions ordered by the cycle's literals.
+   * Returns the transactions on a cycle, plus the writers of the versions that the cycle's literals refer to.
    */
   private factsOf({ labels, nodes }: Cycle): readonly number[] {
     const writers = labels.flatMap((literal) =>

@@ -13,9 +13,9 @@ export interface Level {
   /** The message for a history that satisfies the level. */
   readonly says: string
   /**
-   * The forbidden cycles among those with an `rw` edge: none (`never`), `all`, or those with no two adjacent
-   * `rw` edges (`apart`). See Fekete et al., "Making Snapshot Isolation Serializable", 2005, and Cerone and
-   * Gotsman, "Analysing Snapshot Isolation", 2016.
+   * Which cycles with an `rw` edge are forbidden. `never` forbids none of them, `all` forbids all of them,
+   * and `apart` forbids those in which no two `rw` edges are adjacent. See Fekete et al., "Making Snapshot
+   * Isolation Serializable", 2005, and Cerone and Gotsman, "Analysing Snapshot Isolation", 2016.
    */
   readonly rw: 'never' | 'apart' | 'all'
   /** The external order that the level must also respect, if any. */

@@ -14,8 +14,8 @@ interface Read {
 }
 
 /**
- * Collects the evidence. Appends that were never read follow all those that were, in an unknown order. Throws
- * `Stop` on a fault or an ambiguous history.
+ * Collects the evidence. Appends that no read observed come after all the observed ones, in an unknown order.
+ * Throws `Stop` on a fault or an ambiguous history.
  */
 export function evidenceOfLists(all: readonly Transaction[], { dirtyReads = false }: Level): Evidence {
   const writers = new Writers(all, true)
@@ -39,9 +39,9 @@ export function evidenceOfLists(all: readonly Transaction[], { dirtyReads = fals
 
 /**
  * Collects the evidence for a level that allows dirty reads. A list still reveals the order of its appends,
- * but only appends known to have committed count. If reads are incompatible, the longest one wins, as in
- * Elle, because the others may have seen writes that were rolled back. Readers are omitted, since no read can
- * violate such a level.
+ * but only the appends that are known to have committed are considered. If reads are incompatible, the
+ * longest one wins, as in Elle, because the others may have seen writes that were rolled back. Readers are
+ * omitted, since no read can violate such a level.
  */
 function evidenceOfDirtyLists(all: readonly Transaction[], writers: Writers): Evidence {
   const transactions = all.filter(({ operation }) => operation.outcome === 'ok')
@@ -100,7 +100,8 @@ function isPrefix(short: readonly Json[], long: readonly Json[]): boolean {
 }
 
 /**
- * Returns the writers of the longest list, in order. Throws `Stop` unless every read is a valid prefix of it.
+ * Returns the writers of the longest list that was read, in order. Throws `Stop` unless every read is a valid
+ * prefix of that list.
  */
 function chainOf(key: string, reads: readonly Read[], writers: Writers): readonly Writer[] {
   if (reads.length === 0) return []

@@ -1,4 +1,4 @@
-/** Reduces the cycles that a level forbids to ordinary cycles in a precedence graph. */
+/** Builds a precedence graph whose cycles correspond to the cycles that an isolation level forbids. */
 import type { Edge } from './graph.ts'
 
 /**
@@ -84,7 +84,7 @@ export type Ends = Pick<Edge, 'from' | 'to' | 'kind'>
 /** Returns whether `from` precedes or equals `to`. */
 type ComesBefore = (from: number, to: number) => boolean
 
-/** A binary min-heap ordered by rank, with ties broken by the lower number. */
+/** A binary min-heap ordered by rank. Ties go to the smaller item. */
 class Heap {
   private readonly items: number[] = []
 

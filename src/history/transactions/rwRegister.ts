@@ -1,5 +1,6 @@
 /**
- * Extracts evidence from register histories, where reads identify versions but reveal little of their order.
+ * Extracts evidence from register histories, where reads identify versions but reveal little about their
+ * order.
  */
 import type { Json } from '../../base/canonical.ts'
 import { type Evidence, type KeyEvidence, type Order, stopAt, type Version } from './evidence.ts'
@@ -15,9 +16,9 @@ interface Read {
 }
 
 /**
- * Collects the evidence. The only version order inferred is that a transaction's write follows the version it
- * read. Above read committed, it is a fault for a transaction to read two different values of a key that it
- * has not written. Throws `Stop` on a fault or an ambiguous history.
+ * Collects the evidence. The only ordering inferred between versions is that a transaction's write follows
+ * the version it read. At levels stronger than read committed, it is a fault for a transaction to read two
+ * different values of a key that it has not written. Throws `Stop` on a fault or an ambiguous history.
  */
 export function evidenceOfRegisters(all: readonly Transaction[], level: Level): Evidence {
   const writers = new Writers(all, false)

@@ -7,8 +7,9 @@ export type Literal = number
 export interface Clause {
   /** The first two literals are the watched ones. */
   readonly literals: Literal[]
-  /** The clauses that this one was resolved from. `facts` lists the theory facts that it relies on. */
+  /** The clauses from which this one was derived by resolution. */
   readonly antecedents: readonly Clause[]
+  /** The theory facts that this clause relies on. */
   readonly facts: readonly number[]
 }
 
@@ -16,7 +17,7 @@ const VARIABLE_BYTES = 300
 const CLAUSE_BYTES = 400
 const LITERAL_BYTES = 16
 
-/** A set of literals that cannot all be true, and the theory facts that show it. */
+/** A set of literals that cannot all be true, and the theory facts that prove this. */
 export interface Conflict {
   readonly literals: readonly Literal[]
   readonly facts: readonly number[]
@@ -28,7 +29,9 @@ export interface Conflict {
 export interface Theory {
   /** Returns the conflict that `assign` would report, without assigning the literal. */
   test(literal: Literal): Conflict | null
-  /** Assigns a literal. Returns a conflict that includes it if it is inconsistent with earlier ones. */
+  /**
+   * Assigns a literal. If the literal is inconsistent with earlier ones, returns a conflict that includes it.
+   */
   assign(literal: Literal): Conflict | null
   /** Retracts all but the first `count` assignments. */
   backtrack(count: number): void
@@ -41,15 +44,16 @@ export interface Theory {
 export class Solver {
   /** The number of conflicts so far. */
   conflicts = 0
-  /** An upper estimate of the memory used by variables and clauses. */
+  /** A conservative estimate of the memory used by variables and clauses. */
   bytes = 0
-  /** The true literal of each variable, or -1 if the variable is unassigned. */
+  /** For each variable, the literal that is currently true, or -1 if the variable is unassigned. */
   private readonly assignment: Literal[] = []
   private readonly level: number[] = []
   private readonly reason: (Clause | null)[] = []
   private readonly watches: Clause[][] = []
-  /** The assigned literals in order. `levelStarts` holds the index at which each decision level begins. */
+  /** The assigned literals, in assignment order. */
   private readonly trail: Literal[] = []
+  /** The index in `trail` at which each decision level begins. */
   private readonly levelStarts: number[] = []
   private propagated = 0
 

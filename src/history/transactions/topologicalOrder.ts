@@ -3,11 +3,16 @@
 /** The label of a permanent edge. */
 const PERMANENT = -1
 
-/** Estimated sizes. A node has two adjacency lists, and an edge has entries in both and in `added`. */
+/**
+ * Estimated sizes in bytes. A node has two adjacency lists. An edge has an entry in two such lists and in
+ * `added`.
+ */
 const NODE_BYTES = 150
 const EDGE_BYTES = 60
 
-/** A cycle that a new edge would create: the distinct labels of its removable edges, and its nodes. */
+/**
+ * A cycle that a new edge would create. `labels` holds the distinct labels of the cycle's removable edges.
+ */
 export interface Cycle {
   readonly labels: readonly number[]
   readonly nodes: readonly number[]
@@ -35,8 +40,8 @@ export class TopologicalOrder {
   private epoch = 0
 
   /**
-   * `edges` are permanent, and `order` must be a topological order of them. `onMove` is called for each node
-   * that is repositioned.
+   * The edges in `edges` are permanent, and `order` must be a topological order of that graph. `onMove` is
+   * called for each node that is repositioned.
    */
   constructor(
     edges: readonly (readonly number[])[],
@@ -55,7 +60,7 @@ export class TopologicalOrder {
     this.parentLabel = new Int32Array(size)
   }
 
-  /** An upper estimate of the memory in use. */
+  /** A conservative estimate of the memory in use. */
   get bytes(): number {
     return this.position.length * NODE_BYTES + (this.permanentCount + this.length) * EDGE_BYTES
   }

@@ -38,7 +38,7 @@ export function transactionsOf(history: History, model: TransactionModel): reado
   const counts = new Map<string, number>()
   for (const { process: client } of history) counts.set(client, (counts.get(client) ?? 0) + 1)
   return history.map((operation) => ({
-    // A client's only transaction is named after the client.
+    // If a client has only one transaction, the transaction is named after the client.
     name: counts.get(operation.process) === 1 ? operation.process : operationName(operation),
     operation,
     steps: stepsOf(operation, model),
@@ -72,7 +72,10 @@ function isList(value: Json): boolean {
   return value === null || Array.isArray(value)
 }
 
-/** A map key that is equal only for equal values. It is cheap to compute for numbers and short strings. */
+/**
+ * A map key for a value. Two keys are equal only if their values are. Cheap to compute for numbers and short
+ * strings.
+ */
 export type ValueKey = string | number
 export function valueKey(value: Json): ValueKey {
   return typeof value === 'number' ? value : canonicalText(value)

@@ -8,7 +8,10 @@ import type { Level } from './levels.ts'
 import { lostUpdate } from './lostUpdate.ts'
 import type { TransactionModel } from './transaction.ts'
 
-/** The largest component in which chains of process or real-time edges are collapsed into single edges. */
+/**
+ * The size of the largest component in which chains of process or real-time edges are collapsed into single
+ * edges.
+ */
 const MAX_DIRECT = 1000
 
 /**
@@ -51,8 +54,9 @@ function smallestOf(cycles: readonly (readonly Edge[] | null)[]): readonly Edge[
 }
 
 /**
- * Returns the edge function for a component. If `dataOnly` is set, it omits edges that depend on an external
- * order. Otherwise it includes the transitive edges of that order, which shorten cycles.
+ * Returns a function that lists a transaction's outgoing edges. If `dataOnly` is set, edges that depend on an
+ * external order are omitted. Otherwise, in components of up to `MAX_DIRECT` transactions, the transitive
+ * edges of the external order are included because they make cycles shorter.
  */
 function edgesWithin(
   graph: Graph,

@@ -11,8 +11,8 @@ import { type Ends, Precedence } from './precedence.ts'
  * The result of ordering the writes.
  *
  * - `some`: an order without a forbidden cycle exists.
- * - `none`: every order has one. Adding either element of `either` to `graph` creates a cycle. If `either` is
- *   null, `graph` already contains a cycle, based on a likely order.
+ * - `none`: every order has a forbidden cycle. Adding either of the two orders in `either` to `graph` creates
+ *   one. If `either` is null, `graph` already includes a likely order of the writes, and contains a cycle.
  * - `unknown`: the search gave up after trying `pairs` pairs of writes.
  */
 type WriteOrderResult =
@@ -22,7 +22,10 @@ type WriteOrderResult =
 
 /** Limits that allow about one minute of search. */
 const DEFAULT_LIMITS: SolverLimits = { conflicts: 50_000, edges: 400_000_000 }
-/** The largest unsatisfiable core, in transactions, that is searched for a contradictory pair of writes. */
+/**
+ * The maximum number of transactions in an unsatisfiable core that we search for a contradictory pair of
+ * writes.
+ */
 const MAX_CORE_SIZE = 60
 
 /**

@@ -15,8 +15,8 @@ export class Writers {
   private readonly aborted = new Map<string, Map<ValueKey, Writer>>()
 
   /**
-   * Throws `Stop` if two transactions wrote the same value to a key, because reads of it would be ambiguous.
-   * If `lists` is set, a single transaction may not write a value twice either.
+   * Throws `Stop` if two transactions wrote the same value to a key, because reads of that value would be
+   * ambiguous. If `lists` is set, it also throws if a single transaction wrote the same value to a key twice.
    */
   constructor(
     all: readonly Transaction[],

@@ -1,4 +1,4 @@
-/** Checks by reachability analysis that every open obligation can still be met. */
+/** Uses reachability analysis to check that every open obligation can still be met. */
 
 import { byText } from '../../base/canonical.ts'
 import type { Model } from '../../world/model.ts'
@@ -35,7 +35,8 @@ export function checkObligations(region: Region): RegionResult {
   const met = new Int32Array(region.end - region.first)
   const maybeMet = new Int32Array(region.end - region.first)
   while (propagate(region, obligations, met, maybeMet)) {
-    // Iterate to a fixed point. In reverse breadth-first order, one pass covers most paths completely.
+    // Iterate to a fixed point. States are visited in reverse breadth-first order, so one pass covers most
+    // paths.
   }
   return firstUnmet(region, obligations, met, maybeMet)
 }

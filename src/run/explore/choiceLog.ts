@@ -1,4 +1,6 @@
-/** Records the current choice without allocating, since a search makes millions and materializes few. */
+/**
+ * Records the current choice without allocating. A search makes millions of choices but needs few as objects.
+ */
 import type { Body, Event } from '../../node/node.ts'
 import type { HandlerError } from '../../node/step.ts'
 import type { Choice, HandlerPath, Rates, Timed } from '../../world/choice.ts'
@@ -24,7 +26,8 @@ type ChoiceKind =
   | 'corrupt'
 
 /**
- * Called for each successor. `Space.choice` returns the choice taken. `row` is reused, so copy it to keep it.
+ * Called for each successor. During the call, `Space.choice` returns the choice that led to it. `row` is
+ * reused, so copy it if you need it later.
  */
 export type Visit = (row: Row, threw: HandlerError | null) => void
 

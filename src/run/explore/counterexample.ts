@@ -11,7 +11,7 @@ import type { Aftermath } from './space.ts'
 export interface Origins {
   /** The choices that select the Byzantine nodes, keyed by initial state. */
   readonly traitorChoices: ReadonlyMap<number, readonly Choice[]>
-  /** The number of rows reached by ordinary choices. Later rows follow an `Aftermath`. */
+  /** The number of rows reached by ordinary choices. Any later rows were reached through an `Aftermath`. */
   readonly mainRows: number
 }
 

@@ -7,7 +7,10 @@ import { roundsIn, turnOf } from '../../world/rounds.ts'
 import type { World } from '../../world/world.ts'
 import { explore } from './explore.ts'
 
-/** The status of a property in one state. `open` means undecided, either so far or within the budget. */
+/**
+ * A property's status in one state. `open` means that it isn't decided yet, or that the search budget ran
+ * out.
+ */
 export interface Now {
   readonly property: string
   readonly kind: 'holds' | 'broken' | 'open'
@@ -56,8 +59,8 @@ export function evaluateProperties(model: Model, world: World, maxWorlds: number
 }
 
 /**
- * Returns the reason that this state violates a property, null if it does not, or `ahead` if that depends on
- * future states.
+ * Returns the reason that this state violates a property, or null if it does not. Returns `ahead` if the
+ * answer depends on future states.
  */
 function violationNow(model: Model, world: World, { name, judge }: AnyProperty): string | null | 'ahead' {
   const fold = world.folds[model.properties.findIndex((one) => one.name === name)]!

@@ -15,7 +15,9 @@ export interface EveryWorldOptions {
   readonly maxWorlds?: number
 }
 
-/** Calls `visit` once per state, in breadth-first order. `whole` is false if the limit ended the search. */
+/**
+ * Calls `visit` once per state, in breadth-first order. `whole` is false if `maxWorlds` cut the search short.
+ */
 export function everyWorld(
   model: Model,
   options: EveryWorldOptions,

@@ -47,7 +47,9 @@ export interface ExploreOptions {
   readonly maxDepth?: number
   /** Whether to compare states by content as well as by fingerprint. */
   readonly exact?: boolean
-  /** Worker threads that join the search if it turns out to be long. They affect only its speed. */
+  /**
+   * Worker threads that join the search if it turns out to be long. They affect its speed but not its result.
+   */
   readonly helpers?: Helpers
   /** Called periodically. Returning `false` stops the search, and undecided properties get `gaveUp`. */
   onProgress?(seen: { readonly worlds: number; readonly depth: number }): boolean
@@ -90,7 +92,7 @@ export function explore(model: Model, options: ExploreOptions = {}): Exploration
   return new Search(model, options).run()
 }
 
-/** The smallest level worth parallelizing, as a fraction of all rows. */
+/** The size of the smallest breadth-first level that is worth parallelizing, as a fraction of all rows. */
 const MIN_PARALLEL_FRACTION = 0.01
 
 /** The number of states visited between calls to `onProgress`. */
@@ -123,7 +125,7 @@ class Search {
   private stopped: string | null = null
   private cut = false
   private visits = 0
-  /** The number of rows reached by ordinary choices. Later rows follow an `Aftermath`. */
+  /** The number of rows reached by ordinary choices. Any later rows were reached through an `Aftermath`. */
   private mainRows = 0
   /** The number of states found by a parallel search, or null if the search stayed on one thread. */
   private parallelCount: number | null = null
@@ -212,8 +214,8 @@ class Search {
   }
 
   /**
-   * Hands the rest of the search to the worker threads if that is possible and worthwhile, and returns
-   * whether it did. `first` is the first row of the current level.
+   * Hands the rest of the search to the worker threads if that is possible and worthwhile. Returns true if
+   * they took over. `first` is the first row of the current level.
    */
   private searchInParallel(first: number): boolean {
     const { model, space, rows, depth, options } = this
@@ -368,8 +370,8 @@ class Search {
   }
 
   /**
-   * Recomputes the violation message by replaying the trace. Equal states can hold the same items in a
-   * different order, and the message may list them in that order.
+   * Recomputes the violation message by replaying the trace. States that count as equal can hold the same
+   * items in different orders, and the message should list the items in the order that this trace produces.
    */
   private reasonAfter(trace: readonly Choice[], property: string): string | null {
     const p = this.model.properties.findIndex(({ name }) => name === property)

@@ -6,9 +6,10 @@ import { Row } from './rows.ts'
 import { fairTrap, type Graph } from './weakFairness.ts'
 
 /**
- * Searches the stored states for a fair trap, in which a fault-free run can stay forever without reaching the
- * goal. Successors are recomputed rather than stored. A state truncated by a budget has unknown successors,
- * so it never counts as a violation. If the result depends on such a state, it is `unknown`.
+ * Searches the stored states for a fair trap: a set of states in which a fault-free run can stay forever
+ * without reaching the goal. Successors are recomputed rather than stored. A state truncated by a budget has
+ * unknown successors, so it never counts as a violation. If the answer depends on such a state, the result is
+ * `unknown`.
  */
 export function judgeEventually(region: Region): RegionResult {
   const { model, space, rows, first, end, property } = region

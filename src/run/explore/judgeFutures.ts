@@ -15,7 +15,7 @@ export interface FinishedSearch {
   readonly rows: RowSet
   /** The maximum number of states that one pass may add. */
   readonly maxRepaired: number
-  /** Adds a state to `rows` and checks the invariants in it. */
+  /** Adds a state to `rows` and checks that it satisfies the invariants. */
   add(row: Row, parent: number): void
   /** Called for every state visited. Throws `SearchStopped` if the user has asked to stop. */
   checkStop(): void
@@ -59,9 +59,9 @@ export function judgeRegion({ judge }: AnyProperty, region: Region): RegionResul
  * Checks all liveness properties. If messages can be lost permanently, `eventually` and `afterRepair` are
  * checked twice: first with all messages still in flight, then with all of them lost.
  *
- * Losing only a subset is not tried, because additional messages only enable more behavior. That argument
- * assumes that timers can fire at any time. With a small `timeouts` budget, one message may do harm only
- * after the repair, and a second one may undo that harm unless it is lost.
+ * We don't try losing just a subset, because additional messages only enable more behavior. That argument
+ * assumes that timers can fire at any time, so it can fail with a small `timeouts` budget. For example, one
+ * message may do harm only after the repair, and a second message may undo that harm unless it is lost.
  */
 export function judgeFutures(search: FinishedSearch): ReadonlyMap<string, Future> {
   const { model, space, rows } = search
@@ -117,7 +117,10 @@ function truncatingBudgets(kind: FutureJudge, { ticks, timeouts }: Budgets): str
   return [...(counted ? [`timeouts ${timeouts}`] : []), ...(ticks > 0 ? [`ticks ${ticks}`] : [])].join(' or ')
 }
 
-/** Adds the states reachable from the first `found` states after losing their messages, a repair, or both. */
+/**
+ * Applies the final faults (message loss, a repair, or both) to each of the first `found` states, and adds
+ * every state that is then reachable without further faults.
+ */
 function addAftermaths(
   search: FinishedSearch,
   found: number,

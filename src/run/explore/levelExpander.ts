@@ -17,17 +17,21 @@ export interface SearchMemory {
   readonly parents: Int32Array<SharedArrayBuffer>
   /** The number of successors of each row in `parents`. */
   readonly successors: Int32Array<SharedArrayBuffer>
-  /** Cached results by property and fold id: `NO_FINDING` or `FINDING` once a thread has checked the fold. */
+  /**
+   * Cached results, indexed by property and fold id. Each becomes `NO_FINDING` or `FINDING` once a thread
+   * checks it.
+   */
   readonly judged: readonly Uint8Array<SharedArrayBuffer>[]
 }
 
 /** Indexes into `level`: the number of rows, the number claimed so far, and the stop flag. */
 export const [LENGTH, TAKEN, STOP] = [0, 1, 2]
-/** Indexes into `level`: the first row truncated by a budget, and the first in which a handler throws. */
+/** Indexes into `level`: the first row truncated by a budget, and the first row in which a handler throws. */
 export const [FIRST_CUT, FIRST_THROW] = [3, 4]
 /**
  * The index of the first per-property word in `level`. For an `atRest` property, the word holds the first
- * quiescent row that violates it. For any other, it is 1 once a successor has produced a finding.
+ * quiescent row that violates the property. For other properties, it becomes 1 once a successor has produced
+ * a finding.
  */
 export const BY_PROPERTY = 5
 /** Values in `judged`. Zero means that the fold has not been checked yet. */
@@ -37,7 +41,7 @@ export const NONE = 2 ** 31 - 1
 
 /** The maximum number of rows that a thread claims at once. */
 const CHUNK = 32
-/** Generous reservations per row. The OS only commits the pages that are written. */
+/** Generous estimates of the space to reserve per row. The OS commits only the pages that are written. */
 const VALUE_BYTES_PER_ROW = 512
 const CELLS_PER_ROW = 128
 
@@ -147,7 +151,8 @@ export class LevelExpander {
   }
 
   /**
-   * Returns the reason that a fold violates a property, `shown` if it witnesses a `sometimes` one, or null.
+   * Returns the reason that a fold violates a property, or null if it doesn't. For a `sometimes` property,
+   * returns `shown` if the fold is a witness, and null otherwise.
    */
   findingOf({ judge }: AnyProperty, p: number, fold: number): string | null {
     const value = this.space.fold(p, fold)

@@ -1,4 +1,4 @@
-/** Minimizes the set of lost messages in a counterexample to those that the violation depends on. */
+/** Reduces the message losses in a counterexample to those that the violation depends on. */
 import type { Choice } from '../../world/choice.ts'
 import { choicesAlong, pathTo } from './choicesAlong.ts'
 import { type FinishedSearch, judgeRegion, SearchStopped } from './judgeFutures.ts'
@@ -15,8 +15,9 @@ export interface Ending {
 const MAX_WORLDS = 20_000
 
 /**
- * Restores each lost message in turn, and drops the loss if the property is still violated. `world` is the
- * state before the losses. If the search is interrupted, the untested losses remain in the counterexample.
+ * Restores each lost message in turn. If the property is still violated, that loss is removed from the
+ * counterexample. `world` is the state before the losses. If the search is interrupted, the untested losses
+ * remain in the counterexample.
  */
 export function minimizeLosses(search: FinishedSearch, property: string, world: Row, ending: Ending): Ending {
   let fewest = ending

@@ -51,7 +51,7 @@ export class PackedClients {
     return effect
   }
 
-  /** Returns an id for the vector of response counts of the other clients. */
+  /** Returns an id for the vector that counts how many responses each of the other clients has received. */
   private othersOf(row: Row, position: number): number {
     let number = 0
     for (let at = this.first; at < this.first + this.clients.length; at++)

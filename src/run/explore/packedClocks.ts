@@ -20,7 +20,7 @@ export class PackedClocks {
   private readonly tickUs: number
   private readonly drifts: readonly Drift[]
   private readonly spansUs: number[] = []
-  /** A cache from a slot and a span to the resulting slot. */
+  /** Caches the slot that results from advancing a slot's clock by a span. */
   private readonly moved = new Pairs()
 
   constructor(
@@ -90,7 +90,9 @@ export class PackedClocks {
     return after
   }
 
-  /** Returns the index in `spansUs` of the time by which a clock with this rate advances in one tick. */
+  /**
+   * Computes how far a clock with this rate advances in one tick, and returns that span's index in `spansUs`.
+   */
   private spanOf(rate: readonly [number, number]): number {
     const spanUs = localUs({ ...TRUE_CLOCK, rate }, this.tickUs)
     const known = this.spansUs.indexOf(spanUs)

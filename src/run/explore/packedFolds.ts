@@ -67,7 +67,8 @@ class FoldParts implements Packing<Value> {
   private readonly known = new WeakMap<object, number>()
 
   /**
-   * Returns a fold's key: `#` followed by the ids of its fields for a record, otherwise its canonical text.
+   * Returns a fold's key. For a record, the key is `#` followed by the names and ids of its fields. For any
+   * other value, it is the canonical text.
    */
   textOf(fold: Value): string {
     if (!isRecord(fold)) return canonicalText(fold)

@@ -18,7 +18,10 @@ export const WITHHELD = -1
 
 export class PackedLies {
   private readonly known = new Interner<Traitors>(canonicalText)
-  /** Caches keyed by the Byzantine nodes' knowledge and by the replaced message or the fabricating node. */
+  /**
+   * Two caches, both keyed by what the Byzantine nodes know. The second key is the replaced message in
+   * `insteadAt` and the sending node in `unaskedAt`.
+   */
   private readonly insteadAt = new Pairs()
   private readonly unaskedAt = new Pairs()
   private readonly lists: (readonly number[])[] = []
@@ -28,7 +31,10 @@ export class PackedLies {
     private readonly parcels: PackedParcels,
   ) {}
 
-  /** Returns the messages that may replace `parcel` at the same position in its link, possibly `WITHHELD`. */
+  /**
+   * Returns the messages that may replace `parcel` at the same position in its link. The list may include
+   * `WITHHELD`.
+   */
   instead(knowledge: Traitors, parcel: number): readonly number[] {
     return this.memoize(this.insteadAt, knowledge, parcel, () => {
       const original = this.parcels.value(parcel)

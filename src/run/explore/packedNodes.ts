@@ -40,13 +40,13 @@ export class PackedNodes {
   private readonly visibleStates = new Interner<Pick<NodeSlot, 'state' | 'disk'>>(visibleStateText)
   private readonly visibleStateOf: number[] = []
   /**
-   * Each node's index into `results`, keyed by visible state and event. If the handler read the clock, the
-   * entry is a map keyed by the time.
+   * One table per node that maps a visible state and an event to an index into `results`. If the handler read
+   * the clock, the entry in `results` is a map keyed by time.
    */
   private readonly resultIndex: readonly Pairs[]
   private readonly results: (readonly Picked[] | Map<number, readonly Picked[]>)[] = []
   private readonly afterCrash: (readonly number[] | undefined)[] = []
-  /** Each node's index into `outcomes`, keyed by slot and event. */
+  /** One table per node that maps a slot and an event to an index into `outcomes`. */
   private readonly outcomesAt: readonly Pairs[]
   private readonly outcomes: (readonly PackedOutcome[])[] = []
 
@@ -148,8 +148,8 @@ export class PackedNodes {
   }
 
   /**
-   * Returns the handler's results, from the cache if possible. They depend on time only if it reads the
-   * clock.
+   * Returns the handler's results, from the cache if possible. The results depend on the time only if the
+   * handler reads the clock.
    */
   private picksOf(node: number, slot: number, event: number, nowUs: number | null): readonly Picked[] {
     const visibleState = this.visibleStateOf[slot]!
@@ -173,7 +173,10 @@ export class PackedNodes {
   }
 }
 
-/** Packs `TRUE_CLOCK` as null, because it is compared by identity, which serialization does not preserve. */
+/**
+ * Packs `TRUE_CLOCK` as null, because it is compared by identity and serialization does not preserve
+ * identity.
+ */
 const slotPacking: Packing<NodeSlot> = {
   pack: (slot) => ({ ...slot, clock: slot.clock === TRUE_CLOCK ? null : slot.clock }),
   unpack(packed) {
@@ -197,7 +200,7 @@ export function atZero(slot: NodeSlot, timeUs: number): NodeSlot {
   return { ...slot, clock, timers: slot.timers.map((timer) => ({ ...timer, dueUs: 0, order: 0 })) }
 }
 
-/** Inverts `atZero`. */
+/** The inverse of `atZero`. */
 export function fromZero(slot: NodeSlot, timeUs: number): NodeSlot {
   const { clock } = slot
   const timers = slot.timers.map((timer) => ({

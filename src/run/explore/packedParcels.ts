@@ -17,10 +17,13 @@ export class PackedParcels {
   readonly fromClient: boolean[] = []
   /** The event that the receiver handles, by message id. */
   readonly events: number[] = []
-  /** The rank of each message in text order, which is faster to compare than the texts. */
+  /**
+   * Each message's rank when all messages are sorted by text. Comparing ranks is faster than comparing texts.
+   */
   readonly ranks: number[] = []
-  /** The link id of each message on a FIFO network. `places` holds its position in that link's queue. */
+  /** The id of each message's link. Used on a FIFO network. */
   readonly links: number[] = []
+  /** Each message's position in its link's queue. */
   readonly places: number[] = []
   readonly interned = new Interner<Placed>(({ parcel, place }) => placedText(parcel, place))
   private readonly linkIds = new Interner<string>((link) => link)

@@ -25,7 +25,8 @@ export class PackedTraitors {
   }
 
   /**
-   * Records a message received by a Byzantine node, which can replay it as long as the budget allows lies.
+   * Records a message that a Byzantine node has received, so that it can be replayed while the budget allows
+   * lies.
    */
   hear(row: Row, node: number, parcel: number): void {
     if (!this.mayLie(row)) return

@@ -22,7 +22,10 @@ import { atZero, fromZero, PackedNodes, type PackedOutcome, withoutTimes } from 
 import { PackedParcels } from './packedParcels.ts'
 import { Row } from './rows.ts'
 
-/** The global part of a state: budget usage, network partitions, time, and whether faults have ended. */
+/**
+ * The cluster-wide part of a state: budget usage, network partitions, the time, and whether faults have
+ * ended.
+ */
 export interface Phase extends Traitors {
   readonly spent: Spent
   readonly calm: boolean
@@ -36,7 +39,7 @@ export interface Phase extends Traitors {
 interface Cost {
   readonly what: keyof Spent
   readonly limit: number
-  /** A cache from a phase id to the phase id after the charge. */
+  /** Maps a phase id to the id of the phase after the charge. Filled in lazily. */
   readonly phases: number[]
   /** The observation that properties receive, if any. */
   readonly seen: number | null
@@ -59,7 +62,7 @@ const DISTURBANCES: { readonly [what in keyof Spent]: Disturbance | null } = {
 
 /**
  * A row consists of one slot id per node, one history id per client, one fold id per property and one phase
- * id, followed by the ids of the messages in flight in text order.
+ * id. These are followed by the ids of the messages in flight, sorted by message text.
  */
 export class PackedWorlds {
   readonly fixed: number
@@ -86,7 +89,7 @@ export class PackedWorlds {
   private readonly first: number
   /** The `Cost` to pass to `spend` for each budget. */
   readonly costs: { readonly [what in keyof Spent]: Cost }
-  /** The id of the observation for a drifting clock. */
+  /** The id of the observation that reports clock drift. */
   readonly clockDisturbance: number
   /** The cache for `isPartitioned`, by phase and message. */
   private readonly partitioned: boolean[][] = []
@@ -222,7 +225,7 @@ export class PackedWorlds {
     return known[parcel]
   }
 
-  /** Copies `row` into the single scratch row and returns that for modification. */
+  /** Copies `row` into the one shared scratch row, which is returned for the caller to modify. */
   copy(row: Row): Row {
     this.scratch.copy(row)
     return this.scratch
@@ -272,8 +275,9 @@ export class PackedWorlds {
   }
 
   /**
-   * Whether messages can be lost permanently without an explicit step. This is the case if the network is a
-   * set and `drops` is positive: any message may never arrive, or never arrive again.
+   * Whether messages can be lost permanently without an explicit step. This is the case if the network is
+   * modeled as a set and `drops` is positive. Any message may then go undelivered, and a delivered message
+   * may never be redelivered.
    */
   get losesPermanently(): boolean {
     return !this.consumes && this.budgets.drops > 0
@@ -281,9 +285,9 @@ export class PackedWorlds {
 
   /**
    * Returns the ids of the messages that may be lost permanently. Without a repair, client requests are
-   * excluded, because no protocol can respond to a request that never arrives. With a repair they are
-   * included: only a delivered request creates an obligation, and a duplicate would mask a node that had
-   * forgotten the original.
+   * excluded, because no protocol can respond to a request that never arrives. With a repair, they are
+   * included, because only a delivered request creates an obligation, and a duplicate request would hide the
+   * fact that a node had forgotten the original.
    */
   losable(row: Row, repaired: boolean): number[] {
     const lost: number[] = []
@@ -300,7 +304,10 @@ export class PackedWorlds {
     return next
   }
 
-  /** Inserts a message in canonical order. If the network is a set, inserting a duplicate has no effect. */
+  /**
+   * Inserts a message in canonical order. If the network is modeled as a set, inserting a duplicate has no
+   * effect.
+   */
   insert(row: Row, parcel: number): void {
     const { ranks } = this.parcels
     const rank = ranks[parcel]!

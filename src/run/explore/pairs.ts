@@ -8,9 +8,9 @@ const SECOND = 0x85ebca77 | 0
 const ENTRY_BITS = 2
 
 /**
- * An open-addressing table of non-negative integers in a single typed array, which creates no garbage. A
- * `Map` keyed by `a * 2^26 + b` allocates a heap number for almost every key, which costs a third of the
- * search time.
+ * An open-addressing table of non-negative integers. It is stored in a single typed array, so it creates no
+ * garbage. By contrast, a `Map` keyed by `a * 2^26 + b` allocates a heap number for almost every key, and
+ * those allocations would take a third of the search time.
  */
 export class Pairs {
   private cells = new Int32Array(64 << ENTRY_BITS)

@@ -44,7 +44,7 @@ export interface SearchSoFar {
   readonly model: Model
   readonly space: Space
   readonly rows: RowSet
-  /** The first row of the current level, which extends to the last row. */
+  /** The first row of the current level. The level consists of this row and all later ones. */
   readonly first: number
   readonly depth: number
   /** The properties that are already decided. */
@@ -57,7 +57,7 @@ export interface SearchSoFar {
 
 export interface Finding {
   readonly index: number
-  /** The step from this state that itself violates the property, such as one in which a handler throws. */
+  /** A final step from this state, if the step itself is the violation, as when a handler throws. */
   readonly last?: Choice
   readonly why: string
 }
@@ -77,7 +77,7 @@ export interface LevelsFound {
   addPath(index: number): number
 }
 
-/** Extra capacity, more than the threads can add between two checks of the limit. */
+/** Spare capacity. It exceeds the number of rows that the threads can add between two checks of the limit. */
 const SPARE_ROWS = 2 ** 18
 
 /** Runs the parallel search. Returns null if it fails, in which case the sequential search can continue. */
@@ -281,7 +281,7 @@ class ParallelSearch {
     return thrown!
   }
 
-  /** Returns the number of rows of the level after which every property is decided, or `NONE`. */
+  /** Returns how many of the level's rows must be expanded before every property is decided, or `NONE`. */
   private settledAfter(findings: readonly { readonly property: string; readonly parent: number }[]): number {
     const parentOf = (name: string) => findings.find(({ property }) => property === name)?.parent ?? NONE
     const { properties } = this.search.model

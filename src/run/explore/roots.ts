@@ -6,7 +6,7 @@ import { traitorSets } from '../../world/lies.ts'
 import type { Model } from '../../world/model.ts'
 import type { World } from '../../world/world.ts'
 
-/** An initial state and the choices that lead to it from the given state. */
+/** An initial state of the search, and the choices that lead to it from the state passed to `rootsOf`. */
 export interface Root {
   readonly world: World
   readonly trace: readonly Choice[]

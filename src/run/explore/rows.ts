@@ -55,11 +55,15 @@ function bytesOf(chunks: readonly (Int32Array | Uint16Array)[]): number {
   return first === undefined ? 0 : chunks.length * first.byteLength
 }
 
-/** The escape marker. Values this large are stored as the marker followed by two 16-bit halves. */
+/**
+ * The escape marker. A value that is negative or at least this large is stored as the marker followed by two
+ * 16-bit halves.
+ */
 const WIDE = 0xffff
 
 /**
- * A list of 32-bit integers that stores small values in 16 bits. Most ids are small, so this halves memory.
+ * A list of 32-bit integers that stores small values in 16 bits. Most ids are small, so this halves memory
+ * use.
  */
 class CompactIntegers {
   private readonly chunks: Uint16Array[] = []
@@ -186,7 +190,10 @@ export class Row {
   }
 }
 
-/** The size of a row's header, which fits in a cache line: two fingerprint lanes, cell offset and parent. */
+/**
+ * The number of integers in a row's header: two fingerprint lanes, the cell offset and the parent. A header
+ * fits in a cache line.
+ */
 const HEADER_SIZE = 4
 
 /** Cell offsets must fit in 32 bits. */
@@ -211,7 +218,8 @@ export class RowSet {
   constructor(private readonly exact: boolean) {}
 
   /**
-   * Adds a row unless it is present, sets `isNew`, and returns its index. An existing row keeps its parent.
+   * Adds a row unless it is already present, sets `isNew`, and returns the row's index. An existing row keeps
+   * its parent.
    */
   add(row: Row, parent: number): number {
     const { headers, table } = this
@@ -268,7 +276,8 @@ export class RowSet {
   }
 
   /**
-   * Returns the bytes in use, plus those needed to double the table if that is due within `soon` more rows.
+   * Returns the number of bytes in use. If adding `soon` more rows would double the table, the result
+   * includes the size of the new table.
    */
   bytes(soon = 0): number {
     const table = this.table.byteLength

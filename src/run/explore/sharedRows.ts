@@ -2,9 +2,10 @@
 import { type Row, RowSet } from './rows.ts'
 
 /**
- * The size of a row's header. For a row of the current level, `FROM` holds a key that encodes the parent's
- * position in the previous level and the row's position among its successors. Once the level is finished, it
- * holds the parent's index. The two share a field because a fifth integer would cause more cache misses.
+ * The number of integers in a row's header. While a row's level is being built, `FROM` holds a key that
+ * encodes the parent's position in the previous level and the row's position among the parent's successors.
+ * Once the level is finished, `FROM` holds the parent's index. The key and the index share a field because a
+ * fifth integer would cause more cache misses.
  */
 const HEADER_SIZE = 4
 const [LANE0, LANE1, CELLS, FROM] = [0, 1, 2, 3]
@@ -13,7 +14,10 @@ const [LANE0, LANE1, CELLS, FROM] = [0, 1, 2, 3]
 const [ROWS, BLOCKS, FIRST] = [0, 1, 2]
 /** The number of cells that a thread reserves at a time. */
 const BLOCK = 1 << 16
-/** The escape marker. Values this large are stored as the marker followed by two 16-bit halves. */
+/**
+ * The escape marker. A value that is negative or at least this large is stored as the marker followed by two
+ * 16-bit halves.
+ */
 const WIDE = 0xffff
 /** The multiplier that mixes a fingerprint's second lane into the table index. */
 const MIX = 0x27d4eb2f
@@ -37,10 +41,10 @@ export function rowMemory(rows: number, cells: number): RowMemory {
 }
 
 export class SharedRows {
-  /** This thread's write position. `end` is the end of its current block. */
+  /** This thread's write position, within a block that ends at `end`. */
   private at = 0
   private end = 0
-  /** A row that this thread wrote but that turned out to be a duplicate, or -1. It is reused. */
+  /** A row that this thread wrote but that turned out to be a duplicate, or -1. The next write reuses it. */
   private spare = -1
 
   constructor(private readonly memory: RowMemory) {}
@@ -65,7 +69,8 @@ export class SharedRows {
   }
 
   /**
-   * Starts a level and returns the index of its first row. Must be called before any thread adds rows to it.
+   * Starts a level and returns the index of its first row. Must be called before any thread adds rows to the
+   * level.
    */
   beginLevel(): number {
     const first = this.size
@@ -79,8 +84,8 @@ export class SharedRows {
     const { lane0, lane1 } = row
     const mask = table.length - 1
     for (let bucket = (lane0 ^ Math.imul(lane1, MIX)) & mask; ; bucket = (bucket + 1) & mask) {
-      // A plain read, because `Atomics.load` would dominate the cost. `compareExchange` below detects a stale
-      // 0, and nonzero entries never change.
+      // Use a plain read, because `Atomics.load` would dominate the cost. This is safe because
+      // `compareExchange` below detects a stale 0, and nonzero entries never change.
       let entry = table[bucket]!
       if (entry === 0) {
         const written = this.write(row, key)
@@ -200,7 +205,7 @@ export class SharedRows {
   private write(row: Row, key: number): number {
     const { control, heads, cells } = this.memory
     if (this.spare >= 0) {
-      // The spare already holds this row, so only the key needs updating.
+      // If the spare already holds this row, only the key needs updating.
       const head = this.spare * HEADER_SIZE
       if (heads[head + LANE0] === row.lane0 && heads[head + LANE1] === row.lane1) {
         heads[head + FROM] = key

@@ -2,11 +2,14 @@
 import { deserialize, serialize } from 'node:v8'
 import type { SharedIds } from '../intern.ts'
 
-/** The indexes in `control` of the lock and of the number of bytes written. */
+/** Indexes into `control`: the lock, and the number of bytes written. */
 const [LOCK, WRITTEN] = [0, 1]
 /** The size of an entry's header: its kind, and the byte lengths of its text and its content. */
 const HEADER_BYTES = 12
-/** The lock is held only to write one value. After this many 1 ms waits, its holder is presumed dead. */
+/**
+ * The number of 1 ms waits after which the lock's holder is presumed dead. The lock is normally held only
+ * long enough to write one value.
+ */
 const MAX_WAITS = 10_000
 const MAX_SPINS = 1_000
 

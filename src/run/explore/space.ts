@@ -1,4 +1,4 @@
-/** The state space of a model, which generates each row's successors and the choices that lead to them. */
+/** A model's state space. Generates each row's successors and the choices that lead to them. */
 
 import { type Budgets, FAULT_FREE } from '../../world/budgets.ts'
 import type { Choice } from '../../world/choice.ts'
@@ -34,9 +34,9 @@ export class Space extends PackedWorlds {
   }
 
   /**
-   * Returns whether a budget suppresses some successor of this state. Either a timer could fire but
-   * `timeouts` is exhausted, or `ticks` is exhausted while a timer could still come due or a message could
-   * arrive later.
+   * Returns whether a budget suppresses some successor of this state. That happens if a timer could fire but
+   * `timeouts` is exhausted. It also happens if `ticks` is exhausted while a timer could still come due or a
+   * message could arrive later.
    */
   isTruncated(row: Row): boolean {
     const { spent, calm } = this.phaseOf(row)
@@ -117,7 +117,10 @@ export class Space extends PackedWorlds {
     return this.choiceLog.choice()
   }
 
-  /** Visits deliveries and timers. For a round-based protocol, only those that the round structure allows. */
+  /**
+   * Visits deliveries and timers. In a round-based protocol, it visits only those that the round structure
+   * allows.
+   */
   private nodeEvents(row: Row, crashes: boolean, visit: Visit): void {
     if (this.model.protocol.rounds === undefined) {
       this.deliveries(row, crashes, visit)
@@ -133,7 +136,7 @@ export class Space extends PackedWorlds {
     this.timers(row, crashes, moved ? -1 : mayEnd, visit)
   }
 
-  /** Visits every possible delivery, and returns whether there was any. */
+  /** Visits every possible delivery, and returns whether there were any. */
   private deliveries(row: Row, crashes: boolean, visit: Visit): boolean {
     let any = false
     const phaseId = row.cells[this.fixed - 1]!
@@ -195,7 +198,7 @@ export class Space extends PackedWorlds {
     return true
   }
 
-  /** Visits the timers that may fire. The round timer may fire only at the node `ending`. */
+  /** Visits the timers that may fire. The round timer may fire only at the node whose index is `ending`. */
   private timers(row: Row, crashes: boolean, ending: number, visit: Visit): void {
     const { calm, spent } = this.phaseOf(row)
     const limit = calm ? FAULT_FREE.timeouts : this.budgets.timeouts

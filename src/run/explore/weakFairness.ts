@@ -9,11 +9,11 @@ export interface Graph {
 
 /**
  * Returns the lowest-numbered state in a fair trap, or null if there is none. A trap consists of states that
- * miss the goal. It is either a state with no enabled action, or a strongly connected set in which every
- * continuously enabled action is also taken within the set (weak fairness).
+ * don't satisfy the goal. It is either a state with no enabled action, or a strongly connected set in which
+ * every continuously enabled action is also taken within the set (weak fairness).
  *
- * Only maximal components need to be examined, because a larger set has fewer continuously enabled actions
- * and more actions taken.
+ * Only maximal components need to be examined, because enlarging a set can only reduce the actions that are
+ * continuously enabled and add to the actions that are taken.
  */
 export function fairTrap(graph: Graph, missesGoal: (at: number) => boolean): number | null {
   let lowest: number | null = null
@@ -42,7 +42,8 @@ function isTrap(graph: Graph, component: readonly number[]): boolean {
 }
 
 /**
- * Yields the strongly connected components of the states that miss the goal (Tarjan 1972, without recursion).
+ * Yields the strongly connected components of the states that don't satisfy the goal. Uses an iterative
+ * version of Tarjan's algorithm (1972).
  */
 function* components(graph: Graph, missesGoal: (at: number) => boolean): Generator<number[]> {
   const number = new Int32Array(graph.size).fill(-1)

@@ -1,4 +1,6 @@
-/** Fuzzes a model with random runs under swarm fault plans, and shrinks each counterexample. */
+/**
+ * Fuzzes a model by executing random runs with swarm-testing fault plans, and shrinks each counterexample.
+ */
 import { type Bound, count, grouped, type Verdict } from '../../base/verdict.ts'
 import { begin } from '../../world/apply.ts'
 import type { Choice } from '../../world/choice.ts'
@@ -44,14 +46,17 @@ export interface Finding {
   readonly seed: number
   /** The name of the situation in which the run started, or null. */
   readonly situation: string | null
-  /** The counterexample, which starts at `from` and replays completely on `model`. */
+  /** The counterexample. It starts at `from` and can be replayed in full on `model`. */
   readonly trace: readonly Choice[]
   /** The length of the counterexample before shrinking. */
   readonly foundSteps: number
   readonly from: World
-  /** The given model, or the run's own if the counterexample depends on that run's delays and disk mode. */
+  /**
+   * The model passed to `fuzz`. If the counterexample depends on the run's random delays and disk mode, this
+   * is the run's own model instead.
+   */
   readonly model: Model
-  /** The options in which `model` differs from the given one. */
+  /** The options in which `model` differs from the model passed to `fuzz`. */
   readonly options: Partial<ModelOptions>
 }
 
@@ -145,7 +150,8 @@ class Fuzzer {
   }
 
   /**
-   * Shrinks the counterexample on the given model if it reproduces there, and otherwise on the run's model.
+   * Shrinks the counterexample on the model passed to `fuzz` if it reproduces there, and otherwise on the
+   * run's own model.
    */
   private minimize(
     seed: number,
@@ -166,7 +172,8 @@ class Fuzzer {
     const first = this.options.from ?? begin(model).world
     const shrunkOnRunModel = shrink(model, first, trace, property, limits)
     const { wire, delayMs, disk } = model.options
-    // The keys do not derive from the run's seed. Record them, or the trace's signatures would not verify.
+    // The keys are not derived from the run's seed, so record them. Otherwise the trace's signatures would
+    // not verify.
     const keys = model.signatures.used && { keys: model.options.keys }
     const setup = { from: first, model, options: { wire, seed, delayMs, disk, ...keys } }
     return { ...setup, trace: shrunkOnRunModel?.trace ?? trace, why: shrunkOnRunModel?.why ?? why }
@@ -204,7 +211,7 @@ class Fuzzer {
     return `${this.options.maxSteps ?? 2000} steps a run`
   }
 
-  /** Adds the runs that hit the step limit to the bound, because they may have hidden a violation. */
+  /** Notes in the bound how many runs hit the step limit, because the limit may have hidden a violation. */
   private withUnjudged(bound: Bound, unjudged: number): Bound {
     if (unjudged === 0) return bound
     const steps = grouped(this.options.maxSteps ?? 2000)

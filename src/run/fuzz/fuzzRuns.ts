@@ -1,4 +1,6 @@
-/** Executes one fuzzing run per seed and returns plain data, which is the same for any number of workers. */
+/**
+ * Executes one fuzzing run per seed. The results are plain data and don't depend on the number of workers.
+ */
 import { randomStream } from '../../base/random.ts'
 import { begin } from '../../world/apply.ts'
 import type { Choice } from '../../world/choice.ts'
@@ -19,12 +21,14 @@ import {
 
 /** The inputs of a run other than its model and seed. */
 export interface RunOptions {
-  /** The names of the properties to check. Default: all of the model's properties. */
+  /** The names of the properties to check. Default: those returned by `judgedInRuns`. */
   readonly properties?: readonly string[]
   readonly limits?: Partial<SwarmLimits>
   /** The state in which every run starts. Default: the initial state or one of the protocol's situations. */
   readonly from?: World
-  /** The situations to start from in addition to the initial state. Default: all of the protocol's. */
+  /**
+   * The situations to start from in addition to the initial state. Default: all of the protocol's situations.
+   */
   readonly situations?: readonly Situation[]
   /** The client requests for every run. By default they are random, unless the model has scripted clients. */
   readonly requests?: SimulateOptions['requests']
@@ -43,7 +47,9 @@ export interface FuzzRun {
   readonly situation: string | null
   /** The properties that the run fully checked, in the model's order. */
   readonly judged: readonly string[]
-  /** The subset of `judged` that holds vacuously because a fault in this run waived the requirement. */
+  /**
+   * The properties in `judged` that hold vacuously, because a fault in this run waived their requirements.
+   */
   readonly excused: readonly string[]
   readonly broken: readonly {
     readonly property: string
@@ -66,7 +72,8 @@ export function judgedInRuns({ properties }: Model): readonly string[] {
 }
 
 /**
- * Yields one run for each of the ascending `seeds`. Only the first violation of each property is reported.
+ * Yields one run for each of the `seeds`, which must be in ascending order. Only the first violation of each
+ * property is reported.
  */
 export function* fuzzRuns(model: Model, options: RunOptions, seeds: Iterable<number>): Generator<FuzzRun> {
   const wanted = [NO_THROW, ...(options.properties ?? judgedInRuns(model))]
@@ -87,7 +94,8 @@ function runOf(model: Model, options: RunOptions, wanted: readonly string[], see
   const { verdicts } = simulate(own, {
     seed,
     ...(from !== null && { from }),
-    // Leave time for a node that crashes just before `faultsMs` to restart, which is the last disturbance.
+    // A node may crash just before `faultsMs`. Leave time for its restart, which is then the last
+    // disturbance.
     untilMs: faultsMs + 2 * MAX_FAULT_MS + calmMs,
     maxSteps,
     faults: plan.faults,
@@ -136,7 +144,8 @@ interface Start {
 }
 
 /**
- * Chooses a random situation for half of the runs, and the initial state otherwise or if it is unreachable.
+ * Chooses where a run starts. About half of the runs start in a random situation. The rest start in the
+ * initial state, as does any run whose situation turns out to be unreachable.
  */
 function startOf(model: Model, options: RunOptions, seed: number): Start {
   if (options.from !== undefined) return { situation: null, from: options.from, before: [] }

@@ -1,4 +1,4 @@
-/** Searches for an alternative end of a counterexample that violates the property in fewer steps. */
+/** Searches for an alternative ending to a counterexample that violates the same property in fewer steps. */
 import { apply } from '../../world/apply.ts'
 import type { Budgets } from '../../world/budgets.ts'
 import type { Choice } from '../../world/choice.ts'
@@ -9,9 +9,9 @@ import { NO_THROW } from '../judgeRun.ts'
 
 /**
  * Returns a trace from `world` that violates the property and is shorter than `rest`, or null if none is
- * found within `maxWorlds` states. The search uses no more faults of each kind, or timeouts, than `rest`
- * does, and does not model time. The client requests in `rest` are all issued first. The caller must verify
- * that the result also reproduces with message delays.
+ * found within `maxWorlds` states. The search may use as many timeouts and as many faults of each kind as
+ * `rest` does. It issues all the client requests in `rest` first. It does not model time, so the caller must
+ * verify that the result also reproduces with message delays.
  */
 export function shorterEnding(
   model: Model,
@@ -43,7 +43,7 @@ export function shorterEnding(
   return verdict?.kind === 'broken' ? [...requests, ...verdict.trace] : null
 }
 
-/** Returns the budgets that these choices consume, limited to those that an untimed search can use. */
+/** Returns the budgets that these choices consume. Budgets that an untimed search can't use are left out. */
 function spentIn(model: Model, rest: readonly Choice[]): Partial<Budgets> {
   const { wire } = model.options
   const countOf = (is: (choice: Choice) => boolean) => rest.filter(is).length

@@ -40,7 +40,7 @@ export interface Shrunk {
   /** A description of the violation. */
   readonly why: string
   readonly replays: number
-  /** Whether shrinking was cut short by the limit or the user, so that a smaller result may exist. */
+  /** Whether the limit or the user cut shrinking short, in which case a smaller result may exist. */
   readonly unfinished: boolean
 }
 
@@ -116,7 +116,7 @@ class Shrinker {
   private replays = 0
   private stopped = false
   private judge: Judge
-  /** The error that a node threw during boot, if any, in which case the counterexample has no steps. */
+  /** The error that a node threw during boot, or null. If there is one, the counterexample has no steps. */
   private bootError: string | null = null
 
   constructor(
@@ -163,7 +163,8 @@ class Shrinker {
   }
 
   /**
-   * Removes chunks by delta debugging, halving their size down to single choices and starting from the end.
+   * Removes chunks of choices by delta debugging, working backward from the end. The chunk size is halved
+   * after each pass, down to a single choice.
    */
   private withFewerEvents(current: Counterexample): Counterexample {
     let best = this.tryShorter(current, 0, withoutWaits(current.trace)) ?? current
@@ -175,7 +176,7 @@ class Shrinker {
     return best
   }
 
-  /** Reduces each number of each choice in turn as far as possible. */
+  /** Reduces the numbers in each choice as far as possible, one number at a time. */
   private withSmallerValues(current: Counterexample): Counterexample {
     let best = current
     for (let at = 0; at < best.trace.length; at++)
@@ -282,13 +283,15 @@ class Shrinker {
   }
 }
 
-/** Returns whether all picks of a choice are in range. Shrinking can shorten the lists they index into. */
+/**
+ * Returns whether all of a choice's picks are in range. Shrinking can shorten the lists that they index into.
+ */
 function picksFit(choice: Choice, step: StepRecord): boolean {
   const picks = 'picks' in choice ? choice.picks : undefined
   return picks === undefined || step.arities.every((arity, i) => (picks[i] ?? 0) < arity)
 }
 
-/** Returns the same event without its fault, or no choice at all if it is purely a fault. */
+/** Removes the fault from a choice. Returns an empty list if the choice is nothing but a fault. */
 function withoutFault(choice: Choice): Choice[] {
   if (!isFault(choice)) return [choice]
   if (choice.kind !== 'deliver' && choice.kind !== 'fire' && choice.kind !== 'restart') return []

@@ -14,10 +14,10 @@ interface ShrinkableValue {
 }
 
 /**
- * Returns the shrinkable numbers of a choice: delays, times, clock jumps and rates, picks, crash points,
- * post-crash disk states, and request fields, which shrink toward the protocol's defaults. Times are relative
- * to `nowUs`. Corrupted and Byzantine messages are left alone, because only the protocol knows their
- * alternatives.
+ * Returns the shrinkable numbers in a choice: delays, times, clock jumps and rates, picks, crash points,
+ * post-crash disk states, and request fields. Request fields shrink toward the protocol's defaults, and times
+ * are relative to `nowUs`. Corrupted and Byzantine messages are left alone, because only the protocol knows
+ * what could replace them.
  */
 export function shrinkableValues(model: Model, choice: Choice, nowUs: number): readonly ShrinkableValue[] {
   switch (choice.kind) {
@@ -102,7 +102,10 @@ function replaced(value: Json, from: Json, to: Json): Json {
 
 const plain = (distance: number, at: ShrinkableValue['at']): ShrinkableValue => ({ distance, step: 1, at })
 
-/** Clamps a duration at zero, because an overdue event happens immediately. */
+/**
+ * Creates a shrinkable duration. Negative durations are clamped to zero, because an overdue event happens
+ * immediately.
+ */
 const inMicros = (distance: number, at: ShrinkableValue['at']): ShrinkableValue => ({
   distance: Math.max(0, distance),
   step: 1000,

@@ -12,8 +12,9 @@ import type { SimulateOptions } from '../simulate/simulator.ts'
 
 /** The upper limit for each kind of fault. Zero disables that kind. */
 export interface SwarmLimits {
-  /** The probability of losing a message. `duplicate` is the probability of duplicating one. */
+  /** The probability of losing a message. */
   readonly loss: number
+  /** The probability of duplicating a message. */
   readonly duplicate: number
   /** The probability that a node crashes inside a handler call. */
   readonly crashInside: number
@@ -28,11 +29,9 @@ export interface SwarmLimits {
   readonly disk: boolean
   /** The nodes that may crash. Default: all. */
   readonly mayCrash?: readonly string[]
-  /**
-   * The number or names of the Byzantine nodes. `lies` is the probability that one of their messages is a
-   * lie.
-   */
+  /** The number of Byzantine nodes, or their names. */
   readonly traitors: number | readonly string[]
+  /** The probability that a message from a Byzantine node is a lie. */
   readonly lies: number
 }
 
@@ -75,9 +74,10 @@ export interface SwarmPlan {
 export const MAX_FAULT_MS = 500
 
 /**
- * Returns the plan for a seed. Each kind of fault is enabled independently in half of the seeds, because one
+ * Returns the plan for a seed. Each kind of fault is enabled independently with probability 1/2, because one
  * kind can mask bugs that others would find (Groce et al., "Swarm Testing", 2012). If `generateRequests` is
- * set, the plan includes the protocol's workload or, if it has none, random requests with default fields.
+ * set, the plan includes the protocol's workload. A protocol without a workload gets random requests with
+ * default fields.
  */
 export function drawPlan(
   model: Model,
@@ -115,7 +115,7 @@ export function drawPlan(
   }
 }
 
-/** Describes the limits as verdicts print them. `hasTraitors` is set if some node is already Byzantine. */
+/** Describes the limits for display in a verdict. `hasTraitors` is set if some node is already Byzantine. */
 export function describeLimits(limits: SwarmLimits, hasTraitors = false): string[] {
   const mayLie = hasTraitors || limits.traitors !== 0
   const percent = (chance: number, what: string) =>
@@ -139,8 +139,8 @@ export function describeLimits(limits: SwarmLimits, hasTraitors = false): string
 }
 
 /**
- * Chooses the Byzantine nodes, usually as many as allowed, along with how often and how they lie. The same
- * behavior applies to nodes that were already Byzantine.
+ * Chooses the number of Byzantine nodes (usually the maximum allowed), how often they lie, and which
+ * strategies they use. The rate and strategies also apply to nodes that were already Byzantine.
  */
 function drawByzantineFaults(rng: RandomStream, { traitors, lies }: SwarmLimits): Partial<FaultPlan> {
   if (lies === 0) return {}
@@ -167,7 +167,7 @@ function drawRequests(model: Model, rng: RandomStream, forMs: number): SwarmPlan
   })
   if (kinds.length === 0) return []
   return Array.from({ length: rng.integer(1, 3) }, (_, i) => {
-    // Always start with the first request type, the main one, without which the others do little.
+    // Always start with the first request type. It is the main one, and the others do little without it.
     const { type, receivers } = i === 0 ? kinds[0]! : rng.choose(kinds)
     return {
       atMs: rng.integer(0, Math.floor(forMs)),

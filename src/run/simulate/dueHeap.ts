@@ -1,6 +1,9 @@
 /** An indexed min-heap of pending events, which supports removal and changing an entry's deadline. */
 
-/** An entry with a deadline. The heap maintains `place`, the entry's index, which is -1 outside the heap. */
+/**
+ * An entry with a deadline. `place` is the entry's index in the heap, or -1 if it isn't in the heap. The heap
+ * keeps it up to date.
+ */
 export interface HeapEntry {
   dueUs: number
   order: number

@@ -1,33 +1,40 @@
-/** Schedules the requests and faults of a simulated run, using its seed. */
+/** Uses a simulated run's seed to schedule its requests and faults. */
 import { randomStream } from '../../base/random.ts'
 import { type Choice, linksBetween } from '../../world/choice.ts'
 import type { Model } from '../../world/model.ts'
 import type { Strategy } from '../../world/strategies.ts'
 
-/** The faults to inject. They occur before `untilMs`, when everything is repaired and the run continues. */
+/**
+ * The faults to inject. All of them occur before `untilMs`. At that time everything is repaired, and the run
+ * continues.
+ */
 export interface FaultPlan {
   readonly untilMs: number
-  /** The probability of losing a message. `duplicate` is the probability of duplicating one. */
+  /** The probability of losing a message. */
   readonly loss?: number
+  /** The probability of duplicating a message. */
   readonly duplicate?: number
   /** Whether messages to and from clients are exempt from loss and duplication. */
   readonly sparesClients?: boolean
   /** The probability that a node crashes inside a handler call, between two effects. */
   readonly crashInside?: number
-  /** The number of crashes between handler calls. `downMs` is the maximum downtime. */
+  /** The number of crashes between handler calls. */
   readonly crashes?: number
+  /** The maximum downtime after a crash. */
   readonly downMs?: number
-  /** The number of two-way network partitions. `partitionMs` is their maximum duration. */
+  /** The number of two-way network partitions. */
   readonly partitions?: number
+  /** The maximum duration of a partition. */
   readonly partitionMs?: number
-  /** The number of single-node pauses. `pauseMs` is their maximum duration. */
+  /** The number of single-node pauses. */
   readonly pauses?: number
+  /** The maximum duration of a pause. */
   readonly pauseMs?: number
   /** The maximum clock drift, in parts per million. Each node's rate is chosen independently. */
   readonly driftPpm?: number
   /** The nodes that may crash. Default: all. */
   readonly mayCrash?: readonly string[]
-  /** The number or names of the nodes that are Byzantine from the start. Default: 0. */
+  /** The number of nodes that are Byzantine from the start, or their names. Default: 0. */
   readonly traitors?: number | readonly string[]
   /** The probability that a message from a Byzantine node is a lie. Default: 0. */
   readonly lies?: number

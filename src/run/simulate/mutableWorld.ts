@@ -1,6 +1,4 @@
-/**
- * A global state that is updated in place, which speeds up long runs by reusing one `Draft` for all steps.
- */
+/** A global state that is updated in place. Reusing one `Draft` for all steps speeds up long runs. */
 import type { Operation } from '../../base/operation.ts'
 import type { StepInput } from '../../node/input.ts'
 import type { StepResult } from '../../node/step.ts'
@@ -27,7 +25,8 @@ export interface SimulationBackend {
   /** Applies a choice. Returns null and changes nothing if the choice is not currently possible. */
   take(choice: Choice): RecordedStep | null
   /**
-   * Whether a handler refused the last choice after calling `ctx.pick`, so that other picks might succeed.
+   * Whether a handler refused the last choice after calling `ctx.pick`, in which case other picks might
+   * succeed.
    */
   readonly refusedPicks: boolean
   /** Returns the earliest pending event, which is the first element of `dueInOrder`. */
@@ -63,7 +62,9 @@ export class MutableWorld extends Draft implements SimulationBackend {
   private readonly alarms = new Map<string, HeapEntry & Alarm>()
   private readonly operations: Record<string, Operation[]> = {}
   private readonly counts: Record<string, number>
-  /** The random streams consumed during the current choice, so that a refusal can roll them back. */
+  /**
+   * The random streams drawn from during the current choice, recorded so that a refusal can roll them back.
+   */
   private drawn: string[] = []
   /** The picks of the current choice. */
   private picks: number[] = []
@@ -192,7 +193,7 @@ export class MutableWorld extends Draft implements SimulationBackend {
     return found
   }
 
-  /** Returns the messages in flight by id, which is the order in which they were sent. */
+  /** Returns the messages in flight sorted by id, which is the order in which they were sent. */
   private inFlight(): Envelope[] {
     const found: Envelope[] = []
     for (const entry of this.heap.all()) if (entry.kind === 'arrival') found.push(entry.envelope)

@@ -15,7 +15,9 @@ export function recordedStep(step: StepRecord): RecordedStep {
   return { choice: step.choice, threw: step.threw, toRecord: () => step }
 }
 
-/** A step without an exception, crash, disk write, log line or output, like most steps of a long run. */
+/**
+ * A step with no exception, crash, disk write, log line or output. Most steps in a long run are of this kind.
+ */
 export class StepWithoutOutput implements RecordedStep {
   readonly threw = null
 

@@ -40,13 +40,16 @@ export function simulate(model: Model, options: SimulateOptions = {}): Simulatio
   const careful = record(model, options, doubleRunStepping())
   if (careful.run.moments.some(({ threw }) => threw !== null && isDifference(threw))) return careful.run
   if (!difference.dueToSharing) return withDifference(quick.run, difference)
-  // The handler caught the error from modifying a shared record. Sharing must not be observable, so use the
-  // run without it.
+  // The handler caught the error caused by modifying a shared record. Sharing must not be observable, so use
+  // the run that was executed without sharing.
   const another = careful.runAgain()
   return another === null ? careful.run : withDifference(careful.run, another)
 }
 
-/** `dueToSharing` is set if the step is reproducible under the stepping strategy that first ran it. */
+/**
+ * `dueToSharing` is set if the difference disappears when the step is rerun with its original stepping
+ * strategy.
+ */
 type FoundDifference = Difference & { readonly dueToSharing: boolean }
 
 /** Executes one run and records every handler call, so that `runAgain` can repeat and compare them. */

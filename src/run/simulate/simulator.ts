@@ -25,7 +25,7 @@ export interface SimulateOptions {
   readonly from?: World
   /** The duration of the run, in virtual milliseconds. Default: 10,000. */
   readonly untilMs?: number
-  /** The maximum number of steps, which ends a run that never becomes quiescent. Default: 10,000. */
+  /** The maximum number of steps. This limit ends runs that never become quiescent. Default: 10,000. */
   readonly maxSteps?: number
   readonly faults?: FaultPlan
   /** The client requests to issue, each with its time, sender and receiver. */
@@ -35,8 +35,9 @@ export interface SimulateOptions {
 /** A completed run: its trace, a record of each step, and a verdict for each property. */
 export interface Simulation {
   readonly model: Model
-  /** The state before the first step. `last` is the final state; intermediate states are not stored. */
+  /** The state before the first step. */
   readonly first: World
+  /** The final state. Intermediate states are not stored. */
   readonly last: World
   readonly trace: readonly Choice[]
   readonly moments: readonly StepRecord[]
@@ -48,7 +49,9 @@ export interface Simulation {
 /** The bound reported in the verdicts of a single run. */
 export const BOUND = { driver: 'simulate', runs: 1, budgets: [] } as const
 
-/** The maximum number of fabricated messages per run. Without a limit, each one could trigger another. */
+/**
+ * The maximum number of fabricated messages per run. Without a limit, each one could trigger another forever.
+ */
 const MAX_FABRICATED = 20
 
 export class Simulator {
@@ -68,7 +71,10 @@ export class Simulator {
     readonly name: string
     readonly judge: AnyProperty['judge'] & { readonly kind: 'always' | 'atRest' }
     readonly fold: number
-    /** The fold that was last checked. Most steps leave it unchanged, so the check can be skipped. */
+    /**
+     * The fold that was last checked. Most steps leave the fold unchanged, in which case the check is
+     * skipped.
+     */
     judged?: Value
   }[] = []
   private readonly startUs: number
@@ -227,8 +233,9 @@ export class Simulator {
   }
 
   /**
-   * Returns the version of a message that `to` receives, which may be the original. All Byzantine nodes make
-   * the same selection for a receiver throughout a run.
+   * Returns the version of a message that `to` receives, which may be the original. The selection depends
+   * only on the seed and the receiver, so all Byzantine nodes treat a given receiver the same way throughout
+   * a run.
    */
   private versionFor(to: string, parcel: Parcel, others: readonly (Parcel['body'] | null)[]) {
     const sides = [parcel.body, ...others]
@@ -276,8 +283,8 @@ export class Simulator {
   }
 
   /**
-   * Checks the properties that apply at the end of a run: `atRest` if the run is quiescent, and `eventually`
-   * and `afterRepair` unless the step limit cut it short.
+   * Checks the properties that apply at the end of a run: `eventually`, `afterRepair` and, if the run is
+   * quiescent, `atRest`. Nothing is checked if the step limit cut the run short.
    */
   private violationAtEnd(property: AnyProperty, i: number): { why: string; steps: number } | null {
     const steps = this.trace.length

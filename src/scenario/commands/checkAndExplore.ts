@@ -128,7 +128,7 @@ export function resultOfViews(views: readonly VerdictView[]): Result {
   }
 }
 
-/** Merges adjacent verdicts that have the same headline, except for violations. */
+/** Merges adjacent verdicts that have the same headline. Violations are never merged. */
 function mergeVerdicts(views: readonly VerdictView[]): VerdictView[] {
   const groups: VerdictView[] = []
   for (const view of views) {

@@ -116,7 +116,10 @@ function overridesOf(
   return overrides
 }
 
-/** Parses a parameter value. If the default is a number or a boolean, the value must be one too, or null. */
+/**
+ * Parses a parameter value. If the default is a number or a boolean, the value must have the same type or be
+ * null.
+ */
 function parameter(name: string, defaultValue: Json, text: string, word: Word): Json {
   const value = parseParameter(defaultValue, text)
   if (value === null || typeof value === typeof defaultValue) return value

@@ -34,7 +34,7 @@ export const compare: Command = {
   },
 }
 
-/** The text of a timeline row, and whether the node can observe it. */
+/** An event in a run's timeline. `seen` is true if the node being compared can observe it. */
 interface RunEvent {
   readonly text: string
   readonly seen: boolean
@@ -74,8 +74,8 @@ function rowText(what: TimelineRow['what']): string {
 }
 
 /**
- * Aligns the events that the node observes in both runs, up to the first difference. Events that it can't
- * observe are listed in between.
+ * Aligns the events that the node observes in the two runs, up to the first difference. Events that the node
+ * can't observe are listed between the aligned ones.
  */
 function sideBySide(node: string, left: readonly RunEvent[], right: readonly RunEvent[]) {
   const rows: (readonly TableCell[])[] = []

@@ -46,7 +46,7 @@ function deliverAll(session: Session): Result {
   return { ...NOTHING, note: noteOf(session.current.model, session.current.moments.slice(from)) }
 }
 
-/** Parses handler path settings such as `crash=2 disk=1 pick=0`. */
+/** Parses the settings that select a path through a handler, such as `crash=2 disk=1 pick=0`. */
 export function readHandlerPath(words: readonly Word[]): HandlerPath {
   const handlerPath: { picks?: number[]; crash?: { after: number; disk: number } } = {}
   for (const word of words) {

@@ -69,8 +69,9 @@ export const expect: Command = {
 interface Expectation {
   readonly verb: Verb
   readonly not: boolean
-  /** The arguments after the verb. `all` holds every argument of the command. */
+  /** The arguments after the verb. */
   readonly words: readonly Word[]
+  /** All of the arguments, including the verb. */
   readonly all: readonly Word[]
 }
 
@@ -140,7 +141,10 @@ function expectProperties(session: Session, words: readonly Word[]): Result {
   return broken === undefined ? held(line) : failed(line, `${broken.property} is broken: ${broken.why}`)
 }
 
-/** Returns the messages or outputs of all nodes, including those at startup. Excludes client requests. */
+/**
+ * Returns the messages or outputs of all nodes, including those produced at startup. Excludes client
+ * requests.
+ */
 function eventsOf({ model, moments }: Run, verb: Verb): MessageOrOutput[] {
   const started = begin(model).moments.map((record) => ({ record, step: 0 }))
   const all = [...started, ...moments.map((record, i) => ({ record, step: i + 1 }))]

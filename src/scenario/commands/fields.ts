@@ -1,4 +1,4 @@
-/** Looks up the fields of node state that diagrams display. */
+/** Looks up the node state fields that are shown in diagrams. */
 import type { Value } from '../../base/canonical.ts'
 import type { Model } from '../../world/model.ts'
 import type { NodeSlot, World } from '../../world/world.ts'

@@ -54,7 +54,7 @@ export const fuzz: Command = {
   ],
 }
 
-/** The maximum number of workers. Additional ones would use memory without being faster. */
+/** The maximum number of workers. More would use extra memory without making the fuzzer faster. */
 const MAX_WORKERS = 64
 
 function workersOf(words: readonly Word[]): number {

@@ -49,7 +49,10 @@ export const history: Command = {
   },
 }
 
-/** Returns whether the history uses keyed registers, as in `write x=1`. If one operation does, all must. */
+/**
+ * Returns whether the history uses keyed registers, as in `write x=1`. If any operation has a key, all must
+ * have one.
+ */
 export function isKeyed(events: readonly HistoryEvent[]): boolean {
   return events.some(({ type, f, value }) => type === 'invoke' && f !== 'txn' && Array.isArray(value))
 }

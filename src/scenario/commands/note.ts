@@ -1,4 +1,4 @@
-/** Summarizes the steps that a command took in a single line. */
+/** Produces a one-line summary of the steps that a command took. */
 import { labelOf } from '../../draw/timeline.ts'
 import { bodyText, choiceText } from '../../world/choice.ts'
 import type { StepRecord } from '../../world/draft.ts'

@@ -1,4 +1,4 @@
-/** Finds messages in flight from selectors such as `prepare rm1` and `vote tm from rm2`. */
+/** Finds the messages in flight that match selectors such as `prepare rm1` and `vote tm from rm2`. */
 import type { Json } from '../../base/canonical.ts'
 import { labelOf } from '../../draw/timeline.ts'
 import type { Body } from '../../node/node.ts'
@@ -62,7 +62,9 @@ function textOf(session: Session, { body }: Envelope): string {
   return label === body.type ? bodyText(body) : label
 }
 
-/** Returns a note that lists the other messages matching the selector, or an empty string if it is unique. */
+/**
+ * Returns a note that lists the other messages matching the selector, or an empty string if there are none.
+ */
 export function ambiguityNote(session: Session, words: readonly Word[]): string {
   const texts = matchingMessages(
     session,

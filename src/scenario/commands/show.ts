@@ -85,7 +85,8 @@ function historyView(session: Session): View {
 }
 
 /**
- * Counts each node's disk syncs and messages to other nodes, including at startup. Ignores client traffic.
+ * Counts each node's disk syncs and the messages it sent to other nodes, including during startup. Ignores
+ * client traffic.
  */
 function costsView(session: Session): View {
   const { model } = session.current

@@ -17,7 +17,7 @@ import { FAULT_SETTINGS, type Faults, findFaultSetting, readFault } from './faul
 const SETTINGS = ['seed', 'until', ...FAULT_SETTINGS] as const
 
 const DEFAULT_UNTIL_MS = 2_000
-/** A crash, partition or pause lasts at most the length of the fault phase divided by this number. */
+/** A crash, partition or pause lasts no longer than the fault phase divided by this number. */
 const FAULT_DURATION_DIVISOR = 4
 
 export const simulate: Command = {
@@ -85,7 +85,8 @@ function reseed(session: Session, seed: number, ed25519: boolean): void {
 }
 
 /**
- * Returns whether to use Ed25519, which applies if the cluster specifies no scheme and no step has run yet.
+ * Returns whether to use Ed25519. It is used if the cluster specifies no signature scheme and no step has run
+ * yet.
  */
 function usesEd25519({ current: { origin, moments } }: Session): boolean {
   return origin.options.signatures === undefined && moments.length === 0

@@ -1,4 +1,4 @@
-/** The `token` command, which prints a token that replays the current run. */
+/** The `token` command, which prints a replay token for the current run. */
 import { type Command, NOTHING } from '../session.ts'
 
 export const token: Command = {
@@ -6,7 +6,7 @@ export const token: Command = {
   usage: 'token',
   says: 'Prints this run as one word. Whoever has it sees the same run with splitbrain replay and that word.',
   example: 'token',
-  // Return the token as a note, because notes are never wrapped and it must be copied in one piece.
+  // Return the token as a note, because notes are never wrapped and the token must be copied in one piece.
   run: (session) => ({ ...NOTHING, note: session.token() }),
   complete: () => [],
 }

@@ -1,4 +1,6 @@
-/** The `traitor` command, which makes a node Byzantine and has it lie, either explicitly or by strategy. */
+/**
+ * The `traitor` command, which makes a node Byzantine. The user can specify its lies or choose a strategy.
+ */
 import { canonicalText } from '../../base/canonical.ts'
 import { linesView } from '../../base/view.ts'
 import type { Body } from '../../node/node.ts'

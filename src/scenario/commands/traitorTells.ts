@@ -10,7 +10,7 @@ import type { Session } from '../session.ts'
 import { endOf, jsonOf, nearest, oneOf, setting } from '../words.ts'
 import { bodyFields, type Changes, changedBody } from './parcels.ts'
 
-/** The keyword that selects all receivers of the node's messages in flight. */
+/** The keyword that selects every receiver to which the node has a message in flight. */
 export const ALL_RECEIVERS = 'all'
 /** The setting that selects a whole message by its diagram label. */
 export const SAYING = 'saying'
@@ -157,7 +157,10 @@ function bodyEntries(body: Body) {
   return Object.entries(body).filter(([field]) => field !== 'type')
 }
 
-/** Applies the same change to all of the node's messages in flight, skipping those that lack the fields. */
+/**
+ * Applies the same change to all of the node's messages in flight, skipping those that lack the changed
+ * fields.
+ */
 function lieToAll(session: Session, node: string, spec: LieSpec): void {
   const sent = messagesInFlight(session.world).filter(
     (e) => e.from === node && (spec.type === undefined || e.body.type === spec.type.text),
@@ -183,7 +186,7 @@ function lieToAll(session: Session, node: string, spec: LieSpec): void {
 
 /**
  * Returns the node's first message in flight to the receiver, or null. If the lie is a whole message, returns
- * the first message that it can replace.
+ * the first message that the lie can replace.
  */
 function sentTo(session: Session, node: string, { to, type, saying }: LieSpec): Parcel | null {
   const { model } = session.current
@@ -210,7 +213,10 @@ function bodyFor(session: Session, parcel: Parcel, { changes, saying, silent }: 
   return lies.find((body) => matches(body, changes)) ?? into
 }
 
-/** Builds an unsolicited lie, fabricated or replayed, for when there is no message in flight to replace. */
+/**
+ * Builds an unsolicited lie from a fabricated or replayed message. Used when no message in flight can be
+ * replaced.
+ */
 function unsolicitedLie(
   session: Session,
   node: string,
@@ -240,8 +246,8 @@ function unsolicitedLie(
 }
 
 /**
- * Returns the messages that Byzantine nodes have received, followed by those that this node can fabricate. If
- * two share a label, the genuine one therefore comes first.
+ * Returns the messages that Byzantine nodes have received, followed by those that this node can fabricate.
+ * This order ensures that a genuine message comes before a fabricated one with the same label.
  */
 function sendableBodies({ current, world }: Session, node: string): readonly Body[] {
   // Tab completion calls this before the node has become Byzantine.
