@@ -11,6 +11,7 @@ export {
   type OperationId,
 } from './node/node.ts'
 
-// In the first release, answers could import any name from the library. Editors mark these as deprecated.
+// In the first release, answers could import any name from the library. Editors now mark the remaining names
+// as deprecated.
 
 export * from './released.ts'

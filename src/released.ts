@@ -2,9 +2,9 @@
  * Re-exports every name from the first release of `splitbrain`, so that existing programs, checks and answers
  * continue to work.
  *
- * A name that `index.ts` exports directly is not deprecated in the library. Its tag here applies only to
- * exercise answers, which see this file through `answer.ts` and can use only `defineNode` and types. When you
- * rename a released export, add it here under its old name.
+ * If `index.ts` also exports a name directly, that name is not deprecated in the library. Its `@deprecated`
+ * tag here applies only to exercise answers, which see this file through `answer.ts` and can use only
+ * `defineNode` and types. When you rename a released export, add it here under its old name.
  */
 import type { PlatformUrl } from './base/platformTypes.ts'
 import { kitFile as builtFile } from './exercise/check/warmVitest.ts'

@@ -27,7 +27,8 @@ export function courseProtocols(): readonly CourseProtocol[] {
 }
 
 /**
- * Loads every `.ts` file in `folder` except tests and declarations. Returns the problems, one sentence each.
+ * Loads every `.ts` file in `folder` except tests and declaration files. Returns a one-sentence message for
+ * each problem found.
  */
 export async function loadProtocols(folder: string): Promise<readonly string[]> {
   const files = courseFileNames(folder).filter(
@@ -100,7 +101,10 @@ export function addCourseProtocols(codes: readonly ProtocolCode[]): {
   return { usable, problems }
 }
 
-/** Reports requests addressed to an unknown role. Random runs skip them, but the protocol remains usable. */
+/**
+ * Reports requests addressed to an unknown role. Random runs skip such requests, so the protocol is still
+ * usable.
+ */
 function strayRequests({ name, requests = {}, roles, rules }: Protocol): readonly string[] {
   const known = Object.keys(roles(rules))
   return Object.entries(requests).flatMap(([type, { to }]) =>

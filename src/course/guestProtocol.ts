@@ -66,7 +66,7 @@ export const PROTOCOL_KIT = guestKit(
   "a protocol imports defineNode, defineProtocol, property, the properties of the library, and types from 'splitbrain'",
 )
 
-/** A protocol from an instructor's course and its export name. */
+/** A protocol from an instructor's course, together with the name it is exported under. */
 interface GuestProtocol {
   readonly exportName: string
   readonly protocol: Protocol
@@ -155,8 +155,8 @@ class ProtocolReader {
   }
 
   /**
-   * Wraps a guest function, copying its arguments and result. Errors are rethrown as a `RangeError` with
-   * `label`.
+   * Wraps a guest function so that its arguments and result are copied. Errors are rethrown as a `RangeError`
+   * whose message includes `label`.
    */
   private function(value: unknown, label: string): (...args: unknown[]) => Value | undefined {
     if (typeof value !== 'function')
@@ -206,7 +206,8 @@ class ProtocolReader {
   }
 
   /**
-   * Wraps a node's `view`. It runs while a diagram is drawn, so on error it falls back to the whole state.
+   * Wraps a node's `view` function. It runs while a diagram is drawn, so if it throws, the wrapper returns
+   * the whole state instead.
    */
   private nodeView(role: string, node: unknown): Pick<AnyNode, 'view'> {
     const { view } = fieldsOf(this.module, node)
@@ -297,7 +298,10 @@ function fieldsOf({ realm }: GuestModule, value: unknown): Fields {
   )
 }
 
-/** Prepares an argument for guest code by copying data, or wrapping a function to exchange only copies. */
+/**
+ * Prepares an argument for guest code. Data is copied, and a function is wrapped so that its arguments and
+ * result are copied.
+ */
 function argumentOf(value: unknown): unknown {
   if (typeof value !== 'function') return value === undefined ? undefined : copyData(value, 'an argument')
   return exposeToGuest((...args: unknown[]) => {

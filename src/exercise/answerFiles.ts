@@ -31,7 +31,7 @@ export interface AnswerFile {
 }
 
 /**
- * Returns the name of a file, such as `start.js`, in which the learner has mistakenly written the answer.
+ * Detects an answer that was mistakenly saved under another name, such as `start.js`, and returns that name.
  * Returns null if there is no such file or if `start.ts` has been edited.
  */
 export function misnamedAnswer(exercise: Pick<Exercise, 'folder'>, file: string): string | null {

@@ -25,7 +25,8 @@ export function bundleChecks(file: string): ChecksBundle {
     target: 'node22',
     packages: 'external',
     external: ['splitbrain', 'splitbrain/checks'],
-    // Ignore the course's tsconfig.json, whose path mapping to Vitest's types would get them bundled.
+    // Ignore the course's tsconfig.json. It maps `vitest` to type declarations, which esbuild would then try
+    // to bundle.
     tsconfigRaw: {},
     metafile: true,
     logLevel: 'silent',

@@ -1,11 +1,11 @@
-/** Hashes an exercise's checks, to detect stored results that came from an older version of them. */
+/** Hashes an exercise's checks, so that results stored by an older version of the checks can be detected. */
 import { createHash } from 'node:crypto'
 import { basename, join, resolve } from 'node:path'
 import { courseFileNames, readCourseFile } from '../courseFiles.ts'
 import type { Exercise } from './exercise.ts'
 
 /**
- * Returns a short hash of the checks and their helpers, independent of the task, solution and known answers.
+ * Returns a short hash of the checks and their helpers. The task, solution and known answers don't affect it.
  */
 export function checksVersion(exercise: Pick<Exercise, 'folder'>): string {
   const hash = createHash('sha256')
@@ -14,7 +14,8 @@ export function checksVersion(exercise: Pick<Exercise, 'folder'>): string {
 }
 
 /**
- * Lists the checks, their helper files, and the protocols of an instructor's course, which checks may import.
+ * Lists the files that determine the checks' version: the checks, their helpers, and any protocols in an
+ * instructor's course, since checks may import those.
  */
 export function versionedFiles({ folder }: Pick<Exercise, 'folder'>): readonly string[] {
   const hidden = join(folder, 'hidden')

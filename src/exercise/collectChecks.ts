@@ -51,7 +51,7 @@ export function collectChecks(file: string): readonly CheckInfo[] {
 
 const BUNDLE = 'checks.cjs'
 
-/** Appends the location at which the error was thrown, such as `checks.test.ts:12`, to its message. */
+/** Appends the error's source location, such as `checks.test.ts:12`, to its message. */
 function withLine(error: unknown, map: string): Error {
   const message = error instanceof Error ? error.message.split('\n', 1)[0]! : String(error)
   const [, line, column] = (error instanceof Error && /checks\.cjs:(\d+):(\d+)/.exec(error.stack ?? '')) || []

@@ -16,11 +16,11 @@ export interface Exercise {
   /** The hidden checks, in execution order. */
   readonly checks: readonly CheckInfo[]
   /**
-   * The file names of the answers that must fail (`wrong`) or pass (`right`), such as `no-sync.ts`. Entries
-   * in `hidden/wrong.md` and `hidden/right.md` are named the same way. Both lists are empty in the published
-   * package.
+   * The file names of the answers that must fail, such as `no-sync.ts`. Entries in `hidden/wrong.md` are
+   * listed as if they were files. Empty in the published package.
    */
   readonly wrong: readonly string[]
+  /** Like `wrong`, but for the answers that must pass, including the entries in `hidden/right.md`. */
   readonly right: readonly string[]
   /** The file names of the starter scenarios. */
   readonly scenarios: readonly string[]
@@ -54,12 +54,11 @@ export interface ReferenceCost extends Cost {
 export interface CheckResult extends CheckInfo {
   readonly verdict: 'passed' | 'failed' | 'gaveUp' | 'error' | 'skipped'
   readonly earned: number
-  /**
-   * The expected behavior. This field, `happened` and `why` are one sentence each, or null if the check
-   * passed.
-   */
+  /** A one-sentence description of the expected behavior, or null if the check passed. */
   readonly expected: string | null
+  /** A one-sentence description of the actual behavior, or null if the check passed. */
   readonly happened: string | null
+  /** A one-sentence explanation of why that behavior is wrong, or null if the check passed. */
   readonly why: string | null
   /** The shortest counterexample found, with its length, replay token and diagram. */
   readonly trace: { readonly steps: number; readonly token: string; readonly picture: View } | null

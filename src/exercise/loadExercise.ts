@@ -16,7 +16,8 @@ export function loadExercises(root: string = EXERCISES): readonly Exercise[] {
 }
 
 /**
- * Loads an exercise, using the build's cache if its files are unchanged. Throws `ExerciseProblem` if invalid.
+ * Loads an exercise, using the build-time cache if the exercise's files are unchanged. Throws
+ * `ExerciseProblem` if the exercise is invalid.
  */
 export function loadExercise(folder: string): Exercise {
   return cachedExercise(folder) ?? readExercise(folder)

@@ -21,7 +21,7 @@ export class TaskProblem extends Error {
   }
 }
 
-/** The schema of each field and the error message for an invalid value. */
+/** For each field, its schema and the error message to show if the value is invalid. */
 const FIELDS = {
   lesson: {
     schema: v.optional(v.string()),
@@ -42,7 +42,8 @@ const FIELDS = {
 const NEXT = 'the front matter of task.md may have lesson:, notShown: and noScenarios:'
 
 /**
- * Parses a task, whose front matter is enclosed in `---` lines at the top. Throws `TaskProblem` if invalid.
+ * Parses a task file. The front matter is at the top, between two `---` lines. Throws `TaskProblem` if the
+ * task is invalid.
  */
 export function parseTask(id: string, text: string): Task {
   const excess = findExcess(text)

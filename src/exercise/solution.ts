@@ -12,14 +12,14 @@ export interface SourceFile {
   readonly text: string
 }
 
-/** Lists the solution's own and inherited files, with the entry file first. */
+/** Lists the solution's files, including those inherited from the starter, with the entry file first. */
 export function solutionFiles({ folder }: Pick<Exercise, 'folder'>): readonly AnswerFile[] {
   return entryFirst([...answerFiles(join(folder, 'hidden'), 'solution'), ...inheritedFiles({ folder })])
 }
 
 /**
- * Lists the source files in `start/` that `hidden/solution/` lacks. The list is empty unless both the starter
- * and the solution are folders.
+ * Lists the source files that are in `start/` but not in `hidden/solution/`. The list is empty unless both
+ * the starter and the solution are folders.
  */
 export function inheritedFiles({ folder }: Pick<Exercise, 'folder'>): readonly AnswerFile[] {
   const solution = join(folder, 'hidden', 'solution')
@@ -33,7 +33,7 @@ export function readSolution(exercise: Pick<Exercise, 'folder'>): readonly Sourc
   return solutionFiles(exercise).map(({ name, path }) => ({ name, text: decodeText(readCourseFile(path)) }))
 }
 
-/** Returns the solution's source. If there are several files, each is preceded by a comment with its name. */
+/** Returns the solution's source. If there are several files, each is preceded by a comment that names it. */
 export function solutionText(exercise: Exercise): string {
   const files = readSolution(exercise)
   if (files.length === 1) return files[0]!.text

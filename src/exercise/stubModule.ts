@@ -1,4 +1,4 @@
-/** Provides library stubs for loading a checks file only to inspect its declarations. */
+/** Provides library stubs, so that a checks file can be loaded just to inspect its declarations. */
 
 /** A stub for any value. Calling it, constructing it or reading a property returns the stub itself. */
 export const universalStub: unknown = new Proxy(() => {}, {

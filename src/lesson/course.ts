@@ -22,7 +22,7 @@ export function loadCourse(folder: string): Course {
   return loadLessons(files.map((file) => ({ file, folder })))
 }
 
-/** Loads the lessons of a course in course order, skipping entries of `course.yaml` that do not exist. */
+/** Loads a course's lessons in order, skipping any that are listed in `course.yaml` but do not exist. */
 export function loadLessonsOf(course: CourseFolder): Course {
   return loadLessons(lessonFiles(course).files)
 }

@@ -67,7 +67,10 @@ export function readCourseFolder(folder: string): CourseFolder {
   return { id: idOf(basename(folder)), title: basename(folder), folder, plan: null }
 }
 
-/** Reduces a name to lowercase letters, digits and dashes, which makes it a portable folder name. */
+/**
+ * Reduces a name to lowercase letters, digits and dashes, so that it is safe to use as a folder name on any
+ * platform.
+ */
 export function idOf(name: string): string {
   const id = name
     .toLowerCase()

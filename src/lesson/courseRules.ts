@@ -142,7 +142,10 @@ function lineOfTerm(text: string, term: string): number {
   return text.split(/\r?\n/).findIndex((line) => line.replace(/^- *term: *|["']/g, '').trim() === term) + 1
 }
 
-/** Checks that the terms are unique and sorted, have one-sentence definitions, and name existing lessons. */
+/**
+ * Checks that the terms are unique and sorted, that each has a one-sentence definition, and that the lessons
+ * they refer to exist.
+ */
 export function glossaryIssues(
   text: string,
   terms: readonly Term[],

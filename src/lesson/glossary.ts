@@ -18,9 +18,15 @@ export interface Term {
   /** The Chinese translation of the term, or an empty string. */
   readonly chinese: string
   readonly says: string
-  /** The ids of the lessons that cover the term. The first one introduces it. Some may not exist yet. */
+  /**
+   * The ids of the lessons that cover the term, starting with the lesson that introduces it. Some of these
+   * lessons may not exist yet.
+   */
   readonly lessons: readonly string[]
-  /** The reason earlier lessons may use the term without explaining it, such as an everyday meaning. */
+  /**
+   * The reason why earlier lessons may use the term without explaining it, for example because it also has an
+   * everyday meaning.
+   */
   readonly earlier?: string | undefined
 }
 
@@ -34,7 +40,10 @@ const TERMS: v.GenericSchema<unknown, readonly Term[]> = v.array(
   }),
 )
 
-/** The glossary as parsed at build time and stored next to the bundle. Parsing takes longer than a frame. */
+/**
+ * The parsed glossary, which the build stores next to the bundle because parsing the YAML takes longer than
+ * drawing a frame.
+ */
 interface GlossaryCache {
   readonly key: string
   readonly terms: readonly Term[]

@@ -74,11 +74,14 @@ export interface ClaimCell extends CellBase {
   /** The cells that prove the claim, each with the verdict that it must produce. */
   readonly proof: readonly Proof[]
   /**
-   * Bugs to inject into the cells that must hold, to show that those cells can detect a violation. Required
-   * unless a violating cell of the claim already supplies such a bug.
+   * Bugs to inject into the cells where the property must hold, to show that those cells can detect a
+   * violation. Required unless such a bug can be inferred from one of the claim's violating cells.
    */
   readonly flaws?: readonly Flaw[]
-  /** The author's reason for writing `flaw=none`, that is, for naming no (further) flaw. */
+  /**
+   * The author's justification for `flaw=none`, which declares that there are no flaws beyond any already
+   * listed.
+   */
   readonly noFlaw?: string | null
 }
 
@@ -140,9 +143,9 @@ export function isRun(cell: Cell): cell is RunCell {
 }
 
 /**
- * Returns the cells to run in order to run `cell`: everything from the nearest cell that starts with
- * `cluster` or `history`, up to and including `cell`. Cells added by the learner are skipped when `cell`
- * belongs to the lesson, so that they cannot break it.
+ * Returns the cells that must be executed to run `cell`. The list begins at the nearest cell that starts with
+ * `cluster` or `history`, and ends with `cell` itself. If `cell` belongs to the lesson, cells added by the
+ * learner are skipped so that they cannot break it.
  */
 export function chainTo(lesson: Lesson, cell: RunCell): readonly RunCell[] {
   const runs = cellsOf(lesson)

@@ -13,8 +13,8 @@ interface Index {
 }
 
 /**
- * A lesson's metadata and the byte range of its parts in the rest of the file. The parts are parsed lazily,
- * because most commands do not need them.
+ * A lesson's metadata, plus the byte range of its `parts` within the data that follows the index. The parts
+ * are parsed lazily, because most commands do not need them.
  */
 interface CachedLesson extends Omit<Lesson, 'parts'> {
   readonly from: number
@@ -46,7 +46,7 @@ export function cachedLesson(file: string, content: Uint8Array): Lesson | null {
   }
 }
 
-/** Writes the cache file `to` for `lessons`, whose source files are in `folder`. */
+/** Writes `lessons` to the cache file at the path `to`. Their source files must be in `folder`. */
 export function cacheLessons(lessons: readonly Lesson[], folder: string, to: string): void {
   let from = 0
   const texts: string[] = []

@@ -1,10 +1,13 @@
 /** Estimates how long a lesson takes. */
 import type { Cell, Part } from './lesson.ts'
 
-/** The reading speed for technical text in a second language. */
+/** The assumed reading speed for someone reading technical text in a second language. */
 const WORDS_PER_MINUTE = 100
 
-/** The minutes needed per cell, to run it and study the output, answer a question, or solve a challenge. */
+/**
+ * The minutes that a learner needs for each kind of cell, such as running it and studying the output, or
+ * solving a challenge.
+ */
 const CELL_MINUTES: { readonly [kind in Cell['kind']]: number } = {
   scenario: 1,
   ts: 1,
@@ -21,7 +24,7 @@ export function lessonMinutes(parts: readonly Part[]): number {
   return Math.max(5, Math.round(minutes.reduce((sum, one) => sum + one, 0) / 5) * 5)
 }
 
-/** Counts words, ignoring bare punctuation such as the bars of a table. */
+/** Counts words, ignoring standalone punctuation such as the pipes in a Markdown table. */
 function countWords(markdown: string): number {
   return markdown.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length
 }

@@ -38,7 +38,9 @@ class FrontMatterRules {
     return { file: this.lesson.file, line, rule, message, remedy }
   }
 
-  /** Returns the line of `entry` in a front matter field, or the line of the field itself. */
+  /**
+   * Returns the line on which `entry` appears in a front matter field, falling back to the field's own line.
+   */
   private lineOf(field: string, entry = ''): number {
     const from = this.front.lineOf(field)
     const lines = this.front.whole.split('\n').slice(from - 1)

@@ -6,7 +6,10 @@ import { cellsOf, type Lesson } from './lesson.ts'
 export type Link =
   /** A related lesson. `why` describes the relationship. */
   | { readonly kind: 'lesson'; readonly lesson: Lesson; readonly why: string }
-  /** A source. `text` is the citation or URL, and `words` is the link text if it differs. */
+  /**
+   * A source. `text` is the citation or URL. `words` is the link's label, or null if it is the same as
+   * `text`.
+   */
   | { readonly kind: 'source'; readonly text: string; readonly words: string | null }
 
 /** Returns the related lessons in course order, followed by the sources. Missing lessons are omitted. */

@@ -21,7 +21,7 @@ export const CELL_KINDS: readonly string[] = ['scenario', 'ts', 'predict', 'clai
 const VERDICTS: readonly ClaimVerdict[] = ['true', 'cond', 'imprecise', 'false', 'opinion']
 const PARTS: readonly ProofPart[] = ['literal', 'fixed', 'with', 'without', 'holds', 'mutant', 'numbers']
 
-/** The proof parts that a claim requires, by verdict. */
+/** The proof parts that each verdict requires. */
 const REQUIRED_PARTS: { readonly [verdict in ClaimVerdict]: readonly ProofPart[] } = {
   false: ['literal', 'fixed'],
   imprecise: ['literal', 'fixed'],
@@ -40,7 +40,10 @@ export function isCell(lang: string, text: string): boolean {
 
 const FENCE_OF_CELL = new RegExp(`^\`\`\`(${CELL_KINDS.join('|')})\\b`, 'm')
 
-/** Detects a missing closing fence. Returns the kind of the next cell if `cell` has swallowed it, or null. */
+/**
+ * Detects a missing closing fence. If the text of `cell` contains another cell's opening fence, returns that
+ * cell's kind. Otherwise returns null.
+ */
 export function swallowedKind(cell: Cell): string | null {
   const expected = 'expected' in cell ? cell.expected : null
   return FENCE_OF_CELL.exec(`${cell.source}\n${expected ?? ''}`)?.[1] ?? null

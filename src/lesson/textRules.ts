@@ -93,7 +93,8 @@ export class TextRules {
   }
 
   /**
-   * Returns the problem with a link and its remedy, or null if the link resolves or is a valid external URL.
+   * Returns a description of a broken link and a suggested fix. Returns null if the link resolves or is a
+   * valid external URL.
    */
   private deadLink(
     href: string,

@@ -10,7 +10,7 @@ export interface Listener {
   line(text: string): void
   /** Called with a one-sentence description when the program violates the line protocol. */
   violation(problem: string): void
-  /** Called once the program and all its descendants have exited. */
+  /** Called once the program has exited and any remaining descendants have been killed. */
   ended(status: ExitStatus): void
 }
 
@@ -26,7 +26,9 @@ const MAX_BUFFERED_INPUT = 8_000_000
 /** The number of trailing characters of stderr to retain. */
 const MAX_STDERR_CHARS = 100_000
 
-/** The grace period between a program exiting and its pipes closing, in either order. */
+/**
+ * The maximum time to wait between a program exiting and its pipes closing, which can happen in either order.
+ */
 const EXIT_GRACE_MS = 1000
 /** The time allowed for the event loop to deliver an exit event that is already pending. */
 const EVENT_DELAY_MS = 50
@@ -53,7 +55,8 @@ export class Child {
   private stdoutClosedTimer: NodeJS.Timeout | undefined
 
   /**
-   * Runs a shell command. `mark` is a unique `NAME=VALUE` environment entry that identifies its processes.
+   * Runs a shell command. `mark` is a unique `NAME=VALUE` environment variable that identifies the command's
+   * processes.
    */
   constructor(
     command: string,
@@ -86,8 +89,8 @@ export class Child {
       this.end(null, null)
     })
     this.process.on('close', (code, signal) => this.end(code, signal))
-    // Kill any descendants so that they don't hold the pipes open, but don't wait forever for those that left
-    // the group.
+    // Kill any descendants so that they don't hold the pipes open. Some may have left the process group, so
+    // don't wait forever for the pipes to close.
     this.process.on('exit', (code, signal) => {
       clearTimeout(this.stdoutClosedTimer)
       this.kill()
@@ -158,8 +161,8 @@ export class Child {
   }
 
   /**
-   * Reports a program that closes stdout but keeps running. Exiting also closes stdout, hence the grace
-   * period.
+   * Reports a program that closes stdout but keeps running. The report waits for a grace period, because
+   * exiting also closes stdout.
    */
   private onStdoutClosed(): void {
     const { exitCode, signalCode } = this.process

@@ -18,8 +18,8 @@ export function crashReason(stderr: string): string {
 }
 
 /**
- * Returns the last `maxLines` lines of `stderr`, or starts at the crash reason if that would otherwise be cut
- * off.
+ * Returns the last `maxLines` lines of `stderr`. If that would cut off the crash reason, the excerpt starts
+ * at the reason instead.
  */
 export function lastLines(stderr: string, maxLines: number): readonly string[] {
   const lines = stderr.trimEnd().split('\n')

@@ -65,7 +65,8 @@ export class DiskFolder {
   }
 
   /**
-   * Applies an effect. A sync returns only once the writes are durable, and throws `DiskProblem` on failure.
+   * Applies a disk effect. For a sync, this returns only once the writes are durable. Throws `DiskProblem` if
+   * the sync fails.
    */
   apply(effect: DiskEffect): void {
     if (effect.kind !== 'sync') {

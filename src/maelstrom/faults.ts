@@ -21,11 +21,9 @@ export type PlannedFault = { readonly fromMs: number; readonly untilMs: number }
 
 /** The fraction of a run during which faults occur. The remainder is left for recovery. */
 const FAULT_FRACTION = 0.8
-/**
- * The ranges for a fault's duration and for the gap until the next fault of its kind. Short runs may truncate
- * them.
- */
+/** The range for a fault's duration. A fault may be cut short if the run is brief. */
 const DURATION_MS = [400, 1500] as const
+/** The range for the gap between two faults of the same kind. */
 const GAP_MS = [300, 1200] as const
 
 /**

@@ -31,13 +31,13 @@ export interface ForeignOptions {
   readonly forMs: number
   /** The total request rate across all clients, per second. */
   readonly rate: number
-  /** The mean latency of messages between nodes and to services, as an integer. Default: 5. */
+  /** The mean latency of messages between nodes and to services, in whole milliseconds. Default: 5. */
   readonly latencyMs?: number
   /** The timeout for a node's reply to `init`. */
   readonly patienceMs: number
   /**
-   * The time allowed at the end for all nodes to respond and converge. It restarts whenever they make
-   * progress.
+   * The time allowed at the end of the run for all nodes to respond and converge. The timer restarts whenever
+   * they make progress, up to a limit.
    */
   readonly settleMs: number
 }
@@ -49,10 +49,10 @@ export interface ForeignReport {
   readonly history: readonly HistoryOperation[]
   /** The number of requests that failed because all nodes were down. */
   readonly refused: number
-  /** The number of errors by code. Errors without a code are counted under `none`. */
+  /** The number of errors for each error code. Errors without a code are counted under `none`. */
   readonly errors: { readonly [code: string]: number }
   readonly faults: readonly PlannedFault[]
-  /** The number of membership changes that were requested and confirmed. */
+  /** How many membership changes were requested, and how many of them were confirmed. */
   readonly changes: Operator['changes']
   readonly messages: Network['counts']
   /**
@@ -61,11 +61,11 @@ export interface ForeignReport {
    */
   readonly spread: Spread | null
   /**
-   * The most that any message was delayed beyond its schedule. More than a few milliseconds indicates a busy
-   * machine.
+   * The longest time by which any message missed its scheduled delivery. More than a few milliseconds
+   * indicates a busy machine.
    */
   readonly lateMs: number
-  /** An example of a nonexistent node that a message was sent to, or null. */
+  /** The name of a nonexistent node that some message was addressed to, or null if there was none. */
   readonly astrayTo: string | null
   /** The nodes that did not respond to the final request. */
   readonly silent: readonly string[]
@@ -80,13 +80,13 @@ const MIN_CLIENT_TIMEOUT_MS = 1000
 /** The client timeout is also at least this multiple of the message latency. */
 const CLIENT_TIMEOUT_LATENCIES = 20
 /**
- * The limit on the total settling time, as a multiple of `settleMs`, even if nodes are still making progress.
+ * The limit on the total settling time, as a multiple of `settleMs`. It applies even if nodes are still
+ * making progress.
  */
 const MAX_SETTLE_FACTOR = 6
-/**
- * The pause between rounds of final requests. Workloads that page through their results use the shorter one.
- */
+/** The pause between rounds of final requests. */
 const FINAL_RETRY_MS = 200
+/** The shorter pause used by workloads that page through their final results. */
 const FINAL_PAGE_MS = 20
 
 /**
@@ -243,7 +243,8 @@ class ForeignRun {
   }
 
   /**
-   * Repeats the final requests until every node has responded and the check passes, or until time runs out.
+   * Repeats the final requests until every node has responded or time runs out. For an eventually consistent
+   * workload, the check must also pass before the retries stop.
    */
   private async sendFinalRequests(): Promise<void> {
     const { names } = this.network

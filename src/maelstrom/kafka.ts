@@ -11,7 +11,7 @@ import { randomKey } from './keys.ts'
 import { shown } from './message.ts'
 import type { Workload } from './workload.ts'
 
-/** The number of a node's most recent replies that are used to choose the next poll offset. */
+/** How many of a node's most recent replies are used to choose the next poll offset. */
 const RECENT_REPLIES = 500
 /**
  * The maximum number of keys in a final poll. It is small because some nodes call a service for every

@@ -1,5 +1,6 @@
 /**
- * Chooses request keys. They are integers, as in Maelstrom, because statically typed programs expect that.
+ * Chooses the keys for requests. Keys are integers, as in Maelstrom, because statically typed programs expect
+ * integers.
  */
 import type { RandomStream } from '../base/random.ts'
 

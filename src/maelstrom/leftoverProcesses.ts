@@ -7,9 +7,9 @@ import process from 'node:process'
 const MAX_ROUNDS = 50
 
 /**
- * Kills every process that has one of the `marks` (`NAME=VALUE`) in its environment, along with its
- * descendants. This catches processes that escaped their process group by calling `setsid` or daemonizing.
- * Does nothing on systems without /proc.
+ * Kills every process that has one of the `marks` (`NAME=VALUE`) in its environment, along with that
+ * process's descendants. This catches processes that escaped their process group by calling `setsid` or
+ * daemonizing. Does nothing on systems without /proc.
  */
 export function killLeftoverProcesses(marks: readonly string[]): void {
   for (let round = 0; round < MAX_ROUNDS; round++) {
@@ -78,7 +78,8 @@ function processIds(): readonly number[] {
 /** Returns the parent PID, or null if the process has exited or is a zombie. */
 function parentOf(pid: number): number | null {
   const status = textOf(`/proc/${pid}/stat`)
-  // The command name can contain any character, so parse the state and parent PID from after the last `)`.
+  // The command name can contain any character, so parse the state and parent PID from the text after the
+  // last `)`.
   const [state, parent] = status.slice(status.lastIndexOf(')') + 2).split(' ')
   return state === undefined || state === '' || state === 'Z' || state === 'X' ? null : Number(parent)
 }

@@ -12,8 +12,9 @@ export interface MessageInFlight {
 /** A summary of one node's activity during a run. */
 export interface NodeLife {
   readonly node: string
-  /** The number of times that the node was started and killed. */
+  /** The number of times that the node was started. */
   readonly starts: number
+  /** The number of times that the node was killed by an injected fault. */
   readonly kills: number
   /** The number of lines that the node printed. */
   readonly lines: number
@@ -22,8 +23,9 @@ export interface NodeLife {
   readonly openLine: string
   /** Whether the unterminated line is a complete message that lacks only its newline. */
   readonly openIsMessage: boolean
-  /** The number of messages to clients that matched no request. `lastUnasked` is the most recent one. */
+  /** The number of messages that the node sent to clients without a matching request. */
   readonly unasked: number
+  /** The most recent of those unsolicited messages. */
   readonly lastUnasked: string | null
   /** The tail of the node's stderr. */
   readonly stderr: string
@@ -46,7 +48,7 @@ export class Member {
   former: Child | null = null
   /** Whether the node has replied to `init`. */
   isReady = false
-  /** Whether messages from other nodes are being delivered to it. */
+  /** Whether messages from other nodes are being delivered to this node. */
   isReceiving = false
   /** Messages that are buffered until delivery starts. */
   early: MessageInFlight[] = []
@@ -60,7 +62,7 @@ export class Member {
 
   constructor(readonly name: string) {}
 
-  /** Cancels the wait for the reply to `init`. */
+  /** Stops waiting for the node's reply to `init`. */
   cancel: () => void = () => {}
 
   recordLine(text: string, atMs: number): void {

@@ -42,7 +42,10 @@ export type Reply =
   | { readonly kind: 'silence' }
   | { readonly kind: 'refused' }
 
-/** The environment variable that holds a node's disk folder. It also identifies the node's processes. */
+/**
+ * The environment variable that holds the path of a node's disk folder. It also identifies the node's
+ * processes.
+ */
 const MARK = 'SPLITBRAIN_DISK'
 /** The client that sends `init` and any other setup message to each node. */
 const SETUP = 'c0'
@@ -58,7 +61,10 @@ export class Network {
    * destination, and `services` covers those to and from services.
    */
   readonly counts = { arrived: 0, lost: 0, astray: 0, services: 0 }
-  /** An unknown destination: `n0` if any message was sent there, and otherwise the first one seen. */
+  /**
+   * An example of an unknown destination. It is `n0` if any message was addressed to that name, and otherwise
+   * the first unknown name seen.
+   */
   astrayTo: string | null = null
   private readonly members: ReadonlyMap<string, Member>
   private readonly requests = new Requests()
@@ -101,7 +107,7 @@ export class Network {
     return Math.round(performance.now() - this.startMs)
   }
 
-  /** The most that any message was delayed beyond its schedule. */
+  /** The longest time by which any message missed its scheduled delivery. */
   get lateMs(): number {
     return this.transport.lateMs
   }
@@ -110,7 +116,7 @@ export class Network {
     return [...this.members.values()].map(({ life }) => life)
   }
 
-  /** Replies to requests that had already received one. */
+  /** Extra replies to requests that had already been answered. */
   get duplicateReplies(): readonly DuplicateReply[] {
     return this.requests.duplicateReplies
   }

@@ -11,7 +11,7 @@ const REQUEST_TIMEOUT_MS = 500
 const RETRY_MS = 50
 
 export class Operator {
-  /** The number of changes that were requested and confirmed. */
+  /** How many changes were requested, and how many of them were confirmed. */
   readonly changes = { wanted: 0, done: 0 }
   /** A description of the most recent rejection. */
   refusal = 'no node answered'
@@ -21,8 +21,8 @@ export class Operator {
   constructor(private readonly network: Network) {}
 
   /**
-   * Requests a membership change from each node in turn, until one confirms it or a newer change supersedes
-   * it.
+   * Requests a membership change, trying each node in turn until the change is confirmed or superseded by a
+   * newer one.
    */
   change(members: readonly string[]): void {
     this.pending = this.send(members, ++this.changes.wanted)

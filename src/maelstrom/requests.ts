@@ -11,8 +11,8 @@ export interface DuplicateReply {
 }
 
 /**
- * The classification of a message to a client. A `late` reply came after the timeout, and an `unasked` one
- * matches no request.
+ * The classification of a message sent to a client. A `second` reply is a duplicate, a `late` reply arrived
+ * after the timeout, and an `unasked` message matches no request.
  */
 export type Arrival = 'answer' | 'second' | 'late' | 'unasked'
 

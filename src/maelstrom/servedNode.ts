@@ -1,4 +1,7 @@
-/** Runs a single node outside the simulator, mapping an event, a time and a seed to a list of effects. */
+/**
+ * Runs a single node outside the simulator. Each step takes an event, a time and a seed, and produces a list
+ * of effects.
+ */
 import { createHash } from 'node:crypto'
 import { canonicalText, type Json } from '../base/canonical.ts'
 import { randomStream } from '../base/random.ts'
@@ -21,8 +24,8 @@ export interface Alarm {
 /** The result of one event. */
 export interface ServedStep {
   /**
-   * Set if the node refused the event, which then had no effect. `isKnown` is true if the node has a handler
-   * for it.
+   * Set if the node refused the event, in which case the event had no effect. `isKnown` is true if the node
+   * has a handler for the event.
    */
   readonly refused: { readonly isKnown: boolean } | null
   readonly effects: readonly Effect[]
@@ -30,8 +33,8 @@ export interface ServedStep {
   /** The next timer that is due, if any. */
   readonly next: Alarm | null
   /**
-   * A short hash of the effects and any error. Replay compares it to detect changes in the program's
-   * behavior.
+   * A short hash of the effects and any error. A replay compares it with the recorded hash to detect changes
+   * in the program's behavior.
    */
   readonly hash: string
 }

@@ -42,8 +42,8 @@ export function headOf(text: string): TraceHead | null {
 }
 
 /**
- * Parses a trace, ignoring a truncated last line such as a killed process leaves. Throws `TraceProblem` if it
- * is invalid.
+ * Parses a trace, ignoring a truncated last line, which a killed process may leave behind. Throws
+ * `TraceProblem` if the trace is invalid.
  */
 export function readTrace(text: string): ServedTrace {
   const lines = text.split('\n')

@@ -143,7 +143,7 @@ function choiceOf(name: string, event: Event): Choice {
   }
 }
 
-/** With more clients than this, all clients share one lane. */
+/** The maximum number of clients that get their own lanes. If there are more, they all share one lane. */
 const MAX_CLIENTS = 2
 const CLIENTS = 'clients'
 

@@ -66,7 +66,8 @@ export interface ServerEnvironment {
 }
 
 /**
- * The maximum number of buffered messages, both before `init` and for redelivery after the node refuses them.
+ * The size limit for each of the two message buffers. One holds messages that arrive before `init`, and the
+ * other holds refused messages awaiting redelivery.
  */
 const MAX_BUFFERED = 1000
 /** The maximum number of timers to fire before reading the next line. */
@@ -183,7 +184,8 @@ export class Server {
     const { src, body } = message
     const { msg_id: id, in_reply_to: _, ...rest } = body
     const isClient = !this.names!.includes(src)
-    // A request without a `msg_id` is still processed. It gets a negative number, which suppresses the reply.
+    // A request without a `msg_id` is still processed. It is assigned a negative ID, which suppresses the
+    // reply.
     const n = typeof id === 'number' ? id : -++this.unnumbered
     const op: OperationId | null = isClient ? { client: src, n } : null
     const large = rawNumberIn(body)

@@ -4,8 +4,8 @@ import type { RandomStream } from '../base/random.ts'
 import { ERROR, errorBody, shown, type WireBody } from './message.ts'
 
 /**
- * The built-in services. A store returns randomly chosen stale values whenever its consistency model allows
- * them.
+ * The built-in services. A store may return a randomly chosen stale value whenever its consistency model
+ * allows.
  */
 export class Services {
   private readonly maps: { readonly [name: string]: Linearizable | Sequential | LastWriteWins }
@@ -76,7 +76,7 @@ const VISIBLE_STATES = 32
 /**
  * A sequentially consistent store. A request that changes nothing may be served from any recent state that is
  * at least as new as the last one the client saw. Updates apply to the newest state. All operations therefore
- * fit one total order that respects each client's order.
+ * fit into a single total order that respects each client's program order.
  */
 class Sequential {
   /**
@@ -135,8 +135,8 @@ interface Replica {
 const REPLICAS = 5
 
 /**
- * An eventually consistent store whose replicas serve requests independently. On merge, the later timestamp
- * wins.
+ * An eventually consistent, last-write-wins store. Its replicas serve requests independently and are merged
+ * at random.
  */
 class LastWriteWins {
   private readonly replicas: readonly Replica[] = Array.from({ length: REPLICAS }, () => ({

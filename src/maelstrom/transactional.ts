@@ -18,8 +18,8 @@ const MAX_STEPS = 4
 type MicroOp = readonly [f: string, key: Json, value: Json]
 
 /**
- * The probability of a blind register write. Blind writes have no known order, so too many make the check
- * inconclusive.
+ * The probability that a blind register write is left blind instead of being preceded by a read. The order of
+ * blind writes can't be inferred, so too many of them make the check inconclusive.
  */
 const BLIND_WRITE_CHANCE = 0.1
 

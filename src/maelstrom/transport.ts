@@ -12,8 +12,8 @@ export class Transport {
   /** The current network partition. Nodes in different groups cannot communicate. */
   groups: readonly (readonly string[])[] = []
   /**
-   * The most that any message was delayed beyond its schedule. A busy machine slows down both messages and
-   * nodes.
+   * The longest time by which any message missed its scheduled delivery. A busy machine slows down both
+   * messages and nodes.
    */
   lateMs = 0
   private readonly timers = new Set<NodeJS.Timeout>()

@@ -29,11 +29,14 @@ export interface Workload {
    * reply is malformed.
    */
   call(request: WireBody, answer: WireBody | null): Call | string
-  /** Returns the successful reply that an error code is equivalent to, or null if it is a real error. */
+  /**
+   * Returns the successful reply that is equivalent to an error code, or null if the code indicates a real
+   * error.
+   */
   means?(request: WireBody, code: Json): WireBody | null
   /**
-   * Whether the workload is eventually consistent. If so, the nodes get time to converge, and `judge` needs a
-   * final reply from each.
+   * Whether the workload is eventually consistent. If so, the nodes are given time to converge, and `judge`
+   * needs a final reply from each node.
    */
   readonly settles: boolean
   /** Whether the final request needs to succeed on only one node. The others may reject it. */

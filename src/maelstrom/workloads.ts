@@ -50,8 +50,8 @@ export const WORKLOADS: { readonly [name: string]: Workload } = {
   broadcast: {
     says: 'in the end each node has all messages that were acknowledged',
     before: (names) => ({ type: 'topology', topology: grid(names) }),
-    // Use equal numbers of reads and broadcasts, as Maelstrom does, so that messages per operation are
-    // comparable.
+    // Use equal numbers of reads and broadcasts, as Maelstrom does, so that the messages-per-operation metric
+    // is comparable.
     draw: (rng, i) => (rng.chance(0.5) ? { type: 'broadcast', message: i } : { type: 'read' }),
     last: { type: 'read' },
     call(request, answer) {
@@ -117,7 +117,7 @@ export const WORKLOADS: { readonly [name: string]: Workload } = {
   'txn-rw-register': transactional('rw-register'),
 }
 
-/** Builds a call from one field of the reply. The field is taken as null if there was no reply. */
+/** Builds a call from one field of the reply. The field is treated as null if there was no reply. */
 function field(
   request: WireBody,
   answer: WireBody | null,
@@ -142,10 +142,7 @@ function listed(name: string): (result: Json) => Call | string {
       : `its "${name}" is no list: ${shown(result)}`
 }
 
-/**
- * Returns a grid topology, in which each node's neighbors are the nodes to its left and right, above and
- * below.
- */
+/** Returns a grid topology, in which each node is connected to its horizontal and vertical neighbors. */
 export function grid(names: readonly string[]): { readonly [name: string]: readonly string[] } {
   const width = Math.ceil(Math.sqrt(names.length))
   const at = (row: number, column: number): readonly string[] => {

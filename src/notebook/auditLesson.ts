@@ -20,7 +20,10 @@ interface LessonAuditOptions {
   readonly input: SessionInput
   /** The bundled entry module of the kernel thread. */
   readonly entry: PlatformUrl
-  /** Runs a single cell. Used to test the flaws of claims. */
+  /**
+   * Runs a single cell. The audit uses it to check that each claim's cells detect their injected bugs
+   * (flaws).
+   */
   readonly run: RunOneCell
   /**
    * Whether the caller will overwrite the lesson with the updated text. If so, output mismatches are not

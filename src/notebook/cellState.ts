@@ -10,11 +10,14 @@ export interface CellState {
   /** Whether the output matches the expected output, or null if the lesson specifies none. */
   readonly matches: boolean | null
   readonly verdicts: Result['verdicts']
-  /** The index of the chosen answer, for a prediction. */
+  /** For a prediction, the index of the chosen answer. */
   readonly chosen: number | null
-  /** The gaps in the proof, for a claim that has run. Empty if the claim is proven. */
+  /** For a claim that has run, the gaps in its proof. Empty if the claim is proven. */
   readonly unproven: readonly string[]
-  /** The error, for a scenario with an invalid line. Includes the line, the position and a suggestion. */
+  /**
+   * For a scenario with an invalid line, an error message that includes the line, the position and a
+   * suggestion.
+   */
   readonly problem: string | null
   /**
    * Set if the result is stale because this cell or an earlier one has changed. `answer` is the answer that

@@ -1,4 +1,7 @@
-/** Completes commands and TypeScript at the prompt. It executes no code, so it loads quickly. */
+/**
+ * Provides completions for commands and TypeScript at the prompt. This module never evaluates code, so it
+ * loads quickly.
+ */
 import type { Value } from '../base/canonical.ts'
 import { LANGUAGE, UNAVAILABLE } from '../sandbox/globals.ts'
 import type { Session } from '../scenario/session.ts'
@@ -20,9 +23,10 @@ export const TYPED_NAMES: ReadonlySet<string> = new Set([
 ])
 
 /**
- * Returns the globals that expose the current state to TypeScript: `nodes` holds each node's state (null
- * while it is down), `wire` the messages in flight, `clients` the client requests, and `now` the time in
- * milliseconds.
+ * Returns the globals that expose the current state to TypeScript.
+ *
+ * `nodes` holds each node's state, which is null while the node is down. `wire` lists the messages in flight,
+ * `clients` holds the client requests, and `now` is the time in milliseconds.
  */
 export function promptGlobals({ run }: Session): { readonly [name: string]: Value } {
   const world = run?.worlds.at(-1)

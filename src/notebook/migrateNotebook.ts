@@ -1,5 +1,6 @@
 /**
- * Matches the entries of a saved notebook to the cells of a lesson that may have changed since it was saved.
+ * Matches a saved notebook's entries to the lesson's current cells, since the lesson may have changed after
+ * the notebook was saved.
  */
 
 import { cellsOf, type Lesson } from '../lesson/lesson.ts'
@@ -8,8 +9,8 @@ import { type SavedNotebook, withScratch } from './savedNotebook.ts'
 
 /**
  * Assigns each entry to the cell with the same text, even if that cell was renamed. If no text matches, the
- * entry stays with the cell of the same id and is shown as stale. All remaining entries move to `older`. A
- * learner's edit to a cell that no longer exists becomes a scratch cell.
+ * entry stays with the cell that has the same id and is shown as stale. All remaining entries move to
+ * `older`. If the learner edited a cell that no longer exists, the edit becomes a scratch cell.
  */
 export function migrateNotebook(saved: SavedNotebook, lesson: Lesson): SavedNotebook {
   const changes = matchEntries(saved.changed, cellsOf(lesson))

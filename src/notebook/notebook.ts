@@ -64,8 +64,9 @@ export class Notebook {
   }
 
   /**
-   * Runs a cell. A scenario is preceded by all cells since the nearest `cluster` or `history`, and a claim
-   * runs the cells that prove it. Throws `RangeError` if any of them is TypeScript; use `runWith` for those.
+   * Runs a cell. For a scenario, this first runs all cells since the nearest `cluster` or `history` command.
+   * For a claim, it runs the cells in the proof. Throws `RangeError` if any of these cells contains
+   * TypeScript, in which case you must use `runWith`.
    */
   run(id: string): CellState {
     return runSteps(this.cellSteps(id))
@@ -315,7 +316,8 @@ export class Notebook {
   }
 
   /**
-   * Reports whether the learner has edited a cell of the proof, which then proves nothing about the lesson.
+   * Returns an explanation if the learner has edited a cell that this proof part depends on, and null
+   * otherwise. An edited cell proves nothing about the lesson.
    */
   private changedCellOf({ part, cell: id }: Proof): string | null {
     const { cell } = this.state(id)

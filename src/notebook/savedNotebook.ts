@@ -2,9 +2,9 @@
  * Defines the notebook file format and the functions that read and update it.
  *
  * A notebook stores cell outputs, answers to predictions and lines typed at prompts, each with the source of
- * its cell. It also stores the learner's edits and added cells. If the lesson has changed since,
- * `migrateNotebook` matches each entry to its current cell. `applyEdits` merges the learner's edits into the
- * lesson.
+ * its cell. It also stores the cells that the learner has edited or added. If the lesson has changed since
+ * the notebook was saved, `migrateNotebook` matches each entry to its current cell. `applyEdits` merges the
+ * learner's edits into the lesson.
  */
 import * as v from 'valibot'
 import type { Line, View } from '../base/view.ts'
@@ -31,7 +31,7 @@ export interface SavedCell {
   readonly output: View | null
   readonly verdicts: CellState['verdicts']
   readonly problem: string | null
-  /** The text of the chosen answer, for a prediction. */
+  /** For a prediction, the text of the chosen answer. */
   readonly answer: string | null
   readonly goal: ChallengeState | null
   readonly typed: readonly Exchange[]
@@ -86,7 +86,10 @@ export function readNotebook(text: string): SavedNotebook | null {
 interface StoredNotebook {
   /** The entries that could be parsed, or null if the file is unusable. */
   readonly notebook: SavedNotebook | null
-  /** The file's condition: `damaged` if any part is invalid, `newer` if a later version wrote it. */
+  /**
+   * The file's condition. It is `damaged` if any part is invalid, and `newer` if a later version of the
+   * program wrote it.
+   */
   readonly state: 'whole' | 'damaged' | 'newer'
 }
 
@@ -215,7 +218,7 @@ export function withScratch(
 
 /**
  * Replaces the text of a cell. `seen` is the version that the learner started editing from. If another
- * process has changed the cell in the meantime, its version is preserved as a scratch cell.
+ * process has changed the cell in the meantime, that process's version is preserved as a scratch cell.
  */
 export function withText(
   notebook: SavedNotebook,
@@ -234,8 +237,8 @@ export function withText(
 }
 
 /**
- * Deletes a scratch cell, or reverts an edited cell to the lesson's text. Does nothing if another process has
- * changed the cell since it was `seen`.
+ * Deletes a scratch cell, or reverts an edited cell to the lesson's text. Does nothing if the cell's text no
+ * longer matches `seen`, which means that another process has changed it.
  */
 export function withoutText(notebook: SavedNotebook, id: string, seen: string): SavedNotebook {
   const stays = (one: ScratchCell | ChangedCell): boolean => one.id !== id || one.text !== seen

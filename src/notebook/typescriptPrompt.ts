@@ -1,4 +1,7 @@
-/** Evaluates TypeScript against a copy of a session's current state, with functions for drawing charts. */
+/**
+ * Evaluates TypeScript against a copy of a session's current state, and provides functions for drawing
+ * charts.
+ */
 import { type Value, ValueProblem } from '../base/canonical.ts'
 import { linesView, type View } from '../base/view.ts'
 import { bars, curve, histogram, ring } from '../draw/chart.ts'

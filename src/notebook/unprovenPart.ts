@@ -7,8 +7,8 @@ import type { CellState } from './cellState.ts'
 type Outcome = Pick<CellState, 'status' | 'matches' | 'verdicts' | 'problem'>
 
 /**
- * Describes what is missing, or returns null if the result is as required. Compares the verdict, property and
- * step count rather than printed text, except in a `numbers` part.
+ * Describes the missing evidence, or returns null if the result is what the proof requires. A `numbers` part
+ * is checked against the printed text. All other parts are checked by verdict, property and step count.
  */
 export function unprovenPart(proof: Proof, state: Outcome): string | null {
   const { part, cell, property, steps } = proof

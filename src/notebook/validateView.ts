@@ -54,7 +54,7 @@ const CYCLE = v.looseObject({
 
 const axis = v.looseObject({ name: text, from: maybeNumber, to: maybeNumber })
 
-/** The schemas, keyed by kind so that the compiler reports any kind of view that is missing. */
+/** The schemas, keyed by view kind so that the compiler reports an error if a kind is missing. */
 const VIEWS = {
   lines: v.looseObject({
     kind: v.literal('lines'),

@@ -3,15 +3,21 @@ import { type Node, parse } from 'acorn'
 import MagicString from 'magic-string'
 
 export interface FueledCode {
-  /** An expression for a function that takes the names visible to the code and returns an `Engine`. */
+  /** A function expression that takes the globals visible to the code and returns an `Engine`. */
   readonly code: string
-  /** Offsets into the original code. When the code is stopped, it reports an index into this list. */
+  /**
+   * The offset of each loop and function in the original code. When execution is stopped, the instrumented
+   * code reports an index into this list.
+   */
   readonly sites: readonly number[]
   /** Returns the sorted mapping from positions in the instrumented code to positions in the original. */
   segments(): readonly Segment[]
 }
 
-/** A line and column in the instrumented code, followed by those in the original. All are 1-based. */
+/**
+ * A line and column in the instrumented code, followed by the corresponding line and column in the original.
+ * All are 1-based.
+ */
 export type Segment = readonly [line: number, column: number, originalLine: number, originalColumn: number]
 
 /** Thrown if the code contains a forbidden construct at offset `at`. */
@@ -39,9 +45,11 @@ export interface Tree extends Node {
 
 /**
  * Instruments `code`, which must be esbuild output. Each loop iteration or call consumes one unit of fuel,
- * and depth is the number of active calls. When either limit is exceeded, the code calls `stop(site, deep)`,
- * which throws, as does every later iteration or call. `names` are the only outside names that the code may
- * use, and `edit` can make further changes to the text. Throws `CodeProblem` for a forbidden construct.
+ * and the depth is the number of active calls. When either limit is exceeded, the code calls `stop(site,
+ * deep)`, which throws. Every later iteration or call throws too.
+ *
+ * `names` lists the only globals that the code may use, and `edit` can make further changes to the text.
+ * Throws `CodeProblem` for a forbidden construct.
  */
 export function addFuel(
   code: string,
@@ -146,7 +154,10 @@ function escapeName(text: MagicString, node: Tree): void {
     text.update(node.start, node.end, `\\u{${name.codePointAt(0)!.toString(16)}}${name.slice(1)}`)
 }
 
-/** Returns the enclosing node that includes the name if `node` is a method, and otherwise `node` itself. */
+/**
+ * If `node` is a method, returns the enclosing node, which includes the method's name. Otherwise returns
+ * `node` itself.
+ */
 function withMethodName(node: Tree, parent: Tree | null): Tree {
   return parent !== null && /^(?:Property|MethodDefinition)$/.test(parent.type) ? parent : node
 }
@@ -159,7 +170,10 @@ function isFunction(node: Tree): boolean {
   return /^(?:FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/.test(node.type)
 }
 
-/** Matches `typeof name`, which must not throw even though the realm throws for any other unknown name. */
+/**
+ * Matches `typeof name`. This expression must not throw for an unknown name, even though the realm throws on
+ * any other use of one.
+ */
 function isTypeOfName(node: Tree): boolean {
   return (
     node.type === 'UnaryExpression' &&
@@ -182,7 +196,10 @@ function isTree(value: unknown): value is Tree {
   return typeof value === 'object' && value !== null && typeof (value as Tree).type === 'string'
 }
 
-/** Chooses variable names that don't occur in the code, so that it can't access the counters. */
+/**
+ * Chooses variable names that don't occur in the guest code, so that the guest code can't access the
+ * counters.
+ */
 function freshNames(used: ReadonlySet<string>) {
   const fresh = (name: string) => {
     let found = `$${name}`

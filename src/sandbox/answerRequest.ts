@@ -1,7 +1,7 @@
 /** Defines the request that sends an answer to a fork. */
 import type { Limits } from './limits.ts'
 
-/** A compiled answer and its limits. `input` specifies what the fork should do with it. */
+/** A compiled answer and its limits. `input` specifies what the fork should do with the answer. */
 export interface AnswerRequest<Input> {
   readonly kind: 'answer'
   readonly code: string

@@ -97,7 +97,10 @@ async function bundle(entry: string, folder: string): Promise<{ code: string; ma
 
 type PlaceOf = CompiledAnswer['placeOf']
 
-/** Instruments esbuild's output with fuel. `placeOf` maps that output to the learner's source files. */
+/**
+ * Adds fuel metering to esbuild's output. `placeOf` maps positions in that output to the learner's source
+ * files.
+ */
 function withFuel(code: string, placeOf: PlaceOf): CompileResult {
   const at = (offset: number) => {
     const { line, column } = placeOfOffset(code, offset)

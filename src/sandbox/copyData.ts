@@ -12,8 +12,8 @@ export class ValueTooLarge extends ValueProblem {}
 
 /**
  * Deep-copies any data that `canonical` accepts, preserving order. Throws `ValueProblem` if the value is too
- * large or too deeply nested, or with the path of the first part that isn't plain data, such as a getter or
- * proxy.
+ * large, is too deeply nested, or contains anything other than plain data, such as a getter or proxy. In the
+ * last case, the error includes the path to the first offending part.
  */
 export function copyData(value: unknown, path: string): Value {
   return new Copy(path).of(value)

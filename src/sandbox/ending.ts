@@ -12,7 +12,9 @@ export type Ending =
 
 /** An exit reason that the fork or its watchdog reports in its final message. */
 export type ReportedEnding =
-  /** A timeout of one handler call (`hung`) or of a whole unit of work, such as a check (`overtime`). */
+  /**
+   * A timeout, either in one handler call (`hung`) or in a whole unit of work such as a check (`overtime`).
+   */
   | { readonly kind: 'hung' | 'overtime'; readonly label: string; readonly ms: number }
   | { readonly kind: 'memory'; readonly label: string }
   /** The answer ran out of fuel. An earlier message gives the location. */

@@ -3,7 +3,8 @@ import { createRequire } from 'node:module'
 
 export function esbuild(): typeof import('esbuild') {
   const library: typeof import('esbuild') = createRequire(import.meta.url)('esbuild')
-  // Stop esbuild on exit, or an interrupted build would print its stack traces after this program has quit.
+  // Stop esbuild on exit. Otherwise an interrupted build would print its stack traces after this program has
+  // quit.
   if (!hasExitHook) process.once('exit', library.stop)
   hasExitHook = true
   return library

@@ -5,8 +5,8 @@ import { ValueProblem } from '../base/canonical.ts'
 const originals = new WeakMap<object, ValueProblem>()
 
 /**
- * Wraps a function so that it throws only built-in errors. The prototype of a host error class would lead to
- * the process's real `Error` constructor, which can read stack traces.
+ * Wraps a function so that it throws only built-in errors. Guest code could follow the prototype chain of a
+ * host error class to the process's real `Error` constructor and use it to read stack traces.
  */
 export function exposeToGuest<Args extends unknown[], Result>(call: (...args: Args) => Result) {
   return (...args: Args): Result => {

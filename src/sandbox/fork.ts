@@ -10,7 +10,9 @@ import type { Limits } from './limits.ts'
 
 /** An exit reason that the fork or its watchdog reports in its final message. */
 const REPORTED_ENDING = v.variant('kind', [
-  /** A timeout of one handler call (`hung`) or of a whole unit of work, such as a check (`overtime`). */
+  /**
+   * A timeout, either in one handler call (`hung`) or in a whole unit of work such as a check (`overtime`).
+   */
   v.object({ kind: v.picklist(['hung', 'overtime']), label: v.string(), ms: v.number() }),
   v.object({ kind: v.literal('memory'), label: v.string() }),
   /** The answer ran out of fuel. An earlier message gives the location. */
@@ -41,10 +43,13 @@ export class Fork<Request extends object = object, Message = unknown> {
   /** Resolves to true when the fork is ready for an answer, or to false if it exits first. */
   readonly ready: Promise<boolean>
   private listener: (message: Message) => void = () => {}
-  /** The exit reason reported by the fork, and the reason the host killed it. */
+  /** The exit reason that the fork reported, if any. */
   private reported: Ending | null = null
+  /** The reason the host killed the fork, if it did. */
   private killedFor: Ending | null = null
-  /** The label of the code that was running when memory last grew, which is blamed if memory runs out. */
+  /**
+   * The label of the code that was running when memory use last grew. That code is blamed if memory runs out.
+   */
   private growingLabel = ''
   private stderr = ''
 
@@ -129,7 +134,10 @@ export class ForkSupply<Request extends object = object, Message = unknown> {
     private readonly read: MessageReader<Message>,
   ) {}
 
-  /** Returns the spare fork that `take` will hand out next, starting it if necessary and not yet closed. */
+  /**
+   * Returns the spare fork that `take` will hand out next. Starts one if there is none, unless the supply has
+   * been closed.
+   */
   warm(): Fork<Request, Message> | null {
     if (!this.closed) this.spare ??= this.boot()
     return this.spare
@@ -160,12 +168,16 @@ export class ForkSupply<Request extends object = object, Message = unknown> {
   }
 }
 
-/** Returns V8 flags for a small heap and for a linear-time fallback when a regex backtracks excessively. */
+/**
+ * Returns V8 flags that keep the heap small and switch to a linear-time engine when a regex backtracks
+ * excessively.
+ */
 function flags(limits: Limits): string[] {
   return [
     `--max-old-space-size=${limits.heapMb}`,
     '--max-semi-space-size=8',
-    // Start at full size, because a fork lives for about a second and would spend it collecting garbage.
+    // Start the young generation at full size, because a fork lives for only about a second and would
+    // otherwise spend that time collecting garbage.
     '--min-semi-space-size=8',
     '--enable-experimental-regexp-engine-on-excessive-backtracks',
     '--regexp-backtracks-before-fallback=50000',
@@ -182,12 +194,13 @@ export function forkEnvironment(): NodeJS.ProcessEnv {
     ...Object.fromEntries(
       keep.flatMap((name) => (process.env[name] === undefined ? [] : [[name, process.env[name]]])),
     ),
-    // Node uses one compile cache folder per set of flags, so the fork's is a sibling of this process's.
+    // Node uses one compile cache folder per set of flags, so the fork's folder is a sibling of the one that
+    // this process uses.
     ...(cache !== undefined && { NODE_COMPILE_CACHE: dirname(cache) }),
   }
 }
 
-/** Calls `onValue` for each line of JSON and resolves when the stream closes. Drops a truncated line. */
+/** Calls `onValue` for each line of JSON and resolves when the stream closes. A truncated line is ignored. */
 function readLines(stream: Readable, onValue: (value: unknown) => void): Promise<void> {
   let rest = ''
   stream.setEncoding('utf8')

@@ -3,7 +3,10 @@
 /** The file name of the answer's code in stack traces. */
 export const ANSWER_FILE = 'splitbrain-answer.cjs'
 
-/** The allowed built-ins. Those that are asynchronous, nondeterministic or allocate off-heap are excluded. */
+/**
+ * The allowed built-ins. This excludes anything that is asynchronous or nondeterministic, or that allocates
+ * memory outside the heap.
+ */
 export const LANGUAGE: readonly string[] = [
   'Array',
   'BigInt',

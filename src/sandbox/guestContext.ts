@@ -7,11 +7,14 @@ import { copyData, textOf } from './copyData.ts'
 import { exposeToGuest } from './exposeToGuest.ts'
 
 /**
- * The maximum number of effects (messages, writes, outputs, log lines) per handler call. Far above normal
- * use.
+ * The maximum number of effects (messages, writes, outputs and log lines) per handler call. The limit is far
+ * higher than any normal handler needs.
  */
 const MAX_EFFECTS = 10_000
-/** The maximum length of a `ctx.pick` list, since `explore` creates a state for each element. */
+/**
+ * The maximum length of a `ctx.pick` list. A limit is needed because `explore` creates a state for each
+ * element.
+ */
 const MAX_PICKS = 10_000
 
 /** Returns an immutable wrapper around `ctx` that copies every value that guest code passes in. */

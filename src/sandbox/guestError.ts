@@ -59,7 +59,10 @@ const SHARED =
   'Messages, ctx and the built-in objects of the language are shared and cannot be changed: build a new value instead'
 const GROWS = 'Something grows without end: look for a value that the code only adds to'
 
-/** Replacement messages, of which the first match applies. `$&` stands for the original message. */
+/**
+ * Replacements for error messages. The first matching pattern is used, and `$&` stands for the original
+ * message.
+ */
 const EXPLANATIONS: readonly (readonly [RegExp, string])[] = [
   [
     /^(Cannot assign to read only property|Cannot set property|Cannot add property|Cannot delete property|Cannot define property|Cannot redefine property).*/s,

@@ -12,7 +12,8 @@ import { labelNumber } from './watchdog.ts'
 const KIT = guestKit({}, "import only defineNode and types from 'splitbrain'")
 
 /**
- * Builds a `splitbrain` module that exports `defineNode` and `names`. Any other name throws with `advice`.
+ * Builds a `splitbrain` module that exports `defineNode` and `names`. Accessing any other export throws an
+ * error that includes `advice`.
  */
 export function guestKit(names: { readonly [name: string]: unknown }, advice: string): object {
   return Object.assign(Object.create(kitPrototype(advice)), {
@@ -37,7 +38,8 @@ export class GuestModule {
   private readonly module = { exports: {} as { readonly [name: string]: unknown } }
 
   /**
-   * Prepares `code` from `compileAnswer` without running it. `kit` is the module it imports as `splitbrain`.
+   * Prepares `code`, the output of `compileAnswer`, without running it. `kit` is the module that the code
+   * imports as `splitbrain`.
    */
   constructor(code: string, limits: Limits, log: AnswerLog, kit = KIT) {
     this.realm = new Realm(limits, log)
@@ -60,7 +62,8 @@ export class GuestModule {
   }
 
   /**
-   * Returns an export without copying it. Must be called inside `realm.enter`, and only copies may escape.
+   * Returns an export without copying it. Must be called inside `realm.enter`, and the value must be copied
+   * before it leaves the realm.
    */
   exportNamed(name: string): unknown {
     return this.module.exports[name]

@@ -1,4 +1,7 @@
-/** Wraps a node exported by guest code so that the host can run it, copying all values that cross over. */
+/**
+ * Wraps a node exported by guest code so that the host can run it. Values are copied as they cross the
+ * sandbox boundary.
+ */
 import { types } from 'node:util'
 import { canonicalJson } from '../base/canonical.ts'
 import type { AnyNode, Body, Context, OperationId } from '../node/node.ts'
@@ -18,8 +21,8 @@ type Handler = (...args: unknown[]) => unknown
 
 /**
  * Returns the named export as a node. Its handlers run inside the realm on copies of their state and
- * messages, so they can't modify the host's values. A getter or proxy in a value that they produce is an
- * error.
+ * messages, so they can't modify the host's values. It is an error for a handler to produce a value that
+ * contains a getter or proxy.
  */
 export function guestNode(module: GuestModule, name: string): AnyNode | NodeProblem {
   return nodeIn(module, name, () => module.exportNamed(name))

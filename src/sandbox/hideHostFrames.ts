@@ -9,9 +9,10 @@ let before: Prepare | undefined
 const FAILURES = ['AssertionError', 'CheckFailed']
 
 /**
- * Installs an `Error.prepareStackTrace` hook. A stack trace that contains guest frames, or is read while
- * guest code is running, shows only guest frames. Check failures get no frames, because they are never shown
- * and can take longer to format than the check itself. Other stack traces are unchanged.
+ * Installs an `Error.prepareStackTrace` hook. If a stack trace contains guest frames or is read while guest
+ * code is running, it shows only guest frames. Errors for failed checks get no frames at all, because their
+ * stack traces are never shown and can take longer to format than the check takes to run. Other stack traces
+ * are unchanged.
  *
  * Vite installs its own hook on startup, so this function must be called again afterward.
  */
@@ -19,7 +20,8 @@ export function hideHostFrames(): void {
   if (Error.prepareStackTrace === installed && installed !== undefined) return
   before = Error.prepareStackTrace
   Error.prepareStackTrace = prepare
-  // Read the hook back, because after lockdown the property returns a different function than was assigned.
+  // Read the hook back, because after lockdown the property returns a different function from the one that
+  // was assigned.
   installed = Error.prepareStackTrace
 }
 

@@ -1,24 +1,28 @@
 /** Defines the time, memory and output limits for an answer. */
 
 export interface Limits {
-  /** The maximum loop iterations and calls per handler call or module load. It is machine-independent. */
+  /**
+   * The maximum number of loop iterations and function calls per handler call or module load. Unlike the time
+   * limits, it is machine-independent.
+   */
   readonly fuel: number
   /** The maximum call depth. */
   readonly depth: number
   /**
-   * The CPU time per handler call or module load. The clock restarts when memory grows by a quarter of
-   * `heapMb`.
+   * The CPU time limit per handler call or module load. The clock restarts whenever memory use grows by a
+   * quarter of `heapMb`.
    */
   readonly enteredMs: number
-  /** The CPU time per check, including its searches. */
+  /** The CPU time limit per check, including the check's searches. */
   readonly checkMs: number
-  /** The wall-clock time for the whole run, measured from when the fork receives the answer. */
+  /** The wall-clock time limit for the whole run, measured from when the fork receives the answer. */
   readonly totalMs: number
   readonly heapMb: number
-  /** The total memory of the process, including memory outside the heap. */
+  /** The limit on the process's total memory, including memory outside the heap. */
   readonly rssMb: number
-  /** The number of `console.log` lines and characters to retain. Further lines are only counted. */
+  /** The maximum number of `console.log` lines to retain. Further lines are counted but discarded. */
   readonly logLines: number
+  /** The maximum number of `console.log` characters to retain. */
   readonly logChars: number
 }
 

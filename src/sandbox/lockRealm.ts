@@ -4,7 +4,10 @@ import { hideHostFrames } from './hideHostFrames.ts'
 
 let isLocked = false
 
-/** Locks down the process, which takes about 20 ms. Must be called before any guest code runs. Idempotent. */
+/**
+ * Locks down the process, which takes about 20 ms. It must be called before any guest code runs, and calling
+ * it again has no effect.
+ */
 export function lockRealm(): void {
   if (isLocked) return
   isLocked = true

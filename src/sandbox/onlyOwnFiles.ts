@@ -9,7 +9,7 @@ import { importCandidates } from './importCandidates.ts'
 import { MAX_SOURCE_BYTES } from './limits.ts'
 import { placeOfOffset } from './readSourceMap.ts'
 
-/** Returns a plugin that allows imports only of `splitbrain` and of files in the answer's folder. */
+/** Returns a plugin that allows an answer to import only `splitbrain` and files in its own folder. */
 export function onlyOwnFiles(entry: string, folder: string): Plugin {
   return {
     name: 'only-own-files',

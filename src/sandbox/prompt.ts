@@ -10,7 +10,8 @@ import { OutOfFuel, Realm } from './realm.ts'
 import { labelNumber } from './watchdog.ts'
 
 /**
- * A value provided to the prompt: data, which is copied, or a function whose arguments and result are copied.
+ * A value provided to the prompt. Data is copied, and a function has its arguments and result copied on each
+ * call.
  */
 type PromptValue = Value | ((...args: Value[]) => Value | undefined)
 

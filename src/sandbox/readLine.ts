@@ -36,7 +36,7 @@ export interface LineMistake extends LinePlace {
 /**
  * Compiles one or more lines. `declared` lists the names from earlier lines, which shadow built-in names.
  * Top-level declarations become properties of the scope, so a later line can redeclare them or assign to a
- * `const`. The result of the line is the value of its last expression.
+ * `const`. If the last statement is an expression, its value is the result.
  */
 export async function readLine(
   source: string,

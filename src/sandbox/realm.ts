@@ -18,7 +18,7 @@ export interface Engine {
 
 /** The location at which guest code was stopped and the limit that it exceeded. */
 export interface FuelStop {
-  /** The label of the host call during which the code was running. */
+  /** The label of the host call that was running the guest code. */
   readonly label: string
   /** The site index for `CompiledAnswer.placeOfSite`, or -1 if no particular line was running. */
   readonly site: number
@@ -47,12 +47,16 @@ export class OutOfFuel extends Error {
 const NO_SITE = -1
 
 /**
- * An isolated global scope that shares only frozen values with other realms. `enter` is its only entry point.
+ * An isolated global scope that shares only frozen values with other realms. Guest code runs only through
+ * `enter`.
  */
 export class Realm {
   /** Non-null once the code has run out of fuel. The code then never runs again, unless `isReused` is set. */
   outOfFuel: OutOfFuel | null = null
-  /** Whether the code may run again after running out of fuel, because unrelated work also depends on it. */
+  /**
+   * Whether the code may run again after running out of fuel. Set this if unrelated work shares the same
+   * code.
+   */
   isReused = false
   /** The source location of each line of the code. If set, error messages end with the location. */
   places: readonly (string | null)[] = []
@@ -127,7 +131,8 @@ export class Realm {
   }
 
   /**
-   * Called by the instrumented code at a limit. Even if guest code catches the error, `enter` still throws.
+   * Called by the instrumented code when it exceeds a limit. Even if guest code catches the error, `enter`
+   * still throws.
    */
   private stop(site: number, deep: boolean): never {
     const { fuel, depth } = this.limits
@@ -142,8 +147,8 @@ function languageGlobals(from: object): Record<string, unknown> {
 }
 
 /**
- * Empties the global object, so that code sees only the names passed to its wrapper and any other name
- * throws.
+ * Empties the global object, so that guest code sees only the names passed to its wrapper. Using any other
+ * name throws an error.
  */
 function removeGlobals(globals: object): void {
   for (const name of Reflect.ownKeys(globals)) Reflect.deleteProperty(globals, name)
@@ -151,7 +156,10 @@ function removeGlobals(globals: object): void {
   Object.setPrototypeOf(globals, UNKNOWN_NAMES)
 }
 
-/** A prototype that throws for unknown names. Without it they would evaluate to `undefined`, hiding typos. */
+/**
+ * A prototype that throws when an unknown name is accessed. Without it, unknown names would evaluate to
+ * `undefined`, which hides typos.
+ */
 const UNKNOWN_NAMES: object = new Proxy(Object.freeze(Object.create(null)), {
   has: (_target, key) => typeof key === 'string',
   get(_target, key) {

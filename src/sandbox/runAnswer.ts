@@ -4,7 +4,7 @@ import type { Ending } from './ending.ts'
 import type { Fork, ForkSupply } from './fork.ts'
 import type { Limits } from './limits.ts'
 
-/** An answer to run, along with the host's side of the communication with its fork. */
+/** An answer to run, along with the callbacks that the host uses to communicate with the fork. */
 export interface Program<Input, Request extends object, Message> {
   readonly code: string
   readonly forks: ForkSupply<Request | AnswerRequest<Input>, Message>

@@ -10,14 +10,18 @@ import { workerData } from 'node:worker_threads'
 const POLL_MS = 20
 /** The process's memory use at the time of the last report. */
 let reportedMb = process.memoryUsage.rss() / 1024 / 1024
-/** A clock also expires when the elapsed wall-clock time exceeds its CPU time limit by this factor. */
+/**
+ * A clock also expires if the elapsed wall-clock time exceeds the clock's CPU time limit multiplied by this
+ * factor.
+ */
 const WALL_FACTOR = 8
 const { control, labels, limits, channel, parent } = workerData
 const words = new Int32Array(control)
 
 /**
- * The clocks for one call into the answer and for one unit of work. Each measures how long its slot has held
- * the same value. They use CPU time, because on a busy machine a handler may wait a second to be scheduled.
+ * Two clocks: `call` times one call into the answer, and `work` times one unit of work. Each measures how
+ * long its slot in shared memory has held the same value. They use CPU time, because on a busy machine a
+ * handler may wait a second to be scheduled.
  */
 const call = { slot: 0, limit: limits.enteredMs, kind: 'hung', value: 0, since: 0, cpuSince: 0 }
 const work = { slot: 2, limit: limits.checkMs, kind: 'overtime', value: 0, since: 0, cpuSince: 0 }
@@ -41,7 +45,7 @@ setInterval(() => {
   if (usedMb - reportedMb > limits.heapMb / 4) {
     reportedMb = usedMb
     if (Atomics.load(words, 0) !== 0) send({ kind: 'memoryGrew', label: label() })
-    // Restart the call's clock, or a slow machine would report a timeout before memory runs out.
+    // Restart the call's clock. Otherwise a slow machine would report a timeout before memory runs out.
     Object.assign(call, { since: now, cpuSince: cpu })
   }
 }, POLL_MS)

@@ -1,4 +1,4 @@
-/** Starts the fork's watchdog thread and signals to it when guest code is running. */
+/** Starts the fork's watchdog thread and notifies it when guest code is running. */
 import process from 'node:process'
 import { Worker } from 'node:worker_threads'
 import type { Limits } from './limits.ts'

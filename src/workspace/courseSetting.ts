@@ -18,8 +18,8 @@ interface CourseSetting {
 
 /**
  * Returns the course that the workspace uses when `--course` is omitted, or null for the built-in course.
- * Throws `WorkspaceProblem` if the setting is unreadable, because a fallback would show another course's
- * answers.
+ * Throws `WorkspaceProblem` if the setting is unreadable, because falling back to a default would show the
+ * learner's answers from a different course.
  */
 export function readCourseSetting(folder: string | undefined): string | null {
   const file = join(workspaceFolder(folder), FILE)
@@ -53,8 +53,8 @@ export function writeCourseSetting(folder: string, course: string): void {
 }
 
 /**
- * Returns the folder for a course's answers, notebooks and progress. Each instructor's course gets its own,
- * because lesson names may collide between courses.
+ * Returns the folder for a course's answers, notebooks and progress. Each instructor's course gets a separate
+ * folder, because lesson names may collide between courses.
  */
 export function courseWorkspace(folder: string | undefined, id: string | null): string | undefined {
   return id === null ? folder : join(workspaceFolder(folder), 'courses', id)

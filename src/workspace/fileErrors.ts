@@ -2,7 +2,8 @@
 import { displayPath } from './displayPath.ts'
 
 /**
- * Thrown if the workspace is unusable. The message is one sentence with the path, and `next` suggests a fix.
+ * Thrown if the workspace is unusable. The message is a single sentence that includes the path, and `next`
+ * suggests a fix.
  */
 export class WorkspaceProblem extends Error {
   override readonly name = 'WorkspaceProblem'
@@ -17,7 +18,10 @@ export class WorkspaceProblem extends Error {
   }
 }
 
-/** Runs `work`, converting file system errors. `place` is the path to report if the error has none. */
+/**
+ * Runs `work` and converts any file system error to a `WorkspaceProblem`. `place` is the path to report if
+ * the error doesn't include one.
+ */
 export function explainFileErrors<T>(place: string, work: () => T): T {
   try {
     return work()
@@ -58,7 +62,7 @@ export function notSaved(what: string, { reason, next }: WorkspaceProblem): stri
   return `Your ${what} is not saved: ${reason}. ${next[0]!.toUpperCase()}${next.slice(1)}.`
 }
 
-/** Builds the error for a file written by a newer version of the program, which must not be modified. */
+/** Builds the error for a file that must not be modified because a newer version of the program wrote it. */
 export function newerFile(file: string): WorkspaceProblem {
   const reason = `a newer version of splitbrain has written ${displayPath(file)}`
   return new WorkspaceProblem(

@@ -16,7 +16,8 @@ import { workspaceFolder } from './workspace.ts'
 /** Storage for one notebook. */
 export interface NotebookStore {
   /**
-   * A warning that the notebook is unsaved or its file was corrupt, or null. `read` and `change` update it.
+   * A warning that the notebook is unsaved or that its file was corrupt, or null if all is well. Updated by
+   * `read` and `change`.
    */
   readonly problem: string | null
   read(): SavedNotebook
@@ -28,7 +29,7 @@ type Change = (notebook: SavedNotebook) => SavedNotebook
 
 /**
  * A file-backed notebook. If the file is unusable, `problem` is set and changes are held in memory until a
- * later change succeeds in saving them.
+ * later save succeeds.
  */
 export class NotebookFile implements NotebookStore {
   #notebook: SavedNotebook = EMPTY_NOTEBOOK

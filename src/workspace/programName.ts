@@ -7,20 +7,22 @@ import { shellWord } from './shellWord.ts'
 let name = 'splitbrain'
 
 /**
- * Returns the command prefix, such as `npx splitbrain` or `splitbrain`, depending on how the program started.
+ * Returns the command prefix, such as `npx splitbrain` or `splitbrain`, depending on how the program was
+ * started.
  */
 export function programName(): string {
   return name
 }
 
-/** Sets the command prefix. Called once at startup, except in tests. */
+/** Sets the command prefix. Outside of tests, this is called only once, at startup. */
 export function setProgramName(found: string): void {
   name = found
 }
 
 /** Returns the command that runs the installation at `root` from a shell with the environment `env`. */
 export function findProgramName(env: { readonly [name: string]: string | undefined }, root: string): string {
-  // Ignore `PATH` under npm and npx, which add folders that the learner's shell doesn't have.
+  // Ignore `PATH` under npm and npx, because they add folders that aren't on the `PATH` in the learner's
+  // shell.
   if (env['npm_execpath'] === undefined && isOnPath(env['PATH'] ?? '')) return 'splitbrain'
   const tarball = tarballOf(root)
   return tarball === null ? 'npx splitbrain' : `npx --yes ${tarball}`

@@ -1,4 +1,4 @@
-/** Defines, parses and merges a learner's progress, which `ProgressFile` stores. */
+/** Defines, parses and merges a learner's progress. `ProgressFile` stores it on disk. */
 import * as v from 'valibot'
 import { objectOf } from '../base/schema.ts'
 import type { CheckReport } from '../exercise/exercise.ts'
@@ -31,21 +31,22 @@ export interface ExerciseProgress {
   /** The number of hints shown on the command line for the `failing` check. */
   readonly hints: number
   /**
-   * The number of hints shown per check, either on the interactive screen or for previously failing checks.
+   * The number of hints shown for each check. This covers hints shown on the interactive screen, and
+   * command-line hints for checks that failed earlier.
    */
   readonly hinted: { readonly [check: string]: number }
   /** Whether the solution was shown before the exercise was passed. */
   readonly gaveUp: boolean
   /**
-   * The first failing check when the learner gave up. Null if none had failed, or in files from older
-   * versions.
+   * The first check that was failing when the learner gave up. Null if no check had failed, or if an older
+   * version of the program wrote the file.
    */
   readonly gaveUpAt: string | null
 }
 
 export interface Progress {
   readonly schemaVersion: 1
-  /** The screen that was open last. */
+  /** The most recently opened screen. */
   readonly last: { readonly kind: 'lesson' | 'exercise'; readonly id: string } | null
   readonly lessons: { readonly [id: string]: LessonProgress }
   readonly exercises: { readonly [id: string]: ExerciseProgress }
@@ -159,7 +160,10 @@ export function withLesson(progress: Progress, id: string, change: Partial<Lesso
   return { ...progress, lessons: { ...progress.lessons, [id]: { ...before, ...change } } }
 }
 
-/** Returns the progress with a new exercise result merged in. A worse result never replaces a better one. */
+/**
+ * Returns the progress with a new exercise result merged in. For the same version of the checks, a worse
+ * score never replaces a better one.
+ */
 export function withExercise(progress: Progress, id: string, result: Partial<ExerciseProgress>): Progress {
   const before = Object.hasOwn(progress.exercises, id) ? progress.exercises[id] : undefined
   const merged =
@@ -226,7 +230,8 @@ function mergeLesson(a: LessonProgress, b: LessonProgress): LessonProgress {
 }
 
 /**
- * Merges two results. Scores from different versions of the checks aren't comparable, so the later one wins.
+ * Merges two results. Scores from different versions of the checks aren't comparable, so if the versions
+ * differ, the score from `b` wins.
  */
 function mergeExercise(a: ExerciseProgress, b: ExerciseProgress): ExerciseProgress {
   const best = a.edition === b.edition && a.earned > b.earned ? a : b
@@ -256,7 +261,8 @@ function union(a: readonly string[], b: readonly string[]): readonly string[] {
 export type Standing = 'not started' | 'started' | 'passed' | 'stale'
 
 /**
- * Returns an exercise's status, given the current checks version and whether the learner has begun an answer.
+ * Returns an exercise's status. `edition` is the current version of the checks, and `hasAnswer` is true if
+ * the learner has started an answer.
  */
 export function exerciseStatusOf(
   progress: ExerciseProgress | undefined,

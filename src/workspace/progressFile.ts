@@ -16,13 +16,16 @@ const COPY = '.progress.json'
 
 /**
  * File-backed progress. If the file is unusable, `problem` is set and changes are held in memory until a
- * later change succeeds in saving them.
+ * later save succeeds.
  */
 export class ProgressFile {
   progress: Progress = NO_PROGRESS
   /** The reason the progress couldn't be saved and a suggested fix, or null if it is saved. */
   problem: string | null = null
-  /** A notice that the file was corrupt when opened, naming its backup, or null if it was intact. */
+  /**
+   * A notice that the file was corrupt when it was opened, including the name of any backup. Null if the file
+   * was intact.
+   */
   damage: string | null = null
   readonly #folder: string
 

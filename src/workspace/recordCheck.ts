@@ -4,7 +4,10 @@ import type { CheckReport, Exercise } from '../exercise/exercise.ts'
 import { resultOf, withExercise } from './progress.ts'
 import { ProgressFile } from './progressFile.ts'
 
-/** Records the result. Returns a warning for the learner, such as why it couldn't be saved, or null. */
+/**
+ * Records the result. Returns a warning for the learner, such as why the result couldn't be saved, or null if
+ * there is nothing to report.
+ */
 export function recordCheck(
   folder: string | undefined,
   exercise: Exercise,

@@ -4,7 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 
-/** The minimum age of a folder to clean up. Its owner may look dead but be running in another container. */
+/**
+ * The minimum age at which an abandoned folder is removed. The process that owns a newer folder may look dead
+ * but actually be running in another container.
+ */
 const MIN_ABANDONED_AGE_MS = 3_600_000
 
 /**

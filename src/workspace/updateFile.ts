@@ -15,12 +15,13 @@ export function readWorkspaceFile({ folder }: Workspace, name: string): string |
 }
 
 /**
- * Performs a read-modify-write under a lock, so that no update is lost. `change` receives the current text,
- * or null if there is no file, and returns the new text, or null to leave the file unchanged. It is called
- * again if this process loses the lock by holding it too long.
+ * Performs a read-modify-write under a lock, so that no update is lost. `change` receives the current text
+ * (null if there is no file) and returns the new text (null to leave the file unchanged). If this process
+ * holds the lock for too long and loses it, `change` is called again.
  *
- * If `isWhole` reports that the new text would lose data, the old file is backed up under a timestamped name.
- * Returns the backup's path, or null if none was made. Throws `WorkspaceProblem` on failure.
+ * If `isWhole` returns false, meaning that the update would lose data, the old file is first backed up under
+ * a timestamped name. Returns the backup's path, or null if none was made. Throws `WorkspaceProblem` on
+ * failure.
  */
 export function updateFile(
   { folder }: Workspace,
@@ -63,7 +64,10 @@ function readIfExists(file: string): string | null {
   }
 }
 
-/** Removes temporary files left by killed processes. The caller holds the lock, so none is still in use. */
+/**
+ * Removes temporary files left by killed processes. The caller holds the lock, so none of these files can
+ * still be in use.
+ */
 function removeTemporaryFiles(file: string): void {
   const [folder, name] = [dirname(file), basename(file)]
   if (!existsSync(folder)) return

@@ -3,7 +3,10 @@ import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { hostname } from 'node:os'
 import process from 'node:process'
 
-/** The time after which a waiting process steals the lock. It is only ever held to write a small file. */
+/**
+ * The time after which a waiting process steals the lock. The lock is normally held only long enough to write
+ * a small file.
+ */
 const MAX_HOLD_MS = 3000
 const WAIT_MS = 4
 
@@ -53,8 +56,8 @@ function createLock(lock: string): boolean {
 }
 
 /**
- * Removes a stale lock. A second lock guards the removal, or a racing process could delete a newly created
- * lock.
+ * Removes a stale lock. A second lock guards the removal, because otherwise a racing process could delete a
+ * newly created lock.
  */
 function removeLock(lock: string, id: string): void {
   withLock(`${lock}.removing`, () => {
@@ -74,7 +77,10 @@ function read(lock: string): { readonly id: string; readonly text: string } | nu
   }
 }
 
-/** Returns whether the lock's owner ran on this host and has exited. Older lock files have no host name. */
+/**
+ * Returns true if the lock's owner ran on this host and has exited. Lock files from older versions have no
+ * host name and are assumed to be local.
+ */
 function isOwnerGone(text: string): boolean {
   const [pid, host = hostname()] = text.split(' ')
   if (!/^[1-9]\d*$/.test(pid!) || host !== hostname()) return false

@@ -11,7 +11,10 @@ import { displayPath } from './displayPath.ts'
 import { explainFileErrors, WorkspaceProblem } from './fileErrors.ts'
 import { backUp, makeFolder, writeAtomically } from './writeAtomically.ts'
 
-/** Resolves the workspace folder from `folder`, then `SPLITBRAIN_WORKSPACE`, then `~/splitbrain`. */
+/**
+ * Returns the workspace folder. This is `folder` if given, or else `SPLITBRAIN_WORKSPACE`, or else
+ * `~/splitbrain`.
+ */
 export function workspaceFolder(folder?: string): string {
   return resolve(folder ?? (process.env['SPLITBRAIN_WORKSPACE'] || join(homedir(), 'splitbrain')))
 }
@@ -30,7 +33,9 @@ export function openWorkspace(folder: string): Workspace {
   })
 }
 
-/** Returns the path of the learner's answer to an exercise, or of its entry file if it has several. */
+/**
+ * Returns the path of the learner's answer to an exercise. For a multi-file answer, this is the entry file.
+ */
 export function answerFile({ folder }: Workspace, exercise: Exercise): string {
   return join(folder, 'answers', exercise.id, 'start.ts')
 }
@@ -173,7 +178,8 @@ function tsconfigText(): string {
 }
 
 /**
- * Creates tsconfig.json or updates its path to this installation's types, unless the learner has edited it.
+ * Creates tsconfig.json, or updates the file so that it points to this installation's type declarations. A
+ * file that the learner has edited is left alone.
  */
 function writeTsconfig(file: string): void {
   const text = tsconfigText()

@@ -16,9 +16,9 @@ import { dirname, extname, resolve } from 'node:path'
 import process from 'node:process'
 
 /**
- * Replaces a file's contents so that, even after a power failure or on a full disk, it holds either the old
- * or the new text in full. For a symbolic link, the target is replaced. If `isStillWanted` returns false just
- * before the rename, the file is left unchanged and the result is false.
+ * Replaces a file's contents so that, even after a power failure or on a full disk, the file holds either the
+ * old or the new text in full. For a symbolic link, the target is replaced. If `isStillWanted` returns false
+ * just before the rename, this function leaves the file unchanged and returns false.
  */
 export function writeAtomically(
   file: string,
@@ -42,7 +42,8 @@ export function writeAtomically(
 }
 
 /**
- * Returns the temporary path for a process's new version of a file. A killed process leaves the file behind.
+ * Returns the temporary path where a process writes its new version of a file. If the process is killed, the
+ * temporary file is left behind.
  */
 export function temporaryPath(target: string, pid: number): string {
   return `${target}.${pid}.new`
@@ -102,7 +103,7 @@ function datedName(file: string, now: Date): string {
 }
 
 /**
- * Creates a folder and its parents. A recursive `mkdirSync` is avoided because it hangs on paths under /proc.
+ * Creates a folder and its parents. This avoids a recursive `mkdirSync`, which hangs on paths under /proc.
  */
 export function makeFolder(folder: string): void {
   const missing: string[] = []

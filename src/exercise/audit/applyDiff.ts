@@ -124,7 +124,10 @@ function readLabel(label: string, sources: readonly Source[], line: number) {
   return { place, nth: number === undefined ? null : Number(number), among }
 }
 
-/** Builds the error for the first old line that is missing from the solution or is out of sequence. */
+/**
+ * Builds the error for a hunk that doesn't match. It names the first context or removed line that is missing
+ * from the solution or out of sequence.
+ */
 function missingLine(old: readonly DiffLine[], place: string, among: readonly Source[]): DiffProblem {
   const words = old.map(({ text }) => text)
   const isThere = (count: number) =>
@@ -161,7 +164,10 @@ function namesOf(sources: readonly Source[]): string {
   return sources.map(({ name }) => name).join(', ')
 }
 
-/** Converts a hunk to an edit. `rows` are the solution's line numbers for the hunk's non-blank old lines. */
+/**
+ * Converts a hunk to an edit. `rows` holds the line numbers in the solution that match the hunk's non-blank
+ * context and removed lines.
+ */
 function changeAt({ name, lines }: Source, rows: readonly number[], diff: readonly DiffLine[]): Edit {
   const removed: number[] = []
   const added: { before: number; text: string }[] = []

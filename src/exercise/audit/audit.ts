@@ -28,10 +28,14 @@ import { type AnswerRun, firstNotPassed, type Outcome, runAnswers } from './runA
 
 export interface Audit {
   readonly id: string
-  /** The verdicts for the starter, which must be `failed`, and the solution, which must be `passed`. */
+  /** The starter's verdict, which must be `failed`. */
   readonly start: CheckReport['verdict']
+  /** The solution's verdict, which must be `passed`. */
   readonly solution: CheckReport['verdict']
-  /** For each wrong answer, the check that should fail first and the one that did (null if all passed). */
+  /**
+   * For each wrong answer, the check that should fail first and the check that actually did. `actual` is null
+   * if every check passed.
+   */
   readonly wrong: readonly {
     readonly name: string
     readonly expected: string
@@ -51,9 +55,9 @@ interface AuditOptions {
   /** The number of answers to run concurrently. Default: 1. */
   readonly workers?: number
   /**
-   * Whether to run a quick, partial audit. It skips the right answers and runs one wrong answer for each of
-   * the first two levels, only on the check that the answer names. The starter stops at its first failure and
-   * runs no scenarios, and nothing runs twice. Default: false.
+   * Whether to run a quick, partial audit. A quick audit skips the right answers and runs only one wrong
+   * answer for each of the first two levels, against just the check that it is expected to fail. The starter
+   * stops at its first failure and runs no scenarios, and nothing runs twice. Default: false.
    */
   readonly sample?: boolean
   /** Called before each answer runs. */
@@ -61,7 +65,8 @@ interface AuditOptions {
 }
 
 /**
- * The type-checking timeout. It is longer than a learner's so that a busy machine can't hide a type error.
+ * The type-checking timeout. It is longer than the timeout for a learner's answer, so that a busy machine
+ * can't hide a type error.
  */
 const TYPES_MS = 60_000
 

@@ -1,4 +1,4 @@
-/** Reads the check that a wrong answer must fail first from the first line of its file. */
+/** Reads a wrong answer's first line, which names the check that is expected to fail first. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '../../base/decodeText.ts'

@@ -1,5 +1,6 @@
 /**
- * Generates initial wrong answers for a new exercise by searching for a mutant that fails each check first.
+ * Generates the initial wrong answers for a new exercise. For each check, it looks for a mutant that passes
+ * the earlier checks and fails that one.
  */
 import { rmSync } from 'node:fs'
 import { basename } from 'node:path'
@@ -15,13 +16,16 @@ import { firstNotPassed } from './runAnswers.ts'
 interface FoundAnswers {
   /** The checks that the solution passes. */
   readonly passed: readonly string[]
-  /** One mutant for each passed check that some mutant fails first, in check order. */
+  /**
+   * The mutants found, in check order. Each is paired with the first check that it fails, and each check
+   * appears at most once.
+   */
   readonly wrong: readonly { readonly check: string; readonly change: Change }[]
 }
 
 interface FindOptions {
   readonly workers: number
-  /** The time after which no further mutants are tried. */
+  /** The time limit, after which no further mutants are tried. */
   readonly limitMs: number
   /** Called after each mutant. */
   onChange?(done: number, all: number, found: number): void

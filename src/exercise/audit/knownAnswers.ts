@@ -20,7 +20,8 @@ export interface KnownAnswer {
   /** The name used in messages, such as `wrong/no-sync.ts` or `wrong.md:12: no-sync`. */
   readonly label: string
   /**
-   * Either a standalone file or the solution's files with a diff applied. `says` is the entry's description.
+   * The answer's code, which is either a standalone file or the solution's files with a diff applied. `says`
+   * is the description from the Markdown entry.
    */
   readonly source:
     | { readonly kind: 'file'; readonly path: string }
@@ -42,13 +43,16 @@ interface KnownAnswers {
  * `ExerciseProblem` that lists every error.
  */
 export async function knownAnswers(exercise: Exercise): Promise<KnownAnswers> {
-  // Imported lazily, because it pulls in all of Vite and every command loads this file.
+  // Imported lazily, because `applyDiff.ts` pulls in all of Vite and every command loads the current module.
   const diffs = await import('./applyDiff.ts')
   const { folder } = exercise
   const checks = exercise.checks.map((check) => check.name)
   const solution = readSolution(exercise)
   const problems: ExerciseProblem[] = []
-  /** Calls `read` and returns its answer in a list, or records its problem to be thrown with the others. */
+  /**
+   * Calls `read` and returns the result as a one-element list. If it throws `ExerciseProblem`, saves the
+   * error for later and returns an empty list.
+   */
   const collect = <Answer>(read: () => Answer): readonly Answer[] => {
     try {
       return [read()]

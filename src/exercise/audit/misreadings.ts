@@ -20,7 +20,7 @@ interface Arming {
   readonly statement: string
 }
 
-/** Generates these mutations for one source file. */
+/** Generates the special-case mutations for one source file. */
 export class Misreadings {
   /** The identifiers known to be strings, either by convention or from a type annotation in the file. */
   private readonly stringNames = new Set(['from', 'self', 'peer'])

@@ -9,8 +9,8 @@ export interface Mutant {
   /** The name of the mutation, such as `drop a statement`. */
   readonly change: string
   /**
-   * A diff with a header such as `@@ coordinator.on.vote`. It has no line numbers, so it survives other
-   * edits.
+   * A diff with a header such as `@@ coordinator.on.vote`. It has no line numbers, so it still applies after
+   * other parts of the file are edited.
    */
   readonly diff: string
   /** The full text of the mutated file. */

@@ -18,7 +18,8 @@ export interface Change extends Mutant {
 }
 
 /**
- * The result of checking a mutant: a check fails, all pass, the mutant can't run, or a check itself crashes.
+ * The result of checking a mutant: a check fails, every check passes, the mutant can't run, or a check itself
+ * crashes.
  */
 type MutantOutcome =
   | { readonly kind: 'noticed'; readonly check: string }
@@ -27,11 +28,14 @@ type MutantOutcome =
 
 export interface Mutation {
   readonly id: string
-  /** The number of mutants run. `killed` is the number that failed a check. */
+  /** The number of mutants that were run. */
   readonly mutants: number
+  /** The number of mutants that failed a check. */
   readonly killed: number
   readonly survivors: readonly (Change & {
-    /** The reason from `hidden/equivalent.md` why the mutant is also correct, or null if there is none. */
+    /**
+     * The reason why the mutant is also correct, taken from `hidden/equivalent.md`. Null if none is given.
+     */
     readonly explained: string | null
   })[]
   /** Mutants that can't run, and so reveal nothing about the checks. */
@@ -47,7 +51,9 @@ interface MutateOptions {
   onMutant?(mutant: Change, outcome: MutantOutcome, done: number, all: number): void
 }
 
-/** Runs the checks on each mutant, stopping at its first failure. Runs no mutants if the solution fails. */
+/**
+ * Runs the checks on each mutant until one of them fails. No mutants are run if the solution itself fails.
+ */
 export async function mutate(
   exercise: Exercise,
   { workers = 1, onMutant = () => {} }: MutateOptions = {},
@@ -108,11 +114,11 @@ const isOneOf = (changes: readonly Change[], diff: string): boolean =>
   changes.some((change) => isSameDiff(change.diff, diff))
 
 /**
- * Returns the mutants of the solution. Files that are identical in the starter are never mutated, and
- * identical functions are mutated only if `inGivenFunctions` is true.
+ * Returns the solution's mutants. Files that are the same as in the starter are never mutated. Functions that
+ * are the same as in the starter are mutated only if `inGivenFunctions` is true.
  */
 export async function changesOf(exercise: Exercise, inGivenFunctions = false): Promise<readonly Change[]> {
-  // Imported lazily, because it pulls in all of Vite and forks load this file too.
+  // Imported lazily, because `mutants.ts` pulls in all of Vite and forks also load the current module.
   const { mutantsOf } = await import('./mutants.ts')
   const files = solutionFiles(exercise)
   const starts = startFiles(exercise).map(({ name, path }) => ({

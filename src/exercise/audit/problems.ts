@@ -48,7 +48,7 @@ export function rightProblems(name: string, report: CheckReport): string[] {
   return problems
 }
 
-/** Reports searches that didn't cover the solution's whole state space. */
+/** Reports searches that didn't cover the solution's entire state space. */
 export function searchProblems({ checks }: CheckReport): string[] {
   return checks.flatMap(({ name, bound }) => {
     const partial = /the first [\d,]+ worlds/.exec(bound ?? '')?.[0]
@@ -131,7 +131,7 @@ export function untestedChecks(exercise: Exercise, named: readonly string[]): st
 
 const placeOf = ({ file, line }: ScenarioResult): string => (line === null ? file : `${file}:${line}`)
 
-/** Reports starter scenarios that fail on the solution, or that exist despite `noScenarios`. */
+/** Reports starter scenarios that fail on the solution or that exist even though `noScenarios` is set. */
 export function solutionScenarioProblems(
   { scenarios, noScenarios }: Exercise,
   report: CheckReport,
@@ -174,8 +174,8 @@ export function costProblems({ checks }: CheckReport): string[] {
 }
 
 /**
- * Reports a lesson that is missing or doesn't list the exercise, and any `section` that it has no heading
- * for.
+ * Reports a linked lesson that is missing or doesn't list the exercise. Also reports any check whose
+ * `section` is not a heading in that lesson.
  */
 export function linkProblems(exercise: Exercise, lessons: readonly LinkedLesson[]): string[] {
   const lesson = lessons.find((one) => one.id === exercise.lesson)

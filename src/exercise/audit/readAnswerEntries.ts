@@ -3,7 +3,9 @@
 export interface AnswerEntry {
   /** The name from the heading, such as `no-sync` for `### no-sync`. */
   readonly name: string
-  /** A one-sentence description of the bug, or of how a right answer differs from the solution. */
+  /**
+   * A one-sentence description of a wrong answer's bug, or of how a right answer differs from the solution.
+   */
   readonly says: string
   /** The check that must fail first, from the `Fails: CHECK` line. Null for a right answer. */
   readonly check: string | null

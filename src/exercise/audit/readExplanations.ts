@@ -1,4 +1,6 @@
-/** Parses `hidden/equivalent.md`, which lists the mutants that are as correct as the solution. */
+/**
+ * Parses `hidden/equivalent.md`, which lists the equivalent mutants: those that are still correct answers.
+ */
 
 export interface Explanation {
   /** The mutant's diff, as printed by the audit. */
@@ -8,7 +10,10 @@ export interface Explanation {
   readonly line: number
 }
 
-/** Parses the entries, each a fenced `diff` block copied from the audit's output and followed by a reason. */
+/**
+ * Parses the entries. Each entry is a fenced `diff` block copied from the audit's output, followed by a
+ * reason.
+ */
 export function readExplanations(markdown: string): readonly Explanation[] {
   const fences = [...markdown.matchAll(/^```diff\n([\s\S]*?)\n```$/gm)]
   return fences.map((fence, i) => ({

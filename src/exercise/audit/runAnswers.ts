@@ -4,7 +4,7 @@ import { SharedChecker } from '../check/sharedChecker.ts'
 import type { CheckReport, CheckResult, Exercise, ScenarioFile } from '../exercise.ts'
 import type { NondeterministicCall } from '../kit/checkMessages.ts'
 
-/** An answer to run and its options. */
+/** An answer to run, with the options for that run. */
 export interface AnswerRun {
   readonly file: string
   readonly stopAtFirst: boolean
@@ -17,7 +17,8 @@ export interface AnswerRun {
 export interface Outcome {
   readonly report: CheckReport
   /**
-   * The report of the second run with the same seed, or null. If a check failed, only that check is rerun.
+   * The report from a second run with the same seed, or null if the answer ran only once. If a check failed
+   * in the first run, only that check is rerun.
    */
   readonly again: CheckReport | null
 }

@@ -65,7 +65,8 @@ function nameOf(node: Syntax): string | null {
 }
 
 /**
- * Returns whether a node declares a variable initialized to a call or function, as in `x = defineNode(...)`.
+ * Returns whether a node declares a variable whose initializer is a call or a function, as in `x =
+ * defineNode(...)`.
  */
 function isNamedConstant(node: Syntax): boolean {
   return (

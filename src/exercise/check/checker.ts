@@ -26,7 +26,7 @@ import { type CheckFork, type CheckForkSupply, checkForks, kitFile, WarmVitest }
 import { withInheritedFiles } from './withInheritedFiles.ts'
 
 export interface CheckOptions {
-  /** The seed from which the random runs derive theirs. Default: 1. */
+  /** The base seed, from which each random run's seed is derived. Default: 1. */
   readonly seed?: number
   readonly limits?: Partial<Limits>
   /** Whether to perform thousands of random runs and larger searches, which takes minutes. */
@@ -53,7 +53,7 @@ export type StoryReplay =
   | { readonly kind: 'walked'; readonly walked: StoryWalk }
   | { readonly kind: 'problem'; readonly problem: NonNullable<CheckReport['problem']> }
 
-/** A scenario executed step by step, or the reason the answer couldn't run. */
+/** The step-by-step result of running a scenario, or the reason the answer couldn't run. */
 export type ScenarioWalk =
   | {
       readonly kind: 'played'
@@ -80,7 +80,7 @@ export class Checker {
     this.forks = checkForks('worker.js', limits)
     // Start the fork first, so that it boots while Vitest starts in this process.
     this.forks.warm()
-    // Loading Vitest blocks this thread, so let the compilers start on any pending answer first.
+    // Loading Vitest blocks this thread, so yield first to let any pending answer start compiling.
     this.vitest = setImmediate().then(() => WarmVitest.start(exercise))
     this.vitest.catch(() => {})
     if (again) this.warmUpCode = compileWarmUp()
@@ -94,8 +94,8 @@ export class Checker {
   }
 
   /**
-   * Replays a trace on the current version of the answer. `story` is the token from one of this exercise's
-   * results. Concurrent calls are serialized. Rejects only on an internal error.
+   * Replays a trace on the current version of the answer. `story` is a replay token from one of this
+   * exercise's check results. Concurrent calls are serialized. Rejects only on an internal error.
    */
   retell(file: string, story: string): Promise<StoryReplay> {
     return this.enqueue(() => this.replayNow(file, story))

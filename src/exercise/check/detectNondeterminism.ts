@@ -1,9 +1,10 @@
 /** Detects checks that read the clock or generate random numbers, which makes their runs irreproducible. */
 
 /**
- * Installs hooks that call `report` whenever code in a `hidden` folder, or a library that it calls, reads the
- * time or generates a random number. Calls by Vitest and the check helpers are ignored. Use it only on the
- * course's own checks, because it captures a stack trace on every call and is easy to circumvent.
+ * Installs hooks that call `report` whenever code in a `hidden` folder reads the time or generates a random
+ * number, either directly or through a library. Calls made by Vitest and the check helpers are ignored. Use
+ * this only on the course's own checks, because it captures a stack trace on every call and is easy to
+ * circumvent.
  */
 export function detectNondeterminism(report: (call: string) => void): void {
   const reporting = (name: string, call: () => number) => (): number => {

@@ -13,7 +13,8 @@ import { withInheritedFiles } from './withInheritedFiles.ts'
 const MAX_ERRORS = 20
 
 /**
- * Returns the type errors in the answer's files, or an empty list if the compiler is missing or times out.
+ * Returns up to `MAX_ERRORS` type errors in the answer's files. Returns an empty list if the compiler is
+ * missing or times out.
  */
 export async function findTypeErrors(file: string, limitMs = 5000): Promise<CheckReport['types']> {
   return (await withInheritedFiles(file, (entry) => findTypeErrorsOfAll([entry], limitMs)))[0]!
@@ -46,8 +47,8 @@ export async function findTypeErrorsOfAll(
 }
 
 /**
- * Returns the command for the native compiler, or else for the slower launcher script. Null if neither
- * exists.
+ * Returns the command that runs the native compiler, falling back to the slower launcher script. Returns null
+ * if neither exists.
  */
 function findCompiler(): readonly [string, ...string[]] | null {
   try {

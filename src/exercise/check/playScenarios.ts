@@ -15,11 +15,15 @@ import type { ScenarioOutcome } from '../kit/checkMessages.ts'
 import type { CheckRun } from '../kit/checkRun.ts'
 import { type StoryWalk, storyOf, walkedStory } from '../kit/story.ts'
 
-/** The memory limit for the states of a search, slightly below what the fork has available. */
+/**
+ * The memory limit for the states that a search stores, set slightly below the memory available to the fork.
+ */
 const SEARCH_BYTES = 96 * 1024 ** 2
-/** Limits on the characters of output, the rows of the timeline and the lines of the log. */
+/** The output limit, in characters of serialized JSON. */
 const MAX_PRINTED = 200_000
+/** The maximum number of timeline rows to report. */
 const MAX_ROWS = 400
+/** The maximum number of log lines to report. */
 const MAX_LOGGED = 100
 
 /** Runs each requested scenario on a freshly loaded answer. */
@@ -38,7 +42,7 @@ export function playScenarios(run: CheckRun): void {
   }
 }
 
-/** The position and reason at which a scenario stopped. `line` is null if no particular line caused it. */
+/** Where and why a scenario stopped. `line` is null if no particular line was responsible. */
 interface Stop extends Pick<ScenarioOutcome, 'verdict' | 'happened'> {
   readonly line: { readonly text: string; readonly line: number } | null
   readonly column?: number
@@ -185,7 +189,7 @@ function differenceOf(printed: string, text: string): Stop | null {
   return { verdict: 'failed', happened, line: { text: expected[at] ?? '', line: bar + 2 + at } }
 }
 
-/** Returns the scenario's executed steps and the lines that the answer logged during them. */
+/** Returns the steps that the scenario executed and the lines that the answer logged during those steps. */
 function storyOfSession(run: CheckRun, session: Run | null): Pick<ScenarioOutcome, 'trace' | 'log'> {
   const lines = run.takeLog().lines.slice(0, MAX_LOGGED)
   if (session === null) return { trace: null, log: lines }
@@ -216,8 +220,9 @@ function walkOf(run: CheckRun, { outcome, session }: Played): StoryWalk | null {
 }
 
 /**
- * Removes replay tokens, which would replay on the reference protocol of the same name instead of the answer.
- * Output longer than `MAX_PRINTED` is replaced by a notice.
+ * Prepares the output for the host. Replay tokens are removed, because they would replay on the reference
+ * protocol of the same name instead of on the answer. Output longer than `MAX_PRINTED` is replaced by a
+ * notice.
  */
 function withinLimit(views: readonly View[]): readonly View[] {
   const printed = views.map(withoutToken)

@@ -55,7 +55,7 @@ export function reportCheck(run: CheckRun, name: string, { expected, why }: Decl
 
 /** The part of an outcome that holds the verdict and its explanation. */
 type Judged = Pick<CheckOutcome, 'verdict' | 'happened' | 'why' | 'story' | 'stack' | 'names'> & {
-  /** Whether the answer loops forever, so that no further checks may run. */
+  /** Whether the answer loops forever, in which case no further checks are run. */
   readonly isEndless: boolean
 }
 
@@ -123,8 +123,8 @@ function assertionIn(thrown: Thrown): string | null {
 }
 
 /**
- * Formats the location of a check's error for its author, such as ` (hidden/checks.test.ts:14)`. Returns an
- * empty string if no stack frame is in `hidden`.
+ * Formats the location where a check threw, such as ` (hidden/checks.test.ts:14)`, to help the check's
+ * author. Returns an empty string if no stack frame is in the `hidden` folder.
  */
 function placeInChecks(stack = ''): string {
   const [place] = /\bhidden\/[\w./-]+:\d+/.exec(stack) ?? []

@@ -11,8 +11,9 @@ import { explainEnding, explainOutOfFuel } from './explainEnding.ts'
 export class Results {
   private readonly byName = new Map<string, CheckResult>()
   private readonly scenarioResults: ScenarioResult[] = []
-  /** The names of the running check and the running scenario. */
+  /** The name of the running check, if any. */
   private check: string | null = null
+  /** The name of the running scenario, if any. */
   private scenario: string | null = null
 
   constructor(
@@ -42,9 +43,9 @@ export class Results {
   }
 
   /**
-   * Returns the results of all checks in order. If the fork was terminated, the check that was running gets
-   * the reason as its result. `all` means that every check should have run, so a missing result is an
-   * internal error.
+   * Returns the results of all checks in order. If the fork was terminated, the check that was running fails
+   * with the reason for the termination. If `all` is true, every check should have run, so a missing result
+   * is an internal error.
    */
   finish(ending: Ending, all: boolean): Pick<CheckReport, 'verdict' | 'checks'> {
     const stopped =
@@ -70,8 +71,8 @@ export class Results {
   }
 
   /**
-   * Returns the scenarios that haven't run. One that was interrupted gets the fork's exit reason as its
-   * result.
+   * Returns the scenarios that haven't run yet. If a scenario was interrupted, the reason the fork exited is
+   * recorded as its result.
    */
   unplayedScenarios(files: readonly ScenarioFile[], ending: Ending): readonly ScenarioFile[] {
     if (this.scenario !== null)
@@ -137,7 +138,8 @@ export class Results {
   }
 
   /**
-   * Returns the location of the handler that was running when the fork exited, or the file name if unknown.
+   * Returns the location of the handler that was running when the fork exited. Falls back to the file name if
+   * the handler is unknown.
    */
   private placeOfEnding(ending: Ending): string {
     return ('label' in ending ? this.placeOfNames([ending.label]) : null) ?? this.file
@@ -204,7 +206,7 @@ export function skippedResult(check: CheckInfo): CheckResult {
   }
 }
 
-/** Builds the error result of a check that should have run but didn't. */
+/** Builds the error result for a check that should have run but didn't. */
 function missingResult(check: CheckInfo): CheckResult {
   return {
     ...skippedResult(check),

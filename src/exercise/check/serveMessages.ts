@@ -1,4 +1,6 @@
-/** Defines the plain-data messages exchanged between the host and the fork of a served answer. */
+/**
+ * Defines the plain-data messages exchanged between the host and the fork that runs an answer for `serve`.
+ */
 import * as v from 'valibot'
 import type { Json } from '../../base/canonical.ts'
 import type { ServedStep } from '../../maelstrom/servedNode.ts'
@@ -45,7 +47,7 @@ export type ServeTask =
       readonly kind: 'walk'
       readonly cluster: ServedCluster
       readonly events: readonly TracedEvent[]
-      /** The positions whose state to return, or null for all of them. */
+      /** The trace positions at which to return the node's state, or null for every position. */
       readonly places: readonly number[] | null
     }
 

@@ -1,4 +1,7 @@
-/** The entry point of a fork that serves an answer, which holds one node and executes tasks sequentially. */
+/**
+ * The entry point of the fork that runs an answer for `serve`. The fork hosts one node and executes tasks
+ * sequentially.
+ */
 import { flushCompileCache } from 'node:module'
 import process from 'node:process'
 import { compileFunction } from 'node:vm'
@@ -85,7 +88,7 @@ async function loadChecks({ code, requires }: ChecksBundle): Promise<void> {
   run(require, module, module.exports)
 }
 
-/** The answer loaded in this fork, and its node once the cluster is known. */
+/** The answer loaded in this fork. Its node is created once the cluster is known. */
 class ServedFile {
   private node: ServedNode | null = null
 
@@ -114,7 +117,7 @@ class ServedFile {
     if (isOutOfFuel) endFork({ kind: 'outOfFuel' })
   }
 
-  /** Reports to the host where the answer ran out of fuel, and returns whether it did. */
+  /** If the answer ran out of fuel, reports the location to the host and returns true. */
   reportFuelStop(): boolean {
     const { outOfFuel } = this.module.realm
     if (outOfFuel !== null) send({ kind: 'fuelStop', fuelStop: outOfFuel.stop })

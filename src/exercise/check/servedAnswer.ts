@@ -40,7 +40,8 @@ export class AnswerProblem extends Error {
 }
 
 /**
- * The same per-handler limits as in a check. The total lifetime is the longest that `setTimeout` supports.
+ * The same per-handler limits as in a check. The total time limit is the longest delay that `setTimeout`
+ * supports.
  */
 const LIMITS: Limits = { ...DEFAULT_LIMITS, totalMs: 2 ** 31 - 1 }
 
@@ -153,8 +154,8 @@ export class ServedAnswer {
   }
 
   /**
-   * Replays recorded events on the current version of the answer. `places` limits the positions whose state
-   * is returned, which helps if the node's state is large.
+   * Replays recorded events on the current version of the answer. Pass `places` to return the state only at
+   * those positions, which helps if the node's state is large.
    */
   async retell(
     names: readonly string[],
@@ -174,7 +175,7 @@ export class ServedAnswer {
   }
 
   /**
-   * Executes one step of the node. If the handler threw, its source location is added to the error message.
+   * Executes one step of the node. If the handler throws, the source location is added to the error message.
    */
   private async step(task: ServeTask): Promise<ServedStep> {
     const { step } = await this.request(task, 'stepped')

@@ -1,4 +1,4 @@
-/** Defines the recorded history of a served node, replayed on the current version of the answer. */
+/** Defines the result of replaying a served node's recorded events on the current version of the answer. */
 import type { TimelineView } from '../../base/view.ts'
 import type { StepDetails } from '../../draw/inspect.ts'
 import type { Step } from '../../draw/steps.ts'

@@ -1,4 +1,6 @@
-/** Checks many of the course's own answers in one fork, rerunning in isolation any answer that kills it. */
+/**
+ * Checks many of the course's own answers in one fork. An answer that kills the fork is rerun in isolation.
+ */
 import { basename } from 'node:path'
 import { compileAnswer } from '../../sandbox/compileAnswer.ts'
 import { DEFAULT_LIMITS } from '../../sandbox/limits.ts'
@@ -75,7 +77,7 @@ export class SharedChecker {
     this.fork = null
   }
 
-  /** The clock and random number calls that the checks have made so far. */
+  /** The calls that the checks have made so far to read the clock or generate random numbers. */
   get nondeterministicCalls(): readonly NondeterministicCall[] {
     return this.reportedCalls
   }
@@ -128,6 +130,7 @@ export class SharedChecker {
 }
 
 /**
- * The type-checking timeout. It is longer than a learner's so that a busy machine can't hide a type error.
+ * The type-checking timeout. It is longer than the timeout for a learner's answer, so that a busy machine
+ * can't hide a type error.
  */
 const TYPES_MS = 60_000

@@ -65,7 +65,10 @@ function start({ code, limits, input }: AnswerRequest<RunRequest>): void {
   run.assign({ request: input, open: () => new GuestModule(code, limits, log), log })
 }
 
-/** Reports a clock or random number call, once per check and function. */
+/**
+ * Reports a call that reads the clock or generates a random number. Each function is reported at most once
+ * per check.
+ */
 function reportCall(name: string): void {
   const run = currentRun()
   const call: NondeterministicCall = { check: run.check, call: name }

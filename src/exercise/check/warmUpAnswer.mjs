@@ -1,4 +1,4 @@
-/** A sample answer for warming up a fork, whose node exercises the features that real answers use. */
+/** A sample answer for warming up a fork. Its node exercises the features that real answers use. */
 
 /** @typedef {{ type: 'begin', tx: string } | { type: 'tell', tx: string } | { type: 'told', tx: string }} Message */
 /** @typedef {{ seen: string[], asked: { [tx: string]: string } }} State */

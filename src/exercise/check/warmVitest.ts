@@ -12,8 +12,8 @@ import type { CheckMessage, CheckRequest } from '../kit/checkMessages.ts'
 import { readCheckMessage } from './readCheckMessage.ts'
 
 /**
- * The build output folder. Forks always run the build, even when this process runs from source. In a clone,
- * the launcher and the test setup build it first.
+ * The build output folder. Forks always run the built code, even when this process runs from source. In a Git
+ * checkout, the launcher and the test setup run the build first.
  */
 const KIT = new URL(import.meta.url.endsWith('.ts') ? '../../../.build/' : './', import.meta.url)
 
@@ -31,7 +31,7 @@ export function checkForks(entry: string, limits: Limits): CheckForkSupply {
   return new ForkSupply(kitFile(entry), limits, readCheckMessage)
 }
 
-/** A fork that has loaded or is loading the checks, which run once it receives an answer. */
+/** A fork that has loaded or is loading the checks. They run once the fork receives an answer. */
 interface LoadedFork {
   readonly fork: CheckFork
   /** The version of the checks that the fork loaded. */
@@ -45,7 +45,8 @@ export class WarmVitest {
   /** The version of the checks that Vitest has compiled. */
   private compiledVersion = ''
   /**
-   * The error from loading the checks file, or null. It is always a bug in the course and not in the answer.
+   * The error from loading the checks file, or null. Such an error is always a bug in the course, never in
+   * the answer.
    */
   problem: CheckReport['problem'] = null
 
@@ -55,9 +56,9 @@ export class WarmVitest {
   ) {}
 
   /**
-   * Starts Vitest, which takes about as long as running `vitest`. `answers` is the number of answers per
-   * fork. With `many`, the setup file is not externalized, because Node would load it only once and it must
-   * rerun for each answer.
+   * Starts Vitest, which takes about as long as launching the `vitest` command. `answers` specifies how many
+   * answers each fork will check. With `many`, the setup file is not externalized, because it must rerun for
+   * each answer and Node would load it only once.
    */
   static async start(exercise: Exercise, answers: 'one' | 'many' = 'one'): Promise<WarmVitest> {
     const { createVitest } = await import('vitest/node')
@@ -106,8 +107,8 @@ export class WarmVitest {
   }
 
   /**
-   * Loads the checks into the fork. Vitest handles one fork at a time, so loading waits for the previous
-   * fork.
+   * Loads the checks into the fork. Vitest handles one fork at a time, so loading starts only after the
+   * previous fork has finished.
    */
   load(fork: CheckFork): void {
     if (this.loaded?.fork === fork) return
@@ -159,7 +160,10 @@ export class WarmVitest {
   }
 }
 
-/** Lets the checks of an instructor's course, wherever it is, import this installation's libraries. */
+/**
+ * Lets the checks in an instructor's course import this installation's libraries, wherever the course is
+ * located.
+ */
 const installedLibraries: Vite.Plugin = {
   name: 'our-libraries',
   enforce: 'pre',

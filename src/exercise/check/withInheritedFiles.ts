@@ -5,8 +5,9 @@ import { temporaryFolder } from '../../workspace/temporaryFolder.ts'
 import { copySolution, inheritedFiles } from '../solution.ts'
 
 /**
- * Calls `use` with `file`. If `file` is in a `hidden/solution/` folder that inherits files, `use` instead gets
- * the same file in a complete copy of the solution, which is removed when its promise settles.
+ * Calls `use` with `file`. If `file` is in a `hidden/solution/` folder that inherits files from the starter,
+ * the solution is first assembled in a temporary folder, and `use` receives the path of the copy. The folder
+ * is removed when the promise from `use` settles.
  */
 export async function withInheritedFiles<T>(file: string, use: (file: string) => Promise<T>): Promise<T> {
   const exercise = { folder: resolve(file, '../../..') }

@@ -1,4 +1,4 @@
-/** Gives checks access to the nodes that the learner's answer exports, whose handlers run in the sandbox. */
+/** Gives checks access to the nodes that the learner's answer exports. Their handlers run in the sandbox. */
 import type { AnyNode } from '../../node/node.ts'
 import type { GuestModule } from '../../sandbox/guestModule.ts'
 import { guestNode } from '../../sandbox/guestNode.ts'
@@ -52,7 +52,10 @@ function readNode(run: CheckRun, module: GuestModule, name: string): ReturnType<
   }
 }
 
-/** Fails the check. `names` are identifiers in the answer whose declarations locate the error. */
+/**
+ * Fails the check. `names` lists identifiers in the answer, and the report points to where one of them is
+ * declared.
+ */
 function fail(run: CheckRun, happened: string, names: readonly string[], error?: unknown): never {
   const threw =
     error instanceof Error ? { handler: '', message: error.message, stack: error.stack ?? '' } : undefined

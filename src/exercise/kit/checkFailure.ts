@@ -1,4 +1,7 @@
-/** Describes a failed check, because Vitest's own errors would lose details or expose the check's source. */
+/**
+ * Defines how a check failure is represented. Vitest's own errors would lose details or expose the check's
+ * source.
+ */
 import type { HandlerError } from '../../node/step.ts'
 import type { Choice } from '../../world/choice.ts'
 import type { Model } from '../../world/model.ts'
@@ -13,7 +16,7 @@ export interface CheckFailure {
   readonly story?: { readonly model: Model; readonly trace: readonly Choice[] }
   /** The error that the answer threw, if it caused the failure. */
   readonly threw?: HandlerError
-  /** Identifiers that locate the error. The report points to the first one that the answer declares. */
+  /** Identifiers related to the error. The report points to the first of them that the answer declares. */
   readonly names?: readonly string[]
   /** Whether the nodes send messages forever. If so, the remaining checks are skipped to save time. */
   readonly endless?: boolean

@@ -70,12 +70,15 @@ export interface CheckOutcome {
   readonly cost: Cost | null
   /** The stack trace of the error that the answer threw, which the host maps to a source line. */
   readonly stack: string | null
-  /** Identifiers whose declarations locate the error if there is no stack trace, in order of preference. */
+  /**
+   * Identifiers related to the error, in order of preference. If there is no stack trace, the report points
+   * to the declaration of one of them.
+   */
   readonly names: readonly string[]
   /** Non-null if the answer ran out of fuel, in which case nothing else runs. */
   readonly fuelStop: FuelStop | null
   readonly log: readonly string[]
-  /** The number of additional log lines that were dropped. */
+  /** The number of lines dropped from `log` because of the size limit. */
   readonly dropped: number
 }
 

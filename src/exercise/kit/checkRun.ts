@@ -22,7 +22,7 @@ interface AssignedAnswer {
   readonly log: AnswerLog
 }
 
-/** A scripted run, whose lists grow as the check proceeds. */
+/** A scripted run. `trace` and `moments` grow as the check proceeds. */
 export interface RecordedRun {
   readonly model: Model
   readonly trace: readonly Choice[]
@@ -124,8 +124,8 @@ export class CheckRun {
   }
 
   /**
-   * Returns the message for Vitest to print. In an exercise it is one sentence, since the report has the
-   * trace.
+   * Returns the failure message for Vitest to print. In an exercise, the message is a single sentence,
+   * because the report already includes the trace.
    */
   textOf(failure: CheckFailure): string {
     return this.isAssigned ? failure.happened : failureText(failure)
@@ -194,7 +194,7 @@ function costOf(moments: readonly StepRecord[]): Cost {
   }
 }
 
-/** The implicit run for `answer()` and `byHand()`, which checks call without a handle. */
+/** The current run. It is global because checks call `answer()` and `byHand()` without passing a run. */
 let current = new CheckRun()
 
 export function currentRun(): CheckRun {

@@ -95,8 +95,8 @@ interface SimulateRunsOptions {
   /** Returns the faults, requests and duration of run `n`. The seed is supplied automatically. */
   run(n: number): Omit<SimulateOptions, 'seed'>
   /**
-   * Returns the scripted run that run `n` continues, whose steps become part of the trace. By default, each
-   * run starts from the model's initial state.
+   * Returns the scripted run that simulation `n` starts from. The scripted steps become part of the trace. By
+   * default, each simulation starts from the model's initial state.
    */
   from?(n: number): ScriptedRun
   /** The names of the injected faults, such as `loss` and `crashes`, as shown in the reported bound. */
@@ -110,7 +110,9 @@ interface SimulateRunsOptions {
   shorter?(): DriverResult
 }
 
-/** The number of additional runs after the first violation, to look for a shorter counterexample. */
+/**
+ * The number of additional runs performed after the first violation in search of a shorter counterexample.
+ */
 const EXTRA_RUNS = 12
 
 /**
@@ -158,7 +160,10 @@ export function simulateRuns(
   return { model: story.model, verdicts: verdicts.map((verdict) => ({ ...verdict, bound })) }
 }
 
-/** Returns the number of steps until the network is flooded. That prefix shows why the run didn't end. */
+/**
+ * Returns the number of steps it takes to flood the network. That prefix of the trace is enough to show why
+ * the run didn't end.
+ */
 function floodedAt(moments: readonly StepRecord[]): number {
   let inFlight = 0
   const at = moments.findIndex(({ sent, envelope }) => {

@@ -17,9 +17,12 @@ interface EndlessMessages {
   readonly grows: boolean
 }
 
-/** The length at which a causal chain of messages is assumed to be infinite. Some correct answers need 30. */
+/**
+ * The length at which a causal chain of messages is assumed to be infinite. Some correct answers produce
+ * chains of 30 messages.
+ */
 const MAX_CHAIN_LENGTH = 80
-/** The maximum number of messages in flight whose chains are followed. */
+/** The maximum number of in-flight messages whose causal chains are followed. */
 const MAX_FOLLOWED = 12
 
 /**
@@ -47,9 +50,10 @@ export function failForMessageLoop({ model, trace }: Pick<RecordedRun, 'model' |
 }
 
 /**
- * Fails the check if a single timer is responsible for the length of `steps`. If their virtual duration `ms`
- * is given, the timer must have fired over 100 times and more than once per millisecond. Otherwise it must
- * account for more than 2% of the steps.
+ * Fails the check if a single timer fires so often that it explains why there are so many `steps`.
+ *
+ * If `ms`, the virtual time that the steps took, is given, the timer must have fired over 100 times and more
+ * than once per millisecond. Otherwise it must account for more than 2% of the steps.
  */
 export function failForBusyTimer(
   { model, trace }: Pick<RecordedRun, 'model' | 'trace'>,
@@ -68,7 +72,7 @@ export function failForBusyTimer(
   })
 }
 
-/** The number of steps shown for a busy timer, enough to see how often it fires. */
+/** The number of steps shown for a timer that fires too often, which is enough to see the pattern. */
 const BUSY_TIMER_STEPS = 30
 
 /** Returns the timer that fired most often, with a name such as `the timer retry of p1`. */

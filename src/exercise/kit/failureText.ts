@@ -1,4 +1,7 @@
-/** Formats the failure message of a standalone protocol test, which has no exercise report to show it. */
+/**
+ * Formats the failure message for a standalone protocol test, where there is no exercise report to show the
+ * details.
+ */
 import { lineText } from '../../base/view.ts'
 import { paintTimeline } from '../../draw/paint.ts'
 import type { CheckFailure } from './checkFailure.ts'

@@ -7,7 +7,8 @@ import type { ScriptedRun } from './scriptedRun.ts'
 type Order = 'attack' | 'retreat'
 
 /**
- * The duration of a round in milliseconds. Every message takes one round, including those a check injects.
+ * The duration of a round in milliseconds. Every message takes one round, including messages injected by a
+ * check.
  */
 const ROUND_MS = 100
 
@@ -35,7 +36,8 @@ export function generalsNamed(n: number): readonly string[] {
 type Roles = ReturnType<Protocol['roles']>
 
 /**
- * Returns the reference protocol with its roles replaced, and a `silent` parameter that lists idle generals.
+ * Returns the reference protocol with its roles replaced. Also adds a `silent` parameter, which lists the
+ * generals that do nothing.
  */
 export function withSilent(reference: Protocol, says: string, roles: Roles): Protocol {
   const { name, lies, label, params, assign, properties, cluster } = reference
@@ -58,7 +60,10 @@ export function withSilent(reference: Protocol, says: string, roles: Roles): Pro
   })
 }
 
-/** Builds a model of the generals. Set `withProperties` to false in scripted runs to skip evaluating them. */
+/**
+ * Builds a model of the generals. For scripted runs, set `withProperties` to false to skip evaluating the
+ * properties.
+ */
 export function generalsModel(protocol: Protocol, options: GeneralsOptions, withProperties: boolean): Model {
   const { n = protocol.cluster.length, m = 1, order = 'attack', silent: quiet = [], signatures } = options
   return makeModel(protocol, {
@@ -69,7 +74,10 @@ export function generalsModel(protocol: Protocol, options: GeneralsOptions, with
   })
 }
 
-/** Runs until round `r` has ended, its timers have fired, and the messages that they sent have arrived. */
+/**
+ * Runs until round `r` has ended, the end-of-round timers have fired, and the messages sent by their handlers
+ * have arrived.
+ */
 export function endOfRound(run: ScriptedRun, r: number): ScriptedRun {
   return run.wait(r * ROUND_MS + 10 - run.world.timeUs / 1000)
 }
@@ -79,7 +87,10 @@ export function beforeEndOfRound(run: ScriptedRun, r: number): ScriptedRun {
   return run.wait(r * ROUND_MS - 1 - run.world.timeUs / 1000)
 }
 
-/** Fails the check unless all lieutenants decided exactly once and agree, on `order` if it is given. */
+/**
+ * Fails the check unless every lieutenant decided exactly once and all decisions are the same. If `order` is
+ * given, the decisions must also match it.
+ */
 export function expectOneDecision(run: ScriptedRun, lieutenants: readonly string[], order?: Order): void {
   const decided = decisions(run, lieutenants)
   if (decided.every((one) => one === (order ?? decided[0]))) return

@@ -1,4 +1,7 @@
-/** Exports the helpers for hidden checks that `splitbrain/checks` adds to the library. */
+/**
+ * Exports the helpers for writing hidden checks. `splitbrain/checks` provides them in addition to the core
+ * library.
+ */
 import type { Protocol } from '../../world/model.ts'
 import { currentRun } from './checkRun.ts'
 
@@ -14,8 +17,8 @@ export function runSeed(): number {
 
 /**
  * Registers the protocols that the learner's scenarios run on. Their roles should come from `answer()`. The
- * function is called once per scenario, and a scenario selects a protocol with `cluster NAME`. The `serve`
- * command uses the first one.
+ * callback is called once per scenario, and a scenario selects a protocol with `cluster NAME`. The `serve`
+ * command uses the first protocol.
  */
 export function scenariosOn(protocols: () => readonly Protocol[]): void {
   currentRun().protocols = protocols

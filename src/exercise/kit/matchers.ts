@@ -74,8 +74,8 @@ export function assertHolds(result: DriverResult): void {
 }
 
 /**
- * Records the failure lazily, because Vitest calls `message` only when the assertion fails. With `.not`, that
- * happens when `pass` is true.
+ * Builds a matcher result that records the failure lazily, because Vitest calls `message` only when the
+ * assertion fails. With `.not`, the assertion fails when `pass` is true.
  */
 function resultOf(
   run: ScriptedRun,
@@ -113,7 +113,10 @@ function brokenFailure(model: Model, verdict: Verdict<Choice> & { kind: 'broken'
   }
 }
 
-/** Prefixes a description with the property's name, unless it already begins with a name and a colon. */
+/**
+ * Prefixes a description with the property's name, unless the description already begins with a name and a
+ * colon.
+ */
 function withName(property: string, says: string): string {
   if (says === '') return property
   return /^[A-Z][^:.]{0,40}: /.test(says) ? says : `${property}, ${says}`

@@ -33,12 +33,16 @@ export interface Output {
 }
 
 /**
- * The number of deliveries after which `deliverAll` assumes a message loop. Correct answers need up to 72.
+ * The number of deliveries after which `deliverAll` assumes a message loop. Correct answers need up to 72
+ * deliveries.
  */
 const MAX_MESSAGES = 500
 /** The maximum number of steps in a single `wait`. */
 const MAX_STEPS = 20_000
-/** The number of steps between tests for a message loop, and the backlog of messages that triggers one. */
+/**
+ * The number of steps between tests for a message loop. The same number serves as the backlog size above
+ * which a loop is suspected.
+ */
 const LOOP_CHECK_INTERVAL = 100
 
 /**
@@ -95,8 +99,8 @@ export class ScriptedRun {
   }
 
   /**
-   * Delivers messages, oldest first, until none is deliverable, including those that the nodes send in
-   * response. Skips messages that match `except`, and fires no timers.
+   * Delivers messages, oldest first, until no deliverable message remains. This includes any messages that
+   * the nodes send in response. Skips messages that match `except`, and fires no timers.
    */
   deliverAll(except?: Pattern): this {
     for (let steps = 1; steps < MAX_MESSAGES; steps++) {
@@ -217,7 +221,10 @@ export class ScriptedRun {
     })
   }
 
-  /** Summarizes the sent messages for a failure message, such as `tm sent prepare tx=t1 to rm1, ...`. */
+  /**
+   * Summarizes the messages sent so far, such as `tm sent prepare tx=t1 to rm1, ...`, for use in a failure
+   * report.
+   */
   sentWords(): string {
     const sent = this.sent.map(({ from, to, body }) => `${from} sent ${bodyText(body)} to ${to}`)
     return sent.length === 0 ? 'nothing was sent' : lastFew(sent)
@@ -242,7 +249,7 @@ export class ScriptedRun {
     return this.refusal(choice) === null
   }
 
-  /** Applies a choice and returns null, or returns the reason why the choice isn't enabled. */
+  /** Applies a choice and returns null. If the choice isn't enabled, returns the reason instead. */
   private refusal(choice: Choice): string | null {
     // Record the choice first, so that the trace includes it even if the handler never returns.
     this.trace.push(choice)
@@ -299,8 +306,8 @@ export class ScriptedRun {
 }
 
 /**
- * Starts a scripted run. Given the token printed by a failed test, it first replays that trace up to the
- * first step that is no longer enabled, and fails the check if a property is violated again.
+ * Starts a scripted run. If you pass the token printed by a failed test, the run first replays that trace,
+ * stopping at any step that is no longer enabled. The check fails if an invariant is violated again.
  */
 export function byHand(model: Model, token?: string): ScriptedRun {
   if (token === undefined) return new ScriptedRun(model)

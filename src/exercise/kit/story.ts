@@ -1,4 +1,7 @@
-/** Converts a trace to plain data that a fork can send, including its diagram and replay token. */
+/**
+ * Converts a trace to plain data, including a diagram and a replay token, so that a fork can send it to the
+ * host.
+ */
 
 import { canonicalText, type Value } from '../../base/canonical.ts'
 import type { TimelineRow, TimelineView, View } from '../../base/view.ts'
@@ -24,7 +27,8 @@ export interface Story {
 }
 
 /**
- * A trace prepared for stepping through, as plain data: its diagram and the cluster's state after each step.
+ * A trace that the learner can step through. It holds the diagram and the cluster's state after each step as
+ * plain data.
  */
 export interface StoryWalk {
   readonly picture: TimelineView
@@ -34,9 +38,11 @@ export interface StoryWalk {
   readonly sights: readonly StepDetails[]
   /** The choices enabled after the last step. */
   readonly next: readonly Choice[]
-  /** The reason the replay stopped early because the answer now behaves differently, or null. */
+  /**
+   * If the replay stopped early because the answer now behaves differently, an explanation. Otherwise null.
+   */
   readonly stopped: string | null
-  /** A one-sentence notice if the same steps now lead to different states, or null. */
+  /** A one-sentence notice that the same steps now lead to different states, or null if they don't. */
   readonly changed: string | null
 }
 
@@ -79,7 +85,7 @@ export function walkedStory(
     sightOf(model, world, worlds[i - 1] ?? null, moments[i - 1] ?? null, lookAhead),
   )
   const next = nextChoices(model, worlds.at(-1)!)
-  // Discard what the answer logged while the look-ahead properties ran it, since it belongs to no step.
+  // Discard anything that the answer logged during look-ahead, since those lines don't belong to any step.
   takeLines()
   return {
     picture: diagramOf(model, worlds, moments),
@@ -165,7 +171,10 @@ function note({ step }: TimelineRow, text: string): TimelineRow {
   return { label: '', step, what: { kind: 'note', text: truncate(text) } }
 }
 
-/** Describes the writes lost in a crash, both unsynced ones and those that the handler had yet to make. */
+/**
+ * Describes the writes lost in a crash. These include unsynced writes and writes that the interrupted handler
+ * had not made yet.
+ */
 function lostWrites(
   model: Model,
   worlds: readonly World[],
@@ -225,7 +234,10 @@ function truncate(text: string): string {
   return line.length <= MAX_CHARACTERS ? line : `${line.slice(0, MAX_CHARACTERS - 1)}…`
 }
 
-/** Returns the program name for a check's tokens, which identifies the exercise and the check. */
+/**
+ * Returns the program name to store in a check's replay tokens. The name identifies the exercise and the
+ * check.
+ */
 export function programOf(exercise: string, check: string): string {
   return `exercise:${exercise}/${check}`
 }

@@ -7,7 +7,10 @@ import { ownProtocols } from '../../course/ownProtocols.ts'
 import { cellsOf, isRun } from '../../lesson/lesson.ts'
 import type { CellOutcome, RunOneCell } from './proveClaim.ts'
 
-/** The bundles that run cells. They import their chunks by content hash, so hashing them covers all code. */
+/**
+ * The bundles that run cells. The chunks that they import have content hashes in their names, so hashing
+ * these bundles covers all the code.
+ */
 const PROGRAM = ['kernel.js', 'fuzzSupervisor.js', 'fuzzWorker.js']
 
 interface Content {

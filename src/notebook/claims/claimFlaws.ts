@@ -1,6 +1,6 @@
 /**
- * Derives the flaws (injected bugs) that a claim's cells must detect, and the commands that run a cell with a
- * flaw.
+ * Derives the flaws (injected bugs) that a claim's cells must detect, and builds the commands that run a cell
+ * with a flaw injected.
  */
 import {
   type ClaimCell,
@@ -13,13 +13,16 @@ import {
 } from '../../lesson/lesson.ts'
 import { splitWords } from '../../scenario/words.ts'
 
-/** Words to add to the `cluster` line of `cells`. They must cause a violation in at least one of them. */
+/**
+ * A flaw, given as words to add to the `cluster` line of each of `cells`. Adding the words must cause a
+ * violation in at least one of those cells.
+ */
 interface RuleFlaw {
   readonly words: readonly string[]
   readonly cells: readonly string[]
 }
 
-/** The state limit for a search with a flaw, unless the cell sets `worlds=` itself. */
+/** The state limit for a search with an injected flaw, unless the cell sets `worlds=` itself. */
 const MAX_STATES = 1_000_000
 
 /** Returns the properties that hold in one of the claim's cells and are violated in another. */
@@ -29,8 +32,8 @@ export function contestedProperties({ proof }: ClaimCell): readonly (string | nu
 }
 
 /**
- * Infers flaws from the cells that violate `property`. A flaw is the set of `rule.` overrides that such a
- * cell has and that a passing cell with the same protocol lacks.
+ * Infers flaws from the cells that violate `property`. Each violating cell is compared with the passing cells
+ * that use the same protocol. The `rule.` overrides that it has and a passing cell lacks make up one flaw.
  */
 export function ruleFlaws(
   lesson: Lesson,
@@ -54,7 +57,10 @@ export function ruleFlaws(
   return flaws.filter((_, i) => texts.indexOf(texts[i]!) === i)
 }
 
-/** Returns the command lists that run a cell with a flaw, one for each command that checks the property. */
+/**
+ * Returns the command sequences that run a cell with a flaw injected. There is one sequence for each command
+ * that checks the property.
+ */
 export function flawedRuns(
   lesson: Lesson,
   cell: string,
@@ -87,12 +93,17 @@ function commandsOf(lesson: Lesson, id: string): readonly string[] {
   )
 }
 
-/** Returns the words of the last `cluster` line, or none if the cell checks a handwritten history. */
+/**
+ * Returns the words of the last `cluster` line, or an empty list if the cell checks a handwritten history.
+ */
 export function clusterOf(lesson: Lesson, cell: string): readonly string[] {
   return wordsOf(commandsOf(lesson, cell).findLast((command) => /^cluster\b/.test(command)) ?? '')
 }
 
-/** Returns the words of `command` restricted to `property`, or null if the command does not check it. */
+/**
+ * Returns the words of `command`, rewritten to check only `property`. Returns null if the command does not
+ * check that property.
+ */
 function checkCommandWords(command: string, property: string | null): readonly string[] | null {
   const [name = '', ...rest] = wordsOf(command)
   if (name === 'simulate') return [name, ...rest]

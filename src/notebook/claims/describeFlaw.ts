@@ -1,4 +1,4 @@
-/** Describes in one sentence which flaw makes a claim's cell violate which property. */
+/** Describes, in one sentence, an injected flaw and the property that it causes a claim's cell to violate. */
 import type { Json } from '../../base/canonical.ts'
 import { count } from '../../base/verdict.ts'
 import type { Lesson } from '../../lesson/lesson.ts'

@@ -27,7 +27,10 @@ export interface FlawVerdict {
   readonly property: string | null
   /** The words applied to the `cluster` line, as written in the lesson: `rule.forceVote=never`. */
   readonly flaw: string
-  /** The result. `broken` means that the cell detected the flaw, and `stopped` that it could not run. */
+  /**
+   * The result. `broken` means that the cell detected the flaw, and `stopped` means that the cell could not
+   * run.
+   */
   readonly verdict: 'broken' | 'held' | 'gaveUp' | 'stopped'
   readonly steps: number | null
   /** The limit at which the search gave up, or the reason the run stopped. Otherwise null. */
@@ -47,8 +50,9 @@ export async function proveClaim(lesson: Lesson, claim: ClaimCell, run: RunOneCe
 }
 
 /**
- * Injects flaws into the cells that must hold: first the flaws that the claim names, then the rule overrides
- * of its violating cells. Each flaw must violate the same property in at least one of those cells.
+ * Injects flaws into the cells where a property must hold. It tries the flaws that the claim names, followed
+ * by the rule overrides from the claim's violating cells. Each flaw must cause a violation of that property
+ * in at least one cell.
  */
 export async function tryFlaws(lesson: Lesson, claim: ClaimCell, run: RunOneCell): Promise<ClaimProof> {
   if (!claim.proof.some(mustHold)) return { missing: [], flaws: [] }
@@ -140,7 +144,7 @@ function explainUndetected(tried: readonly FlawVerdict[]): string {
   return `${reasons.join('; ').replace(/\.$/, '')}. ${NEXT[worst(tried)!.verdict]}`
 }
 
-/** Returns the advice for a claim whose flaw is neither named nor inferable from a violating cell. */
+/** Returns advice for a claim that names no flaw, when none can be inferred from a violating cell either. */
 function askForFlaw({ proof }: ClaimCell, property: string | null): string {
   const held = proof.find((one) => mustHold(one) && (property === null || one.property === property))!
   const what = property ?? held.property ?? 'its properties'

@@ -4,7 +4,9 @@ import type { Lesson } from '../../lesson/lesson.ts'
 import type { CellState } from '../cellState.ts'
 import { cellsOfProof, claimWords, listed } from '../claimWords.ts'
 
-/** A lesson and the results of its cells. A cell that has not run has no output and proves no claim. */
+/**
+ * A lesson and the results of its cells. A cell that has not run has no output and cannot support a claim.
+ */
 export interface ExportInput {
   readonly lesson: Lesson
   readonly cells: readonly CellState[]
@@ -35,5 +37,5 @@ export function partsOf(output: View): readonly View[] {
 /** The prompt shown below a claim on a worksheet. */
 export const VERDICT_CHOICES = 'True, true only if ..., not precise, or false? Why?'
 
-/** The caption for the commands that answer the preceding question on a worksheet. */
+/** On a worksheet, the caption for the commands that answer the preceding question. */
 export const TRY_IT = 'To see it, run this:'

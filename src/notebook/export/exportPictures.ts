@@ -1,4 +1,4 @@
-/** Exports each diagram of a lesson as an SVG file. */
+/** Exports each diagram in a lesson as an SVG file. */
 import { isPicture, svgFile } from '../../draw/svg.ts'
 import { type ExportInput, partsOf } from './exportInput.ts'
 

@@ -168,7 +168,7 @@ function exerciseLink(exercise: SiteExercise): string {
   return `<a href="${exercisePage(exercise)}">${escapeXml(exercise.title)}</a>`
 }
 
-/** Renders the task of an exercise, without its checks, hints or solution. */
+/** Renders an exercise's task description, without the checks, hints or solution. */
 function taskPage(exercise: SiteExercise, { lessons }: SiteCourse): LessonPage {
   const { id, title, task } = exercise
   const name = exercisePage(exercise)

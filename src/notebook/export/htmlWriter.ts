@@ -21,7 +21,7 @@ export interface HtmlWriter {
   readonly headings: readonly Heading[]
 }
 
-/** The tags that a lesson may use, without attributes. Any other tag is escaped. */
+/** The HTML tags that a lesson may use, provided that they have no attributes. Any other tag is escaped. */
 export const ALLOWED_TAGS = 'details|summary|br|sub|sup|kbd'
 const ALLOWED = new RegExp(`^</?(${ALLOWED_TAGS})>$`, 'i')
 
@@ -74,7 +74,8 @@ export function htmlWriter(pageOf: (number: string) => string | null = () => nul
       marked
         .parse(text, { async: false })
         .trim()
-        // Make wide tables scroll. Only generated tags can match, because a lesson's own are escaped.
+        // Make wide tables scrollable. Only generated tags can match, because any `<table>` tag written in
+        // the lesson has been escaped.
         .replaceAll('<table>', '<div class="wide" tabindex="0"><table>')
         .replaceAll('</table>', '</table></div>')
         // An empty corner cell is not a header.

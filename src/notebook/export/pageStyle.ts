@@ -1,5 +1,6 @@
 /**
- * The light and dark stylesheet for exported pages. Text is set in a narrow column and wide diagrams scroll.
+ * The stylesheet for exported pages, with light and dark themes. Text is set in a narrow column, and wide
+ * diagrams scroll horizontally.
  */
 export const PAGE_STYLE = `:root{color-scheme:light dark;--ink:#1f2430;--dim:#5d6572;--back:#fff;--soft:#f3f4f7;--line:#d5d9e0;--good:#1a7f37;--bad:#b3261e;--warn:#8a5a00;--accent:#1558b0}
 @media(prefers-color-scheme:dark){:root{--ink:#d5d8de;--dim:#9aa2b1;--back:#14161b;--soft:#1b1e25;--line:#3b404b;--good:#8fc17c;--bad:#e2777a;--warn:#d9b268;--accent:#7aa6da}}

@@ -3,10 +3,13 @@ import { marked } from 'marked'
 import { stripControls } from '../../draw/controlCharacters.ts'
 import { ALLOWED_TAGS } from './htmlWriter.ts'
 
-/** A `<` that could open a tag, other than an allowed tag, a comment or a web autolink. */
+/** Matches a `<` that could open a tag, unless it starts an allowed tag, a comment or a web autolink. */
 const TAG = `<(?![\\s\\d=]|!--|/?(?:${ALLOWED_TAGS})>|https?://[^\\s<>\`]*>)`
 
-/** The `(` or `:` that introduces a link target, unless the target is a web address, an email address or a plain path. */
+/**
+ * Matches the `(` or `:` that introduces a link target, unless the target is a web address, an email address
+ * or a plain path.
+ */
 const TARGET = String.raw`(?<=\])[(:](?!\s*(?:https?:|mailto:|[\w./%#?=-]+(?:[\s)]|$)))`
 
 const UNSAFE = new RegExp(`${TAG}|${TARGET}`, 'gi')
@@ -15,8 +18,8 @@ const UNSAFE = new RegExp(`${TAG}|${TARGET}`, 'gi')
 const PLACEHOLDER = /\u0001(\d+)\u0002/g
 
 /**
- * Removes control characters, and escapes raw HTML and links such as `javascript:` so that they are displayed as text.
- * Code spans and code blocks are left as they are.
+ * Removes control characters. Raw HTML and unsafe links, such as `javascript:` URLs, are escaped so that they
+ * are displayed as text. Code spans and code blocks are not escaped.
  */
 export function safeMarkdown(markdown: string): string {
   // Parse the text with the unsafe characters masked, because escaping them can change where code begins and ends.

@@ -1,4 +1,4 @@
-/** The styles that the website adds to those of a standalone page. */
+/** The additional styles that the website uses on top of the standalone page styles. */
 export const SITE_STYLE = `.skip{position:absolute;left:-99rem}.skip:focus{left:1rem;top:.5rem;background:var(--back);padding:.3em .6em}
 nav.site{display:flex;flex-wrap:wrap;gap:.3rem 1.4rem;max-width:46rem;margin:0 auto;padding:1rem 1rem 0}
 footer{max-width:46rem;margin:0 auto;padding:0 1rem}

@@ -1,8 +1,8 @@
 /**
  * Turns a lesson into a worksheet that reveals no answers.
  *
- * The worksheet includes the prose and runs up to the first question. After that it has only the questions,
- * claims and challenges, because the prose between them gives the answers away.
+ * Up to the first question, the worksheet includes all prose and runnable cells. After that it keeps only the
+ * questions, claims and challenges, because the prose between them gives the answers away.
  */
 import {
   chainTo,
@@ -53,8 +53,8 @@ function intro({ id }: Lesson): Part {
 }
 
 /**
- * Returns the questions, claims and challenges from part `first` onward. Each question is followed by the run
- * that answers it.
+ * Returns the questions, claims and challenges, starting from the part at index `first`. Each question is
+ * followed by the scenario cell that answers it.
  */
 function tasksOf(lesson: Lesson, first: number): readonly Part[] {
   let followsQuestion = false

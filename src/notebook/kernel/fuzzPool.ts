@@ -1,4 +1,7 @@
-/** Distributes the runs of a `fuzz` command across worker threads. The calling thread blocks for results. */
+/**
+ * Distributes the runs of a `fuzz` command across worker threads. The calling thread blocks while it waits
+ * for results.
+ */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
 import type { QueueAddress } from '../../queue/queueAddress.ts'
 import type { FuzzRun, LostRun } from '../../run/fuzz/fuzzRuns.ts'
@@ -20,14 +23,13 @@ export interface FuzzPoolParts {
   /** The bundled module that runs on each worker. */
   readonly fuzzer: URL
   /**
-   * The bundled module that starts the workers. The caller blocks, so it cannot handle their events itself.
+   * The bundled module for the supervisor thread, which starts the workers. The calling thread blocks, so it
+   * cannot handle worker events itself.
    */
   readonly supervisor: URL
   /** The heap limit per worker. Defaults to 1,024; a typical run needs less than a tenth of that. */
   readonly memoryMb?: number
-  /**
-   * The time without any run finishing after which the current runs are abandoned. Defaults to two minutes.
-   */
+  /** How long to wait for any run to finish before abandoning the current runs. Defaults to two minutes. */
   readonly timeoutMs?: number
   /** If set, this queue's workers execute the runs, and `fuzzer` is the module that submits them. */
   readonly queue?: QueueAddress
@@ -81,9 +83,9 @@ class Runs {
   }
 
   /**
-   * Yields the runs in seed order, and yields null while waiting for the next one. If a run hangs or its
-   * worker dies, yields it as lost and stops. If a worker threw, rethrows the error at the seed where it
-   * occurred. The threads are terminated when the caller stops iterating.
+   * Yields the runs in seed order, and yields null while waiting for the next run. If a run hangs or its
+   * worker dies, the generator yields a `LostRun` and stops. If a worker threw, the error is rethrown when
+   * the generator reaches that seed. The threads are terminated when the caller stops iterating.
    */
   *inOrder(): Generator<FuzzRun | LostRun | null> {
     try {
@@ -116,7 +118,7 @@ class Runs {
     }
   }
 
-  /** Drains the messages from all workers and returns their number. */
+  /** Drains the messages from all workers and returns how many there were. */
   private readMessages(): number {
     const exits = messagesOn<WorkerEnding>(this.exits)
     // Exits are read first. A worker sends all its messages before it exits, so none can be missed below.

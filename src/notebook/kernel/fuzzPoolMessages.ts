@@ -3,8 +3,9 @@ import type { MessagePort } from 'node:worker_threads'
 import type { FuzzRun } from '../../run/fuzz/fuzzRuns.ts'
 import type { FuzzJob } from '../../scenario/session.ts'
 
-/** Indexes into the shared counters: the number of seeds claimed by workers, and of messages sent. */
+/** The index of the shared counter that holds the number of seeds claimed by workers. */
 export const TAKEN_SEEDS = 0
+/** The index of the shared counter that holds the number of messages sent. */
 export const SENT_MESSAGES = 1
 /**
  * The index of the first per-worker slot. Each slot holds the 1-based number of the worker's current run, or
@@ -44,7 +45,8 @@ export type FromFuzzWorker =
 export interface Failure {
   readonly message: string
   /**
-   * Whether it was a `RangeError`, which indicates an invalid request. Any other error is an internal bug.
+   * Whether the error was a `RangeError`, which indicates an invalid request. Any other error is an internal
+   * bug.
    */
   readonly range: boolean
 }

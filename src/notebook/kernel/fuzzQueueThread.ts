@@ -1,4 +1,7 @@
-/** The single thread of a `fuzzPool` that delegates its runs to the workers of a queue. */
+/**
+ * The only worker thread in a queue-backed `fuzzPool`. It submits the runs to the queue and relays the
+ * results.
+ */
 import { createHash } from 'node:crypto'
 import { workerData } from 'node:worker_threads'
 import type { QueueAddress } from '../../queue/queueAddress.ts'
@@ -8,7 +11,10 @@ import type { FuzzJob } from '../../scenario/session.ts'
 import { type FromFuzzWorker, type FuzzWorkerStart, failureOf, wake } from './fuzzPoolMessages.ts'
 import type { FuzzTaskResult } from './fuzzTask.ts'
 
-/** The maximum number of seeds per task, about a second of work. Small jobs use fewer, to spread the load. */
+/**
+ * The maximum number of seeds per task, which is about a second of work. Small jobs use fewer seeds per task
+ * to spread the load.
+ */
 const MAX_SEEDS = 50
 const MIN_TASKS = 8
 /** The maximum number of outstanding tasks. It is low because queued tasks are wasted if the user cancels. */
@@ -42,7 +48,7 @@ interface FuzzTask extends Task {
 
 function* tasksOf({ kept, options }: FuzzJob): Generator<FuzzTask> {
   const size = Math.max(1, Math.min(MAX_SEEDS, Math.ceil(seeds / MIN_TASKS)))
-  // Drop the budgets. Only exhaustive search uses them, and JSON cannot represent infinite ones.
+  // Drop the budgets, because only exhaustive search uses them and JSON cannot represent an infinite budget.
   const run = { ...kept, budgets: {} }
   for (let at = 0; at < seeds; at += size) {
     const input: FuzzJob = {

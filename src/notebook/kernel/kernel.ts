@@ -30,7 +30,7 @@ import {
   type ToKernelThread,
 } from './kernelMessages.ts'
 
-/** The time a search gets to stop cooperatively before its thread is terminated. */
+/** How long a search is given to stop cooperatively before its thread is terminated. */
 const STOP_TIMEOUT_MS = 90
 
 /** The outcome of a request. */
@@ -58,7 +58,10 @@ export interface KernelClient {
   revise(lesson: Lesson, kept: readonly SavedCell[]): void
   /** Discards the current run, saved runs and declared names. Cell outputs remain visible. */
   restart(): void
-  /** Cancels the running request, forcibly after `timeoutMs`. Returns false if nothing is running. */
+  /**
+   * Cancels the running request, and terminates it if it hasn't stopped after `timeoutMs`. Returns false if
+   * nothing is running.
+   */
   stop(timeoutMs?: number): boolean
   close(): void
 }
@@ -73,8 +76,8 @@ export class Kernel implements KernelClient {
   private readonly flag = new Int32Array(new SharedArrayBuffer(4))
 
   /**
-   * `entry` is the bundled module that runs on the thread. If `queue` is given, its workers execute the runs
-   * of `fuzz`.
+   * `entry` is the bundled module that runs on the thread. If `queue` is given, `fuzz` runs are executed by
+   * the queue's workers.
    */
   constructor(
     lesson: Lesson,

@@ -60,7 +60,7 @@ interface NotebookChange {
 interface RunChange {
   readonly origin: Origin
   readonly budgets: Run['budgets']
-  /** The length of the common prefix, or 0 if even the cluster differs. */
+  /** The length of the common prefix, or 0 if the runs use different clusters. */
   readonly kept: number
   readonly worlds: Run['worlds']
   readonly moments: Run['moments']

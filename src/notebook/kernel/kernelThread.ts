@@ -27,7 +27,10 @@ import { searchThreads } from './searchThreads.ts'
 
 const supervisor = new URL('./fuzzSupervisor.js', import.meta.url)
 const searcher = new URL('./searchWorker.js', import.meta.url)
-/** The memory limit for a search. It leaves at least half of the machine or container for everything else. */
+/**
+ * The memory limit for a search. It leaves at least half of the machine's or container's memory for
+ * everything else.
+ */
 const SEARCH_BYTES = Math.min(2 * 1024 ** 3, totalmem() / 2, (process.constrainedMemory() || Infinity) / 2)
 const PROGRESS_INTERVAL_MS = 100
 
@@ -39,7 +42,9 @@ const session = new Session(input)
 if (kept !== null) replayRun(session, kept)
 notebook.adopt(record, session)
 
-/** Created lazily on the first line of TypeScript, because its sandbox permanently locks down this thread. */
+/**
+ * Created lazily when TypeScript is first evaluated, because the sandbox permanently locks down this thread.
+ */
 let typescript: TypeScriptPrompt | null = null
 const runner: TypeScriptRunner = {
   begin: () => typescript?.begin(),

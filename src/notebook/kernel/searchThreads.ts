@@ -10,7 +10,10 @@ import type { Counters, SupervisorStart, WorkerStart } from './fuzzPoolMessages.
 /** Indexes into the shared counters. Index 1 is reserved for the supervisor. */
 export const [LEVEL, DONE, READY] = [0, 2, 3]
 
-/** The input of a search worker. The search's shared memory arrives on its port before the first level. */
+/**
+ * The input for a search worker. The shared memory for the search is sent to the worker's port before the
+ * first level starts.
+ */
 export interface SearchWorkerStart extends WorkerStart {
   readonly run: SavedRun
   readonly search: Pick<ExploreOptions, 'properties' | 'budgets'>
