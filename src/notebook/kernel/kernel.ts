@@ -125,6 +125,7 @@ export class Kernel implements KernelClient {
   /** Terminates the thread. No further callbacks are invoked. */
   close(): void {
     clearTimeout(this.timer)
+    this.timer = undefined
     this.asking = null
     this.waiting.length = 0
     const worker = this.worker

@@ -139,7 +139,7 @@ describe('a worker that dies or hangs', { timeout: 60_000 }, () => {
     ['process.exit(7)', {}, /^gave up: worker \d of 3 ended in the run of seed 90, with exit code 7$/],
     ['process.exit(0)', {}, /^gave up: worker \d of 3 ended in the run of seed 90, with exit code 0$/],
     [GROWS, { memoryMb: 64 }, /^gave up: worker \d of 3 ran out of memory in the run of seed 90$/],
-    [HANGS, { timeoutMs: 6000 }, /^gave up: worker \d of 3 code not finish in the run of seed 90$/],
+    [HANGS, { timeoutMs: 6000 }, /^gave up: worker \d of 3 does not finish in the run of seed 90$/],
   ])(
     '%s: reports the worker, seed, cause, consequence and next step',
     { tags: 'full' },
