@@ -1,4 +1,4 @@
-/** Passes the compiled protocols of an instructor's course from a thread to the threads it starts. */
+/** Shares the compiled protocols of an instructor's course with worker threads. */
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
 
 /** The compiled code of one protocol file. */

@@ -23,7 +23,7 @@ export interface Stepping {
   hold(state: Value): Value
 }
 
-/** Returns a strategy whose drafts share rarely modified parts with the previous state. */
+/** Returns a strategy that uses structural sharing between each draft and the previous state. */
 export function sharedStateStepping(): Stepping {
   return { step: stepShared, hold: (state) => commitDraft(state, null) }
 }
@@ -34,9 +34,9 @@ export function doubleRunStepping(): Stepping {
 }
 
 /**
- * Runs one handler on a draft that shares rarely modified parts with the state. The state must come from
- * `commitDraft`. A handler that throws may have tried to modify a frozen shared part, so it is retried on a
- * deep copy. If the retry succeeds, all of that node's handlers get deep copies from then on.
+ * Runs one handler on a draft that shares its frozen records with the state. The state must come from
+ * `commitDraft`. A handler that throws may have tried to modify a frozen record, so it is retried on a deep
+ * copy. If the retry succeeds, all of that node's handlers get deep copies from then on.
  */
 function stepShared(input: StepInput): StepResult {
   const shared = needsDeepCopy.has(input.node) ? null : run(input, draftOf)

@@ -17,5 +17,5 @@ export type ReportedEnding =
    */
   | { readonly kind: 'hung' | 'overtime'; readonly label: string; readonly ms: number }
   | { readonly kind: 'memory'; readonly label: string }
-  /** The answer ran out of fuel. An earlier message gives the location. */
+  /** The learner's code ran out of fuel. An earlier message reports where. */
   | { readonly kind: 'outOfFuel' }

@@ -69,9 +69,9 @@ export type Choice =
   /** The node becomes Byzantine. From now on it may lie, and properties no longer constrain it. */
   | { readonly kind: 'traitor'; readonly node: string }
   /**
-   * A Byzantine node deviates from the protocol. It replaces the in-flight message `instead` with `body`,
-   * withholds it (`body` is null), or sends an unsolicited message (`instead` is null). It can't spoof the
-   * sender.
+   * A Byzantine node deviates from the protocol by replacing an in-flight message (`instead`) with `body`,
+   * withholding it (`body` is null), or sending an unsolicited message (`instead` is null). It can't spoof
+   * the sender.
    */
   | {
       readonly kind: 'lie'

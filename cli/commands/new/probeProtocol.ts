@@ -30,8 +30,8 @@ export interface ProtocolBehavior {
   readonly names: readonly string[]
   readonly properties: readonly { readonly name: string; readonly says: string }[]
   /**
-   * The protocol's requests, or an empty list if none of them leads to a reply or an output. The first entry
-   * always leads to one, and it is the request that searches and random runs use.
+   * The protocol's requests, or an empty list if none produces a reply or an output. The first entry always
+   * produces one, and is used for searches and random runs.
    */
   readonly requests: readonly (ClientRequest & {
     /** The receiving node's immediate reaction. */
@@ -153,8 +153,8 @@ function propertiesThatHeld(protocol: Protocol, first: ClientRequest | undefined
 }
 
 /**
- * Explores every schedule under each entry of `BUDGETS` in turn, and returns the first result in which at
- * least one property holds.
+ * Searches up to `MAX_WORLDS` states under each entry of `BUDGETS`, with two clients and then with one.
+ * Returns the first result in which at least one property holds.
  */
 function searchedSchedules(model: Model, first: ClientRequest | undefined): ProtocolBehavior['schedules'] {
   const clientSets = first === undefined ? [[]] : [CLIENTS, CLIENTS.slice(0, 1)]

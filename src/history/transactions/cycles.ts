@@ -33,9 +33,9 @@ export function weakestOf({ rw, dirtyReads = false }: Level): CycleClass {
 }
 
 /**
- * Returns the strongly connected groups of transactions that lie on a closed walk of the given class. The
- * result is empty if there is no such walk. This works only for G0 and the classes in `FORBIDDEN`, because it
- * assumes that every cycle in the product of the graph and the automaton belongs to the class.
+ * Returns the transactions in each nontrivial strongly connected component of the product of the graph and
+ * the automaton. The result is empty if the class has no closed walk. Valid only for G0 and the classes in
+ * `FORBIDDEN`, where every cycle in the product belongs to the class.
  */
 export function cyclicComponents(graph: Graph, { step }: CycleClass): readonly (readonly number[])[] {
   const groups = components(graph.length * 2, (state, visit) => {

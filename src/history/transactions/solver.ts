@@ -77,8 +77,9 @@ export class Solver {
   }
 
   /**
-   * Assigns a literal and propagates, learning and backjumping on conflicts. Returns the final conflict
-   * clause if the problem is unsatisfiable, and null otherwise.
+   * Assigns a literal, or its negation if the theory rejects it, and then propagates, learning and
+   * backjumping on conflicts. Returns the final conflict clause if the problem is unsatisfiable, and null
+   * otherwise.
    */
   decide(literal: Literal): Clause | null {
     const theoryConflict = this.theory.test(literal)
@@ -155,8 +156,9 @@ export class Solver {
   }
 
   /**
-   * Visits the clauses that watch a literal that has become false. Each one either moves its watch or
-   * propagates its other watched literal. Returns the first clause whose literals are all false, if any.
+   * Visits the clauses that watch a literal that has become false. Unless its other watched literal is true,
+   * each clause either moves its watch or propagates that other literal. Returns the first clause whose
+   * literals are all false, if any.
    */
   private updateWatches(literal: Literal): Clause | null {
     const watches = this.watches[literal]!

@@ -50,7 +50,7 @@ type Request = Change | { readonly type: 'get'; readonly key: string }
 type Exchange =
   /**
    * The sender's row versions. The receiver replies with any newer rows that it has. If `push` is set, the
-   * receiver also requests the rows that it lacks.
+   * receiver also requests its own missing or outdated rows.
    */
   | { readonly type: 'digest'; readonly versions: Versions; readonly push: boolean }
   /** Rows for the receiver, and the keys that the sender wants in return. */

@@ -46,8 +46,8 @@ const rules = {
   /** Returns the server that the client uses for the slot after a MOVED redirection, or null to give up. */
   onMoved: (to: string): string | null => to,
   /**
-   * Returns true if ASK updates the client's slot map. It must not, because the slot's other keys may not
-   * have migrated yet.
+   * Whether an ASK redirection updates the client's slot map. A correct client leaves the map unchanged,
+   * because the slot's other keys may not have migrated yet.
    */
   askIsMoved: (): boolean => false,
   /** Returns true if a server accepts a command for a slot that it is still importing. */

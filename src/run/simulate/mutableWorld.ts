@@ -63,7 +63,8 @@ export class MutableWorld extends Draft implements SimulationBackend {
   private readonly operations: Record<string, Operation[]> = {}
   private readonly counts: Record<string, number>
   /**
-   * The random streams drawn from during the current choice, recorded so that a refusal can roll them back.
+   * The random streams used by the current choice, recorded so that the draws can be rolled back if the
+   * choice is refused.
    */
   private drawn: string[] = []
   /** The picks of the current choice. */
@@ -73,7 +74,7 @@ export class MutableWorld extends Draft implements SimulationBackend {
   private readonly mayRollBack: boolean
   private readonly spent: { -readonly [Thing in keyof Spent]: Spent[Thing] }
 
-  /** `draw` returns an index for each call to `ctx.pick`, given the length of the list. */
+  /** `draw` chooses an index for each `ctx.pick` call, given the number of options. */
   constructor(model: Model, first: World, stepping: Stepping, draw: (arity: number) => number) {
     super(model, first)
     this.drawPick = (arity: number) => {
