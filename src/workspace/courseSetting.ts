@@ -6,7 +6,7 @@ import { displayPath } from './displayPath.ts'
 import { explainFileErrors, WorkspaceProblem } from './fileErrors.ts'
 import { programName } from './programName.ts'
 import { workspaceFolder } from './workspace.ts'
-import { makeFolder, writeAtomically } from './writeAtomically.ts'
+import { makeFolder, writeOwnFile } from './writeAtomically.ts'
 
 const FILE = 'course.json'
 
@@ -48,7 +48,7 @@ export function writeCourseSetting(folder: string, course: string): void {
   explainFileErrors(file, () => {
     makeFolder(folder)
     const setting: CourseSetting = { schemaVersion: 1, course }
-    writeAtomically(file, `${JSON.stringify(setting, null, 2)}\n`)
+    writeOwnFile(file, `${JSON.stringify(setting, null, 2)}\n`)
   })
 }
 

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import envPaths from 'env-paths'
-import { makeFolder, writeAtomically } from './writeAtomically.ts'
+import { makeFolder, writeOwnFile } from './writeAtomically.ts'
 
 const MAX_LINES = 500
 
@@ -23,7 +23,7 @@ export class HistoryFile {
     this.lines.push(line)
     try {
       makeFolder(dirname(this.#file))
-      writeAtomically(this.#file, `${this.lines.slice(-MAX_LINES).join('\n')}\n`)
+      writeOwnFile(this.#file, `${this.lines.slice(-MAX_LINES).join('\n')}\n`)
     } catch {
       // The prompt works without a history file.
     }

@@ -7,7 +7,7 @@ import { decodeText } from '../base/decodeText.ts'
 import { displayPath } from './displayPath.ts'
 import { WorkspaceProblem } from './fileErrors.ts'
 import { programName } from './programName.ts'
-import { makeFolder, writeAtomically } from './writeAtomically.ts'
+import { makeFolder, writeOwnFile } from './writeAtomically.ts'
 
 const FILE = (): string => join(envPaths('splitbrain', { suffix: '' }).config, 'preferences.json')
 
@@ -35,7 +35,7 @@ export function rememberWorkspace(folder: string): boolean {
   try {
     makeFolder(dirname(FILE()))
     const preferences: Preferences = { schemaVersion: 1, workspace: folder }
-    writeAtomically(FILE(), `${JSON.stringify(preferences, null, 2)}\n`)
+    writeOwnFile(FILE(), `${JSON.stringify(preferences, null, 2)}\n`)
     return true
   } catch {
     return false

@@ -8,7 +8,7 @@ import { programName } from './programName.ts'
 import { mergeProgress, NO_PROGRESS, type Progress, progressText, readStoredProgress } from './progress.ts'
 import { readWorkspaceFile, updateFile } from './updateFile.ts'
 import { workspaceFolder } from './workspace.ts'
-import { writeAtomically } from './writeAtomically.ts'
+import { writeOwnFile } from './writeAtomically.ts'
 
 const FILE = 'progress.json'
 /** A backup copy, needed because `splitbrain progress export > progress.json` truncates the main file. */
@@ -97,7 +97,7 @@ export class ProgressFile {
 
   #writeCopy(text: string): void {
     try {
-      writeAtomically(join(this.#folder, COPY), text)
+      writeOwnFile(join(this.#folder, COPY), text)
     } catch {
       // The copy is best-effort. If the main file can't be written either, `problem` reports it.
     }

@@ -1,12 +1,12 @@
 /** Updates a workspace file that other processes may be updating concurrently. */
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { existsSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { decodeText } from '../base/decodeText.ts'
 import { displayPath } from './displayPath.ts'
 import { explainFileErrors, WorkspaceProblem } from './fileErrors.ts'
 import { withLock } from './withLock.ts'
 import type { Workspace } from './workspace.ts'
-import { backUp, followLinks, makeFolder, writeAtomically } from './writeAtomically.ts'
+import { backUp, makeFolder, removeTemporaryFiles, writeAtomically } from './writeAtomically.ts'
 
 /** Reads a workspace file, or returns null if it doesn't exist. Throws `WorkspaceProblem` on failure. */
 export function readWorkspaceFile({ folder }: Workspace, name: string): string | null {
@@ -32,7 +32,8 @@ export function updateFile(
 ): string | null {
   const file = join(folder, name)
   const tryOnce = (isHeld: () => boolean): { readonly backup: string | null } | null => {
-    removeTemporaryFiles(followLinks(file))
+    // Every writer holds the lock, so no temporary file is still in use.
+    removeTemporaryFiles(file, () => true)
     const before = readIfExists(file)
     const text = change(before)
     if (text === null || text === before) return { backup: null }
@@ -62,18 +63,6 @@ function readIfExists(file: string): string | null {
       reason,
     )
   }
-}
-
-/**
- * Removes temporary files left by killed processes. The caller holds the lock, so none of these files can
- * still be in use.
- */
-function removeTemporaryFiles(file: string): void {
-  const [folder, name] = [dirname(file), basename(file)]
-  if (!existsSync(folder)) return
-  for (const other of readdirSync(folder))
-    if (other.startsWith(`${name}.`) && /^\d+\.new$/.test(other.slice(name.length + 1)))
-      rmSync(join(folder, other), { force: true })
 }
 
 function hasSameVersion(before: string, after: string): boolean {

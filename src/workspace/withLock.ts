@@ -83,9 +83,13 @@ function read(lock: string): { readonly id: string; readonly text: string } | nu
  */
 function isOwnerGone(text: string): boolean {
   const [pid, host = hostname()] = text.split(' ')
-  if (!/^[1-9]\d*$/.test(pid!) || host !== hostname()) return false
+  return /^[1-9]\d*$/.test(pid!) && host === hostname() && hasExited(Number(pid))
+}
+
+/** Returns whether no process on this host has the given id. */
+export function hasExited(pid: number): boolean {
   try {
-    process.kill(Number(pid), 0)
+    process.kill(pid, 0)
     return false
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === 'ESRCH'

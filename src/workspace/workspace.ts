@@ -9,7 +9,7 @@ import type { Exercise } from '../exercise/exercise.ts'
 import { scenariosIn } from '../exercise/scenarioFiles.ts'
 import { displayPath } from './displayPath.ts'
 import { explainFileErrors, WorkspaceProblem } from './fileErrors.ts'
-import { backUp, makeFolder, writeAtomically } from './writeAtomically.ts'
+import { backUp, makeFolder, writeAtomically, writeOwnFile } from './writeAtomically.ts'
 
 /**
  * Returns the workspace folder. This is `folder` if given, or else `SPLITBRAIN_WORKSPACE`, or else
@@ -161,7 +161,7 @@ const GLOBALS = 'globals.d.ts'
 /** Writes the type declarations for an answer's globals to `folder` and returns the file's path. */
 export function writeGlobals(folder: string): string {
   const file = join(folder, GLOBALS)
-  if (textOf(file) !== GLOBALS_TEXT) writeAtomically(file, GLOBALS_TEXT)
+  if (textOf(file) !== GLOBALS_TEXT) writeOwnFile(file, GLOBALS_TEXT)
   return file
 }
 
@@ -185,7 +185,7 @@ function writeTsconfig(file: string): void {
   const text = tsconfigText()
   const before = existsSync(file) ? readFileSync(file, 'utf8') : null
   if (before === null || (before !== text && withoutPath(before) === withoutPath(text)))
-    writeAtomically(file, text)
+    writeOwnFile(file, text)
 }
 
 function withoutPath(text: string): string {

@@ -6,14 +6,16 @@ import {
   fsyncSync,
   mkdirSync,
   openSync,
+  readdirSync,
   readlinkSync,
   realpathSync,
   renameSync,
   rmSync,
   writeFileSync,
 } from 'node:fs'
-import { dirname, extname, resolve } from 'node:path'
+import { basename, dirname, extname, join, resolve } from 'node:path'
 import process from 'node:process'
+import { hasExited } from './withLock.ts'
 
 /**
  * Replaces a file's contents so that, even after a power failure or on a full disk, the file holds either the
@@ -47,6 +49,26 @@ export function writeAtomically(
  */
 export function temporaryPath(target: string, pid: number): string {
   return `${target}.${pid}.new`
+}
+
+/**
+ * Replaces a file that only the program writes, and removes the temporary files that killed processes left
+ * beside it. Not for files that users name or edit, where a similarly named file may be theirs.
+ */
+export function writeOwnFile(file: string, text: string): void {
+  removeTemporaryFiles(file, hasExited)
+  writeAtomically(file, text)
+}
+
+/** Removes the temporary versions of a file that belong to a process for which `isAbandoned` returns true. */
+export function removeTemporaryFiles(file: string, isAbandoned: (pid: number) => boolean): void {
+  const target = followLinks(file)
+  const [folder, name] = [dirname(target), basename(target)]
+  if (!existsSync(folder)) return
+  for (const other of readdirSync(folder)) {
+    const pid = other.startsWith(name) ? /^\.(\d+)\.new$/.exec(other.slice(name.length))?.[1] : undefined
+    if (pid !== undefined && isAbandoned(Number(pid))) rmSync(join(folder, other), { force: true })
+  }
 }
 
 function writeAndSync(file: string, text: string): void {
