@@ -1,6 +1,8 @@
 /** Counts how many students passed, gave up on, or needed hints for each exercise and check. */
 import type { Exercise } from '../exercise/exercise.ts'
+import { fixedId } from '../lesson/fixedId.ts'
 import { cellsOf, type Lesson, type PredictCell } from '../lesson/lesson.ts'
+import { releaseOf } from '../workspace/migrateProgress.ts'
 import { type ExerciseProgress, hintsSoFar, type Progress } from '../workspace/progress.ts'
 
 /** Student counts. A student who gave up and later passed is counted in both `gaveUp` and `passed`. */
@@ -113,6 +115,25 @@ export function countAnswers(
       return answered === 0 ? [] : [{ lesson, question, answered, right, chosen }]
     })
   })
+}
+
+/** Returns the number of stored answers that belong to no option of a question that the lessons have now. */
+export function countUnmatchedAnswers(lessons: readonly Lesson[], students: readonly Progress[]): number {
+  return lessons.flatMap((lesson) =>
+    students.flatMap(({ lessons: all }) => {
+      if (!Object.hasOwn(all, lesson.id)) return []
+      const progress = all[lesson.id]!
+      const answers = Object.entries(progress.chosen)
+      // A positional id and the fixed id that it was copied to are one answer.
+      const keyOf = (id: string): string => fixedId(lesson.id, id, releaseOf(progress, id)) ?? id
+      const unmatched = new Set(answers.map(([id]) => keyOf(id)))
+      for (const [id, answer] of answers) {
+        const cell = cellsOf(lesson).find((one) => one.id === id)
+        if (cell?.kind === 'predict' && cell.answers[answer] !== undefined) unmatched.delete(keyOf(id))
+      }
+      return [...unmatched]
+    }),
+  ).length
 }
 
 /** Returns the questions with the lowest share of correct answers. */

@@ -10,6 +10,7 @@ export type LessonRule =
   | 'exercises'
   | 'sources'
   | 'cell kind'
+  | 'cell id'
   | 'link'
   | 'width'
   | 'glossary'

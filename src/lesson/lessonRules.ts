@@ -20,6 +20,7 @@ export function lessonIssues(lesson: Lesson, text: string, context: LessonContex
     ...rules.number(),
     ...texts.cellKinds(),
     ...texts.cellEnds(),
+    ...texts.cellIds(text),
     ...texts.links(),
     ...texts.width(text),
     ...texts.codeWidth(),

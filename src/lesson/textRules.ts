@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { Lexer, marked, type Token } from 'marked'
 import { linkedLesson } from '../draw/markdown.ts'
 import { headingsOf } from './headings.ts'
-import { cellsOf, type Lesson } from './lesson.ts'
+import { cellsOf, isNamed, type Lesson } from './lesson.ts'
 import type { LessonContext } from './lessonContext.ts'
 import type { LessonIssue, LessonRule } from './lessonIssue.ts'
 import { CELL_KINDS, swallowedKind } from './readCell.ts'
@@ -68,6 +68,22 @@ export class TextRules {
     }
   }
 
+  /** Reports cells that saved work can identify only by position. An explicit `id=cell-3` is fixed too. */
+  *cellIds(text: string): Generator<LessonIssue> {
+    const lines = text.split(/\r\n?|\n/)
+    for (const { id, kind, line } of cellsOf(this.lesson))
+      if (!isNamed(id) && !/\sid=/.test(lines[line - 1] ?? ''))
+        yield {
+          ...this.issue(
+            line,
+            'cell id',
+            `this ${kind === 'predict' ? 'question' : 'cell'} has no id, so saved work goes to the wrong cell if you add or remove one above it`,
+            `add id=NAME after "${kind}", or id=${id} if students have already taken the lesson`,
+          ),
+          isAdvice: true,
+        }
+  }
+
   *links(): Generator<LessonIssue> {
     const { lesson, context } = this
     const known = [...context.lessons, ...context.others]
@@ -108,7 +124,7 @@ export class TextRules {
     const target = path === '' ? this.lesson : this.context.lessons.find((one) => path.endsWith(one.file))
     if (target !== undefined) {
       const headings = headingsOf(target).map(anchorOf)
-      if (heading === '' || headings.includes(decodeURIComponent(heading))) return null
+      if (heading === '' || headings.includes(percentDecode(heading))) return null
       return [
         `${path === '' ? 'this lesson' : target.file} has no heading #${heading}`,
         suggest(heading, headings, 'link to the lesson without a heading'),
@@ -160,6 +176,15 @@ function anchorOf(heading: string): string {
     .replace(/[^\p{L}\p{N} -]/gu, '')
     .trim()
     .replaceAll(' ', '-')
+}
+
+/** Decodes escapes such as `%20`. Text with a malformed escape, such as `100%`, is returned unchanged. */
+function percentDecode(text: string): string {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    return text
+  }
 }
 
 function linksIn(markdown: string): readonly string[] {

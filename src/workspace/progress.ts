@@ -2,12 +2,9 @@
 import * as v from 'valibot'
 import { objectOf } from '../base/schema.ts'
 import type { CheckReport } from '../exercise/exercise.ts'
+import { type CellProgress, migrateLessonProgress } from './migrateProgress.ts'
 
-export interface LessonProgress {
-  /** The ids of the cells that were run, answered or reached. */
-  readonly done: readonly string[]
-  /** The index of the chosen option for each prediction. */
-  readonly chosen: { readonly [cell: string]: number }
+export interface LessonProgress extends CellProgress {
   /** Whether every cell that counts toward completion has been done. */
   readonly finished: boolean
   /** The reading position: the block at the top of the page and the focused cell. */
@@ -88,9 +85,16 @@ export function readStoredProgress(text: string): StoredProgress {
   }
   const version = v.is(VERSION, value) ? value.schemaVersion : 0
   const read = v.safeParse(PROGRESS, version > 1 ? { ...(value as object), schemaVersion: 1 } : value)
-  const progress = read.success ? read.output : NO_PROGRESS
+  const progress = read.success ? withFixedIds(read.output, v.is(FIRST_RELEASE, value)) : NO_PROGRESS
   if (version > 1) return { progress, state: 'newer' }
   return { progress, state: hasAllOf(progress, value) ? 'whole' : 'damaged' }
+}
+
+function withFixedIds(progress: Progress, isFirstRelease: boolean): Progress {
+  const lessons = Object.entries(progress.lessons).map(
+    ([id, lesson]) => [id, migrateLessonProgress(id, lesson, isFirstRelease)] as const,
+  )
+  return { ...progress, lessons: Object.fromEntries(lessons) }
 }
 
 /** Returns whether every value in `part` appears at the same path in `whole`. */
@@ -117,11 +121,20 @@ const names = field(v.array(v.string()), [])
 
 const VERSION = v.looseObject({ schemaVersion: v.number() })
 
+/** Matches a file that only the first release has written. Later ones add `hinted` to every exercise. */
+const FIRST_RELEASE = v.looseObject({
+  exercises: v.pipe(
+    objectOf(v.looseObject({ hinted: v.optional(v.never()) })),
+    v.check((exercises) => Object.keys(exercises).length > 0),
+  ),
+})
+
 const PLACE = v.looseObject({ block: v.string(), offset: v.number(), focus: v.nullable(v.string()) })
 
 const LESSON: v.GenericSchema<unknown, LessonProgress> = v.looseObject({
   done: names,
   chosen: field(objectOf(v.number()), {}),
+  storedBy: v.optional(v.fallback(v.picklist(['first', 'second', 'unknown']), 'unknown')),
   finished: flag,
   at: field(v.nullable(PLACE), null),
 })

@@ -14,7 +14,7 @@ sources:
 
 See [the order](02-order.md#why), [below](#the-run), lesson 02 and [a page](https://example.org/).
 
-\`\`\`predict
+\`\`\`predict id=guess
 What happens?
 - [ ] This :: No.
 - [x] That :: Yes.

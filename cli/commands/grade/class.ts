@@ -1,8 +1,9 @@
 /** The `class` command, which uses submitted progress files to show where students are struggling. */
 
 import { basename, resolve } from 'node:path'
+import { count } from '../../../src/base/verdict.ts'
 import { safeLine } from '../../../src/draw/wrap.ts'
-import { countAnswers, countStruggles } from '../../../src/grade/countStruggles.ts'
+import { countAnswers, countStruggles, countUnmatchedAnswers } from '../../../src/grade/countStruggles.ts'
 import { findProgress, PROGRESS_FILES } from '../../../src/grade/findProgress.ts'
 import { currentCourse } from '../../../src/lesson/currentCourse.ts'
 import { programName } from '../../../src/workspace/programName.ts'
@@ -43,16 +44,19 @@ export const classProgress: CliCommand = {
         `each student makes a file with: ${programName()} progress export FILE`,
       )
     const all = students.map(({ progress }) => progress)
+    const taught = lessons.filter(({ id }) => only === null || id === only.lesson)
+    const unmatchedAnswers = countUnmatchedAnswers(taught, all)
+    if (unmatchedAnswers > 0)
+      io.err(
+        `Not counted: ${count(unmatchedAnswers, 'answer')} from an earlier version of a lesson, where the question has been removed or can't be identified.\n`,
+      )
     const counts: ClassCounts = {
       students: students.length,
       exercises: countStruggles(only === null ? exercises : [only], all),
-      questions: countAnswers(
-        lessons.filter(({ id }) => only === null || id === only.lesson),
-        all,
-      ),
+      questions: countAnswers(taught, all),
     }
     if (page !== null) io.writeFile(page, classPage(counts))
-    if (options['json'] === true) printJson(io, { ...jsonOf(counts), problems })
+    if (options['json'] === true) printJson(io, { ...jsonOf(counts), problems, unmatchedAnswers })
     else print(io, classLines(counts, io.columns))
     if (page !== null) io.err(`wrote ${page}\n`)
     return EXIT.good

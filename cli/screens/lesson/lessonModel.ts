@@ -11,6 +11,7 @@ import { type TextBox, textBox } from '../../lines/lesson/textBox.ts'
 import { LessonBook } from './lessonBook.ts'
 import { LessonFile } from './lessonFile.ts'
 import { LessonRuns } from './lessonRuns.ts'
+import { savedPlace } from './savedPlace.ts'
 
 /** A cell that is being edited. `seen` is its text before the edit. */
 interface OpenText {
@@ -38,7 +39,7 @@ export class LessonModel extends LessonRuns {
     this.#file = new LessonFile(course, this.book, isBusy, () => this.changed())
     this.book.open()
     this.#restoreAnswers()
-    this.place = this.progress.at
+    this.place = savedPlace(this.text, this.progress, this.older)
     if (this.book.file.problem !== null) this.message = toned('warn', this.book.file.problem)
   }
 

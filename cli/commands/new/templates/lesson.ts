@@ -12,7 +12,7 @@ sources:
 
 Begin with a situation from somebody's work.
 
-\`\`\`predict
+\`\`\`predict id=prediction
 What will happen?
 - [ ] What most people expect :: Say why it is not so.
 - [x] What happens :: Say why.

@@ -47,7 +47,7 @@ sources:${protocol.source ? `\n  - ${JSON.stringify(protocol.source)}` : ' []'}
 Begin with a situation from somebody's work.
 Here ${protocol.says || `the nodes run ${protocol.name}`}.
 
-\`\`\`predict
+\`\`\`predict id=prediction
 What will happen?
 - [ ] What most people expect :: Say why it is not so.
 - [x] What happens :: Say why.

@@ -1,0 +1,27 @@
+/** Finds a saved reading position in a lesson that may have changed since. */
+import { currentId } from '../../../src/lesson/fixedId.ts'
+import type { Lesson } from '../../../src/lesson/lesson.ts'
+import type { SavedCell } from '../../../src/notebook/savedNotebook.ts'
+import { releaseOf } from '../../../src/workspace/migrateProgress.ts'
+import type { LessonProgress } from '../../../src/workspace/progress.ts'
+import { piecesOf } from '../../lines/lesson/pieces.ts'
+
+/**
+ * Returns the position with current cell ids. Prose is identified by position only, so if the top block is
+ * gone or has moved below the focused cell, the page opens at that cell instead.
+ */
+export function savedPlace(
+  lesson: Lesson,
+  progress: LessonProgress,
+  older: readonly SavedCell[],
+): LessonProgress['at'] {
+  const { at } = progress
+  if (at === null) return null
+  const current = (id: string): string => currentId(lesson, id, releaseOf(progress, id))
+  const block = current(at.block)
+  if (at.focus === null) return { ...at, block }
+  const focus = current(at.focus)
+  const ids = piecesOf(lesson, older).map(({ id }) => id)
+  const isMisplaced = ids.includes(focus) && (!ids.includes(block) || ids.indexOf(block) > ids.indexOf(focus))
+  return isMisplaced ? { block: focus, offset: 0, focus } : { ...at, block, focus }
+}
