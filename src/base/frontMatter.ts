@@ -35,7 +35,7 @@ export function readFrontMatter(text: string): FrontMatter {
 function parse(text: string): FrontMatter {
   const [whole = '', yaml = ''] = /^---[ \t]*\r?\n(?:([\s\S]*?)\r?\n)??---[ \t]*(?:\r?\n|$)/.exec(text) ?? []
   const counter = new LineCounter()
-  const document = parseDocument(yaml, { lineCounter: counter })
+  const document = parseDocument(yaml, { lineCounter: counter, logLevel: 'error' })
   // Add 1 for the opening `---` line.
   const lineAt = (offset: number) => counter.linePos(offset).line + 1
   const [error] = document.errors

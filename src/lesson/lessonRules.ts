@@ -1,5 +1,6 @@
 /** Statically checks the text of a lesson for mistakes. */
 import { type FrontMatter, readFrontMatter } from '../base/frontMatter.ts'
+import { cellAdvice } from './cellRules.ts'
 import { cellsOf, type Lesson } from './lesson.ts'
 import type { LessonContext } from './lessonContext.ts'
 import type { LessonIssue, LessonRule } from './lessonIssue.ts'
@@ -20,7 +21,7 @@ export function lessonIssues(lesson: Lesson, text: string, context: LessonContex
     ...rules.number(),
     ...texts.cellKinds(),
     ...texts.cellEnds(),
-    ...texts.cellIds(text),
+    ...cellAdvice(lesson, text),
     ...texts.links(),
     ...texts.width(text),
     ...texts.codeWidth(),

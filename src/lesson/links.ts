@@ -51,5 +51,6 @@ function describeRelation(other: Lesson, lesson: Lesson, prose: string): string 
 }
 
 export function namesClaim(text: string, claim: string): boolean {
-  return new RegExp(`(^|[^\\w-])${claim}($|[^\\w-])`).test(text)
+  const escaped = claim.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+  return new RegExp(`(^|[^\\w-])${escaped}($|[^\\w-])`).test(text)
 }

@@ -79,7 +79,7 @@ function frontOf(
     const value = fields[field] ?? []
     if (!Array.isArray(value))
       throw new LessonProblem(file, lineOf(field), `"${field}" is a list, such as: ${field}: [first, second]`)
-    return value.map(String)
+    return value.map(entryText)
   }
   const minutes = fields['minutes'] ?? lessonMinutes(parts)
   if (typeof minutes !== 'number')
@@ -95,6 +95,15 @@ function frontOf(
     needs: list('needs'),
     exercises: list('exercises'),
     sources: list('sources'),
+  }
+}
+
+/** Converts a list entry to text. `String` throws on a mapping with a key named `toString`. */
+function entryText(entry: unknown): string {
+  try {
+    return String(entry)
+  } catch {
+    return String({})
   }
 }
 

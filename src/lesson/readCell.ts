@@ -38,7 +38,7 @@ export function isCell(lang: string, text: string): boolean {
   return CELL_KINDS.includes(lang.split(/\s/)[0]!) && (lang.trim() !== 'ts' || SEPARATOR.test(text))
 }
 
-const FENCE_OF_CELL = new RegExp(`^\`\`\`(${CELL_KINDS.join('|')})\\b`, 'm')
+const FENCE_OF_CELL = new RegExp(`^ {0,3}(?:\`{3,}|~{3,})(${CELL_KINDS.join('|')})\\b`, 'm')
 
 /**
  * Detects a missing closing fence. If the text of `cell` contains another cell's opening fence, returns that
@@ -94,8 +94,8 @@ function infoOf(words: readonly string[]): Map<string, string> {
 function predictOf(id: string, text: string): Omit<PredictCell, 'source' | 'line'> {
   const [question = '', ...items] = text.split(/^- (?=\[[ x]\])/m)
   const answers = items.map((item) => {
-    const [head = '', reason = ''] = item.replace(/\s*\n\s*/g, ' ').split(/\s*::\s*/)
-    return { text: head.slice(4).trim(), right: head.startsWith('[x]'), reason: reason.trim() }
+    const [head = '', ...rest] = item.replace(/\s*\n\s*/g, ' ').split('::')
+    return { text: head.slice(4).trim(), right: head.startsWith('[x]'), reason: rest.join('::').trim() }
   })
   if (answers.length < 2)
     throw new CellProblem('a prediction needs at least two answers, each "- [ ] answer :: reason"')

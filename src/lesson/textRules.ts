@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { Lexer, marked, type Token } from 'marked'
 import { linkedLesson } from '../draw/markdown.ts'
 import { headingsOf } from './headings.ts'
-import { cellsOf, isNamed, type Lesson } from './lesson.ts'
+import { cellsOf, type Lesson } from './lesson.ts'
 import type { LessonContext } from './lessonContext.ts'
 import type { LessonIssue, LessonRule } from './lessonIssue.ts'
 import { CELL_KINDS, swallowedKind } from './readCell.ts'
@@ -66,22 +66,6 @@ export class TextRules {
           'write ``` on the line after its last one',
         )
     }
-  }
-
-  /** Reports cells that saved work can identify only by position. An explicit `id=cell-3` is fixed too. */
-  *cellIds(text: string): Generator<LessonIssue> {
-    const lines = text.split(/\r\n?|\n/)
-    for (const { id, kind, line } of cellsOf(this.lesson))
-      if (!isNamed(id) && !/\sid=/.test(lines[line - 1] ?? ''))
-        yield {
-          ...this.issue(
-            line,
-            'cell id',
-            `this ${kind === 'predict' ? 'question' : 'cell'} has no id, so saved work goes to the wrong cell if you add or remove one above it`,
-            `add id=NAME after "${kind}", or id=${id} if students have already taken the lesson`,
-          ),
-          isAdvice: true,
-        }
   }
 
   *links(): Generator<LessonIssue> {

@@ -1,0 +1,50 @@
+/** Advises on cells that parse but probably don't mean what their author intended. */
+import { type Cell, cellsOf, isNamed, type Lesson } from './lesson.ts'
+import type { LessonIssue, LessonRule } from './lessonIssue.ts'
+import { suggest } from './typos.ts'
+
+type Advice = readonly [rule: LessonRule, message: string, remedy: string]
+
+/** Returns the advice for each cell of `lesson`, whose source is `text`. */
+export function cellAdvice(lesson: Lesson, text: string): readonly LessonIssue[] {
+  const lines = text.split(/\r\n?|\n/)
+  return cellsOf(lesson).flatMap((cell) => {
+    const settings = [...(lines[cell.line - 1] ?? '').matchAll(/\s([^\s=]+)=/g)].map(([, name]) => name!)
+    return [...idAdvice(cell, settings), ...settingAdvice(cell, settings), ...optionAdvice(cell)].map(
+      ([rule, message, remedy]) => ({ file: lesson.file, line: cell.line, rule, message, remedy, isAdvice: true }),
+    )
+  })
+}
+
+function* idAdvice({ id, kind }: Cell, settings: readonly string[]): Generator<Advice> {
+  // An explicit `id=cell-3` is fixed too.
+  if (!isNamed(id) && !settings.includes('id'))
+    yield [
+      'cell id',
+      `this ${kind === 'predict' ? 'question' : 'cell'} has no id, so saved work goes to the wrong cell if you add or remove one above it`,
+      `add id=NAME after "${kind}", or id=${id} if students have already taken the lesson`,
+    ]
+  else if (id === '') yield ['cell id', 'the id is empty', 'write a name after "id="']
+  else if (/^(?:mine-\d+$|#)/.test(id))
+    yield ['cell id', `"${id}" may clash with the id of a learner's own cell or a part of the page`, 'choose another id']
+}
+
+function* settingAdvice({ kind }: Cell, settings: readonly string[]): Generator<Advice> {
+  // The parser rejects a claim's unknown settings.
+  const known = kind === 'claim' ? settings : kind === 'challenge' ? ['id', 'property', 'steps'] : ['id']
+  for (const name of new Set(settings))
+    if (!known.includes(name))
+      yield ['format', `a ${kind} cell has no setting "${name}", so it is ignored`, suggest(name, known, 'remove it')]
+    else if (settings.indexOf(name) !== settings.lastIndexOf(name))
+      yield ['format', `"${name}=" appears more than once, and only the last one counts`, 'write it once']
+}
+
+function* optionAdvice({ kind, source }: Cell): Generator<Advice> {
+  if (kind !== 'predict') return
+  for (const [marker] of source.matchAll(/^(?!- \[[ x]\]) *[-*+] *\[[ xX]?\]/gm))
+    yield [
+      'format',
+      `"${marker}" doesn't start an option, so the line becomes part of the text above it`,
+      'start each option with "- [ ]" or "- [x]" at the left margin',
+    ]
+}
