@@ -11,7 +11,14 @@ export function cellAdvice(lesson: Lesson, text: string): readonly LessonIssue[]
   return cellsOf(lesson).flatMap((cell) => {
     const settings = [...(lines[cell.line - 1] ?? '').matchAll(/\s([^\s=]+)=/g)].map(([, name]) => name!)
     return [...idAdvice(cell, settings), ...settingAdvice(cell, settings), ...optionAdvice(cell)].map(
-      ([rule, message, remedy]) => ({ file: lesson.file, line: cell.line, rule, message, remedy, isAdvice: true }),
+      ([rule, message, remedy]) => ({
+        file: lesson.file,
+        line: cell.line,
+        rule,
+        message,
+        remedy,
+        isAdvice: true,
+      }),
     )
   })
 }
@@ -26,7 +33,11 @@ function* idAdvice({ id, kind }: Cell, settings: readonly string[]): Generator<A
     ]
   else if (id === '') yield ['cell id', 'the id is empty', 'write a name after "id="']
   else if (/^(?:mine-\d+$|#)/.test(id))
-    yield ['cell id', `"${id}" may clash with the id of a learner's own cell or a part of the page`, 'choose another id']
+    yield [
+      'cell id',
+      `"${id}" may clash with the id of a learner's own cell or a part of the page`,
+      'choose another id',
+    ]
 }
 
 function* settingAdvice({ kind }: Cell, settings: readonly string[]): Generator<Advice> {
@@ -34,7 +45,11 @@ function* settingAdvice({ kind }: Cell, settings: readonly string[]): Generator<
   const known = kind === 'claim' ? settings : kind === 'challenge' ? ['id', 'property', 'steps'] : ['id']
   for (const name of new Set(settings))
     if (!known.includes(name))
-      yield ['format', `a ${kind} cell has no setting "${name}", so it is ignored`, suggest(name, known, 'remove it')]
+      yield [
+        'format',
+        `a ${kind} cell has no setting "${name}", so it is ignored`,
+        suggest(name, known, 'remove it'),
+      ]
     else if (settings.indexOf(name) !== settings.lastIndexOf(name))
       yield ['format', `"${name}=" appears more than once, and only the last one counts`, 'write it once']
 }

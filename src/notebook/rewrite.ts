@@ -28,7 +28,12 @@ export function rewrite(source: string, notebook: Notebook): string {
     const margin = new RegExp(`^ {0,${indent.length}}`)
     const separator = body.findIndex((line) => line.replace(margin, '').trimEnd() === '----')
     const commands = separator < 0 ? body : body.slice(0, separator)
-    lines.splice(start, end - start, ...commands, ...['----', ...textOf(output)].map((line) => line && indent + line))
+    lines.splice(
+      start,
+      end - start,
+      ...commands,
+      ...['----', ...textOf(output)].map((line) => line && indent + line),
+    )
   }
   return lines.join('\n')
 }

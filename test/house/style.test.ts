@@ -45,7 +45,9 @@ describe('nothing is left behind', () => {
   })
 
   test('no suppressed type errors', () => {
-    expect(linesThat(/(?<![`'])\/\/ *@ts-(?:ignore|nocheck|expect-error)|\bas any\b/, own)).toEqual([])
+    // An earlier release generated these files, so they can't be changed.
+    const files = own.filter((file) => !file.startsWith('test/compatible/second/'))
+    expect(linesThat(/(?<![`'])\/\/ *@ts-(?:ignore|nocheck|expect-error)|\bas any\b/, files)).toEqual([])
   })
 })
 

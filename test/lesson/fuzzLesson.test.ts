@@ -37,14 +37,36 @@ const joined = (part: fc.Arbitrary<string>, separator: string, maxLength: number
 /** Characters and names that are special to Markdown, YAML, URLs, regular expressions or objects. */
 const SPECIAL = [
   ...'%#()[]{}*+?\\/|&<>:,="\'`!.- \t\r\0\u2028\ud800é😀',
-  ...['%20', '%E0%A4', '..', '::', '__proto__', 'constructor', 'toString', 'cell-1', 'cell-2', 'run', '1e999'],
+  ...[
+    '%20',
+    '%E0%A4',
+    '..',
+    '::',
+    '__proto__',
+    'constructor',
+    'toString',
+    'cell-1',
+    'cell-2',
+    'run',
+    '1e999',
+  ],
 ]
 const word = joined(fc.oneof(fc.constantFrom(...SPECIAL), fc.string({ maxLength: 3 })), '', 4)
 
 const yaml = fc.oneof(
   word,
   fc.json({ maxDepth: 2 }),
-  fc.constantFrom('.nan', '.inf', '&a [*a]', '*a', '!!binary AA==', '!!set {a}', '\n  - a: b', '\n  -', '|\n  a'),
+  fc.constantFrom(
+    '.nan',
+    '.inf',
+    '&a [*a]',
+    '*a',
+    '!!binary AA==',
+    '!!set {a}',
+    '\n  - a: b',
+    '\n  -',
+    '|\n  a',
+  ),
   fc.constantFrom('[{toString: 1}]', '[[{toString: 1}]]', '[{}]', '&a [[*a]]', '[tickets]', '["http://"]'),
 )
 const FIELDS = ['title', 'unit', 'minutes', 'needs', 'exercises', 'sources']
@@ -61,7 +83,10 @@ const link = fc
 const setting = fc
   .tuple(fc.constantFrom('id', 'verdict', 'flaw', 'numbers', 'literal', 'property', 'steps', ''), word)
   .map(([name, value]) => `${name}=${value}`)
-const cellLine = fc.oneof(word, fc.constantFrom('----', '- [x] a :: b', '- [ ]', 'No flaw: a', '```', 'history'))
+const cellLine = fc.oneof(
+  word,
+  fc.constantFrom('----', '- [x] a :: b', '- [ ]', 'No flaw: a', '```', 'history'),
+)
 const cell = fc
   .tuple(
     fc.constantFrom(
@@ -75,7 +100,9 @@ const cell = fc
     joined(setting, ' ', 2),
     joined(cellLine, '\n', 3),
   )
-  .map(([[kind, body, after], settings, more]) => `\`\`\`${kind} ${settings}\n${body}${more}\n\`\`\`\n${after}`)
+  .map(
+    ([[kind, body, after], settings, more]) => `\`\`\`${kind} ${settings}\n${body}${more}\n\`\`\`\n${after}`,
+  )
 const block = fc
   .tuple(
     fc.oneof({ arbitrary: fc.constant(''), weight: 3 }, fc.constantFrom('> ', '- ', '## ', '\t', '| ')),
@@ -103,12 +130,25 @@ function updated(text: string): string {
 test('updating the output changes nothing else, however the cells are fenced', () => {
   const indent = fc.constantFrom('', '', ' ', '   ')
   const fenced = fc
-    .tuple(indent, fc.constantFrom('```', '````', '~~~'), indent, fc.constantFrom('', ' ', 'longer', 'missing'))
+    .tuple(
+      indent,
+      fc.constantFrom('```', '````', '~~~'),
+      indent,
+      fc.constantFrom('', ' ', 'longer', 'missing'),
+    )
     .map(([before, fence, after, end]) => {
       const closing = end === 'missing' ? '' : after + fence + (end === 'longer' ? fence : end)
       return `${`${fence}scenario\ncluster deposit\ncheck EffectOnce\n----\nold`.replace(/^/gm, before)}\n${closing}`
     })
-  const prose = fc.constantFrom('Text.', '', '[a]: b', '[a]: b\n[a]: c', '- item', '> quote\nlazy', '    code')
+  const prose = fc.constantFrom(
+    'Text.',
+    '',
+    '[a]: b',
+    '[a]: b\n[a]: c',
+    '- item',
+    '> quote\nlazy',
+    '    code',
+  )
   const texts = fc
     .tuple(joined(fc.oneof(fenced, prose), '\n', 5), fc.constantFrom('\n', '\r\n', '\r'))
     .map(([text, newline]) => (FRONT + text).replaceAll('\n', newline))
@@ -135,5 +175,7 @@ test('the id of a claim is not treated as a regular expression', () => {
 })
 
 test('a link with a malformed escape is reported as a dead link', () => {
-  expect(read(`${FRONT}[all](#100%)\n`)).toMatchObject([{ line: 7, message: 'this lesson has no heading #100%' }])
+  expect(read(`${FRONT}[all](#100%)\n`)).toMatchObject([
+    { line: 7, message: 'this lesson has no heading #100%' },
+  ])
 })
