@@ -20,8 +20,7 @@ export async function gradeByQueue(
     const result = await queue.ask(task)
     if (signal?.aborted) return
     settle(key, gradeIn(result))
-    // Don't leave student answers in Redis. A failed task stays so that the failure can be investigated.
-    if (result.kind === 'done') queue.forget(task)
+    queue.forget(task)
   })
   const stopped = new Promise<void>((resolve) => {
     if (signal?.aborted) resolve()

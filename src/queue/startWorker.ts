@@ -3,6 +3,7 @@ import type { Job } from 'bullmq'
 import { type Notify, openRedis, rejectionReporter } from './openRedis.ts'
 import { Presence } from './presence.ts'
 import { PREFIX, type QueueAddress, queueNameOf } from './queueAddress.ts'
+import { RETENTION_SECONDS } from './retention.ts'
 import type { Task } from './task.ts'
 
 /**
@@ -15,6 +16,8 @@ const STALL_CHECK_MS = 5000
 const MAX_STALLS = 2
 const HEARTBEAT_MS = 3000
 const CLOSE_TIMEOUT_MS = 1000
+/** Checks `finishedOn` atomically, because a client may have removed the task and submitted it again. */
+const ERASE_INPUT = `if redis.call('hexists', KEYS[1], 'finishedOn') == 1 then redis.call('hset', KEYS[1], 'data', '{}') end`
 
 interface TaskWorker {
   /** The number of tasks processed concurrently. */
@@ -48,8 +51,14 @@ export async function startWorker(
   const timer = setInterval(() => renew().catch(() => {}), HEARTBEAT_MS)
   const worker = new bullmq.Worker(
     queueNameOf(address),
-    (job: Job) =>
-      work({ id: job.id!, kind: job.name as Task['kind'], input: job.data as object }, job.attemptsMade > 0),
+    async (job: Job) => {
+      // The id of an expired task stays in the waiting list, but its name and input are gone.
+      if (!job.name) throw new bullmq.UnrecoverableError('the task expired before a worker took it')
+      return work(
+        { id: job.id!, kind: job.name as Task['kind'], input: job.data as object },
+        job.attemptsMade > 0,
+      )
+    },
     {
       connection: redis,
       prefix: PREFIX,
@@ -60,6 +69,15 @@ export async function startWorker(
     },
   )
   const reportRejection = rejectionReporter(notify)
+  // A finished task no longer needs its input, which is a student's answer. Its result waits for a day.
+  let erasing: Promise<unknown> = Promise.resolve()
+  const erase = (job: Job | undefined): void => {
+    if (job?.finishedOn === undefined) return
+    const key = worker.toKey(job.id!)
+    const expiries = [key, worker.toKey('events')].map((one) => redis.expire(one, RETENTION_SECONDS))
+    erasing = Promise.allSettled([erasing, redis.eval(ERASE_INPUT, 1, key), ...expiries]).then(() => {})
+  }
+  worker.on('completed', erase).on('failed', erase)
   worker.on('error', (error) => {
     reportRejection(error)
     // This happens after the machine was suspended, or after Redis restarted without its data.
@@ -71,7 +89,7 @@ export async function startWorker(
       clearInterval(timer)
       await worker.close()
       await Promise.race([
-        presence.leave().catch(() => {}),
+        Promise.allSettled([presence.leave(), erasing]),
         new Promise((resolve) => setTimeout(resolve, CLOSE_TIMEOUT_MS)),
       ])
       redis.disconnect()

@@ -4,14 +4,19 @@ import type { Redis } from 'ioredis'
 import { type Notify, openRedis, rejectionReporter } from './openRedis.ts'
 import { Presence } from './presence.ts'
 import { PREFIX, type QueueAddress, queueNameOf, type Role } from './queueAddress.ts'
+import { expireLeftovers, RETENTION_SECONDS } from './retention.ts'
 import type { Task, TaskResult } from './task.ts'
 
 /** The interval for polling pending tasks, in case Redis has lost a task or a completion event. */
 const POLL_MS = 5000
 /** The time to wait for Redis when closing. Anything left behind expires after a day. */
 const CLOSE_TIMEOUT_MS = 1000
-/** Tasks get two attempts, as in local grading. Uncollected results expire after a day. */
-const TASK_OPTIONS = { attempts: 2, removeOnComplete: { age: 86_400 }, removeOnFail: { age: 86_400 } }
+/** Tasks get two attempts, as in local grading. The ages clear the ids of expired tasks from BullMQ's sets. */
+const TASK_OPTIONS = {
+  attempts: 2,
+  removeOnComplete: { age: RETENTION_SECONDS },
+  removeOnFail: { age: RETENTION_SECONDS },
+}
 /** The maximum length of the event stream. Events contain results, so they take up memory in Redis. */
 const MAX_EVENTS = 1000
 
@@ -22,6 +27,7 @@ interface Waiting {
 
 export class WorkQueue {
   private readonly waiting = new Map<string, Waiting>()
+  private readonly removals: Promise<unknown>[] = []
   private timer: NodeJS.Timeout | undefined
   /** The number of consecutive polls that found no worker. Starts at 1, so that the first poll can warn. */
   private pollsWithoutWorker = 1
@@ -65,7 +71,7 @@ export class WorkQueue {
 
   /** Removes a task whose result is no longer needed. */
   forget({ id }: Task): void {
-    this.queue.remove(id).catch(this.onRedisError)
+    this.removals.push(this.queue.remove(id).catch(this.onRedisError))
   }
 
   async close(): Promise<void> {
@@ -73,7 +79,7 @@ export class WorkQueue {
     const isDone = this.waiting.size === 0
     this.waiting.clear()
     const leave = async (): Promise<void> => {
-      await this.presence.leave()
+      await Promise.all([this.presence.leave(), ...this.removals])
       if (isDone) await this.queue.trimEvents(0)
       await Promise.all([this.events.close(), this.queue.close()])
     }
@@ -95,6 +101,7 @@ export class WorkQueue {
       if (found !== undefined) this.poll(found.task, false).catch(this.onRedisError)
     })
     await this.events.waitUntilReady()
+    await expireLeftovers(this.redis).catch(this.onRedisError)
     await this.pollAll()
     this.timer = setInterval(() => this.pollAll().catch(this.onRedisError), POLL_MS)
   }
@@ -111,6 +118,9 @@ export class WorkQueue {
 
   /** Enqueues the task if it is missing, or collects its result if it has finished. */
   private async poll(task: Task, isNew: boolean): Promise<void> {
+    const key = this.queue.toKey(task.id)
+    // Renew the task while somebody waits for it. If it has expired, its id may still be in one of the lists.
+    if ((await this.redis.expire(key, RETENTION_SECONDS)) === 0 && isNew) await this.removeExpired(task)
     const state = await this.queue.getJobState(task.id)
     if (state === 'completed' || state === 'failed') {
       const job = await this.queue.getJob(task.id)
@@ -121,8 +131,16 @@ export class WorkQueue {
       // The task failed for an earlier caller. Remove it so that it is retried.
       await this.queue.remove(task.id)
     } else if (state !== 'unknown') return
-    if (this.waiting.has(task.id))
-      await this.queue.add(task.kind, task.input, { ...TASK_OPTIONS, jobId: task.id })
+    if (!this.waiting.has(task.id)) return
+    await this.queue.add(task.kind, task.input, { ...TASK_OPTIONS, jobId: task.id })
+    await Promise.all(
+      [key, this.queue.toKey('events')].map((one) => this.redis.expire(one, RETENTION_SECONDS)),
+    )
+  }
+
+  private async removeExpired({ id }: Task): Promise<void> {
+    if ((await this.queue.getJobState(id)) === 'unknown') return
+    if ((await this.redis.exists(this.queue.toKey(id))) === 0) await this.queue.remove(id)
   }
 
   private settle(id: string, result: TaskResult): void {

@@ -102,6 +102,45 @@ test('different versions share no work, and both sides report the mismatch', asy
   expect(await queue.ask(task('d1'))).toEqual({ kind: 'done', value: { by: 'a' } })
 })
 
+test('an answer expires if nobody grades it, and is erased once a worker has', async () => {
+  const own = new Redis(address.url)
+  const key = 'splitbrain:work-a:e1'
+  await own.hset('splitbrain:work-older:a1', 'data', 'an answer')
+  const queue = await WorkQueue.open(address, 'grade', notify)
+  expect(await own.ttl('splitbrain:work-older:a1')).toBeGreaterThan(0)
+  void queue.ask(task('e1'))
+  while ((await own.ttl(key)) < 0);
+  await queue.close()
+  expect(await own.hget(key, 'data')).toBe('{"of":"e1"}')
+
+  await worker(() => ({ points: 1 }))
+  while (tries.length === 0) await own.ping()
+  await open.pop()!.close()
+  expect(await own.hget(key, 'data')).toBe('{}')
+  expect(await own.ttl(key)).toBeGreaterThan(0)
+  expect(await own.ttl('splitbrain:work-a:events')).toBeGreaterThan(0)
+  expect(await (await client()).ask(task('e1'))).toEqual({ kind: 'done', value: { points: 1 } })
+  own.disconnect()
+})
+
+test('an expired task is never run, and is submitted again on request', async () => {
+  const own = new Redis(address.url)
+  const first = await WorkQueue.open(address, 'grade', notify)
+  const keys = ['f1', 'f2'].map((id) => `splitbrain:work-a:${id}`)
+  for (const id of ['f1', 'f2']) void first.ask(task(id))
+  while ((await own.exists(keys)) < 2);
+  await first.close()
+  await own.del(keys)
+  const queue = await client()
+  const asked = queue.ask(task('f2'))
+  while ((await own.exists(keys[1]!)) === 0);
+  own.disconnect()
+  await worker(({ input }) => input)
+  expect(await asked).toEqual({ kind: 'done', value: { of: 'f2' } })
+  expect(tries).toEqual(['f2 false'])
+  expect(await queue.ask(task('f1'))).toEqual({ kind: 'done', value: { of: 'f1' } })
+})
+
 test('an unusable queue reports the reason', async () => {
   const opened = (url: string) => WorkQueue.open({ ...address, url }, 'grade', notify)
   await expect(opened('localhost:6379')).rejects.toThrow('the queue needs the address of a Redis server')
