@@ -103,7 +103,12 @@ function buildParser(
       .helpOption('-h, --help', 'print this help')
       .configureOutput({ writeOut: program.out, writeErr: () => {}, outputError: () => {} })
     for (const part of command.usage.split(' ').slice(1)) words.argument(part)
-    for (const [flags, says] of command.options ?? []) words.option(flags, says)
+    for (const [flags, says] of command.options ?? [])
+      if (command.listOptions?.includes(flags.split(' ')[0]!))
+        words.option(flags, says, (value, earlier?: string) =>
+          earlier === undefined ? value : `${earlier},${value}`,
+        )
+      else words.option(flags, says)
     const count = command.usage.split(' ').length - 1
     words.action(async (...args: unknown[]) => {
       const options = words.optsWithGlobals()

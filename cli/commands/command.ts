@@ -95,6 +95,8 @@ export interface CliCommand {
   readonly summary?: string
   /** The command's flags, such as `--seed <n>`, each with its help text. */
   readonly options?: readonly (readonly [flags: string, says: string])[]
+  /** The flags that can be repeated, such as `--exercise`. Their values are joined with commas. */
+  readonly listOptions?: readonly string[]
   /**
    * Returns true if the command selects or creates a course. In that case, the workspace's own course is not
    * loaded.

@@ -2,9 +2,10 @@
 import type { CheckResult, Exercise } from '../exercise/exercise.ts'
 import type { Answer } from './findAnswers.ts'
 import type { Grade } from './gradeOf.ts'
-import type { Student } from './student.ts'
+import { keyOf, type Student } from './student.ts'
+import { SYSTEM_REFUSAL } from './submittedFile.ts'
 
-export interface GradedAnswer extends Pick<Answer, 'student' | 'problem'> {
+export interface GradedAnswer extends Pick<Answer, 'student' | 'problem' | 'notes'> {
   /** The exercise, or null if it could not be determined from the submission. */
   readonly exercise: Exercise | null
   readonly grade: Grade
@@ -47,21 +48,29 @@ export function reasonOf(answer: GradedAnswer): string | null {
 export interface StudentResult {
   readonly student: Student
   readonly answers: readonly GradedAnswer[]
-  /** The total over all exercises of the class, or null if any of this student's answers is ungraded. */
+  /** The assigned exercises to which the student submitted no answer. */
+  readonly skipped: readonly Exercise[]
+  /** The total over all assigned exercises, or null if any of this student's answers is ungraded. */
   readonly points: Points | null
 }
 
-/** Groups the answers by student, preserving order. An exercise that a student skipped earns zero points. */
-export function studentsOf(answers: readonly GradedAnswer[]): readonly StudentResult[] {
-  const worth = new Map(
-    answers.flatMap(({ exercise }) =>
-      exercise === null ? [] : [[exercise.id, exercise.checks.reduce((sum, { points }) => sum + points, 0)]],
-    ),
-  )
-  const most = [...worth.values()].reduce((sum, points) => sum + points, 0)
+/** Returns the points that the exercises are worth together. */
+export function worthOf(exercises: readonly Exercise[]): number {
+  return exercises.flatMap(({ checks }) => checks).reduce((sum, { points }) => sum + points, 0)
+}
+
+/**
+ * Groups the answers by student, preserving order. `assigned` are the exercises that count, by default all
+ * that anybody submitted. An exercise that a student skipped earns zero points.
+ */
+export function studentsOf(
+  answers: readonly GradedAnswer[],
+  assigned: readonly Exercise[] = [...new Set(answers.flatMap(({ exercise }) => exercise ?? []))],
+): readonly StudentResult[] {
+  const most = worthOf(assigned)
   const students = new Map<string, GradedAnswer[]>()
   for (const answer of answers) {
-    const key = JSON.stringify([answer.student.name, answer.student.number])
+    const key = keyOf(answer.student)
     students.set(key, [...(students.get(key) ?? []), answer])
   }
   return [...students.values()].map((own) => {
@@ -69,9 +78,25 @@ export function studentsOf(answers: readonly GradedAnswer[]): readonly StudentRe
     return {
       student: own[0]!.student,
       answers: own,
+      skipped: assigned.filter(
+        ({ id }) => !own.some(({ exercise }) => exercise === null || exercise.id === id),
+      ),
       points: points.includes(null)
         ? null
         : { earned: points.reduce((sum, one) => sum + one!.earned, 0), most },
     }
   })
+}
+
+/**
+ * Returns what the student must fix if the submission cannot be graded because of how it was submitted.
+ * Returns null if it was graded, or if the cause lies with the machine.
+ */
+export function submissionMistake({ answers }: StudentResult): string | null {
+  const ungraded = answers.filter(({ grade }) => grade.kind === 'notGraded')
+  const isOwnFault = ({ problem }: GradedAnswer): boolean =>
+    problem !== null && !problem.includes(SYSTEM_REFUSAL)
+  if (ungraded.length === 0 || !ungraded.every(isOwnFault)) return null
+  const reasons = [...new Set(ungraded.map(({ problem }) => problem))].join('; ')
+  return `Your submission could not be graded: ${reasons}. Submit start.ts and the files that it imports. If the assignment has several exercises, put each answer in a folder named after its exercise.`
 }

@@ -1,5 +1,5 @@
 /** Generates the `result.json` that Classroom 50 reads after running its autograder on a repository. */
-import type { StudentResult } from './classResult.ts'
+import { type StudentResult, worthOf } from './classResult.ts'
 
 /** The environment variables through which the Classroom 50 runner describes the submission. */
 interface Classroom50Environment {
@@ -14,7 +14,7 @@ export const CLASSROOM50_NEEDS = ['CLASSROOM', 'ASSIGNMENT', 'SUBMISSION_TAG', '
  * submission tag has no timestamp.
  */
 export function classroom50Result(
-  { answers, points }: StudentResult,
+  { answers, points, skipped }: StudentResult,
   env: Classroom50Environment,
   now: Date,
 ): string | null {
@@ -23,12 +23,18 @@ export function classroom50Result(
     grade.kind === 'notGraded'
       ? []
       : grade.report.checks.map((check) => ({
-          'test-name': answers.length === 1 ? check.name : `${exercise?.id}: ${check.name}`,
+          'test-name': answers.length + skipped.length === 1 ? check.name : `${exercise?.id}: ${check.name}`,
           passed: check.verdict === 'passed',
           score: check.earned,
           'max-score': check.points,
         })),
   )
+  const missing = skipped.map((exercise) => ({
+    'test-name': `${exercise.id}: no answer`,
+    passed: false,
+    score: 0,
+    'max-score': worthOf([exercise]),
+  }))
   const result = {
     schema: 'classroom50/result/v1',
     classroom: env['CLASSROOM'],
@@ -42,7 +48,7 @@ export function classroom50Result(
     datetime: timeOf(env['SUBMISSION_TAG'] ?? '') ?? `${now.toISOString().slice(0, 19)}Z`,
     score: points.earned,
     'max-score': points.most,
-    tests,
+    tests: [...tests, ...missing],
   }
   return `${JSON.stringify(result, null, 2)}\n`
 }

@@ -1,13 +1,31 @@
 /** Recognizes answers and exercises by their file and folder names. */
 
+/** Matches what browsers, file managers and Canvas append to a second copy: ` (1)`, ` copy`, `-1`. */
+const COPY_SUFFIX = /(?: ?\(\d+\)|[- ]\d+|(?: -)? copy(?: \d+| \(\d+\))?)$/i
+
 /** Returns the last segment of a path. */
 export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)
 }
 
-/** Matches `start.ts` and its renamed or resubmitted variants: `start.js`, `start-1.ts`, `start.ts.txt`. */
+/** Returns everything before the last segment of a path, including the final `/`. */
+export function folderOf(path: string): string {
+  return path.slice(0, path.lastIndexOf('/') + 1)
+}
+
+/** Matches `start.ts` and its renamed or resubmitted variants: `start.js`, `start (1).ts`, `start.ts.txt`. */
 export function isStart(name: string): boolean {
-  return /^start(?:-\d+)?\.[cm]?[jt]s(?:\.txt)?$/i.test(name)
+  return /\.[cm]?[jt]s(?:\.txt)?$/i.test(name) && originalStem(name) === 'start'
+}
+
+/** Matches files that cannot be graded, but that a student may well submit as an answer. */
+export function isAttempt(name: string): boolean {
+  return /^start(?:\.\w+)?$|\.(?:zip|rar|7z|tar|t?gz|bz2|xz|[jt]sx|py|java|go|rs|c|cpp)$/i.test(name)
+}
+
+/** Matches the names of folders that hold old versions or compiler output. */
+export function isBackupFolder(name: string): boolean {
+  return /^(?:old|bak|backups?|dist|build|out)$/i.test(name)
 }
 
 /** Strips a source file or archive extension from a name. */
@@ -15,10 +33,15 @@ export function stem(name: string): string {
   return name.replace(/(?:\.[cm]?[jt]s(?:\.txt)?|\.zip)$/i, '')
 }
 
-/** Returns the exercise id for a name such as `hash-ring`, `19-hash-ring` or `hash-ring.ts`, or null. */
+/** Returns the lowercase stem that a file had before it was copied: `ring` for `Ring (1).ts`. */
+export function originalStem(name: string): string {
+  return stem(name).replace(COPY_SUFFIX, '').toLowerCase()
+}
+
+/** Returns the exercise id for a name such as `hash-ring`, `19-hash-ring` or `hash_ring (1).ts`, or null. */
 export function exerciseNamed(name: string, exercises: readonly string[]): string | null {
-  const id = stem(name)
-    .toLowerCase()
-    .replace(/^\d\d-/, '')
-  return exercises.includes(id) ? id : null
+  const ids = [stem(name).toLowerCase(), originalStem(name)].map((id) =>
+    id.replace(/[_ ]/g, '-').replace(/^\d\d-/, ''),
+  )
+  return ids.find((id) => exercises.includes(id)) ?? null
 }

@@ -2,7 +2,7 @@
 import { mergeProgress, NO_PROGRESS, type Progress, readStoredProgress } from '../workspace/progress.ts'
 import { nameOf } from './fileNames.ts'
 import { splitSubmissions } from './submissions.ts'
-import type { SubmittedFile, SubmittedFiles } from './submittedFiles.ts'
+import type { SubmittedFile, SubmittedFiles } from './submittedFile.ts'
 
 /**
  * Matches paths that may contain progress. The output of `progress export` can have any name, so this accepts
@@ -42,7 +42,7 @@ export function findProgress(
 ): ClassProgress {
   const students: StudentProgress[] = []
   const problems: FileProblem[] = []
-  for (const { student, files: own } of splitSubmissions({ files, checkouts: [] }, [], owner)) {
+  for (const { student, files: own } of splitSubmissions({ files, checkouts: [] }, [], owner).submissions) {
     const name = studentNameOf(student.name)
     const candidates = filesOfCourse(
       own.filter(({ text, problem }) => text !== null || problem !== null),

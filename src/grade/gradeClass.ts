@@ -44,6 +44,7 @@ export async function gradeClass(
   return answers.map((answer) => ({
     student: answer.student,
     problem: answer.problem,
+    notes: answer.notes ?? [],
     exercise: known.get(answer.exercise ?? '') ?? null,
     grade: grades[gradable.indexOf(answer)] ?? { kind: 'notGraded', why: whyUngradable(answer)! },
     similar: similar.get(answer) ?? [],

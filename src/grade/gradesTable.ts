@@ -1,4 +1,5 @@
 /** Generates a CSV table of grades with one row per answer. */
+import { safeText } from '../draw/wrap.ts'
 import { firstFailure, type GradedAnswer, pointsOf, reasonOf } from './classResult.ts'
 import { csvText, spreadsheetText } from './csv.ts'
 
@@ -33,7 +34,9 @@ export function gradesTable(answers: readonly GradedAnswer[], separator: string)
     }
     const numbers = { points: String(points?.earned ?? ''), most: String(points?.most ?? '') }
     const cells: { readonly [column: string]: string } = {
-      ...Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, spreadsheetText(text)])),
+      ...Object.fromEntries(
+        Object.entries(texts).map(([name, text]) => [name, spreadsheetText(safeText(text))]),
+      ),
       ...numbers,
     }
     return COLUMNS.map((column) => cells[column]!)

@@ -1,6 +1,9 @@
 /** Maps submission folders to students, using the metadata file in a Gradescope export. */
 import { parse } from 'yaml'
-import type { Student } from './student.ts'
+import { keyOf, type Student } from './student.ts'
+
+/** Matches the path of the metadata file. */
+export const METADATA = /^(?:[^/]+\/){0,2}submission_metadata\.yml$/i
 
 /**
  * Parses `submission_metadata.yml` into a map from folder names such as `submission_123` to students. A group
@@ -9,19 +12,28 @@ import type { Student } from './student.ts'
 export function gradescopeNames(text: string): ReadonlyMap<string, Student> {
   let list: unknown
   try {
-    list = parse(text, { logLevel: 'silent' })
+    // The failsafe schema reads every value as a string, so the id 0012 keeps its zeros.
+    list = parse(text, { logLevel: 'silent', schema: 'failsafe', maxAliasCount: -1 })
   } catch {
     return new Map()
   }
+  const seen = new Set<string>()
   return new Map(
     Object.entries(isRecord(list) ? list : {}).flatMap(([folder, entry]) => {
       const submitters = isRecord(entry) ? entry[':submitters'] : null
       if (!Array.isArray(submitters)) return []
       const people = submitters.filter(isRecord)
       const all = (field: string): string =>
-        people.flatMap((one) => (one[field] == null ? [] : [String(one[field])])).join(', ')
+        people
+          .flatMap((one) => (typeof one[field] === 'string' && one[field] !== '' ? [one[field]] : []))
+          .join(', ')
       const name = all(':name') || all(':email')
-      return name === '' ? [] : [[folder, { name, number: all(':sid') || null, late: false }] as const]
+      if (name === '') return []
+      const student: Student = { name, number: all(':sid') || null, late: false, platform: 'gradescope' }
+      // Two students with the same name and no id must not be merged into one.
+      const isTaken = seen.has(keyOf(student))
+      seen.add(keyOf(student))
+      return [[folder, isTaken ? { ...student, name: `${name} (${folder})` } : student] as const]
     }),
   )
 }

@@ -19,6 +19,8 @@ const EOCD_BYTES = 22
 const ZIP64_LOCATOR_SIGNATURE = 0x07064b50
 const ENTRY_SIGNATURE = 0x02014b50
 const ENTRY_BYTES = 46
+/** The file type of a symbolic link, in the top four bits of the external attributes. */
+const UNIX_LINK = 0xa
 const MAX_COMMENT_BYTES = 0xffff
 /** The placeholder for a value too large for its field. The actual value is in the ZIP64 extra field. */
 const ZIP64_MARKER = 0xffffffff
@@ -39,7 +41,8 @@ export function readZip(archive: Buffer): readonly ZipEntry[] {
 function entriesOf(archive: Buffer): readonly ZipEntry[] {
   const entries: ZipEntry[] = []
   let { at, count } = findCentralDirectory(archive)
-  for (; count > 0; count--) {
+  // Some archivers let the 16-bit count wrap around, so the directory can hold more entries than it declares.
+  for (; count > 0 || archive.readUInt32LE(at) === ENTRY_SIGNATURE; count--) {
     if (archive.readUInt32LE(at) !== ENTRY_SIGNATURE) throw new RangeError('no entry')
     const [nameBytes, extraBytes, commentBytes] = [28, 30, 32].map((field) =>
       archive.readUInt16LE(at + field),
@@ -72,6 +75,7 @@ function findCentralDirectory(archive: Buffer): { at: number; count: number } {
 
 function entryAt(archive: Buffer, at: number, path: string, nameBytes: number, extraBytes: number): ZipEntry {
   const isEncrypted = (archive.readUInt16LE(at + 8) & 1) === 1
+  const isLink = archive.readUInt32LE(at + 38) >>> 28 === UNIX_LINK
   const method = archive.readUInt16LE(at + 10)
   const checksum = archive.readUInt32LE(at + 16)
   const extra = archive.subarray(at + ENTRY_BYTES + nameBytes, at + ENTRY_BYTES + nameBytes + extraBytes)
@@ -86,6 +90,7 @@ function entryAt(archive: Buffer, at: number, path: string, nameBytes: number, e
     bytes: bytes!,
     read() {
       if (isEncrypted) throw new ZipProblem('it is encrypted')
+      if (isLink) throw new ZipProblem('it is a symbolic link')
       if (method !== 0 && method !== 8)
         throw new ZipProblem(`it is packed by method ${method}, not by deflate`)
       try {
@@ -93,7 +98,7 @@ function entryAt(archive: Buffer, at: number, path: string, nameBytes: number, e
         const compressed = archive.subarray(data, data + compressedBytes!)
         const unpacked =
           method === 0 ? compressed : inflateRawSync(compressed, { maxOutputLength: Math.max(1, bytes!) })
-        if (crc32(unpacked) === checksum) return unpacked
+        if (unpacked.length === bytes && crc32(unpacked) === checksum) return unpacked
       } catch {
         // The data does not match its directory entry. Fall through and report it as damaged.
       }

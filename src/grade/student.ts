@@ -1,11 +1,14 @@
 /** Parses the student information that learning platforms encode in file and folder names. */
 
+/** A student, or a team that submits together. */
 export interface Student {
   readonly name: string
-  /** The platform's id for the student, as used in its grade tables, or null if there is none. */
+  /** The platform's id for the student or, on Moodle, for the team. Null if there is none. */
   readonly number: string | null
   /** Whether the platform marked the submission as late. */
   readonly late: boolean
+  /** The platform that issued `number`. On any other, the same number is somebody else. */
+  readonly platform?: 'moodle' | 'canvas' | 'gradescope'
 }
 
 /** A student and the original name of the submitted file. `file` is empty for a folder. */
@@ -17,26 +20,44 @@ interface NamedFile {
 /**
  * Matches Moodle names: `Jane Doe_123_assignsubmission_file/start.ts` or, in a download without folders,
  * `Jane Doe_123_assignsubmission_file_start.ts`. Online text submissions use another word instead of `file`.
+ * The default team, which consists of the students without a group, has no number.
  */
-const MOODLE = /^(?<name>.+)_(?<number>\d+)_assignsubmission_[a-z]+_?(?<file>.*)$/
+const MOODLE = /^(?<name>.*?)(?:_(?<number>\d+))?_assignsubmission_[a-z]+_?(?<file>.*)$/s
 
 /**
  * Matches Canvas names such as `doejane_LATE_12_345_start.ts`, where the numbers are the student id and the
- * file id. Text submissions have no file id.
+ * file id. Text submissions have no file id. A name can contain underscores, as group names often do.
  */
-const CANVAS =
-  /^(?<name>[^_]+)(?<late>_LATE)?_(?<number>\d+)_(?:\d+_|(?=(?:text|link)\.html$))(?<file>.+\..+)$/
+const CANVAS = /^(?<name>.*?)(?<late>_LATE)?_(?<number>\d+)_(?:\d+_|(?=(?:text|link)\.html$))(?<file>.+)$/s
+
+/** Matches a Canvas name that may end in a number, such as `team_1_12_345_start.ts` for the group `team_1`. */
+const CANVAS_NUMBERED = /^(?<name>\D*_\d{1,3})_(?<number>\d+)_(?<id>[1-9]\d*)_(?<file>.+)$/s
 
 /** Matches anonymized Canvas names such as `LATE_anon_x7Yz2_345_start.ts`. */
-const CANVAS_ANONYMOUS = /^(?<late>LATE_)?(?<name>anon_[^_]+)_(?:\d+_)?(?<file>.+\..+)$/
+const CANVAS_ANONYMOUS = /^(?<late>LATE_)?(?<name>anon_[^_]+)_(?!\d+_\d+_)(?:\d+_)?(?<file>.+)$/s
 
-/** Parses a file or folder name. Returns null if it matches no known platform. */
-export function readPlatformName(name: string): NamedFile | null {
-  for (const pattern of [MOODLE, CANVAS_ANONYMOUS, CANVAS]) {
-    const { groups } = pattern.exec(name) ?? {}
-    if (groups === undefined) continue
-    const { name: student = '', number = null, late, file = '' } = groups
-    return { student: { name: student, number, late: late !== undefined }, file }
-  }
-  return null
+/**
+ * Parses a file or folder name. Returns null if it matches no known platform. Canvas creates no folders, so
+ * its names need an extension unless `isFile` is set.
+ */
+export function readPlatformName(name: string, isFile = false): NamedFile | null {
+  const moodle = MOODLE.exec(name)?.groups
+  const groups = moodle ?? (isFile || /.\.[^_]+$/.test(name) ? canvasParts(name) : undefined)
+  if (groups === undefined) return null
+  const { name: student = '', number = null, late, file = '' } = groups
+  const platform = moodle === undefined ? 'canvas' : 'moodle'
+  return { student: { name: student || (number ?? name), number, late: late !== undefined, platform }, file }
+}
+
+function canvasParts(name: string): { readonly [part: string]: string | undefined } | undefined {
+  // Of three numbers in a row, the first can belong to the name or the last to the file. Canvas stores far
+  // more files than users, so the file id is the larger of the last two.
+  const numbered = CANVAS_NUMBERED.exec(name)?.groups
+  if (numbered !== undefined && Number(numbered['id']) > Number(numbered['number'])) return numbered
+  return (CANVAS_ANONYMOUS.exec(name) ?? CANVAS.exec(name))?.groups
+}
+
+/** Returns a key that is equal for all submissions of one student. */
+export function keyOf({ name, number }: Student): string {
+  return JSON.stringify([name, number])
 }

@@ -43,14 +43,17 @@ test('reads archives and nested archives like folders', () => {
   expect(textsOf(write('class.zip', whole))[0]).toEqual(['José/start.ts', 'é'])
 })
 
-test('skips symbolic links and results folders', () => {
+test('reports symbolic links without following them, and skips results folders', () => {
   const secret = write('secret.ts', 'secret')
   write('links/alice/start.ts', 'a')
   write('links/grades/start.ts', 'b')
   new ResultCache(join(folder, 'links/grades'), (file, text) => write(file.slice(folder.length), text))
   write('links/bob/.git/config', '')
   symlinkSync(secret, join(folder, 'links/alice/ring.ts'))
-  expect(textsOf(join(folder, 'links'))).toEqual([['alice/start.ts', 'a']])
+  expect(textsOf(join(folder, 'links'))).toEqual([
+    ['alice/ring.ts', 'it is a symbolic link'],
+    ['alice/start.ts', 'a'],
+  ])
   expect(readSubmittedFiles(join(folder, 'links')).checkouts).toEqual(['bob'])
 })
 

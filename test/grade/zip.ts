@@ -2,7 +2,7 @@
 import { crc32, deflateRawSync } from 'node:zlib'
 
 /** Returns an archive of `files` with UTF-8 names. A path that ends in `/` denotes a folder. */
-export function zipOf(files: { readonly [path: string]: string }): Buffer {
+export function zipOf(files: { readonly [path: string]: string | Buffer }): Buffer {
   const parts: Buffer[] = []
   const list: Buffer[] = []
   let at = 0
@@ -25,7 +25,7 @@ export function zipOf(files: { readonly [path: string]: string }): Buffer {
   }
   const entries = Buffer.concat(list)
   const end = Buffer.alloc(18)
-  end.writeUInt16LE(Object.keys(files).length, 6)
+  end.writeUInt16LE(Object.keys(files).length % 0x10000, 6)
   end.writeUInt32LE(entries.length, 8)
   end.writeUInt32LE(at, 12)
   return Buffer.concat([...parts, entries, Buffer.from('PK\u0005\u0006'), end])

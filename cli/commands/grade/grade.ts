@@ -1,29 +1,30 @@
 /** The `grade` command, which grades a class's submissions and writes the results to files. */
 
-import { basename, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import { count } from '../../../src/base/verdict.ts'
 import { plain, toned } from '../../../src/base/view.ts'
 import { safeLine } from '../../../src/draw/wrap.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
-import { type GradedAnswer, pointsOf, reasonOf } from '../../../src/grade/classResult.ts'
-import { type Answer, findAnswers } from '../../../src/grade/findAnswers.ts'
+import { type GradedAnswer, pointsOf, reasonOf, studentsOf } from '../../../src/grade/classResult.ts'
+import type { Answer } from '../../../src/grade/findAnswers.ts'
 import { gradeClass } from '../../../src/grade/gradeClass.ts'
 import type { GradeOptions } from '../../../src/grade/gradeJobs.ts'
+import { VISIBILITIES, type Visibility } from '../../../src/grade/gradescope.ts'
 import { maxJudges } from '../../../src/grade/maxJudges.ts'
 import { ResultCache } from '../../../src/grade/resultCache.ts'
+import { keyOf } from '../../../src/grade/student.ts'
 import { WorkQueue } from '../../../src/queue/workQueue.ts'
 import { DEFAULT_LIMITS, type Limits } from '../../../src/sandbox/limits.ts'
 import { programName } from '../../../src/workspace/programName.ts'
-import { shellWord } from '../../../src/workspace/shellWord.ts'
-import { findByName } from '../../course/findByName.ts'
 import { readExercises } from '../../course/readExercises.ts'
 import { UsageProblem } from '../../errors.ts'
 import { type CliCommand, EXIT, type Io, type Options, print, printJson } from '../command.ts'
 import { reportToJson } from '../exercise/reportToJson.ts'
 import { numberOf } from '../options/numberOption.ts'
 import { queueOf } from '../options/queueOption.ts'
+import { accountsJson, accountsLines, isComplete } from './accounting.ts'
+import { findClass } from './findClass.ts'
 import { gradeLines } from './gradeLines.ts'
-import { readSubmissions } from './readSubmissions.ts'
 import { checkPlatformFiles, type PlatformFiles, writeGrades } from './writeGrades.ts'
 
 export const grade: CliCommand = {
@@ -31,7 +32,7 @@ export const grade: CliCommand = {
   says: `for instructors: grade the answers of a class. The folder, or a zip archive as Moodle, Canvas or Gradescope makes it, has a file, a folder or a git checkout for each student. Results are kept: after a stop the same command goes on. Answers run with your rights, so grade strangers in a container: see SECURITY.md`,
   summary: 'for instructors: grade a class',
   options: [
-    ['--exercise <name>', 'only this exercise; needed if no file or folder is called like one'],
+    ['--exercise <name>', 'the assigned exercises: separate several with commas, or repeat the flag'],
     ['-o, --output <folder>', 'where the results go (default: beside the answers, FOLDER-grades)'],
     ['--judges <n>', 'how many answers are graded at the same time'],
     ['--queue <url>', 'let the workers at this Redis server grade them, on any machines: see worker'],
@@ -44,18 +45,26 @@ export const grade: CliCommand = {
     ['--canvas <file>', 'fill in a gradebook that Canvas has exported'],
     ['--column <heading>', 'the column for the points in these tables'],
     ['--gradescope <file>', 'in an autograder of Gradescope: write its results.json'],
+    [
+      '--visibility <when>',
+      'when Gradescope shows the results: visible, after_due_date, after_published or hidden (default: visible, or after_published with --secret-seed)',
+    ],
     ['--classroom50 <file>', 'in an autograder of Classroom 50: write its result.json'],
     ['--json', 'one JSON object'],
   ],
+  listOptions: ['--exercise'],
   async run(io, [folder], options) {
     const exercises = readExercises()
-    const only =
-      typeof options['exercise'] === 'string' ? findByName(exercises, options['exercise'], 'exercise') : null
     const output = textOf(options['output']) ?? `${resolve(folder!).replace(/\.zip$/i, '')}-grades`
     const platform = platformFiles(options)
     const settings = settingsOf(options)
-    const answers = findAll(folder!, exercises, only)
-    const students = new Set(answers.map(({ student }) => JSON.stringify(student)))
+    const { answers, ignored, assigned } = findClass(
+      folder!,
+      exercises,
+      textOf(options['exercise']),
+      platform,
+    )
+    const students = new Set(answers.map(({ student }) => keyOf(student)))
     checkPlatformFiles(io, platform, students.size)
     const queue = await openQueue(io, options)
     const cache = new ResultCache(output, io.writeFile)
@@ -63,13 +72,27 @@ export const grade: CliCommand = {
       queue?.close(),
     )
     if (graded === null) return EXIT.interrupted
-    const written = writeGrades(io, output, graded, settings.separator, platform)
+    const results = studentsOf(graded, assigned)
+    const { messages, gradebooks, isReported } = writeGrades(
+      io,
+      output,
+      results,
+      settings.separator,
+      platform,
+    )
+    const accounts = { assigned, students: results, ignored, gradebooks }
     if (options['json'] === true) {
-      printJson(io, { answers: graded.map(jsonOf) })
-      io.err(written.map((line) => `${line}\n`).join(''))
+      printJson(io, { answers: graded.map(jsonOf), ...accountsJson(accounts) })
+      io.err(messages.map((line) => `${line}\n`).join(''))
     } else
-      print(io, [...gradeLines(graded, io.columns), plain(''), ...written.map((line) => toned('dim', line))])
-    return graded.every((answer) => pointsOf(answer) !== null) ? EXIT.good : EXIT.gaveUp
+      print(io, [
+        ...gradeLines(graded, io.columns),
+        plain(''),
+        ...messages.map((line) => toned('dim', line)),
+        plain(''),
+        ...accountsLines(accounts, io.columns),
+      ])
+    return isComplete(accounts) || isReported ? EXIT.good : EXIT.gaveUp
   },
 }
 
@@ -120,25 +143,6 @@ async function openQueue(io: Io, options: Options): Promise<WorkQueue | undefine
   return WorkQueue.open(queueOf(io, url), 'grade', (sentence) => io.err(`${safeLine(sentence)}\n`))
 }
 
-function findAll(folder: string, exercises: readonly Exercise[], only: Exercise | null): readonly Answer[] {
-  const answers = findAnswers(readSubmissions(folder), {
-    exercises: exercises.map(({ id }) => id),
-    only: only?.id ?? null,
-    owner: basename(resolve(folder)).replace(/\.zip$/i, ''),
-  })
-  if (answers.length === 0)
-    throw new UsageProblem(
-      `${folder} has no answers`,
-      'give a folder or a zip archive with a file or a folder for each student',
-    )
-  if (answers.every(({ exercise }) => exercise === null))
-    throw new UsageProblem(
-      'nothing says which exercise these answers are for',
-      `${programName()} grade ${shellWord(folder)} --exercise EXERCISE; ${programName()} exercises lists them`,
-    )
-  return answers
-}
-
 interface Settings {
   readonly judges: number
   readonly seeds: readonly number[]
@@ -177,8 +181,26 @@ function platformFiles(options: Options): PlatformFiles {
     canvas: textOf(options['canvas']) ?? null,
     column: textOf(options['column']),
     gradescope: textOf(options['gradescope']) ?? null,
+    visibility: visibilityOf(options),
     classroom50: textOf(options['classroom50']) ?? null,
   }
+}
+
+function visibilityOf(options: Options): Visibility {
+  // Results that show at once would let students probe the secret runs by resubmitting.
+  const word = options['visibility'] ?? (options['secretSeed'] === undefined ? 'visible' : 'after_published')
+  const visibility = VISIBILITIES.find((one) => one === word)
+  if (visibility === undefined)
+    throw new UsageProblem(
+      `Gradescope has no visibility "${word}"`,
+      `choose one of ${VISIBILITIES.join(', ')}`,
+    )
+  if (options['visibility'] !== undefined && options['gradescope'] === undefined)
+    throw new UsageProblem(
+      '--visibility only applies to Gradescope',
+      'add --gradescope FILE, or leave it out',
+    )
+  return visibility
 }
 
 function textOf(word: string | boolean | undefined): string | undefined {

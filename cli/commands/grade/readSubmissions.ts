@@ -8,9 +8,13 @@ import { UsageProblem } from '../../errors.ts'
  * Reads the contents of the files that match `wanted`, which defaults to source files. Throws `UsageProblem`
  * if the folder or archive cannot be read.
  */
-export function readSubmissions(folder: string, wanted?: RegExp): SubmittedFiles {
+export function readSubmissions(
+  folder: string,
+  wanted?: RegExp,
+  exercises?: readonly string[],
+): SubmittedFiles {
   try {
-    return readSubmittedFiles(folder, wanted)
+    return readSubmittedFiles(folder, wanted, exercises)
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     if (!(error instanceof ZipProblem) && code === undefined) throw error

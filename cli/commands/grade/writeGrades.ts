@@ -2,16 +2,18 @@
 
 import { join } from 'node:path'
 import { count } from '../../../src/base/verdict.ts'
-import { safeLine } from '../../../src/draw/wrap.ts'
-import { type GradedAnswer, type StudentResult, studentsOf } from '../../../src/grade/classResult.ts'
+import type { StudentResult } from '../../../src/grade/classResult.ts'
 import { CLASSROOM50_NEEDS, classroom50Result } from '../../../src/grade/classroom50.ts'
-import { type FilledTable, fillCanvas, fillMoodle, TableProblem } from '../../../src/grade/fillTable.ts'
-import { gradescopeResults } from '../../../src/grade/gradescope.ts'
+import { fillCanvas, fillMoodle } from '../../../src/grade/fillTable.ts'
+import { TableProblem } from '../../../src/grade/gradebook.ts'
+import { gradescopeResults, type Visibility } from '../../../src/grade/gradescope.ts'
 import { gradesTable } from '../../../src/grade/gradesTable.ts'
 import { junitXml } from '../../../src/grade/junit.ts'
+import { printable } from '../../../src/grade/printable.ts'
 import { UsageProblem } from '../../errors.ts'
 import { studentPage } from '../../lines/class/studentPage.ts'
 import type { Io } from '../command.ts'
+import type { FilledGradebook } from './accounting.ts'
 
 /** The platform-specific files named on the command line. */
 export interface PlatformFiles {
@@ -23,35 +25,57 @@ export interface PlatformFiles {
   /** Paths where the Gradescope and Classroom 50 autograders expect a single student's results. */
   readonly gradescope: string | null
   readonly classroom50: string | null
+  readonly visibility: Visibility
 }
 
-/** Writes all result files. Returns messages that list the files written and anything missing from them. */
+interface Written {
+  /** One line for each file that was written or left out. */
+  readonly messages: readonly string[]
+  readonly gradebooks: readonly FilledGradebook[]
+  /** Whether Gradescope is the only destination and has its result, even if that only explains a mistake. */
+  readonly isReported: boolean
+}
+
+/** Writes all result files. */
 export function writeGrades(
   io: Io,
   folder: string,
-  answers: readonly GradedAnswer[],
+  students: readonly StudentResult[],
   separator: string,
   platform: PlatformFiles,
-): readonly string[] {
-  const students = studentsOf(answers)
+): Written {
+  const answers = students.flatMap((student) => student.answers)
   io.writeFile(join(folder, 'grades.csv'), gradesTable(answers, separator))
   io.writeFile(join(folder, 'junit.xml'), junitXml(answers))
   const names = pageNames(students)
   students.forEach((student, i) => io.writeFile(join(folder, 'students', names[i]!), studentPage(student)))
-  const { moodle, canvas, column, gradescope, classroom50 } = platform
-  return [
+  const { column, gradescope, classroom50, visibility } = platform
+  const gradebooks = (['moodle', 'canvas'] as const).flatMap((name): FilledGradebook[] => {
+    const table = platform[name]
+    if (table === null) return []
+    const fill = name === 'moodle' ? fillMoodle : fillCanvas
+    const { text, ...filling } = fillFrom(io, table, (read) => fill(read, students, column))
+    const file = join(folder, `${name}.csv`)
+    io.writeFile(file, text)
+    return [{ platform: name, file, ...filling }]
+  })
+  const result = gradescope === null ? null : gradescopeResults(students[0]!, visibility)
+  const messages = [
     `${folder}: grades.csv, junit.xml, and ${count(students.length, 'page')} in students`,
-    ...(moodle === null
-      ? []
-      : writeTable(io, moodle, join(folder, 'moodle.csv'), (text) => fillMoodle(text, students, column))),
-    ...(canvas === null
-      ? []
-      : writeTable(io, canvas, join(folder, 'canvas.csv'), (text) => fillCanvas(text, students, column))),
-    ...(gradescope === null ? [] : writeResult(io, gradescope, gradescopeResults(students[0]!))),
+    ...gradebooks.map(({ file, filled }) => `${file}: the points of ${count(filled, 'student')}`),
+    ...(gradescope === null ? [] : writeResult(io, gradescope, result)),
+    ...(result !== null && students[0]!.points === null
+      ? ['It gives no points for the ungraded answer, and tells the student what to submit.']
+      : []),
     ...(classroom50 === null
       ? []
       : writeResult(io, classroom50, classroom50Result(students[0]!, process.env, new Date()))),
   ]
+  return {
+    messages,
+    gradebooks,
+    isReported: result !== null && gradebooks.length === 0 && classroom50 === null,
+  }
 }
 
 /**
@@ -77,22 +101,7 @@ export function checkPlatformFiles(io: Io, platform: PlatformFiles, students: nu
     )
 }
 
-function writeTable(
-  io: Io,
-  table: string,
-  file: string,
-  fill: (text: string) => FilledTable,
-): readonly string[] {
-  const { text, filled, missing } = fillFrom(io, table, fill)
-  io.writeFile(file, text)
-  const names = missing.map(({ student }) => safeLine(student.name))
-  return [
-    `${file}: the points of ${count(filled, 'student')}`,
-    ...(names.length === 0 ? [] : [`not in ${table}: ${names.join(', ')}`]),
-  ]
-}
-
-function fillFrom(io: Io, table: string, fill: (text: string) => FilledTable): FilledTable {
+function fillFrom<Filled>(io: Io, table: string, fill: (text: string) => Filled): Filled {
   const read = io.readFile(table)
   if ('problem' in read) throw new UsageProblem(read.problem, 'give the table that you have downloaded')
   try {
@@ -126,6 +135,11 @@ function pageNames(students: readonly StudentResult[]): readonly string[] {
 }
 
 function fileName(text: string): string {
-  const safe = text.replace(/[\\/:*?"<>|\u0000-\u001f\u007f]/g, '_').replace(/^\.+|[. ]+$/g, '')
-  return safe.slice(0, 80) || 'student'
+  const safe = printable(text)
+    .replace(/[\\/:*?"<>|\t\r\n]/g, '_')
+    .replace(/^[. ]+|[. ]+$/g, '')
+  // File systems limit a name to 255 bytes, which must also hold the student number and a temporary suffix.
+  const characters = [...safe.slice(0, 160)].slice(0, 80)
+  while (Buffer.byteLength(characters.join('')) > 100) characters.pop()
+  return characters.join('') || 'student'
 }

@@ -1,0 +1,133 @@
+/** Reports what became of every submission and every gradebook row, as text and as JSON. */
+
+import { count } from '../../../src/base/verdict.ts'
+import { type Line, plain, toned } from '../../../src/base/view.ts'
+import { safeLine, wrapSpans } from '../../../src/draw/wrap.ts'
+import type { Exercise } from '../../../src/exercise/exercise.ts'
+import { reasonOf, type StudentResult, worthOf } from '../../../src/grade/classResult.ts'
+import type { Filling, RowOutcome } from '../../../src/grade/gradebook.ts'
+import { keyOf, type Student } from '../../../src/grade/student.ts'
+import type { IgnoredFile } from '../../../src/grade/submissions.ts'
+
+export interface FilledGradebook extends Filling {
+  readonly platform: 'moodle' | 'canvas'
+  /** The path of the filled-in table. */
+  readonly file: string
+}
+
+export interface Accounts {
+  readonly assigned: readonly Exercise[]
+  readonly students: readonly StudentResult[]
+  readonly ignored: readonly IgnoredFile[]
+  readonly gradebooks: readonly FilledGradebook[]
+}
+
+interface SubmissionOutcome {
+  readonly status: 'graded' | 'notGraded' | 'unmatched'
+  readonly reason: string | null
+  readonly notes: readonly string[]
+}
+
+const ROW_WORDS: { readonly [status in RowOutcome['status']]: string } = {
+  filled: 'filled in',
+  noSubmission: 'without a submission',
+  notGraded: 'not graded',
+  excused: 'excused',
+  locked: 'locked',
+  ambiguous: 'ambiguous',
+}
+
+/** Returns true if every submission was graded and every mark reached its rows. */
+export function isComplete({ students, gradebooks }: Accounts): boolean {
+  return students.every((student) => outcomeOf(student, gradebooks).status === 'graded')
+}
+
+/** Returns the `--json` fields. Their names are a public interface and must not change. */
+export function accountsJson({ assigned, students, ignored, gradebooks }: Accounts): {
+  readonly [name: string]: unknown
+} {
+  return {
+    exercises: assigned.map(({ id }) => id),
+    maxPoints: worthOf(assigned),
+    submissions: students.map((one) => ({
+      student: one.student.name,
+      number: one.student.number,
+      points: one.points?.earned ?? null,
+      ...outcomeOf(one, gradebooks),
+    })),
+    ignored,
+    gradebooks: gradebooks.map(({ platform, file, rows }) => ({ platform, file, rows })),
+  }
+}
+
+/** Returns the totals, each followed by the cases that the instructor should look at. */
+export function accountsLines(
+  { assigned, students, ignored, gradebooks }: Accounts,
+  width: number,
+): readonly Line[] {
+  const heading = (text: string): readonly Line[] => wrapSpans(toned('strong', safeLine(text)), width)
+  const item = (text: string, tone: 'plain' | 'warn' = 'plain'): readonly Line[] =>
+    wrapSpans(toned(tone, safeLine(text)), width, { first: plain('  '), rest: plain('    ') })
+  const outcomes = students.map((one) => ({ ...one, ...outcomeOf(one, gradebooks) }))
+  const words = { graded: 'graded', notGraded: 'not graded', unmatched: 'unmatched' }
+  return [
+    ...heading(
+      `Marks are out of ${count(worthOf(assigned), 'point')}: ${assigned.map(({ id }) => id).join(', ')}.`,
+    ),
+    ...heading(`${count(students.length, 'submission')}: ${tally(outcomes, words)}.`),
+    ...outcomes.flatMap(({ student, points, status, reason, notes }) => {
+      const total = points !== null && assigned.length > 1 ? [`${points.earned} of ${points.most}`] : []
+      const parts = [...(reason === null ? [] : [`${words[status]}, ${reason}`]), ...total, ...notes]
+      return parts.length === 0
+        ? []
+        : item(`${label(student)}: ${parts.join('; ')}`, reason === null ? 'plain' : 'warn')
+    }),
+    ...(ignored.length === 0 ? [] : heading('Not part of any submission:')),
+    ...ignored.flatMap(({ path, why }) => item(`${path}: ${why}`)),
+    ...gradebooks.flatMap(({ platform, rows }) => {
+      const absent = rows.filter(({ status, note }) => status === 'noSubmission' && note === null)
+      const names = absent.map(({ name, previous }) =>
+        previous === '' ? name : `${name} (keeps ${previous})`,
+      )
+      return [
+        ...heading(`${count(rows.length, 'row')} in ${platform}.csv: ${tally(rows, ROW_WORDS)}.`),
+        ...rows.flatMap(({ name, note }) => (note === null ? [] : item(`${name}: ${note}`))),
+        ...(names.length === 0 ? [] : item(`No submission: ${names.join('; ')}`)),
+      ]
+    }),
+  ]
+}
+
+function outcomeOf(
+  { student, answers, points, skipped }: StudentResult,
+  gradebooks: readonly FilledGradebook[],
+): SubmissionOutcome {
+  const notes = answers.flatMap((answer) => answer.notes ?? [])
+  if (points === null) {
+    const reasons = answers.filter(({ grade }) => grade.kind === 'notGraded').map(reasonOf)
+    return { status: 'notGraded', reason: [...new Set(reasons)].join('; '), notes }
+  }
+  if (skipped.length > 0) notes.push(`no answer to ${skipped.map(({ id }) => id).join(', ')}`)
+  const reasons = gradebooks.flatMap(({ platform, missing }) =>
+    missing
+      .filter((one) => keyOf(one.student) === keyOf(student))
+      .map(({ why }) => `the mark is not in ${platform}.csv: ${why}`),
+  )
+  return { status: reasons.length === 0 ? 'graded' : 'unmatched', reason: reasons.join('; ') || null, notes }
+}
+
+/** Counts the items by status: `3 graded, 1 not graded`. */
+function tally(
+  items: readonly { readonly status: string }[],
+  words: { readonly [status: string]: string },
+): string {
+  const counts = Object.entries(words).flatMap(([status, word]) => {
+    const { length } = items.filter((item) => item.status === status)
+    return length === 0 ? [] : [`${length} ${word}`]
+  })
+  return counts.join(', ') || 'nothing to fill in'
+}
+
+function label({ name, number }: Student): string {
+  return number === null ? name : `${name} (${number})`
+}

@@ -1,0 +1,96 @@
+/** Finds a class's answers and determines which exercises count, as the `grade` command line specifies. */
+
+import { existsSync, readFileSync } from 'node:fs'
+import { basename, join, resolve } from 'node:path'
+import { startFiles } from '../../../src/exercise/answerFiles.ts'
+import type { Exercise } from '../../../src/exercise/exercise.ts'
+import type { SourceFile } from '../../../src/exercise/solution.ts'
+import { assignedExercises } from '../../../src/grade/assignedExercises.ts'
+import { type AnswerOptions, type FoundAnswers, surveySubmissions } from '../../../src/grade/findAnswers.ts'
+import { keyOf } from '../../../src/grade/student.ts'
+import { currentCourse } from '../../../src/lesson/currentCourse.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { shellWord } from '../../../src/workspace/shellWord.ts'
+import { findByName } from '../../course/findByName.ts'
+import { UsageProblem } from '../../errors.ts'
+import { readSubmissions } from './readSubmissions.ts'
+import type { PlatformFiles } from './writeGrades.ts'
+
+export interface FoundClass extends FoundAnswers {
+  /** The exercises that count toward each student's total, in course order. */
+  readonly assigned: readonly Exercise[]
+}
+
+/** `list` is the comma-separated value of `--exercise`. Throws `UsageProblem` rather than guessing. */
+export function findClass(
+  folder: string,
+  exercises: readonly Exercise[],
+  list: string | undefined,
+  platform: PlatformFiles,
+): FoundClass {
+  const only = list === undefined ? null : exerciseIds(list, exercises)
+  const starters = new Map<string, readonly SourceFile[]>()
+  const options: AnswerOptions = {
+    exercises: exercises.map(({ id }) => id),
+    only,
+    owner: basename(resolve(folder)).replace(/\.zip$/i, ''),
+    course: currentCourse().id,
+    starterOf(id) {
+      if (!starters.has(id)) starters.set(id, readStarter(exercises.find((one) => one.id === id)!))
+      return starters.get(id)!
+    },
+  }
+  const submitted = readSubmissions(folder, undefined, options.exercises)
+  const asClass = surveySubmissions(submitted, options)
+  const isAutograder = (platform.gradescope ?? platform.classroom50) !== null
+  const found =
+    isAutograder && isOneSubmission(folder, asClass)
+      ? surveySubmissions(submitted, { ...options, isSingle: true })
+      : asClass
+  if (found.answers.length === 0)
+    throw new UsageProblem(
+      `${folder} has no answers`,
+      'give a folder or a zip archive with a file or a folder for each student',
+    )
+  const inferred = assignedExercises(found.answers)
+  const command = `${programName()} grade ${shellWord(folder)} --exercise`
+  if (only === null && inferred.exercises.length === 0)
+    throw new UsageProblem(
+      'nothing says which exercise these answers are for',
+      `${command} EXERCISE; ${programName()} exercises lists them`,
+    )
+  const assigned = exercises.filter(({ id }) => (only ?? inferred.exercises).includes(id))
+  if (only === null && inferred.doubt !== null && (platform.moodle ?? platform.canvas) !== null)
+    throw new UsageProblem(
+      `the gradebook cannot be filled in, because it is unclear which exercises were assigned: ${inferred.doubt}`,
+      `list the assigned ones with --exercise. The submissions contain: ${assigned.map(({ id }) => id).join(',')}`,
+    )
+  return { ...found, assigned }
+}
+
+function exerciseIds(list: string, exercises: readonly Exercise[]): readonly string[] {
+  const names = list.split(',').map((name) => name.trim())
+  if (names.includes(''))
+    throw new UsageProblem(
+      `--exercise "${list}" contains an empty name`,
+      'separate the names with commas: --exercise paxos,raft-log',
+    )
+  return [...new Set(names.map((name) => findByName(exercises, name, 'exercise').id))]
+}
+
+function readStarter(exercise: Exercise): readonly SourceFile[] {
+  return startFiles(exercise).map(({ name, path }) => ({ name, text: readFileSync(path, 'utf8') }))
+}
+
+/**
+ * An autograder's folder holds whatever one student uploaded, under any names. Returns false if it looks like
+ * a class instead, with complete answers from several students, or if it already reads as one named student.
+ */
+function isOneSubmission(folder: string, { answers }: FoundAnswers): boolean {
+  // Gradescope puts this file beside the submission.
+  if (existsSync(join(folder, '..', 'submission_metadata.json'))) return true
+  const students = new Set(answers.map(({ student }) => keyOf(student)))
+  if (students.size === 1 && answers.every(({ problem }) => problem === null)) return false
+  const complete = answers.filter(({ files }) => /\bdefineNode\b/.test(files[0]?.text ?? ''))
+  return new Set(complete.map(({ student }) => keyOf(student))).size < 2
+}

@@ -1,0 +1,83 @@
+/** Fills in a gradebook exported from Canvas. */
+import type { StudentResult } from './classResult.ts'
+import { csvText } from './csv.ts'
+import {
+  columnNamed,
+  type Filling,
+  fillRows,
+  isSameName,
+  type Match,
+  numberIn,
+  readTable,
+  type StudentRow,
+  TableProblem,
+  withMarks,
+} from './gradebook.ts'
+
+/**
+ * Returns the filled-in gradebook. It contains only the student columns and this assignment's column, so that
+ * importing it changes nothing else. Throws `TableProblem`.
+ */
+export function fillCanvas(
+  table: string,
+  students: readonly StudentResult[],
+  column?: string,
+): Filling & { readonly text: string } {
+  const { separator, head, rows } = readTable(table)
+  const id = head.indexOf('ID')
+  const section = head.indexOf('Section')
+  if (id < 0 || section < 0)
+    throw new TableProblem(
+      'this is not a gradebook of Canvas: it has no columns ID and Section',
+      'export it in Canvas: Grades, Export, Export Entire Gradebook',
+    )
+  const possible = rows.find((row) => row[id] === '' && /Points Possible/.test(row[0]!))
+  // An assignment's header ends with its numeric id: `Hash ring (4711)`. So can a total: `Final Score (2027)`.
+  const assignments = head.filter(
+    (name, i) => i > section && / \(\d+\)$/.test(name) && !possible?.[i]?.startsWith('('),
+  )
+  const only = assignments.length === 1 ? assignments[0] : undefined
+  const isExact = column !== undefined && head.lastIndexOf(column) > section
+  const grade = columnNamed(head, column ?? only, isExact ? head : assignments)
+  const maximum = numberIn(possible?.[grade] ?? '')
+  if (maximum === null || maximum === 0)
+    throw new TableProblem(
+      `"Points Possible" for ${head[grade]} is "${possible?.[grade] ?? ''}", so the points cannot be scaled`,
+      'give the assignment a positive number of points in Canvas, and export the gradebook again',
+    )
+  const people = rows.flatMap((cells, i): StudentRow[] => {
+    const name = cells.slice(0, id).join(', ')
+    // The rows for the points and the posting policy describe no student.
+    if (cells === possible || cells.slice(0, id + 1).every((cell) => cell.trim() === '')) return []
+    return [{ cells, row: i + 2, name, id: cells[id]!.trim() || null, maximum, hold: holdOf(cells[grade]!) }]
+  })
+  const filling = fillRows(people, grade, students, (student) => matchOf(student, people))
+  const trimmed = [head, ...withMarks(rows, grade, filling)].map((row) => [
+    ...row.slice(0, section + 1),
+    row[grade]!,
+  ])
+  return { ...filling, text: csvText(trimmed, separator) }
+}
+
+function holdOf(cell: string): StudentRow['hold'] {
+  if (/^(?:EX|excused)$/i.test(cell.trim())) return { status: 'excused', why: 'excused, so EX stays' }
+  if (cell.trim() !== 'N/A') return null
+  return {
+    status: 'locked',
+    why: 'Canvas shows N/A: the assignment is not assigned to this student, or is still anonymous',
+  }
+}
+
+function matchOf({ student }: StudentResult, people: readonly StudentRow[]): Match {
+  const { name, number, platform = 'canvas' } = student
+  if (number === null) return { why: 'its file name contains no Canvas id' }
+  // `doe_12_345_2027_start.ts` also reads as the group `doe_12` with the id 345. The row's name decides.
+  const [, shorter = '', other] = /^(.*)_(\d+)$/s.exec(name) ?? []
+  const named = people.filter((row) => row.id === other && isSameName(shorter, row.name))
+  const rows = platform === 'canvas' && named.length > 0 ? named : people.filter(({ id }) => id === number)
+  if (rows.length === 0) return { why: `no row has the id ${number}` }
+  if (rows === named || rows.every((row) => isSameName(name, row.name))) return { rows }
+  if (platform !== 'canvas') return { why: `the row with the id ${number} belongs to ${rows[0]!.name}` }
+  // A group's files have the group's name and the id of one member. The export doesn't list the others.
+  return { rows, note: `submitted as ${name}; if that is a group, check its other members after the import` }
+}

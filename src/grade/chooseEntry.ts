@@ -1,0 +1,102 @@
+/** Decides which of a student's files is the answer to an exercise, when several could be. */
+import type { SourceFile } from '../exercise/solution.ts'
+import { folderOf, isBackupFolder, isStart, nameOf, stem } from './fileNames.ts'
+import type { SubmittedFile } from './submittedFile.ts'
+
+export interface Choice {
+  readonly entry: SubmittedFile
+  /** A different file that is just as likely to be the answer, or null. */
+  readonly rival: SubmittedFile | null
+  /** Whether the entry is the starter code as it was handed out. */
+  readonly isUntouched: boolean
+  /** One sentence for each different version that was passed over. */
+  readonly notes: readonly string[]
+}
+
+interface Context {
+  /** All source files of the submission. */
+  readonly code: readonly SubmittedFile[]
+  /** The exercise's starter files, `start.ts` first. */
+  readonly starter: readonly SourceFile[]
+  /** The id of the instructor's course, or null for the built-in one. */
+  readonly course: string | null
+}
+
+/** `candidates` must not be empty. The choice never depends on which version would earn more points. */
+export function chooseEntry(
+  candidates: readonly SubmittedFile[],
+  { code, starter, course }: Context,
+): Choice {
+  const texts = new Map(code.map(({ path, text }) => [path, text]))
+  const isUntouched = ({ path, text }: SubmittedFile): boolean =>
+    starter.length > 0 &&
+    starter.every((file, i) =>
+      isSameText(i === 0 ? text : (texts.get(folderOf(path) + file.name) ?? file.text), file.text),
+    )
+  const isInCourse = (file: SubmittedFile): boolean => {
+    const id = /(?:^|\/)courses\/([^/]+)\/answers\//.exec(file.path)?.[1] ?? null
+    return id === course || (id === null && !isInWorkspace(file))
+  }
+  const sorted = candidates.toSorted(
+    (a, b) => depthOf(a) - depthOf(b) || rankOf(a) - rankOf(b) || (a.path < b.path ? -1 : 1),
+  )
+  const own = sorted.some(isInCourse) ? sorted.filter(isInCourse) : sorted
+  const edited = sorted.filter((file) => !isUntouched(file))
+  const current = own.filter((file) => !own.some((other) => isBackupOf(file, other)))
+  const entry = current.find((file) => edited.includes(file)) ?? current[0]!
+  const others = sorted.filter((file) => file !== entry && !isSameAnswer(file, entry, code))
+  // An edited version counts as a rival wherever it is, unless the student has also edited the usual file.
+  const rivals = others.filter(
+    (file) =>
+      edited.includes(file) &&
+      (!edited.includes(entry) || (current.includes(file) && !isCompiledFrom(file, entry))),
+  )
+  return {
+    entry,
+    rival: rivals[0] ?? null,
+    isUntouched: isUntouched(entry),
+    notes:
+      rivals.length > 0
+        ? []
+        : [
+            ...others.map((file) => `graded ${entry.path}, not ${file.path}`),
+            ...(isInCourse(entry) ? [] : [`graded ${entry.path}, which is outside this course's folder`]),
+          ],
+  }
+}
+
+/** Returns true for a file in an exercise's folder of a workspace or a clone. */
+export function isInWorkspace({ path }: SubmittedFile): boolean {
+  return /(?:^|\/)(?:answers|exercises)\/[^/]+\//.test(path)
+}
+
+function isBackupOf(file: SubmittedFile, other: SubmittedFile): boolean {
+  const folder = folderOf(other.path)
+  return file.path.startsWith(folder) && file.path.slice(folder.length).split('/').some(isBackupFolder)
+}
+
+/** Returns true for `start.js` beside `start.ts`, which is what running `tsc` leaves behind. */
+function isCompiledFrom(file: SubmittedFile, entry: SubmittedFile): boolean {
+  return entry.path.endsWith('.ts') && file.path === `${stem(entry.path)}.js`
+}
+
+/** Compares two entry points and, if they are in different folders, the files of equal name beside them. */
+function isSameAnswer(a: SubmittedFile, b: SubmittedFile, code: readonly SubmittedFile[]): boolean {
+  if (!isSameText(a.text, b.text)) return false
+  const beside = (entry: SubmittedFile): readonly SubmittedFile[] =>
+    code.filter((file) => file !== entry && folderOf(file.path) === folderOf(entry.path))
+  const others = new Map(beside(b).map(({ path, text }) => [nameOf(path), text]))
+  return beside(a).every(({ path, text }) => !others.has(nameOf(path)) || others.get(nameOf(path)) === text)
+}
+
+function isSameText(a: string | null, b: string | null): boolean {
+  return a !== null && b !== null && a.replaceAll('\r', '').trim() === b.replaceAll('\r', '').trim()
+}
+
+function depthOf({ path }: SubmittedFile): number {
+  return path.split('/').length
+}
+
+function rankOf({ path }: SubmittedFile): number {
+  return nameOf(path) === 'start.ts' ? 0 : (isStart(nameOf(path)) ? 1 : 3) + Number(!path.endsWith('.ts'))
+}

@@ -1,0 +1,21 @@
+/** The files of a class, as read from a folder or zip archive. */
+
+export interface SubmittedFile {
+  /** The path relative to the folder being graded, such as `Jane Doe/start.ts`. */
+  readonly path: string
+  /** The contents, or null if the file was not requested or could not be read. */
+  readonly text: string | null
+  /** The reason a requested file could not be read, or null. */
+  readonly problem: string | null
+}
+
+export interface SubmittedFiles {
+  readonly files: readonly SubmittedFile[]
+  /** The folders that are git checkouts. The empty path denotes the root. */
+  readonly checkouts: readonly string[]
+  /** Paths that were not opened: empty folders, which end in `/`, and the files and folders of tools. */
+  readonly omitted?: readonly string[]
+}
+
+/** Starts the `problem` of a file that the operating system refused to read, which is no student's fault. */
+export const SYSTEM_REFUSAL = 'you may not read it'

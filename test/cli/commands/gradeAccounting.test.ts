@@ -1,0 +1,82 @@
+/** Tests the accounting and the exit code of `grade`, with gradebooks and as Gradescope's autograder. */
+import { spawnSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { afterAll, expect, test } from 'vitest'
+import { AnswerFolder } from '../../exercise/answers.ts'
+
+const PROGRAM = fileURLToPath(new URL('../../../cli/splitbrain.cjs', import.meta.url))
+const solution = readFileSync(
+  new URL('../../../exercises/02-vector-clock/hidden/solution.ts', import.meta.url),
+  'utf8',
+)
+const folder = new AnswerFolder()
+afterAll(() => folder.remove())
+
+function grade(words: string): { code: number | null; out: string; err: string } {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [PROGRAM, 'grade', ...words.split(' ')], {
+    cwd: folder.folder,
+    encoding: 'utf8',
+  })
+  return { code: status, out: stdout, err: stderr }
+}
+
+const read = (file: string): string => readFileSync(join(folder.folder, file), 'utf8')
+const sheet = (...names: string[]): string =>
+  `Identifier,Full name,Grade,Maximum Grade\n${names.map((name) => `Participant ${name},,100\n`).join('')}`
+
+test('accounts for every submission and row, and fails only if a mark is lost', { timeout: 120_000 }, () => {
+  folder.write('class/Ann_1_assignsubmission_file/vector-clock.ts', solution)
+  folder.write('class/Bob_2_assignsubmission_file/vector-clock.ts', solution)
+  folder.write('class/Bob_2_assignsubmission_file/token-bucket.ts', 'export {}')
+  folder.write('all.csv', sheet('1,Ann', '2,Bob', '3,Cy'))
+  folder.write('some.csv', sheet('1,Ann'))
+
+  const unclear = grade('class --moodle all.csv')
+  expect([unclear.code, unclear.err]).toEqual([
+    2,
+    expect.stringContaining('only 1 of 2 students submitted token-bucket'),
+  ])
+
+  const all = grade('class --moodle all.csv --exercise vector-clock')
+  expect([all.code, all.out]).toEqual([
+    0,
+    expect.stringContaining('3 rows in moodle.csv: 2 filled in, 1 without a submission.'),
+  ])
+  expect(read('class-grades/moodle.csv')).toContain(
+    'Ann,100,100\r\nParticipant 2,Bob,100,100\r\nParticipant 3,Cy,,100',
+  )
+
+  const some = grade('class --moodle some.csv --exercise vector-clock,paxos --exercise saga --json')
+  expect(some.code).toBe(4)
+  expect(JSON.parse(some.out)).toMatchObject({
+    exercises: ['vector-clock', 'saga', 'paxos'],
+    submissions: [
+      { student: 'Ann', status: 'graded', points: 19, notes: ['no answer to saga, paxos'] },
+      { student: 'Bob', status: 'unmatched', reason: 'the mark is not in moodle.csv: no row has the id 2' },
+    ],
+    gradebooks: [{ platform: 'moodle', rows: [{ row: 2, name: 'Ann', status: 'filled' }] }],
+  })
+})
+
+test('Gradescope tells a student without an answer what to submit', () => {
+  folder.write('wrong/answer.py', 'print(1)')
+  folder.write('wrong/helper.py', 'print(2)')
+  expect(grade('wrong --exercise vector-clock --secret-seed 5 --gradescope wrong.json').code).toBe(0)
+  expect(JSON.parse(read('wrong.json'))).toMatchObject({
+    score: 0,
+    visibility: 'visible',
+    output: expect.stringContaining('Submit start.ts'),
+  })
+})
+
+test('Gradescope withholds results that depend on a secret seed', { timeout: 120_000 }, () => {
+  folder.write('one/start.ts', 'not TypeScript')
+  const words = 'one --exercise vector-clock --secret-seed 5 --gradescope one.json'
+  const visibilities = (): Set<string> => new Set(read('one.json').match(/(?<="visibility": ")\w+/g))
+  grade(words)
+  expect(visibilities()).toEqual(new Set(['after_published']))
+  grade(`${words} --visibility after_due_date`)
+  expect(visibilities()).toEqual(new Set(['after_due_date']))
+})
