@@ -3,7 +3,7 @@
 /** Parses CSV text into rows. Ignores a byte order mark and empty lines. */
 export function parseCsv(text: string, separator = separatorOf(text)): readonly (readonly string[])[] {
   const rows: string[][] = [[]]
-  const cell = new RegExp(`"((?:[^"]|"")*)"|([^"${separator}\\r\\n]+)|(${separator})|\\r?\\n|.`, 'gs')
+  const cell = new RegExp(`"([^"]*(?:""[^"]*)*)"|([^"${separator}\\r\\n]+)|(${separator})|\\r?\\n|.`, 'gs')
   let value = ''
   const end = (): void => {
     rows.at(-1)!.push(value)

@@ -104,3 +104,7 @@ test('any cells survive writing and reading', () => {
     { ...RUNS, numRuns: 300 },
   )
 })
+
+test('a very long quoted cell does not overflow the stack', { tags: 'full' }, () => {
+  expect(readTable(`a,b\n"${'x'.repeat(2e7)}",1`).rows[0]![1]).toBe('1')
+})
