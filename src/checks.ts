@@ -37,15 +37,15 @@
  *   const run = byHand(makeModel(protocol)).request('n1', { type: 'ping' }, 'ann').deliverAll()
  *   expect(run).toAnnounce({ node: 'n1', type: 'pinged', times: 1 })
  *   expect(run).toSend({ from: 'n1', to: 'ann', type: 'pong' })
- *   expect(explored(run, { budgets: { crashes: 1 } })).toHold()
+ *   expect(explored(run, { budgets: { crashes: 1 }, strict: true })).toHold()
  * })
  *
  * test('holds in random runs, some of which reach a second ping', () => {
  *   const body = { type: 'ping' }
  *   const requests = [1, 2, 3].map((n) => ({ atMs: n * 100, client: `c${n}`, to: 'n1', body }))
- *   const run = () => ({ untilMs: 1000, requests, faults: { untilMs: 500, crashes: 1 } })
+ *   const faults = { untilMs: 500, crashes: 1 }
  *   const sometimes = { type: 'pinged', times: 2 }
- *   expect(simulated(() => makeModel(protocol), { runs: 20, run, faults: ['crashes'], sometimes })).toHold()
+ *   expect(simulated(makeModel(protocol), { runs: 20, requests, faults, sometimes, strict: true })).toHold()
  * })
  * ```
  *
@@ -87,6 +87,11 @@ export {
   writesFollowReads,
 } from './history/sessions.ts'
 export type { HistoryVerdict } from './history/verdict.ts'
+export { byHand } from './library/byHand.ts'
+export { type ExploreOptions, explore, type SimulateOptions, simulate } from './library/drivers.ts'
+export { explored, explored as exploreFrom } from './library/explored.ts'
+export { makeModel } from './library/makeModel.ts'
+export { simulated, simulated as simulateRuns } from './library/simulated.ts'
 export type { Body, Context, Event, Message, NodeDefinition, NodeDisk, OperationId } from './node/node.ts'
 export { defineNode } from './node/node.ts'
 export { oralMessages } from './protocols/byzantine/oralMessages.ts'
@@ -115,10 +120,9 @@ export { sagaProperties } from './protocols/sagas/sagaProperties.ts'
 export { linearizableMap, linearizableRegister } from './protocols/shared/clients.ts'
 export { consensus } from './protocols/shared/consensus.ts'
 export { effectOnce } from './protocols/shared/effectOnce.ts'
-export { type Exploration, type ExploreOptions, explore, onlyProperties } from './run/explore/explore.ts'
+export { type Exploration, onlyProperties } from './run/explore/explore.ts'
 export type { FaultPlan } from './run/simulate/faultPlan.ts'
-export { simulate } from './run/simulate/simulate.ts'
-export type { SimulateOptions, Simulation } from './run/simulate/simulator.ts'
+export type { Simulation } from './run/simulate/simulator.ts'
 export { apply, begin } from './world/apply.ts'
 export type { Budgets } from './world/budgets.ts'
 export { type Choice, choiceText } from './world/choice.ts'
@@ -132,6 +136,6 @@ export {
   type Property,
   property,
 } from './world/property.ts'
-export { defineProtocol, makeModel, requestBody, variant } from './world/protocol.ts'
+export { defineProtocol, requestBody, variant } from './world/protocol.ts'
 export { enter, Walk } from './world/situation.ts'
 export type { World } from './world/world.ts'

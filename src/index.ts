@@ -74,6 +74,7 @@ export {
 
 // Protocols and properties.
 
+export { makeModel } from './library/makeModel.ts'
 export type {
   Flaw,
   Model,
@@ -90,7 +91,7 @@ export {
   type Property,
   property,
 } from './world/property.ts'
-export { defineProtocol, makeModel, requestBody, variant } from './world/protocol.ts'
+export { defineProtocol, requestBody, variant } from './world/protocol.ts'
 
 // Protocols from the literature, and properties that apply to any protocol that emits the same outputs.
 
@@ -110,14 +111,22 @@ export { effectOnce } from './protocols/shared/effectOnce.ts'
 // Exhaustive search, random simulation and replay.
 
 export { type Bound, boundText, type Verdict } from './base/verdict.ts'
-export { type Exploration, type ExploreOptions, explore } from './run/explore/explore.ts'
-export { type Finding, type Fuzzed, type FuzzOptions, fuzz } from './run/fuzz/fuzz.ts'
-export { type ShrinkOptions, type Shrunk, shrink } from './run/fuzz/shrink.ts'
+export {
+  type ExploreOptions,
+  explore,
+  type FuzzOptions,
+  fuzz,
+  type SimulateOptions,
+  shrink,
+  simulate,
+} from './library/drivers.ts'
+export type { Exploration } from './run/explore/explore.ts'
+export type { Finding, Fuzzed } from './run/fuzz/fuzz.ts'
+export type { ShrinkOptions, Shrunk } from './run/fuzz/shrink.ts'
 export type { SwarmLimits } from './run/fuzz/swarm.ts'
 export { type Replayed, replay } from './run/replay.ts'
 export type { FaultPlan } from './run/simulate/faultPlan.ts'
-export { simulate } from './run/simulate/simulate.ts'
-export type { SimulateOptions, Simulation } from './run/simulate/simulator.ts'
+export type { Simulation } from './run/simulate/simulator.ts'
 export type { Budgets } from './world/budgets.ts'
 
 // Stepping through a run manually.

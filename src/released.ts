@@ -262,12 +262,6 @@ export {
 } from './exercise/kit/answer.ts'
 export {
   /** @deprecated Import it from `splitbrain/checks`. */
-  exploreFrom as explored,
-  /** @deprecated Import it from `splitbrain/checks`. */
-  simulateRuns as simulated,
-} from './exercise/kit/drivers.ts'
-export {
-  /** @deprecated Import it from `splitbrain/checks`. */
   beforeEndOfRound,
   /** @deprecated Import it from `splitbrain/checks`. */
   endOfRound,
@@ -293,8 +287,6 @@ export type {
   DriverResult as Judged,
 } from './exercise/kit/matchers.ts'
 export {
-  /** @deprecated Import it from `splitbrain/checks`. */
-  byHand,
   /** @deprecated Import it from `splitbrain/checks`. */
   type Pattern,
   /** @deprecated Import it from `splitbrain/checks`. */
@@ -488,6 +480,38 @@ export {
   /** @deprecated Internal to the course, but still available. See `splitbrain lessons --json`. */
   parseLesson,
 } from './lesson/parseLesson.ts'
+export {
+  /** @deprecated Import it from `splitbrain/checks`. */
+  byHand,
+} from './library/byHand.ts'
+export {
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  type ExploreOptions,
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  explore,
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  type FuzzOptions,
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  fuzz,
+  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  type SimulateOptions,
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  shrink,
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  simulate,
+} from './library/drivers.ts'
+export {
+  /** @deprecated Import it from `splitbrain/checks`. */
+  explored,
+} from './library/explored.ts'
+export {
+  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  makeModel,
+} from './library/makeModel.ts'
+export {
+  /** @deprecated Import it from `splitbrain/checks`. */
+  simulated,
+} from './library/simulated.ts'
 export {
   /** @deprecated Internal to the course, but still available. See `splitbrain serve PROTOCOL`. */
   DiskProblem,
@@ -729,10 +753,6 @@ export {
 export {
   /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   type Exploration,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
-  type ExploreOptions,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
-  explore,
   /** @deprecated Use the `properties` option of `explore`. */
   onlyProperties,
 } from './run/explore/explore.ts'
@@ -740,23 +760,17 @@ export {
   /** @deprecated Use `choices`. */
   nextChoices,
 } from './run/explore/nextChoices.ts'
-export {
+export type {
   /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
-  type Finding,
+  Finding,
   /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
-  type Fuzzed,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
-  type FuzzOptions,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
-  fuzz,
+  Fuzzed,
 } from './run/fuzz/fuzz.ts'
-export {
+export type {
   /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
-  type ShrinkOptions,
+  ShrinkOptions,
   /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
-  type Shrunk,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
-  shrink,
+  Shrunk,
 } from './run/fuzz/shrink.ts'
 export type {
   /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
@@ -772,13 +786,7 @@ export type {
   /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   FaultPlan,
 } from './run/simulate/faultPlan.ts'
-export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
-  simulate,
-} from './run/simulate/simulate.ts'
 export type {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
-  SimulateOptions,
   /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
   Simulation,
 } from './run/simulate/simulator.ts'
@@ -947,8 +955,6 @@ export {
 export {
   /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   defineProtocol,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
-  makeModel,
   /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
   requestBody,
   /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */

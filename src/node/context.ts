@@ -3,6 +3,7 @@ import { canonical, canonicalJson, canonicalText, type Json, sameCanonical } fro
 import { lookUp } from '../base/growingRecord.ts'
 import { ownValue } from '../base/ownValue.ts'
 import { imageAfter, keysOf } from './diskImage.ts'
+import { currentObserver } from './handlerObserver.ts'
 import type { DiskImage, StepInput } from './input.ts'
 import {
   type Body,
@@ -18,6 +19,7 @@ import {
 /** A single handler invocation, with its input and the effects requested so far. */
 export class Call {
   readClock = false
+  readonly observer = currentObserver()
   private readonly requested: Effect[] = []
   private readonly lengths: number[] = []
   private finished = false
@@ -40,8 +42,9 @@ export class Call {
   }
 
   assertRunning(): void {
-    if (this.finished)
-      throw new Error('ctx was used after its handler had returned: use the ctx of the running handler')
+    if (!this.finished) return
+    this.observer?.usedLate(this.input)
+    throw new Error('ctx was used after its handler had returned: use the ctx of the running handler')
   }
 
   get effects(): readonly Effect[] {

@@ -4,6 +4,29 @@ import type { Json, Value } from '../base/canonical.ts'
 /** A message body: a JSON object with a `type` field. */
 export type Body = { readonly type: string } & { readonly [field: string]: Json }
 
+/**
+ * `T`, provided that it contains only JSON. TypeScript doesn't consider an interface assignable to `Json`,
+ * because it has no index signature, so this type checks its fields one by one.
+ */
+type AsJson<T> = T & JsonFields<T>
+
+/**
+ * A body that may have fields typed by an interface. For an unspecified `B` this is just `Body`, so code that
+ * wraps a `Context` sees ordinary bodies.
+ */
+type BodyLike<B> = B extends unknown ? (keyof B extends 'type' ? Body : AsJson<B>) : never
+
+/** Like `BodyLike`, for any JSON value. */
+type JsonLike<T> = T extends unknown ? (keyof T extends never ? Json : AsJson<T>) : never
+
+type JsonFields<T> = T extends Json
+  ? T
+  : T extends (...args: never[]) => unknown
+    ? never
+    : T extends object
+      ? { readonly [Field in keyof T]: JsonFields<T[Field]> }
+      : never
+
 /** The ID of a client operation. A reply carries the ID of the request that it answers. */
 export type OperationId = {
   readonly client: string
@@ -91,18 +114,25 @@ export interface Context<Config = AnyConfig> {
   readonly boot: 'first' | 'restart'
   readonly disk: NodeDisk
   /** Sends a message to another node. Use `reply` to respond to a client. */
-  send(to: string, body: Body): void
+  send<B extends { type: string }>(to: string, body: Body | BodyLike<B>): void
   /** Sends a message to every peer, in the order of `peers`. */
-  broadcast(body: Body): void
+  broadcast<B extends { type: string }>(body: Body | BodyLike<B>): void
   /** Replies to a request, either immediately or from a later handler. */
-  reply(request: { readonly from: string; readonly op: OperationId | null }, body: Body): void
+  reply<B extends { type: string }>(
+    request: { readonly from: string; readonly op: OperationId | null },
+    body: Body | BodyLike<B>,
+  ): void
   /**
    * Starts a timer, or resets it if it's already armed. Given a `[min, max]` range, the simulator picks a
    * random delay within it.
    */
-  arm(timer: string, delayMs: number | readonly [number, number], arg?: Json): void
+  arm<Arg extends object>(
+    timer: string,
+    delayMs: number | readonly [number, number],
+    arg?: Json | JsonLike<Arg>,
+  ): void
   /** Cancels the timer with this name and argument, if it is armed. */
-  disarm(timer: string, arg?: Json): void
+  disarm<Arg extends object>(timer: string, arg?: Json | JsonLike<Arg>): void
   /** Returns the time on this node's local clock, in milliseconds. The clock may drift. */
   now(): number
   /** Makes a nondeterministic choice. `simulate` picks an element at random, and `explore` tries them all. */
@@ -112,7 +142,7 @@ export interface Context<Config = AnyConfig> {
   /** Returns whether `signature` is a valid signature of `value` by the node `by`. */
   verify(by: string, value: unknown, signature: unknown): boolean
   /** Emits an observable output. Properties can check outputs, but never a node's private state. */
-  output(body: Body): void
+  output<B extends { type: string }>(body: Body | BodyLike<B>): void
   /** Adds a debug message to the trace. */
   log(...parts: unknown[]): void
   /**
@@ -130,6 +160,14 @@ type Handler<State, Messages, Type, Config> = (
   ctx: Context<Config>,
 ) => HandlerResult
 
+/** Declared as a method, so that a handler may annotate `arg` with a narrower type, such as `string`. */
+type TimerHandler<State, Config, Arg> = {
+  handle(state: State, ctx: Context<Config>, arg: Arg): HandlerResult
+}['handle']
+
+/** The default argument types of a node's timers. */
+type AnyTimers = { readonly [timer: string]: Json }
+
 /**
  * The behavior of a node. `State` is its in-memory state, which may contain JSON values, Maps and Sets.
  * `Messages` is a union of message bodies, discriminated by `type`. Handlers are synchronous. They mutate a
@@ -139,15 +177,14 @@ export interface NodeDefinition<
   State = never,
   Messages extends { type: string } = never,
   Config = AnyConfig,
+  Timers = AnyTimers,
 > {
   /** Returns the initial state, which must be an object. Called on the first boot and on every restart. */
   start(ctx: Context<Config>): State
   /** Message handlers, keyed by message type. A message without a handler is refused. */
   readonly on: { readonly [Type in Messages['type']]?: Handler<State, Messages, Type, Config> }
   /** Timer handlers, keyed by timer name. `arg` is the argument passed to `ctx.arm`, or null. */
-  readonly timers?: {
-    readonly [timer: string]: (state: State, ctx: Context<Config>, arg: Json) => HandlerResult
-  }
+  readonly timers?: { readonly [Timer in keyof Timers]: TimerHandler<State, Config, Timers[Timer]> }
   /** Selects the fields that diagrams and the debugger show. Default: the whole state. */
   view?(state: State): StateView
 }
@@ -162,7 +199,7 @@ export interface AnyNode {
 
 /**
  * Defines how a node starts and how it handles each message and timer. The type arguments are its in-memory
- * state, the messages that it accepts and, optionally, its configuration.
+ * state, the messages that it accepts and, optionally, its configuration and the argument of each timer.
  *
  * ```ts
  * import { defineNode } from 'splitbrain'
@@ -181,9 +218,9 @@ export interface AnyNode {
  * console.log(Object.keys(counter.on)) // [ 'add' ]
  * ```
  */
-export function defineNode<State, Messages extends { type: string }, Config = AnyConfig>(
-  definition: NodeDefinition<State, Messages, Config>,
-): NodeDefinition<State, Messages, Config> {
+export function defineNode<State, Messages extends { type: string }, Config = AnyConfig, Timers = AnyTimers>(
+  definition: NodeDefinition<State, Messages, Config, NoInfer<Timers>>,
+): NodeDefinition<State, Messages, Config, Timers> {
   if (typeof definition?.start !== 'function')
     throw new TypeError('defineNode: "start" must be a function that returns the first state')
   for (const [group, handlers] of [

@@ -76,8 +76,16 @@ export type RawResult =
 
 /** Runs one handler on a draft of the state, which is a deep copy by default. */
 export function run(input: StepInput, makeDraft: (state: Value) => unknown = copyState): RawResult {
-  const { node, event } = input
   const call = new Call(input)
+  call.observer?.enter(input)
+  const result = runCall(call, makeDraft)
+  call.observer?.leave(input, result.kind === 'done' ? result.effects : [], result.readClock)
+  return result
+}
+
+function runCall(call: Call, makeDraft: (state: Value) => unknown): RawResult {
+  const { input } = call
+  const { node, event } = input
   const context = new CallContext(call)
   try {
     if (event.kind === 'start') {
@@ -147,7 +155,8 @@ export function handlerName(event: Event): string {
 
 type AnyHandler = (...args: unknown[]) => unknown
 
-function findHandler(node: AnyNode, event: Exclude<Event, { kind: 'start' }>): AnyHandler | undefined {
+/** Returns the node's handler for a message or timer, if it has one. */
+export function findHandler(node: AnyNode, event: Exclude<Event, { kind: 'start' }>): AnyHandler | undefined {
   const [table, name] =
     event.kind === 'receive' ? [node.on, event.body.type] : [node.timers ?? {}, event.timer]
   return Object.hasOwn(table, name) ? (table[name] as AnyHandler) : undefined

@@ -64,7 +64,8 @@ export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
   roles(rules: Rules): { readonly [role: string]: AnyNode }
   /**
    * Assigns a role, peers and a config to each node. Should throw `RangeError` if there are too few nodes. By
-   * default, every node gets the protocol's only role, all other nodes as peers, and an empty config.
+   * default, a node gets the protocol's only role or the role that it is named after (`shop` or `shop2`), all
+   * other nodes as peers, and an empty config.
    */
   assign?(
     names: readonly string[],

@@ -17,8 +17,8 @@ import type {
 import { problemWithName } from './names.ts'
 
 /**
- * Defines a protocol from its roles, a default cluster and the properties that must hold. A protocol with
- * several roles also needs `assign`, which maps each node to a role.
+ * Defines a protocol from its roles, a default cluster and the properties that must hold. With several
+ * roles, name each node after its role (`bank`, `shop1`, `shop2`) or map nodes to roles with `assign`.
  *
  * ```ts
  * import { defineNode, defineProtocol, makeModel } from 'splitbrain'
@@ -47,7 +47,7 @@ export function defineProtocol<const Rules extends RuleSet<Rules> = AnyRules>(
   return {
     source: '',
     says: '',
-    assign: (names) => assignAlike(onlyRole(name, protocol.roles(rules)), names),
+    assign: (names) => assignByName(name, Object.keys(protocol.roles(rules)), names),
     ...protocol,
     rules,
     view: viewOf(protocol),
@@ -91,12 +91,25 @@ export function assignAlike(
   )
 }
 
-function onlyRole(protocol: string, roles: { readonly [role: string]: AnyNode }): string {
-  const known = Object.keys(roles)
-  const [role] = known
-  if (role !== undefined && known.length === 1) return role
-  throw new TypeError(
-    `${protocol} has ${known.length} roles (${known.join(', ')}): give it "assign", which says who has which`,
+/** The default `assign`. Each node gets the only role, or else the role that it is named after. */
+function assignByName(
+  protocol: string,
+  roles: readonly string[],
+  names: readonly string[],
+): { readonly [name: string]: Assignment } {
+  const roleOf = (name: string): string => {
+    const role =
+      roles.length === 1 ? roles[0] : [name, name.replace(/[-_]?\d+$/, '')].find((one) => roles.includes(one))
+    if (role !== undefined) return role
+    throw new TypeError(
+      `${protocol} has ${roles.length} roles (${roles.join(', ')}), and the node "${name}" is named after none of them. Name each node after its role, with an optional number, or map nodes to roles with "assign"`,
+    )
+  }
+  return Object.fromEntries(
+    names.map((name) => [
+      name,
+      { role: roleOf(name), peers: names.filter((other) => other !== name), config: {} },
+    ]),
   )
 }
 

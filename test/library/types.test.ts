@@ -20,8 +20,19 @@ const ACCEPTED = {
   oppositeBoolean: `const flaw: Flaw<typeof inferred> = { rule: 'grants', name: 'never', is: () => false }`,
   typedConfigAndView: `defineNode<{ n: number }, never, { max: number }>({ start: (ctx) => ({ n: ctx.config.max }), on: {}, view: ({ n }) => ({ n }) })`,
   operationInMessage: `defineNode<null, { type: 'a' }>({ start: () => null, on: { a: (_, { op }, ctx) => ctx.send('n2', { type: 'b', op }) } })`,
+  interfaceInMessage: `interface Line { n: number; note?: string; parts: Line[] }
+    defineNode<null, { type: 'a'; line: Line }>({ start: () => null, on: { a(_, request, ctx) {
+      const { line } = request.body
+      ctx.send('n2', { type: 'b', line }); ctx.broadcast(request.body); ctx.reply(request, { type: 'c', lines: [line] })
+      ctx.output({ type: 'd', line }); ctx.arm('t', 1, line); ctx.disarm('t', line) } } })`,
+  annotatedTimerArgument: `defineNode<null, never>({ start: () => null, on: {}, timers: { t: (_, ctx, id: string) => ctx.log(id.length) } })`,
+  typedTimers: `interface Job { n: number }
+    defineNode<null, never, object, { t: Job }>({ start: () => null, on: {}, timers: { t: (_, ctx, job) => ctx.log(job.n) } })`,
   // These compiled in version 0.1.0, where protocols did not carry the types of their rules.
   reassignedProtocol: `let one = voting; one = inferred; one = variant(one, 'v', {}); [voting].push(inferred)`,
+  wrappedContext: `import type { Body, Context, Json } from 'splitbrain'
+    const wrap = (ctx: Context, bodies: Body[], args: (Json | undefined)[]): Context =>
+      ({ ...ctx, send: (_to, body) => void bodies.push(body), arm: (_timer, _ms, arg) => void args.push(arg) })`,
   untypedRules: `const name: string = 'quorum'; voting.rules[name]?.('x'); variant(voting, 'v', { [name]: () => null })`,
   indexSignature: `interface Old { readonly [name: string]: (...args: never[]) => unknown; a(): void }
     const old: Old = { a() {} }; const all: Protocol[] = [defineProtocol({ ...base, rules: old })]`,
@@ -32,6 +43,10 @@ const REJECTED = {
   wrongParameter: `const flaw: Flaw<typeof voting> = { rule: 'quorum', name: 'half', is: (text: string) => text.length }`,
   wrongResult: `const flaw: Flaw<typeof voting> = { rule: 'quorum', name: 'half', is: () => true }`,
   ruleThatIsNoFunction: `defineProtocol({ ...base, rules: { quorum: 2 } })`,
+  dateInMessage: `defineNode<void, never>({ start: (ctx) => ctx.send('n2', { type: 'a', at: new Date() }), on: {} })`,
+  mapInMessage: `defineNode<void, never>({ start: (ctx) => ctx.output({ type: 'a', all: new Map<string, number>() }), on: {} })`,
+  undefinedInMessage: `defineNode<void, never>({ start: (ctx) => ctx.output({ type: 'a', first: ctx.peers.at(0) }), on: {} })`,
+  messageWithoutType: `defineNode<void, never>({ start: (ctx) => ctx.send('n2', { n: 1 }), on: {} })`,
   unknownConfig: `defineNode<number, never, { max: number }>({ start: (ctx) => ctx.config.min, on: {} })`,
   unknownStateField: `defineNode<{ n: number }, never>({ start: () => ({ n: 0 }), on: {}, view: ({ m }) => ({ m }) })`,
 }

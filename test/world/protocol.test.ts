@@ -28,7 +28,7 @@ test('without "rules" a protocol has none to replace', () => {
   )
 })
 
-test('two roles need "assign"', () => {
+test('two roles need "assign" if the nodes are not named after them', () => {
   const both = defineProtocol({
     name: 'both',
     cluster: ['n1', 'n2'],
@@ -36,8 +36,16 @@ test('two roles need "assign"', () => {
     properties: [],
   })
   expect(() => makeModel(both)).toThrow(
-    'both has 2 roles (server, client): give it "assign", which says who has which',
+    'both has 2 roles (server, client), and the node "n1" is named after none of them',
   )
+})
+
+test('by default, a node gets the role that it is named after', () => {
+  const cluster = ['bank', 'shop1', 'shop-2', 's3']
+  const roles = () => ({ shop: node, bank: node, s3: node, s: node })
+  const model = makeModel(defineProtocol({ name: 'named', cluster, roles, properties: [] }))
+  expect(model.cluster.roleOf).toEqual({ bank: 'bank', shop1: 'shop', 'shop-2': 'shop', s3: 's3' })
+  expect(model.assignment['bank']?.peers).toEqual(['shop1', 'shop-2', 's3'])
 })
 
 test('explicit fields override the defaults', () => {

@@ -29,6 +29,8 @@ export interface RecordedRun {
   readonly moments: readonly StepRecord[]
 }
 
+const NO_HOST = (): void => {}
+
 export class CheckRun {
   /** Resolves when an answer is assigned. The checks file is loaded before then. */
   readonly assigned: Promise<void>
@@ -45,7 +47,7 @@ export class CheckRun {
   private record = new CheckRecord()
 
   /** `send` delivers a message to the host. The default discards it, for standalone tests without a host. */
-  constructor(readonly send: (message: CheckMessage) => void = () => {}) {
+  constructor(readonly send: (message: CheckMessage) => void = NO_HOST) {
     this.assigned = new Promise((resolve) => {
       this.resolveAssigned = resolve
     })
@@ -65,6 +67,11 @@ export class CheckRun {
 
   get isAssigned(): boolean {
     return this.assignment !== null
+  }
+
+  /** Whether these are an exercise's checks, even before an answer is assigned, and not a standalone test. */
+  get isHosted(): boolean {
+    return this.send !== NO_HOST || this.isAssigned
   }
 
   /** Whether the host requested a replay of a trace, in which case no check results are reported. */

@@ -2,7 +2,7 @@
 import { type Bound, count, type Verdict } from '../../base/verdict.ts'
 import { type ExploreOptions, explore } from '../../run/explore/explore.ts'
 import { simulate } from '../../run/simulate/simulate.ts'
-import type { SimulateOptions } from '../../run/simulate/simulator.ts'
+import type { SimulateOptions, Simulation } from '../../run/simulate/simulator.ts'
 import { isUntimedClockRead } from '../../world/allOutcomes.ts'
 import type { Choice } from '../../world/choice.ts'
 import type { StepRecord } from '../../world/draft.ts'
@@ -50,7 +50,7 @@ export function exploreFrom(from: ScriptedRun | Model, options: SearchOptions = 
 }
 
 /** Extra budgets for an answer that reads its clock. Time advances in ticks, and timers wait until due. */
-const CLOCK = { ticks: 2, tickMs: 500 }
+export const CLOCK = { ticks: 2, tickMs: 500 }
 
 function search(start: ScriptedRun, options: SearchOptions): DriverResult {
   // Fail early, because an ever-growing number of messages would keep the search busy until it times out.
@@ -90,7 +90,7 @@ function withOneMore(
   )
 }
 
-interface SimulateRunsOptions {
+export interface SimulateRunsOptions {
   readonly runs: number
   /** Returns the faults, requests and duration of run `n`. The seed is supplied automatically. */
   run(n: number): Omit<SimulateOptions, 'seed'>
@@ -105,7 +105,7 @@ interface SimulateRunsOptions {
    * An output that at least one run must emit, such as `{ type: 'decide', decision: 'commit' }`. This
    * prevents an answer that does nothing from passing.
    */
-  readonly sometimes: Pattern
+  readonly sometimes?: Pattern
   /** Searches for a shorter counterexample. Called only if a random run violated a property. */
   shorter?(): DriverResult
 }
@@ -121,6 +121,7 @@ const EXTRA_RUNS = 12
 export function simulateRuns(
   modelOf: (n: number) => Model,
   { runs, run, from, faults, sometimes, shorter }: SimulateRunsOptions,
+  onRun?: (simulation: Simulation) => void,
 ): DriverResult {
   const checkRun = currentRun()
   const { deep, seed } = checkRun.request
@@ -132,16 +133,19 @@ export function simulateRuns(
   for (let n = 0; n < planned; n++) {
     made++
     const start = from?.(n)
-    const { model, verdicts, moments, trace, stopped } = simulate(start?.model ?? modelOf(n), {
+    const simulation = simulate(start?.model ?? modelOf(n), {
       ...run(n),
       ...(start && { from: start.world }),
       seed: seed * 100_003 + n,
     })
+    onRun?.(simulation)
+    const { model, verdicts, moments, trace, stopped } = simulation
     if (stopped !== null) {
       failForBusyTimer({ model, trace: [...(start?.trace ?? []), ...trace] }, trace)
       failForMessageLoop({ model, trace: [...(start?.trace ?? []), ...trace.slice(0, floodedAt(moments))] })
     }
-    wasEmitted ||= moments.some(({ outputs }) => outputs.some((output) => matches(sometimes, output)))
+    if (sometimes)
+      wasEmitted ||= moments.some(({ outputs }) => outputs.some((one) => matches(sometimes, one)))
     for (const found of verdicts) {
       const verdict = start === undefined ? found : withStart(start, found)
       const before = worst.get(verdict.property)?.verdict
@@ -152,7 +156,7 @@ export function simulateRuns(
   const bound: Bound = { driver: 'simulate', runs: made, budgets: faults }
   const all = [...worst.values()]
   const broken = all.filter(({ verdict }) => verdict.kind === 'broken')
-  if (!wasEmitted && broken.length === 0) failWithoutOutput(checkRun, made, sometimes)
+  if (sometimes && !wasEmitted && broken.length === 0) failWithoutOutput(checkRun, made, sometimes)
   const first = broken.sort((a, b) => stepsOf(a.verdict) - stepsOf(b.verdict))[0] ?? all[0]
   if (first === undefined) throw new RangeError('simulateRuns needs at least one run and one property')
   const story = shortest(first, broken.length > 0 ? shorter?.() : undefined)

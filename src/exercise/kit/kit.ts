@@ -6,9 +6,8 @@ import type { Protocol } from '../../world/model.ts'
 import { currentRun } from './checkRun.ts'
 
 export { answer } from './answer.ts'
-export { exploreFrom, exploreFrom as explored, simulateRuns, simulateRuns as simulated } from './drivers.ts'
 export type { DriverResult, DriverResult as Judged } from './matchers.ts'
-export { byHand, type Pattern, type ScriptedRun, type ScriptedRun as HandRun } from './scriptedRun.ts'
+export type { Pattern, ScriptedRun, ScriptedRun as HandRun } from './scriptedRun.ts'
 
 /** Returns the seed of the current run. Checks should derive their own seeds from it. */
 export function runSeed(): number {

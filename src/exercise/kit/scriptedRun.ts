@@ -65,7 +65,7 @@ export class ScriptedRun {
 
   /** Returns a copy of this run that can continue independently. */
   branch(): ScriptedRun {
-    const copy: ScriptedRun = Object.create(ScriptedRun.prototype)
+    const copy: ScriptedRun = Object.create(Object.getPrototypeOf(this))
     return Object.assign(copy, this, { trace: [...this.trace], moments: [...this.moments] })
   }
 
@@ -309,10 +309,10 @@ export class ScriptedRun {
  * Starts a scripted run. If you pass the token printed by a failed test, the run first replays that trace,
  * stopping at any step that is no longer enabled. The check fails if an invariant is violated again.
  */
-export function byHand(model: Model, token?: string): ScriptedRun {
-  if (token === undefined) return new ScriptedRun(model)
+export function byHand(model: Model, token?: string, Run = ScriptedRun): ScriptedRun {
+  if (token === undefined) return new Run(model)
   const { options, trace } = storyOf(token)
-  const run = new ScriptedRun({ ...model, options: { ...model.options, ...options } })
+  const run = new Run({ ...model, options: { ...model.options, ...options } })
   for (const choice of trace) if (!run.tryTo(choice)) break
   return run
 }

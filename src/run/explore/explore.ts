@@ -77,16 +77,6 @@ export interface Exploration {
 /**
  * Explores every schedule within the budgets and reports a shortest counterexample for each violated
  * property. If the search is stopped or reaches a limit, undecided properties get the verdict `gaveUp`.
- *
- * ```ts
- * import { explore, makeModel, protocols, requestBody } from 'splitbrain'
- *
- * const twoPhaseCommit = protocols.find(({ name }) => name === 'two-phase-commit')!
- * const clients = { ann: [{ to: 'tm', body: requestBody(twoPhaseCommit, 'begin', { tx: 't1' }) }] }
- * const model = makeModel(twoPhaseCommit, { names: ['tm', 'rm1'], clients })
- * const [verdict] = explore(model, { properties: ['AC1'], budgets: { crashes: 1, timeouts: 1 } }).verdicts
- * console.log(verdict?.kind) // held
- * ```
  */
 export function explore(model: Model, options: ExploreOptions = {}): Exploration {
   return new Search(model, options).run()

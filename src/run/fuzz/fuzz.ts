@@ -74,14 +74,6 @@ export interface Fuzzed {
  * Executes many random runs with a wide range of faults and shrinks each counterexample. Use it for protocols
  * whose state space is too large for `explore`.
  *
- * ```ts
- * import { fuzz, makeModel, protocols } from 'splitbrain'
- *
- * const twoPhaseCommit = protocols.find(({ name }) => name === 'two-phase-commit')!
- * const { runs, findings } = fuzz(makeModel(twoPhaseCommit), { seeds: 20, properties: ['AC1'] })
- * console.log(runs, findings.length) // 20 0
- * ```
- *
  * Tries one seed after another until every property is violated or the seeds run out. The result is
  * deterministic. A `held` verdict covers only the runs that were fully checked, and reports their number.
  */

@@ -87,16 +87,14 @@ export function* fuzzRuns(model: Model, options: RunOptions, seeds: Iterable<num
 }
 
 function runOf(model: Model, options: RunOptions, wanted: readonly string[], seed: number): FuzzRun {
-  const { faultsMs = 2000, calmMs = CALM_MS, maxSteps = 2000, requests } = options
+  const { maxSteps = 2000, requests } = options
   const plan = planOf(model, options, seed)
   const own = modelOf(model, seed, plan)
   const { situation, from, before } = startOf(own, options, seed)
   const { verdicts } = simulate(own, {
     seed,
     ...(from !== null && { from }),
-    // A node may crash just before `faultsMs`. Leave time for its restart, which is then the last
-    // disturbance.
-    untilMs: faultsMs + 2 * MAX_FAULT_MS + calmMs,
+    untilMs: runLengthMs(options),
     maxSteps,
     faults: plan.faults,
     requests: requests ?? plan.requests,
@@ -113,6 +111,12 @@ function runOf(model: Model, options: RunOptions, wanted: readonly string[], see
         : [],
     ),
   }
+}
+
+/** Returns the duration of a run, in virtual milliseconds. */
+export function runLengthMs({ faultsMs = 2000, calmMs = CALM_MS }: RunOptions): number {
+  // Leave time for a node that crashes just before `faultsMs` to restart, which is the last disturbance.
+  return faultsMs + 2 * MAX_FAULT_MS + calmMs
 }
 
 /** Returns the model that the run for `seed` uses, with its randomly chosen delays and disk mode. */

@@ -22,6 +22,12 @@ export interface FaultPlan {
   readonly crashes?: number
   /** The maximum downtime after a crash. */
   readonly downMs?: number
+  /**
+   * Additional crashes that are placed by progress instead of time. With `[3]`, the node that processes the
+   * run's third message or timer crashes right afterward, and restarts either at once or within `downMs`.
+   * Only nodes that may crash are counted.
+   */
+  readonly crashAfter?: readonly number[]
   /** The number of two-way network partitions. */
   readonly partitions?: number
   /** The maximum duration of a partition. */
@@ -54,6 +60,12 @@ export interface PlannedRequest {
 export interface Planned {
   readonly atUs: number
   readonly choice: Choice
+}
+
+/** Returns the node at which a choice delivers a message or fires a timer, if that node may crash. */
+export function crashableNodeOf(model: Model, { mayCrash }: FaultPlan, choice: Choice): string | null {
+  const node = choice.kind === 'deliver' ? choice.parcel.to : choice.kind === 'fire' ? choice.node : null
+  return node !== null && (mayCrash ?? model.cluster.names).includes(node) ? node : null
 }
 
 /** Returns the requests and randomly timed faults in chronological order, including the final repair. */

@@ -18,17 +18,6 @@ import { BOUND, type SimulateOptions, type Simulation, Simulator } from './simul
 /**
  * Executes one random run in virtual time. The same seed produces the same run on every machine.
  *
- * ```ts
- * import { makeModel, protocols, requestBody, simulate } from 'splitbrain'
- *
- * const twoPhaseCommit = protocols.find(({ name }) => name === 'two-phase-commit')!
- * const body = requestBody(twoPhaseCommit, 'begin', { tx: 't1' })
- * const requests = [{ atMs: 0, client: 'ann', to: 'tm', body }]
- * const faults = { untilMs: 500, crashes: 1 }
- * const run = simulate(makeModel(twoPhaseCommit), { seed: 7, requests, faults })
- * console.log(run.verdicts.every(({ kind }) => kind === 'held')) // true
- * ```
- *
  * After the run, every handler is called again with the same input, and the first step whose result differs
  * violates `NoThrow`. Even with `wire=set`, each message is delivered only once, because the simulator treats
  * duplication as a fault.

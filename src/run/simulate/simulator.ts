@@ -14,7 +14,7 @@ import { STRATEGIES, strategyReplacements } from '../../world/strategies.ts'
 import { localUs, type World } from '../../world/world.ts'
 import type { Due } from '../due.ts'
 import { NO_THROW } from '../judgeRun.ts'
-import { type FaultPlan, type Planned, type PlannedRequest, planOf } from './faultPlan.ts'
+import { crashableNodeOf, type FaultPlan, type Planned, type PlannedRequest, planOf } from './faultPlan.ts'
 import type { SimulationBackend } from './mutableWorld.ts'
 import type { RecordedStep } from './recordedStep.ts'
 
@@ -45,6 +45,8 @@ export interface Simulation {
   /** The limit that ended the run early, or null. */
   readonly stopped: string | null
 }
+
+export const DEFAULT_UNTIL_MS = 10_000
 
 /** The bound reported in the verdicts of a single run. */
 export const BOUND = { driver: 'simulate', runs: 1, budgets: [] } as const
@@ -82,6 +84,8 @@ export class Simulator {
   private readonly backend: SimulationBackend
   private stopped: string | null = null
   private fabricated = 0
+  /** The number of messages and timers that count toward `crashAfter`. */
+  private processed = 0
 
   constructor(
     model: Model,
@@ -116,7 +120,7 @@ export class Simulator {
   }
 
   run(): Simulation {
-    const { untilMs = 10_000, maxSteps = 10_000 } = this.options
+    const { untilMs = DEFAULT_UNTIL_MS, maxSteps = 10_000 } = this.options
     const endUs = this.startUs + untilMs * 1000
     this.judge()
     for (;;) {
@@ -252,7 +256,23 @@ export class Simulator {
     if (step.threw !== null && !this.broken.has(NO_THROW))
       this.broken.set(NO_THROW, { why: step.threw.message, steps: this.trace.length })
     this.judge()
+    this.crashIfPlanned(choice)
     return true
+  }
+
+  /** Crashes the node that has just processed `choice`, if `crashAfter` asks for it. */
+  private crashIfPlanned(choice: Choice): void {
+    const { faults } = this.options
+    if (faults?.crashAfter === undefined) return
+    const node = crashableNodeOf(this.model, faults, choice)
+    if (node === null || !faults.crashAfter.includes(++this.processed)) return
+    const { timeUs } = this.records.at(-1)!.toRecord()
+    if (timeUs >= this.startUs + faults.untilMs * 1000) return
+    const { crash } = this.random
+    if (!this.take({ kind: 'crash', node, disk: crash.integer(0, 7) })) return
+    // Messages to a node that is down are lost, so only an immediate restart receives those in flight.
+    if (crash.chance(0.5)) this.take({ kind: 'restart', node })
+    else this.schedule(timeUs + crash.integer(1, faults.downMs ?? 500) * 1000, { kind: 'restart', node })
   }
 
   private judge(): void {

@@ -4,5 +4,5 @@ import { test } from 'vitest'
 import { lock } from './lock.ts'
 
 test('one client at a time holds the lock', () => {
-  assertHolds(explored(lock, { budgets: { crashes: 1 } }))
+  assertHolds(explored(lock, { budgets: { crashes: 1 }, strict: true }))
 })

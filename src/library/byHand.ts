@@ -1,0 +1,89 @@
+/** The public `byHand`, whose run validates node names and watches each step. */
+import {
+  matches,
+  type Pattern,
+  patternText,
+  ScriptedRun,
+  byHand as startRun,
+} from '../exercise/kit/scriptedRun.ts'
+import type { Choice } from '../world/choice.ts'
+import type { Model } from '../world/model.ts'
+import { body, placeIn, type Strictness } from './options.ts'
+import { amount, didYouMean, fields, flag, inside, nodeName } from './shapes.ts'
+import { validates, Watch, watches } from './watch.ts'
+
+/**
+ * Starts a scripted run:
+ *
+ * `byHand(model, { strict: true }).request('n1', { type: 'ping' }).deliverAll().crash('n1').wait(2000)`
+ *
+ * Given the token printed by a failed test, it first replays that trace, and fails the test if a property is
+ * violated again.
+ */
+export function byHand(model: Model, options: Strictness): ScriptedRun
+export function byHand(model: Model, token?: string, options?: Strictness): ScriptedRun
+export function byHand(model: Model, second?: string | Strictness, third: Strictness = {}): ScriptedRun {
+  const [token, options] = typeof second === 'object' ? [undefined, second] : [second, third]
+  if (validates(options)) fields({ strict: flag })(options, placeIn('byHand', model))
+  if (!watches()) return startRun(model, token)
+  const watch = new Watch('byHand', model, options.strict)
+  return watch.run(() => startRun(model, token, watchedRun(watch)))
+}
+
+/** Returns the class of a run, and of its branches, that reports to `watch`. */
+function watchedRun(watch: Watch): typeof ScriptedRun {
+  return class WatchedRun extends ScriptedRun {
+    override take(choice: Choice): this {
+      if (choice.kind === 'request') {
+        const place = placeIn('byHand', this.model)
+        nodeName(choice.to, inside(place, 'request'))
+        body(choice.body, inside(place, 'the body of a request'))
+      }
+      return watch.run(() => super.take(choice))
+    }
+
+    override tryTo(choice: Choice): boolean {
+      return watch.run(() => super.tryTo(choice))
+    }
+
+    // These two take many steps, and intercept the globals only once.
+    override deliverAll(except?: Pattern): this {
+      return watch.run(() => super.deliverAll(except))
+    }
+
+    override wait(ms: number): this {
+      amount(ms, inside(placeIn('byHand', this.model), 'the argument of wait'))
+      return watch.run(() => super.wait(ms))
+    }
+
+    override drop(pattern: Pattern): this {
+      this.expectInFlight('drop', pattern)
+      return watch.run(() => super.drop(pattern))
+    }
+
+    override duplicate(pattern: Pattern): this {
+      this.expectInFlight('duplicate', pattern)
+      return watch.run(() => super.duplicate(pattern))
+    }
+
+    override cut(...groups: readonly (readonly string[])[]): this {
+      const known = [...this.model.cluster.names, ...Object.keys(this.world.clients)]
+      if (groups.length < 2 || !groups.every(Array.isArray))
+        watch.warn(`cut() needs two or more arrays of names, such as cut(['n1'], ['n2', 'n3']).`)
+      else
+        for (const name of groups.flat().filter((one) => !known.includes(one)))
+          watch.warn(
+            `cut() names "${name}", which is neither a node nor a client so far.${didYouMean(name, known)}`,
+          )
+      return super.cut(...groups)
+    }
+
+    private expectInFlight(method: string, pattern: Pattern): void {
+      if (this.world.wire.some((envelope) => matches(pattern, envelope))) return
+      const types = this.world.wire.map((envelope) => envelope.body.type)
+      const hint =
+        pattern.type === undefined || types.includes(pattern.type) ? '' : didYouMean(pattern.type, types)
+      watch.warn(`${method}() did nothing, because no ${patternText(pattern)} was in flight.${hint}`)
+    }
+  }
+}

@@ -1,0 +1,151 @@
+/** Records which messages, timers and requests a run exercised, and describes those that it didn't. */
+import type { StepInput } from '../node/input.ts'
+import type { AnyNode, Effect } from '../node/node.ts'
+import { findHandler } from '../node/step.ts'
+import type { Choice } from '../world/choice.ts'
+import type { Model, TimedRequest } from '../world/model.ts'
+import type { World } from '../world/world.ts'
+import { didYouMean } from './shapes.ts'
+
+export class Coverage {
+  /** Whether a message or timer handler ran, possibly before the run's starting state. */
+  handlerRan = false
+  /** Whether there was a message or timer with a handler, whether or not it got to run. */
+  hadWork = false
+  /** Whether a node sent a message or emitted an output. */
+  hadEffect = false
+  hadOutput = false
+  /** Whether a handler read the clock after the first boot. */
+  readClockInHandler = false
+  /** The warnings about missing handlers. Those for messages between nodes are keyed by type. */
+  private readonly unhandled = new Map<string, string>()
+  /** The types of the messages that were sent to at least one node with a handler. */
+  private readonly handledTypes = new Set<string>()
+  /** The shortest delay of each timer that has a handler, in milliseconds. */
+  private readonly armed = new Map<string, number>()
+  private readonly fired = new Set<string>()
+  /** The number of requests that each client is known to have sent. */
+  private readonly sent = new Map<string, number>()
+  private readonly tooLate = new Map<string, string>()
+
+  /** `model` is the model being run. A series of runs may replace it. */
+  constructor(public model: Model) {}
+
+  /** Records a node's processing of one event. */
+  note({ node, identity, event }: StepInput, effects: readonly Effect[], readClock: boolean): void {
+    this.readClockInHandler ||= readClock && (event.kind !== 'start' || event.boot === 'restart')
+    if (event.kind !== 'start') this.handlerRan ||= findHandler(node, event) !== undefined
+    if (event.kind === 'timer') this.fired.add(event.timer)
+    if (event.kind === 'receive' && event.op !== null) {
+      this.noteSent(event.op.client, event.op.n)
+      this.noteRequest(identity.self, event.body.type)
+    }
+    for (const effect of effects) {
+      this.hadEffect ||= effect.kind === 'send' || effect.kind === 'output'
+      this.hadOutput ||= effect.kind === 'output'
+      if (effect.kind === 'send') this.noteMessage(identity.self, effect.to, effect.body.type)
+      if (effect.kind === 'arm') this.noteTimer(identity.self, node, effect.timer, effect.delayMs[0])
+    }
+  }
+
+  /** Records the state in which a run starts and, if known, the trace that led to it. */
+  noteStart(world: World, trace?: readonly Choice[]): void {
+    this.noteSentIn(world)
+    // Without a trace, elapsed time is the only evidence of earlier steps.
+    const ran = trace?.some((choice) => this.runsHandler(choice)) ?? world.timeUs > 0
+    this.handlerRan ||= ran
+    this.hadEffect ||= ran
+  }
+
+  /** Records the requests that the clients have sent in a state, whether or not they arrived. */
+  noteSentIn({ clients }: World): void {
+    for (const [client, operations] of Object.entries(clients)) this.noteSent(client, operations.length)
+  }
+
+  /** Records the requests of a run that ends at `untilMs`: the given ones and those of the model's clients. */
+  notePlan(requests: readonly TimedRequest[] = [], untilMs = Number.POSITIVE_INFINITY): void {
+    for (const { to, body } of Object.values(this.model.clients).flat()) this.noteRequest(to, body.type)
+    for (const { atMs, client, to, body } of requests)
+      if (atMs <= untilMs) this.noteRequest(to, body.type)
+      else if (!this.tooLate.has(client))
+        this.tooLate.set(
+          client,
+          `The request "${body.type}" of ${client} was never sent, because it is due at ${atMs} ms and the run ends at ${untilMs} ms. Send it earlier or lengthen the run.`,
+        )
+  }
+
+  /** Describes the messages and timers that have no handler, and the requests due after the end of a run. */
+  get mistakes(): readonly string[] {
+    const unhandled = [...this.unhandled].filter(([key]) => !this.handledTypes.has(key))
+    return [...unhandled.map(([, warning]) => warning), ...this.tooLate.values()]
+  }
+
+  /** Describes the first request of each client that was never sent. */
+  get unsentRequests(): readonly string[] {
+    return Object.entries(this.model.clients).flatMap(([client, requests]) => {
+      const sent = Math.max(1, this.sent.get(client) ?? 0)
+      const [last, next] = [requests[sent - 1], requests[sent]]
+      if (last === undefined || next === undefined) return []
+      return `Request ${sent + 1} of ${client} ("${next.body.type}") was never sent, because a client waits for each reply and ${client} got none to request ${sent} ("${last.body.type}"). Respond with ctx.reply(request, ...), or give each request its own client.`
+    })
+  }
+
+  /** Describes the timers that never fired and can't expire in a search that covers `spanMs`. */
+  timersBeyond(spanMs: number): readonly string[] {
+    return [...this.armed]
+      .filter(([timer, ms]) => ms > spanMs && !this.fired.has(timer))
+      .map(
+        ([timer, ms]) =>
+          `The timer "${timer}" never fired, because it takes ${ms} ms and the search covers only ${spanMs} ms. Increase budgets.ticks or budgets.tickMs.`,
+      )
+  }
+
+  private runsHandler(choice: Choice): boolean {
+    const { nodes } = this.model
+    if (choice.kind === 'fire') return Object.hasOwn(nodes[choice.node]?.timers ?? {}, choice.timer)
+    return (
+      choice.kind === 'deliver' && Object.hasOwn(nodes[choice.parcel.to]?.on ?? {}, choice.parcel.body.type)
+    )
+  }
+
+  private noteSent(client: string, n: number): void {
+    if (n > (this.sent.get(client) ?? 0)) this.sent.set(client, n)
+  }
+
+  private noteRequest(to: string, type: string): void {
+    const handlers = this.model.nodes[to]?.on ?? {}
+    if (Object.hasOwn(handlers, type)) this.hadWork = true
+    else
+      this.noteMissing(
+        `request ${to} ${type}`,
+        `A client sends "${type}" to ${to}, which`,
+        'on',
+        handlers,
+        type,
+      )
+  }
+
+  /** A broadcast may reach roles that ignore it, so one receiver with a handler is enough. */
+  private noteMessage(from: string, to: string, type: string): void {
+    const handlers = this.model.nodes[to]?.on
+    if (handlers === undefined || this.handledTypes.has(type)) return
+    if (Object.hasOwn(handlers, type)) {
+      this.hadWork = true
+      this.handledTypes.add(type)
+    } else this.noteMissing(type, `${from} sends "${type}" to ${to}, which`, 'on', handlers, type)
+  }
+
+  private noteTimer(name: string, { timers = {} }: AnyNode, timer: string, ms: number): void {
+    if (Object.hasOwn(timers, timer)) {
+      this.hadWork = true
+      this.armed.set(timer, Math.min(ms, this.armed.get(timer) ?? ms))
+    } else
+      this.noteMissing(`timer ${timer}`, `${name} arms the timer "${timer}" but`, 'timers', timers, timer)
+  }
+
+  private noteMissing(key: string, subject: string, group: string, handlers: object, name: string): void {
+    if (this.unhandled.has(key)) return
+    const advice = didYouMean(name, Object.keys(handlers)) || ` Add ${group}.${name}.`
+    this.unhandled.set(key, `${subject} has no handler for it.${advice}`)
+  }
+}

@@ -1,0 +1,52 @@
+/** The public `explored`, which validates its options and watches the search. */
+import { count } from '../base/verdict.ts'
+import { CLOCK, exploreFrom } from '../exercise/kit/drivers.ts'
+import type { DriverResult } from '../exercise/kit/matchers.ts'
+import { ScriptedRun } from '../exercise/kit/scriptedRun.ts'
+import type { Model } from '../world/model.ts'
+import { type ExploreOptions, requireSearchCoverage } from './drivers.ts'
+import { placeIn, searchOptions } from './options.ts'
+import { fields } from './shapes.ts'
+import { validates, Watch, watches } from './watch.ts'
+
+/**
+ * Explores every schedule within the fault budgets, starting from the end of a scripted run or from a model's
+ * initial state: `assertHolds(explored(model, { budgets: { crashes: 1 }, strict: true }))`.
+ *
+ * In an exercise, `check --deep` adds a second search with every positive budget increased by one.
+ */
+export function explored(
+  from: ScriptedRun | Model,
+  options: Omit<ExploreOptions, 'from'> = {},
+): DriverResult {
+  const model = from instanceof ScriptedRun ? from.model : from
+  if (validates(options)) {
+    const place = placeIn('explored', model)
+    fields(searchOptions(model))(options, place)
+  }
+  if (!watches()) return exploreFrom(from, options)
+  const watch = new Watch('explored', model, options.strict)
+  return watch.run(() => {
+    if (from instanceof ScriptedRun) watch.coverage.noteStart(from.world, from.trace)
+    watch.coverage.notePlan()
+    const result = exploreFrom(from, options)
+    const { verdicts } = result
+    if (verdicts.some(({ kind }) => kind !== 'held')) return result
+    const addedClock = watch.coverage.readClockInHandler && !options.budgets?.ticks
+    if (addedClock)
+      watch.warn(
+        `A handler reads ctx.now(), but the budgets don't say how much time passes, so the search covered only ${CLOCK.ticks} ticks of ${CLOCK.tickMs} ms. Set budgets.ticks and budgets.tickMs so that together they exceed your longest lease or timeout.`,
+      )
+    const partial = verdicts.find(({ bound }) => bound.partial)?.bound
+    if (partial !== undefined)
+      watch.warn(
+        `The search stopped at its limit, after ${count(partial.worlds ?? 0, 'state')}, so it may have missed a violation. Raise maxWorlds, lower the budgets or use fewer clients.`,
+      )
+    requireSearchCoverage(watch, verdicts, options.budgets)
+    if (verdicts.length === 0)
+      watch.warn(
+        'No property was checked, so the search shows only that no handler throws. Add one to "properties".',
+      )
+    return result
+  })
+}

@@ -1,0 +1,140 @@
+/** Watches a library call for signs that it tests less than its author intended, and reports them. */
+import type { Verdict } from '../base/verdict.ts'
+import { currentRun } from '../exercise/kit/checkRun.ts'
+import { type HandlerObserver, observeHandlers } from '../node/handlerObserver.ts'
+import type { StepInput } from '../node/input.ts'
+import type { Effect } from '../node/node.ts'
+import { handlerName } from '../node/step.ts'
+import type { Model } from '../world/model.ts'
+import { Coverage } from './coverage.ts'
+import { checkDefinitions } from './definitions.ts'
+import { ASYNC_WORK, type GuardListener, guardGlobals, type Leak } from './guardGlobals.ts'
+import { placeIn, type Strictness } from './options.ts'
+
+/**
+ * Returns whether to validate a call's options. An exercise's checks must opt in with `strict`, because a slip
+ * in a published check must not start to fail learners' answers.
+ */
+export function validates(options: Strictness | undefined): boolean {
+  return !currentRun().isHosted || options?.strict === true
+}
+
+/** Returns whether to watch handlers. A learner's starter legitimately has none, and has its own sandbox. */
+export function watches(): boolean {
+  return !currentRun().isHosted
+}
+
+export class Watch implements HandlerObserver, GuardListener {
+  readonly coverage: Coverage
+  isInHandler = false
+  private input: StepInput | null = null
+  private isRunning = false
+  private hasFailed = false
+  private lateUse: string | null = null
+  private startedAsyncWork = false
+  private readonly leaks = new Set<string>()
+  private readonly warnings = new Set<string>()
+  private readonly printed = new Set<string>()
+
+  /** `call` is the name of the function that the user called. */
+  constructor(
+    private readonly call: string,
+    model: Model,
+    private readonly strict = false,
+  ) {
+    this.coverage = new Coverage(model)
+    this.use(model)
+  }
+
+  /** Validates a model and attributes the following handler calls to it. */
+  use(model: Model): void {
+    this.warn(...checkDefinitions(model, placeIn(this.call, model)))
+    this.coverage.model = model
+  }
+
+  warn(...warnings: readonly string[]): void {
+    for (const warning of warnings) this.warnings.add(warning)
+  }
+
+  /** Runs `body` under observation. Then prints the new warnings, or throws them if the test is strict. */
+  run<T>(body: () => T): T {
+    if (this.isRunning) return body()
+    this.isRunning = true
+    try {
+      const result = guardGlobals(this, this.strict, () => observeHandlers(this, body))
+      if (this.lateUse !== null) this.fail(this.lateUse)
+      const found = this.strict ? this.takeWarnings() : []
+      if (found.length > 0) this.fail(found.join('\n'))
+      return result
+    } catch (error) {
+      this.hasFailed = true
+      throw error
+    } finally {
+      this.isRunning = false
+      // After a failure, the warnings often explain it.
+      for (const warning of this.takeWarnings())
+        console.warn(`splitbrain: warning in ${this.call}: ${warning}`)
+    }
+  }
+
+  /**
+   * Throws if a run passed although no handler ran, and warns about requests that it never sent. A run that
+   * failed or gave up may have stopped early, so what it left out proves nothing.
+   */
+  requireCoverage(verdicts: readonly Verdict[]): void {
+    if (verdicts.some(({ kind, bound }) => kind !== 'held' || bound.partial)) return
+    const { handlerRan, hadWork, hadEffect, hadOutput, mistakes, unsentRequests } = this.coverage
+    // A node that only recovers from its disk and emits the result in `start` is a meaningful test.
+    if (!handlerRan && !(hadOutput && !hadWork && mistakes.length === 0)) {
+      const advice = hadWork
+        ? 'Messages or timers were pending, but the budgets, faults or length of the run kept them from being processed.'
+        : 'Give makeModel some "clients", send a request, or send a message or arm a timer in start.'
+      const causes = mistakes.length > 0 ? this.takeWarnings() : [advice]
+      this.fail(['no message or timer handler ever ran, so nothing was tested.', ...causes].join('\n'))
+    }
+    if (this.startedAsyncWork && !hadEffect) {
+      const summary =
+        'no handler sent or emitted anything before it returned, so nothing was tested. ctx cannot be used after its handler has returned.'
+      this.fail([summary, ...this.takeWarnings()].join('\n'))
+    }
+    this.warn(...unsentRequests)
+  }
+
+  enter(input: StepInput): void {
+    this.input = input
+    this.isInHandler = true
+  }
+
+  leave(input: StepInput, effects: readonly Effect[], readClock: boolean): void {
+    this.isInHandler = false
+    this.coverage.note(input, effects, readClock)
+  }
+
+  onLeak(leak: Leak): void {
+    const { event, identity } = this.input!
+    const key = `${handlerName(event)} ${leak.did}`
+    if (this.leaks.has(key)) return
+    this.leaks.add(key)
+    this.startedAsyncWork ||= leak === ASYNC_WORK
+    this.warn(`${handlerName(event)} of ${identity.self} ${leak.did}. ${leak.instead}`)
+  }
+
+  usedLate({ event, identity }: StepInput): void {
+    if (this.lateUse !== null || this.hasFailed) return
+    const message = `ctx was used after its handler had returned (${handlerName(event)} of ${identity.self}), so that code was not tested. Don't keep ctx for later. ${ASYNC_WORK.instead}`
+    this.lateUse = message
+    // The verdict has already been returned, and the caller may swallow the error that `ctx` throws. An
+    // uncaught exception is the only way left to fail the test.
+    if (!this.isRunning) queueMicrotask(() => this.fail(message))
+  }
+
+  private takeWarnings(): readonly string[] {
+    const fresh = [...this.warnings, ...this.coverage.mistakes].filter((one) => !this.printed.has(one))
+    for (const warning of fresh) this.printed.add(warning)
+    return fresh
+  }
+
+  private fail(message: string): never {
+    throw new Error(`${this.call}: ${message}`)
+  }
+}
