@@ -57,7 +57,9 @@ export function makeModel(protocol: Protocol, input: ModelInput = {}): Model {
   for (const name of Object.keys(input.params ?? {}))
     oneOf('parameter', Object.keys(protocol.params ?? {}))(name, inside(place, 'params'))
   for (const name of Object.keys(input.overrides ?? {})) nodeName(name, inside(place, 'overrides'))
-  const model = instantiate(protocol, input)
+  // An option that is undefined must not replace the protocol's setting.
+  const given = Object.entries(input.options ?? {}).filter(([, value]) => value !== undefined)
+  const model = instantiate(protocol, { ...input, options: Object.fromEntries(given) })
   // The drivers print the warnings, because they know whether the test is strict.
   checkDefinitions(model, place)
   return model

@@ -85,7 +85,7 @@ export const faultPlan = fields(
   {
     untilMs: valid(
       'the time at which faults end, in milliseconds',
-      (ms) => Number.isFinite(ms) && Number(ms) >= 0,
+      (ms) => typeof ms === 'number' && ms >= 0,
     ),
     ...COMMON_FAULTS,
     crashAfter: listOf(amount),

@@ -62,19 +62,31 @@ export function simulated(
   model: Model | ((n: number) => Model),
   options: SimulatedOptions = {},
 ): DriverResult {
-  const modelOf = (n: number): Model => {
-    const given = typeof model === 'function' ? model(n) : model
-    return options.run === undefined ? withVariedDelays(given) : given
-  }
+  const factory = typeof model === 'function' ? model : () => model
+  const givenModel = validates(options) ? rememberingFirst(factory) : factory
+  const modelOf = (n: number): Model =>
+    options.run === undefined ? withVariedDelays(givenModel(n)) : givenModel(n)
   if (!validates(options)) return simulateRuns(modelOf, withDefaults(options))
-  const first = options?.from?.(0).model ?? (typeof model === 'function' ? model(0) : model)
+  const from = typeof options?.from === 'function' ? rememberingFirst(options.from) : undefined
+  const first = from?.(0).model ?? givenModel(0)
   simulatedOptions(options, placeIn('simulated', first))
   if (Array.isArray(options.faults) && options.faults.length > 0 && options.run === undefined)
     throw new TypeError(
       'simulated: a list of names in "faults" only labels the result and injects nothing. Write a plan, such as faults: { untilMs: 500, crashes: 1 }.',
     )
-  if (!watches()) return simulateRuns(modelOf, withDefaults(options))
-  return watchRuns(new Watch('simulated', first, options.strict), modelOf, withDefaults(options))
+  const filled = { ...withDefaults(options), ...(from && { from }) }
+  if (!watches()) return simulateRuns(modelOf, filled)
+  return watchRuns(new Watch('simulated', first, options.strict), modelOf, filled)
+}
+
+/** Validation needs the first run's model early, and the user's function must not be called twice for it. */
+function rememberingFirst<T>(make: (n: number) => T): (n: number) => T {
+  let first: T | undefined
+  return (n) => {
+    if (n > 0) return make(n)
+    first ??= make(0)
+    return first
+  }
 }
 
 function withDefaults(options: SimulatedOptions): SimulateRunsOptions {

@@ -89,5 +89,8 @@ test.each<[string, () => unknown]>([
 ])('%s', (message, call) => expect(call).toThrow(message))
 
 test('an option that is undefined counts as absent', () => {
+  expect(makeModel({ ...protocol, wire: 'fifo' }, js({ options: { wire: undefined } })).options.wire).toBe(
+    'fifo',
+  )
   expect(explore(model, js({ budgets: undefined, maxWorlds: undefined })).verdicts[0]?.kind).toBe('held')
 })

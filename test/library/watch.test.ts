@@ -202,7 +202,7 @@ describe('using ctx after its handler has returned', () => {
     expect(() => explored(model)).toThrow(/nothing was tested.*\non.take of server started asynchronous work/)
   })
 
-  test('fails the process if it happens after the verdict', () => {
+  test('fails the process if it happens after the verdict', { tags: 'full' }, () => {
     const program = `import { byHand, defineProtocol, makeModel } from 'splitbrain/checks'
       const take = (_state, _request, ctx) => void Promise.resolve().then(() => ctx.log('late')).catch(() => {})
       const roles = () => ({ n: { start: () => ({}), on: { take } } })
