@@ -50,9 +50,10 @@ for (const disk of /** @type {const} */ (['lose-all', 'prefix', 'subset']))
 
 for (const { name } of protocols.filter((p) => p !== commit))
   for (const seed of SEEDS.slice(0, 5))
-    runs.set(`simulate ${name} seed=${seed}`, () =>
-      simulated(makeModel(protocol(name), { options: { delayMs: [1, 30] } }), seed, []),
-    )
+    runs.set(`simulate ${name} seed=${seed}`, () => {
+      const model = makeModel(protocol(name), { options: { delayMs: [1, 30] } })
+      return simulated(model, seed, oneOfEachRequest(model))
+    })
 
 for (const name of ['tcommit', 'two-phase-lamport'])
   runs.set(`explore ${name}`, () =>
@@ -64,6 +65,18 @@ for (const { protocol: of, rule, name, is } of alternatives)
     runs.set(`explore two-phase-commit crashes=1 ${rule}=${name}`, () =>
       exploredCommit(variant(commit, name, { [rule]: is })),
     )
+
+/**
+ * Many protocols do nothing until a client asks.
+ * @param {import('../../src/index.ts').Model} model
+ */
+function oneOfEachRequest({ protocol, cluster }) {
+  return Object.entries(protocol.requests ?? {}).flatMap(([type, kind], i) => {
+    const to = cluster.names.find((name) => cluster.roleOf[name] === kind.to)
+    const body = requestBody(protocol, type, {})
+    return to === undefined ? [] : [{ atMs: 5 + 100 * i, client: 'client', to, body }]
+  })
+}
 
 /** @param {string} name */
 function protocol(name) {
