@@ -8,7 +8,7 @@ import { findGarbageRead, relevant } from './relevant.ts'
 import { Search } from './search.ts'
 import type { HistoryVerdict } from './verdict.ts'
 import { type Explanation, explain, type Shortcut } from './witness.ts'
-import { checkByZones } from './zones.ts'
+import { checkByZones, orderByZones } from './zones.ts'
 
 /** The number of configurations that each search may visit in the first round. It doubles every round. */
 const INITIAL_QUANTUM = 1_000
@@ -34,20 +34,33 @@ const INITIAL_QUANTUM = 1_000
  * and only if each object is, so every key is checked separately (P-compositionality, Horn and Kroening
  * 2015). The keys take turns with growing budgets, so one hard key cannot hide a violation in another.
  *
- * The problem is NP-complete. The verdict is `gaveUp` if the search exceeds `limits`. Throws `HistoryProblem`
- * for operations that the model does not support.
+ * With `{ order: true }`, a passing verdict has the linearization in `order`.
+ *
+ * The problem is NP-complete. The verdict is `gaveUp` if the search exceeds the limits in `options`. Throws
+ * `HistoryProblem` for operations that the model does not support.
  */
 export function linearizable(
   history: History,
   model: SequentialModel,
-  limits: SearchLimits = {},
+  options: SearchLimits & { readonly order?: boolean } = {},
 ): HistoryVerdict {
   const property = 'Linearizable'
   assertSupported(history, model)
-  const found = checkParts(history, model, realTime, Budget.of(limits), checkByZones)
+  const found = checkParts(history, model, realTime, Budget.of(options), checkByZones)
   switch (found.kind) {
     case 'held':
-      return { kind: 'held', property, operations: history.length }
+      return {
+        kind: 'held',
+        property,
+        operations: history.length,
+        ...(options.order === true && {
+          order: merged(
+            found.parts.map(
+              ({ left, search }) => search?.linearization ?? orderByZones(left, model.part ?? model),
+            ),
+          ),
+        }),
+      }
     case 'gaveUp':
       return { kind: 'gaveUp', property, why: found.why }
     case 'broken':
@@ -55,8 +68,29 @@ export function linearizable(
   }
 }
 
+/**
+ * Merges the linearizations of independent objects. Each operation takes effect at the latest invocation so
+ * far on its own object, which lies within its interval, so sorting by that point respects real time.
+ */
+function merged(orders: readonly History[]): History {
+  const points = orders.flatMap((order) => {
+    let point = Number.NEGATIVE_INFINITY
+    return order.map((operation) => {
+      point = Math.max(point, operation.invoke)
+      return { operation, point }
+    })
+  })
+  return points.sort((a, b) => a.point - b.point).map(({ operation }) => operation)
+}
+
+/** The relevant operations of one object, and the search that ordered them unless the shortcut applied. */
+interface Part {
+  readonly left: History
+  readonly search: Search | null
+}
+
 type Parts =
-  | { readonly kind: 'held' }
+  | { readonly kind: 'held'; readonly parts: readonly Part[] }
   | { readonly kind: 'gaveUp'; readonly why: string }
   | { readonly kind: 'broken'; readonly reason: Explanation }
 
@@ -75,10 +109,13 @@ export function checkParts(
     if (garbageRead !== null) return { kind: 'broken', reason: explainGarbageRead(garbageRead) }
   }
   let open: { readonly part: readonly HistoryOperation[]; readonly search: Search }[] = []
+  const checked: Part[] = []
   for (const part of parts) {
     const left = relevant(part, single)
     const held = shortcut(left, single)
-    if (held === null) open.push({ part, search: new Search(orderOf(left), single, budget) })
+    const search = held === null ? new Search(orderOf(left), single, budget) : null
+    checked.push({ left, search })
+    if (search !== null) open.push({ part, search })
     else if (!held) return { kind: 'broken', reason: explain(part, single, orderOf, shortcut) }
   }
   for (let quantum = INITIAL_QUANTUM; open.length > 0 && budget.left; quantum *= 2) {
@@ -91,7 +128,7 @@ export function checkParts(
     }
     open = undecided
   }
-  if (open.length === 0) return { kind: 'held' }
+  if (open.length === 0) return { kind: 'held', parts: checked }
   const which =
     model.part === undefined ? '' : ` with ${open.length} of ${count(parts.length, 'key')} undecided`
   return { kind: 'gaveUp', why: `${budget.text} were not enough${which}` }
@@ -101,7 +138,8 @@ function explainGarbageRead(operation: HistoryOperation): Explanation {
   return { why: `${operationText(operation)}, but nobody wrote what it found`, witness: [operation] }
 }
 
-function byKey(history: readonly HistoryOperation[]): Map<string | null, HistoryOperation[]> {
+/** Groups operations by key, keeping their order. */
+export function byKey(history: readonly HistoryOperation[]): Map<string | null, HistoryOperation[]> {
   const parts = new Map<string | null, HistoryOperation[]>()
   for (const operation of history) {
     const part = parts.get(operation.key)

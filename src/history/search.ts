@@ -2,6 +2,7 @@
 import type { Value } from '../base/canonical.ts'
 import type { Budget } from './budget.ts'
 import { Configurations } from './configurations.ts'
+import type { HistoryOperation } from './history.ts'
 import type { ModelCall, SequentialModel } from './models.ts'
 import type { Order } from './order.ts'
 import { States } from './states.ts'
@@ -59,6 +60,8 @@ export interface DeadEnd {
 export class Search {
   /** The deepest dead ends found. Recorded only if `maxDeadEnds` is positive. */
   readonly deadEnds: DeadEnd[] = []
+  /** The operations in the order that was found, once `run` has returned `held`. */
+  linearization: readonly HistoryOperation[] = []
   private readonly states: States
   private readonly seen: Configurations
   private readonly calls: readonly (ModelCall & { readonly reads: boolean })[]
@@ -265,21 +268,29 @@ export class Search {
   private finish(result: 'held' | 'broken'): void {
     if (this.budget.outOfMemory) return
     this.result = result
+    if (result === 'held' && this.order.lanes.length > 0)
+      this.linearization = this.pathOf(this.frames).map((i) => this.order.operations[i]!)
     for (const { items } of this.frames) this.budget.bytes -= this.itemBytes * (items.length - 1)
     this.seen.release()
     this.states.release()
     this.frames.length = 0
   }
 
-  private recordDeadEnd(frame: Frame): void {
-    if (this.maxDeadEnds === 0) return
+  /** Returns the operations that were linearized in the given frames, each of which has advanced a lane. */
+  private pathOf(frames: readonly Frame[]): number[] {
     const path: number[] = []
     const cursor = new Int32Array(this.done.length)
-    for (const { items, item, taken } of this.frames.slice(0, -1)) {
+    for (const { items, item, taken } of frames) {
       const optional: number[] = []
       for (let at = items[item]!.via; at !== null; at = at.item.via) optional.unshift(at.operation)
       path.push(...optional, this.order.lanes[taken]![cursor[taken]!++]!)
     }
+    return path
+  }
+
+  private recordDeadEnd(frame: Frame): void {
+    if (this.maxDeadEnds === 0) return
+    const path = this.pathOf(this.frames.slice(0, -1))
     const maxDepth = this.deadEnds[0]?.path.length ?? 0
     if (path.length > maxDepth) this.deadEnds.length = 0
     if (path.length < maxDepth || this.deadEnds.length >= this.maxDeadEnds) return

@@ -1,6 +1,6 @@
 /** Checks the linearizability of a register with unique writes in O(n log n) time, without a search. */
 import { canonicalText, type Json } from '../base/canonical.ts'
-import type { HistoryOperation } from './history.ts'
+import { byInvoke, type HistoryOperation } from './history.ts'
 import type { SequentialModel } from './models.ts'
 
 /** A value together with the operations that wrote and read it. */
@@ -14,6 +14,7 @@ interface Value {
 
 /** A group of operations that must be linearized consecutively, with no other write between them. */
 interface Cluster {
+  readonly chain: readonly Value[]
   /** The earliest response time in the cluster. */
   readonly firstResponse: number
   /** The latest invocation time in the cluster. */
@@ -48,6 +49,25 @@ export function checkByZones(history: readonly HistoryOperation[], model: Sequen
     const enclosing = isForward(cluster) ? undefined : lastBefore(forward, cluster.lastInvocation)
     return enclosing === undefined || cluster.firstResponse >= enclosing.lastInvocation
   })
+}
+
+/**
+ * Returns a linearization of a history that `checkByZones` has accepted. No zone starts inside a forward zone
+ * and also ends there, so the clusters can run in the order in which their zones start.
+ */
+export function orderByZones(
+  history: readonly HistoryOperation[],
+  model: SequentialModel,
+): readonly HistoryOperation[] {
+  const values = valuesOf(history, model.text(model.init))
+  const clusters = values === null || values === 'invalid' ? 'invalid' : clustersOf(values)
+  if (clusters === 'invalid') throw new Error('the zone test has not accepted this history')
+  const start = ({ firstResponse, lastInvocation }: Cluster): number =>
+    Math.min(firstResponse, lastInvocation)
+  return clusters
+    .toSorted((a, b) => start(a) - start(b))
+    .flatMap(({ chain }) => chain)
+    .flatMap(({ write, reads }) => [...(write === null ? [] : [write]), ...reads.toSorted(byInvoke)])
 }
 
 /**
@@ -117,6 +137,7 @@ function clusterOf(chain: readonly Value[]): Cluster | null {
     }
   // The initial value counts as written at minus infinity.
   return {
+    chain,
     firstResponse: chain[0]!.write === null ? Number.NEGATIVE_INFINITY : firstResponse,
     lastInvocation,
   }
