@@ -57,6 +57,7 @@ export function stepText([verb, key, value]: readonly [string, string, Json?]): 
 function responseText({ f, outcome, result }: HistoryOperation): string {
   if (outcome === 'fail') return f === 'txn' ? 'aborted' : 'failed'
   if (f === 'send') return `offset ${shown(result)}`
+  if (f === 'add' && typeof result === 'number') return shown(result)
   return WITH_RESULT.includes(f) ? shown(result) : f === 'txn' ? 'committed' : 'ok'
 }
 

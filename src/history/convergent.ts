@@ -44,7 +44,9 @@ export function eventualSet(history: History, last: History): HistoryVerdict {
   const property = 'EventualSet'
   const additions = history.filter(({ f, outcome }) => f !== 'read' && outcome !== 'fail')
   const words = additions.some(({ f }) => f === 'add') ? ADDED : BROADCAST
-  const invokedAt = new Map(additions.map((operation) => [canonicalText(operation.value), operation.invoke]))
+  // An element may be added more than once, and the earliest addition is the one that counts.
+  const latestFirst = additions.toSorted((a, b) => b.invoke - a.invoke)
+  const invokedAt = new Map(latestFirst.map(({ value, invoke }) => [canonicalText(value), invoke]))
   for (const read of [...reads(history), ...last])
     for (const member of listOf(read.result)) {
       const from = invokedAt.get(canonicalText(member))

@@ -27,7 +27,7 @@ export interface HistoryOperation {
   readonly key: string | null
   /** The argument: a value, `[from, to]` for `cas`, or null for `read` and `dequeue`. */
   readonly value: Json
-  /** The result of a `read` or `dequeue`. Null for other operations. */
+  /** The result of a `read`, a `dequeue`, or an `add` that returns the counter's value. Otherwise null. */
   readonly result: Json
 }
 
@@ -81,7 +81,9 @@ export function operationText(operation: HistoryOperation): string {
   }
   if (value === null && Object.hasOwn(NULLARY, f))
     return `${who} ${NULLARY[f]}${key === null ? '' : ` ${key}`}${uncertainty}`
-  const verb = VERBS[f] ?? f
+  const verb = Object.hasOwn(VERBS, f) ? VERBS[f] : f
+  if (f === 'add' && outcome === 'ok' && typeof result === 'number')
+    return `${who} ${verb} ${of}${valueText(value)} and gets ${result}`
   if (!QUERIES.includes(f)) return `${who} ${verb} ${of}${valueText(value)}${uncertainty}`
   return outcome === 'info'
     ? `${who} ${verb} ${key ?? ''}`.trim() + uncertainty

@@ -150,7 +150,10 @@ function keyedValue(
 }
 
 /** Maps the operation names used by key-value stores to the names used by the models. */
-const SYNONYMS: { readonly [type: string]: string } = { put: 'write', get: 'read' }
+const SYNONYMS: ReadonlyMap<string, string> = new Map([
+  ['put', 'write'],
+  ['get', 'read'],
+])
 
 /**
  * Translates a Maelstrom request and response into an operation. The request has a `type` (`put` and `get`
@@ -165,7 +168,7 @@ export function maelstromCall(request: Json, answer: Json): Call {
       ? [body['from'] ?? null, body['to'] ?? null]
       : (body['value'] ?? body['element'] ?? body['delta'] ?? null)
   return {
-    f: SYNONYMS[String(body['type'])] ?? String(body['type']),
+    f: SYNONYMS.get(String(body['type'])) ?? String(body['type']),
     key: key === null || typeof key === 'string' ? key : JSON.stringify(key),
     value,
     result: record(answer)['value'] ?? null,

@@ -344,6 +344,15 @@ describe('judge', () => {
     }
   })
 
+  test('a short file with too many operations for the heap is rejected too', () => {
+    const rows = Array.from({ length: 200_000 }, (_, i) => `a,put,1,${i},${i}\n`)
+    const many = file('many.csv', `client,op,value,start,end\n${rows.join('')}`)
+    const { code, err } = splitbrain(['judge', many, '--model', 'register'], '', {
+      NODE_OPTIONS: '--max-old-space-size=64',
+    })
+    expect([code, err]).toEqual([4, expect.stringContaining('MB of memory')])
+  })
+
   test('a history too large for the heap is rejected before Node aborts', () => {
     const { code, err } = splitbrain(
       ['judge', file('long.edn', wrote + '\n'.repeat(20e6)), '--model', 'register'],

@@ -1,29 +1,26 @@
-/** The `judge` command, which checks an external history for linearizability or transaction isolation. */
+/** The `judge` command, which checks an external history against a consistency or isolation level. */
 import { getHeapStatistics } from 'node:v8'
-import { count } from '../../../src/base/verdict.ts'
-import { type Line, toned } from '../../../src/base/view.ts'
-import { safeLine, wrapSpans } from '../../../src/draw/wrap.ts'
 import { FORMATS, type Format, readForeign } from '../../../src/history/foreign/foreign.ts'
 import {
   FOREIGN_MODELS,
-  type ForeignJudgement,
+  type ForeignOptions,
   judgeForeign,
   judgeTransactions,
-  type TransactionJudgement,
 } from '../../../src/history/foreign/judgeForeign.ts'
 import { likelyModel } from '../../../src/history/foreign/likelyModel.ts'
+import { levelsOf, OBJECT_LEVELS, type ObjectLevelName } from '../../../src/history/foreign/objectLevels.ts'
+import { fieldsText } from '../../../src/history/foreign/operations.ts'
 import { ForeignProblem } from '../../../src/history/foreign/problem.ts'
-import { LEVELS, type LevelName } from '../../../src/history/transactions/levels.ts'
+import { LEVELS } from '../../../src/history/transactions/levels.ts'
 import { TRANSACTION_MODELS, type TransactionModel } from '../../../src/history/transactions/transaction.ts'
 import { nearest } from '../../../src/scenario/words.ts'
 import { InvalidFiles, NoVerdict, UsageProblem } from '../../errors.ts'
-import { type CliCommand, EXIT, type Io, print, printJson } from '../command.ts'
+import { type CliCommand, EXIT, type Io, type Options, printJson } from '../command.ts'
 import { isolationLevel, LEVEL_NAMES } from '../options/isolationLevel.ts'
-import { anomalyJson, printWitness } from './printWitness.ts'
+import { type Judgement, judgementToJson, printJudgement } from './judgeReport.ts'
 
-const NAMES = [...Object.keys(FOREIGN_MODELS), ...TRANSACTION_MODELS]
-
-type Judgement = ForeignJudgement | TransactionJudgement
+const NAMES = [...Object.keys(FOREIGN_MODELS), 'bank', ...TRANSACTION_MODELS]
+const OBJECT_LEVEL_NAMES = Object.keys(OBJECT_LEVELS)
 
 export const judge: CliCommand = {
   usage: 'judge <file>',
@@ -31,9 +28,18 @@ export const judge: CliCommand = {
   summary: 'check a history that another system recorded',
   options: [
     ['--model <name>', `what the operations are: ${NAMES.join(', ')}`],
-    ['--level <name>', `for transactions: ${LEVEL_NAMES.join(', ')}; default: serializable`],
+    [
+      '--level <name>',
+      `for single operations: ${OBJECT_LEVEL_NAMES.join(', ')}; default: linearizable. For transactions: ${LEVEL_NAMES.join(', ')}; default: serializable`,
+    ],
+    ['--order', 'if the history is linearizable, print an order that explains it'],
+    ['--total <amount>', 'for bank: the sum of all balances; default: the sum in the first read'],
+    ['--negative-balances', 'for bank: allow accounts to be overdrawn'],
     ['--format <name>', 'jepsen, jsonl or csv; default: judge finds out from the file'],
-    ['--memory <MB>', 'give up above this; default: 256'],
+    [
+      '--memory <MB>',
+      'give up if the search needs more than this, not counting the history itself; default: 256',
+    ],
     ['--json', 'one JSON object'],
   ],
   run(io, [file], options) {
@@ -41,7 +47,7 @@ export const judge: CliCommand = {
       options['format'] === undefined ? undefined : (oneOf('--format', options['format'], FORMATS) as Format)
     if (options['model'] === undefined && file !== '-') throw missingModel(io, file!, format)
     const model = oneOf('--model', options['model'], NAMES)
-    const level = levelOf(model, options['level'])
+    const { level, promise, run } = checkOf(model, options)
     const maxMegabytes = options['memory'] === undefined ? 256 : megabytes(options['memory'])
     const limits = { ...(format !== undefined && { format }), maxMegabytes }
     // Read the input after validating the flags, because reading can be slow or block on standard input.
@@ -51,11 +57,7 @@ export const judge: CliCommand = {
     requireMemory(text)
     let judgement: Judgement
     try {
-      judgement = withNote(io, () =>
-        level === null
-          ? judgeForeign(text, model, limits)
-          : judgeTransactions(text, model as TransactionModel, { ...limits, level }),
-      )
+      judgement = withNote(io, () => run(text, limits))
     } catch (error) {
       if (!(error instanceof ForeignProblem)) throw error
       const other = error.message.includes('--model') ? null : modelOf(text, format)
@@ -63,10 +65,21 @@ export const judge: CliCommand = {
         other === null || other === model ? '' : `; the history looks like one for --model ${other}`
       throw new InvalidFiles([`${file}: ${error.message}${advice}`])
     }
+    if (judgement.verdict.kind !== 'broken' && !judgement.history.some(({ outcome }) => outcome === 'ok'))
+      throw new InvalidFiles([
+        `${file}: no operation completed successfully, so there is nothing to check; ${completionAdvice(judgement)}`,
+      ])
     if (options['json'] === true) printJson(io, judgementToJson(model, level, judgement))
-    else printJudgement(io, level, judgement, maxMegabytes)
+    else printJudgement(io, promise, judgement, maxMegabytes)
     return { held: EXIT.good, broken: EXIT.failed, gaveUp: EXIT.gaveUp }[judgement.verdict.kind]
   },
+}
+
+function completionAdvice({ history, ignoredFields }: Judgement): string {
+  const cause = history.every(({ outcome }) => outcome === 'fail')
+    ? 'all of them failed'
+    : 'a successful operation has an "end" or a "duration" and no error, or a second record of type ok'
+  return ignoredFields.length === 0 ? cause : `${cause}, and ${fieldsText(ignoredFields)}`
 }
 
 const NOTE = 'judging; Ctrl-C ends it'
@@ -82,15 +95,16 @@ function withNote(io: Io, work: () => Judgement): Judgement {
   }
 }
 
-/** Parsed operations take about five times as much memory as their text. */
+/** Parsed operations take about five times as much memory as their text, plus a fixed amount per event. */
 const BYTES_PER_CHARACTER = 5
+const BYTES_PER_EVENT = 450
 /** The part of the heap limit that is reserved for the young generation. */
 const YOUNG_GENERATION_BYTES = 200e6
 
 /** Throws `NoVerdict` if the history is too large for the heap, since Node.js would otherwise abort. */
 function requireMemory(text: string): void {
   const [needed, available] = [
-    text.length * BYTES_PER_CHARACTER,
+    text.length * BYTES_PER_CHARACTER + estimateEvents(text) * BYTES_PER_EVENT,
     getHeapStatistics().heap_size_limit - YOUNG_GENERATION_BYTES,
   ].map((bytes) => Math.ceil(bytes / 1e6))
   if (needed! > available!)
@@ -98,6 +112,18 @@ function requireMemory(text: string): void {
       `a history of this length needs about ${needed} MB of memory, and Node.js has ${available}`,
       `NODE_OPTIONS=--max-old-space-size=${needed} gives it more`,
     )
+}
+
+/** Estimates the number of invocations and responses without parsing. A record is a line or a map. */
+function estimateEvents(text: string): number {
+  const occurrences = (pattern: RegExp): number => {
+    let found = 0
+    while (pattern.test(text)) found++
+    return found
+  }
+  const [lines, maps] = [occurrences(/^./gm), occurrences(/\{/g)]
+  const records = lines > 2 && maps > 0 ? Math.min(lines, maps) : Math.max(lines, maps)
+  return /\binvoke\b/i.test(text) ? records : 2 * records
 }
 
 /** History file names used by Jepsen's store and by `simulate --keep`, in order of preference. */
@@ -139,16 +165,61 @@ function missingModel(io: Io, file: string, format: Format | undefined): UsagePr
   )
 }
 
-/** Returns the isolation level to check, or null if the model is not transactional. */
-function levelOf(model: string, given: string | boolean | undefined): LevelName | null {
-  const isTransactional = TRANSACTION_MODELS.some((one) => one === model)
-  if (!isTransactional && given !== undefined)
+interface Check {
+  /** The level, or null for a model that has none. */
+  readonly level: string | null
+  /** What a pass establishes. */
+  readonly promise: string
+  run(text: string, limits: Pick<ForeignOptions, 'format' | 'maxMegabytes'>): Judgement
+}
+
+/** Returns the check that the flags ask for. Throws `UsageProblem` if a flag does not apply to the model. */
+function checkOf(model: string, options: Options): Check {
+  const { level: given, total } = options
+  const order = options['order'] === true
+  const negativeBalances = options['negativeBalances'] === true
+  if (model !== 'bank' && (total !== undefined || negativeBalances))
+    throw new UsageProblem(`${negativeBalances ? '--negative-balances' : '--total'} is for --model bank`)
+  if (order && (levelsOf(model).length === 0 || (given ?? 'linearizable') !== 'linearizable'))
+    throw new UsageProblem('--order is for linearizability, the default level for single operations')
+  if (model === 'bank') {
+    if (given !== undefined) throw new UsageProblem('--model bank has no levels', 'omit --level')
+    if (total !== undefined && !/^-?\d+(?:\.\d+)?$/.test(String(total)))
+      throw new UsageProblem(`--total takes a number, not ${total}`, 'such as --total 100')
+    const rules = { negativeBalances, ...(total !== undefined && { total: Number(total) }) }
+    return {
+      level: null,
+      promise: `every read has the same total${negativeBalances ? '' : ' and no negative balance'}. Transfers are not replayed`,
+      run: (text, limits) => judgeForeign(text, model, { ...limits, ...rules }),
+    }
+  }
+  if (TRANSACTION_MODELS.some((one) => one === model)) {
+    const level = given === undefined ? 'serializable' : isolationLevel(given)
+    return {
+      level,
+      promise: LEVELS[level].says,
+      run: (text, limits) => judgeTransactions(text, model as TransactionModel, { ...limits, level }),
+    }
+  }
+  const level = objectLevelOf(model, String(given ?? 'linearizable'))
+  return {
+    level,
+    promise: OBJECT_LEVELS[level].says,
+    run: (text, limits) => judgeForeign(text, model, { ...limits, level, order }),
+  }
+}
+
+function objectLevelOf(model: string, given: string): ObjectLevelName {
+  const levels = levelsOf(model)
+  const list = `the levels of ${model} are ${levels.join(', ')}`
+  if (LEVEL_NAMES.includes(given))
     throw new UsageProblem(
-      `--level is for transactions, and ${model} is a model of single operations`,
-      `models of transactions are ${TRANSACTION_MODELS.join(' and ')}`,
+      `this --level is for transactions, and ${model} is a model of single operations`,
+      `${list}\nmodels of transactions are ${TRANSACTION_MODELS.join(' and ')}`,
     )
-  if (!isTransactional) return null
-  return given === undefined ? 'serializable' : isolationLevel(given)
+  if (OBJECT_LEVEL_NAMES.includes(given) && !levels.some((level) => level === given))
+    throw new UsageProblem(`--level ${given} cannot be checked for --model ${model}`, list)
+  return oneOf('--level', given, levels) as ObjectLevelName
 }
 
 function oneOf(flag: string, given: string | boolean | undefined, names: readonly string[]): string {
@@ -162,53 +233,4 @@ function oneOf(flag: string, given: string | boolean | undefined, names: readonl
 function megabytes(given: string | boolean | undefined): number {
   if (/^[1-9]\d*$/.test(String(given))) return Number(given)
   throw new UsageProblem(`--memory takes megabytes, not ${given}`, 'such as --memory 512')
-}
-
-function printJudgement(io: Io, level: LevelName | null, judgement: Judgement, maxMegabytes: number): void {
-  const { history, verdict } = judgement
-  const processes = new Set(history.map((operation) => operation.process)).size
-  const unknown = history.filter(({ outcome }) => outcome === 'info').length
-  const of = `${count(history.length, 'operation')} of ${count(processes, 'process', 'processes')}${unknown === 0 ? '' : `, ${unknown} of unknown outcome`}`
-  const says = {
-    held: toned(
-      'good',
-      `${verdict.property} held: ${level === null ? 'one order of the operations explains every answer and agrees with real time' : LEVELS[level].says}`,
-    ),
-    broken: toned(
-      'bad',
-      `${verdict.property} is broken${verdict.kind === 'broken' ? `: ${verdict.why}` : ''}`,
-    ),
-    gaveUp: toned(
-      'warn',
-      `gave up${verdict.kind === 'gaveUp' ? `: ${verdict.why}` : ''}. This is not a pass`,
-    ),
-  }[verdict.kind]
-  print(io, [...wrapSpans(oneLine(says), io.columns), toned('dim', of)])
-  if (verdict.kind === 'gaveUp' && verdict.why.includes('MB of memory'))
-    print(io, [toned('dim', `--memory ${4 * maxMegabytes} gives it four times as much`)])
-  if (verdict.kind !== 'broken') return
-  printWitness(io, verdict)
-  if ('mayBeJoined' in judgement && judgement.mayBeJoined)
-    print(io, [[], ...wrapSpans(toned('dim', JOINED), io.columns)])
-}
-
-const JOINED =
-  'The operations of each client stand together, without a time. If these were files of several clients, nobody knows who was first: write a time into each record.'
-
-/** Sanitizes text from the input file and flattens it to one line. */
-function oneLine(line: Line): Line {
-  return line.map((span) => ({ ...span, text: safeLine(span.text) }))
-}
-
-function judgementToJson(model: string, level: LevelName | null, { history, verdict }: Judgement) {
-  const { kind, property } = verdict
-  return {
-    verdict: kind,
-    property,
-    model,
-    operations: history.length,
-    why: verdict.kind === 'held' ? null : verdict.why,
-    witness: verdict.kind === 'broken' ? verdict.witness : null,
-    ...(level !== null && { level, anomaly: 'anomaly' in verdict ? anomalyJson(verdict.anomaly) : null }),
-  }
 }

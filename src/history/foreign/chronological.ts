@@ -1,50 +1,75 @@
-/** Puts the records of a file in chronological order, or reports why that order cannot be determined. */
-import type { Json } from '../../base/canonical.ts'
-import { type Located, problemAt } from './problem.ts'
+/** Puts the events of a file in chronological order, or reports why that order cannot be determined. */
+import { count } from '../../base/verdict.ts'
+import { type ForeignEvent, NEMESIS } from './event.ts'
+import type { NamedRecord } from './fields.ts'
+import { problemAt } from './problem.ts'
+import type { Reading } from './reading.ts'
+import { compareTimes, inNanoseconds, timeOf } from './time.ts'
 
-/** The largest backward jump in time attributed to clock skew, as a fraction of the file's time span. */
-const MAX_SKEW = 0.1
+/** A backward jump in time is attributed to clock skew unless it exceeds the time span divided by this. */
+const SKEW_DIVISOR = 10n
 
 /**
- * Returns the records in chronological order, which is normally the order of the file. If the time jumps back
- * and different processes continue, the file is a concatenation of per-client files and is sorted by `time`.
- * Throws `ForeignProblem` if the order is inconsistent.
+ * Returns the events of `records` in chronological order, which is normally the order of the file. If the
+ * time jumps back and different processes continue, the file is a concatenation of per-client files and is
+ * sorted by `time`. Throws `ForeignProblem` if the order is inconsistent.
  */
-export function chronological(records: readonly Located[]): readonly Located[] {
+export function chronological(
+  records: readonly NamedRecord[],
+  events: readonly ForeignEvent[],
+  reading: Reading,
+): readonly ForeignEvent[] {
   const problem = indexProblem(records)
-  const times = problem === null && hasIndex(records) ? null : timesOf(records)
-  const parts = times === null ? [] : partsOf(times)
+  const isIndexed = problem === null && records.every((record) => indexOf(record) !== null)
+  const times = timesOf(records, reading)
+  const parts = times === null || isIndexed ? [] : partsOf(times)
   if (times === null || parts.length < 2) {
     if (problem !== null) throw problem
-    return records
+    if (times !== null) noteDisorder(events, times, reading)
+    return events
   }
-  const partOf = new Map<string, number>()
+  const partOf = new Map<ForeignEvent['process'], number>()
   for (const [part, [from, to]] of parts.entries())
-    for (const { location, form } of records.slice(from, to)) {
-      const name = processOf(form)
-      const before = partOf.get(name) ?? part
-      partOf.set(name, before)
+    for (let i = from; i < to; i++) {
+      const { location, process } = events[i]!
+      const before = partOf.get(process) ?? part
+      partOf.set(process, before)
       if (before === part) continue
       throw problemAt(
         records[from]!.location,
-        `the time goes back from ${times[from - 1]} to ${times[from]}, as where files are joined, and process ${name} is on both sides (${location}); judge each run alone, or sort by time`,
+        `the time goes back from ${records[from - 1]!.fields.time} to ${records[from]!.fields.time}, as where files are joined, and process ${records[i]!.fields.process} is on both sides (${location}); judge each run alone, or sort by time`,
       )
     }
-  return byTime(records, times)
+  reading.note('order', `The file joins ${parts.length} logs, which were merged by time.`)
+  return byTime(events, times)
+}
+
+/** Adds a note if sorting by time would change which operations overlap. */
+function noteDisorder(events: readonly ForeignEvent[], times: readonly bigint[], reading: Reading): void {
+  const late: string[] = []
+  let invoked = times.reduce((a, b) => (a < b ? a : b))
+  let returned = invoked
+  for (const [i, { type, process, location }] of events.entries()) {
+    const time = times[i]!
+    if (process === NEMESIS) continue
+    if (time < (type === 'invoke' ? returned : invoked)) late.push(location)
+    if (type === 'invoke' && time > invoked) invoked = time
+    if (type !== 'invoke' && time > returned) returned = time
+  }
+  if (late.length > 0)
+    reading.note(
+      'order',
+      `The order of the file was used, although the time goes back in ${count(late.length, 'record')}, first at ${late[0]}. Sort the file if the times are right.`,
+    )
 }
 
 /** Returns a record's index, or null if it is missing or negative. */
-function indexOf({ form }: Located): number | null {
-  const { index } = form as { readonly index?: Json }
+function indexOf({ fields: { index } }: NamedRecord): number | null {
   return typeof index === 'number' && index >= 0 ? index : null
 }
 
-function hasIndex(records: readonly Located[]): boolean {
-  return records.every((map) => indexOf(map) !== null)
-}
-
 /** Returns an error for the first index that is not greater than its predecessor, or null. */
-function indexProblem(records: readonly Located[]): Error | null {
+function indexProblem(records: readonly NamedRecord[]): Error | null {
   let before: { readonly index: number; readonly location: string } | null = null
   for (const map of records) {
     const [index, { location }] = [indexOf(map), map]
@@ -64,63 +89,63 @@ function indexProblem(records: readonly Located[]): Error | null {
   return null
 }
 
-/**
- * Returns the time of each record, or null if any is missing. Nanosecond timestamps exceed the precision of a
- * double, so they arrive as strings.
- */
-export function timesOf(records: readonly Located[]): readonly number[] | null {
-  const times = records.map(({ form }) => {
-    const { time } = form as { readonly time?: Json }
-    if (typeof time === 'number') return time
-    if (typeof time !== 'string') return Number.NaN
-    return /^\d+(?:\.\d+)?$/.test(time) ? Number(time) : secondsOf(time)
-  })
-  return times.length === 0 || times.some(Number.isNaN) ? null : times
-}
-
-const DATE = /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d):(\d\d(?:[.,]\d+)?)/
-
-/**
- * Converts a date to seconds, for ordering only: every month counts as 31 days. Returns NaN if it is invalid.
- */
-function secondsOf(text: string): number {
-  const [year, month, day, hour, minute, second] = (DATE.exec(text) ?? [])
-    .slice(1)
-    .map((part) => Number(part.replace(',', '.')))
-  return ((((year! * 12 + month!) * 31 + day!) * 24 + hour!) * 60 + minute!) * 60 + second!
+/** Returns the time of each record. If any is missing or invalid, reports the field as ignored instead. */
+function timesOf(records: readonly NamedRecord[], reading: Reading): readonly bigint[] | null {
+  const times: bigint[] = []
+  const clock = timeOf(records[0]?.fields.time)?.clock
+  for (const { fields, layout } of records) {
+    const time = timeOf(fields.time)
+    if (time === null || time.clock !== clock) break
+    times.push(inNanoseconds(time.amount, time.unit ?? layout.units.time ?? -9))
+  }
+  if (times.length > 0 && times.length === records.length) return times
+  const timed = records.find(({ fields }) => (fields.time ?? null) !== null)
+  if (timed !== undefined) reading.ignore(timed.layout.names.time!)
+  return null
 }
 
 /** Returns the index range of each concatenated file. */
-function partsOf(times: readonly number[]): readonly (readonly [from: number, to: number])[] {
-  const [earliest, latest] = times.reduce(([a, b], time) => [Math.min(a, time), Math.max(b, time)], [
-    Number.POSITIVE_INFINITY,
-    Number.NEGATIVE_INFINITY,
-  ] as [number, number])
-  const jump = (latest - earliest) * MAX_SKEW
+function partsOf(times: readonly bigint[]): readonly (readonly [from: number, to: number])[] {
+  const span = times.reduce((a, b) => (a > b ? a : b)) - times.reduce((a, b) => (a < b ? a : b))
+  const jump = span / SKEW_DIVISOR
   const begins = times.flatMap((time, i) => (i === 0 || time < times[i - 1]! - jump ? [i] : []))
   return begins.map((from, i) => [from, begins[i + 1] ?? times.length])
 }
 
-/** Sorts records by time. On a tie, invocations precede responses, so the operations count as concurrent. */
-export function byTime(records: readonly Located[], times: readonly number[]): readonly Located[] {
-  const last = new Map<string, { time: number; tieBreak: number }>()
-  const entries = records.map((map, i) => {
-    const name = processOf(map.form)
-    const before = last.get(name)
-    // Preserve each client's program order even if its clock goes backward.
-    const time = Math.max(times[i]!, before?.time ?? times[i]!)
-    const isInvocation = (map.form as { readonly type?: Json }).type === 'invoke'
-    const tieBreak = (before?.time === time ? before.tieBreak : 0) + (isInvocation ? 1 : 2)
-    last.set(name, { time, tieBreak })
-    return { map, time, tieBreak, isInvocation }
-  })
-  return entries
-    .sort(
-      (a, b) => a.time - b.time || a.tieBreak - b.tieBreak || Number(b.isInvocation) - Number(a.isInvocation),
-    )
-    .map(({ map }) => map)
+/** The position of an event among those of the same instant. */
+const [FIRST, BETWEEN, LAST] = [0, 1, 2]
+
+interface Entry {
+  readonly event: ForeignEvent
+  readonly time: bigint
+  place: number
 }
 
-function processOf(form: Json): string {
-  return String((form as { readonly process?: Json }).process)
+/**
+ * Sorts events by time, keeping each client's own order. On a tie, invocations precede responses, so the
+ * operations count as concurrent. That is impossible if several clients each receive a response and send
+ * their next request at the same instant, so those events are marked as a `group`.
+ */
+export function byTime(events: readonly ForeignEvent[], times: readonly bigint[]): readonly ForeignEvent[] {
+  const last = new Map<ForeignEvent['process'], Entry>()
+  const entries = events.map((event, i): Entry => {
+    const before = last.get(event.process)
+    // Preserve each client's program order even if its clock goes backward.
+    const time = before !== undefined && before.time > times[i]! ? before.time : times[i]!
+    const entry = { event, time, place: event.type === 'invoke' ? FIRST : LAST }
+    if (before?.time === time && before.place === LAST) before.place = entry.place = BETWEEN
+    else if (before?.time === time && before.place === BETWEEN && entry.place === FIRST) entry.place = BETWEEN
+    last.set(event.process, entry)
+    return entry
+  })
+  entries.sort((a, b) => compareTimes(a.time, b.time) || a.place - b.place)
+  const sorted: ForeignEvent[] = []
+  for (let from = 0, to = 1; from < entries.length; from = to++) {
+    const { time, place, event: first } = entries[from]!
+    while (place === BETWEEN && entries[to]?.place === BETWEEN && entries[to]!.time === time) to++
+    const tied = entries.slice(from, to)
+    const isGuess = tied.some(({ event }) => event.process !== first.process)
+    for (const { event } of tied) sorted.push(isGuess ? { ...event, group: `time ${from}` } : event)
+  }
+  return sorted
 }

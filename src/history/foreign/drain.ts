@@ -1,21 +1,55 @@
 /** Expands the `drain` operation that ends Jepsen's queue tests into individual dequeues. */
 import type { Json } from '../../base/canonical.ts'
-import type { ForeignEvent } from './foreign.ts'
+import type { ForeignEvent } from './event.ts'
+import { isPair } from './fields.ts'
 import { problemAt } from './problem.ts'
 
-/** Replaces each drain with consecutive dequeues by the same process, at the position of its response. */
-export function withoutDrains(events: readonly ForeignEvent[]): readonly ForeignEvent[] {
-  return events.flatMap((event): readonly ForeignEvent[] => {
-    if (event.f !== 'drain') return [event]
-    if (event.type === 'invoke' || event.type === 'fail') return []
-    if (event.type === 'info')
-      throw problemAt(event.location, 'a drain of unknown outcome: nobody knows what it took out')
-    const { value, location } = event
-    if (!Array.isArray(value)) throw problemAt(location, 'a drain answers with the list of what it took out')
-    const dequeue = { process: event.process, location, f: 'dequeue' } as const
-    return (value as readonly Json[]).flatMap((taken) => [
-      { ...dequeue, type: 'invoke', value: null },
-      { ...dequeue, type: 'ok', value: taken },
-    ])
-  })
+/** A dequeue that is not in the file: the one with which a drain found the queue empty. */
+export interface ImpliedEvent extends ForeignEvent {
+  readonly isImplied?: true
+}
+
+/**
+ * Replaces each drain with consecutive dequeues by the same process, the last of which finds the queue empty.
+ * The first begins with the drain, and the rest are placed at its response. If `keyed` is set, values are
+ * `[key, value]` pairs.
+ */
+export function withoutDrains(events: readonly ForeignEvent[], keyed: boolean): readonly ImpliedEvent[] {
+  const open = new Map<ForeignEvent['process'], number>()
+  const replaced = new Map<number, readonly ImpliedEvent[]>()
+  for (const [i, event] of events.entries()) {
+    const { type, f, process, value, location } = event
+    const from = open.get(process)
+    if (from !== undefined && (type === 'invoke' || f !== 'drain'))
+      throw problemAt(location, `${process} has not finished its drain of ${events[from]!.location}`)
+    if (f !== 'drain') continue
+    replaced.set(i, [])
+    if (type === 'invoke') open.set(process, i)
+    else open.delete(process)
+    if (type === 'info') throw unknownDrain(location)
+    if (type !== 'ok') continue
+    const [key, all] = keyed && isPair(value) ? value : [undefined, value]
+    if (!Array.isArray(all)) throw problemAt(location, 'a drain answers with the list of what it took out')
+    const withKey = (item: Json): Json => (key === undefined ? item : [key, item])
+    // If other clients were active during the drain, it is not known when each dequeue took place.
+    const group = from !== undefined && from + 1 < i ? { group: `drain ${i}` } : {}
+    const dequeues = [...(all as readonly Json[]), null].flatMap((item, at): readonly ImpliedEvent[] => {
+      const dequeue = { process, location, f: 'dequeue', ...group, ...(at === all.length && IMPLIED) }
+      return [
+        { ...dequeue, type: 'invoke', value: withKey(null) },
+        { ...dequeue, type: 'ok', value: withKey(item) },
+      ]
+    })
+    if (from !== undefined) replaced.set(from, dequeues.splice(0, 1))
+    replaced.set(i, dequeues)
+  }
+  const [unfinished] = open.values()
+  if (unfinished !== undefined) throw unknownDrain(events[unfinished]!.location)
+  return replaced.size === 0 ? events : events.flatMap((event, i) => replaced.get(i) ?? [event])
+}
+
+const IMPLIED = { isImplied: true } as const
+
+function unknownDrain(location: string): Error {
+  return problemAt(location, 'a drain of unknown outcome: nobody knows what it took out')
 }

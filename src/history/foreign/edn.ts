@@ -1,6 +1,7 @@
 /** A strict parser for EDN, the format of Jepsen's histories, which reports the position of each error. */
 import { byText, canonicalText, type Json } from '../../base/canonical.ts'
 import { exactNumber } from './number.ts'
+import { preview } from './problem.ts'
 
 /** The maximum nesting depth of forms. */
 export const MAX_DEPTH = 200
@@ -112,7 +113,11 @@ export class EdnReader {
       textOf(items[2 * i]!),
       items[2 * i + 1]!,
     ])
-    return Object.fromEntries(entries) as Json
+    const map = Object.fromEntries(entries)
+    if (Object.keys(map).length === entries.length) return map
+    const seen = new Set<unknown>()
+    const [repeated] = entries.find(([key]) => seen.size === seen.add(key).size)!
+    throw new EdnProblem(from, `the map has the key ${preview(repeated)} twice; remove one of them`)
   }
 
   #string(): string {
@@ -142,10 +147,10 @@ export class EdnReader {
   }
 
   #character(): string {
-    this.#at++
-    const name = this.#word() || this.text[this.#at++] || ''
+    if (++this.#at >= this.text.length) throw new EdnProblem(this.#at - 1, 'the text ends in the middle')
+    const name = this.#word() || this.text[this.#at++]!
     if (/^u[\da-f]{4}$/i.test(name)) return String.fromCharCode(Number.parseInt(name.slice(1), 16))
-    return CHARACTERS[name] ?? name
+    return Object.hasOwn(CHARACTERS, name) ? CHARACTERS[name]! : name
   }
 
   /** Reads a form that starts with `#`: a set, a symbolic value or a tagged form. */

@@ -2,14 +2,15 @@
 import { problemAt } from './problem.ts'
 
 /**
- * Takes a file decoded as UTF-8 and returns it without its byte order mark. Throws `ForeignProblem` if it had
- * invalid bytes, because they all decode to the same character and distinct values would compare equal.
+ * Takes a file decoded as UTF-8 and returns it without its byte order mark, treating a lone carriage return as
+ * a line break. Throws `ForeignProblem` if it had invalid bytes, because they all decode to the same
+ * character and distinct values would compare equal.
  */
 export function plainText(text: string): string {
   const message = SIGNATURES.find(([signature]) => signature.test(text))?.[1]
   if (message !== undefined) throw problemAt('line 1', message)
   const invalid = /[\0\ufffd]/.exec(text)
-  if (invalid === null) return text.replace(/^\ufeff/, '')
+  if (invalid === null) return text.replace(/^\ufeff/, '').replace(/\r(?![\r\n])/g, '\n')
   const line = text.slice(0, invalid.index).split('\n').length
   const why = invalid[0] === '\0' ? 'a byte 0, so this is no text' : 'a byte that is no UTF-8'
   throw problemAt(`line ${line}`, `${why}; write the file as text in UTF-8`)

@@ -4,6 +4,7 @@ import { MAX_DEPTH } from './edn.ts'
 import { lineFinder } from './lineFinder.ts'
 import { exactNumber } from './number.ts'
 import { type Located, problemAt } from './problem.ts'
+import type { Reading } from './reading.ts'
 
 /** The number of leading characters examined to detect the format. */
 const SNIFF_LENGTH = 10_000
@@ -20,13 +21,41 @@ export function isJson(text: string): boolean {
  * Parses one object per line, consecutive multiline objects, an array of objects, or an object with such an
  * array under `history`. Ignores comments and trailing commas. Throws `ForeignProblem` for invalid input.
  */
-export function jsonForms(text: string): readonly Located[] {
+export function jsonForms(text: string, reading: Reading): readonly Located[] {
   const [, first = ''] = FIRST_LINE.exec(text) ?? []
-  if (/^\s*\{/.test(first) && tryParse(withoutComma(first)) !== undefined) return lineForms(text)
+  if (/^\s*\{/.test(first) && tryParse(withoutComma(first)) !== undefined) return lineForms(text, reading)
   const clean = withoutExtras(text)
   const list = /^\s*\[/.exec(clean) ?? HISTORY.exec(clean)
-  if (list === null) return /^\s*\{/.test(clean) ? formsFrom(clean, 0) : lineForms(clean)
-  return formsFrom(clean, list.index + list[0].length)
+  if (list === null && !/^\s*\{/.test(clean)) return lineForms(clean, reading)
+  const from = list === null ? 0 : list.index + list[0].length
+  const { forms, end } = formsFrom(clean, from)
+  const lineAt = lineFinder(clean)
+  if (list === null) {
+    if (end === clean.length) return forms
+    throw problemAt(`line ${lineAt(end)}`, `"${clean[end]}" has no matching opening bracket`)
+  }
+  if (end === clean.length)
+    throw problemAt(
+      `line ${lineAt(clean.trimEnd().length)}`,
+      'the array of operations is never closed; was the file cut short?',
+    )
+  // Check what surrounds the operations, with those blanked out so that every offset is kept.
+  const frame = clean.slice(0, from).padEnd(end) + clean.slice(end)
+  const [outer, more] = ranges(frame, 0)
+  const extra = more?.[0] ?? outer![1] + frame.slice(outer![1]).search(/[^\s,]|$/)
+  if (extra < frame.length)
+    throw problemAt(
+      `line ${lineAt(extra)}`,
+      'more text follows the array of operations; judge each history alone',
+    )
+  const wrapper = jsonOf(frame, (at) => `line ${lineAt(at)}`)
+  if (!Array.isArray(wrapper)) ignoreWrapper(wrapper, reading)
+  return forms
+}
+
+/** Reports the fields beside `history` as ignored. */
+function ignoreWrapper(wrapper: Json, reading: Reading): void {
+  for (const name of Object.keys(wrapper ?? {})) if (name !== 'history') reading.ignore(name)
 }
 
 /** Captures the first line that is neither blank nor a comment. */
@@ -35,7 +64,7 @@ const FIRST_LINE = /^(?:[^\S\n]*(?:(?:#|\/\/).*)?\n)*(.*)/
 /** Matches the key under which some tools store the operations. */
 const HISTORY = /"history"\s*:\s*\[/
 
-function lineForms(text: string): readonly Located[] {
+function lineForms(text: string, reading: Reading): readonly Located[] {
   const forms = text.split('\n').flatMap((line, i): readonly Located[] => {
     if (/^\s*(?:$|#|\/\/)/.test(line)) return []
     const location = `line ${i + 1}`
@@ -43,7 +72,9 @@ function lineForms(text: string): readonly Located[] {
   })
   const [only] = forms
   const history = (only?.form as { readonly history?: Json } | null)?.history
-  return forms.length === 1 && Array.isArray(history) ? inOneLine(history) : forms
+  if (forms.length !== 1 || !Array.isArray(history)) return forms
+  ignoreWrapper(only!.form, reading)
+  return inOneLine(history)
 }
 
 /** Strips a trailing comma, which appears when lines are copied out of an array. */
@@ -55,12 +86,14 @@ function inOneLine(all: readonly Json[]): readonly Located[] {
   return all.map((form, i) => ({ location: `operation ${i + 1}`, form }))
 }
 
-/** Parses the values from offset `from` to the end of the text or of the enclosing array. */
-function formsFrom(text: string, from: number): readonly Located[] {
+/** Parses the values from offset `from` up to `end`, the first unmatched bracket or the end of the text. */
+function formsFrom(text: string, from: number): { readonly forms: readonly Located[]; readonly end: number } {
   const hasLines = from === 0 || text.trimEnd().includes('\n')
   const forms: Located[] = []
   const lineAt = lineFinder(text)
+  let last = from
   for (const [start, end] of ranges(text, from)) {
+    last = end
     const first = lineAt(start)
     const location = hasLines ? `line ${first}` : `operation ${forms.length + 1}`
     const part = text.slice(start, end)
@@ -68,7 +101,7 @@ function formsFrom(text: string, from: number): readonly Located[] {
       hasLines ? `line ${first + part.slice(0, at).split('\n').length - 1}` : location
     forms.push({ location, form: jsonOf(part, locationAt) })
   }
-  return forms
+  return { forms, end: last + text.slice(last).search(/[^\s,]|$/) }
 }
 
 /** Matches a string literal, a bracket, a comma or a bare word. */
@@ -117,6 +150,16 @@ function jsonOf(given: string, locationAt: (at: number) => string): Json {
     throw problemAt(locationAt(at), `this is no JSON${why}`)
   }
   if (isTooDeep(value)) throw problemAt(locationAt(0), `values lie more than ${MAX_DEPTH} deep in values`)
+  return withExactNumbers(text, value)
+}
+
+/** Parses one JSON value without rounding its numbers. Returns undefined if it is invalid or too deep. */
+export function exactJson(text: string): Json | undefined {
+  const value = tryParse(text)
+  return value === undefined || isTooDeep(value) ? undefined : withExactNumbers(text, value)
+}
+
+function withExactNumbers(text: string, value: Json): Json {
   return MANY_DIGITS.test(text) ? JSON.parse(text, asWritten as (key: string, value: Json) => Json) : value
 }
 

@@ -1,6 +1,6 @@
 /** Parses a history recorded by another tool and checks it against a model. */
+import { type BankOptions, bank, totalOf } from '../bank.ts'
 import { type History, HistoryProblem, operationName } from '../history.ts'
-import { linearizable } from '../linearizable.ts'
 import {
   casRegister,
   counter,
@@ -19,9 +19,16 @@ import type { LevelName } from '../transactions/levels.ts'
 import type { TransactionModel } from '../transactions/transaction.ts'
 import type { HistoryVerdict } from '../verdict.ts'
 import { withoutDrains } from './drain.ts'
-import { type ForeignEvent, type Format, readForeign } from './foreign.ts'
+import type { ForeignEvent } from './event.ts'
+import { QUERIES } from './fields.ts'
+import { type Format, readForeign } from './foreign.ts'
+import { despiteGuesses } from './guessedOrder.ts'
 import { hasKeys, holdsStrings, withKeys } from './keys.ts'
-import { problemAt } from './problem.ts'
+import { levelsOf, type ObjectLevelName, objectLevel } from './objectLevels.ts'
+import { assertValues, completed } from './operations.ts'
+import { preview, problemAt } from './problem.ts'
+import { Reading } from './reading.ts'
+import { returningCounter } from './returningCounter.ts'
 import { withSteps } from './transactions.ts'
 
 interface Model {
@@ -36,7 +43,7 @@ export const FOREIGN_MODELS: { readonly [name: string]: Model } = {
   register: { says: 'read and write', make: register },
   'cas-register': { says: 'read, write, and cas of [from to]', make: casRegister },
   kv: {
-    says: 'the same on many keys: values are [key value]; also get, put and append',
+    says: 'the same on many keys: values are [key value]; also get, put, delete and append',
     make: keyValue,
     keyed: true,
   },
@@ -46,41 +53,126 @@ export const FOREIGN_MODELS: { readonly [name: string]: Model } = {
   mutex: { says: 'acquire and release of one lock', make: mutex },
 }
 
-export interface ForeignJudgement {
+interface Judgement<Verdict> {
   readonly history: History
-  readonly verdict: HistoryVerdict
+  /** The verdict is `gaveUp` if every outcome is unknown, because such a history cannot violate anything. */
+  readonly verdict: Verdict
+  /** The fields of the file that did not affect the verdict, sorted by name. */
+  readonly ignoredFields: readonly string[]
+  /** Sentences about anything else that was skipped, assumed or left unchecked. */
+  readonly notes: readonly string[]
+}
+
+export interface ForeignJudgement extends Judgement<HistoryVerdict> {
   /** Whether the file looks like concatenated per-client logs, with no times to show how they interleave. */
   readonly mayBeJoined: boolean
 }
 
-export interface TransactionJudgement {
-  readonly history: History
-  readonly verdict: IsolationVerdict
+export type TransactionJudgement = Judgement<IsolationVerdict>
+
+export interface ForeignOptions extends BankOptions {
+  readonly format?: Format
+  /** The memory limit for the search. Default: 256. */
+  readonly maxMegabytes?: number
+  /** Default: `linearizable`. */
+  readonly level?: ObjectLevelName
+  /** Whether a linearizable history's verdict includes its order. */
+  readonly order?: boolean
 }
 
 /**
- * Parses a history and checks that it is linearizable. `model` is a key of `FOREIGN_MODELS`. Throws
+ * Parses a history and checks a consistency level. `model` is `bank` or a key of `FOREIGN_MODELS`. Throws
  * `ForeignProblem` if the text is not a valid history for that model.
  */
-export function judgeForeign(
-  text: string,
-  model: string,
-  options: { readonly format?: Format; readonly maxMegabytes?: number } = {},
-): ForeignJudgement {
-  const { make, keyed: isMap = false } = FOREIGN_MODELS[model]!
-  const read = withoutDrains(readForeign(text, options.format))
-  const keyed = isMap || (!model.endsWith('register') && hasKeys(read))
-  const events = withKeys(read, model, keyed)
-  const { maxMegabytes = 256 } = options
-  const limits = { maxMegabytes, maxConfigurations: Number.POSITIVE_INFINITY }
-  const judgement = checkEvents(events, keyed, (history) =>
-    linearizable(
-      history,
-      isMap && holdsStrings(read) ? textKeyValue() : keyed && !isMap ? perKey(make()) : make(),
-      limits,
-    ),
-  )
+export function judgeForeign(text: string, model: string, options: ForeignOptions = {}): ForeignJudgement {
+  if (model === 'bank') return judgeBank(text, options)
+  const { maxMegabytes = 256, level: levelName = 'linearizable', order = false } = options
+  if (!levelsOf(model).includes(levelName))
+    throw new RangeError(`there is no model "${model}" with the level "${levelName}"`)
+  const level = objectLevel(levelName)
+  const reading = new Reading()
+  const read = readForeign(text, options.format, reading)
+  assertValues(read, reading)
+  if (level.needsClients && reading.anonymousAt !== null)
+    throw problemAt(reading.anonymousAt, `"process" is missing, and --level ${levelName} needs it`)
+  const keyed = model === 'kv' || (!model.endsWith('register') && hasKeys(read))
+  const named = withKeys(read, model, keyed)
+  const events = model === 'queue' ? withoutDrains(named, keyed) : named
+  const limits = { maxMegabytes, maxConfigurations: Number.POSITIVE_INFINITY, order }
+  const judgement = checkEvents(events, keyed, reading, (paired) => {
+    const history = completed(paired, events, model, reading)
+    const isFinal = ({ invoke, return: end }: History[number]): boolean =>
+      events[invoke]!.isFinal === true || events[end ?? invoke]!.isFinal === true
+    const check = (operations: History): HistoryVerdict =>
+      best(candidates(model, read, history, keyed), (one) =>
+        level.check(operations, { model: one, limits, reading, isFinal }),
+      )
+    if (levelName === 'eventual' && history.some(({ f, result }) => f === 'add' && result !== null))
+      reading.note('result of add', 'The results of add are not checked at this level.')
+    const verdict = levelName === 'linearizable' ? despiteGuesses(history, events, check) : check(history)
+    if (verdict.kind === 'held' && model !== 'mutex' && !history.some(isObservation))
+      reading.note('reads', 'No read succeeded, so this pass does not show that any write took effect.')
+    return { history: history.filter(({ invoke }) => !('isImplied' in events[invoke]!)), verdict }
+  })
   return { ...judgement, mayBeJoined: mayBeJoined(read) }
+}
+
+function isObservation({ f, outcome, result }: History[number]): boolean {
+  return outcome === 'ok' && (QUERIES.includes(f) || f === 'cas' || result !== null)
+}
+
+/** Returns the sequential models that the history may follow. It is valid if it is valid for any of them. */
+function candidates(
+  model: string,
+  events: readonly ForeignEvent[],
+  history: History,
+  keyed: boolean,
+): readonly SequentialModel[] {
+  if (model === 'kv') {
+    if (!holdsStrings(events)) return [keyValue()]
+    const list = history.find(({ result }) => Array.isArray(result))
+    if (list === undefined || !history.some(({ f }) => f === 'append')) return [textKeyValue()]
+    throw problemAt(
+      events[list.return!]!.location,
+      `append concatenates strings in --model kv, but this read returns ${preview(list.result)}; for lists, record transactions and use --model list-append`,
+    )
+  }
+  const hasResults = history.some(({ f, result }) => f === 'add' && result !== null)
+  const singles: readonly SequentialModel[] =
+    model === 'counter'
+      ? [returningCounter('after'), ...(hasResults ? [returningCounter('before')] : [])]
+      : [FOREIGN_MODELS[model]!.make()]
+  return keyed ? singles.map((single) => perKey(single)) : singles
+}
+
+/** Returns the first pass, or else the first check that gave up, or else the first violation. */
+function best(
+  models: readonly SequentialModel[],
+  check: (model: SequentialModel) => HistoryVerdict,
+): HistoryVerdict {
+  const verdicts: HistoryVerdict[] = []
+  for (const model of models) {
+    const verdict = check(model)
+    if (verdict.kind === 'held') return verdict
+    verdicts.push(verdict)
+  }
+  return verdicts.find(({ kind }) => kind === 'gaveUp') ?? verdicts[0]!
+}
+
+function judgeBank(text: string, options: ForeignOptions): ForeignJudgement {
+  const reading = new Reading()
+  const read = readForeign(text, options.format, reading)
+  assertValues(read, reading)
+  const events = withKeys(read, 'bank', false)
+  const judgement = checkEvents(events, false, reading, (paired) => {
+    const history = completed(paired, events, 'bank', reading)
+    const verdict = bank(history, options)
+    const first = history.find(({ f, outcome }) => f === 'read' && outcome === 'ok')
+    if (first !== undefined && options.total === undefined)
+      reading.note('total', `The total of ${totalOf(first)} comes from the first read. --total sets it.`)
+    return { history, verdict }
+  })
+  return { ...judgement, mayBeJoined: false }
 }
 
 /**
@@ -101,22 +193,47 @@ export function judgeTransactions(
   options: { readonly format?: Format; readonly maxMegabytes?: number; readonly level?: LevelName } = {},
 ): TransactionJudgement {
   const { format, ...limits } = options
-  const events = withSteps(readForeign(text, format), model)
-  return checkEvents(events, false, (history) => isolated(history, { model, ...limits }))
+  const reading = new Reading()
+  const read = readForeign(text, format, reading)
+  const events = withSteps(read, model)
+  const isStrict = limits.level === 'strict-serializable'
+  if (read.some(({ key }) => key !== undefined)) reading.ignore('key')
+  if (isStrict && !read.some(({ type }) => type === 'invoke'))
+    reading.note(
+      'invocations',
+      'The file has no invocations, so real-time order between clients was not checked.',
+    )
+  const check = (history: History): IsolationVerdict => isolated(history, { model, ...limits })
+  return checkEvents(events, false, reading, (history) => ({
+    history,
+    verdict: isStrict ? despiteGuesses(history, events, check) : check(history),
+  }))
 }
 
-function checkEvents<Verdict>(
+/** Pairs the events and checks the operations, converting any `HistoryProblem` to a `ForeignProblem`. */
+function checkEvents<Verdict extends HistoryVerdict>(
   events: readonly ForeignEvent[],
   keyed: boolean,
-  check: (history: History) => Verdict,
-): { readonly history: History; readonly verdict: Verdict } {
-  let history: History = []
+  reading: Reading,
+  check: (history: History) => { readonly history: History; readonly verdict: Verdict },
+): Judgement<Verdict | Extract<HistoryVerdict, { readonly kind: 'gaveUp' }>> {
+  let paired: History = []
   try {
-    history = historyOfEvents(events, keyed, (location) => events[location]!.location)
-    return { history, verdict: check(history) }
+    paired = historyOfEvents(events, keyed, (location) => events[location]!.location)
+    const { history, verdict } = check(paired)
+    const { ignoredFields, notes } = reading
+    if (verdict.kind === 'broken' || paired.some(({ outcome }) => outcome !== 'info'))
+      return { history, verdict, ignoredFields, notes }
+    const { property } = verdict
+    return {
+      history,
+      verdict: { kind: 'gaveUp', property, why: 'no operation completed' },
+      ignoredFields,
+      notes,
+    }
   } catch (error) {
     if (!(error instanceof HistoryProblem)) throw error
-    const operation = history.find((one) => operationName(one) === error.where)
+    const operation = paired.find((one) => operationName(one) === error.where)
     throw problemAt(operation === undefined ? error.where : events[operation.invoke]!.location, error.problem)
   }
 }

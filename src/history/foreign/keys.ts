@@ -1,15 +1,27 @@
 /** Normalizes keys and values for a model, and rejects keyed histories if the model has no keys. */
 import type { Json } from '../../base/canonical.ts'
 import { shortText } from '../history.ts'
-import { ANONYMOUS, type ForeignEvent } from './foreign.ts'
+import { ANONYMOUS, type ForeignEvent } from './event.ts'
+import { isPair, isSame } from './fields.ts'
 import { problemAt } from './problem.ts'
 
-/** Synonyms used by key-value stores. */
-const SYNONYMS: { readonly [f: string]: string } = { put: 'write', get: 'read' }
+/** The names that key-value stores use for a write of nothing. */
+export const DELETES: readonly string[] = ['delete', 'del', 'remove']
+
+const SYNONYMS: ReadonlyMap<string, string> = new Map([
+  ['put', 'write'],
+  ['set', 'write'],
+  ['get', 'read'],
+])
+
+/** Returns the name that the models use for an operation. */
+export function standardName(f: string): string {
+  return SYNONYMS.get(f) ?? f
+}
 
 /**
- * Renames `put` and `get` to `write` and `read`. If `keyed` is set, every value becomes `[key, value]`, even
- * if the file has a separate `key` field. Otherwise throws `ForeignProblem` if the history has several keys.
+ * Gives operations their standard names. If `keyed` is set, every value becomes `[key, value]`, even if the
+ * file has a separate `key` field. Otherwise throws `ForeignProblem` if the history has several keys.
  */
 export function withKeys(
   events: readonly ForeignEvent[],
@@ -20,9 +32,19 @@ export function withKeys(
   if (anonymous !== undefined)
     throw problemAt(anonymous.location, `"process" is missing, and a ${model} needs it`)
   if (!keyed) assertSingleKey(events, model)
+  // A list that starts with the key may be a coincidence, unless every argument has that form.
+  const withArgument = events.filter(
+    ({ type, key, value }) => type === 'invoke' && key !== undefined && value !== null,
+  )
+  const repeatsKey = withArgument.length > 0 && withArgument.every(startsWithKey)
+  const invokedKeys = new Map<ForeignEvent['process'], Json | undefined>()
   return events.map((event) => {
-    const { f, value } = event
-    return { ...event, f: SYNONYMS[f] ?? f, value: keyed ? keyedValue(event) : value }
+    const f = model === 'set' && event.f === 'broadcast' ? 'add' : standardName(event.f)
+    if (!keyed) return f === event.f ? event : { ...event, f }
+    if (event.type === 'invoke') invokedKeys.set(event.process, event.key)
+    const key = event.key ?? invokedKeys.get(event.process)
+    const named = { ...event, f, ...(key !== undefined && { key }) }
+    return { ...named, value: keyedValue(named, repeatsKey) }
   })
 }
 
@@ -32,10 +54,11 @@ export function withKeys(
  */
 export function holdsStrings(events: readonly ForeignEvent[]): boolean {
   const isEmpty = ({ value }: ForeignEvent) => value === '' || (isPair(value) && value[1] === '')
+  const isWrite = ({ type, f }: ForeignEvent) => type === 'invoke' && standardName(f) === 'write'
   return (
     events.some(({ f }) => f === 'append') ||
     (events.some((event) => event.f === 'get' && event.type === 'ok' && isEmpty(event)) &&
-      !events.some((event) => event.f === 'put' && isEmpty(event)))
+      !events.some((event) => isWrite(event) && isEmpty(event)))
   )
 }
 
@@ -67,24 +90,18 @@ function keyedInvocation(events: readonly ForeignEvent[]): ForeignEvent | undefi
   return invoked.find(({ f, value }) => WITHOUT_ARGUMENT.includes(f) && isPair(value) && value[1] === null)
 }
 
-const WITHOUT_ARGUMENT = ['read', 'dequeue', 'acquire']
+const WITHOUT_ARGUMENT = ['read', 'get', 'dequeue', 'drain', 'acquire']
 
-function keyedValue({ type, f, key, value, location }: ForeignEvent): Json {
-  if (key === undefined) {
-    if (type !== 'invoke' || isPair(value)) return value
-    throw problemAt(
-      location,
-      `expected [key, value], found ${shortText(JSON.stringify(value))}; --model cas-register judges a single register`,
-    )
-  }
-  const hasKey = isPair(value) && isSame(value[0], key) && (f !== 'cas' || Array.isArray(value[1]))
-  return hasKey ? value : [key, value]
+function keyedValue(event: ForeignEvent, repeatsKey: boolean): Json {
+  const { type, key, value, location } = event
+  if (key !== undefined) return repeatsKey && startsWithKey(event) ? value : [key, value]
+  if (type !== 'invoke' || isPair(value)) return value
+  throw problemAt(
+    location,
+    `expected [key, value], found ${shortText(JSON.stringify(value))}; --model cas-register judges a single register`,
+  )
 }
 
-function isPair(value: Json): value is readonly [Json, Json] & Json {
-  return Array.isArray(value) && value.length === 2
-}
-
-function isSame(a: Json, b: Json | undefined): boolean {
-  return JSON.stringify(a) === JSON.stringify(b)
+function startsWithKey({ f, key, value }: ForeignEvent): boolean {
+  return isPair(value) && isSame(value[0], key) && (f !== 'cas' || Array.isArray(value[1]))
 }

@@ -1,9 +1,10 @@
 /** Guesses the model of a history from the names of its operations. */
 import type { Json } from '../../base/canonical.ts'
-import type { ForeignEvent } from './foreign.ts'
-import { hasKeys } from './keys.ts'
+import type { ForeignEvent } from './event.ts'
+import { isPair, isRecord } from './fields.ts'
+import { DELETES, hasKeys } from './keys.ts'
 
-/** Returns a key of `FOREIGN_MODELS` or a transaction model, or null if no model has these operations. */
+/** Returns the name of a model, or null if no model has these operations. */
 export function likelyModel(events: readonly ForeignEvent[]): string | null {
   const names = new Set(events.map(({ f }) => f))
   const has = (...some: readonly string[]) => some.some((name) => names.has(name))
@@ -12,12 +13,16 @@ export function likelyModel(events: readonly ForeignEvent[]): string | null {
   if (only('enqueue', 'dequeue', 'drain')) return 'queue'
   if (only('acquire', 'release')) return 'mutex'
   const isKeyed = hasKeys(events)
+  const found = events.filter(({ f, type }) => f === 'read' && type === 'ok').map(({ value }) => value)
+  // A register that nobody writes could not return a map, so reads alone can identify a bank.
+  if (only('read', 'transfer') && (has('transfer') || found.some(isRecord))) return 'bank'
+  if (only('broadcast', 'read') && has('broadcast')) return 'set'
   if (only('add', 'read') && has('add')) {
-    const found = events.filter(({ f, type }) => f === 'read' && type === 'ok').map(({ value }) => value)
-    const lists = isKeyed ? found.map((pair) => (Array.isArray(pair) ? pair[1] : pair)) : found
+    const hasPairs = isKeyed && events.every(({ key }) => key === undefined)
+    const lists = found.map((value) => (hasPairs && isPair(value) ? value[1] : value))
     return lists.some(Array.isArray) ? 'set' : 'counter'
   }
-  if (!only('read', 'write', 'cas', 'get', 'put', 'append')) return null
+  if (!only('read', 'write', 'cas', 'get', 'put', 'set', 'append', ...DELETES)) return null
   if (isKeyed || has('get', 'put', 'append')) return 'kv'
   return has('cas') ? 'cas-register' : 'register'
 }
@@ -25,6 +30,6 @@ export function likelyModel(events: readonly ForeignEvent[]): string | null {
 function hasAppend({ value }: ForeignEvent): boolean {
   return (
     Array.isArray(value) &&
-    value.some((step: Json) => Array.isArray(step) && /^:?append$/.test(String(step[0])))
+    value.some((step: Json) => Array.isArray(step) && (step[0] === 'append' || step[0] === ':append'))
   )
 }

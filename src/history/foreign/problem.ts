@@ -16,3 +16,17 @@ export class ForeignProblem extends Error {
 export function problemAt(location: string, message: string): ForeignProblem {
   return new ForeignProblem(`${location}: ${message}`.replace(/\s+/g, ' '))
 }
+
+/** Quotes a value from the file in a message, truncated if it is long. */
+export function preview(value: Json | undefined): string {
+  const text = value === undefined ? 'nothing' : JSON.stringify(value)
+  return text.length > 40 ? `${text.slice(0, 39)}…` : text
+}
+
+export function notAnOperation(location: string, found: Json): ForeignProblem {
+  const example = '{"process": 0, "type": "invoke", "f": "write", "value": 1}'
+  return problemAt(
+    location,
+    `an operation is a map with type, process, f and value, such as ${example}, not ${preview(found)}`,
+  )
+}

@@ -2,7 +2,7 @@
 import type { Json } from '../../base/canonical.ts'
 import { shortText } from '../history.ts'
 import type { TransactionModel } from '../transactions/transaction.ts'
-import { ANONYMOUS, type ForeignEvent } from './foreign.ts'
+import { ANONYMOUS, type ForeignEvent } from './event.ts'
 import { problemAt } from './problem.ts'
 
 const VERBS: { readonly [model in TransactionModel]: { readonly [word: string]: string } } = {
@@ -112,12 +112,15 @@ function stepsOf(event: ForeignEvent, model: TransactionModel, hasResults: boole
     )
   return (value as readonly Json[]).map((step) => {
     const [word, key, given = null] = Array.isArray(step) ? (step as readonly Json[]) : []
-    const verb = typeof word === 'string' ? VERBS[model][word.replace(/^:/, '')] : undefined
+    const spelled = typeof word === 'string' ? word.replace(/^:/, '') : ''
+    const verb = Object.hasOwn(VERBS[model], spelled) ? VERBS[model][spelled] : undefined
     if (verb === undefined || key === undefined || key === null || (step as readonly Json[]).length > 3)
       throw problemAt(
         location,
         `a step of ${model} is ${EXPECTED[model]}, not ${shortText(JSON.stringify(step))}`,
       )
+    if (verb !== 'read' && (step as readonly Json[]).length < 3)
+      throw problemAt(location, `the step ${shortText(JSON.stringify(step))} has no value to ${verb}`)
     const name = typeof key === 'string' ? key : JSON.stringify(key)
     if (verb !== 'read') return [verb, name, given]
     if (!hasResults) return [verb, name]

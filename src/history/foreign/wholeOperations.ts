@@ -1,112 +1,90 @@
 /** Splits records that describe a whole operation, with `start` and `end`, into invocations and responses. */
-import type { Json } from '../../base/canonical.ts'
-import { byTime, timesOf } from './chronological.ts'
-import { type Fields, normalizeKeyword, withNames } from './fields.ts'
-import { type Located, problemAt } from './problem.ts'
-
-interface Operation {
-  readonly invocation: Located
-  readonly response: Located
-}
+import { byTime } from './chronological.ts'
+import { account, type ForeignEvent, invocationOf, NEMESIS } from './event.ts'
+import { type Field, type NamedRecord, normalizeKeyword } from './fields.ts'
+import { endField, intervalsOf } from './intervals.ts'
+import { outcomeNamed, responseOf, resultsAreOutcomes } from './outcome.ts'
+import { preview, problemAt } from './problem.ts'
+import type { Reading } from './reading.ts'
+import { compareTimes } from './time.ts'
 
 /** Returns whether some record has a `start` and none is an invocation. */
-export function areWhole(records: readonly Located[]): boolean {
+export function areWhole(records: readonly NamedRecord[]): boolean {
   return (
-    records.some(({ form }) => (form as Fields)['start'] !== undefined) &&
-    !records.some(({ form }) => normalizeKeyword((form as Fields)['type']) === 'invoke')
+    records.some(({ fields }) => fields.start !== undefined) &&
+    !records.some(({ fields }) => normalizeKeyword(fields.type) === 'invoke')
   )
 }
 
 /**
- * Returns the invocation and response of each record, sorted by time. Throws `ForeignProblem` if the times
- * are invalid.
+ * Returns the invocation and response of each record, sorted by time. Throws `ForeignProblem` if a record or
+ * its times are invalid.
  */
-export function splitOperations(records: readonly Located[]): readonly Located[] {
-  const operations = records.map(operationOf)
-  const timesFor = (of: keyof Operation) =>
-    operations.map((operation) => {
-      const [time] = timesOf([operation[of]]) ?? []
-      if (time !== undefined) return time
-      throw problemAt(operation[of].location, '"start" and "end" are numbers or dates')
-    })
-  const [starts, ends] = [timesFor('invocation'), timesFor('response')]
-  const byStart = [...operations.keys()].sort((a, b) => starts[a]! - starts[b]!)
-  const last = new Map<Json | undefined, number>()
+export function splitOperations(records: readonly NamedRecord[], reading: Reading): readonly ForeignEvent[] {
+  const intervals = intervalsOf(records, reading)
+  const resultIsOutcome = resultsAreOutcomes(records)
+  const operations = records.map((record, i) => eventsOf(record, i, resultIsOutcome, reading))
+  const timesOf = (i: number): readonly [bigint, bigint] => {
+    const { start, end } = intervals[i]!
+    return [start, end ?? start]
+  }
+  const byStart = [...operations.keys()]
+    .filter((i) => operations[i]![0].process !== NEMESIS)
+    .sort((a, b) => compareTimes(timesOf(a)[0], timesOf(b)[0]) || compareTimes(timesOf(a)[1], timesOf(b)[1]))
+  const last = new Map<ForeignEvent['process'], number>()
   for (const i of byStart) {
-    const { location, form } = operations[i]!.invocation
-    const client = (form as Fields)['process']
-    const before = last.get(client)
-    last.set(client, i)
-    if (ends[i]! < starts[i]!) throw problemAt(location, 'the operation ended before it began')
-    if (before !== undefined && ends[before]! > starts[i]!)
+    const { location, process } = operations[i]![0]
+    const before = last.get(process)
+    last.set(process, i)
+    if (before !== undefined && timesOf(before)[1] > timesOf(i)[0])
       throw problemAt(
         location,
-        `process ${client} asks while its operation of ${operations[before]!.invocation.location} runs; a process has one operation at a time: give each thread a name of its own`,
+        `process ${records[i]!.fields.process} asks while its operation of ${records[before]!.location} runs; a process has one operation at a time: give each thread a name of its own`,
       )
   }
+  const times = byStart.flatMap(timesOf)
+  if (last.size > 1 && times.every((time) => time === times[0]))
+    throw problemAt(
+      records[0]!.location,
+      `every operation starts and ends at ${preview(records[0]!.fields.start)}, so nothing is known about their order; record more precise times`,
+    )
   return byTime(
-    byStart.flatMap((i) => [operations[i]!.invocation, operations[i]!.response]),
-    byStart.flatMap((i) => [starts[i]!, ends[i]!]),
+    byStart.flatMap((i) => operations[i]!),
+    times,
   )
 }
 
-/** Maps the outcome names of other tools to Jepsen's. */
-const OUTCOMES: { readonly [word: string]: 'ok' | 'fail' | 'info' } = {
-  ok: 'ok',
-  success: 'ok',
-  fail: 'fail',
-  failed: 'fail',
-  info: 'info',
-  unknown: 'info',
-  timeout: 'info',
-  error: 'info',
-}
-
-function outcomeNamed(word: Json): 'ok' | 'fail' | 'info' | undefined {
-  return OUTCOMES[String(normalizeKeyword(word))]
-}
-
 /** Splits one record. A record without a client gets a client of its own, so only its times order it. */
-function operationOf({ location, form }: Located, i: number): Operation {
-  const record = withInput(form as Fields)
-  const {
-    start = null,
-    end = null,
-    type = null,
-    outcome = type,
-    value = null,
-    result = value,
-    ...rest
-  } = record
-  if (start === null) throw problemAt(location, '"start" is missing: when the operation began')
+function eventsOf(
+  record: NamedRecord,
+  i: number,
+  resultIsOutcome: boolean,
+  reading: Reading,
+): readonly [invocation: ForeignEvent, response: ForeignEvent] {
+  const { location, fields } = record
+  const { type = null, process = null } = fields
   // Some tools use `type` for the name of the operation.
-  const f = rest['f'] ?? (outcomeNamed(type) === undefined ? type : null)
-  const declared = outcomeNamed(outcome)
-  if (declared === undefined && outcome !== null && outcome !== f)
-    throw problemAt(location, `the outcome is one of ok, fail, info, not ${JSON.stringify(outcome)}`)
-  const operation = { ...rest, f, process: rest['process'] ?? `o${i + 1}` }
-  const casFailed = f === 'cas' && result === false
-  const responseType =
-    end === null ? 'info' : casFailed ? 'fail' : (declared ?? (hasError(rest) ? 'info' : 'ok'))
-  return {
-    invocation: { location, form: { ...operation, type: 'invoke', value, time: start } },
-    response: { location, form: { ...operation, type: responseType, value: result, time: end ?? start } },
+  const name = fields.f ?? (outcomeNamed(type) === undefined ? type : null)
+  const stated = fields.outcome ?? (type === name ? null : type)
+  const declared = outcomeNamed(stated)
+  if (declared === undefined && stated !== null)
+    throw problemAt(location, `the outcome is one of ok, fail, info, not ${preview(stated)}`)
+  if (process === null) reading.anonymousAt ??= location
+  const invocation = invocationOf(record, name, process ?? `o${i + 1}`)
+  const { outcome, result, read } = responseOf(record, invocation.f, declared, resultIsOutcome, reading)
+  const end = endField(record)
+  if (end === null && declared === 'ok')
+    reading.note(
+      'end',
+      `The operation at ${location} is ok but has no "end", so its outcome counts as unknown.`,
+    )
+  const response: ForeignEvent = {
+    ...invocation,
+    type: end === null && outcome === 'ok' ? 'info' : outcome,
+    ...(result !== undefined && { value: result, isResult: true }),
   }
-}
-
-/** Flattens the `Input: {Op, Key, Value}` and `Output: {Value}` fields of Go programs that use Porcupine. */
-function withInput(record: Fields): Fields {
-  const { value, result, ...rest } = record
-  if (!isRecord(value) || rest['f'] !== undefined) return record
-  const output = isRecord(result) ? withNames(result)['value'] : result
-  return { ...withNames(value), ...rest, ...(output !== undefined && { result: output }) }
-}
-
-function isRecord(value: Json | undefined): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
-/** Returns whether the record reports an error, in which case the outcome is unknown. */
-function hasError({ error = null, ok = true, success = true }: Fields): boolean {
-  return (error !== null && error !== false && error !== '') || ok === false || success === false
+  const usesType = type === name || type === stated
+  const used: readonly Field[] = ['start', end ?? 'end', ...(usesType ? (['type'] as const) : []), ...read]
+  account(record, response, used, reading)
+  return [invocation, response]
 }

@@ -1,0 +1,92 @@
+/** Prints the result of `judge`: the verdict, what was read and ignored, and the evidence. */
+import { count } from '../../../src/base/verdict.ts'
+import { type Line, plain, toned } from '../../../src/base/view.ts'
+import { safeLine, wrapSpans } from '../../../src/draw/wrap.ts'
+import type { ForeignJudgement, TransactionJudgement } from '../../../src/history/foreign/judgeForeign.ts'
+import { type History, operationText, shortText } from '../../../src/history/history.ts'
+import { type Io, print } from '../command.ts'
+import { anomalyJson, printWitness } from './printWitness.ts'
+
+export type Judgement = ForeignJudgement | TransactionJudgement
+
+/** The maximum number of ignored fields to print. `--json` has no limit. */
+const MAX_FIELDS = 20
+
+/** Prints a judgement. `promise` says what a pass establishes. */
+export function printJudgement(io: Io, promise: string, judgement: Judgement, maxMegabytes: number): void {
+  const { history, verdict, ignoredFields, notes } = judgement
+  const processes = new Set(history.map((operation) => operation.process)).size
+  const { fail, info } = outcomesOf(history)
+  const facts = [
+    `${count(history.length, 'operation')} of ${count(processes, 'process', 'processes')}`,
+    ...(info === 0 ? [] : [`${info} of unknown outcome`]),
+    ...(fail === 0 ? [] : [`${fail} failed`]),
+  ]
+  const says =
+    verdict.kind === 'held'
+      ? toned('good', `${verdict.property} held: ${promise}`)
+      : verdict.kind === 'broken'
+        ? toned('bad', `${verdict.property} is broken: ${verdict.why}`)
+        : toned('warn', `gave up: ${verdict.why}. This is not a pass`)
+  const more = ignoredFields.length > MAX_FIELDS ? ` and ${ignoredFields.length - MAX_FIELDS} more` : ''
+  const ignored = `Fields not read: ${ignoredFields.slice(0, MAX_FIELDS).map(shortText).join(', ')}${more}`
+  const remarks = [...(ignoredFields.length === 0 ? [] : [ignored]), ...notes]
+  const lines = [says, toned('dim', facts.join(', ')), ...remarks.map((text) => toned('warn', text))]
+  print(
+    io,
+    lines.flatMap((line) => wrapSpans(oneLine(line), io.columns)),
+  )
+  if (verdict.kind === 'gaveUp' && verdict.why.includes('MB of memory'))
+    print(io, [toned('dim', `--memory ${4 * maxMegabytes} gives it four times as much`)])
+  if (verdict.kind === 'held' && verdict.order !== undefined) printOrder(io, verdict.order)
+  if (verdict.kind !== 'broken') return
+  printWitness(io, verdict)
+  if ('mayBeJoined' in judgement && judgement.mayBeJoined)
+    print(io, [[], ...wrapSpans(toned('dim', JOINED), io.columns)])
+}
+
+function printOrder(io: Io, order: History): void {
+  const width = String(order.length).length
+  const steps = order.map((one, i) =>
+    oneLine(plain(`${String(i + 1).padStart(width)}  ${operationText(one)}`)),
+  )
+  print(io, [[], plain('An order that explains the history:'), ...steps])
+}
+
+function outcomesOf(history: History): { readonly ok: number; readonly fail: number; readonly info: number } {
+  const counts = { ok: 0, fail: 0, info: 0 }
+  for (const { outcome } of history) counts[outcome]++
+  return counts
+}
+
+const JOINED =
+  'The operations of each client stand together, without a time. If these were files of several clients, nobody knows who was first: write a time into each record.'
+
+/** Sanitizes text from the input file and flattens it to one line. */
+function oneLine(line: Line): Line {
+  return line.map((span) => ({ ...span, text: safeLine(span.text) }))
+}
+
+export function judgementToJson(
+  model: string,
+  level: string | null,
+  judgement: Judgement,
+): { readonly [name: string]: unknown } {
+  const { history, verdict, ignoredFields, notes } = judgement
+  const { kind, property } = verdict
+  const isTransactional = !('mayBeJoined' in judgement)
+  return {
+    verdict: kind,
+    property,
+    model,
+    operations: history.length,
+    outcomes: outcomesOf(history),
+    ignoredFields,
+    notes,
+    why: verdict.kind === 'held' ? null : verdict.why,
+    witness: verdict.kind === 'broken' ? verdict.witness : null,
+    ...(verdict.kind === 'held' && verdict.order !== undefined && { order: verdict.order }),
+    ...(level !== null && { level }),
+    ...(isTransactional && { anomaly: 'anomaly' in verdict ? anomalyJson(verdict.anomaly) : null }),
+  }
+}

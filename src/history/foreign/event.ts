@@ -1,0 +1,92 @@
+/** Defines the events of a history file, and builds one from the fields that every record has. */
+import type { Json } from '../../base/canonical.ts'
+import type { HistoryEvent } from '../read.ts'
+import { type Field, type NamedRecord, normalizeKeyword, QUERIES } from './fields.ts'
+import { flagOf } from './outcome.ts'
+import { preview, problemAt } from './problem.ts'
+import type { Reading } from './reading.ts'
+
+/** An event and its location in the file, such as `line 12`. */
+export interface ForeignEvent extends HistoryEvent {
+  readonly location: string
+  /** The `key` field, if the record has one. */
+  readonly key?: Json
+  /** Set if the record has a time or an index. */
+  readonly hasTime?: true
+  /** Set if `value` comes from a separate `result` field, and so is not an echo of the argument. */
+  readonly isResult?: true
+  /** Set on a read that the test marked as final. */
+  readonly isFinal?: true
+  /** Shared by events whose order among each other is only a guess. */
+  readonly group?: string
+}
+
+/** Jepsen's fault-injection process, which sends no client requests. */
+export const NEMESIS = 'nemesis'
+/** The placeholder process for transactions that do not name a client. */
+export const ANONYMOUS = ''
+
+/**
+ * Returns the invocation that a record describes. `name` and `process` replace the record's own fields.
+ * Throws `ForeignProblem` if either is invalid.
+ */
+export function invocationOf(
+  { location, fields, layout }: NamedRecord,
+  name: Json | undefined,
+  process: Json | undefined,
+): ForeignEvent {
+  const { value = null, key = null, start = null, time = start, index = null } = fields
+  const isList = Array.isArray(value) && value.every(Array.isArray)
+  const by = process ?? (isList ? ANONYMOUS : undefined)
+  if (typeof by !== 'string' && typeof by !== 'number')
+    throw problemAt(location, `"process" is the number or name of whoever asks, not ${preview(process)}`)
+  // Some tests name a transaction after its effect, such as `read`, instead of `txn`.
+  const f = hasSteps(value) ? 'txn' : normalizeKeyword(name ?? (isList ? 'txn' : undefined))
+  if (typeof f === 'number' || typeof f === 'boolean')
+    throw problemAt(
+      location,
+      `"${layout.names.f ?? layout.names.type}" is ${f}, and each program numbers its operations differently; write a name such as get, put or append instead`,
+    )
+  if (typeof f !== 'string')
+    throw problemAt(
+      location,
+      `"${layout.names.f ?? 'f'}" is what is asked, such as read or write, not ${preview(name)}`,
+    )
+  return {
+    type: 'invoke',
+    process: typeof by === 'number' ? `p${by}` : by.replace(/^:/, ''),
+    f,
+    value,
+    location,
+    ...(key !== null && { key }),
+    ...((time !== null || index !== null) && { hasTime: true }),
+    ...(flagOf(fields.final) === true && { isFinal: true }),
+  }
+}
+
+/** Returns whether a value is a list of transaction steps, such as `[[:r :x nil] [:w :y 1]]`. */
+function hasSteps(value: Json): boolean {
+  if (!Array.isArray(value) || value.length === 0) return false
+  return (value as readonly Json[]).every(
+    (step) =>
+      Array.isArray(step) && typeof step[0] === 'string' && /^:?(?:r|w|read|write|append)$/.test(step[0]),
+  )
+}
+
+const ALWAYS_READ: readonly Field[] = ['process', 'f', 'key', 'value', 'final']
+
+/** Reports every field of a client's record as ignored, except for the basic ones and those in `read`. */
+export function account(
+  { fields, layout }: NamedRecord,
+  { process, f, type }: ForeignEvent,
+  read: readonly Field[],
+  reading: Reading,
+): void {
+  if (process === NEMESIS) return
+  for (const name of layout.others) reading.ignore(name, f)
+  for (const field of Object.keys(fields) as Field[])
+    if (fields[field] !== null && !ALWAYS_READ.includes(field) && !read.includes(field))
+      reading.ignore(layout.names[field]!, f)
+  const hasValue = fields.value !== undefined || fields.result !== undefined
+  if (hasValue && (type === 'ok' || !QUERIES.includes(f))) reading.valued.add(f)
+}

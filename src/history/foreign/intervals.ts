@@ -1,0 +1,79 @@
+/** Determines when each whole operation began and ended, from its `start` and its `end` or duration. */
+import type { Field, NamedRecord } from './fields.ts'
+import { preview, problemAt } from './problem.ts'
+import type { Reading } from './reading.ts'
+import { epochUnit, inNanoseconds, type Time, timeOf, unitText } from './time.ts'
+
+/** Two times on a scale shared by the whole file. `end` is null if the operation never returned. */
+export interface Interval {
+  readonly start: bigint
+  readonly end: bigint | null
+}
+
+/** Returns the field that says when an operation ended, or null if it has none. */
+export function endField({ fields }: NamedRecord): 'end' | 'duration' | null {
+  return (['end', 'duration'] as const).find((field) => (fields[field] ?? null) !== null) ?? null
+}
+
+/** Returns the interval of each record. Throws `ForeignProblem` if the times are invalid or incomparable. */
+export function intervalsOf(records: readonly NamedRecord[], reading: Reading): readonly Interval[] {
+  const starts = records.map((record) => timeIn(record, 'start'))
+  const epoch = epochUnit(starts.map(({ amount }) => amount))
+  const ends = records.map((record) => {
+    const field = endField(record)
+    return field === null ? null : timeIn(record, field)
+  })
+  const stated = starts.find(({ unit }) => unit !== null)?.unit ?? null
+  const ofEnds = ends.find((end) => end !== null && end.unit !== null)?.unit ?? null
+  const usual = stated ?? epoch ?? ofEnds ?? -9
+  const scaled = ({ amount, unit }: Time): bigint => inNanoseconds(amount, unit ?? usual)
+
+  return records.map((record, i) => {
+    const { location, fields, layout } = record
+    const [from, to, field] = [starts[i]!, ends[i] ?? null, endField(record)]
+    for (const time of field === 'end' ? [from, to!] : [from])
+      if (time.clock !== starts[0]!.clock)
+        throw problemAt(
+          location,
+          `${preview(time === from ? fields.start : fields.end)} cannot be compared with ${preview(records[0]!.fields.start)} at ${records[0]!.location}; write all times as numbers, or all as dates with an offset from UTC`,
+        )
+    const start = scaled(from)
+    if (to === null || field === null) return { start, end: null }
+    const [startName, endName] = [`"${layout.names.start}"`, `"${layout.names[field]}"`]
+    if (field === 'duration' && to.unit === null) {
+      if (from.clock !== 'number')
+        throw problemAt(location, `${endName} has no unit; put one in its name, as in duration_ms`)
+      reading.note('unit', `${endName} has no unit, so it was read in the same unit as ${startName}.`)
+    } else if (from.unit === null && to.unit !== null) {
+      const why = epoch === null ? `like ${endName}` : 'since 1970'
+      reading.note(
+        'unit',
+        `${startName} has no unit, so it was read as ${unitText(usual)} ${why}. A name such as start_us sets the unit.`,
+      )
+    }
+    const end = scaled(to) + (field === 'duration' ? start : 0n)
+    if (end < start) throw problemAt(location, 'the operation ended before it began')
+    if (end === start && ROUNDED.test(String(fields.start)))
+      throw problemAt(
+        location,
+        `the time ${fields.start} has been rounded, probably by a spreadsheet; use the original file`,
+      )
+    return { start, end }
+  })
+}
+
+/** Matches a long number that has lost most of its digits, such as `1.70001E+18`. */
+const ROUNDED = /^\d(?:\.\d{1,5})?e\+?(?:9|[1-9]\d)$/i
+
+function timeIn({ location, fields, layout }: NamedRecord, field: Field): Time {
+  const given = fields[field] ?? null
+  if (given === null) throw problemAt(location, '"start" is missing: when the operation began')
+  const time = timeOf(given)
+  if (time !== null && (field !== 'duration' || time.clock === 'number'))
+    return { ...time, unit: time.unit ?? layout.units[field] ?? null }
+  const expected =
+    field === 'duration'
+      ? 'a duration is a number such as 1.5 or 1.5ms'
+      : '"start" and "end" are numbers or dates, such as 10.5 or 2026-01-02T03:04:05Z'
+  throw problemAt(location, `${expected}, but "${layout.names[field]}" is ${preview(given)}`)
+}

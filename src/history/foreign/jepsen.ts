@@ -1,0 +1,104 @@
+/** Parses Jepsen's text formats into records: EDN maps, a log, or a history.txt. */
+import type { Json } from '../../base/canonical.ts'
+import { count } from '../../base/verdict.ts'
+import { EdnProblem, EdnReader } from './edn.ts'
+import { lineFinder } from './lineFinder.ts'
+import { type Located, notAnOperation, preview, problemAt } from './problem.ts'
+import type { Reading } from './reading.ts'
+
+export function jepsenForms(text: string, reading: Reading): readonly Located[] {
+  if (LOGGED.test(text)) return loggedMaps(text, LOGGED, reading)
+  return PRINTED.test(text) ? loggedMaps(text, PRINTED, reading) : ednMaps(text, reading)
+}
+
+/** Matches the start of a map that wraps the operations under `:history`. */
+const HISTORY = /\{[^{}[\]]*?:history\s*[[(]/y
+
+function ednMaps(text: string, reading: Reading): readonly Located[] {
+  const lineAt = lineFinder(text)
+  const maps: Located[] = []
+  try {
+    const first = new EdnReader(text).at
+    HISTORY.lastIndex = first
+    const wrapper = HISTORY.exec(text)?.[0] ?? ''
+    const isList = wrapper !== '' || /[[(]/.test(text[first] ?? '')
+    const reader = new EdnReader(text, first + (wrapper.length || Number(isList)))
+    while (!reader.done && !(isList && /[\])]/.test(text[reader.at]!))) {
+      const location = `line ${lineAt(reader.at)}`
+      const [line] = /^[\w<:.*+-].*/.exec(text.slice(reader.at, reader.at + 100)) ?? []
+      if (line !== undefined) throw notAnOperation(location, line)
+      maps.push({ location, form: reader.next() })
+    }
+    if (!isList) return maps
+    if (reader.done)
+      throw new EdnProblem(text.length, 'the vector of operations is never closed; was the file cut short?')
+    let rest = new EdnReader(text, reader.at + 1)
+    if (wrapper !== '') {
+      // Read the wrapper with its operations blanked out, which keeps every offset.
+      const from = first + wrapper.length
+      rest = new EdnReader(text.slice(0, from).padEnd(reader.at) + text.slice(reader.at), first)
+      for (const name of Object.keys(rest.next() ?? {})) if (name !== 'history') reading.ignore(name)
+    }
+    if (!rest.done)
+      throw new EdnProblem(rest.at, 'more stands behind the vector of operations; one file has one history')
+    return maps
+  } catch (error) {
+    if (error instanceof EdnProblem) throw problemAt(`line ${lineAt(error.at)}`, error.message)
+    throw error
+  }
+}
+
+/**
+ * Matches the prefix of a log line such as `INFO  jepsen.util - 0 :invoke :read nil`; the dash is optional.
+ * The prefix is followed by the process, type, f, value and possibly an error.
+ */
+const LOGGED = /^.*?\bjepsen\.util\s*[-:]?\s*(?=:?[\w-]+\s+:(?:invoke|ok|fail|info)\b)/m
+/** Matches a line of Jepsen's history.txt, which has the same fields without the log prefix. */
+const PRINTED = /^\s*(?=(?!:type\b):?[\w-]+\s+:(?:invoke|ok|fail|info)\s)/
+/** Matches a log line that looks like a client's event, even if it is damaged or has lost its prefix. */
+const EVENT_LIKE = /\bjepsen\.util\s*[-:]?\s*\d+\s+:|(?:^|\s)\d+\s+:(?:invoke|ok|fail|info)\s+:/
+/** Matches the line with which Jepsen begins a test. */
+const NEW_TEST = /\bjepsen\.core\W+Running test\b/
+
+function loggedMaps(text: string, linePrefix: RegExp, reading: Reading): readonly Located[] {
+  const maps: Located[] = []
+  let skipped = 0
+  let nextTest: string | null = null
+  for (const [i, line] of text.split('\n').entries()) {
+    const [before] = linePrefix.exec(line) ?? []
+    const location = `line ${i + 1}`
+    if (before !== undefined) {
+      if (nextTest !== null) throw problemAt(nextTest, 'a second test begins here; judge each run alone')
+      maps.push({ location, form: loggedMap(line, before.length, location, reading) })
+    } else if (line.trim() === '') continue
+    else if (linePrefix === PRINTED)
+      throw problemAt(location, `a line of history.txt is process, type, f and value, not ${preview(line)}`)
+    else if (EVENT_LIKE.test(line))
+      throw problemAt(
+        location,
+        'this line looks like an operation, but is not of the form "jepsen.util - 0 :ok :read 1"; repair or remove it',
+      )
+    else {
+      skipped++
+      if (maps.length > 0 && NEW_TEST.test(line)) nextTest = location
+    }
+  }
+  if (skipped > 0) reading.note('lines', `Skipped ${count(skipped, 'log line')} without an operation.`)
+  return maps
+}
+
+function loggedMap(line: string, from: number, location: string, reading: Reading): Json {
+  try {
+    const reader = new EdnReader(line, from)
+    const [process, type, f] = [reader.next(), reader.next(), reader.next()]
+    if (reader.done && type === 'ok' && f === 'read')
+      throw problemAt(location, 'the read has no value, not even nil; was the line cut short?')
+    const value = reader.done ? null : reader.next()
+    if (!reader.done && process !== 'nemesis' && (type === 'ok' || type === 'invoke'))
+      reading.note('rest', `Text after the value was not read, first at ${location}.`)
+    return { process, type, f, value }
+  } catch (error) {
+    if (error instanceof EdnProblem) throw problemAt(location, error.message)
+    throw error
+  }
+}

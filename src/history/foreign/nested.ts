@@ -1,0 +1,55 @@
+/** Flattens the `Input: {Op, Key, Value}` and `Output: {Value}` fields of Go programs that use Porcupine. */
+import type { Json } from '../../base/canonical.ts'
+import {
+  type Field,
+  fieldNamer,
+  isRecord,
+  type NamedRecord,
+  normalizeKeyword,
+  normalizeName,
+} from './fields.ts'
+
+const INPUT: readonly Field[] = ['f', 'type', 'key', 'value', 'process', 'start', 'end']
+const OUTPUT: readonly Field[] = ['outcome', 'http', 'ok', 'success', 'error', 'unknown', 'found']
+
+/**
+ * Returns the records with the fields of their input and output moved to the top level, under names such as
+ * `Input.Op`. The records are returned unchanged if their values merely happen to be maps.
+ */
+export function flattened(records: readonly NamedRecord[]): readonly NamedRecord[] {
+  const named = fieldNamer()
+  const isNested = ({ location, fields, layout }: NamedRecord): boolean => {
+    if (!isRecord(fields.value)) return false
+    const inner = named(location, fields.value).fields
+    if (fields.f === undefined && (inner.f !== undefined || fields.type === undefined)) return true
+    return normalizeName(layout.names.value!) === 'input' && (inner.key ?? inner.value) !== undefined
+  }
+  if (!records.some(isNested)) return records
+  return records.map(({ location, fields: outer, layout }) => {
+    const fields: { [field in Field]?: Json } = { ...outer }
+    const [names, others] = [{ ...layout.names }, [...layout.others]]
+    const lift = (parent: 'value' | 'result', target: (field: Field) => Field | null): void => {
+      const record = outer[parent]
+      if (!isRecord(record)) return
+      delete fields[parent]
+      delete names[parent]
+      const inner = named(location, record)
+      const path = (name: string): string => `${layout.names[parent]}.${name}`
+      for (const name of inner.layout.others) others.push(path(name))
+      for (const [field, name] of Object.entries(inner.layout.names) as [Field, string][]) {
+        const to = target(field)
+        if (to === null || fields[to] !== undefined) others.push(path(name))
+        else [fields[to], names[to]] = [inner.fields[field]!, path(name)]
+      }
+    }
+    lift('value', (field) => (INPUT.includes(field) ? field : null))
+    // In Porcupine's etcd model, `Output.Ok` is the result of a cas.
+    const isCas = normalizeKeyword(fields.f) === 'cas'
+    const hasOk = isCas && isRecord(outer.result) && named(location, outer.result).fields.ok !== undefined
+    lift('result', (field) => {
+      if (hasOk ? field === 'ok' : field === 'value' || field === 'result') return 'result'
+      return OUTPUT.includes(field) ? field : null
+    })
+    return { location, fields, layout: { names, units: layout.units, others } }
+  })
+}

@@ -1,0 +1,151 @@
+/** The consistency levels that can be checked on single operations, and the checker for each. */
+import { count } from '../../base/verdict.ts'
+import type { SearchLimits } from '../budget.ts'
+import { eventualCounter, eventualSet } from '../convergent.ts'
+import type { History, HistoryOperation } from '../history.ts'
+import { byKey, linearizable } from '../linearizable.ts'
+import { assertSupported, type SequentialModel } from '../models.ts'
+import { sequential } from '../sequential.ts'
+import { monotonicReads, monotonicWrites, readYourWrites, writesFollowReads } from '../sessions.ts'
+import type { HistoryVerdict } from '../verdict.ts'
+import type { Reading } from './reading.ts'
+
+export interface Subject {
+  readonly model: SequentialModel
+  readonly limits: SearchLimits & { readonly order?: boolean }
+  readonly reading: Reading
+  /** Returns whether the file marks an operation as a final read. */
+  isFinal(operation: HistoryOperation): boolean
+}
+
+interface ObjectLevel {
+  /** What a pass establishes. */
+  readonly says: string
+  /** The models to which the level applies. */
+  readonly models: readonly string[]
+  /** Set if the level depends on which client performed each operation. */
+  readonly needsClients?: true
+  check(history: History, subject: Subject): HistoryVerdict
+}
+
+const REGISTERS = ['register', 'cas-register', 'kv']
+const OBJECTS = [...REGISTERS, 'queue', 'set', 'counter', 'mutex']
+const GUARANTEES = [readYourWrites, monotonicReads, monotonicWrites, writesFollowReads]
+
+/** Returns a level that holds if all of the given session guarantees do. */
+function session(says: string, guarantees: typeof GUARANTEES): ObjectLevel {
+  return {
+    says,
+    models: REGISTERS,
+    needsClients: true,
+    check(history, { model }) {
+      // A store of strings returns an empty string for a key that was never written.
+      const init = model.part?.init === '' ? '' : null
+      const all = history.map((one) =>
+        one.f === 'read' && one.result === null ? { ...one, result: init } : one,
+      )
+      const verdict = worst(guarantees.map((guarantee) => guarantee(all, { init })))
+      return verdict.kind === 'broken' || guarantees.length === 1
+        ? verdict
+        : { ...verdict, property: 'SessionGuarantees' }
+    },
+  }
+}
+
+export const OBJECT_LEVELS = {
+  linearizable: {
+    says: 'one order of the operations explains every answer and agrees with real time',
+    models: OBJECTS,
+    check: (history, { model, limits }) => linearizable(history, model, limits),
+  },
+  sequential: {
+    says: "one order of the operations explains every response and preserves each client's own order",
+    models: OBJECTS,
+    needsClients: true,
+    check: (history, { model, limits }) => sequential(history, model, limits),
+  },
+  session: session('read your writes, monotonic reads, monotonic writes and writes follow reads', GUARANTEES),
+  'read-your-writes': session('every client read its own writes or newer ones', [readYourWrites]),
+  'monotonic-reads': session('no client read an older value than it had read before', [monotonicReads]),
+  'monotonic-writes': session("each client's writes became visible in order", [monotonicWrites]),
+  'writes-follow-reads': session('no write became visible before what its writer had read', [
+    writesFollowReads,
+  ]),
+  eventual: {
+    says: 'the final reads include every acknowledged addition, and no read includes one that was never sent',
+    models: ['set', 'counter'],
+    check: eventual,
+  },
+} as const satisfies { readonly [name: string]: ObjectLevel }
+
+export type ObjectLevelName = keyof typeof OBJECT_LEVELS
+
+export function objectLevel(name: ObjectLevelName): ObjectLevel {
+  return OBJECT_LEVELS[name]
+}
+
+/** Returns the levels that apply to a model. */
+export function levelsOf(model: string): readonly ObjectLevelName[] {
+  return (Object.keys(OBJECT_LEVELS) as ObjectLevelName[]).filter((name) =>
+    objectLevel(name).models.includes(model),
+  )
+}
+
+/** Returns the first violation, or else the first check that gave up, or else the first pass. */
+export function worst(verdicts: readonly HistoryVerdict[]): HistoryVerdict {
+  return (
+    verdicts.find(({ kind }) => kind === 'broken') ??
+    verdicts.find(({ kind }) => kind === 'gaveUp') ??
+    verdicts[0]!
+  )
+}
+
+/** The most sums that the additions of unknown outcome may produce, since the checker lists them all. */
+const MAX_SUMS = 100_000
+
+function eventual(history: History, { model, reading, isFinal }: Subject): HistoryVerdict {
+  assertSupported(history, model)
+  const isSet = (model.part ?? model).name === 'set'
+  const property = isSet ? 'EventualSet' : 'EventualCounter'
+  const isMarked = history.some(isFinal)
+  let finalReads = 0
+  const verdicts = [...byKey(history)].map(([key, part]): HistoryVerdict => {
+    const last = isMarked
+      ? part.filter((one) => one.f === 'read' && one.outcome === 'ok' && isFinal(one))
+      : lastReads(part)
+    finalReads += last.length
+    const unknown = part
+      .filter(({ f, outcome }) => f === 'add' && outcome === 'info')
+      .map(({ value }) => Number(value))
+    const range = unknown.every(Number.isInteger)
+      ? unknown.reduce((sum, one) => sum + Math.abs(one), 0)
+      : Infinity
+    if (!isSet && Math.min(range, 2 ** unknown.length) > MAX_SUMS)
+      return { kind: 'gaveUp', property, why: 'too many additions have an unknown outcome' }
+    const verdict = (isSet ? eventualSet : eventualCounter)(part, last)
+    if (verdict.kind !== 'held' || last.length > 0) return verdict
+    const of = key === null ? '' : ` of key ${key}`
+    return {
+      kind: 'gaveUp',
+      property,
+      why: `there is no final read${of}; end the test with a read after the last add`,
+    }
+  })
+  const which = isMarked ? 'those marked "final"' : "each client's last read, if it began after the last add"
+  reading.note('final', `Checked ${count(finalReads, 'final read')}: ${which}.`)
+  const verdict = worst(verdicts)
+  return verdict.kind === 'held' ? { ...verdict, operations: history.length } : verdict
+}
+
+/** Returns the last operation of each client, if it is a successful read that began after every addition. */
+function lastReads(history: History): History {
+  const settled = history.reduce(
+    (latest, one) =>
+      one.f === 'add' && one.outcome !== 'fail' ? Math.max(latest, one.return ?? one.invoke) : latest,
+    -1,
+  )
+  const last = new Map(history.filter(({ outcome }) => outcome !== 'fail').map((one) => [one.process, one]))
+  return [...last.values()].filter(
+    ({ f, outcome, invoke }) => f === 'read' && outcome === 'ok' && invoke > settled,
+  )
+}

@@ -1,0 +1,130 @@
+/** Matches each response with its invocation, and checks that the pair means what a model takes it to mean. */
+import type { Json } from '../../base/canonical.ts'
+import type { History, HistoryOperation } from '../history.ts'
+import type { ForeignEvent } from './event.ts'
+import { isPair, isSame, QUERIES } from './fields.ts'
+import { DELETES, standardName } from './keys.ts'
+import { outcomeNamed } from './outcome.ts'
+import { preview, problemAt } from './problem.ts'
+import type { Reading } from './reading.ts'
+
+const WRITES = ['write', 'append', 'add', 'enqueue']
+const LOCKING = ['acquire', 'release']
+
+/**
+ * Completes the operations that `historyOfEvents` built from `events`, which ignores everything in a response
+ * but the value of a read. Throws `ForeignProblem` if a response does not belong to its invocation or has a
+ * value that the model cannot interpret.
+ */
+export function completed(
+  history: History,
+  events: readonly ForeignEvent[],
+  model: string,
+  reading: Reading,
+): History {
+  const returnedBy = (operation: HistoryOperation): Json => {
+    const { value } = events[operation.return!]!
+    return operation.key !== null && isPair(value) ? value[1] : value
+  }
+  // A response normally repeats the argument. If any does not, the additions return the counter's value.
+  const addsReturn =
+    model === 'counter' &&
+    history.some((operation) => {
+      if (operation.f !== 'add' || operation.outcome !== 'ok' || operation.value === null) return false
+      const returned = returnedBy(operation)
+      return (
+        typeof returned === 'number' && (events[operation.return!]!.isResult || returned !== operation.value)
+      )
+    })
+  const hasResults = events.some(({ f, isResult }) => f === 'add' && isResult)
+
+  return history.map((operation): HistoryOperation => {
+    const { f, key, value, outcome } = operation
+    const invocation = events[operation.invoke]!
+    if (LOCKING.includes(f) && value !== null)
+      reading.note(
+        'lock',
+        `The values of acquire and release were not read, such as ${preview(value)} at ${invocation.location}. Name separate locks in "key".`,
+      )
+    const isDelete = DELETES.includes(f) && (model === 'kv' || model.endsWith('register'))
+    const given = isDelete ? { ...operation, f: 'write', value: null } : operation
+    if (operation.return === null) return given
+    const response = events[operation.return]!
+    assertMatch(invocation, response, key !== null)
+    if (outcome !== 'ok') return given
+    const returned = returnedBy(operation)
+    if (QUERIES.includes(f)) {
+      const argument = key !== null && isPair(invocation.value) ? invocation.value[1] : invocation.value
+      if ((argument ?? '') !== '' && argument !== 0 && !isSame(argument, returned))
+        reading.note(
+          'argument',
+          `The argument of a ${f} was not read, such as ${preview(argument)} at ${invocation.location}. A key belongs in "key".`,
+        )
+      return withResult(operation, model, response.location)
+    }
+    if (addsReturn && f === 'add' && typeof returned === 'number' && (response.isResult || !hasResults))
+      return { ...operation, result: returned }
+    // Like Knossos, take an argument that the invocation lacks from the response.
+    if (value === null && !response.isResult && (WRITES.includes(f) || f === 'cas'))
+      return { ...operation, value: returned }
+    const isAck = returned === null || returned === '' || returned === true || outcomeNamed(returned) === 'ok'
+    const isEcho = isSame(returned, value) || isSame(response.value, invocation.value)
+    if (!isAck && !isEcho)
+      reading.note(
+        `result of ${f}`,
+        `The results of ${f} were not checked, such as ${preview(returned)} at ${response.location}.`,
+      )
+    return given
+  })
+}
+
+function assertMatch(invocation: ForeignEvent, response: ForeignEvent, keyed: boolean): void {
+  const mismatch = (what: string, asked: Json | undefined, answered: Json | undefined): Error =>
+    problemAt(
+      response.location,
+      `the response has the ${what} ${preview(answered)}, but ${response.process} invoked ${preview(asked)} at ${invocation.location}; a process has one operation at a time, so give each thread its own name`,
+    )
+  if (response.f !== invocation.f) throw mismatch('operation', invocation.f, response.f)
+  // Without a `key` field, only the response to a read is certain to be a `[key, value]` pair.
+  const hasKey = response.key !== undefined || (response.type === 'ok' && QUERIES.includes(response.f))
+  if (!keyed || !hasKey || !isPair(invocation.value) || !isPair(response.value)) return
+  const [asked, answered] = [invocation.value[0], response.value[0]]
+  if (!isSame(asked, answered)) throw mismatch('key', asked, answered)
+}
+
+/** Checks the type of a read's result. A set or counter that does not exist yet reads as null. */
+function withResult(read: HistoryOperation, model: string, location: string): HistoryOperation {
+  const { f, result } = read
+  if (f !== 'read' || (model !== 'set' && model !== 'counter')) return read
+  if (result === null) return { ...read, result: model === 'set' ? [] : 0 }
+  if (model === 'set' ? Array.isArray(result) : typeof result === 'number') return read
+  const expected = model === 'set' ? 'a list of its members, such as [1, 2]' : 'a number'
+  throw problemAt(location, `a read of a ${model} returns ${expected}, not ${preview(result)}`)
+}
+
+/**
+ * Throws `ForeignProblem` if the values seem to be in a field that was ignored, because every one of them
+ * would be taken as null.
+ */
+export function assertValues(events: readonly ForeignEvent[], reading: Reading): void {
+  const onlyInReads = reading.ignoredOnlyIn(QUERIES)
+  const { ignoredFields } = reading
+  for (const { type, f, location } of events) {
+    if (reading.valued.has(f) || type !== 'ok') continue
+    const isRead = QUERIES.includes(f)
+    const suspects = isRead ? onlyInReads : WRITES.includes(standardName(f)) ? ignoredFields : []
+    if (suspects.length > 0)
+      throw problemAt(
+        location,
+        `no ${f} has a value, and ${fieldsText(suspects)}; name the field that holds it "${isRead ? 'result' : 'value'}"`,
+      )
+  }
+}
+
+/** Returns a clause such as `the fields "a", "b" were not read`. */
+export function fieldsText(names: readonly string[]): string {
+  const list = names.slice(0, MAX_FIELDS).map(preview).join(', ') + (names.length > MAX_FIELDS ? ', …' : '')
+  return names.length === 1 ? `the field ${list} was not read` : `the fields ${list} were not read`
+}
+
+const MAX_FIELDS = 8

@@ -1,0 +1,54 @@
+/** Reads records that each describe one event, as Jepsen's do: an invocation or its response. */
+import type { Json } from '../../base/canonical.ts'
+import { chronological } from './chronological.ts'
+import { account, type ForeignEvent, invocationOf, NEMESIS } from './event.ts'
+import { type Field, isPair, isSame, type NamedRecord, normalizeKeyword, QUERIES } from './fields.ts'
+import { responseOf, resultsAreOutcomes } from './outcome.ts'
+import { preview, problemAt } from './problem.ts'
+import type { Reading } from './reading.ts'
+
+const TYPES = ['invoke', 'ok', 'fail', 'info'] as const
+const ORDERING: readonly Field[] = ['type', 'time', 'index']
+
+/** Returns the events in chronological order. Throws `ForeignProblem` for an invalid record. */
+export function pairedEvents(records: readonly NamedRecord[], reading: Reading): readonly ForeignEvent[] {
+  const resultIsOutcome = resultsAreOutcomes(records)
+  const events = records.map((record): ForeignEvent => {
+    const { location, fields } = record
+    const type = TYPES.find((one) => one === normalizeKeyword(fields.type))
+    if (fields.type === undefined)
+      throw problemAt(
+        location,
+        '"type" is missing: invoke where an operation begins, then ok, fail or info. A record of a whole operation has "start" and "end" instead',
+      )
+    if (type === undefined)
+      throw problemAt(location, `"type" is one of ${TYPES.join(', ')}, not ${preview(fields.type)}`)
+    const event = { ...invocationOf(record, fields.f, fields.process), type }
+    if (type !== 'ok' || event.process === NEMESIS) {
+      account(record, event, ORDERING, reading)
+      return event
+    }
+    const { outcome, result, read } = responseOf(record, event.f, type, resultIsOutcome, reading)
+    const value = result === undefined ? undefined : returned(event, result)
+    const isIgnored = result !== undefined && value === undefined
+    account(
+      record,
+      event,
+      [...ORDERING, ...read.filter((field) => !isIgnored || field !== 'result')],
+      reading,
+    )
+    return value === undefined
+      ? { ...event, type: outcome }
+      : { ...event, type: outcome, value, isResult: true }
+  })
+  return chronological(records, events, reading)
+}
+
+/** Returns the value of a response that also has a `result`, or undefined if its own `value` stands. */
+function returned({ f, key, value }: ForeignEvent, result: Json): Json | undefined {
+  if (f === 'txn') return Array.isArray(result) ? result : undefined
+  if (!QUERIES.includes(f) || value === null || isSame(value, result)) return result
+  // The value of a keyed read is `[key nil]` until the result fills it in.
+  if (key !== undefined || !isPair(value) || value[1] !== null) return undefined
+  return isPair(result) && isSame(result[0], value[0]) ? result : [value[0], result]
+}

@@ -1,0 +1,70 @@
+/** Parses timestamps and durations exactly, because a double rounds nanoseconds since 1970 to 256 ns. */
+import type { Json } from '../../base/canonical.ts'
+import { unitNamed } from './fields.ts'
+
+/** The number of decimal places in an `amount`. */
+const PLACES = 30
+const ONE = 10n ** BigInt(PLACES)
+
+export interface Time {
+  /** A fixed-point number, in `unit`. */
+  readonly amount: bigint
+  /** The unit as a power of ten in seconds, or null if the text does not give one. */
+  readonly unit: number | null
+  /** Times are comparable only if they have the same clock: `number`, `UTC`, or a local time zone. */
+  readonly clock: string
+}
+
+const NUMBER = /^([+-]?)(?=\.?\d)(\d{0,40})(?:\.(\d{0,40}))?(?:e([+-]?\d{1,2}))?\s*([a-zµμ]*)$/i
+
+/** Parses a number, a number with a unit such as `1.5ms`, or an ISO 8601 date. Returns null otherwise. */
+export function timeOf(given: Json | undefined): Time | null {
+  if (Number.isSafeInteger(given))
+    return { amount: BigInt(given as number) * ONE, unit: null, clock: 'number' }
+  if (typeof given !== 'number' && typeof given !== 'string') return null
+  const text = String(given).trim()
+  const match = NUMBER.exec(text)
+  if (match === null) return dateOf(text)
+  const [, sign, whole, fraction = '', exponent = '0', word] = match
+  const unit = word === '' ? null : unitNamed(word!)
+  const shift = PLACES + Number(exponent) - fraction.length
+  if (shift < 0 || (word !== '' && unit === null)) return null
+  return { amount: BigInt(`${sign}${whole}${fraction}`) * 10n ** BigInt(shift), unit, clock: 'number' }
+}
+
+const DATE = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,30}))?\s*(.*)$/i
+/** An offset from UTC, optionally followed by the zone and monotonic reading that Java and Go print. */
+const OFFSET = /^(?:Z|UTC|GMT|([+-])(\d\d)(?::?(\d\d))?)(?:\[.*\]| [A-Z+-][\w+-]*)?(?: m=\S+)?$/i
+
+function dateOf(text: string): Time | null {
+  const [, day, clockTime, fraction = '', zone = ''] = DATE.exec(text) ?? []
+  const milliseconds = day === undefined ? Number.NaN : Date.parse(`${day}T${clockTime}Z`)
+  const offset = OFFSET.exec(zone)
+  if (Number.isNaN(milliseconds) || (offset === null && !/^(?:[A-Z]{3,5})?$/.test(zone))) return null
+  const [, sign, hours = '0', minutes = '0'] = offset ?? []
+  const ahead = (sign === '-' ? -60 : 60) * (60 * Number(hours) + Number(minutes))
+  const amount = BigInt(milliseconds / 1000 - ahead) * ONE + BigInt(fraction.padEnd(PLACES, '0'))
+  return { amount, unit: 0, clock: offset === null ? `local ${zone}` : 'UTC' }
+}
+
+/** Converts an amount in `unit` to nanoseconds, the smallest unit, so that no digit is lost. */
+export function inNanoseconds(amount: bigint, unit: number): bigint {
+  return unit === -9 ? amount : amount * 10n ** BigInt(unit + 9)
+}
+
+/** Returns the unit in which all amounts are Unix times between 2001 and 2065, or null if there is none. */
+export function epochUnit(amounts: readonly bigint[]): number | null {
+  const fits = (unit: number): boolean => {
+    const from = 10n ** BigInt(9 - unit) * ONE
+    return amounts.every((amount) => amount >= from && amount < 3n * from)
+  }
+  return [0, -3, -6, -9].find(fits) ?? null
+}
+
+export function unitText(unit: number): string {
+  return `${['', 'milli', 'micro', 'nano'][-unit / 3]}seconds`
+}
+
+export function compareTimes(a: bigint, b: bigint): number {
+  return a < b ? -1 : a > b ? 1 : 0
+}

@@ -1,0 +1,152 @@
+/** Tests the output and exit codes of `judge` for levels, the bank model, orders and ignored fields. */
+import { describe, expect, test } from 'vitest'
+import type { Io, Options } from '../../cli/commands/command.ts'
+import { judge } from '../../cli/commands/run/judge.ts'
+import { PLAIN } from '../../cli/terminal/theme.ts'
+
+function run(text: string, options: Options): { readonly code: unknown; readonly out: string } {
+  let out = ''
+  const io: Partial<Io> = {
+    columns: 200,
+    out(part) {
+      out += part
+    },
+    compute: (work) => work(),
+    readFile: () => ({ text }),
+    theme: PLAIN,
+  }
+  return { code: judge.run(io as Io, ['history'], options), out }
+}
+
+/** Returns operations that run one after another, each given as client, name and value. */
+const serial = (...operations: readonly (readonly [string, string, unknown, object?])[]) =>
+  operations
+    .map(
+      ([client, op, value, more], i) =>
+        `${JSON.stringify({ client, op, value, start: 2 * i, end: 2 * i + 1, ...more })}\n`,
+    )
+    .join('')
+
+test('lists the ignored fields in text and in JSON', () => {
+  const text = serial(
+    ['a', 'write', 1, { node: 'n1' }],
+    ['b', 'read', 1],
+    ['b', 'write', 2, { status: 'fail' }],
+  )
+  expect(run(text, { model: 'register' }).out).toContain(
+    '3 operations of 2 processes, 1 failed\nFields not read: node\n',
+  )
+  expect(JSON.parse(run(text, { model: 'register', json: true }).out)).toMatchObject({
+    ignoredFields: ['node'],
+    outcomes: { ok: 2, fail: 1, info: 0 },
+  })
+})
+
+test.each([
+  [{ end: null, over: 1 }, 'the field "over" was not read'],
+  [{ status: 'fail' }, 'all of them failed'],
+])('rejects a history in which nothing succeeded: %j', (more, advice) => {
+  expect(() => run(serial(['a', 'write', 1, more]), { model: 'register' })).toThrow(advice)
+})
+
+test('--order prints the linearization', () => {
+  const text = serial(['a', 'write', 1, { end: 9 }], ['b', 'read', null], ['b', 'read', 1])
+  expect(run(text, { model: 'register', order: true }).out).toContain(
+    '1  b reads (empty)\n2  a writes 1\n3  b reads 1\n',
+  )
+  const { order } = JSON.parse(run(text, { model: 'register', order: true, json: true }).out)
+  expect(order).toMatchObject([{ f: 'read' }, { f: 'write' }, { f: 'read' }])
+})
+
+describe('--level', () => {
+  const codes = (text: string, model: string, ...levels: readonly string[]) =>
+    levels.map((level) => run(text, { model, level }).code)
+
+  test('sequential allows a stale read by another client', () => {
+    const text = (reader: string) => serial(['a', 'write', 1], [reader, 'read', null])
+    expect(codes(text('b'), 'register', 'linearizable', 'sequential', 'session')).toEqual([1, 0, 0])
+    expect(
+      codes(text('a'), 'register', 'sequential', 'session', 'read-your-writes', 'monotonic-reads'),
+    ).toEqual([1, 1, 1, 0])
+  })
+
+  test('each session guarantee has its own checker', () => {
+    const [x, y] = [{ key: 'x' }, { key: 'y' }]
+    const levels = ['monotonic-reads', 'monotonic-writes', 'writes-follow-reads']
+    const ending = [
+      ['c', 'get', 2, y],
+      ['c', 'get', '', x],
+    ] as const
+    expect(codes(serial(['a', 'put', 1, x], ['a', 'put', 2, y], ...ending), 'kv', ...levels)).toEqual([
+      0, 1, 0,
+    ])
+    expect(
+      codes(serial(['a', 'put', 1, x], ['b', 'get', 1, x], ['b', 'put', 2, y], ...ending), 'kv', ...levels),
+    ).toEqual([0, 0, 1])
+  })
+
+  test('eventual asks only that the final reads are complete, and gives up without any', () => {
+    const set = (last: readonly number[]) =>
+      serial(['a', 'add', 1], ['b', 'read', []], ['b', 'read', last], ['a', 'add', 1, { status: 'fail' }])
+    expect(codes(set([1]), 'set', 'linearizable', 'eventual')).toEqual([1, 0])
+    expect(codes(set([]), 'set', 'eventual')).toEqual([1])
+    expect(codes(serial(['b', 'read', 0], ['a', 'add', 1]), 'counter', 'eventual')).toEqual([4])
+    const marked = (final: boolean) => serial(['a', 'add', 1], ['b', 'read', 0], ['c', 'read', 1, { final }])
+    expect([true, false].flatMap((final) => codes(marked(final), 'counter', 'eventual'))).toEqual([0, 1])
+  })
+
+  test('eventual allows an element to be added twice', () => {
+    expect(
+      codes(
+        serial(['a', 'add', 1], ['b', 'read', [1]], ['a', 'add', 1], ['b', 'read', [1]]),
+        'set',
+        'eventual',
+      ),
+    ).toEqual([0])
+  })
+
+  test('needs clients if it is about their order', () => {
+    const text = '{"op":"write","value":1,"start":1,"end":2}'
+    expect(() => run(text, { model: 'register', level: 'session' })).toThrow('line 1: "process" is missing')
+  })
+})
+
+describe('--model bank', () => {
+  const bank = (last: unknown) =>
+    serial(
+      ['a', 'read', { 0: 50, 1: 50 }],
+      ['a', 'transfer', { from: 0, to: 1, amount: 5 }],
+      ['b', 'read', last],
+    )
+
+  test.each<[unknown, Options, number, string]>([
+    [{ 0: 45, 1: 55 }, {}, 0, 'The total of 100 comes from the first read'],
+    [{ 0: 45, 1: 50 }, {}, 1, 'a read a total of 100, but b read 95'],
+    [{ 0: 45, 1: 55 }, { total: '90' }, 1, 'a read a total of 100 instead of 90'],
+    [{ 0: -5, 1: 105 }, {}, 1, 'b read a negative balance, -5 in account 0'],
+    [{ 0: -5, 1: 105 }, { negativeBalances: true }, 0, 'BankBalances held'],
+    [{ 0: null, 1: 100 }, {}, 1, 'b read no balance for account 0'],
+  ])('%j with %j', (last, options, code, says) => {
+    expect(run(bank(last), { model: 'bank', ...options })).toEqual({
+      code,
+      out: expect.stringContaining(says),
+    })
+  })
+
+  test('is suggested, and rejects a read without balances', () => {
+    expect(() => run(bank({ 0: 100 }), { model: 'register' })).toThrow('looks like one for --model bank')
+    expect(() => run(bank(100), { model: 'bank' })).toThrow('line 3: a read of a bank returns the balance')
+  })
+})
+
+test.each<[Options, string]>([
+  [{ model: 'kv', level: 'eventual' }, '--level eventual cannot be checked for --model kv'],
+  [{ model: 'kv', level: 'sequental' }, '--level cannot be "sequental"'],
+  [{ model: 'kv', level: 'sequential', order: true }, '--order is for linearizability'],
+  [{ model: 'list-append', order: true }, '--order is for linearizability'],
+  [{ model: 'kv', total: '5' }, '--total is for --model bank'],
+  [{ model: 'bank', total: 'all' }, '--total takes a number'],
+  [{ model: 'bank', level: 'sequential' }, '--model bank has no levels'],
+])('%j is a usage error', (options, message) => {
+  expect(() => run('', options)).toThrow(message)
+})
