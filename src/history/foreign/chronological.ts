@@ -31,9 +31,9 @@ export function chronological(
   const partOf = new Map<ForeignEvent['process'], number>()
   for (const [part, [from, to]] of parts.entries())
     for (let i = from; i < to; i++) {
-      const { location, process } = events[i]!
-      const before = partOf.get(process) ?? part
-      partOf.set(process, before)
+      const { location, process: client } = events[i]!
+      const before = partOf.get(client) ?? part
+      partOf.set(client, before)
       if (before === part) continue
       throw problemAt(
         records[from]!.location,
@@ -49,9 +49,9 @@ function noteDisorder(events: readonly ForeignEvent[], times: readonly bigint[],
   const late: string[] = []
   let invoked = times.reduce((a, b) => (a < b ? a : b))
   let returned = invoked
-  for (const [i, { type, process, location }] of events.entries()) {
+  for (const [i, { type, process: client, location }] of events.entries()) {
     const time = times[i]!
-    if (process === NEMESIS) continue
+    if (client === NEMESIS) continue
     if (time < (type === 'invoke' ? returned : invoked)) late.push(location)
     if (type === 'invoke' && time > invoked) invoked = time
     if (type !== 'invoke' && time > returned) returned = time

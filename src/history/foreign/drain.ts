@@ -18,14 +18,14 @@ export function withoutDrains(events: readonly ForeignEvent[], keyed: boolean): 
   const open = new Map<ForeignEvent['process'], number>()
   const replaced = new Map<number, readonly ImpliedEvent[]>()
   for (const [i, event] of events.entries()) {
-    const { type, f, process, value, location } = event
-    const from = open.get(process)
+    const { type, f, process: client, value, location } = event
+    const from = open.get(client)
     if (from !== undefined && (type === 'invoke' || f !== 'drain'))
-      throw problemAt(location, `${process} has not finished its drain of ${events[from]!.location}`)
+      throw problemAt(location, `${client} has not finished its drain of ${events[from]!.location}`)
     if (f !== 'drain') continue
     replaced.set(i, [])
-    if (type === 'invoke') open.set(process, i)
-    else open.delete(process)
+    if (type === 'invoke') open.set(client, i)
+    else open.delete(client)
     if (type === 'info') throw unknownDrain(location)
     if (type !== 'ok') continue
     const [key, all] = keyed && isPair(value) ? value : [undefined, value]
@@ -34,7 +34,7 @@ export function withoutDrains(events: readonly ForeignEvent[], keyed: boolean): 
     // If other clients were active during the drain, it is not known when each dequeue took place.
     const group = from !== undefined && from + 1 < i ? { group: `drain ${i}` } : {}
     const dequeues = [...(all as readonly Json[]), null].flatMap((item, at): readonly ImpliedEvent[] => {
-      const dequeue = { process, location, f: 'dequeue', ...group, ...(at === all.length && IMPLIED) }
+      const dequeue = { process: client, location, f: 'dequeue', ...group, ...(at === all.length && IMPLIED) }
       return [
         { ...dequeue, type: 'invoke', value: withKey(null) },
         { ...dequeue, type: 'ok', value: withKey(item) },

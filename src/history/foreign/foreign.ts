@@ -35,7 +35,7 @@ export function readForeign(file: string, format?: Format, reading = new Reading
   })
   const records = flattened(given)
   const events = (areWhole(records) ? splitOperations : pairedEvents)(records, reading)
-  const clientEvents = events.filter(({ process }) => process !== NEMESIS)
+  const clientEvents = events.filter((event) => event.process !== NEMESIS)
   if (clientEvents.length > 0) return clientEvents
   const only =
     records.length === 0 ? 'there is no operation in this file' : 'only the nemesis does anything here'

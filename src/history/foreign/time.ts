@@ -32,19 +32,28 @@ export function timeOf(given: Json | undefined): Time | null {
   return { amount: BigInt(`${sign}${whole}${fraction}`) * 10n ** BigInt(shift), unit, clock: 'number' }
 }
 
-const DATE = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,30}))?\s*(.*)$/i
+const DATE = /^(\d{4}-(?:0[1-9]|1[0-2])-[0-3]\d[T ][0-2]\d:[0-5]\d:[0-6]\d)(?:[.,](\d{1,30}))?\s*(.*)$/i
 /** An offset from UTC, optionally followed by the zone and monotonic reading that Java and Go print. */
 const OFFSET = /^(?:Z|UTC|GMT|([+-])(\d\d)(?::?(\d\d))?)(?:\[.*\]| [A-Z+-][\w+-]*)?(?: m=\S+)?$/i
 
 function dateOf(text: string): Time | null {
-  const [, day, clockTime, fraction = '', zone = ''] = DATE.exec(text) ?? []
-  const milliseconds = day === undefined ? Number.NaN : Date.parse(`${day}T${clockTime}Z`)
+  const [, stamp, fraction = '', zone = ''] = DATE.exec(text) ?? []
   const offset = OFFSET.exec(zone)
-  if (Number.isNaN(milliseconds) || (offset === null && !/^(?:[A-Z]{3,5})?$/.test(zone))) return null
+  if (stamp === undefined || (offset === null && !/^(?:[A-Z]{3,5})?$/.test(zone))) return null
   const [, sign, hours = '0', minutes = '0'] = offset ?? []
   const ahead = (sign === '-' ? -60 : 60) * (60 * Number(hours) + Number(minutes))
-  const amount = BigInt(milliseconds / 1000 - ahead) * ONE + BigInt(fraction.padEnd(PLACES, '0'))
+  const amount = BigInt(secondsOf(stamp) - ahead) * ONE + BigInt(fraction.padEnd(PLACES, '0'))
   return { amount, unit: 0, clock: offset === null ? `local ${zone}` : 'UTC' }
+}
+
+/** Converts a date such as `2026-01-02T03:04:05` to seconds since a fixed day in the Gregorian calendar. */
+function secondsOf(stamp: string): number {
+  const [year, month, day, hour, minute, second] = stamp.split(/\D/).map(Number)
+  // Start the year in March, so that a leap day is its last day.
+  const [years, months] = month! < 3 ? [year! - 1, month! + 9] : [year!, month! - 3]
+  const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400)
+  const days = 365 * years + leapDays + Math.floor((153 * months + 2) / 5) + day!
+  return ((days * 24 + hour!) * 60 + minute!) * 60 + second!
 }
 
 /** Converts an amount in `unit` to nanoseconds, the smallest unit, so that no digit is lost. */
