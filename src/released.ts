@@ -504,14 +504,16 @@ export {
 } from './maelstrom/faults.ts'
 export {
   /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
-  type ForeignOptions,
-  /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
-  type ForeignReport,
-  /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
   foreignRun,
   /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
   operationsText,
 } from './maelstrom/foreignRun.ts'
+export type {
+  /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
+  ForeignOptions,
+  /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
+  ForeignReport,
+} from './maelstrom/foreignTypes.ts'
 export type {
   /** @deprecated Internal to the course, but still available. See `splitbrain simulate --exec COMMAND`. */
   NodeLife,

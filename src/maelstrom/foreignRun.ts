@@ -2,76 +2,16 @@
 import { randomStream } from '../base/random.ts'
 import { count } from '../base/verdict.ts'
 import { byInvoke, type HistoryOperation } from '../history/history.ts'
-import type { IsolationVerdict } from '../history/transactions/isolated.ts'
-import type { LevelName } from '../history/transactions/levels.ts'
 import type { HistoryVerdict } from '../history/verdict.ts'
-import { type FaultKind, type PlannedFault, planFaults } from './faults.ts'
-import type { NodeLife } from './member.ts'
+import { type PlannedFault, planFaults } from './faults.ts'
+import type { ForeignOptions, ForeignReport } from './foreignTypes.ts'
 import { isDefinite, shown, type WireBody } from './message.ts'
 import { Network, type ProtocolViolation, type Reply } from './network.ts'
+import { faultGaps, type Gap, requestGaps } from './notShown.ts'
 import { Operator } from './operator.ts'
 import type { DuplicateReply } from './requests.ts'
-import type { Spread } from './spread.ts'
 import type { Workload } from './workload.ts'
 import { WORKLOADS } from './workloads.ts'
-
-export interface ForeignOptions {
-  /** The shell command that starts one node. */
-  readonly command: string
-  readonly nodes: number
-  /** Whether nodes are named n0, n1, ..., as with Maelstrom's `--node-count`. Default: n1, n2, ... */
-  readonly fromZero?: boolean
-  /** A key of `WORKLOADS`. */
-  readonly workload: string
-  /** The isolation level for transactions. Default: `serializable`. */
-  readonly level?: LevelName
-  readonly faults: readonly FaultKind[]
-  readonly seed: number
-  /** The duration of the request phase. */
-  readonly forMs: number
-  /** The total request rate across all clients, per second. */
-  readonly rate: number
-  /** The mean latency of messages between nodes and to services, in whole milliseconds. Default: 5. */
-  readonly latencyMs?: number
-  /** The timeout for a node's reply to `init`. */
-  readonly patienceMs: number
-  /**
-   * The time allowed at the end of the run for all nodes to respond and converge. The timer restarts whenever
-   * they make progress, up to a limit.
-   */
-  readonly settleMs: number
-}
-
-export interface ForeignReport {
-  readonly verdict: HistoryVerdict | IsolationVerdict
-  /** The protocol violation that ended the run, if any. */
-  readonly misdeed: ProtocolViolation | null
-  readonly history: readonly HistoryOperation[]
-  /** The number of requests that failed because all nodes were down. */
-  readonly refused: number
-  /** The number of errors for each error code. Errors without a code are counted under `none`. */
-  readonly errors: { readonly [code: string]: number }
-  readonly faults: readonly PlannedFault[]
-  /** How many membership changes were requested, and how many of them were confirmed. */
-  readonly changes: Operator['changes']
-  readonly messages: Network['counts']
-  /**
-   * For set workloads, the time that elements took to become visible to all reads. Null unless the check
-   * passed.
-   */
-  readonly spread: Spread | null
-  /**
-   * The longest time by which any message missed its scheduled delivery. More than a few milliseconds
-   * indicates a busy machine.
-   */
-  readonly lateMs: number
-  /** The name of a nonexistent node that some message was addressed to, or null if there was none. */
-  readonly astrayTo: string | null
-  /** The nodes that did not respond to the final request. */
-  readonly silent: readonly string[]
-  readonly nodes: readonly NodeLife[]
-  readonly ms: number
-}
 
 /** The default mean message latency. */
 export const DEFAULT_LATENCY_MS = 5
@@ -108,6 +48,10 @@ export async function foreignRun(options: ForeignOptions): Promise<ForeignReport
 class ForeignRun {
   private isStopped = false
   private readonly history: HistoryOperation[] = []
+  /** The node that received each operation of the history, by index. */
+  private readonly targets: string[] = []
+  /** The index in the history of the first final request. */
+  private finalFrom = Number.POSITIVE_INFINITY
   private readonly errors: Record<string, number> = {}
   private readonly plan: readonly PlannedFault[]
   private readonly clientTimeoutMs: number
@@ -141,6 +85,7 @@ class ForeignRun {
     await Promise.all(this.network.names.map((name) => this.network.start(name)))
     await Promise.all([this.load(), this.injectFaults()])
     await this.operator.finish(this.options.settleMs)
+    this.finalFrom = this.history.length
     await this.sendFinalRequests()
   }
 
@@ -154,6 +99,7 @@ class ForeignRun {
     const verdict = misdeed === null ? this.verdict() : verdictOn(misdeed)
     return {
       verdict,
+      notShown: verdict.kind === 'held' ? this.gaps() : [],
       misdeed,
       history: [...history].sort(byInvoke),
       refused: this.refused,
@@ -168,6 +114,18 @@ class ForeignRun {
       nodes: network.lives,
       ms: network.nowMs,
     }
+  }
+
+  private gaps(): readonly Gap[] {
+    const { workload, network, targets, finalFrom } = this
+    const operations = this.history.map((one, i) => ({ ...one, node: targets[i]!, isFinal: i >= finalFrom }))
+    const traffic = { operations, nodes: network.names }
+    const injected = this.injected.map(({ kind }) => kind)
+    return [
+      ...requestGaps(traffic, workload.types ?? []),
+      ...(workload.gaps?.(traffic) ?? []),
+      ...faultGaps(this.options.faults, injected, network.counts.lost),
+    ]
   }
 
   private verdict(): ForeignReport['verdict'] {
@@ -294,6 +252,7 @@ class ForeignRun {
     if (typeof open === 'string') throw new Error(open)
     const unknown: HistoryOperation = { process, n, invoke, return: null, outcome: 'info', ...open }
     this.history.push(unknown)
+    this.targets.push(to)
     const reply = await this.network.send(client, to, request, this.clientTimeoutMs)
     const operation = this.isStopped ? unknown : this.complete(unknown, to, request, reply)
     this.history[at] = operation

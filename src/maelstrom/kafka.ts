@@ -2,13 +2,14 @@
  * Maelstrom's Kafka workload (doc/workloads.md), in which clients append to keyed logs and poll them in
  * order.
  */
-import type { Json } from '../base/canonical.ts'
+import { canonicalText, type Json } from '../base/canonical.ts'
 import type { RandomStream } from '../base/random.ts'
 import type { History } from '../history/history.ts'
 import { orderedLogs, unreadMessages } from '../history/orderedLogs.ts'
 import type { Call } from '../history/read.ts'
 import { randomKey } from './keys.ts'
 import { shown } from './message.ts'
+import { type Gap, gapIf, isOk, readGaps, type Traffic } from './notShown.ts'
 import type { Workload } from './workload.ts'
 
 /** How many of a node's most recent replies are used to choose the next poll offset. */
@@ -21,6 +22,7 @@ const MAX_FINAL_POLL_KEYS = 10
 
 export const kafka: Workload = {
   says: 'every message has one place in its log, and who reads on misses none',
+  types: ['send', 'poll', 'commit_offsets', 'list_committed_offsets'],
   draw(rng, i, answers = []) {
     const key = String(randomKey(rng, i))
     const kind = rng.integer(1, 10)
@@ -70,7 +72,49 @@ export const kafka: Workload = {
   },
   settles: true,
   progress: (history) => -unreadMessages(history).length,
+  gaps: (traffic) => [...messageGaps(traffic), ...commitGaps(traffic)],
   judge: orderedLogs,
+}
+
+function messageGaps(traffic: Traffic): readonly Gap[] {
+  return readGaps(
+    traffic,
+    ({ f, key, value }) => (f === 'send' ? [canonicalText([key, value])] : []),
+    ({ f, result }) =>
+      Object.entries(f === 'poll' ? (result as { readonly [key: string]: readonly Json[][] }) : {}).flatMap(
+        ([key, all]) => all.map(([, message]) => canonicalText([key, message])),
+      ),
+  )
+}
+
+/**
+ * Reports that no committed offset was ever listed, or none on a node other than those that received it. A
+ * commit of offset 0 proves nothing, because a node that stores no commits may list 0 by default.
+ */
+function commitGaps({ operations, nodes }: Traffic): readonly Gap[] {
+  const offsetsIn = (value: Json) => Object.entries(value as { readonly [key: string]: number })
+  const commits = new Map<string, { offset: number; node: string; invoke: number }[]>()
+  for (const { f, outcome, value, node, invoke } of operations) {
+    if (f !== 'commit_offsets' || outcome === 'fail') continue
+    for (const [key, offset] of offsetsIn(value))
+      if (offset > 0) commits.set(key, [...(commits.get(key) ?? []), { offset, node, invoke }])
+  }
+  let [anywhere, acrossNodes] = [false, false]
+  for (const list of operations.filter((one) => one.f === 'list_committed_offsets' && isOk(one)))
+    for (const [key, listed] of offsetsIn(list.result)) {
+      // Some implementations list the next offset to read, which is one more.
+      const sources = (commits.get(key) ?? []).filter(
+        ({ offset, invoke }) => invoke < list.return! && (listed === offset || listed === offset + 1),
+      )
+      anywhere ||= sources.length > 0
+      acrossNodes ||= sources.length > 0 && sources.every(({ node }) => node !== list.node)
+    }
+  if (!anywhere)
+    return [
+      { code: 'no-commit-listed', text: 'list_committed_offsets never returned a committed offset above 0' },
+    ]
+  const text = 'no node listed an offset that was committed on another node'
+  return gapIf(nodes.length > 1 && !acrossNodes, 'no-commit-replication', text)
 }
 
 /** Chooses a poll offset: usually the next unread one, but sometimes 0 or an offset that was already read. */

@@ -6,6 +6,15 @@ import { isolated } from '../history/transactions/isolated.ts'
 import type { TransactionModel } from '../history/transactions/transaction.ts'
 import { randomKey } from './keys.ts'
 import { shown, type WireBody } from './message.ts'
+import {
+  concurrencyGaps,
+  type Gap,
+  gapIf,
+  isOk,
+  type RoutedOperation,
+  readGaps,
+  type Traffic,
+} from './notShown.ts'
 import type { Workload } from './workload.ts'
 
 const WRITE = { 'list-append': 'append', 'rw-register': 'w' } as const
@@ -30,6 +39,7 @@ const BLIND_WRITE_CHANCE = 0.1
 export function transactional(model: TransactionModel): Workload {
   return {
     says: 'the transactions keep their isolation level',
+    types: ['txn'],
     draw(rng, i) {
       const steps: MicroOp[] = []
       for (let left = rng.integer(1, MAX_STEPS); left > 0; left--) {
@@ -46,6 +56,7 @@ export function transactional(model: TransactionModel): Workload {
     settles: false,
     oneIsEnough: true,
     hasLevel: true,
+    gaps: transactionGaps,
     judge: (history, _last, level) => isolated(history, { model, level }),
   }
 
@@ -53,6 +64,28 @@ export function transactional(model: TransactionModel): Workload {
     const key = randomKey(rng, i)
     return rng.chance(0.5) ? ['r', key, null] : [WRITE[model], key, i * 2 * MAX_STEPS + at]
   }
+}
+
+function transactionGaps(traffic: Traffic): readonly Gap[] {
+  const steps = ({ value }: RoutedOperation) => value as readonly MicroOp[]
+  const writes = (txn: RoutedOperation) => steps(txn).filter(([f]) => f !== 'read')
+  const reads = (txn: RoutedOperation) => steps(txn).filter(([f]) => f === 'read')
+  const values = ([, key, value]: MicroOp) => [value].flat().map((one) => canonicalText([key, one]))
+  const keyOf = ([, key]: MicroOp) => String(key)
+  const hasWritten = traffic.operations.some((txn) => isOk(txn) && writes(txn).length > 0)
+  return [
+    ...gapIf(!hasWritten, 'no-write', 'no transaction with a write committed'),
+    ...readGaps(
+      traffic,
+      (txn) => writes(txn).flatMap(values),
+      (txn) => reads(txn).flatMap(values),
+    ),
+    ...concurrencyGaps(
+      traffic,
+      (txn) => writes(txn).map(keyOf),
+      (txn) => steps(txn).map(keyOf),
+    ),
+  ]
 }
 
 function callOf(model: TransactionModel, { txn }: WireBody, answer: WireBody | null): Call | string {

@@ -9,10 +9,13 @@ import type { IsolationVerdict } from '../history/transactions/isolated.ts'
 import type { LevelName } from '../history/transactions/levels.ts'
 import type { HistoryVerdict } from '../history/verdict.ts'
 import type { WireBody } from './message.ts'
+import type { Gap, Traffic } from './notShown.ts'
 import type { Spread } from './spread.ts'
 
 export interface Workload {
   readonly says: string
+  /** The types of request that `draw` generates. */
+  readonly types?: readonly string[]
   /** Builds the setup message that each node receives after `init`. */
   before?(names: readonly string[]): WireBody
   /**
@@ -52,6 +55,8 @@ export interface Workload {
    * by index.
    */
   spread?(history: History, times: readonly number[]): Spread | null
+  /** Lists what a passing run left unexercised, apart from request types that never succeeded. */
+  gaps?(traffic: Traffic): readonly Gap[]
   /** Checks the history. `last` holds each node's reply to the final request. */
   judge(history: History, last: History, level: LevelName): HistoryVerdict | IsolationVerdict
 }

@@ -1,5 +1,5 @@
 /** The Maelstrom workloads that external programs can be tested with (doc/workloads.md). */
-import type { Json } from '../base/canonical.ts'
+import { canonicalText, type Json } from '../base/canonical.ts'
 import { echoed, eventualCounter, eventualSet, uniqueIds } from '../history/convergent.ts'
 import type { History } from '../history/history.ts'
 import { linearizable } from '../history/linearizable.ts'
@@ -8,6 +8,7 @@ import type { Call } from '../history/read.ts'
 import { kafka } from './kafka.ts'
 import { newestKey, randomKey } from './keys.ts'
 import { ERROR, shown, type WireBody } from './message.ts'
+import { concurrencyGaps, type Gap, gapIf, isOk, readGaps, type Traffic } from './notShown.ts'
 import { spreadOf } from './spread.ts'
 import { transactional } from './transactional.ts'
 import type { Workload } from './workload.ts'
@@ -15,6 +16,7 @@ import type { Workload } from './workload.ts'
 /** The fields shared by the counter workloads, in which every node must eventually report the sum. */
 const counter = {
   says: 'in the end each node has the sum of all that was added',
+  types: ['add', 'read'],
   last: { type: 'read' },
   call(request: WireBody, answer: WireBody | null): Call | string {
     if (request.type === 'add') return { f: 'add', key: null, value: request['delta']!, result: null }
@@ -25,12 +27,14 @@ const counter = {
     )
   },
   settles: true,
+  gaps: counterGaps,
   judge: eventualCounter,
 }
 
 export const WORKLOADS: { readonly [name: string]: Workload } = {
   echo: {
     says: 'each answer is what was sent',
+    types: ['echo'],
     draw: (_rng, i) => ({ type: 'echo', echo: `please echo ${i}` }),
     last: { type: 'echo', echo: 'are you there' },
     call: (request, answer) =>
@@ -40,6 +44,7 @@ export const WORKLOADS: { readonly [name: string]: Workload } = {
   },
   'unique-ids': {
     says: 'no id is given twice',
+    types: ['generate'],
     draw: () => ({ type: 'generate' }),
     last: { type: 'generate' },
     call: (request, answer) =>
@@ -49,6 +54,7 @@ export const WORKLOADS: { readonly [name: string]: Workload } = {
   },
   broadcast: {
     says: 'in the end each node has all messages that were acknowledged',
+    types: ['broadcast', 'read'],
     before: (names) => ({ type: 'topology', topology: grid(names) }),
     // Use equal numbers of reads and broadcasts, as Maelstrom does, so that the messages-per-operation metric
     // is comparable.
@@ -70,6 +76,7 @@ export const WORKLOADS: { readonly [name: string]: Workload } = {
   },
   'g-set': {
     says: 'in the end each node has all that was added',
+    types: ['add', 'read'],
     draw: (rng, i) => (rng.chance(0.7) ? { type: 'add', element: i } : { type: 'read' }),
     last: { type: 'read' },
     call(request, answer) {
@@ -85,9 +92,17 @@ export const WORKLOADS: { readonly [name: string]: Workload } = {
   'pn-counter': {
     ...counter,
     draw: (rng) => (rng.chance(0.7) ? { type: 'add', delta: rng.integer(-5, 5) } : { type: 'read' }),
+    gaps(traffic) {
+      const decrements = traffic.operations.some((one) => isOk(one) && Number(one.value) < 0)
+      return [
+        ...gapIf(!decrements, 'no-decrement', 'no add with a negative delta succeeded'),
+        ...counterGaps(traffic),
+      ]
+    },
   },
   'lin-kv': {
     says: 'reads, writes and compare-and-set on keys are linearizable',
+    types: ['read', 'write', 'cas'],
     draw(rng, i) {
       const key = randomKey(rng, i)
       const kind = rng.integer(1, 10)
@@ -110,11 +125,35 @@ export const WORKLOADS: { readonly [name: string]: Workload } = {
       request.type === 'read' && code === ERROR.keyDoesNotExist ? { type: 'read_ok', value: null } : null,
     settles: false,
     oneIsEnough: true,
+    gaps: keyValueGaps,
     judge: (history) =>
       linearizable(history, keyValue(), { maxMegabytes: 256, maxConfigurations: Number.POSITIVE_INFINITY }),
   },
   'txn-list-append': transactional('list-append'),
   'txn-rw-register': transactional('rw-register'),
+}
+
+function counterGaps({ operations }: Traffic): readonly Gap[] {
+  const hasMoved = operations.some((one) => isOk(one) && Number(one.result) !== 0)
+  return gapIf(!hasMoved, 'no-write-read', 'every read returned 0')
+}
+
+/** A successful `cas` counts as a read of its old value and a write of its new one. */
+function keyValueGaps(traffic: Traffic): readonly Gap[] {
+  const part = (value: Json, at: number): Json => (Array.isArray(value) ? value[at] : value)
+  return [
+    ...readGaps(
+      traffic,
+      ({ f, key, value }) => (f === 'read' ? [] : [canonicalText([key, part(value, 1)])]),
+      ({ f, key, value, result }) =>
+        f === 'write' ? [] : [canonicalText([key, f === 'cas' ? part(value, 0) : result])],
+    ),
+    ...concurrencyGaps(
+      traffic,
+      ({ f, key }) => (f === 'read' ? [] : [key!]),
+      ({ key }) => [key!],
+    ),
+  ]
 }
 
 /** Builds a call from one field of the reply. The field is treated as null if there was no reply. */

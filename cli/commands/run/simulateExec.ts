@@ -1,7 +1,8 @@
 /** Implements `simulate --exec`, which runs external programs as cluster nodes and checks the history. */
 
 import { FAULTS, type FaultKind } from '../../../src/maelstrom/faults.ts'
-import { DEFAULT_LATENCY_MS, type ForeignOptions, foreignRun } from '../../../src/maelstrom/foreignRun.ts'
+import { DEFAULT_LATENCY_MS, foreignRun } from '../../../src/maelstrom/foreignRun.ts'
+import type { ForeignOptions } from '../../../src/maelstrom/foreignTypes.ts'
 import { WORKLOADS } from '../../../src/maelstrom/workloads.ts'
 import { nearest } from '../../../src/scenario/words.ts'
 import { UsageProblem } from '../../errors.ts'

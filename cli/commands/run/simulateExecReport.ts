@@ -6,12 +6,8 @@ import { safeText, wrapSpans } from '../../../src/draw/wrap.ts'
 import { LEVELS } from '../../../src/history/transactions/levels.ts'
 import { crashReason, lastLines } from '../../../src/maelstrom/crashReason.ts'
 import { faultText } from '../../../src/maelstrom/faults.ts'
-import {
-  type ForeignOptions,
-  type ForeignReport,
-  nodeNames,
-  operationsText,
-} from '../../../src/maelstrom/foreignRun.ts'
+import { nodeNames, operationsText } from '../../../src/maelstrom/foreignRun.ts'
+import type { ForeignOptions, ForeignReport } from '../../../src/maelstrom/foreignTypes.ts'
 import type { NodeLife } from '../../../src/maelstrom/member.ts'
 import { lineShown } from '../../../src/maelstrom/message.ts'
 import { WORKLOADS } from '../../../src/maelstrom/workloads.ts'
@@ -71,6 +67,7 @@ export function printExecReport(io: Io, options: ForeignOptions, report: Foreign
   ]
   print(io, [
     ...wrapSpans(says, io.columns),
+    ...report.notShown.flatMap(({ text }) => wrapSpans(toned('warn', `not shown: ${text}`), io.columns)),
     ...(hint === null ? [] : wrapSpans(plain(hint), io.columns)),
     ...facts.flatMap((line) => wrapSpans(toned('dim', safeText(line)), io.columns)),
   ])

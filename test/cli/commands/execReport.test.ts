@@ -1,7 +1,7 @@
 /** Tests the hints that `simulate --exec` gives when the machine was overloaded. */
 import { expect, test } from 'vitest'
 import { execReportToJson } from '../../../cli/commands/run/simulateExecReport.ts'
-import type { ForeignOptions, ForeignReport } from '../../../src/maelstrom/foreignRun.ts'
+import type { ForeignOptions, ForeignReport } from '../../../src/maelstrom/foreignTypes.ts'
 
 const options: ForeignOptions = {
   command: './node',
@@ -16,6 +16,7 @@ const options: ForeignOptions = {
 }
 const report: ForeignReport = {
   verdict: { kind: 'broken', property: 'EventualSet', why: 'n1 never shows 7', witness: [] },
+  notShown: [],
   misdeed: null,
   history: [],
   refused: 0,
