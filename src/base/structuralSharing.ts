@@ -14,6 +14,7 @@ import {
   sharedJson,
   type Value,
 } from './canonical.ts'
+import { allowLazyDrafts, lazyDraft, type Overlay, overlayOf, withChanges } from './lazyMap.ts'
 import { makePrivateTag } from './privateTag.ts'
 
 /**
@@ -30,7 +31,7 @@ const flat = makePrivateTag()
 export function draftOf(state: Value): Value {
   if (typeof state !== 'object' || state === null) return state
   if (Array.isArray(state)) return flat.has(state) ? state.slice() : state.map(elementDraft)
-  return copyOf(state, draftOf)
+  return (state instanceof Map ? lazyDraft(state, draftOf) : null) ?? copyOf(state, draftOf)
 }
 
 function elementDraft(element: Value): Value {
@@ -217,6 +218,8 @@ function normalizeMap(
   before: ReadonlyMap<Value, Value>,
   depth: number,
 ): Value | undefined {
+  const overlay = overlayOf(map)
+  if (overlay !== undefined) return normalizeOverlay(overlay, before, depth)
   if (map.size === before.size && before !== NO_MAP) {
     let changed: Map<Value, Value> | null = null
     let known = 0
@@ -231,7 +234,7 @@ function normalizeMap(
       }
       known++
     }
-    if (known === map.size) return changed ?? before
+    if (known === map.size) return changed === null ? before : allowLazyDrafts(changed)
   }
   const entries: Entry[] = []
   for (const [key, item] of map) {
@@ -242,7 +245,21 @@ function normalizeMap(
   }
   const result = new Map<Value, Value>()
   for (const { key, item } of inOrder(entries, before)) result.set(key, item)
-  return result
+  return allowLazyDrafts(result)
+}
+
+function normalizeOverlay(
+  { base, touched }: Overlay,
+  before: ReadonlyMap<Value, Value>,
+  depth: number,
+): Value | undefined {
+  const changes = new Map<Value, Value>()
+  for (const [key, item] of touched) {
+    const normalized = normalize(item, before.get(key), depth)
+    if (normalized === undefined) return undefined
+    if (normalized !== base.get(key)) changes.set(key, normalized)
+  }
+  return withChanges(base, changes, before)
 }
 
 function normalizeSet(
