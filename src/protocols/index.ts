@@ -1,5 +1,6 @@
 /** The registry of reference protocols and of the faulty variants of their rules. */
 import type { Protocol, RuleOverride } from '../world/model.ts'
+import { markBuiltIn } from '../world/protocol.ts'
 import { availabilityFamily } from './availability/index.ts'
 import { basicsFamily } from './basics/index.ts'
 import { byzantineFamily } from './byzantine/index.ts'
@@ -36,6 +37,13 @@ const families = [
 
 const registeredProtocols: Protocol[] = families.flatMap((family) => family.protocols)
 const registeredFlaws: RuleOverride[] = families.flatMap((family) => family.flaws)
+
+/** The numeric per-node settings for which null doesn't mean 0, by protocol. */
+const NULLABLE: { readonly [protocol: string]: readonly string[] } = {
+  'fast-paxos': ['rank'],
+  'raft-election-watched': ['rangeMs'],
+}
+for (const protocol of registeredProtocols) markBuiltIn(protocol, NULLABLE[protocol.name])
 
 /**
  * Every protocol, named as in the literature. Loading an instructor's course appends that course's protocols.

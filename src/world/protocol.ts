@@ -135,7 +135,9 @@ export function makeModel(protocol: Protocol, input: ModelInput = {}): Model {
     frozen[name] = {
       role: own.role,
       peers: Object.freeze([...own.peers]),
-      config: canonicalJson(override(name, own.config, input.overrides?.[name])) as Assignment['config'],
+      config: canonicalJson(
+        override(protocol, name, own.config, input.overrides?.[name]),
+      ) as Assignment['config'],
     }
   }
   const options: ModelOptions = {
@@ -197,14 +199,31 @@ function unknown(what: string, word: string, among: object = {}): UnknownName {
   return new UnknownName(`${what} "${word}"; it has ${known.join(', ') || 'none'}`, word, known)
 }
 
+/** The `roles` of the built-in protocols. Variants share them, but a protocol with its own nodes doesn't. */
+const builtInRoles = new WeakMap<Protocol['roles'], readonly string[]>()
+
+/**
+ * Marks a protocol as built in. Its nodes receive 0 when a numeric per-node setting is overridden with null,
+ * except for the settings in `nullable`.
+ */
+export function markBuiltIn({ roles }: Protocol, nullable: readonly string[] = []): void {
+  builtInRoles.set(roles, nullable)
+}
+
 function override(
+  { roles }: Protocol,
   name: string,
   config: Assignment['config'],
   own: Assignment['config'] = {},
 ): Assignment['config'] {
-  for (const field of Object.keys(own))
+  const merged = { ...config }
+  for (const [field, value] of Object.entries(own)) {
     if (!Object.hasOwn(config, field)) throw unknown(`${name} has no setting`, field, config)
-  return { ...config, ...own }
+    const needsNumber =
+      typeof config[field] === 'number' && builtInRoles.get(roles)?.includes(field) === false
+    merged[field] = needsNumber ? (value ?? 0) : value
+  }
+  return merged
 }
 
 function fillParams(
