@@ -1,5 +1,5 @@
 /** Reads and writes the files named on the command line, with readable error messages. */
-import { accessSync, constants, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { accessSync, constants, existsSync, readFileSync, readSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { decodeText } from '../src/base/decodeText.ts'
@@ -42,8 +42,27 @@ export function readFile(file: string): { readonly text: string } | { readonly p
   }
 }
 
+/** Reads standard input to its end. Node.js makes a pipe nonblocking, so wait whenever the writer falls behind. */
+function inputBytes(): Buffer {
+  const chunks: Buffer[] = []
+  const buffer = Buffer.alloc(65_536)
+  for (;;) {
+    try {
+      const length = readSync(0, buffer)
+      if (length === 0) return Buffer.concat(chunks)
+      chunks.push(Buffer.from(buffer.subarray(0, length)))
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException
+      // Windows reports the end of a pipe as an error.
+      if (code === 'EOF') return Buffer.concat(chunks)
+      if (code !== 'EAGAIN') throw error
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5)
+    }
+  }
+}
+
 export function readInput(): string {
-  const bytes = readFileSync(0)
+  const bytes = inputBytes()
   try {
     return textOf(bytes)
   } catch (error) {

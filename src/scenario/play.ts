@@ -3,6 +3,7 @@ import type { View } from '../base/view.ts'
 import { viewText } from '../draw/text.ts'
 import { ScenarioProblem } from './problem.ts'
 import type { Result, Session } from './session.ts'
+import type { Warning } from './warnings.ts'
 
 /** Thrown for an invalid scenario line. Includes the line number. */
 export class LineProblem extends Error {
@@ -21,25 +22,32 @@ export interface Played {
   readonly verdicts: Result['verdicts']
 }
 
-/** Executes lines in order, calling `onLine` before each. Throws `LineProblem` at the first invalid line. */
+/**
+ * Executes lines in order, calling `onLine` before each and `onWarning` for each warning. Throws `LineProblem`
+ * at the first invalid line.
+ */
 export function play(
   session: Session,
   lines: readonly { readonly text: string; readonly line: number }[],
   onLine: (line: number) => void = () => {},
+  onWarning: (line: number, warning: Warning) => void = () => {},
 ): Played {
   const views: View[] = []
   const verdicts: Result['verdicts'][number][] = []
-  for (const { text, line } of lines) {
-    onLine(line)
-    try {
-      const result = session.execute(text)
-      if (result.view !== null) views.push(result.view)
-      verdicts.push(...result.verdicts)
-    } catch (error) {
-      if (error instanceof ScenarioProblem) throw new LineProblem(line, text, error)
-      throw error
+  session.batch(() => {
+    for (const { text, line } of lines) {
+      onLine(line)
+      try {
+        const result = session.execute(text)
+        if (result.view !== null) views.push(result.view)
+        verdicts.push(...result.verdicts)
+        for (const warning of result.warnings ?? []) onWarning(line, warning)
+      } catch (error) {
+        if (error instanceof ScenarioProblem) throw new LineProblem(line, text, error)
+        throw error
+      }
     }
-  }
+  })
   return { views, verdicts }
 }
 

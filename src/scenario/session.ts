@@ -1,9 +1,6 @@
 /** Implements the scenario session, which executes commands on one cluster and records every state. */
 
 import type { Json } from '../base/canonical.ts'
-import { lookalikeIn, lookalikeRemedy, lookalikeText } from '../base/lookalike.ts'
-import { ownValue } from '../base/ownValue.ts'
-import { UnknownName } from '../base/unknownName.ts'
 import type { TimelineView, View } from '../base/view.ts'
 import { stateView } from '../draw/state.ts'
 import { timelineOf } from '../draw/timeline.ts'
@@ -20,23 +17,11 @@ import type { StepRecord } from '../world/draft.ts'
 import type { Model, ModelInput, Protocol, RuleOverride } from '../world/model.ts'
 import { makeModel, variant } from '../world/protocol.ts'
 import type { World } from '../world/world.ts'
+import { locatedError, unknownCommand } from './locatedError.ts'
 import { ScenarioProblem, type Word } from './problem.ts'
-import { nearest, normalizeQuotes, splitWords } from './words.ts'
-
-/** Maps words that users often try to the commands to suggest instead. */
-const COMMAND_SUGGESTIONS: { readonly [word: string]: string } = {
-  undo: 'back',
-  wait: 'run',
-  send: 'request',
-  lose: 'drop',
-  copy: 'dup',
-  kill: 'crash',
-  cut: 'partition',
-  timeline: 'show timeline',
-  state: 'show state',
-  wire: 'show wire',
-  disk: 'show disk',
-}
+import { extend, type Trail, truncate } from './trail.ts'
+import { type Grammar, type Warning, withWarnings } from './warnings.ts'
+import { splitWords } from './words.ts'
 
 /** The configuration needed to recreate a cluster. */
 export interface Origin {
@@ -58,10 +43,7 @@ export interface Run {
   readonly moments: readonly StepRecord[]
 }
 
-interface GrowingRun extends Run {
-  readonly worlds: World[]
-  readonly moments: StepRecord[]
-}
+type GrowingRun = Run & Trail
 
 /** The parsed arguments of the `cluster` command. */
 interface ClusterRequest {
@@ -117,6 +99,8 @@ export interface WorkerPool {
 export interface Result {
   readonly view: View | null
   readonly note: string | null
+  /** Input that was accepted but probably doesn't do what its author meant. The note repeats each message. */
+  readonly warnings?: readonly Warning[]
   /** The verdicts of any properties that the command checked. */
   readonly verdicts: readonly {
     readonly property: string
@@ -126,15 +110,11 @@ export interface Result {
 }
 
 /** A command of the scenario language. */
-export interface Command {
+export interface Command extends Grammar {
   readonly name: string
-  /** A one-line syntax summary, such as `crash NODE [process]`. */
-  readonly usage: string
   /** A short description for the help text. */
   readonly says: string
   readonly example: string
-  /** Returns the number of arguments that the command uses. Any extra ones are reported in the note. */
-  reads?(words: readonly Word[]): number
   /** Executes the command. Throws `ScenarioProblem` without changing the run if the arguments are invalid. */
   run(session: Session, words: readonly Word[]): Result
   /** Returns completions for the word being typed, given the preceding arguments. */
@@ -142,14 +122,6 @@ export interface Command {
 }
 
 export const NOTHING: Result = { view: null, note: null, verdicts: [] }
-
-/** Adds a warning about ignored arguments to the note. Rejecting them would break existing scenarios. */
-function warnAboutIgnored({ reads, usage }: Command, words: readonly Word[], result: Result): Result {
-  const ignored = words.slice(reads?.(words) ?? words.length).map(({ text }) => `"${text}"`)
-  if (ignored.length === 0) return result
-  const warning = `${ignored.join(' ')} made no difference; usage: ${usage}`
-  return { ...result, note: result.note === null ? warning : `${result.note}; ${warning}` }
-}
 
 export interface SessionInput {
   readonly protocols: readonly Protocol[]
@@ -165,10 +137,10 @@ export class Session {
   /** Saved runs by name. */
   readonly saved = new Map<string, SavedRun>()
   onlooker: SearchObserver | null = null
-  private isExecuting = false
+  private batchDepth = 0
   /**
-   * The run that the current command is extending. Its arrays aren't shared yet and can be appended to in
-   * place, so a long run is copied only once per command.
+   * The run that the current batch is extending. Its arrays aren't shared yet and can be appended to in
+   * place, so a long run is copied only once per batch.
    */
   private growing: GrowingRun | null = null
   readonly protocols: readonly Protocol[]
@@ -186,21 +158,34 @@ export class Session {
     const [first, ...rest] = splitWords(line)
     if (first === undefined) return NOTHING
     const before = this.run
-    this.isExecuting = true
+    const steps = before?.moments.length ?? 0
+    return this.batch(() => {
+      try {
+        const command = this.find(first.text)
+        if (command === undefined)
+          throw unknownCommand(
+            first,
+            this.commands.map(({ name }) => name),
+          )
+        return withWarnings(command.run(this, rest), command, rest)
+      } catch (error) {
+        this.run = before
+        if (before !== null && before.moments.length > steps) truncate(before as GrowingRun, steps)
+        throw locatedError(error, line, first, rest)
+      }
+    })
+  }
+
+  /**
+   * Calls `work`, during which the run is updated in place instead of being copied for each line. `work` must
+   * not rely on a `Run` that it obtained before a line still having the same steps afterward.
+   */
+  batch<T>(work: () => T): T {
+    this.batchDepth++
     try {
-      const command = this.commandOf(first.text, first.column)
-      return warnAboutIgnored(command, rest, command.run(this, rest))
-    } catch (error) {
-      this.run = before
-      if (error instanceof ScenarioProblem) throw lookalikeProblem(line) ?? error
-      if (error instanceof UnknownName)
-        throw new ScenarioProblem(columnOf(error.word, rest), error.message, nearest(error.word, error.known))
-      if (error instanceof RangeError)
-        throw new ScenarioProblem(rest[0]?.column ?? first.column, error.message)
-      throw error
+      return work()
     } finally {
-      this.isExecuting = false
-      this.growing = null
+      if (--this.batchDepth === 0) this.growing = null
     }
   }
 
@@ -288,16 +273,16 @@ export class Session {
       const { worlds, moments } = this.current
       run = { ...this.current, worlds: [...worlds], moments: [...moments] }
       this.run = run
-      if (this.isExecuting) this.growing = run
+      if (this.batchDepth > 0) this.growing = run
     }
-    run.worlds.push(world)
-    run.moments.push(moment)
+    extend(run, world, moment)
   }
 
   /** Rewinds the run, discarding everything after `step`. */
   goto(step: number): void {
     const run = this.current
-    this.run = { ...run, worlds: run.worlds.slice(0, step + 1), moments: run.moments.slice(0, step) }
+    if (run === this.growing) truncate(this.growing, step)
+    else this.run = { ...run, worlds: run.worlds.slice(0, step + 1), moments: run.moments.slice(0, step) }
   }
 
   /**
@@ -338,42 +323,7 @@ export class Session {
     return { ...whole, rows: whole.rows.filter(isShown) }
   }
 
-  private commandOf(name: string, column: number): Command {
-    const command = this.find(name)
-    if (command !== undefined) return command
-    const names = this.commands.map((command) => command.name)
-    const near = ownValue(COMMAND_SUGGESTIONS, name) ?? nearest(name, names)
-    throw new ScenarioProblem(column, `no command is called "${name}"; type help for all of them`, near)
-  }
-
   private find(name: string): Command | undefined {
     return this.commands.find((command) => command.name === name)
   }
-}
-
-/**
- * Returns an error if a failed line contains a Unicode lookalike, since that is the most likely cause of the
- * failure. Otherwise returns null.
- */
-function lookalikeProblem(line: string): ScenarioProblem | null {
-  const outsideQuotes = normalizeQuotes(line)
-    .replace(/(^|\s)#.*$/, '')
-    .replace(/"[^"]*"/g, (text) => ' '.repeat(text.length))
-    // Curly apostrophes are ordinary characters in a scenario, so don't report them.
-    .replace(/[\u2018-\u201b]/g, ' ')
-  const found = lookalikeIn(outsideQuotes)
-  if (found === null) return null
-  return found.plain === ''
-    ? new ScenarioProblem(found.at, `${lookalikeText(found)}: ${lookalikeRemedy(found)}`)
-    : new ScenarioProblem(found.at, lookalikeText(found), found.plain)
-}
-
-/** Returns the column at which `name` appears among the words, either alone or as the name of a setting. */
-function columnOf(name: string, words: readonly Word[]): number {
-  for (const { text, column } of words) {
-    const [before = ''] = text.split('=')
-    const at = before === name ? 0 : before.endsWith(`.${name}`) ? before.length - name.length : -1
-    if (at >= 0) return column + at
-  }
-  return words[0]?.column ?? 0
 }

@@ -8,15 +8,17 @@ export function normalizeQuotes(line: string): string {
 }
 
 /**
- * Splits a line at whitespace, except inside `"..."` or `“...”`. Quotes may start mid-word, and `#` starts a
- * comment.
+ * Splits a line at whitespace, except inside `"..."` or `“...”`. Quotes may start mid-word, and a word that starts
+ * with `#` begins a comment.
  */
 export function splitWords(typed: string): Word[] {
   const line = normalizeQuotes(typed)
   const words: Word[] = []
   const pattern = /(?:"[^"]*"|[^\s"]|"(?=[^"]*$))+/g
-  const text = line.replace(/(^|\s)#.*$/, '')
-  for (const match of text.matchAll(pattern)) words.push({ text: match[0], column: match.index })
+  for (const match of line.matchAll(pattern)) {
+    if (match[0].startsWith('#')) break
+    words.push({ text: match[0], column: match.index })
+  }
   return words
 }
 

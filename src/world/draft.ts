@@ -275,7 +275,7 @@ export class Draft {
   /** Replaces the client's most recent operation. */
   protected setLast(client: string, operation: Operation): void {
     const operations = this.world.clients[client]!
-    this.world.clients = { ...this.world.clients, [client]: [...operations.slice(0, -1), operation] }
+    this.world.clients = { ...this.world.clients, [client]: operations.with(-1, operation) }
   }
 
   protected addOperation(client: string, operation: Operation): void {

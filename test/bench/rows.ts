@@ -8,6 +8,7 @@ import { fuzzRows } from './fuzz.ts'
 import { historyRows } from './history.ts'
 import type { Figures } from './measure.ts'
 import { parallelSearchRows } from './parallelSearch.ts'
+import { scenarioRows } from './scenario.ts'
 import { simulateRows } from './simulate.ts'
 import { terminalRows } from './terminal.ts'
 
@@ -17,6 +18,7 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...simulateRows,
   ...fuzzRows,
   ...historyRows,
+  ...scenarioRows,
   ...checkRows,
   ...terminalRows,
 }

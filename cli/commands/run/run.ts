@@ -2,8 +2,10 @@
 
 import { toned, type View } from '../../../src/base/view.ts'
 import { renderView } from '../../../src/draw/text.ts'
+import { safeText } from '../../../src/draw/wrap.ts'
 import { goldenText, LineProblem, parseScenario, play } from '../../../src/scenario/play.ts'
 import type { Result } from '../../../src/scenario/session.ts'
+import type { Warning } from '../../../src/scenario/warnings.ts'
 import { newSession } from '../../course/newSession.ts'
 import { NoVerdict, UsageProblem } from '../../errors.ts'
 import { paint } from '../../terminal/theme.ts'
@@ -17,16 +19,20 @@ export const run: CliCommand = {
   run(io, [file]) {
     const { commands, expected } = parseScenario(textOf(io, file!))
     const session = newSession()
+    const placeOf = (line: number, column: number) =>
+      file === '-' ? `line ${line}, column ${column + 1}` : `${file}:${line}:${column + 1}`
+    const warn = (line: number, { column, message }: Warning) =>
+      io.err(safeText(`${placeOf(line, column)}: warning: ${message}`).concat('\n'))
     try {
-      const { views, verdicts } = io.compute(() => play(session, commands, watchLines(io, commands.length)))
+      const { views, verdicts } = io.compute(() =>
+        play(session, commands, watchLines(io, commands.length), warn),
+      )
       print(io, viewLines(views, io))
       return expected === null ? exitOf(verdicts) : compareOutput(io, goldenText(views), expected)
     } catch (error) {
       if (!(error instanceof LineProblem)) throw error
       const { line, text, problem } = error
-      const column = problem.column + 1
-      const where = file === '-' ? `line ${line}, column ${column}` : `${file}:${line}:${column}`
-      printScenarioError(io, where, text, problem)
+      printScenarioError(io, placeOf(line, problem.column), text, problem)
       return EXIT.usage
     }
   },

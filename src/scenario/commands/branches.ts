@@ -10,6 +10,7 @@ export const save: Command = {
   usage: 'save NAME',
   says: 'Keeps this run, up to this step, under a name; load brings it back.',
   example: 'save before-crash',
+  reads: () => 1,
   run(session, words) {
     const name = nameOf(words, 'save')
     saveAs(session, name)
@@ -23,6 +24,7 @@ export const load: Command = {
   usage: 'load NAME',
   says: 'Goes on from a run that was saved. The run you are in is left; save it first to come back.',
   example: 'load before-crash',
+  reads: () => 1,
   run(session, words) {
     const names = [...session.saved.keys()]
     if (names.length === 0)
@@ -41,6 +43,7 @@ export const branch: Command = {
   usage: 'branch NAME [STEP]',
   says: 'Keeps this run under a name and goes back to a step (the last one without a number), to play on another way.',
   example: 'branch blocked 4',
+  reads: () => 2,
   run(session, words) {
     const name = nameOf(words, 'branch')
     const steps = session.current.moments.length
@@ -58,6 +61,7 @@ export const replay: Command = {
   usage: 'replay TOKEN',
   says: 'Plays the story that a token holds, as far as this program still can; its cluster becomes yours.',
   example: 'replay sb1...',
+  reads: () => 1,
   run(session, words): Result {
     const [token] = words
     if (token === undefined)

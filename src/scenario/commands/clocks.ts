@@ -5,7 +5,7 @@ import { type Command, NOTHING, type Session } from '../session.ts'
 import { endOf, millisOf, setting } from '../words.ts'
 import { nodeOf } from './faults.ts'
 import { noteOf } from './note.ts'
-import { completeParcel, findParcel } from './parcels.ts'
+import { afterSelector, completeParcel, findParcel } from './parcels.ts'
 
 export const pause: Command = {
   name: 'pause',
@@ -66,6 +66,10 @@ export const delay: Command = {
   usage: 'delay TYPE [NODE [from NODE]] by TIME',
   says: 'The network takes longer over a message.',
   example: 'delay prepare rm2 by 50ms',
+  ignores(words) {
+    const by = words.findIndex(({ text }) => text === 'by')
+    return [...afterSelector(words.slice(0, by)), ...words.slice(by + 2)]
+  },
   run(session, words) {
     const at = words.findIndex((word) => word.text === 'by')
     const time = words[at + 1]

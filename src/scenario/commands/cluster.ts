@@ -49,10 +49,25 @@ export const cluster: Command = {
       } else if (readBudget(name, value, budgets) || readOption(name, value, options)) continue
       else throw unknownSetting(protocol, name, word)
     }
-    const overrides = overridesOf(protocol, names, params, settings)
-    session.make({ protocol, names, params, overrides, rules, options, budgets })
+    try {
+      const overrides = overridesOf(protocol, names, params, settings)
+      session.make({ protocol, names, params, overrides, rules, options, budgets })
+    } catch (error) {
+      // Most protocols don't validate the types of their parameters, so a wrong one fails inside `assign`.
+      if (!(error instanceof TypeError) || words[1] === undefined) throw error
+      throw new ScenarioProblem(
+        words[1].column,
+        `${protocol.name} can't be set up with these nodes and settings (${error.message}); check that each value has the same form as its default`,
+      )
+    }
     const { model } = session.current
-    return { ...NOTHING, note: `${model.protocol.name}: ${model.cluster.names.join(' ')}` }
+    const warnings = settings
+      .filter(({ node, field, word }) => !word.text.startsWith(`${node}.${field}=`))
+      .map(({ node, field, word, text }) => ({
+        column: word.column,
+        message: `${word.text} was read as ${node}.${field}=${text}, because a setting can only be replaced as a whole`,
+      }))
+    return { ...NOTHING, warnings, note: `${model.protocol.name}: ${model.cluster.names.join(' ')}` }
   },
   complete(session, before) {
     const protocol = session.protocols.find((p) => p.name === before[0])

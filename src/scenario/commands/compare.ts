@@ -12,6 +12,7 @@ export const compare: Command = {
   usage: 'compare NODE with RUN',
   says: 'This run beside a saved one, as one node sees them: what reaches it, its timers, and what it announces, without the times. Where two runs are the same to a node, it does the same in both.',
   example: 'compare l2 with loyal-commander',
+  reads: () => 3,
   run(session, words) {
     const { names } = session.current.model.cluster
     const end = endOf(words) || 'compare '.length

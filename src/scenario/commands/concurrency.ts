@@ -7,6 +7,7 @@ import { everyWorld } from '../../run/explore/everyWorld.ts'
 import type { Budgets } from '../../world/budgets.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, type Session } from '../session.ts'
+import { positional } from '../warnings.ts'
 import { endOf, nearest, setting } from '../words.ts'
 import { BUDGET_WORDS, readBudget } from './budgets.ts'
 import { fieldsOf, shownState } from './fields.ts'
@@ -16,6 +17,7 @@ export const concurrency: Command = {
   usage: 'concurrency FIELD [both=VALUE,VALUE] [crashes=N] [drops=N] [dups=N] [timeouts=N|any]',
   says: 'Tries every schedule from here and lists, for each value that a field of a state can have, which values the same field may have at other nodes at that moment. Rows that contain both of two values are marked.',
   example: 'concurrency phase both=commit,abort',
+  ignores: (words) => positional(words).slice(1),
   run(session, words) {
     const { model, budgets } = session.current
     const field = fieldOf(session, words)

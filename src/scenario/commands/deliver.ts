@@ -3,9 +3,10 @@ import { applyNextDue, dueInOrder } from '../../run/due.ts'
 import type { Choice, HandlerPath } from '../../world/choice.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, type Result, type Session } from '../session.ts'
+import { positional } from '../warnings.ts'
 import { countOf, oneOf, setting } from '../words.ts'
 import { noteOf } from './note.ts'
-import { ambiguityNote, completeParcel, findParcel } from './parcels.ts'
+import { afterSelector, ambiguityNote, completeParcel, findParcel } from './parcels.ts'
 
 const MAX_DELIVERIES = 1000
 
@@ -14,7 +15,7 @@ export const deliver: Command = {
   usage: 'deliver all | deliver TYPE [NODE [from NODE]] [crash=EFFECTS [disk=N]] [pick=N]',
   says: 'Delivers one message, or all until none is in flight. With crash=N the receiver dies after N effects of its handler.',
   example: 'deliver prepare rm1 crash=2',
-  reads: (words) => (words[0]?.text === 'all' ? 1 : words.length),
+  ignores: (words) => (words[0]?.text === 'all' ? words.slice(1) : afterSelector(positional(words))),
   run(session, words) {
     if (words[0]?.text === 'all') return deliverAll(session)
     const plain = words.filter((word) => setting(word) === null)

@@ -1,27 +1,15 @@
 /** The `expect` command, which asserts what has happened so far and reports the actual events on failure. */
-import { canonicalText, type Json } from '../../base/canonical.ts'
 import { lastFew } from '../../base/verdict.ts'
 import { linesView, toned } from '../../base/view.ts'
-import { begin } from '../../world/apply.ts'
 import { bodyText } from '../../world/choice.ts'
-import type { StepRecord } from '../../world/draft.ts'
+import { type Condition, type EventLog, eventLog, type MessageOrOutput, type Verb } from '../eventLog.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, type Result, type Run, type Session } from '../session.ts'
-import { endOf, jsonOf, nearest, oneOf, setting } from '../words.ts'
+import type { Warning } from '../warnings.ts'
+import { editDistance, endOf, jsonOf, nearest, oneOf, setting } from '../words.ts'
 import { checkCurrentState, propertiesOf, propertyNames } from './checkAndExplore.ts'
 
-type Body = StepRecord['outputs'][number]['body']
-
-/** A sent message or an emitted output. `to` is null for an output. */
-interface MessageOrOutput {
-  readonly step: number
-  readonly by: string
-  readonly to: string | null
-  readonly body: Body
-}
-
 const VERBS = ['sent', 'announced'] as const
-type Verb = (typeof VERBS)[number]
 
 export const expect: Command = {
   name: 'expect',
@@ -29,6 +17,7 @@ export const expect: Command = {
     'expect [no] sent TYPE [from NODE] [to NODE] [field=VALUE...] | expect [no] announced TYPE [by NODE] [field=VALUE...] | expect PROPERTY...',
   says: 'Says what must be so by now, in this run; says nothing where it is, and what was so instead where it is not.',
   example: 'expect sent vote from rm1 to tm yes=true',
+  repeatsSettings: true,
   run(session, words) {
     const { current } = session
     const not = words[0]?.text === 'no'
@@ -51,7 +40,7 @@ export const expect: Command = {
     if (verb === undefined)
       return [...VERBS, ...(before.length === 0 ? ['no', ...propertyNames(session)] : [])]
     if (!VERBS.some((one) => one === verb)) return propertyNames(session).filter((p) => !before.includes(p))
-    const events = eventsOf(session.run, verb as Verb)
+    const { events } = eventLog(session.run, verb as Verb)
     if (rest.length === 0) return events.map(({ body }) => body.type)
     const last = rest.at(-1)!
     if (['from', 'to', 'by'].includes(last)) return namesIn(session.run)
@@ -83,13 +72,15 @@ function expectEvent(run: Run, { verb, not, words, all }: Expectation): Result {
       `expected the type of what was ${verb}, such as ${verb === 'sent' ? 'vote' : 'decide'}`,
     )
   const conditions = parseConditions(run, verb, rest)
-  const events = eventsOf(run, verb)
-  const ofType = events.filter(({ body }) => body.type === type.text)
-  const found = ofType.find((event) => conditions.every((matches) => matches(event)))
+  const log = eventLog(run, verb)
+  const found = log.first(type.text, conditions)
   const line = all.map((word) => word.text).join(' ')
-  if ((found === undefined) === not) return held(line)
+  if ((found === undefined) === not)
+    return { ...held(line), ...(not && { warnings: typoWarnings(log, verb, type, rest) }) }
   if (found !== undefined) return failed(line, `${eventText(verb, found)}, in step ${found.step}`)
-  const known = [...new Set(events.map(({ body }) => body.type))]
+  const { events } = log
+  const ofType = events.filter(({ body }) => body.type === type.text)
+  const known = [...log.fields.keys()]
   // Suggest only types of similar length, because `begin_ok` isn't a misspelling of `begin`.
   const near = nearest(
     type.text,
@@ -101,37 +92,45 @@ function expectEvent(run: Run, { verb, not, words, all }: Expectation): Result {
   return failed(line, `no ${type.text} was ${verb}; there was ${lastFew(known)}${advice}`)
 }
 
-/** Parses the conditions into predicates on the sender, the receiver or the value of a field. */
-function parseConditions(
-  run: Run,
-  verb: Verb,
-  words: readonly Word[],
-): ((event: MessageOrOutput) => boolean)[] {
-  const conditions: ((event: MessageOrOutput) => boolean)[] = []
+/** Parses the conditions on the sender, the receiver and the values of fields. */
+function parseConditions(run: Run, verb: Verb, words: readonly Word[]): readonly Condition[] {
+  const conditions: Condition[] = []
   const sides = verb === 'sent' ? ['from', 'to'] : ['by']
   for (let i = 0; i < words.length; i++) {
     const word = words[i]!
     const set = setting(word)
     if (set !== null) {
-      const value = canonicalText(jsonOf(set.value.text))
-      conditions.push(({ body }) => canonicalText(fieldOf(body, set.name)) === value)
+      conditions.push({ on: { field: set.name }, value: jsonOf(set.value.text) })
       continue
     }
     const side = oneOf(word, sides, 'word', word.column)
     const name = oneOf(words[++i], namesIn(run), 'node or client', endOf(words))
-    conditions.push(side === 'to' ? ({ to }) => to === name : ({ by }) => by === name)
+    conditions.push({ on: side === 'to' ? 'to' : 'by', value: name })
   }
   return conditions
 }
 
-/** Looks up a dotted path such as `tag.count` in a body. Returns null if it doesn't exist. */
-function fieldOf(body: Body, path: string): Json {
-  let at: Json = body
-  for (const part of path.split('.')) {
-    if (typeof at !== 'object' || at === null || Array.isArray(at)) return null
-    at = (at as { readonly [field: string]: Json })[part] ?? null
+/** Warns about a probable typo in `expect no`, which would make the expectation hold whatever happens. */
+function typoWarnings(log: EventLog, verb: Verb, type: Word, words: readonly Word[]): readonly Warning[] {
+  const fields = log.fields.get(type.text)
+  if (fields === undefined) {
+    const meant = [...log.fields.keys()].find((known) => isTypoOf(type.text, known))
+    const message = `no ${type.text} was ever ${verb}, but ${meant} was; check the spelling`
+    return meant === undefined ? [] : [{ column: type.column, message }]
   }
-  return at
+  return words.flatMap((word) => {
+    const field = setting(word)?.name.split('.')[0]
+    if (field === undefined || fields.has(field)) return []
+    const message = `no ${type.text} has a field "${field}"; its fields are ${[...fields].join(', ')}`
+    return [{ column: word.column, message }]
+  })
+}
+
+/** Accepts one wrong, missing or extra letter, or swapped letters, but not pairs such as `ack` and `nack`. */
+function isTypoOf(text: string, known: string): boolean {
+  const [typed, meant] = [text.toLowerCase(), known.toLowerCase()]
+  const letters = (word: string) => [...word].sort().join('')
+  return typed[0] === meant[0] && (editDistance(typed, meant) <= 1 || letters(typed) === letters(meant))
 }
 
 function expectProperties(session: Session, words: readonly Word[]): Result {
@@ -141,25 +140,9 @@ function expectProperties(session: Session, words: readonly Word[]): Result {
   return broken === undefined ? held(line) : failed(line, `${broken.property} is broken: ${broken.why}`)
 }
 
-/**
- * Returns the messages or outputs of all nodes, including those produced at startup. Excludes client
- * requests.
- */
-function eventsOf({ model, moments }: Run, verb: Verb): MessageOrOutput[] {
-  const started = begin(model).moments.map((record) => ({ record, step: 0 }))
-  const all = [...started, ...moments.map((record, i) => ({ record, step: i + 1 }))]
-  return all.flatMap(({ record, step }): MessageOrOutput[] =>
-    verb === 'sent'
-      ? record.sent
-          .filter(({ from }) => model.cluster.names.includes(from))
-          .map(({ from, to, body }) => ({ step, by: from, to, body }))
-      : record.outputs.map(({ node, body }) => ({ step, by: node, to: null, body })),
-  )
-}
-
-function namesIn({ model, moments }: Run): string[] {
-  const clients = moments.flatMap(({ choice }) => (choice.kind === 'request' ? [choice.client] : []))
-  return [...new Set([...model.cluster.names, ...Object.keys(model.clients), ...clients])]
+function namesIn({ model, worlds }: Run): string[] {
+  const clients = [...Object.keys(model.clients), ...Object.keys(worlds.at(-1)!.clients)]
+  return [...new Set([...model.cluster.names, ...clients])]
 }
 
 function eventText(verb: Verb, { by, to, body }: MessageOrOutput): string {

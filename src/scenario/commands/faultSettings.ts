@@ -1,6 +1,6 @@
 /** Parses the fault settings of `fuzz` and `simulate`, such as `loss=0.1 crashes=2`. */
 import type { FaultPlan } from '../../run/simulate/faultPlan.ts'
-import type { Word } from '../problem.ts'
+import { ScenarioProblem, type Word } from '../problem.ts'
 import type { Session } from '../session.ts'
 import { countOf, probabilityOf } from '../words.ts'
 import { nodesIn, traitorsOf } from './budgets.ts'
@@ -17,6 +17,9 @@ export const FAULT_SETTINGS = [
   'drift',
   'may-crash',
 ] as const
+
+/** Faults are planned before a run starts, so an unbounded number of them would exhaust memory. */
+const MAX_FAULTS = 100_000
 
 type FaultSetting = (typeof FAULT_SETTINGS)[number]
 
@@ -41,6 +44,8 @@ export function readFault(session: Session, name: FaultSetting, value: Word, fau
     case 'partitions':
     case 'pauses':
       faults[name] = countOf(value)
+      if (faults[name] > MAX_FAULTS)
+        throw new ScenarioProblem(value.column, `a run can have at most ${MAX_FAULTS} ${name}`, '3')
       return
     case 'traitors': {
       const bound = traitorsOf(value)

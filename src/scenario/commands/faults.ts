@@ -2,15 +2,24 @@
 import { linksBetween } from '../../world/choice.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, type Session } from '../session.ts'
+import { positional } from '../warnings.ts'
 import { countOf, endOf, oneOf, setting } from '../words.ts'
 import { noteOf } from './note.ts'
-import { ambiguityNote, bodyFields, changedBody, completeParcel, findParcel } from './parcels.ts'
+import {
+  afterSelector,
+  ambiguityNote,
+  bodyFields,
+  changedBody,
+  completeParcel,
+  findParcel,
+} from './parcels.ts'
 
 export const drop: Command = {
   name: 'drop',
   usage: 'drop TYPE [NODE [from NODE]]',
   says: 'The network loses a message.',
   example: 'drop decision rm2',
+  ignores: afterSelector,
   run(session, words) {
     const others = ambiguityNote(session, words)
     const step = session.take({ kind: 'drop', parcel: findParcel(session, words) }, words[0]?.column)
@@ -24,6 +33,7 @@ export const dup: Command = {
   usage: 'dup TYPE [NODE [from NODE]]',
   says: 'The network makes a second copy of a message.',
   example: 'dup prepare rm1',
+  ignores: afterSelector,
   run(session, words) {
     const others = ambiguityNote(session, words)
     const step = session.take({ kind: 'duplicate', parcel: findParcel(session, words) }, words[0]?.column)
@@ -37,6 +47,7 @@ export const corrupt: Command = {
   usage: 'corrupt TYPE [NODE [from NODE]] field=VALUE...',
   says: 'Changes fields of a message in flight.',
   example: 'corrupt vote tm yes=false',
+  ignores: (words) => afterSelector(positional(words)),
   run(session, words) {
     const parcel = findParcel(
       session,
@@ -67,6 +78,11 @@ export const crash: Command = {
   usage: 'crash NODE [process] [disk=N]',
   says: 'A node loses power: memory, timers and unsynced writes are gone. With "process" only the program dies and the disk keeps all.',
   example: 'crash tm',
+  ignores([, ...rest]) {
+    // A process crash leaves the disk intact, so `disk` has no effect on it.
+    const [process] = positional(rest)
+    return rest.filter((word) => (process === undefined ? setting(word)?.name !== 'disk' : word !== process))
+  },
   run(session, words) {
     const node = nodeOf(session, words)
     const rest = words.slice(1)

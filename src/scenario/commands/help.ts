@@ -8,6 +8,7 @@ export const help: Command = {
   usage: 'help [COMMAND]',
   says: 'Lists the commands, or explains one.',
   example: 'help deliver',
+  reads: () => 1,
   run(session, words) {
     const { commands } = session
     if (words[0] === undefined) {

@@ -16,6 +16,7 @@ export const history: Command = {
     'history | history CLIENT read [KEY]|write [KEY=]VALUE|txn STEP... [ok [VALUE]|fail|info] | history CLIENT ok [VALUE]|fail|info',
   says: 'Writes a history by hand, one event after the other: a client asks, or is told. Alone it begins a new one. An outcome in the same line follows at once. "judge" judges it.',
   example: 'history ann write x=1 ok',
+  repeatsSettings: true,
   run(session, words) {
     if (words.length === 0) {
       session.written = []
@@ -23,9 +24,9 @@ export const history: Command = {
     }
     const before = session.written ?? []
     const events = eventsOf(before, words)
-    const after = [...before, ...events]
+    const after = before.concat(events)
     try {
-      historyOfEvents(after, isKeyed(after))
+      if (!extendsValidly(before, events)) historyOfEvents(after, isKeyed(after))
     } catch (error) {
       if (!(error instanceof HistoryProblem)) throw error
       throw new ScenarioProblem(
@@ -47,6 +48,24 @@ export const history: Command = {
     if (before.length === 1) return [...OPERATIONS, ...OUTCOMES]
     return before[1] === 'txn' ? ['read', 'write', ...OUTCOMES] : OUTCOMES
   },
+}
+
+/**
+ * Returns true if `events` are certain to continue a valid history, without reading all of it again. Only the
+ * client's open operation matters, and whether the first operation has a key.
+ */
+function extendsValidly(before: readonly HistoryEvent[], events: readonly HistoryEvent[]): boolean {
+  const first = before.slice(0, 1)
+  const last = before.findLast(({ process }) => process === events[0]!.process)
+  const relevant = last?.type === 'invoke' ? [last, ...events] : events
+  const mixesTransactions = relevant.some(({ f }) => (f === 'txn') !== (first[0]?.f === 'txn'))
+  if (mixesTransactions || isKeyed(relevant) !== isKeyed(first)) return false
+  try {
+    historyOfEvents(relevant, isKeyed(first))
+    return true
+  } catch {
+    return false
+  }
 }
 
 /**

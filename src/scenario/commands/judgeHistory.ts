@@ -43,7 +43,7 @@ export const judge: Command = {
     }
   },
   complete(session, before) {
-    const all = session.written !== null ? checkersFor(historyOf(session)) : registerJudges
+    const all = session.written?.length ? checkersFor(historyOf(session)) : registerJudges
     return Object.keys(all).filter((name) => !before.includes(name))
   },
 }

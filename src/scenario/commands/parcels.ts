@@ -51,6 +51,11 @@ export function matchingMessages(session: Session, words: readonly string[]): re
     .sort((a, b) => a.dueUs - b.dueUs || a.id - b.id)
 }
 
+/** Returns the words that follow a complete selector, or a final `from` that names no sender. */
+export function afterSelector(words: readonly Word[]): readonly Word[] {
+  return words.slice(words.length === 3 ? 2 : 4)
+}
+
 /** Returns the first word of a message's timeline label. */
 export function nameOf(session: Session, { body }: Pick<Envelope, 'body'>): string {
   return labelOf(session.current.model, body).split(' ')[0] || body.type

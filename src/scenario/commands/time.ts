@@ -2,6 +2,7 @@
 import { applyNextDue } from '../../run/due.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { type Command, NOTHING, type Result, type Session } from '../session.ts'
+import { positional } from '../warnings.ts'
 import { countOf, endOf, jsonOf, millisOf, nearest, oneOf, setting } from '../words.ts'
 import { readHandlerPath } from './deliver.ts'
 import { nodeOf } from './faults.ts'
@@ -14,7 +15,7 @@ export const run: Command = {
   usage: 'run TIME | run until OUTPUT [within TIME]',
   says: 'Lets everything happen that is due: messages arrive, timers fire. Stops after the time, or at an output of that type.',
   example: 'run 500ms',
-  reads: (words) => (words[0]?.text === 'until' ? 4 : 1),
+  reads: (words) => (words[0]?.text !== 'until' ? 1 : words.length === 3 ? 2 : 4),
   run(session, words) {
     if (words[0]?.text === 'until') return runUntil(session, words)
     if (words[0] === undefined)
@@ -58,6 +59,7 @@ export const fire: Command = {
   usage: 'fire NODE TIMER [ARGUMENT] [crash=EFFECTS]',
   says: 'A timer that is armed fires now, before its time.',
   example: 'fire tm votes',
+  ignores: (words) => positional(words).slice(3),
   run(session, words) {
     const node = nodeOf(session, words)
     const armed = session.world.nodes[node]!.timers
@@ -124,14 +126,13 @@ export const goto: Command = {
     const word = words[0]
     if (word === undefined)
       throw new ScenarioProblem('goto '.length, 'expected the number of a step, or a time such as 20ms', '0')
-    const { worlds, moments } = session.current
-    const at = /s$/.test(word.text)
-      ? worlds.findLastIndex((world) => world.timeUs <= millisOf(word) * 1000)
-      : countOf(word)
+    const { moments } = session.current
+    const untilUs = /s$/.test(word.text) ? millisOf(word) * 1000 : null
+    const at = untilUs === null ? countOf(word) : moments.findLastIndex(({ timeUs }) => timeUs <= untilUs) + 1
     if (at > moments.length)
       throw new ScenarioProblem(word.column, `this run has ${moments.length} steps`, String(moments.length))
-    session.goto(Math.max(0, at))
-    return { ...NOTHING, note: `at step ${Math.max(0, at)}, ${session.world.timeUs / 1000} ms` }
+    session.goto(at)
+    return { ...NOTHING, note: `at step ${at}, ${session.world.timeUs / 1000} ms` }
   },
   complete: () => [],
 }

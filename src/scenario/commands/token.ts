@@ -6,6 +6,7 @@ export const token: Command = {
   usage: 'token',
   says: 'Prints this run as one word. Whoever has it sees the same run with splitbrain replay and that word.',
   example: 'token',
+  reads: () => 0,
   // Return the token as a note, because notes are never wrapped and the token must be copied in one piece.
   run: (session) => ({ ...NOTHING, note: session.token() }),
   complete: () => [],

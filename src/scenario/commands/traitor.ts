@@ -20,6 +20,8 @@ export const traitor: Command = {
   usage: `traitor NODE [${STRATEGIES.join('|')}] | traitor NODE replay RUN | traitor NODE tells NODE|all MESSAGE|[TYPE] field=VALUE...|saying="MESSAGE"|nothing[, NODE ...] | traitor NODE could`,
   says: 'From here on a node may lie. With a plan it does so at once: it changes every second message it has in flight (equivocate), withholds all of them, repeats to everybody what traitors have heard (replay), or what it heard in a run that was saved, or makes something up (forge). With "tells" a receiver gets something else, or nothing, and after a comma another one: tells l1 attack, l2 retreat. "all" is everybody to whom something is in flight. "could" lists what it could say unasked. Traitors know together and sign for each other; signatures of loyal nodes cannot be forged: a "!" behind a name says that its signature does not fit.',
   example: 'traitor l1 tells l2 value=retreat',
+  repeatsSettings: true,
+  reads: (words) => (words[1]?.text === 'replay' ? 3 : words.length),
   run(session, words) {
     const node = nodeOf(session, words)
     const [, what, ...rest] = words

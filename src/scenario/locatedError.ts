@@ -1,0 +1,63 @@
+/** Converts the errors that a command throws into errors that point at a word of the line. */
+import { ValueProblem } from '../base/canonical.ts'
+import { lookalikeIn, lookalikeRemedy, lookalikeText } from '../base/lookalike.ts'
+import { ownValue } from '../base/ownValue.ts'
+import { UnknownName } from '../base/unknownName.ts'
+import { ScenarioProblem, type Word } from './problem.ts'
+import { nearest, normalizeQuotes } from './words.ts'
+
+/** Maps words that users often try to the commands to suggest instead. */
+const COMMAND_SUGGESTIONS: { readonly [word: string]: string } = {
+  undo: 'back',
+  wait: 'run',
+  send: 'request',
+  lose: 'drop',
+  copy: 'dup',
+  kill: 'crash',
+  cut: 'partition',
+  timeline: 'show timeline',
+  state: 'show state',
+  wire: 'show wire',
+  disk: 'show disk',
+}
+
+export function unknownCommand({ text, column }: Word, names: readonly string[]): ScenarioProblem {
+  const near = ownValue(COMMAND_SUGGESTIONS, text) ?? nearest(text, names)
+  return new ScenarioProblem(column, `no command is called "${text}"; type help for all of them`, near)
+}
+
+/** Returns a `ScenarioProblem` for an error that the line's arguments caused, and any other error unchanged. */
+export function locatedError(error: unknown, line: string, command: Word, words: readonly Word[]): unknown {
+  if (error instanceof ScenarioProblem) return lookalikeProblem(line) ?? error
+  if (error instanceof UnknownName)
+    return new ScenarioProblem(columnOf(error.word, words), error.message, nearest(error.word, error.known))
+  if (error instanceof RangeError || ValueProblem.is(error))
+    return new ScenarioProblem((words[0] ?? command).column, error.message)
+  return error
+}
+
+/**
+ * Returns an error for a Unicode lookalike in a failed line, since that is the most likely cause, or null.
+ */
+function lookalikeProblem(line: string): ScenarioProblem | null {
+  const outsideQuotes = normalizeQuotes(line)
+    .replace(/(^|\s)#.*$/, '')
+    .replace(/"[^"]*"/g, (text) => ' '.repeat(text.length))
+    // Curly apostrophes are ordinary characters in a scenario, so don't report them.
+    .replace(/[\u2018-\u201b]/g, ' ')
+  const found = lookalikeIn(outsideQuotes)
+  if (found === null) return null
+  return found.plain === ''
+    ? new ScenarioProblem(found.at, `${lookalikeText(found)}: ${lookalikeRemedy(found)}`)
+    : new ScenarioProblem(found.at, lookalikeText(found), found.plain)
+}
+
+/** Returns the column of `name` among the words, where it appears alone or as the name of a setting. */
+function columnOf(name: string, words: readonly Word[]): number {
+  for (const { text, column } of words) {
+    const [before = ''] = text.split('=')
+    const at = before === name ? 0 : before.endsWith(`.${name}`) ? before.length - name.length : -1
+    if (at >= 0) return column + at
+  }
+  return words[0]?.column ?? 0
+}

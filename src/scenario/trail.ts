@@ -1,0 +1,66 @@
+/** Stores the states and steps of a run. Old states of a long run are discarded and recomputed on demand. */
+import { replay } from '../run/replay.ts'
+import type { StepRecord } from '../world/draft.ts'
+import type { Model } from '../world/model.ts'
+import type { World } from '../world/world.ts'
+import { ScenarioProblem } from './problem.ts'
+
+/** `worlds[0]` is the initial state, and `worlds[i]` follows `moments[i - 1]`. */
+export interface Trail {
+  readonly model: Model
+  readonly worlds: World[]
+  readonly moments: StepRecord[]
+}
+
+/** The number of steps whose states are always stored, so that ordinary runs never replay anything. */
+const ALWAYS_STORED = 1024
+/** The distance between checkpoints after that. */
+const CHECKPOINT_EVERY = 512
+/** The number of most recent states that are stored. It is small so that discarded states die young. */
+const RECENT = 8
+
+/** The most recently recomputed states of each trail, which start at step `from`. */
+const recomputed = new WeakMap<World[], { readonly from: number; readonly worlds: readonly World[] }>()
+
+/**
+ * Appends a step. Nodes and clients accumulate data, so storing every state would take quadratic memory. A
+ * discarded state is replaced with a getter, and readers still see an ordinary array.
+ */
+export function extend(trail: Trail, world: World, moment: StepRecord): void {
+  trail.worlds.push(world)
+  const step = trail.moments.push(moment) - RECENT
+  if (isCheckpoint(trail, step)) return
+  const get = () => recompute(trail, step)
+  Object.defineProperty(trail.worlds, step, { get, enumerable: true, configurable: true })
+}
+
+/** Removes everything after `step`. */
+export function truncate({ worlds, moments }: Trail, step: number): void {
+  worlds.length = step + 1
+  moments.length = step
+  recomputed.delete(worlds)
+}
+
+/** A step in which a handler threw is never replayed, because the handler may be nondeterministic. */
+function isCheckpoint({ moments }: Trail, step: number): boolean {
+  return step <= ALWAYS_STORED || step % CHECKPOINT_EVERY === 0 || moments[step - 1]!.threw !== null
+}
+
+/** Replays the steps between the two checkpoints around `step`, and caches their states. */
+function recompute(trail: Trail, step: number): World {
+  const cached = recomputed.get(trail.worlds)
+  const known = cached?.worlds[step - cached.from]
+  if (known !== undefined) return known
+  let [from, to] = [step, step]
+  while (!isCheckpoint(trail, from)) from--
+  while (to < trail.moments.length && !isCheckpoint(trail, to + 1)) to++
+  const choices = trail.moments.slice(from, to).map(({ choice }) => choice)
+  const { worlds, stopped } = replay(trail.model, trail.worlds[from]!, choices)
+  if (stopped !== null)
+    throw new ScenarioProblem(
+      0,
+      `step ${from + stopped.step} can't be replayed because a handler is not deterministic: ${stopped.why}`,
+    )
+  recomputed.set(trail.worlds, { from, worlds })
+  return worlds[step - from]!
+}

@@ -1,0 +1,79 @@
+/** Finds arguments that a command accepts but doesn't use. Rejecting them would break existing scenarios. */
+import type { Word } from './problem.ts'
+import { setting } from './words.ts'
+
+export interface Warning {
+  readonly column: number
+  readonly message: string
+}
+
+/** Describes which arguments a command uses. */
+export interface Grammar {
+  /** A one-line syntax summary, such as `crash NODE [process]`. */
+  readonly usage: string
+  /** Returns the number of arguments that the command uses. Any extra ones cause a warning. */
+  reads?(words: readonly Word[]): number
+  /** Returns the unused arguments, for a command in which they aren't simply the last ones. */
+  ignores?(words: readonly Word[]): readonly Word[]
+  /** Whether the same setting may appear several times, with every occurrence taking effect. */
+  readonly repeatsSettings?: true
+}
+
+interface Noted {
+  readonly note: string | null
+  readonly warnings?: readonly Warning[]
+}
+
+/** Adds the warnings about a command's arguments to its result, and appends all warnings to the note. */
+export function withWarnings<T extends Noted>(result: T, grammar: Grammar, words: readonly Word[]): T {
+  const warnings = [
+    ...unusedWords(grammar, words),
+    ...(grammar.repeatsSettings ? [] : repeatedSettings(words)),
+    ...roundedNumbers(words),
+    ...(result.warnings ?? []),
+  ]
+  if (warnings.length === 0) return result
+  const notes = [...(result.note === null ? [] : [result.note]), ...warnings.map(({ message }) => message)]
+  return { ...result, warnings, note: notes.join('; ') }
+}
+
+/** Returns the arguments that aren't settings. */
+export function positional(words: readonly Word[]): readonly Word[] {
+  return words.filter((word) => setting(word) === null)
+}
+
+function unusedWords({ reads, ignores, usage }: Grammar, words: readonly Word[]): readonly Warning[] {
+  const unused = ignores?.(words) ?? words.slice(reads?.(words) ?? words.length)
+  if (unused[0] === undefined) return []
+  const quoted = unused.map(({ text }) => `"${text}"`).join(' ')
+  return [{ column: unused[0].column, message: `${quoted} made no difference; usage: ${usage}` }]
+}
+
+function repeatedSettings(words: readonly Word[]): readonly Warning[] {
+  const seen = new Map<string, string>()
+  return words.flatMap((word) => {
+    // In `client`, each request after `then` has its own fields. Each `pick` answers one call of `ctx.pick`.
+    if (word.text === 'then') seen.clear()
+    const name = setting(word)?.name
+    if (name === undefined || name === 'pick') return []
+    const earlier = seen.get(name) ?? word.text
+    seen.set(name, word.text)
+    if (earlier === word.text) return []
+    return [
+      {
+        column: word.column,
+        message: `${earlier} and ${word.text} conflict, and only one of them is used; remove the other`,
+      },
+    ]
+  })
+}
+
+function roundedNumbers(words: readonly Word[]): readonly Warning[] {
+  return words
+    .map((word) => setting(word)?.value ?? word)
+    .filter(({ text }) => /^-?\d+$/.test(text) && !Number.isSafeInteger(Number(text)))
+    .map(({ text, column }) => ({
+      column,
+      message: `${text} is too large to be stored exactly; use a smaller number`,
+    }))
+}
