@@ -4,10 +4,12 @@ import { fstatSync, readFileSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Writable } from 'node:stream'
+import { pathToFileURL } from 'node:url'
 import { stripControls } from '../src/draw/controlCharacters.ts'
 import { safeText } from '../src/draw/wrap.ts'
 import { currentCourse } from '../src/lesson/currentCourse.ts'
 import { packageRoot } from '../src/packageRoot.ts'
+import { onStuckThread } from '../src/sandbox/guestWatch.ts'
 import { courseWorkspace, readCourseSetting } from '../src/workspace/courseSetting.ts'
 import { WorkspaceProblem } from '../src/workspace/fileErrors.ts'
 import { lastWorkspace } from '../src/workspace/preferences.ts'
@@ -17,7 +19,9 @@ import { EXIT, type Io, type PromptHistory } from './commands/command.ts'
 import { COMMANDS } from './commands/index.ts'
 import { chooseCourse } from './course/chooseCourse.ts'
 import { describeWriteError, readFile, readInput, requireWritable, writeFile } from './givenFiles.ts'
-import { type GlobalFlags, runProgram } from './program.ts'
+import { abandonGuests, closeScreen, endProcess } from './limits/endProcess.ts'
+import { machineProblemOf } from './limits/machineProblemOf.ts'
+import { exitFor, exitOfTrouble, type GlobalFlags, runProgram } from './program.ts'
 import { themeFor } from './terminal/theme.ts'
 
 const { stdin, stdout, stderr, env } = process
@@ -53,21 +57,23 @@ const signals = {
   SIGTERM: leave(EXIT.terminated),
 }
 listen()
+onStuckThread((says) => endProcess(EXIT.invalid, says))
+process.on('exit', abandonGuests)
 
 const { version } = JSON.parse(readFileSync(join(packageRoot(), 'package.json'), 'utf8')) as {
   readonly version: string
 }
-const code = await runProgram(
-  {
-    version,
-    commands: COMMANDS,
-    io: ioOf,
-    debug: Boolean(env['SPLITBRAIN_DEBUG']),
-    out,
-    err,
-  },
-  process.argv.slice(2),
-)
+const program = { version, commands: COMMANDS, io: ioOf, debug: Boolean(env['SPLITBRAIN_DEBUG']), out, err }
+// Node would exit with code 1, which means that a check failed.
+process.on('unhandledRejection', (error) => {
+  closeScreen()
+  void exitFor(error, program, []).then((code) => stderr.write('', () => process.exit(code)))
+})
+process.on('uncaughtExceptionMonitor', (error) => {
+  const trouble = machineProblemOf(error)
+  if (trouble !== null) endProcess(exitOfTrouble(trouble), `${trouble.message}; ${trouble.next}`)
+})
+const code = await runProgram(program, process.argv.slice(2))
 process.exitCode = outputError === null ? (stoppedBy ?? code) : EXIT.usage
 // Exit once the output is flushed, even if a check or watcher has left something running.
 stdout.write('', () => stderr.write('', () => process.exit()))
@@ -75,7 +81,7 @@ stdout.write('', () => stderr.write('', () => process.exit()))
 async function ioOf(flags: GlobalFlags): Promise<Io> {
   const root = (): string | undefined => flags.workspace ?? (env['SPLITBRAIN_WORKSPACE'] || lastWorkspace())
   const isSet = flags.course === undefined && flags.choosesCourse !== true
-  const problems = await chooseCourse(flags.course, isSet ? settingIn(root) : null)
+  const problems = await chooseCourse(flags.course, isSet ? settingIn(root) : null, limitProtocols)
   if (flags.choosesCourse !== true) setProgramName(programWithFlags(flags))
   for (const problem of problems) err(`splitbrain: ${safeText(problem)}\n`)
   return {
@@ -118,6 +124,11 @@ async function ioOf(flags: GlobalFlags): Promise<Io> {
     },
     lines,
   }
+}
+
+async function limitProtocols(): Promise<void> {
+  const { guardMainThread } = await import('./limits/guardMainThread.ts')
+  guardMainThread(pathToFileURL(join(packageRoot(), '.build', 'mainWatchdog.js')), EXIT)
 }
 
 /** Returns the program name plus any `--workspace` and `--course` flags, for use in suggested commands. */

@@ -6,11 +6,13 @@ import { safeText } from '../src/draw/wrap.ts'
 import { ExerciseProblem } from '../src/exercise/exerciseFolders.ts'
 import { CourseProblem } from '../src/lesson/courseFolder.ts'
 import { QueueProblem } from '../src/queue/queueProblem.ts'
+import type { MachineProblem } from '../src/sandbox/machineProblem.ts'
 import { nearest } from '../src/scenario/words.ts'
 import { WorkspaceProblem } from '../src/workspace/fileErrors.ts'
 import { programName } from '../src/workspace/programName.ts'
 import { type CliCommand, EXIT, type Io } from './commands/command.ts'
 import { InvalidFiles, NoVerdict, UsageProblem } from './errors.ts'
+import { machineProblemOf } from './limits/machineProblemOf.ts'
 
 /** The flags accepted by every command. */
 export interface GlobalFlags {
@@ -150,7 +152,7 @@ function requireNames(given: readonly (readonly [usage: string, value: unknown])
 }
 
 /** Prints the error with a suggested next step and returns the matching exit code. */
-async function exitFor(error: unknown, program: Program, words: readonly string[]): Promise<number> {
+export async function exitFor(error: unknown, program: Program, words: readonly string[]): Promise<number> {
   const say = (message: string, next: string | null): void => {
     program.err(`splitbrain: ${safeText(message)}\n`)
     if (next !== null) program.err(`${safeText(next)}\n`)
@@ -176,6 +178,11 @@ async function exitFor(error: unknown, program: Program, words: readonly string[
     say(error.message, error.next)
     return EXIT.invalid
   }
+  const trouble = machineProblemOf(error)
+  if (trouble !== null) {
+    say(trouble.message, trouble.next)
+    return exitOfTrouble(trouble)
+  }
   const says = error instanceof Error ? error.message : String(error)
   const missingPackage = /Cannot find (?:module|package) '(esbuild|vitest)/.exec(says)?.[1]
   if (missingPackage !== undefined) {
@@ -192,6 +199,10 @@ async function exitFor(error: unknown, program: Program, words: readonly string[
       : 'Please report it with what you did; SPLITBRAIN_DEBUG=1 shows where it happened.',
   )
   return EXIT.bug
+}
+
+export function exitOfTrouble({ kind }: MachineProblem): number {
+  return kind === 'setup' ? EXIT.usage : EXIT.gaveUp
 }
 
 async function commanderExit(

@@ -100,6 +100,7 @@ export const ENTRIES = {
   fuzzSupervisor: 'src/notebook/kernel/fuzzSupervisorThread.ts',
   fuzzWorker: 'src/notebook/kernel/fuzzWorkerThread.ts',
   fuzzQueue: 'src/notebook/kernel/fuzzQueueThread.ts',
+  mainWatchdog: 'cli/limits/mainWatchdogThread.ts',
   searchWorker: 'src/notebook/kernel/searchWorkerThread.ts',
 }
 

@@ -25,6 +25,7 @@ export const BUILT_IN_COURSE = 'splitbrain'
 export async function chooseCourse(
   word: string | undefined,
   setting: string | null,
+  beforeProtocols?: () => Promise<void>,
 ): Promise<readonly string[]> {
   const wanted = word ?? setting ?? BUILT_IN_COURSE
   const course = word === undefined ? courseOfWorkspace(wanted) : findCourse(wanted)
@@ -33,6 +34,7 @@ export async function chooseCourse(
   if (course.id === null || !existsSync(protocols)) return []
   // Import lazily, so that the sandbox is loaded only for courses that define protocols.
   const { loadProtocols } = await import('../../src/course/courseProtocols.ts')
+  await beforeProtocols?.()
   return loadProtocols(protocols)
 }
 

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '../../src/base/decodeText.ts'
+import { MachineProblem } from '../../src/sandbox/machineProblem.ts'
 import { temporaryFolder } from '../../src/workspace/temporaryFolder.ts'
 import type { EditedText } from './course.ts'
 
@@ -41,7 +42,7 @@ export function editText(text: string, extension: string): EditedText {
     return { kind: 'text', text: decodeText(readFileSync(file)).replace(/\r\n?/g, '\n').trimEnd() }
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
-    if (code === undefined) throw error
+    if (code === undefined && !(error instanceof MachineProblem)) throw error
     return {
       kind: 'problem',
       says: `The text cannot be edited in a file: ${message}. The key c changes a cell here.`,

@@ -5,6 +5,7 @@ import type { Checker, ScenarioWalk, StoryReplay } from '../../src/exercise/chec
 import { checksVersion } from '../../src/exercise/checksVersion.ts'
 import type { CheckReport, CheckResult, Exercise } from '../../src/exercise/exercise.ts'
 import { scenariosIn } from '../../src/exercise/scenarioFiles.ts'
+import { MachineProblem } from '../../src/sandbox/machineProblem.ts'
 import { displayPath } from '../../src/workspace/displayPath.ts'
 import { WorkspaceProblem } from '../../src/workspace/fileErrors.ts'
 import {
@@ -77,12 +78,17 @@ export class WorkspaceSession implements ExerciseSession {
   }
 
   async retell(token: string): Promise<StoryReplay> {
-    return (await this.#load()).retell(this.#file, token)
+    return this.#load()
+      .then((checker) => checker.retell(this.#file, token))
+      .catch(asProblem)
   }
 
   async walk(scenario: string): Promise<ScenarioWalk> {
     const file = scenariosIn(dirname(this.#file)).find(({ name }) => name === scenario)
-    if (file !== undefined) return (await this.#load()).walk(this.#file, file)
+    if (file !== undefined)
+      return this.#load()
+        .then((checker) => checker.walk(this.#file, file))
+        .catch(asProblem)
     const message = `${scenario} no longer exists`
     return { kind: 'problem', problem: { message, place: null, next: 'check again' } }
   }
@@ -93,7 +99,10 @@ export class WorkspaceSession implements ExerciseSession {
   }
 
   close(): void {
-    void this.#checker?.then((checker) => checker.close())
+    void this.#checker?.then(
+      (checker) => checker.close(),
+      () => {},
+    )
     this.#checker = null
   }
 
@@ -101,6 +110,10 @@ export class WorkspaceSession implements ExerciseSession {
     this.#checker ??= import('../../src/exercise/check/checker.ts').then(
       ({ Checker }) => new Checker(this.exercise),
     )
+    // The caller reports the error. Forget it, so that the next check tries again.
+    this.#checker.catch(() => {
+      this.#checker = null
+    })
     return this.#checker
   }
 
@@ -124,4 +137,9 @@ export class WorkspaceSession implements ExerciseSession {
     this.#saves?.seen()
     return copy === null ? null : displayPath(copy)
   }
+}
+
+function asProblem(error: unknown): StoryReplay & { readonly kind: 'problem' } {
+  if (!(error instanceof MachineProblem)) throw error
+  return { kind: 'problem', problem: { message: error.message, place: null, next: error.next } }
 }

@@ -192,7 +192,7 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
       }
       notice={
         notice ??
-        internalError(checks.problem) ??
+        (checks.problem === null ? null : toned('bad', checks.problem)) ??
         (course.saveWarning === null ? null : toned('warn', course.saveWarning))
       }
       bar={
@@ -287,12 +287,6 @@ function standing({ exercise, edition }: ExerciseSession, { progress }: Course):
     default:
       return points === 0 ? `${exercise.checks.length} checks` : `best ${earned} of ${points} points`
   }
-}
-
-function internalError(problem: string | null) {
-  return problem === null
-    ? null
-    : toned('bad', `The check could not run, which is a mistake of ours: ${problem}`)
 }
 
 function shortest(whole: string, short: string, width: number): string {

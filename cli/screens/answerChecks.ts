@@ -1,5 +1,6 @@
 /** Checks the learner's answer after every save, even while another screen is in the foreground. */
 import type { CheckReport, CheckResult } from '../../src/exercise/exercise.ts'
+import { MachineProblem } from '../../src/sandbox/machineProblem.ts'
 import { resultOf, withExercise } from '../../src/workspace/progress.ts'
 import { CheckStopped, type Course, type ExerciseSession } from '../course/course.ts'
 import { Store } from '../hooks/store.ts'
@@ -16,7 +17,7 @@ export class AnswerChecks extends Store {
   reportedRun = 0
   /** The results of the current run so far, or null if no run is in progress. */
   results: readonly CheckResult[] | null = null
-  /** The internal error that ended the last run without a report, if any. */
+  /** A sentence on why the last run ended without a report, or null. */
   problem: string | null = null
   /** The number of the current or most recent run. */
   run = 0
@@ -113,6 +114,9 @@ export class AnswerChecks extends Store {
 
   #failed(error: unknown): void {
     if (error instanceof CheckStopped) return
-    this.problem = error instanceof Error ? error.message : String(error)
+    this.problem =
+      error instanceof MachineProblem
+        ? `Your answer was not checked: ${error.message}; ${error.next}.`
+        : `The check could not run, which is a mistake of ours: ${error instanceof Error ? error.message : String(error)}`
   }
 }

@@ -8,6 +8,7 @@ import type { Course } from '../course/course.ts'
 import type { OpenStory } from '../course/walk.ts'
 import type { Place } from '../hooks/navigation.ts'
 import { ScreenStack } from '../hooks/screenStack.ts'
+import { onEndProcess } from '../limits/endProcess.ts'
 import { asciiText } from '../terminal/theme.ts'
 import { App } from './App.tsx'
 import { CourseMap } from './CourseMap.tsx'
@@ -111,6 +112,7 @@ async function show(stack: ScreenStack, ascii: boolean): Promise<number> {
   })
   stack.ended = instance.unmount
   for (const [signal, code] of SIGNALS) process.once(signal, () => stack.end(code))
+  onEndProcess(() => stack.end(0))
   const crash = (error: Error): void => {
     instance.unmount()
     throw error
@@ -120,6 +122,7 @@ async function show(stack: ScreenStack, ascii: boolean): Promise<number> {
     await instance.waitUntilExit()
     return stack.exitCode ?? 0
   } finally {
+    onEndProcess(null)
     process.removeListener('uncaughtException', crash)
     process.stdout.write = originalWrite
   }

@@ -8,6 +8,8 @@ import { AnswerLog } from '../sandbox/answerLog.ts'
 import { type CompiledAnswer, compileAnswer, placeText } from '../sandbox/compileAnswer.ts'
 import { GuestModule } from '../sandbox/guestModule.ts'
 import { DEFAULT_LIMITS } from '../sandbox/limits.ts'
+import { labelNumber, runTimed } from '../sandbox/watchdog.ts'
+import { registerThread } from '../sandbox/watchedThread.ts'
 import type { Protocol } from '../world/model.ts'
 import { guestProtocols, PROTOCOL_KIT } from './guestProtocol.ts'
 import { type ProtocolCode, shareProtocols } from './ownProtocols.ts'
@@ -71,6 +73,7 @@ export function addCourseProtocols(codes: readonly ProtocolCode[]): {
   readonly usable: readonly ProtocolCode[]
   readonly problems: readonly string[]
 } {
+  registerThread()
   const usable: ProtocolCode[] = []
   const problems: string[] = []
   for (const { file, code, places } of codes)
@@ -78,8 +81,12 @@ export function addCourseProtocols(codes: readonly ProtocolCode[]): {
       const module = new GuestModule(code, DEFAULT_LIMITS, new AnswerLog(DEFAULT_LIMITS), PROTOCOL_KIT)
       module.realm.isReused = true
       module.realm.places = places
-      module.load()
-      const found = guestProtocols(module)
+      module.realm.file = labelNumber(`protocols/${basename(file)}`)
+      const load = (): ReturnType<typeof guestProtocols> => {
+        module.load()
+        return guestProtocols(module)
+      }
+      const found = runTimed(labelNumber('loading the file'), load, module.realm.file)
       const taken = found.protocols.find(({ protocol }) =>
         protocols.some(({ name }) => name === protocol.name),
       )

@@ -1,14 +1,17 @@
 /** A pool of judge processes, each with its own temporary folder. */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { requireMachine } from '../exercise/check/requireMachine.ts'
 import { temporaryFolder } from '../workspace/temporaryFolder.ts'
 import { Judge } from './judgeHandle.ts'
 
 export class Judges {
   readonly all: readonly Judge[]
-  private readonly folder = temporaryFolder()
+  private readonly folder: string
 
   constructor(count: number) {
+    requireMachine()
+    this.folder = temporaryFolder()
     this.all = Array.from({ length: count }, (_, i) => new Judge(join(this.folder, `judge-${i + 1}`)))
   }
 

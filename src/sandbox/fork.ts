@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url'
 import * as v from 'valibot'
 import type { Ending } from './ending.ts'
 import type { Limits } from './limits.ts'
+import { machineEnding } from './machineProblem.ts'
 
 /** An exit reason that the fork or its watchdog reports in its final message. */
 const REPORTED_ENDING = v.variant('kind', [
@@ -92,6 +93,12 @@ export class Fork<Request extends object = object, Message = unknown> {
     return this.stderr.trim()
   }
 
+  /** Waits until the fork is ready. Throws if it exits first, `MachineProblem` if the machine is the cause. */
+  async started(): Promise<void> {
+    if (await this.ready) return
+    throw machineEnding(await this.ended) ?? new Error(`the sandbox did not start: ${this.stderrText}`)
+  }
+
   /** Sets the message listener, replacing the previous one. */
   onMessage(listener: (message: Message) => void): void {
     this.listener = listener
@@ -116,7 +123,7 @@ export class Fork<Request extends object = object, Message = unknown> {
   }
 
   private exit(code: number | null, signal: string | null): Ending {
-    if (/heap out of memory|heap limit|Allocation failed/i.test(this.stderr))
+    if (/heap out of memory|heap limit|Allocation failed - (?!process)/i.test(this.stderr))
       return { kind: 'memory', label: this.growingLabel }
     return { kind: 'exited', code, signal, stderr: this.stderr }
   }

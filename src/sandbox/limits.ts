@@ -38,5 +38,20 @@ export const DEFAULT_LIMITS: Limits = {
   logChars: 20_000,
 }
 
+/** The limits on a course's protocols and on TypeScript cells, which run on the program's own threads. */
+export interface GuestLimits {
+  /** The CPU time for loading a protocol file, or for one call of a handler, property, label or view. */
+  readonly protocolMs: number
+  /** The CPU time for one TypeScript cell or prompt line. */
+  readonly cellMs: number
+  /** The memory by which the process may grow during one such call. */
+  readonly growthMb: number
+}
+
+export const GUEST_LIMITS: GuestLimits = { protocolMs: 5000, cellMs: 10_000, growthMb: 512 }
+
+/** The heap of a thread that runs guest code. It matches the memory limit of a search. */
+export const MAX_GUEST_HEAP_MB = 2048
+
 /** The maximum size of one source file in an answer. */
 export const MAX_SOURCE_BYTES = 64 * 1024

@@ -8,6 +8,7 @@ import type { Limits } from './limits.ts'
 import type { LinePlace, ReadyLine } from './readLine.ts'
 import { OutOfFuel, Realm } from './realm.ts'
 import { labelNumber } from './watchdog.ts'
+import { registerThread } from './watchedThread.ts'
 
 /**
  * A value provided to the prompt. Data is copied, and a function has its arguments and result copied on each
@@ -37,8 +38,7 @@ export type LineOutcome =
  *     names = prompt.names                            // for the next `readLine`
  *
  * Each line has limited fuel, so an infinite loop is stopped and its position is reported. Fuel can't
- * interrupt a slow built-in, such as a huge sort, so the caller must also enforce a timeout by terminating
- * the thread.
+ * interrupt a slow built-in, such as a huge sort, so the thread must also run under a `GuestWatch`.
  */
 export class Prompt {
   private readonly realm: Realm
@@ -46,6 +46,7 @@ export class Prompt {
   private count = 0
 
   constructor(limits: Limits, log: AnswerLog) {
+    registerThread()
     this.realm = new Realm(limits, log)
   }
 

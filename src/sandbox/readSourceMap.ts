@@ -25,6 +25,11 @@ export function readSourceMap(mapText: string): (line: number, column: number) =
     map ??= new SourceMap(JSON.parse(mapText) as SourceMapPayload)
     const entry = map.findEntry(line - 1, column - 1)
     if (!('originalSource' in entry)) return null
-    return { source: entry.originalSource, line: entry.originalLine + 1, column: entry.originalColumn + 1 }
+    // Sources are URLs, so esbuild escapes characters such as `#` in a file's name.
+    return {
+      source: decodeURIComponent(entry.originalSource),
+      line: entry.originalLine + 1,
+      column: entry.originalColumn + 1,
+    }
   }
 }

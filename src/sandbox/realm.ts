@@ -7,7 +7,7 @@ import { EVAL_ADVICE, LANGUAGE, RANDOM_ADVICE, UNAVAILABLE } from './globals.ts'
 import { translateError } from './guestError.ts'
 import type { Limits } from './limits.ts'
 import { lockRealm } from './lockRealm.ts'
-import { labelText, runTimed } from './watchdog.ts'
+import { labelText, NO_FILE, runTimed } from './watchdog.ts'
 
 /** Runs code instrumented by `addFuel`. */
 export interface Engine {
@@ -60,6 +60,8 @@ export class Realm {
   isReused = false
   /** The source location of each line of the code. If set, error messages end with the location. */
   places: readonly (string | null)[] = []
+  /** The label of the course's protocol file that runs in this realm, if any. */
+  file: number = NO_FILE
   /** The global object. It contains only an `eval` that throws and whatever the caller adds. */
   readonly globals: object
   private readonly compartment: Compartment
@@ -110,24 +112,28 @@ export class Realm {
     if (this.isReused) this.outOfFuel = null
     if (this.outOfFuel !== null) throw this.outOfFuel
     this.label = label
-    return runTimed(label, () => {
-      for (const engine of this.engines) engine.fill(this.limits.fuel, this.limits.depth)
-      let result: T
-      try {
-        result = run()
-      } catch (error) {
-        if (ValueProblem.is(error) && error instanceof ValueTooLarge)
-          this.outOfFuel ??= new OutOfFuel({
-            label: labelText(label),
-            site: NO_SITE,
-            limit: 'values',
-            max: MAX_PARTS,
-          })
-        throw this.outOfFuel ?? translateError(error, this.places)
-      }
-      if (this.outOfFuel !== null) throw this.outOfFuel
-      return result
-    })
+    return runTimed(
+      label,
+      () => {
+        for (const engine of this.engines) engine.fill(this.limits.fuel, this.limits.depth)
+        let result: T
+        try {
+          result = run()
+        } catch (error) {
+          if (ValueProblem.is(error) && error instanceof ValueTooLarge)
+            this.outOfFuel ??= new OutOfFuel({
+              label: labelText(label),
+              site: NO_SITE,
+              limit: 'values',
+              max: MAX_PARTS,
+            })
+          throw this.outOfFuel ?? translateError(error, this.places)
+        }
+        if (this.outOfFuel !== null) throw this.outOfFuel
+        return result
+      },
+      this.file,
+    )
   }
 
   /**

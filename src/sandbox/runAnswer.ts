@@ -30,7 +30,7 @@ export async function runAnswer<Input, Request extends object, Message>(
   fork.onMessage((message) => program.onMessage(message, fork))
   let timeout: NodeJS.Timeout | undefined
   try {
-    if (!(await fork.ready)) throw new Error(`the sandbox did not start: ${fork.stderrText}`)
+    await fork.started()
     timeout = setTimeout(() => fork.kill({ kind: 'overtime', label: '', ms: limits.totalMs }), limits.totalMs)
     fork.send({ kind: 'answer', code, limits, input })
     await Promise.race([program.drive(fork), fork.ended])

@@ -11,8 +11,8 @@ const POLL_MS = 20
 /** The process's memory use at the time of the last report. */
 let reportedMb = process.memoryUsage.rss() / 1024 / 1024
 /**
- * A clock also expires if the elapsed wall-clock time exceeds the clock's CPU time limit multiplied by this
- * factor.
+ * A check, unlike guest code, can wait without using the CPU. Its clock therefore also expires when this
+ * thread has polled for this many times its limit. Time during which the process is suspended doesn't count.
  */
 const WALL_FACTOR = 8
 const { control, labels, limits, channel, parent } = workerData
@@ -26,8 +26,10 @@ const words = new Int32Array(control)
 const call = { slot: 0, limit: limits.enteredMs, kind: 'hung', value: 0, since: 0, cpuSince: 0 }
 const work = { slot: 2, limit: limits.checkMs, kind: 'overtime', value: 0, since: 0, cpuSince: 0 }
 
+let now = 0
+
 setInterval(() => {
-  const now = performance.now()
+  now += POLL_MS
   const cpu = cpuMs()
   if (process.ppid !== parent) process.kill(process.pid, 'SIGKILL')
   for (const clock of [call, work]) {
@@ -35,7 +37,8 @@ setInterval(() => {
     if (value !== clock.value) Object.assign(clock, { value, since: now, cpuSince: cpu })
     else if (
       value !== 0 &&
-      (cpu - clock.cpuSince > clock.limit || now - clock.since > clock.limit * WALL_FACTOR)
+      (cpu - clock.cpuSince > clock.limit ||
+        (clock === work && now - clock.since > clock.limit * WALL_FACTOR))
     )
       end({ kind: clock.kind, label: label(), ms: clock.limit })
   }

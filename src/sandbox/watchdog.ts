@@ -1,34 +1,67 @@
-/** Starts the fork's watchdog thread and notifies it when guest code is running. */
+/** Signals to a watching thread when guest code is running, and starts that thread in a fork. */
 import process from 'node:process'
 import { Worker } from 'node:worker_threads'
+import { isHeapFull } from './isHeapFull.ts'
 import type { Limits } from './limits.ts'
+import { THREAD_LIMITS } from './memoryLimits.ts'
 import { CHANNEL } from './sendToHost.ts'
 
 const MAX_LABEL_BYTES = 16_384
-const ENTERED = 0
+export const ENTERED = 0
 const LABEL = 1
 const WORK = 2
 const LABEL_BYTES = 3
+const FILE = 4
+/** The watcher sets this word to `HEAP_UNCHECKED`, and this thread answers with 0 or `HEAP_FULL`. */
+export const HEAP = 5
+export const [HEAP_UNCHECKED, HEAP_FULL] = [1, 2]
+export const NO_FILE = -1
 
-const control = new SharedArrayBuffer(16)
+const control = new SharedArrayBuffer(24)
 const labelBytes = new SharedArrayBuffer(MAX_LABEL_BYTES)
 const words = new Int32Array(control)
 const labels: string[] = []
 let depth = 0
 let entries = 0
 let workUnits = 0
+let beforeCall: (() => void) | null = null
+
+/** The memory through which another thread observes a thread's calls into guest code. */
+export interface SharedCalls {
+  readonly control: SharedArrayBuffer
+  readonly labels: SharedArrayBuffer
+}
+
+export const sharedCalls: SharedCalls = { control, labels: labelBytes }
+
+/** Returns the label and the protocol file, if any, of a thread's most recent call. */
+export function readLabels(calls: SharedCalls): { readonly label: string; readonly file: string | null } {
+  const theirs = new Int32Array(calls.control)
+  const bytes = new Uint8Array(calls.labels).slice(0, Atomics.load(theirs, LABEL_BYTES))
+  // The thread may be appending a label, so the list may lack its closing bracket.
+  const all = JSON.parse(`${new TextDecoder().decode(bytes).slice(0, -1) || '['}]`) as readonly string[]
+  return { label: all[Atomics.load(theirs, LABEL)] ?? '', file: all[Atomics.load(theirs, FILE)] ?? null }
+}
+
+/** Sets a function that runs before each call into guest code on this thread. */
+export function onGuestCall(listener: () => void): void {
+  beforeCall = listener
+}
 
 /** Starts the watchdog. Must be called once, before the answer is loaded. */
 export function startWatchdog(limits: Limits): void {
   const file = new URL('./watchdog.mjs', import.meta.url)
   const workerData = { control, labels: labelBytes, limits, channel: CHANNEL, parent: process.ppid }
-  new Worker(file, { workerData, execArgv: [], stdin: false }).unref()
+  new Worker(file, { workerData, execArgv: [], stdin: false, resourceLimits: THREAD_LIMITS }).unref()
 }
 
-/** Runs guest code under the watchdog's clock. If the code times out, the watchdog reports `label`. */
-export function runTimed<T>(label: number, run: () => T): T {
+/** Runs guest code under the watchdog's clock. On a timeout, the watchdog reports `label` and `file`. */
+export function runTimed<T>(label: number, run: () => T, file = NO_FILE): T {
   if (depth++ === 0) {
+    beforeCall?.()
+    Atomics.store(words, FILE, file)
     Atomics.store(words, LABEL, label)
+    if (words[HEAP] === HEAP_UNCHECKED) Atomics.store(words, HEAP, isHeapFull() ? HEAP_FULL : 0)
     entries = (entries % 0x7ffffffe) + 1
     Atomics.store(words, ENTERED, entries)
   }

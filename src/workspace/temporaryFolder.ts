@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
+import { MachineProblem } from '../sandbox/machineProblem.ts'
 
 /**
  * The minimum age at which an abandoned folder is removed. The process that owns a newer folder may look dead
@@ -12,10 +13,44 @@ const MIN_ABANDONED_AGE_MS = 3_600_000
 
 /**
  * Creates a temporary folder, which the caller must remove. The first call also cleans up abandoned folders.
+ * Throws `MachineProblem` if the system's temporary folder is unusable.
  */
 export function temporaryFolder(): string {
-  removeLeftovers()
-  return mkdtempSync(join(tmpdir(), `splitbrain-${process.pid}-`))
+  return explainTemporaryErrors(() => {
+    const folder = mkdtempSync(join(tmpdir(), `splitbrain-${process.pid}-`))
+    removeLeftovers()
+    return folder
+  })
+}
+
+/** Runs `work`, which writes to the temporary folder, and converts its file errors to `MachineProblem`. */
+export function explainTemporaryErrors<T>(work: () => T): T {
+  try {
+    return work()
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    if (code === undefined) throw error
+    throw temporaryProblem(code)
+  }
+}
+
+/** Describes a file system error, such as `ENOSPC`, that occurred in the temporary folder. */
+export function temporaryProblem(code: string): MachineProblem {
+  return new MachineProblem(
+    'setup',
+    `the temporary folder ${tmpdir()} ${REASONS[code] ?? `cannot be used (${code})`}`,
+    'set TMPDIR to a writable folder with free space, and try again',
+  )
+}
+
+const REASONS: { readonly [code: string]: string } = {
+  ENOENT: 'does not exist',
+  ENOTDIR: 'is not a folder',
+  EACCES: 'is not writable',
+  EPERM: 'is not writable',
+  EROFS: 'is on a read-only disk',
+  ENOSPC: 'is on a full disk',
+  EDQUOT: 'is over your disk quota',
 }
 
 let isClean = false

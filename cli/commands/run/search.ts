@@ -14,7 +14,7 @@ import { FAULT_FREE } from '../../../src/world/budgets.ts'
 import { choices } from '../../../src/world/choices.ts'
 import type { AnyProperty } from '../../../src/world/property.ts'
 import { makeModel } from '../../../src/world/protocol.ts'
-import { NoVerdict, UsageProblem } from '../../errors.ts'
+import { InvalidFiles, NoVerdict, UsageProblem } from '../../errors.ts'
 import { type CliCommand, EXIT, type Io, type Options, print, printJson } from '../command.ts'
 import { queueOf } from '../options/queueOption.ts'
 import { LineRunner } from './lineRunner.ts'
@@ -194,6 +194,8 @@ function endedBy({ cause, says }: Extract<Outcome, { kind: 'ended' }>): Error {
   switch (cause) {
     case 'stopped':
       return new NoVerdict('you stopped the search before it had a result', 'This is not a pass.')
+    case 'limit':
+      return new InvalidFiles([says])
     case 'memory':
       return new NoVerdict(
         'the search ran out of memory before it had a result',

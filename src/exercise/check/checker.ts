@@ -12,6 +12,7 @@ import {
 } from '../../sandbox/compileAnswer.ts'
 import type { Ending } from '../../sandbox/ending.ts'
 import { DEFAULT_LIMITS, type Limits } from '../../sandbox/limits.ts'
+import { machineEnding } from '../../sandbox/machineProblem.ts'
 import { runAnswer } from '../../sandbox/runAnswer.ts'
 import { programName } from '../../workspace/programName.ts'
 import { misnamedAnswer } from '../answerFiles.ts'
@@ -21,6 +22,7 @@ import type { StoryWalk } from '../kit/story.ts'
 import { scenariosIn } from '../scenarioFiles.ts'
 import { explainEnding } from './explainEnding.ts'
 import { findTypeErrors } from './findTypeErrors.ts'
+import { requireMachine } from './requireMachine.ts'
 import { Results, skippedResult } from './results.ts'
 import { type CheckFork, type CheckForkSupply, checkForks, kitFile, WarmVitest } from './warmVitest.ts'
 import { withInheritedFiles } from './withInheritedFiles.ts'
@@ -63,7 +65,10 @@ export type ScenarioWalk =
     }
   | (StoryReplay & { readonly kind: 'problem' })
 
-/** Checks answers, keeping Vitest and a spare fork ready. Call `close` to terminate its processes. */
+/**
+ * Checks answers, keeping Vitest and a spare fork ready. Call `close` to terminate its processes. The
+ * constructor and the methods throw `MachineProblem` if the machine prevents a result.
+ */
 export class Checker {
   private readonly vitest: Promise<WarmVitest>
   private readonly forks: CheckForkSupply
@@ -77,6 +82,7 @@ export class Checker {
     /** Whether more than one answer is expected. If so, a fork for the next answer is started in advance. */
     private readonly again = true,
   ) {
+    requireMachine()
     this.forks = checkForks('worker.js', limits)
     // Start the fork first, so that it boots while Vitest starts in this process.
     this.forks.warm()
@@ -159,7 +165,7 @@ export class Checker {
     const results = new Results([], compiled.program, basename(file), undefined)
     let walked: StoryWalk | null = null
     const vitest = await this.ready()
-    const ending = await runAnswer(
+    const ending = await runOnMachine(
       {
         code: compiled.program.code,
         forks: this.forks,
@@ -185,7 +191,7 @@ export class Checker {
     if (compiled.kind === 'problem') return { kind: 'problem', problem: problemOf(compiled.problem) }
     let walked: StoryWalk | null = null
     const vitest = await this.ready()
-    const ending = await runAnswer(
+    const ending = await runOnMachine(
       {
         code: compiled.program.code,
         forks: this.forks,
@@ -217,6 +223,7 @@ export class Checker {
     const startedAt = performance.now()
     const seed = options.seed ?? 1
     const types = options.types === false ? Promise.resolve([]) : findTypeErrors(file)
+    types.catch(() => {})
     const compiled = await this.compile(file)
     const report = async (
       rest: Pick<CheckReport, 'verdict' | 'problem' | 'checks' | 'scenarios'>,
@@ -241,7 +248,7 @@ export class Checker {
     const vitest = await this.ready()
     const scenarios = options.scenarios ? scenariosIn(dirname(file)) : []
     const run = (request: Partial<RunRequest>): Promise<Ending> =>
-      runAnswer(
+      runOnMachine(
         {
           code: compiled.program.code,
           forks: this.forks,
@@ -263,7 +270,7 @@ export class Checker {
     options.onEnding?.(ending)
     const isStopped = (): boolean => options.signal?.aborted === true
     const all = ending.kind === 'dismissed' && !isStopped() && !(options.stopAtFirst && results.hasFailure)
-    const found = results.finish(ending, all)
+    const found = results.finish(ending, all, limits.totalMs)
     // If a check or scenario terminated the fork, run the remaining scenarios in a new one.
     let left = results.unplayedScenarios(scenarios, ending)
     for (let before = Number.POSITIVE_INFINITY; left.length > 0 && left.length < before && !isStopped(); ) {
@@ -279,6 +286,14 @@ async function compileWarmUp(): Promise<string> {
   const compiled = await compileAnswer(fileURLToPath(kitFile('warmUpAnswer.mjs')))
   if (compiled.kind === 'problem') throw new Error(`the warm-up answer: ${compiled.problem.message}`)
   return compiled.program.code
+}
+
+/** Like `runAnswer`, but throws `MachineProblem` if the machine rather than the answer ended the fork. */
+const runOnMachine: typeof runAnswer = async (program, limits) => {
+  const ending = await runAnswer(program, limits)
+  const problem = machineEnding(ending)
+  if (problem !== null) throw problem
+  return ending
 }
 
 /** Appends the source location, if known, to the reason the trace stopped. */

@@ -83,6 +83,16 @@ export function explainEnding(
   }
 }
 
+/** Explains that the whole run exceeded its wall-clock limit, which is inconclusive. */
+export function explainDeadline(ms: number): Omit<Explanation, 'place'> {
+  return {
+    verdict: 'gaveUp',
+    expected: ENDS_SOON,
+    happened: `the checks were stopped because they had not finished after ${seconds(ms)}`,
+    why: `no CPU time limit was reached, so the machine may be busy. Try again. ${SKIPPED}`,
+  }
+}
+
 /** Returns whether the check timed out, in which case its result may differ on another machine. */
 export function isOvertime({ expected }: CheckResult): boolean {
   return expected === ENDS_SOON

@@ -5,7 +5,7 @@ import { rm } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import process from 'node:process'
-import { temporaryFolder } from '../../workspace/temporaryFolder.ts'
+import { explainTemporaryErrors, temporaryFolder } from '../../workspace/temporaryFolder.ts'
 import { answerCompilerOptions, writeGlobals } from '../../workspace/workspace.ts'
 import type { CheckReport } from '../exercise.ts'
 import { withInheritedFiles } from './withInheritedFiles.ts'
@@ -32,12 +32,14 @@ export async function findTypeErrorsOfAll(
   const folder = temporaryFolder()
   try {
     const config = join(folder, 'tsconfig.json')
-    writeFileSync(
-      config,
-      JSON.stringify({
-        compilerOptions: answerCompilerOptions(),
-        files: [...files.map((file) => resolve(file)), writeGlobals(folder)],
-      }),
+    explainTemporaryErrors(() =>
+      writeFileSync(
+        config,
+        JSON.stringify({
+          compilerOptions: answerCompilerOptions(),
+          files: [...files.map((file) => resolve(file)), writeGlobals(folder)],
+        }),
+      ),
     )
     const text = await run(compiler, ['-p', config, '--pretty', 'false'], limitMs)
     return files.map((file) => errorsIn(text, file, folder, files))

@@ -6,7 +6,7 @@ import { firstFrame } from '../../sandbox/guestError.ts'
 import type { FuelStop } from '../../sandbox/realm.ts'
 import type { CheckInfo, CheckReport, CheckResult, ScenarioFile, ScenarioResult } from '../exercise.ts'
 import type { CheckMessage, CheckOutcome, ScenarioOutcome } from '../kit/checkMessages.ts'
-import { explainEnding, explainOutOfFuel } from './explainEnding.ts'
+import { explainDeadline, explainEnding, explainOutOfFuel } from './explainEnding.ts'
 
 export class Results {
   private readonly byName = new Map<string, CheckResult>()
@@ -43,15 +43,17 @@ export class Results {
   }
 
   /**
-   * Returns the results of all checks in order. If the fork was terminated, the check that was running fails
-   * with the reason for the termination. If `all` is true, every check should have run, so a missing result
-   * is an internal error.
+   * Returns the results of all checks in order. If the fork was terminated, the check that was running gets
+   * the reason as its result. `all` means that every check should have run, so a missing result is an
+   * internal error. `totalMs` is the wall-clock limit, which a busy machine can exceed with a correct answer.
    */
-  finish(ending: Ending, all: boolean): Pick<CheckReport, 'verdict' | 'checks'> {
+  finish(ending: Ending, all: boolean, totalMs?: number): Pick<CheckReport, 'verdict' | 'checks'> {
     const stopped =
       this.declared.find((check) => check.name === this.check) ??
       this.declared.find((check) => !this.byName.has(check.name))
-    if (ending.kind !== 'dismissed' && ending.kind !== 'outOfFuel' && stopped !== undefined)
+    if (ending.kind === 'overtime' && ending.ms === totalMs && stopped !== undefined)
+      this.add({ ...skippedResult(stopped), ...explainDeadline(totalMs) })
+    else if (ending.kind !== 'dismissed' && ending.kind !== 'outOfFuel' && stopped !== undefined)
       this.add({ ...skippedResult(stopped), ...explainEnding(ending, this.placeOfEnding(ending)) })
     const checks = this.declared.map(
       (check) => this.byName.get(check.name) ?? (all ? missingResult(check) : skippedResult(check)),

@@ -8,6 +8,7 @@ import type { CheckReport, Exercise, ScenarioFile } from '../exercise.ts'
 import { DEFAULT_REQUEST, type NondeterministicCall, type RunRequest } from '../kit/checkMessages.ts'
 import { Checker, type CheckOptions } from './checker.ts'
 import { findTypeErrors } from './findTypeErrors.ts'
+import { requireMachine } from './requireMachine.ts'
 import { Results } from './results.ts'
 import { type CheckFork, checkForks, WarmVitest } from './warmVitest.ts'
 import { withInheritedFiles } from './withInheritedFiles.ts'
@@ -32,6 +33,7 @@ export class SharedChecker {
   private isolated: Checker | null = null
 
   constructor(private readonly exercise: Exercise) {
+    requireMachine()
     this.forks.warm()
     this.vitest = WarmVitest.start(exercise, 'many')
     this.vitest.catch(() => {})
@@ -44,6 +46,7 @@ export class SharedChecker {
   ): Promise<CheckReport> {
     const startedAt = performance.now()
     const errors = types ? findTypeErrors(file, TYPES_MS) : Promise.resolve([])
+    errors.catch(() => {})
     const compiled = await withInheritedFiles(file, compileAnswer)
     if (compiled.kind === 'compiled') {
       const results = new Results(this.exercise.checks, compiled.program, basename(file), undefined)
@@ -122,7 +125,7 @@ export class SharedChecker {
     const vitest = await this.vitest
     if (this.fork !== null) return this.fork
     const fork = this.forks.take()
-    if (!(await fork.ready)) throw new Error(`the sandbox did not start: ${fork.stderrText}`)
+    await fork.started()
     vitest.run(fork).catch(() => {})
     this.fork = fork
     return fork

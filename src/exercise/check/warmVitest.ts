@@ -1,14 +1,17 @@
 /** Keeps a Vitest instance running in this process and uses sandbox forks as its workers. */
+import { realpathSync } from 'node:fs'
 import process from 'node:process'
 import { Writable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import type { PoolWorker, Vite, Vitest, WorkerRequest } from 'vitest/node'
 import { type Fork, ForkSupply } from '../../sandbox/fork.ts'
 import type { Limits } from '../../sandbox/limits.ts'
+import { shortageIn } from '../../sandbox/machineProblem.ts'
 import { checksVersion, versionedFiles } from '../checksVersion.ts'
 import type { CheckReport, Exercise } from '../exercise.ts'
 import { checksFile } from '../exerciseFolders.ts'
 import type { CheckMessage, CheckRequest } from '../kit/checkMessages.ts'
+import { escapedPath, escapedPaths, needsEscaping } from './escapedPaths.ts'
 import { readCheckMessage } from './readCheckMessage.ts'
 
 /**
@@ -53,6 +56,8 @@ export class WarmVitest {
   private constructor(
     private readonly vitest: Vitest,
     private readonly exercise: Exercise,
+    /** Returns the name under which Vite knows a file. */
+    private readonly viteName: (file: string) => string,
   ) {}
 
   /**
@@ -62,7 +67,11 @@ export class WarmVitest {
    */
   static async start(exercise: Exercise, answers: 'one' | 'many' = 'one'): Promise<WarmVitest> {
     const { createVitest } = await import('vitest/node')
+    const kit = fileURLToPath(KIT)
+    const isEscaped = [kit, exercise.folder, realpathSync(exercise.folder)].some(needsEscaping)
+    const viteName = isEscaped ? escapedPath : (file: string): string => file
     let warm: WarmVitest | null = null
+    const ourListeners = process.listeners('unhandledRejection')
     const vitest = await createVitest(
       {
         config: false,
@@ -75,34 +84,38 @@ export class WarmVitest {
         update: 'none',
         disableConsoleIntercept: true,
         include: ['hidden/checks.test.ts'],
-        setupFiles: [fileURLToPath(kitFile('setup.js'))],
+        setupFiles: [viteName(fileURLToPath(kitFile('setup.js')))],
         testTimeout: 0,
         hookTimeout: 0,
         server: {
           deps: {
-            external: [
-              new RegExp(
-                `^${escapeRegExp(fileURLToPath(KIT))}${answers === 'many' ? '(?!setup)' : ''}[^/]+$`,
-              ),
-            ],
+            external: [new RegExp(`^${escapeRegExp(kit)}${answers === 'many' ? '(?!setup)' : ''}[^/]+$`)],
           },
         },
         cache: false,
       },
       {
         server: { watch: null, hmr: false, ws: false },
-        plugins: [installedLibraries],
+        // Without this, Vite would find and execute the PostCSS configuration of a surrounding project.
+        css: { postcss: {} },
+        plugins: [isEscaped ? escapedPaths(kit) : installedLibraries],
         resolve: {
-          alias: {
-            'splitbrain/checks': fileURLToPath(kitFile('checks.js')),
-            splitbrain: fileURLToPath(kitFile('index.js')),
-          },
+          alias: isEscaped
+            ? {}
+            : {
+                'splitbrain/checks': fileURLToPath(kitFile('checks.js')),
+                splitbrain: fileURLToPath(kitFile('index.js')),
+              },
         },
       },
       { stdout: nullStream(), stderr: nullStream() },
     )
+    // Vitest's own listener would silently exit with code 1, as if a check had failed.
+    for (const listener of process.listeners('unhandledRejection'))
+      if (listener.name === 'onUnhandledRejection' && !ourListeners.includes(listener))
+        process.off('unhandledRejection', listener)
     await vitest.standalone()
-    warm = new WarmVitest(vitest, exercise)
+    warm = new WarmVitest(vitest, exercise, viteName)
     return warm
   }
 
@@ -135,13 +148,16 @@ export class WarmVitest {
     // starts.
     if (fork.isDead) return
     const exitCode = process.exitCode
-    const file = checksFile(this.exercise)
+    const file = this.viteName(checksFile(this.exercise))
     if (this.compiledVersion !== version)
-      for (const changed of versionedFiles(this.exercise)) this.vitest.invalidateFile(changed)
+      for (const changed of versionedFiles(this.exercise)) this.vitest.invalidateFile(this.viteName(changed))
     this.compiledVersion = version
     const specification = this.vitest.getRootProject().createSpecification(file)
     const { testModules } = await this.vitest.runTestSpecifications([specification], true)
     const error = testModules[0]?.errors()[0]
+    process.exitCode = exitCode
+    const trouble = shortageIn(error?.message ?? '')
+    if (trouble !== null) throw trouble
     this.problem =
       error === undefined
         ? null
@@ -150,7 +166,6 @@ export class WarmVitest {
             place: null,
             next: 'this is a mistake of the course: please report it',
           }
-    process.exitCode = exitCode
   }
 
   async close(): Promise<void> {

@@ -5,6 +5,8 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads'
 import type { QueueAddress } from '../../queue/queueAddress.ts'
 import type { FuzzRun, LostRun } from '../../run/fuzz/fuzzRuns.ts'
+import { spareMemoryMb, THREAD_LIMITS, THREAD_MB } from '../../sandbox/memoryLimits.ts'
+import { watchHelpers } from '../../sandbox/watchedThread.ts'
 import type { FuzzJob, WorkerPool } from '../../scenario/session.ts'
 import {
   type Counters,
@@ -40,7 +42,14 @@ export function fuzzPool(parts: FuzzPoolParts): WorkerPool {
     isRemote: parts.queue !== undefined,
     // Start the threads lazily on the first `next()`. An unstarted generator would never terminate them.
     *runs(workers, job) {
-      yield* new Runs(parts, parts.queue === undefined ? Math.min(workers, job.seeds) : 1, job).inOrder()
+      // One thread is the supervisor. The results don't depend on the number of workers.
+      const affordable = Math.floor(spareMemoryMb() / THREAD_MB) - 1
+      if (affordable < 1) return yield { seed: null, why: 'there is not enough memory to start a worker' }
+      yield* new Runs(
+        parts,
+        parts.queue === undefined ? Math.min(workers, job.seeds, affordable) : 1,
+        job,
+      ).inOrder()
     },
   }
 }
@@ -50,6 +59,7 @@ class Runs {
   private readonly ports: readonly MessagePort[]
   private readonly exits: MessagePort
   private readonly supervisor: Worker
+  private readonly release = watchHelpers()
   /** Finished runs that have not been yielded yet, keyed by seed index. */
   private readonly finished = new Map<number, FuzzRun>()
   private readonly ended = new Map<number, WorkerEnding['how']>()
@@ -79,7 +89,11 @@ class Runs {
     this.ports = channels.map(({ port1 }) => port1)
     this.exits = exits.port1
     const transferList = [exits.port2, ...channels.map(({ port2 }) => port2)]
-    this.supervisor = new Worker(parts.supervisor, { workerData: start, transferList })
+    this.supervisor = new Worker(parts.supervisor, {
+      workerData: start,
+      transferList,
+      resourceLimits: THREAD_LIMITS,
+    })
   }
 
   /**
@@ -100,6 +114,7 @@ class Runs {
       for (const port of [...this.ports, this.exits]) port.close()
       // Terminating the supervisor also terminates its workers.
       void this.supervisor.terminate()
+      this.release()
     }
   }
 

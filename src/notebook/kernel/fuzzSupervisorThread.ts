@@ -1,5 +1,6 @@
 /** A supervisor thread that starts workers on behalf of a blocked thread and reports how each one exits. */
 import { Worker, workerData } from 'node:worker_threads'
+import { THREAD_LIMITS } from '../../sandbox/memoryLimits.ts'
 import {
   failureOf,
   type SupervisorStart,
@@ -22,7 +23,7 @@ function start(input: WorkerStart): void {
   const worker = new Worker(new URL(module), {
     workerData: input,
     transferList: [input.port],
-    resourceLimits: { maxOldGenerationSizeMb: memoryMb },
+    resourceLimits: { ...THREAD_LIMITS, maxOldGenerationSizeMb: memoryMb },
   })
   let how: WorkerEnding['how'] | null = null
   worker.on('error', (error: NodeJS.ErrnoException) => {

@@ -2,6 +2,8 @@
 import { MessageChannel, Worker } from 'node:worker_threads'
 import type { PlatformUrl } from '../../base/platformTypes.ts'
 import type { FuzzRun } from '../../run/fuzz/fuzzRuns.ts'
+import { GuestWatch } from '../../sandbox/guestWatch.ts'
+import { THREAD_LIMITS } from '../../sandbox/memoryLimits.ts'
 import type { FuzzJob } from '../../scenario/session.ts'
 import { CURRENT_RUNS, type FromFuzzWorker, type FuzzWorkerStart } from './fuzzPoolMessages.ts'
 
@@ -23,16 +25,21 @@ export function runFuzzTask(fuzzer: PlatformUrl, job: FuzzJob): Promise<FuzzTask
   const start: FuzzWorkerStart = { ...job, worker: 0, counters, port: port2 }
   const runs: FuzzRun[] = []
   return new Promise<FuzzTaskResult>((resolve, reject) => {
+    const watch = new GuestWatch((says) => {
+      reject(new Error(says))
+      void worker.terminate()
+    })
     const worker = new Worker(fuzzer, {
       workerData: start,
       transferList: [port2],
-      resourceLimits: { maxOldGenerationSizeMb: MEMORY_MB },
+      resourceLimits: { ...THREAD_LIMITS, maxOldGenerationSizeMb: MEMORY_MB },
     })
     port1.on('message', (message: FromFuzzWorker) => {
       if (message.kind === 'failed') reject(new Error(message.failure.message))
       else if (runs.push(message.run) === job.seeds) resolve({ runs })
     })
     worker.on('error', reject)
+    worker.once('exit', () => watch.close())
     // The port closes only after all of the thread's messages have been delivered.
     port1.on('close', () => reject(new Error(`the runs from seed ${job.firstSeed} on have ended too early`)))
   }).finally(() => port1.close())

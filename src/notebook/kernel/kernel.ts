@@ -3,7 +3,8 @@
  *
  * Screens do no computation themselves. They send requests to the kernel, whose thread (`kernelThread.ts`)
  * runs cells and prompt lines, reports search progress, and polls a cancellation flag. If the thread does not
- * respond to cancellation, the kernel terminates it and starts a new one from the last good state.
+ * respond to cancellation, the kernel terminates it and starts a new one from the last good state. It
+ * does the same if a course's protocol or a TypeScript cell exceeds its time or memory limit.
  *
  * A line that starts with a command name is a command. Any other line that parses is TypeScript
  * (`typescriptPrompt.ts`). It runs in the sandbox with a step limit and on a copy of the global state, so it
@@ -16,6 +17,10 @@ import { Worker } from 'node:worker_threads'
 import type { PlatformUrl } from '../../base/platformTypes.ts'
 import type { Lesson } from '../../lesson/lesson.ts'
 import type { QueueAddress } from '../../queue/queueAddress.ts'
+import { GuestWatch } from '../../sandbox/guestWatch.ts'
+import { GUEST_LIMITS, type GuestLimits } from '../../sandbox/limits.ts'
+import { shortageIn } from '../../sandbox/machineProblem.ts'
+import { spareMemoryMb, THREAD_LIMITS, THREAD_MB } from '../../sandbox/memoryLimits.ts'
 import { ScenarioProblem } from '../../scenario/problem.ts'
 import { keep } from '../../scenario/replayRun.ts'
 import type { Progress, SessionInput } from '../../scenario/session.ts'
@@ -32,13 +37,18 @@ import {
 
 /** How long a search is given to stop cooperatively before its thread is terminated. */
 const STOP_TIMEOUT_MS = 90
+const OUT_OF_MEMORY = 'out of memory; the cluster is as it was before'
 
 /** The outcome of a request. */
 export type Outcome =
   | Extract<KernelAnswer, { kind: 'done' }>
   | { readonly kind: 'problem'; readonly problem: ScenarioProblem }
   /** The thread was terminated. The notebook is unchanged by the request. */
-  | { readonly kind: 'ended'; readonly cause: 'stopped' | 'memory' | 'mistake'; readonly says: string }
+  | {
+      readonly kind: 'ended'
+      readonly cause: 'stopped' | 'limit' | 'memory' | 'mistake'
+      readonly says: string
+    }
 
 /** The callbacks for a request. `done` is called once, and `seen` reports progress. */
 export interface RequestCallbacks {
@@ -84,6 +94,7 @@ export class Kernel implements KernelClient {
     private readonly input: SessionInput,
     private readonly entry: PlatformUrl,
     private readonly queue: QueueAddress | null = null,
+    private readonly limits: GuestLimits = GUEST_LIMITS,
   ) {
     this.notebook = new Notebook(lesson, input)
   }
@@ -139,12 +150,15 @@ export class Kernel implements KernelClient {
     this.asking = first.callbacks
     Atomics.store(this.flag, 0, 0)
     this.worker ??= this.boot()
+    if (this.worker === null) return void queueMicrotask(() => this.lose('memory', OUT_OF_MEMORY))
     // Keep the process alive until the response arrives.
     this.worker.ref()
     this.worker.postMessage({ ask: first.ask } satisfies ToKernelThread)
   }
 
-  private boot(): Worker {
+  /** Returns null if there is no memory for another thread, in which case V8 would abort the process. */
+  private boot(): Worker | null {
+    if (spareMemoryMb() < THREAD_MB) return null
     const start: KernelStart = {
       lesson: this.notebook.lesson,
       flag: this.flag,
@@ -152,7 +166,12 @@ export class Kernel implements KernelClient {
       kept: keep(this.notebook.session),
       queue: this.queue,
     }
-    const worker = new Worker(this.entry, { workerData: start, stdin: false })
+    const watch = new GuestWatch((says) => {
+      void worker.terminate()
+      if (this.worker === worker) this.lose('limit', says)
+    }, this.limits)
+    const worker = new Worker(this.entry, { workerData: start, stdin: false, resourceLimits: THREAD_LIMITS })
+    worker.once('exit', () => watch.close())
     worker.unref()
     const ifCurrent = (then: () => void) => () => {
       if (this.worker === worker) then()
@@ -160,8 +179,11 @@ export class Kernel implements KernelClient {
     worker.on('message', (message: FromKernelThread) => ifCurrent(() => this.receive(message))())
     worker.on('error', (error: NodeJS.ErrnoException) =>
       ifCurrent(() => {
-        if (error.code === 'ERR_WORKER_OUT_OF_MEMORY')
-          this.lose('memory', 'out of memory; the cluster is as it was before')
+        if (
+          error.code === 'ERR_WORKER_OUT_OF_MEMORY' ||
+          shortageIn(`${error.code} ${error.message}`) !== null
+        )
+          this.lose('memory', OUT_OF_MEMORY)
         else this.lose('mistake', `this is our bug, not yours: ${error.message}`)
       })(),
     )
@@ -194,7 +216,7 @@ export class Kernel implements KernelClient {
    * Handles a crashed thread. The replacement is not started until the next request, because a thread that
    * fails on startup would otherwise restart forever.
    */
-  private lose(cause: 'memory' | 'mistake', says: string): void {
+  private lose(cause: 'limit' | 'memory' | 'mistake', says: string): void {
     this.worker = null
     if (this.asking !== null) this.settle({ kind: 'ended', cause, says })
   }

@@ -6,6 +6,7 @@ import process from 'node:process'
 import { parentPort, workerData } from 'node:worker_threads'
 import { inheritProtocols } from '../../course/inheritProtocols.ts'
 import { alternatives, protocols } from '../../protocols/index.ts'
+import { spareMemoryMb } from '../../sandbox/memoryLimits.ts'
 import { commands } from '../../scenario/commands/index.ts'
 import { replayRun } from '../../scenario/replayRun.ts'
 import type { Result } from '../../scenario/session.ts'
@@ -27,11 +28,13 @@ import { searchThreads } from './searchThreads.ts'
 
 const supervisor = new URL('./fuzzSupervisor.js', import.meta.url)
 const searcher = new URL('./searchWorker.js', import.meta.url)
-/**
- * The memory limit for a search. It leaves at least half of the machine's or container's memory for
- * everything else.
- */
-const SEARCH_BYTES = Math.min(2 * 1024 ** 3, totalmem() / 2, (process.constrainedMemory() || Infinity) / 2)
+/** The memory limit for a search. It leaves at least half of the machine or container for everything else. */
+const SEARCH_BYTES = Math.min(
+  2 * 1024 ** 3,
+  totalmem() / 2,
+  (process.constrainedMemory() || Infinity) / 2,
+  (spareMemoryMb() / 3) * 1024 ** 2,
+)
 const PROGRESS_INTERVAL_MS = 100
 
 await inheritProtocols()

@@ -1,7 +1,9 @@
 /** Runs all cells of a lesson, for printing, exporting or testing. */
 
 import type { PlatformUrl } from '../../base/platformTypes.ts'
+import { CourseFileProblem } from '../../courseFiles.ts'
 import type { Lesson } from '../../lesson/lesson.ts'
+import { shortage } from '../../sandbox/machineProblem.ts'
 import type { SessionInput } from '../../scenario/session.ts'
 import { Notebook } from '../notebook.ts'
 import { Kernel, type Outcome } from './kernel.ts'
@@ -19,10 +21,15 @@ export async function runLesson(lesson: Lesson, input: SessionInput, entry: Plat
   const kernel = new Kernel(lesson, input, entry)
   try {
     const outcome = await new Promise<Outcome>((done) => kernel.ask({ kind: 'all' }, { done }))
-    if (outcome.kind === 'ended') throw new Error(`${lesson.file}: ${outcome.says}`)
+    if (outcome.kind === 'ended') throw errorOf(lesson, outcome)
     if (outcome.kind === 'problem') throw outcome.problem
     return kernel.notebook
   } finally {
     kernel.close()
   }
+}
+
+function errorOf({ file }: Lesson, { cause, says }: Extract<Outcome, { kind: 'ended' }>): Error {
+  if (cause === 'limit') return new CourseFileProblem(file, says, 'correct that code and try again', false)
+  return cause === 'memory' ? shortage(`${file} could not run to its end`) : new Error(`${file}: ${says}`)
 }

@@ -4,6 +4,8 @@ import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from '
 import type { ExploreOptions } from '../../run/explore/explore.ts'
 import type { SearchMemory } from '../../run/explore/levelExpander.ts'
 import type { Helpers } from '../../run/explore/parallelSearch.ts'
+import { spareMemoryMb, THREAD_LIMITS, THREAD_MB } from '../../sandbox/memoryLimits.ts'
+import { watchHelpers } from '../../sandbox/watchedThread.ts'
 import type { SavedRun } from '../../scenario/session.ts'
 import type { Counters, SupervisorStart, WorkerStart } from './fuzzPoolMessages.ts'
 
@@ -29,7 +31,9 @@ interface SearchThreadsParts extends Pick<SearchWorkerStart, 'run' | 'search'> {
 
 /** Returns the helper threads, or null on a single-core machine. */
 export function searchThreads(parts: SearchThreadsParts): Helpers | null {
-  const { threads = Math.min(7, availableParallelism() - 1) } = parts
+  // Under a memory limit, leave most of what remains for the states, and count the supervisor.
+  const affordable = Math.floor(spareMemoryMb() / (3 * THREAD_MB)) - 1
+  const { threads = Math.min(7, availableParallelism() - 1, affordable) } = parts
   return threads < 1 ? null : new SearchThreads(parts, threads)
 }
 
@@ -43,6 +47,7 @@ class SearchThreads implements Helpers {
   private supervisor: Worker | null = null
   private ports: readonly MessagePort[] = []
   private exits: MessagePort | null = null
+  private release: (() => void) | null = null
   private hasEnded = false
 
   constructor(
@@ -82,6 +87,7 @@ class SearchThreads implements Helpers {
     this.exits?.close()
     // Terminating the supervisor also terminates its workers.
     void this.supervisor?.terminate()
+    this.release?.()
   }
 
   private start(): void {
@@ -101,6 +107,11 @@ class SearchThreads implements Helpers {
     this.ports = channels.map(({ port1 }) => port1)
     this.exits = exits.port1
     const transferList = [exits.port2, ...channels.map(({ port2 }) => port2)]
-    this.supervisor = new Worker(supervisor, { workerData: start, transferList })
+    this.release = watchHelpers()
+    this.supervisor = new Worker(supervisor, {
+      workerData: start,
+      transferList,
+      resourceLimits: THREAD_LIMITS,
+    })
   }
 }

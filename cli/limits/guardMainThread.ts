@@ -1,0 +1,43 @@
+/** Limits the course protocols that run on the main thread, and keeps signals working while they run. */
+import process from 'node:process'
+import { Worker } from 'node:worker_threads'
+import { requireMemory, THREAD_LIMITS, THREAD_MB } from '../../src/sandbox/memoryLimits.ts'
+import { onGuestCall, sharedCalls } from '../../src/sandbox/watchdog.ts'
+import { endProcess } from './endProcess.ts'
+import { END_HOOK, type MainWatchdogStart } from './mainWatchdogStart.ts'
+
+/** Starts the watchdog thread from the bundled module `entry`. Call it once, before loading any protocol. */
+export function guardMainThread(entry: URL, exitCodes: MainWatchdogStart['exitCodes']): void {
+  requireMemory("load the course's protocols", ({ usedMb }) => usedMb + THREAD_MB)
+  const screenTurn = new Int32Array(new SharedArrayBuffer(4))
+  Object.defineProperty(globalThis, END_HOOK, { value: endProcess })
+  const start: MainWatchdogStart = { thread: { ...sharedCalls, released: null }, screenTurn, exitCodes }
+  new Worker(entry, { workerData: start, stdin: false, resourceLimits: THREAD_LIMITS }).unref()
+  let turns = 0
+  let isInTurn = false
+  onGuestCall(() => {
+    if (isInTurn) return
+    isInTurn = true
+    // In raw mode the handlers must stay, because they restore the terminal.
+    const isRaw = process.stdin.isRaw === true
+    if (isRaw) Atomics.store(screenTurn, 0, ++turns)
+    const restores = isRaw ? [] : (['SIGINT', 'SIGTERM', 'SIGHUP'] as const).map(suspendHandlers)
+    setImmediate(() => {
+      isInTurn = false
+      Atomics.store(screenTurn, 0, 0)
+      for (const restore of restores) restore()
+    })
+  })
+}
+
+/**
+ * Restores the signal's default action of terminating, because a busy thread never runs its handlers. The
+ * result reinstalls them, unless others have replaced them in the meantime.
+ */
+function suspendHandlers(signal: NodeJS.Signals): () => void {
+  const handlers = process.rawListeners(signal) as (() => void)[]
+  process.removeAllListeners(signal)
+  return () => {
+    if (process.listenerCount(signal) === 0) for (const handler of handlers) process.on(signal, handler)
+  }
+}

@@ -1,0 +1,14 @@
+/** Recognizes the unexpected errors that are caused by the machine rather than by a bug. */
+import { MachineProblem, shortage, shortageIn } from '../../src/sandbox/machineProblem.ts'
+import { spareMemoryMb, THREAD_MB } from '../../src/sandbox/memoryLimits.ts'
+import { temporaryProblem } from '../../src/workspace/temporaryFolder.ts'
+
+export function machineProblemOf(error: unknown): MachineProblem | null {
+  if (error instanceof MachineProblem) return error
+  if (!(error instanceof Error)) return null
+  const { code, syscall } = error as NodeJS.ErrnoException
+  if (code !== undefined && syscall === 'mkdtemp') return temporaryProblem(code)
+  // At the limit, libraries fail in many ways that don't mention memory.
+  const isAtLimit = spareMemoryMb() < THREAD_MB / 2
+  return shortageIn(error.message) ?? (isAtLimit ? shortage(error.message.split('\n')[0]!) : null)
+}

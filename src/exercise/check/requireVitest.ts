@@ -1,0 +1,32 @@
+/** Verifies that the Vitest that Node would load is one that the checks can run on. */
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { dirname } from 'node:path'
+import { MachineProblem } from '../../sandbox/machineProblem.ts'
+
+/** The checks use Vitest's worker API, which changes between major versions. */
+export const VITEST_MAJOR = 5
+
+/** Throws `MachineProblem` if the Vitest that the module at `from` imports is missing or unsupported. */
+export function requireVitest(from: string): void {
+  const manifest = findManifest(from)
+  const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { readonly version: string }
+  if (Number.parseInt(version, 10) === VITEST_MAJOR) return
+  throw new MachineProblem(
+    'setup',
+    `the checks need Vitest ${VITEST_MAJOR}, but ${dirname(manifest)} is version ${version}`,
+    "install splitbrain's own copy, which can coexist with yours: npm install --include=optional",
+  )
+}
+
+function findManifest(from: string): string {
+  try {
+    return createRequire(from).resolve('vitest/package.json')
+  } catch {
+    throw new MachineProblem(
+      'setup',
+      'this command needs vitest, which was left out when splitbrain was installed',
+      'install all of it: npm install --include=optional',
+    )
+  }
+}

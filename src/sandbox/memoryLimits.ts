@@ -1,0 +1,62 @@
+/** Reads the operating system's limits on this process's memory, at which V8 aborts instead of throwing. */
+import { readFileSync } from 'node:fs'
+import { MachineProblem } from './machineProblem.ts'
+
+/** V8 reserves 512 MB per thread for compiled code by default, which quickly exhausts `ulimit -v`. */
+export const THREAD_LIMITS = { codeRangeSizeMb: 64 }
+/** The address space that a worker thread needs in order to start and load the protocols. */
+export const THREAD_MB = 300
+
+/** The option of `ulimit` that sets a limit: `-v` for the address space, and `-d` for data. */
+type Flag = '-v' | '-d'
+
+export interface MemoryLimit {
+  readonly flag: Flag
+  readonly limitMb: number
+  readonly usedMb: number
+}
+
+/** Returns the limits in the text of `/proc/self/limits` and `/proc/self/status`, except unlimited ones. */
+export function parseMemoryLimits(limits: string, status: string): readonly MemoryLimit[] {
+  const read = (flag: Flag, limit: RegExp, used: RegExp): MemoryLimit => ({
+    flag,
+    limitMb: Number(limit.exec(limits)?.[1]) / 1024 ** 2,
+    usedMb: Number(used.exec(status)?.[1] ?? 0) / 1024,
+  })
+  return [
+    read('-v', /^Max address space +(\d+)/m, /^VmSize:\s+(\d+)/m),
+    read('-d', /^Max data size +(\d+)/m, /^VmData:\s+(\d+)/m),
+  ].filter(({ limitMb }) => Number.isFinite(limitMb))
+}
+
+/** Returns this process's limits. The list is empty on systems other than Linux. */
+export function memoryLimits(): readonly MemoryLimit[] {
+  try {
+    return parseMemoryLimits(
+      readFileSync('/proc/self/limits', 'utf8'),
+      readFileSync('/proc/self/status', 'utf8'),
+    )
+  } catch {
+    return []
+  }
+}
+
+/** Returns how much more memory this process may reserve, which is usually infinite. */
+export function spareMemoryMb(): number {
+  return Math.min(...memoryLimits().map(({ limitMb, usedMb }) => limitMb - usedMb))
+}
+
+/** Throws `MachineProblem` if a limit is lower than what `purpose` needs. */
+export function requireMemory(
+  purpose: string,
+  neededMb: (limit: MemoryLimit) => number,
+  limits = memoryLimits(),
+): void {
+  const low = limits.find((limit) => limit.limitMb < neededMb(limit))
+  if (low === undefined) return
+  throw new MachineProblem(
+    'resources',
+    `there is not enough memory to ${purpose}: this process is limited to ${Math.floor(low.limitMb)} MB (ulimit ${low.flag})`,
+    `raise the limit to at least ${Math.ceil(neededMb(low) / 100) * 100} MB, and try again`,
+  )
+}

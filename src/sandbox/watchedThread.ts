@@ -1,0 +1,38 @@
+/** Registers a thread that runs guest code with the `GuestWatch` of the thread that started it. */
+import { BroadcastChannel, getEnvironmentData, isMainThread, setEnvironmentData } from 'node:worker_threads'
+import { type SharedCalls, sharedCalls } from './watchdog.ts'
+
+export const WATCHER_KEY = 'splitbrain: watcher of guest code'
+
+/** What a thread inherits from its watcher. */
+export interface Watcher {
+  /** The name of the channel to register on. */
+  readonly channel: string
+  /** For a helper thread, a flag that is set once the thread has been terminated. */
+  readonly released: Int32Array | null
+}
+
+export type WatchedThread = SharedCalls & Pick<Watcher, 'released'>
+
+let isRegistered = false
+
+/** Puts this worker thread's guest code under its watcher's limits. Idempotent. */
+export function registerThread(): void {
+  const watcher = getEnvironmentData(WATCHER_KEY) as Watcher | undefined
+  if (isRegistered || isMainThread || watcher === undefined) return
+  isRegistered = true
+  const channel = new BroadcastChannel(watcher.channel)
+  channel.postMessage({ ...sharedCalls, released: watcher.released } satisfies WatchedThread)
+  channel.close()
+}
+
+/**
+ * Call this before starting helper threads, and call the result when terminating them. Otherwise a helper
+ * that was terminated in the middle of a handler would look as if it hung there.
+ */
+export function watchHelpers(): () => void {
+  const watcher = getEnvironmentData(WATCHER_KEY) as Watcher | undefined
+  const released = new Int32Array(new SharedArrayBuffer(4))
+  if (watcher !== undefined) setEnvironmentData(WATCHER_KEY, { ...watcher, released } satisfies Watcher)
+  return () => void Atomics.store(released, 0, 1)
+}
