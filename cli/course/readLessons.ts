@@ -73,6 +73,11 @@ export function lessonFolder(file: string): string {
   return lessonFiles(course).files.find((one) => one.file === file)?.folder ?? join(course.folder, 'lessons')
 }
 
+/** Returns whether a lesson comes with the program. The expected output of such a lesson must match exactly. */
+export function isBuiltInLesson({ file }: Lesson): boolean {
+  return lessonFolder(file) === join(packageRoot(), 'lessons')
+}
+
 /** Finds a lesson by name. Throws `InvalidFiles` if its file exists but is invalid. */
 export function findLesson(word: string): Lesson {
   const { lessons, problems } = readLessons()

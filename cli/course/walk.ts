@@ -1,7 +1,7 @@
 /** Defines `Walk`, the debugger's view of a trace, with the state and available choices at each step. */
 
 import type { TimelineView, View } from '../../src/base/view.ts'
-import { type StepDetails, saysOf, sightOf } from '../../src/draw/inspect.ts'
+import { type StepDetails, saysOf, sightOf, withoutPasses } from '../../src/draw/inspect.ts'
 import { type Step, stepsOf } from '../../src/draw/steps.ts'
 import type { StoryReplay } from '../../src/exercise/check/checker.ts'
 import type { StoryWalk } from '../../src/exercise/kit/story.ts'
@@ -9,7 +9,7 @@ import { nextChoices } from '../../src/run/explore/nextChoices.ts'
 import { writeStory } from '../../src/run/story/story.ts'
 import { storyOf, tokenOf } from '../../src/run/story/token.ts'
 import { goldenText } from '../../src/scenario/play.ts'
-import { replayRun } from '../../src/scenario/replayRun.ts'
+import { isCutShort, replayRun } from '../../src/scenario/replayRun.ts'
 import type { Session, Run as SessionRun } from '../../src/scenario/session.ts'
 import type { Choice } from '../../src/world/choice.ts'
 import { newSession } from './newSession.ts'
@@ -72,7 +72,8 @@ class RunWalk implements Walk {
     const { model, worlds, moments } = this.run
     const cached = this.#sights.get(at)
     if (cached !== undefined) return cached
-    const sight = sightOf(model, worlds[at]!, worlds[at - 1] ?? null, moments[at - 1] ?? null)
+    const details = sightOf(model, worlds[at]!, worlds[at - 1] ?? null, moments[at - 1] ?? null)
+    const sight = at === moments.length && isCutShort(this.run) ? withoutPasses(details) : details
     this.#sights.set(at, sight)
     return sight
   }

@@ -29,11 +29,22 @@ export type Line = readonly Span[]
 
 /** A piece of displayable output. Use `viewText` to render it as text. */
 export type View =
-  | { readonly kind: 'lines'; readonly lines: readonly Line[] }
+  | {
+      readonly kind: 'lines'
+      readonly lines: readonly Line[]
+      /** Marks a sentence of counts, which may be reworded without invalidating expected output. */
+      readonly prose?: 'summary'
+    }
   | {
       readonly kind: 'table'
       readonly columns: readonly string[]
       readonly rows: readonly (readonly TableCell[])[]
+      /**
+       * The part that may be reworded without invalidating expected output: the `headings`, the
+       * `laterHeadings` after the first, the text of `descriptions` (rows of a name and a sentence), or the text
+       * of `verdicts` (rows of a toned verdict, a property and a reason). By default nothing may.
+       */
+      readonly prose?: 'headings' | 'laterHeadings' | 'descriptions' | 'verdicts'
     }
   | TimelineView
   | VerdictView
@@ -180,4 +191,9 @@ export function lineText(line: Line): string {
 
 export function linesView(...lines: readonly (string | Line)[]): View {
   return { kind: 'lines', lines: lines.map((line) => (typeof line === 'string' ? plain(line) : line)) }
+}
+
+/** Returns a view of one sentence whose facts are its numbers and names. See `prose`. */
+export function summaryView(line: string | Line): View {
+  return { kind: 'lines', lines: [typeof line === 'string' ? plain(line) : line], prose: 'summary' }
 }

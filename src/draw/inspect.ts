@@ -106,6 +106,17 @@ export function sightOf(
   }
 }
 
+/** The reason why there is no verdict in the state where a replay stopped early. */
+export const CUT_SHORT = 'the replay stopped early'
+
+/** Returns the details of the state where a replay stopped early, in which no property counts as holding. */
+export function withoutPasses(details: StepDetails): StepDetails {
+  const properties = details.properties.map(
+    (now): Now => (now.kind === 'holds' ? { ...now, kind: 'open', why: CUT_SHORT } : now),
+  )
+  return { ...details, properties }
+}
+
 /** Describes a step. Returns an empty string for null. */
 export function saysOf(step: StepRecord | null): string {
   return step === null ? '' : choiceText(step.choice)

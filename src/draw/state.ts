@@ -2,7 +2,7 @@
 
 import { canonicalText, type Value } from '../base/canonical.ts'
 import { EMPTY_TEXT } from '../base/emptyText.ts'
-import type { TableCell, Tone, View } from '../base/view.ts'
+import { summaryView, type TableCell, type Tone, toned, type View } from '../base/view.ts'
 import { bodyText } from '../world/choice.ts'
 import { hasUnsynced } from '../world/disk.ts'
 import type { Model } from '../world/model.ts'
@@ -17,19 +17,18 @@ export interface Fact {
 /** Returns a table with one row per fact. `before` is the previous state, or null for the initial state. */
 export function stateView(model: Model, world: World, before: World | null): View {
   const rows = model.cluster.names.flatMap((name) => nodeRows(model, name, world, before))
-  return { kind: 'table', columns: ['', 'node', 'what', 'now'], rows }
+  return { kind: 'table', prose: 'headings', columns: ['', 'node', 'what', 'now'], rows }
 }
 
 /** Returns a table of the messages in flight, oldest first. */
 export function wireView(world: World): View {
-  if (world.wire.length === 0)
-    return { kind: 'lines', lines: [[{ text: 'nothing is in flight', tone: 'dim' }]] }
+  if (world.wire.length === 0) return summaryView(toned('dim', 'nothing is in flight'))
   const rows = world.wire.map(({ from, to, body }): TableCell[] => [
     { text: from },
     { text: `→ ${to}` },
     { text: bodyText(body) },
   ])
-  return { kind: 'table', columns: ['from', 'to', 'message'], rows }
+  return { kind: 'table', prose: 'headings', columns: ['from', 'to', 'message'], rows }
 }
 
 /** The change that the last step made to a fact: added, modified, removed or none. */

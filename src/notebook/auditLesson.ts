@@ -30,12 +30,14 @@ interface LessonAuditOptions {
    * reported and flaws are not tested until the next audit.
    */
   readonly updates?: boolean
+  /** Whether output that differs only in its wording is advice rather than a mistake. Default: false. */
+  readonly allowsRewording?: boolean
 }
 
 export async function auditLesson(
   lesson: Lesson,
   source: string,
-  { input, entry, run, updates = false }: LessonAuditOptions,
+  { input, entry, run, updates = false, allowsRewording = false }: LessonAuditOptions,
 ): Promise<LessonAudit> {
   const notebook = await runLesson(lesson, input, entry)
   const claims = await Promise.all(
@@ -52,7 +54,7 @@ export async function auditLesson(
   )
   const text = rewrite(source, notebook)
   const issues = [
-    ...notebook.cells.flatMap((state) => cellIssues(lesson, state, updates)),
+    ...notebook.cells.flatMap((state) => cellIssues(lesson, state, updates, allowsRewording)),
     ...claims.flat(),
     ...challengeIssues(lesson, notebook),
   ]
@@ -73,8 +75,9 @@ function issueAt(
 
 function cellIssues(
   lesson: Lesson,
-  { cell, status, problem, matches }: CellState,
+  { cell, status, problem, matches, isReworded }: CellState,
   updates: boolean,
+  allowsRewording: boolean,
 ): LessonIssue[] {
   if (!isRun(cell)) return []
   if (status === 'failed' || problem !== null)
@@ -87,6 +90,11 @@ function cellIssues(
         'correct its commands',
       ),
     ]
+  if (!updates && isReworded === true) {
+    const message = `the cell ${cell.id} prints the expected results in different words`
+    const remedy = `"audit ${lesson.id} --update" records the new wording`
+    return [{ ...issueAt(lesson, cell, 'output', message, remedy), isAdvice: allowsRewording }]
+  }
   if (updates || matches === true) return []
   const what =
     cell.expected === null || cell.expected === ''

@@ -13,7 +13,7 @@ import {
   type RunCell,
   type ScenarioCell,
 } from '../lesson/lesson.ts'
-import { goldenText, LineProblem, type Played, play } from '../scenario/play.ts'
+import { LineProblem, type Played, play } from '../scenario/play.ts'
 import {
   type Result,
   type SavedRun,
@@ -22,6 +22,7 @@ import {
   type SessionInput,
 } from '../scenario/session.ts'
 import { type CellState, type ChallengeState, IDLE } from './cellState.ts'
+import { type CellMatch, matchCell } from './matchCell.ts'
 import { runSteps, runStepsWith, type Steps, type TypeScriptRunner } from './notebookSteps.ts'
 import type { SavedCell } from './savedNotebook.ts'
 import { unprovenPart } from './unprovenPart.ts'
@@ -214,8 +215,8 @@ export class Notebook {
         const { status, output, verdicts, problem } = saved
         if (!same || saved.above !== this.aboveOf(cell))
           return { cell, ...IDLE, output, older: { answer: null } }
-        const matches = isRun(cell) && status === 'done' ? matchesExpected(cell, viewsOf(output)) : null
-        return { cell, ...IDLE, status, output, matches, verdicts, problem }
+        const match = isRun(cell) && status === 'done' ? this.matchOf(cell, viewsOf(output)) : {}
+        return { cell, ...IDLE, status, output, ...match, verdicts, problem }
       }
     }
   }
@@ -281,9 +282,12 @@ export class Notebook {
     const { views, verdicts } = played ?? { views: [], verdicts: [] }
     const output: View | null =
       views.length === 0 ? null : views.length === 1 ? views[0]! : { kind: 'stack', views }
-    const matches = matchesExpected(cell, views)
-    this.set(cell.id, { cell, ...IDLE, status: 'done', output, matches, verdicts })
+    this.set(cell.id, { cell, ...IDLE, status: 'done', output, ...this.matchOf(cell, views), verdicts })
     return true
+  }
+
+  private matchOf(cell: RunCell, views: readonly View[]): CellMatch {
+    return matchCell(this.text, cell, views, this.input.protocols)
   }
 
   private failedBecauseOf(cell: RunCell, by: RunCell): CellState {
@@ -354,11 +358,6 @@ function playScenario(session: Session, cell: ScenarioCell): Played | LineProble
     if (error instanceof LineProblem) return error
     throw error
   }
-}
-
-/** Returns whether the output matches the expected output, or null if the lesson specifies none. */
-function matchesExpected(cell: RunCell, views: readonly View[]): boolean | null {
-  return cell.expected === null ? null : goldenText(views) === cell.expected
 }
 
 function viewsOf(output: View | null): readonly View[] {

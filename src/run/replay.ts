@@ -16,12 +16,20 @@ export interface Replayed {
   readonly stopped: { readonly step: number; readonly choice: Choice; readonly why: string } | null
 }
 
-/** Replays a trace from the state `from`, stopping at the first choice that the model does not allow. */
-export function replay(model: Model, from: World, trace: readonly Choice[]): Replayed {
+/**
+ * Replays a trace from the state `from`, stopping at the first choice that the model does not allow. Check
+ * `stopped` before you draw a conclusion from the last state. `adapt` may replace each choice before it is taken.
+ */
+export function replay(
+  model: Model,
+  from: World,
+  trace: readonly Choice[],
+  adapt: (world: World, choice: Choice) => Choice = (_, choice) => choice,
+): Replayed {
   const worlds: World[] = [from]
   const moments: StepRecord[] = []
   for (const [i, choice] of trace.entries()) {
-    const applied = apply(model, worlds[i]!, choice)
+    const applied = apply(model, worlds[i]!, adapt(worlds[i]!, choice))
     if (applied.kind === 'refused')
       return { worlds, moments, stopped: { step: i + 1, choice, why: applied.why } }
     worlds.push(applied.world)

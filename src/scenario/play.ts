@@ -83,3 +83,12 @@ export function parseScenario(source: string): {
           .trimEnd()
   return { commands, expected }
 }
+
+/** Returns the text of a scenario file with `output` as its expected output. Keeps the file's line endings. */
+export function withExpected(source: string, output: string): string {
+  const lines = source.replace(/\r\n?/g, '\n').replace(/\n$/, '').split('\n')
+  const separator = lines.findIndex((line) => line.trimEnd() === '----')
+  const head = separator < 0 ? lines : lines.slice(0, separator)
+  const text = `${[...head, '----', output].join('\n').trimEnd()}\n`
+  return source.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text
+}

@@ -1,11 +1,12 @@
 /** Saves a run as its cluster configuration and trace, and restores it by replaying the trace. */
 import type { Json } from '../base/canonical.ts'
+import { currentChoice } from '../run/story/currentChoice.ts'
 import type { Story } from '../run/story/token.ts'
 import { hasDiverged } from '../run/story/worldHash.ts'
 import type { Budgets } from '../world/budgets.ts'
 import type { RuleOverride } from '../world/model.ts'
 import { ScenarioProblem } from './problem.ts'
-import type { Origin, SavedRun, Session } from './session.ts'
+import type { Origin, Run, SavedRun, Session } from './session.ts'
 import { nearest } from './words.ts'
 
 /** Returns a serializable snapshot of the session's run, or null if there is no cluster. */
@@ -23,9 +24,10 @@ export function replayRun(session: Session, story: Story): string | null {
   createCluster(session, story, story.budgets ?? {})
   for (const [i, choice] of story.trace.entries()) {
     try {
-      session.take(choice)
+      session.take(currentChoice(session.world, choice))
     } catch (error) {
       if (!(error instanceof ScenarioProblem)) throw error
+      session.run = { ...session.current, cutShort: { after: session.current.moments.at(-1) } }
       return `The story stops at step ${i + 1} of ${story.trace.length}: ${error.message}.`
     }
   }
@@ -33,11 +35,21 @@ export function replayRun(session: Session, story: Story): string | null {
 }
 
 /**
+ * Returns whether a run ends where a replay stopped early. No property may be reported as holding there,
+ * because the missing steps may be the ones that violate it.
+ */
+export function isCutShort({ cutShort, moments }: Run): boolean {
+  return cutShort !== undefined && cutShort.after === moments.at(-1)
+}
+
+/**
  * Returns a warning if a completed replay ended in a different state than the recorded run did, and null
  * otherwise.
  */
 export function changedSince(session: Session, story: Story): string | null {
-  if (!hasDiverged(story, session.current.worlds)) return null
+  const { worlds, moments } = session.current
+  const isAdapted = moments.some(({ choice }, i) => choice !== story.trace[i])
+  if (!isAdapted && !hasDiverged(story, worlds)) return null
   return `${story.program} has changed since this story was recorded. The same choices now lead to another state`
 }
 

@@ -41,6 +41,8 @@ export interface Run {
   readonly budgets: Partial<Budgets>
   readonly worlds: readonly World[]
   readonly moments: readonly StepRecord[]
+  /** Set if a replay stopped early: the last step that it could take, if any. See `isCutShort`. */
+  readonly cutShort?: { readonly after: StepRecord | undefined }
 }
 
 type GrowingRun = Run & Trail

@@ -173,6 +173,15 @@ export function placedText(parcel: Pick<Envelope, 'from' | 'to' | 'body' | 'op'>
  * messages were sent.
  */
 export function worldText(world: World, ordered = false, timed = false): string {
+  return [
+    textBeforeFolds(world, ordered, timed),
+    canonicalText(world.folds),
+    canonicalText(world.spent),
+  ].join('\n')
+}
+
+/** Returns the first part of `worldText`, which covers the nodes, the clients and the network. */
+export function textBeforeFolds(world: World, ordered = false, timed = false): string {
   const places = ordered ? placesOf(world.wire) : []
   const textOf = (slot: NodeSlot) => (timed ? timedSlotText(slot, world.timeUs) : slotText(slot))
   const nodes = Object.keys(world.nodes).map((name) => `${name} ${textOf(world.nodes[name]!)}`)
@@ -183,8 +192,6 @@ export function worldText(world: World, ordered = false, timed = false): string 
     world.cut.join(),
     world.traitors.join(),
     canonicalText(world.heard),
-    canonicalText(world.folds),
-    canonicalText(world.spent),
   ].join('\n')
 }
 

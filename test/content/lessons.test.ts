@@ -35,7 +35,9 @@ describe.each(lessons)('$file', ({ file, source, lesson }) => {
     const notebook = new Notebook(sampleLesson(lesson), input)
     notebook.runAll()
     expect(notebook.cells.length).toBeGreaterThan(0)
-    const changed = notebook.cells.filter(({ problem, matches }) => problem !== null || matches === false)
+    const changed = notebook.cells.filter(
+      ({ problem, matches, isReworded }) => problem !== null || matches === false || isReworded,
+    )
     expect(changed.map(({ cell, problem }) => [cell.id, problem])).toEqual([])
   })
 

@@ -17,7 +17,7 @@ import { CellRunner } from '../../../src/notebook/claims/cellRunner.ts'
 import { packageRoot } from '../../../src/packageRoot.ts'
 import { listExercises } from '../../course/listExercises.ts'
 import { newKernel, SESSION_INPUT } from '../../course/newSession.ts'
-import { lessonFolder, readLessons } from '../../course/readLessons.ts'
+import { isBuiltInLesson, lessonFolder, readLessons } from '../../course/readLessons.ts'
 import type { Io } from '../command.ts'
 
 /** The thread count is low because a single search can use 2 GB of memory. */
@@ -89,6 +89,7 @@ export async function runLessons(
         entry: kitFile('kernel.js'),
         run,
         updates,
+        allowsRewording: !isBuiltInLesson(lesson),
       })
       found.set(lesson.file, issues)
       cache.save()

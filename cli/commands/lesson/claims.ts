@@ -16,9 +16,10 @@ import {
 } from '../../../src/notebook/claims/proveClaim.ts'
 import { VERDICT_WORDS } from '../../../src/notebook/claimWords.ts'
 import { alternatives, protocols } from '../../../src/protocols/index.ts'
+import { programName } from '../../../src/workspace/programName.ts'
 import { findByName } from '../../course/findByName.ts'
 import { newKernel } from '../../course/newSession.ts'
-import { readLessons } from '../../course/readLessons.ts'
+import { isBuiltInLesson, readLessons } from '../../course/readLessons.ts'
 import { InvalidFiles } from '../../errors.ts'
 import { VERDICT_STYLES } from '../../lines/lesson/claimCell.ts'
 import { type CliCommand, EXIT, print, printJson } from '../command.ts'
@@ -60,11 +61,16 @@ export const claims: CliCommand = {
     const run = cache.cached((lesson, cell) => runner.run(lesson, cell))
     try {
       for (const [i, lesson] of chosen.entries()) {
-        const own = await claimRows(lesson, lessons, run)
+        const reworded = new Set<string>()
+        const own = await claimRows(lesson, lessons, notingRewording(run, reworded))
         rows.push(...own)
         cache.save()
         if (options['json'] !== true) for (const row of own) print(io, rowLines(row, lesson, io.columns))
         io.err(`${progressText(i + 1, chosen, own)}\n`)
+        if (reworded.size > 0)
+          io.err(
+            `The wording of the output has changed in ${[...reworded].sort().join(', ')}. To record the new wording:\n  ${programName()} audit ${lesson.id} --update\n`,
+          )
       }
     } finally {
       runner.close()
@@ -72,6 +78,16 @@ export const claims: CliCommand = {
     if (options['json'] === true) printJson(io, { claims: rows })
     return rows.every((row) => row.proven) ? EXIT.good : EXIT.failed
   },
+}
+
+/** Wraps `run` to collect the cells that match only in other words. In a built-in lesson they don't match. */
+function notingRewording(run: RunOneCell, reworded: Set<string>): RunOneCell {
+  return async (lesson, cell) => {
+    const outcome = await run(lesson, cell)
+    if (outcome.isReworded !== true) return outcome
+    reworded.add(cell.id)
+    return { ...outcome, matches: !isBuiltInLesson(lesson) }
+  }
 }
 
 /** Formats a progress line such as `1 of 18  first-faults  2 of 2 proven`, aligned across all lessons. */

@@ -3,9 +3,12 @@
 import { toned, type View } from '../../../src/base/view.ts'
 import { renderView } from '../../../src/draw/text.ts'
 import { safeText } from '../../../src/draw/wrap.ts'
-import { goldenText, LineProblem, parseScenario, play } from '../../../src/scenario/play.ts'
+import { matchOutput, type OutputMatch } from '../../../src/scenario/expected/matchOutput.ts'
+import { goldenText, LineProblem, parseScenario, play, withExpected } from '../../../src/scenario/play.ts'
 import type { Result } from '../../../src/scenario/session.ts'
 import type { Warning } from '../../../src/scenario/warnings.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { shellWord } from '../../../src/workspace/shellWord.ts'
 import { newSession } from '../../course/newSession.ts'
 import { NoVerdict, UsageProblem } from '../../errors.ts'
 import { paint } from '../../terminal/theme.ts'
@@ -16,8 +19,13 @@ import { printScenarioError } from './printScenarioError.ts'
 export const run: CliCommand = {
   usage: 'run <file>',
   says: 'run a scenario file, or standard input for -',
-  run(io, [file]) {
-    const { commands, expected } = parseScenario(textOf(io, file!))
+  options: [['--update', 'write the output into the file, below ----, as its expected output']],
+  run(io, [file], options) {
+    const updates = options['update'] === true
+    if (updates && file === '-')
+      throw new UsageProblem('--update cannot write to standard input', 'give the name of a scenario file')
+    const source = textOf(io, file!)
+    const { commands, expected } = parseScenario(source)
     const session = newSession()
     const placeOf = (line: number, column: number) =>
       file === '-' ? `line ${line}, column ${column + 1}` : `${file}:${line}:${column + 1}`
@@ -28,7 +36,10 @@ export const run: CliCommand = {
         play(session, commands, watchLines(io, commands.length), warn),
       )
       print(io, viewLines(views, io))
-      return expected === null ? exitOf(verdicts) : compareOutput(io, goldenText(views), expected)
+      if (updates) return update(io, file!, source, views)
+      if (expected === null) return exitOf(verdicts)
+      const scenario = { commands: commands.map(({ text }) => text).join('\n'), protocols: session.protocols }
+      return reportMatch(io, file!, matchOutput(views, expected, scenario))
     } catch (error) {
       if (!(error instanceof LineProblem)) throw error
       const { line, text, problem } = error
@@ -77,16 +88,28 @@ function exitOf(verdicts: Result['verdicts']): number {
   return verdicts.some((verdict) => verdict.kind === 'gaveUp') ? EXIT.gaveUp : EXIT.good
 }
 
-/** Compares the actual and expected output, and prints the first line that differs. */
-function compareOutput(io: Io, printed: string, expected: string): number {
-  if (printed === expected) return EXIT.good
-  const [actual, wanted] = [printed.split('\n'), expected.split('\n')]
-  const at = actual.findIndex((line, i) => line !== wanted[i])
-  const n = at < 0 ? actual.length : at
-  io.err(`Line ${n + 1} of the output is not as expected:\n`)
+/** Writes the output into the scenario file as its expected output. */
+function update(io: Io, file: string, source: string, views: readonly View[]): number {
+  const text = withExpected(source, goldenText(views))
+  if (text === source) io.err(`The expected output in ${file} is up to date.\n`)
+  else {
+    io.writeFile(file, text)
+    io.err(`Wrote the expected output into ${file}. Review the change before you rely on it.\n`)
+  }
+  return EXIT.good
+}
+
+/** Prints the first line that differs, or a note if only the wording does. Returns the exit code. */
+function reportMatch(io: Io, file: string, match: OutputMatch): number {
+  if (match.kind === 'reworded')
+    io.err(
+      `The output matches, but its wording has changed. To record the new wording:\n  ${programName()} run ${file === '-' ? 'FILE' : shellWord(file)} --update\n`,
+    )
+  if (match.kind !== 'different') return EXIT.good
+  io.err(`Line ${match.at + 1} of the output is not as expected:\n`)
   for (const [label, tone, line] of [
-    ['expected', 'good', wanted[n]],
-    ['printed ', 'bad', actual[n]],
+    ['expected', 'good', match.expected],
+    ['printed ', 'bad', match.printed],
   ] as const)
     io.err(`  ${paint(toned(tone, `${label}  ${line ?? '(nothing)'}`), io.theme)}\n`, 'verbatim')
   return EXIT.failed

@@ -24,7 +24,7 @@ export const replay: CliCommand = {
       const read = io.readFile(word!)
       if ('problem' in read)
         throw new UsageProblem(read.problem, 'give a token, from "sb1." to its end, or a story file')
-      if (!isTrace(read.text)) return replayFile(io, readStoryFile(word!, read.text), exact)
+      if (!isTrace(read.text)) return replayFile(io, word!, read.text, exact)
       return printOpenStory(io, await openTrace(io, word!, read.text, file, []), exact)
     }
     const opened = await openToken(io, word!, file)
@@ -40,10 +40,16 @@ function printOpenStory(io: Io, story: OpenStory, exact: boolean): number {
   return story.stopped === null ? EXIT.good : EXIT.failed
 }
 
-function replayFile(io: Io, story: StoryFile, exact: boolean): number {
+function replayFile(io: Io, file: string, text: string, exact: boolean): number {
+  const story = readStoryFile(file, text)
   const session = newSession()
   const stopped = replayStory(session, story)
   const { model, worlds } = session.current
+  const known = model.properties.map(({ name }) => name)
+  if (story.property !== null && !known.includes(story.property))
+    throw new InvalidFiles([
+      `${file}: ${story.program} has no property "${story.property}". Set the field "property" to one of ${known.join(', ')}, or to null.`,
+    ])
   const replayed = retell(story, model, worlds[0]!, { exact })
   if (replayed.kind === 'refused') throw new InvalidFiles([replayed.why])
   const walk = sessionWalk(session)
@@ -68,6 +74,11 @@ function replayFile(io: Io, story: StoryFile, exact: boolean): number {
 
 /** Reports whether the recorded violation still occurs at the end of the trace. */
 function propertyNow({ property, why }: StoryFile, now: string | undefined) {
+  if (now === 'gaveUp')
+    return toned(
+      'warn',
+      `No verdict on ${property}, because the replay stopped early. It was broken when the story was recorded.`,
+    )
   return now === 'broken'
     ? toned('bad', `${property} is broken: ${why ?? ''}`)
     : toned(

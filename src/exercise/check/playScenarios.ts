@@ -1,10 +1,12 @@
 /** Runs the learner's scenarios on the exercise's protocols inside the fork and reports each result. */
 import type { TimelineView, View } from '../../base/view.ts'
 import { linesView, toned } from '../../base/view.ts'
+import { CUT_SHORT } from '../../draw/inspect.ts'
 import type { FuelStop } from '../../sandbox/realm.ts'
 import { startWorkClock, stopWorkClock } from '../../sandbox/watchdog.ts'
 import { commands } from '../../scenario/commands/index.ts'
-import { goldenText, parseScenario } from '../../scenario/play.ts'
+import { matchOutput, type OutputMatch } from '../../scenario/expected/matchOutput.ts'
+import { parseScenario } from '../../scenario/play.ts'
 import { ScenarioProblem } from '../../scenario/problem.ts'
 import { type Run, Session } from '../../scenario/session.ts'
 import { begin } from '../../world/apply.ts'
@@ -25,6 +27,9 @@ const MAX_PRINTED = 200_000
 const MAX_ROWS = 400
 /** The maximum number of log lines to report. */
 const MAX_LOGGED = 100
+
+const REWORDED =
+  'The output matches, but its wording has changed. To see the new wording, remove the ---- line and the text below it.'
 
 /** Runs each requested scenario on a freshly loaded answer. */
 export function playScenarios(run: CheckRun): void {
@@ -117,15 +122,18 @@ function playLines(
     }
   }
   if (expected === null) return { held, stop: null }
-  const output = goldenText(printed.splice(0))
-  const stop = differenceOf(output, text)
-  return { held: stop === null ? 1 : 0, stop }
+  const source = { commands: lines.map((line) => line.text).join('\n'), protocols: session.protocols }
+  const match = matchOutput(printed.splice(0), expected, source)
+  if (match.kind === 'different') return { held: 0, stop: stopAtDifference(match, text) }
+  if (match.kind === 'reworded') printed.push(linesView(toned('dim', REWORDED)))
+  return { held: 1, stop: null }
 }
 
 function explainVerdict(
   { property, kind }: { readonly property: string; readonly kind: string },
   reason: string | null,
 ): Pick<Stop, 'verdict' | 'happened'> {
+  if (property === 'replay' && kind === 'gaveUp') return { verdict: 'gaveUp', happened: CUT_SHORT }
   if (kind === 'gaveUp') return { verdict: 'gaveUp', happened: `the search for ${property} gave up` }
   return { verdict: 'failed', happened: reason ?? `${property} is broken` }
 }
@@ -172,21 +180,14 @@ function stopOf(run: CheckRun, error: unknown, line: Stop['line']): Stop {
   throw error
 }
 
-/** Finds the first line at which the output differs from the expected output, or null if they match. */
-function differenceOf(printed: string, text: string): Stop | null {
-  const lines = text.replace(/\r\n?/g, '\n').split('\n')
-  const bar = lines.findIndex((line) => line.trimEnd() === '----')
-  const expected = lines
-    .slice(bar + 1)
-    .join('\n')
-    .trimEnd()
-    .split('\n')
-    .map((line) => line.trimEnd())
-  const actual = printed.split('\n')
-  const at = [...expected, ...actual].findIndex((_, i) => (actual[i] ?? '') !== (expected[i] ?? ''))
-  if (at < 0) return null
-  const happened = actual[at] === undefined ? 'the output ends before this line' : `printed: ${actual[at]}`
-  return { verdict: 'failed', happened, line: { text: expected[at] ?? '', line: bar + 2 + at } }
+/** Locates a difference from the expected output in the text of the scenario file. */
+function stopAtDifference(
+  { at, expected, printed }: OutputMatch & { kind: 'different' },
+  text: string,
+): Stop {
+  const bar = text.split(/\r\n?|\n/).findIndex((line) => line.trimEnd() === '----')
+  const happened = printed === null ? 'the output ends before this line' : `printed: ${printed}`
+  return { verdict: 'failed', happened, line: { text: expected ?? '', line: bar + 2 + at } }
 }
 
 /** Returns the steps that the scenario executed and the lines that the answer logged during those steps. */

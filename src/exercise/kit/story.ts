@@ -5,7 +5,7 @@
 
 import { canonicalText, type Value } from '../../base/canonical.ts'
 import type { TimelineRow, TimelineView, View } from '../../base/view.ts'
-import { LOOK_AHEAD, type StepDetails, sightOf } from '../../draw/inspect.ts'
+import { LOOK_AHEAD, type StepDetails, sightOf, withoutPasses } from '../../draw/inspect.ts'
 import { brief } from '../../draw/state.ts'
 import { type Step, stepsOf } from '../../draw/steps.ts'
 import { timelineOf } from '../../draw/timeline.ts'
@@ -84,6 +84,7 @@ export function walkedStory(
   const sights = worlds.map((world, i) =>
     sightOf(model, world, worlds[i - 1] ?? null, moments[i - 1] ?? null, lookAhead),
   )
+  if (stopped !== null) sights.push(withoutPasses(sights.pop()!))
   const next = nextChoices(model, worlds.at(-1)!)
   // Discard anything that the answer logged during look-ahead, since those lines don't belong to any step.
   takeLines()

@@ -52,9 +52,16 @@ async function outcomeOf(kernel: Kernel, ask: KernelRequest, cell: RunCell): Pro
   if (ended.kind === 'ended')
     return { status: 'failed', matches: null, verdicts: [], problem: ended.says, limit: null }
   const state = kernel.notebook.cells.find((one) => one.cell.id === cell.id)!
-  const { status, matches, verdicts, output } = state
+  const { status, matches, isReworded, verdicts, output } = state
   const problem = state.problem?.replace(/\n *\^ /, ': ') ?? null
-  return { status, matches, verdicts, problem, limit: output === null ? null : limitOf(output) }
+  return {
+    status,
+    matches,
+    ...(isReworded && { isReworded }),
+    verdicts,
+    problem,
+    limit: output === null ? null : limitOf(output),
+  }
 }
 
 /** Returns the limit hit by the first search that gave up, or null if none did. */

@@ -6,7 +6,8 @@ import { unprovenPart } from '../unprovenPart.ts'
 import { contestedProperties, flawedRuns, ruleFlaws } from './claimFlaws.ts'
 
 /** The result of a cell, without its rendered output. */
-export interface CellOutcome extends Pick<CellState, 'status' | 'matches' | 'verdicts' | 'problem'> {
+export interface CellOutcome
+  extends Pick<CellState, 'status' | 'matches' | 'isReworded' | 'verdicts' | 'problem'> {
   /** The limit at which a search gave up, such as `1000000 worlds`, or null. */
   readonly limit: string | null
 }

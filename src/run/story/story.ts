@@ -4,9 +4,10 @@ import { anyObject } from '../../base/schema.ts'
 import type { Model } from '../../world/model.ts'
 import type { World } from '../../world/world.ts'
 import { type Replayed, replay } from '../replay.ts'
-import { isChoice } from './isChoice.ts'
+import { currentChoice } from './currentChoice.ts'
+import { invalidField, STORY_FIELDS } from './storySchema.ts'
 import type { Story } from './token.ts'
-import { worldHash } from './worldHash.ts'
+import { firstDifference, worldHash } from './worldHash.ts'
 
 const STORY_SCHEMA = 1
 
@@ -41,7 +42,7 @@ export function writeStory(input: StoryInput, model: Model, first: World): strin
   const { worlds, stopped } = replay(model, first, input.trace)
   if (stopped !== null)
     throw new StoryProblem(`This story stops at step ${stopped.step}: ${stopped.why}. It cannot be written.`)
-  const { program, rules, names, params, options, property, why, timeline, trace } = input
+  const { program, rules, names, params, options, clients, property, why, timeline, trace } = input
   const file: StoryFile = {
     schemaVersion: STORY_SCHEMA,
     program,
@@ -49,6 +50,7 @@ export function writeStory(input: StoryInput, model: Model, first: World): strin
     names,
     params,
     options,
+    ...(clients !== undefined && { clients }),
     property,
     why,
     timeline,
@@ -67,11 +69,9 @@ export function readStory(text: string): StoryFile {
         ? `This story is of schema ${file['schemaVersion']}; this program reads schema ${STORY_SCHEMA}.`
         : 'This is no story: it has no "schemaVersion".',
     )
-  const read = v.safeParse(STORY, file, { abortEarly: true })
-  if (!read.success)
-    throw new StoryProblem(
-      `This story is damaged: its field "${read.issues[0].path?.[0]?.key}" is missing or not what it should be.`,
-    )
+  const field = invalidField(FILE_FIELDS, file)
+  if (field !== null)
+    throw new StoryProblem(`This story is damaged: its field "${field}" is missing or not what it should be.`)
   const story = file as unknown as StoryFile
   if (story.worlds.length !== story.trace.length + 1)
     throw new StoryProblem(
@@ -107,11 +107,9 @@ export function retell(
   first: World,
   options: { readonly exact?: boolean } = {},
 ): Retold {
-  const replayed = replay(model, first, story.trace)
-  const at = story.worlds.findIndex(
-    (hash, i) => replayed.worlds[i] === undefined || hash !== worldHash(replayed.worlds[i]),
-  )
-  if (at < 0) return { kind: 'told', replayed, changedAt: null }
+  const replayed = replay(model, first, story.trace, currentChoice)
+  const at = firstDifference(story.worlds, replayed.worlds)
+  if (at === null) return { kind: 'told', replayed, changedAt: null }
   if (options.exact !== true) return { kind: 'told', replayed, changedAt: at }
   const location = at === 0 ? 'in the first world' : `at step ${at}`
   const how =
@@ -136,15 +134,10 @@ function parse(text: string): { readonly [field: string]: unknown } {
   throw new StoryProblem('This is no story: a story is one JSON object.')
 }
 
-const STORY = v.looseObject({
-  program: v.string(),
-  rules: v.array(v.string()),
-  names: v.array(v.string()),
-  params: anyObject,
-  options: anyObject,
+const FILE_FIELDS = {
+  ...STORY_FIELDS,
   property: v.nullable(v.string()),
   why: v.nullable(v.string()),
   timeline: v.string(),
-  trace: v.array(v.custom(isChoice)),
   worlds: v.array(v.string()),
-} satisfies { readonly [field in keyof Omit<StoryFile, 'schemaVersion'>]: v.GenericSchema })
+} satisfies { readonly [field in keyof Omit<StoryFile, 'schemaVersion'>]-?: v.GenericSchema }

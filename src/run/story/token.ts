@@ -5,6 +5,7 @@ import type { OperationId } from '../../node/node.ts'
 import type { Budgets } from '../../world/budgets.ts'
 import type { Choice, HandlerPath, Parcel, Timed } from '../../world/choice.ts'
 import type { ClientRequest, ModelOptions } from '../../world/model.ts'
+import { invalidField, STORY_FIELDS } from './storySchema.ts'
 
 /** The contents of a token: the program, its configuration, and every choice from the initial state on. */
 export interface Story {
@@ -58,23 +59,31 @@ export function storyOf(token: string): Story {
       )
     throw new TokenProblem(`A token starts with "${PREFIX}"; this starts with "${text.slice(0, 8)}".`)
   }
+  const story = decode(text.slice(PREFIX.length))
+  const field = invalidField(STORY_FIELDS, { ...story })
+  if (field === null) return story
+  throw new TokenProblem(
+    `This token is damaged: its "${field}" part is invalid. Copy it again, or ask for a new one.`,
+  )
+}
+
+/** Unpacks the data of a token without validating its fields. */
+function decode(data: string): Story {
   try {
-    const bytes = Buffer.from(text.slice(PREFIX.length), 'base64url')
-    const [program, rules, names, params, options, trace, clients, met, budgets] = JSON.parse(
-      inflateRawSync(bytes, { maxOutputLength: 4_000_000 }).toString('utf8'),
+    const json = inflateRawSync(Buffer.from(data, 'base64url'), { maxOutputLength: 4_000_000 })
+    const [program, rules, names, params, options, trace, clients = 0, met = 0, budgets = 0] = JSON.parse(
+      json.toString('utf8'),
     )
-    if (typeof program !== 'string' || !Array.isArray(names) || !Array.isArray(trace))
-      throw new Error('shape')
     return {
       program,
       rules,
       names,
       params,
       options,
-      ...(clients && { clients }),
+      ...(clients !== 0 && { clients }),
       trace: (trace as Packed[]).map(unpack),
-      ...(met && { met }),
-      ...(budgets && { budgets: unpackBudgets(budgets) }),
+      ...(met !== 0 && { met }),
+      ...(budgets !== 0 && { budgets: unpackBudgets(budgets) }),
     }
   } catch {
     throw new TokenProblem(
@@ -83,7 +92,7 @@ export function storyOf(token: string): Story {
   }
 }
 
-/** The encoding of an unlimited budget, since JSON cannot represent `Infinity`. */
+/** The encoding of unlimited timeouts, since JSON cannot represent `Infinity`. Unlimited drops become null. */
 const UNLIMITED = -1
 
 function packBudgets(budgets: Partial<Budgets>): Partial<Budgets> | 0 {
@@ -92,7 +101,13 @@ function packBudgets(budgets: Partial<Budgets>): Partial<Budgets> | 0 {
 }
 
 function unpackBudgets(budgets: Partial<Budgets>): Partial<Budgets> {
-  return budgets.timeouts === UNLIMITED ? { ...budgets, timeouts: Number.POSITIVE_INFINITY } : budgets
+  const { timeouts, drops } = budgets
+  if (timeouts !== UNLIMITED && drops !== null) return budgets
+  return {
+    ...budgets,
+    ...(timeouts === UNLIMITED && { timeouts: Number.POSITIVE_INFINITY }),
+    ...(drops === null && { drops: Number.POSITIVE_INFINITY }),
+  }
 }
 
 type Packed = readonly [string, ...unknown[]]

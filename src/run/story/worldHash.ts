@@ -1,9 +1,16 @@
-/** Computes short hashes of the states in a trace, to detect whether a program's behavior has changed. */
+/**
+ * Computes short hashes of the states in a trace, to detect whether a program's behavior has changed.
+ *
+ * A hash covers the folds of all properties that the program had when the trace was recorded, but doesn't say
+ * which those were. A property only observes, so adding one changes no behavior. The comparisons therefore
+ * accept a hash if it matches with any subset of today's properties.
+ */
 import { createHash } from 'node:crypto'
+import { canonicalText } from '../../base/canonical.ts'
 import { begin } from '../../world/apply.ts'
 import type { Choice } from '../../world/choice.ts'
 import type { Model } from '../../world/model.ts'
-import { type World, worldText } from '../../world/world.ts'
+import { textBeforeFolds, type World } from '../../world/world.ts'
 import { replay } from '../replay.ts'
 import type { Story } from './token.ts'
 
@@ -12,8 +19,7 @@ import type { Story } from './token.ts'
  * bits are enough to distinguish two versions of a step, and short enough for one line of a file.
  */
 export function worldHash(world: World): string {
-  const deadlines = Object.values(world.nodes).flatMap((slot) => slot.timers.map((timer) => timer.dueUs))
-  return short(`${worldText(world)}\n${world.timeUs} ${deadlines.join()}`, 12)
+  return hasherOf(world)([])
 }
 
 /**
@@ -22,18 +28,65 @@ export function worldHash(world: World): string {
  */
 export function traceHash(model: Model, trace: readonly Choice[]): string | undefined {
   const { worlds, stopped } = replay(model, begin(model).world, trace)
-  return stopped === null ? pathHash(worlds) : undefined
+  return stopped === null ? pathHash(worlds.map(worldHash)) : undefined
 }
 
 /** Returns whether a complete replay passed through different states than the original run. */
 export function hasDiverged({ met }: Pick<Story, 'met'>, worlds: readonly World[]): boolean {
-  return met !== undefined && met !== pathHash(worlds)
+  if (met === undefined) return false
+  const hashers = worlds.map(hasherOf)
+  return !possibleAdditions(worlds).some((added) => met === pathHash(hashers.map((hash) => hash(added))))
 }
 
-function pathHash(worlds: readonly World[]): string {
-  return short(worlds.map(worldHash).join(), 8)
+/** Returns the index of the first recorded hash that the replayed states don't reproduce, or null. */
+export function firstDifference(recorded: readonly string[], worlds: readonly World[]): number | null {
+  const hashers = worlds.map(hasherOf)
+  let furthest = 0
+  for (const added of possibleAdditions(worlds)) {
+    const at = recorded.findIndex((hash, i) => hash !== hashers[i]?.(added))
+    if (at < 0) return null
+    furthest = Math.max(furthest, at)
+  }
+  return furthest
 }
 
-function short(text: string, digits: number): string {
-  return createHash('sha256').update(text).digest('hex').slice(0, digits)
+/** The indexes of the properties that were added after a trace was recorded. */
+type Added = readonly number[]
+
+/** Returns a function that hashes a state without the folds of some properties. */
+function hasherOf(world: World): (added: Added) => string {
+  const start = createHash('sha256').update(`${textBeforeFolds(world)}\n`)
+  const folds = world.folds.map((fold) => canonicalText(fold))
+  const deadlines = Object.values(world.nodes).flatMap((slot) => slot.timers.map((timer) => timer.dueUs))
+  const end = `${canonicalText(world.spent)}\n${world.timeUs} ${deadlines.join()}`
+  return (added) =>
+    start
+      .copy()
+      .update(`[${folds.filter((_, i) => !added.includes(i)).join()}]\n${end}`)
+      .digest('hex')
+      .slice(0, 12)
+}
+
+/** Bounds the work for a trace that really has changed, for which every subset is tried in vain. */
+const MAX_HASHES = 100_000
+
+/**
+ * Lists the sets of properties that may have been added, most likely first: every run of adjacent properties,
+ * and then as many other sets as `MAX_HASHES` allows, smallest first.
+ */
+function possibleAdditions(worlds: readonly World[]): readonly Added[] {
+  const all = worlds[0]?.folds.map((_, i) => i) ?? []
+  const adjacent = all.flatMap((last) =>
+    all.slice(0, all.length - last).map((_, i, before) => before.slice(-1 - i)),
+  )
+  const sets: Added[] = [[]]
+  for (let i = 0; i < sets.length && sets.length * worlds.length < MAX_HASHES; i++) {
+    const set = sets[i]!
+    sets.push(...all.slice((set.at(-1) ?? -1) + 1).map((next) => [...set, next]))
+  }
+  return [[], ...adjacent, ...sets.filter((set) => set.some((index, i) => index !== set[0]! + i))]
+}
+
+function pathHash(hashes: readonly string[]): string {
+  return createHash('sha256').update(hashes.join()).digest('hex').slice(0, 8)
 }

@@ -1,4 +1,5 @@
 /** The `save`, `load`, `branch` and `replay` commands, which switch between runs. */
+import { linesView, toned } from '../../base/view.ts'
 import { storyOf, TokenProblem } from '../../run/story/token.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { changedSince, keep, replayRun } from '../replayRun.ts'
@@ -76,10 +77,13 @@ export const replay: Command = {
         `this story needs an answer to ${story.program.slice('exercise:'.length)}; splitbrain replay runs it with your answer`,
       )
     const stopped = replayRun(session, story)
+    const view = session.timelineView()
+    if (stopped === null)
+      return { ...NOTHING, view, note: changedSince(session, story) ?? positionText(session) }
     return {
-      ...NOTHING,
-      view: session.timelineView(),
-      note: stopped ?? changedSince(session, story) ?? positionText(session),
+      view: { kind: 'stack', views: [view, linesView(toned('warn', stopped))] },
+      note: `${positionText(session)}; the rest of the trace was not replayed`,
+      verdicts: [{ property: 'replay', kind: 'gaveUp', steps: null }],
     }
   },
   complete: () => [],

@@ -3,6 +3,7 @@
  */
 import type { Verdict } from '../../base/verdict.ts'
 import type { VerdictView, View } from '../../base/view.ts'
+import { CUT_SHORT } from '../../draw/inspect.ts'
 import { verdictView } from '../../draw/verdict.ts'
 import { currentViolation } from '../../run/explore/evaluateProperties.ts'
 import { type ExploreOptions, explore as exploreModel } from '../../run/explore/explore.ts'
@@ -11,10 +12,16 @@ import type { Choice } from '../../world/choice.ts'
 import type { AnyProperty } from '../../world/property.ts'
 import { defaultProperties } from '../../world/protocol.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
-import { keep } from '../replayRun.ts'
+import { isCutShort, keep } from '../replayRun.ts'
 import type { Command, Result, Session } from '../session.ts'
 import { countOf, endOf, nearest, oneOf, setting } from '../words.ts'
 import { BUDGET_WORDS, budgetNote, checkByzantineSettings, readBudget, withBudgetErrors } from './budgets.ts'
+
+const VERDICT_CELLS = {
+  held: { text: 'held so far', tone: 'good' },
+  broken: { text: 'broken', tone: 'bad' },
+  gaveUp: { text: 'gave up', tone: 'warn' },
+} as const
 
 export const check: Command = {
   name: 'check',
@@ -25,14 +32,11 @@ export const check: Command = {
     const properties = propertiesOf(session, words)
     const verdicts = properties.map((property) => checkCurrentState(session, property))
     const rows = verdicts.map(({ property, kind, why }) => [
-      {
-        text: kind === 'held' ? 'held so far' : 'broken',
-        tone: kind === 'held' ? ('good' as const) : ('bad' as const),
-      },
+      VERDICT_CELLS[kind],
       { text: property, tone: 'strong' as const },
       { text: why ?? '' },
     ])
-    const view: View = { kind: 'table', columns: ['', '', ''], rows }
+    const view: View = { kind: 'table', prose: 'verdicts', columns: ['', '', ''], rows }
     return {
       view,
       note: null,
@@ -142,13 +146,15 @@ function mergeVerdicts(views: readonly VerdictView[]): VerdictView[] {
 
 interface CurrentVerdict {
   readonly property: string
-  readonly kind: 'held' | 'broken'
+  readonly kind: Verdict['kind']
   readonly why: string | null
 }
 
 /** Checks a property in the current state. Any lookahead that it needs assumes no further faults. */
 export function checkCurrentState(session: Session, property: AnyProperty): CurrentVerdict {
   const why = currentViolation(session.current.model, session.world, property)
+  if (why === null && isCutShort(session.current))
+    return { property: property.name, kind: 'gaveUp', why: CUT_SHORT }
   return { property: property.name, kind: why === null ? 'held' : 'broken', why }
 }
 

@@ -1,5 +1,5 @@
 /** The `compare` command, which shows the current run next to a saved one from one node's point of view. */
-import { linesView, lineText, plain, type TableCell, type TimelineRow, type View } from '../../base/view.ts'
+import { lineText, plain, summaryView, type TableCell, type TimelineRow, type View } from '../../base/view.ts'
 import { wrapLine } from '../../draw/text.ts'
 import { timelineOf } from '../../draw/timeline.ts'
 import { ScenarioProblem } from '../problem.ts'
@@ -26,8 +26,8 @@ export const compare: Command = {
     if (!other.model.cluster.names.includes(node))
       throw new ScenarioProblem(words[0]!.column, `there is no ${node} in the run that is saved as ${name}`)
     const { rows, line } = sideBySide(node, eventsOf(other, node), eventsOf(session.current, node))
-    const table: View = { kind: 'table', columns: [name, '', 'this run'], rows }
-    return { ...NOTHING, view: { kind: 'stack', views: [table, linesView(line)] }, note: line }
+    const table: View = { kind: 'table', prose: 'laterHeadings', columns: [name, '', 'this run'], rows }
+    return { ...NOTHING, view: { kind: 'stack', views: [table, summaryView(line)] }, note: line }
   },
   complete(session, before) {
     if (before.length === 0) return session.run?.model.cluster.names ?? []

@@ -1,7 +1,7 @@
 /** The `concurrency` command, which lists the local states that can coexist (Skeen's concurrency sets). */
 import { byText } from '../../base/canonical.ts'
 import { count } from '../../base/verdict.ts'
-import type { TableCell } from '../../base/view.ts'
+import { summaryView, type TableCell, toned } from '../../base/view.ts'
 import { brief } from '../../draw/state.ts'
 import { everyWorld } from '../../run/explore/everyWorld.ts'
 import type { Budgets } from '../../world/budgets.ts'
@@ -52,8 +52,8 @@ export const concurrency: Command = {
       view: {
         kind: 'stack',
         views: [
-          { kind: 'table', columns: [field, 'others may be', ''], rows },
-          { kind: 'lines', lines: [[{ text: seen, tone: 'dim' }]] },
+          { kind: 'table', prose: 'laterHeadings', columns: [field, 'others may be', ''], rows },
+          summaryView(toned('dim', seen)),
         ],
       },
     }

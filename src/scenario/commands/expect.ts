@@ -137,7 +137,15 @@ function expectProperties(session: Session, words: readonly Word[]): Result {
   const verdicts = propertiesOf(session, words).map((property) => checkCurrentState(session, property))
   const broken = verdicts.find(({ kind }) => kind === 'broken')
   const line = words.map((word) => word.text).join(' ')
-  return broken === undefined ? held(line) : failed(line, `${broken.property} is broken: ${broken.why}`)
+  if (broken !== undefined) return failed(line, `${broken.property} is broken: ${broken.why}`)
+  const unknown = verdicts.find(({ kind }) => kind === 'gaveUp')
+  if (unknown === undefined) return held(line)
+  const note = `no verdict on ${line}: ${unknown.why}`
+  return {
+    view: linesView(toned('warn', note)),
+    note,
+    verdicts: [{ property: line, kind: 'gaveUp', steps: null }],
+  }
 }
 
 function namesIn({ model, worlds }: Run): string[] {

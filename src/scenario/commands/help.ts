@@ -14,6 +14,7 @@ export const help: Command = {
     if (words[0] === undefined) {
       const view: View = {
         kind: 'table',
+        prose: 'descriptions',
         columns: ['command', 'does'],
         rows: commands.map((c) => [{ text: c.name, tone: 'strong' }, { text: c.says }]),
       }

@@ -1,11 +1,13 @@
 /** The `judge` command, which checks a recorded or manually entered history against consistency models. */
 import type { TableCell, View } from '../../base/view.ts'
 import { historyView } from '../../draw/history.ts'
+import { CUT_SHORT } from '../../draw/inspect.ts'
 import { type History, HistoryProblem } from '../../history/history.ts'
 import { registerJudges, transactionJudges } from '../../history/judges.ts'
 import { historyOfClients, historyOfEvents } from '../../history/read.ts'
 import type { HistoryVerdict } from '../../history/verdict.ts'
 import { ScenarioProblem } from '../problem.ts'
+import { isCutShort } from '../replayRun.ts'
 import type { Command, Session } from '../session.ts'
 import { endOf, oneOf } from '../words.ts'
 import { isKeyed } from './history.ts'
@@ -29,13 +31,18 @@ export const judge: Command = {
     const names = words.map((word) =>
       oneOf(word, Object.keys(checkers), 'property of such a history', word.column),
     )
-    const verdicts = names.map((name) => verdictOf(checkers[name]!, history))
+    const isPartial = session.written === null && isCutShort(session.current)
+    const verdicts = names
+      .map((name) => verdictOf(checkers[name]!, history))
+      .map((one) =>
+        isPartial && one.kind === 'held' ? { ...one, kind: 'gaveUp' as const, why: CUT_SHORT } : one,
+      )
     const rows = verdicts.map((verdict): TableCell[] => [
       { text: verdict.kind === 'gaveUp' ? 'gave up' : verdict.kind, tone: TONES[verdict.kind] },
       { text: verdict.property, tone: 'strong' },
       { text: verdict.kind === 'held' ? '' : verdict.why },
     ])
-    const table: View = { kind: 'table', columns: ['', '', ''], rows }
+    const table: View = { kind: 'table', prose: 'verdicts', columns: ['', '', ''], rows }
     return {
       view: { kind: 'stack', views: [historyView(history), table] },
       note: null,

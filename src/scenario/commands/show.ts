@@ -17,6 +17,7 @@ const VIEWS: { readonly [what: string]: (session: Session) => View } = {
   history: historyView,
   properties: (session) => ({
     kind: 'table',
+    prose: 'descriptions',
     columns: ['property', 'says'],
     rows: session.current.model.properties.map((p) => [{ text: p.name, tone: 'strong' }, { text: p.says }]),
   }),
@@ -69,7 +70,7 @@ function diskView(session: Session): View {
       ]
     })
   })
-  return { kind: 'table', columns: ['node', 'key', 'value', ''], rows }
+  return { kind: 'table', prose: 'headings', columns: ['node', 'key', 'value', ''], rows }
 }
 
 function historyView(session: Session): View {
@@ -81,7 +82,7 @@ function historyView(session: Session): View {
       { text: op.outcome === 'open' ? 'no answer yet' : op.outcome },
       { text: op.answer === null ? '' : bodyText(op.answer as never) },
     ])
-  return { kind: 'table', columns: ['client', 'asked', 'outcome', 'answer'], rows }
+  return { kind: 'table', prose: 'headings', columns: ['client', 'asked', 'outcome', 'answer'], rows }
 }
 
 /**
@@ -103,6 +104,7 @@ function costsView(session: Session): View {
   const total = (column: number) => String(rows.reduce((sum, row) => sum + Number(row[column]!.text), 0))
   return {
     kind: 'table',
+    prose: 'headings',
     columns: ['node', 'messages sent', 'forced writes'],
     rows: [...rows, [{ text: 'all', tone: 'dim' }, { text: total(1) }, { text: total(2) }]],
   }

@@ -1,6 +1,6 @@
 /** The `simulate` command, which executes one seeded random run and advances the session to its end. */
 import { count } from '../../base/verdict.ts'
-import { linesView, type View } from '../../base/view.ts'
+import { summaryView, type View } from '../../base/view.ts'
 import { dueInOrder } from '../../run/due.ts'
 import { randomRequests } from '../../run/fuzz/swarm.ts'
 import { simulate as simulateModel } from '../../run/simulate/simulate.ts'
@@ -40,7 +40,7 @@ export const simulate: Command = {
     const result = resultOf(session, run.verdicts)
     const isAtStart = session.current.moments.length === 0
     for (const choice of run.trace) session.take(choice)
-    const summaryView = linesView(
+    const counts = summaryView(
       summary(
         isAtStart ? run.first.wire.length : 0,
         run.moments,
@@ -48,8 +48,7 @@ export const simulate: Command = {
         run.stopped,
       ),
     )
-    const view: View =
-      result.view === null ? summaryView : { kind: 'stack', views: [summaryView, result.view] }
+    const view: View = result.view === null ? counts : { kind: 'stack', views: [counts, result.view] }
     return { ...result, view, note: `seed ${options.seed}` }
   },
   complete: () => [

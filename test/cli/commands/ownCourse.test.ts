@@ -61,6 +61,19 @@ test('audit passes the new lesson, and reports each error introduced later', { t
   expect(readFileSync(file, 'utf8')).toBe(text)
 })
 
+test('audit only advises an update if the expected output is worded differently', {
+  timeout: 120_000,
+}, () => {
+  const [name] = readdirSync(join(course, 'lessons')).filter((file) => file.endsWith('-tickets.md'))
+  const file = join(course, 'lessons', name!)
+  const text = readFileSync(file, 'utf8')
+  writeFileSync(file, text.replace(/ {2}broken in/, '  violated after'))
+  const { code, out } = splitbrain('audit tickets --lessons')
+  writeFileSync(file, text)
+  expect(out).toContain('output (advice)')
+  expect(code).toBe(0)
+})
+
 test('a course protocol runs on worker threads, stays in the sandbox and is validated', () => {
   const search = 'explore ticket-server Unique --crashes 1 --json --after'.split(' ')
   expect(splitbrain(`${search.join(' ')} request`).code).toBe(2)

@@ -74,6 +74,7 @@ test('a scenario result reports the failing or invalid line and earns no points'
   )
   own.write('f-search.scenario', `${BEGUN}explore NonBlocking crashes=1\n`)
   own.write('g-nothing.scenario', '')
+  own.write('h-reworded.scenario', `${BEGUN}deliver all\ncheck AC1\n----\nholds  AC1\n`)
   own.write('not.a.scenario', 'neither this')
   const report = await played()
   expect(report.verdict).toBe('passed')
@@ -85,6 +86,7 @@ test('a scenario result reports the failing or invalid line and earns no points'
     'e-output.scenario:9 failed 0 printed: held so far  AC2',
     'f-search.scenario:3 failed 0 NonBlocking is broken',
     'g-nothing.scenario passed 0',
+    'h-reworded.scenario passed 1',
   ])
   const [, fails, typo, , , search] = report.scenarios
   expect(viewText(fails!.trace!.picture)).toContain('begin')

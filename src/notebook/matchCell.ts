@@ -1,0 +1,26 @@
+/** Compares the output of a cell with the expected output in its lesson. */
+import type { View } from '../base/view.ts'
+import { chainTo, type Lesson, type RunCell } from '../lesson/lesson.ts'
+import { matchOutput } from '../scenario/expected/matchOutput.ts'
+import { goldenText } from '../scenario/play.ts'
+import type { Protocol } from '../world/model.ts'
+import type { CellState } from './cellState.ts'
+
+export type CellMatch = Pick<CellState, 'matches' | 'isReworded'>
+
+export function matchCell(
+  lesson: Lesson,
+  cell: RunCell,
+  views: readonly View[],
+  protocols: readonly Protocol[],
+): CellMatch {
+  const { kind, expected } = cell
+  if (expected === null) return { matches: null }
+  // The author's code decides what a TypeScript cell prints, so all of it is data.
+  if (kind === 'ts') return { matches: goldenText(views) === expected }
+  const commands = chainTo(lesson, cell)
+    .map(({ source }) => source)
+    .join('\n')
+  const match = matchOutput(views, expected, { commands, protocols })
+  return match.kind === 'reworded' ? { matches: true, isReworded: true } : { matches: match.kind === 'exact' }
+}

@@ -1,0 +1,176 @@
+/**
+ * Compares the output of a scenario with the expected output that a user recorded, perhaps with an earlier
+ * release. Only verdicts and the views that declare `prose` may differ, and only in their wording.
+ */
+import { lineText, type TableCell, type TimelineView, type VerdictView, type View } from '../../base/view.ts'
+import { viewText } from '../../draw/text.ts'
+import { goldenText } from '../play.ts'
+import { dataWords, type OutputSource } from './dataWords.ts'
+import { type DataWords, sameCounts, sameReason } from './sameFacts.ts'
+import { SPELLINGS, type Spelling, VERDICTS } from './vocabulary.ts'
+
+export type OutputMatch =
+  | { readonly kind: 'exact' | 'reworded' }
+  | {
+      readonly kind: 'different'
+      /** The index in the expected output of the first line that differs in more than its wording. */
+      readonly at: number
+      /** That line and the line printed in its place. Each is null if its output has ended. */
+      readonly expected: string | null
+      readonly printed: string | null
+    }
+
+type TableView = Extract<View, { kind: 'table' }>
+
+export function matchOutput(views: readonly View[], expected: string, source: OutputSource): OutputMatch {
+  if (goldenText(views).trimEnd() === expected) return { kind: 'exact' }
+  const blocks = views.flatMap(blocksOf)
+  const data = dataWords(blocks, source)
+  const lines = expected === '' ? [] : expected.split('\n')
+  let at = 0
+  for (const [i, block] of blocks.entries()) {
+    const printed = viewText(block).split('\n')
+    const isExact = [...printed, ''].every((line, n) => line === (lines[at + n] ?? ''))
+    const end = lines.indexOf('', at)
+    const paragraph = isExact ? printed : lines.slice(at, end < 0 ? undefined : end)
+    const isBacked = blocks[block.kind === 'verdict' ? i + 1 : i - 1]?.kind === 'timeline'
+    if (!isExact && (paragraph.length === 0 || !isReworded(block, paragraph, data, isBacked)))
+      return differenceIn(block, lines, at)
+    at += paragraph.length + 1
+  }
+  if (at >= lines.length) return { kind: 'reworded' }
+  return { kind: 'different', at, expected: lines[at]!, printed: null }
+}
+
+/** Splits a view into the parts that blank lines separate when it is printed. */
+function blocksOf(view: View): readonly View[] {
+  if (view.kind === 'stack') return view.views.flatMap(blocksOf)
+  return view.kind === 'verdict' && view.picture !== null
+    ? [{ ...view, picture: null }, view.picture]
+    : [view]
+}
+
+function isReworded(view: View, lines: readonly string[], data: DataWords, isBacked: boolean): boolean {
+  switch (view.kind) {
+    case 'verdict':
+      return isSameVerdict(view, lines, data, isBacked)
+    case 'timeline':
+      return SPELLINGS.some((spell) => viewText(respelled(view, spell)) === lines.join('\n'))
+    case 'lines':
+      return (
+        view.prose === 'summary' &&
+        !lines.some((line) => line.includes('  ')) &&
+        sameCounts(lines.join(' '), view.lines.map(lineText).join(' '), data)
+      )
+    case 'table':
+      if (view.prose === 'verdicts') return isSameVerdictTable(view, lines, data, isBacked)
+      if (view.prose === 'descriptions') return isSameDescriptions(view, lines, data)
+      return withHeadingsOf(lines[0]!, view).some((table) => viewText(table) === lines.join('\n'))
+    default:
+      return false
+  }
+}
+
+function isSameVerdict(
+  view: VerdictView,
+  lines: readonly string[],
+  data: DataWords,
+  isBacked: boolean,
+): boolean {
+  const [first = '', ...rest] = unwrap(lines)
+  const headline = first.slice(view.property.length).trim()
+  const why = rest.join(' ')
+  if (!first.startsWith(`${view.property} `) || !VERDICTS[view.verdict].test(headline)) return false
+  if (!sameCounts(headline, view.headline, data)) return false
+  // A reason is running text, so a gap between columns means that the paragraph holds something else as well.
+  if (why.includes('  ') && view.why?.includes('  ') !== true) return false
+  // The explanation of a search that gave up contains its bound.
+  if (view.verdict === 'gaveUp') return sameCounts(why, view.why ?? '', data)
+  return sameReason(why, view.why ?? '', data, isBacked)
+}
+
+const VERDICT_OF_TONE: { readonly [tone: string]: RegExp } = {
+  good: VERDICTS.held,
+  bad: VERDICTS.broken,
+  warn: VERDICTS.gaveUp,
+}
+
+function isSameVerdictTable(
+  { rows }: TableView,
+  lines: readonly string[],
+  data: DataWords,
+  isBacked: boolean,
+): boolean {
+  return everyRow(rows, lines, ([verdict, property, why], line) => {
+    const [words = '', name, reason = ''] = cellsOf(line, 3)
+    return (
+      VERDICT_OF_TONE[verdict?.tone ?? '']?.test(words) === true &&
+      name === property?.text &&
+      sameReason(reason, why?.text ?? '', data, isBacked)
+    )
+  })
+}
+
+function isSameDescriptions({ rows }: TableView, lines: readonly string[], data: DataWords): boolean {
+  const noData = { ...data, names: new Set<string>(), seen: new Set<string>() }
+  return everyRow(rows, lines.slice(1), ([name, description], line) => {
+    const [first, text = ''] = cellsOf(line, 2)
+    return first === name?.text && sameReason(text, description?.text ?? '', noData, true)
+  })
+}
+
+function everyRow(
+  rows: TableView['rows'],
+  lines: readonly string[],
+  isSame: (row: readonly TableCell[], line: string) => boolean,
+): boolean {
+  const expected = unwrap(lines)
+  return expected.length === rows.length && rows.every((row, i) => isSame(row, expected[i]!))
+}
+
+/** Joins each indented line to the line that it continues. */
+function unwrap(lines: readonly string[]): string[] {
+  return lines.join('\n').replace(/\n +/g, ' ').split('\n')
+}
+
+/** Splits a row into at most `count` cells. */
+function cellsOf(line: string, count: number): string[] {
+  const cells = line.trim().split(/ {2,}/)
+  return cells.length <= count ? cells : [...cells.slice(0, count - 1), cells.slice(count - 1).join(' ')]
+}
+
+/**
+ * Returns a data table as it would have looked under the expected headings, in each of
+ * `SPELLINGS`. Drawing it again lets the cells be compared exactly although the column widths have changed.
+ */
+function withHeadingsOf(line: string, table: TableView): readonly TableView[] {
+  if (table.prose !== 'headings' && table.prose !== 'laterHeadings') return []
+  const headings = line.trim().split(/ {2,}/)
+  const current = table.columns.filter((heading) => heading !== '')
+  const isMoved = headings.some((heading, i) => heading !== current[i] && current.includes(heading))
+  if (headings.length !== current.length || isMoved) return []
+  if (table.prose === 'laterHeadings' && headings[0] !== current[0]) return []
+  const columns = table.columns.map((heading) => (heading === '' ? '' : headings.shift()!))
+  return SPELLINGS.map((spell) => {
+    const rows = table.rows.map((row) => row.map(({ text }) => ({ text: spell(text, 'cell') })))
+    return { ...table, columns, rows }
+  })
+}
+
+function respelled(view: TimelineView, spell: Spelling): TimelineView {
+  const rows = view.rows.map(({ what, ...row }) => {
+    const place = what.kind === 'mark' ? what.mark : what.kind
+    return { ...row, what: { ...what, text: spell(what.text, place) } }
+  })
+  return { ...view, rows }
+}
+
+/** Finds the line to report for a block that doesn't match, skipping table headings that are only reworded. */
+function differenceIn(block: View, lines: readonly string[], start: number): OutputMatch {
+  const [table = block] = block.kind === 'table' ? withHeadingsOf(lines[start] ?? '', block) : []
+  const printed = viewText(table).split('\n')
+  const found = printed.findIndex((line, n) => line !== lines[start + n])
+  const n = found < 0 ? printed.length : found
+  const at = Math.min(start + n, lines.length)
+  return { kind: 'different', at, expected: lines[at] ?? null, printed: printed[n] ?? null }
+}

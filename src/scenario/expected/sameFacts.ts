@@ -1,0 +1,138 @@
+/** Decides whether two sentences state the same facts in different words. */
+import { SYNONYMS, TERMS, VALUES } from './vocabulary.ts'
+
+/** The words that are known to be data in one scenario. */
+export interface DataWords {
+  /** The names of nodes and clients. */
+  readonly names: ReadonlySet<string>
+  /** Every word of the commands, diagrams and data tables. */
+  readonly seen: ReadonlySet<string>
+}
+
+/**
+ * Compares two headlines or summaries. They must have the same numbers and count the same things, each in the
+ * same order, and name the same nodes.
+ */
+export function sameCounts(expected: string, actual: string, { names }: DataWords): boolean {
+  const countsOf = (text: string): string[] => {
+    const words = wordsOf(text.replace(ARTICLE, ''))
+    const terms = [...text.matchAll(ANY_TERM)].map(({ groups = {} }) =>
+      Object.keys(TERMS).find((term) => groups[term] !== undefined),
+    )
+    const named = new Set(words.filter((word) => names.has(word)))
+    return [words.filter((word) => /\d/.test(word)).join(' '), terms.join(), [...named].join()]
+  }
+  return isSame(countsOf(expected), countsOf(actual))
+}
+
+/** The article `a`, as opposed to a node of that name. */
+const ARTICLE = /\ba (?!(?:a|and|is|or)\b)(?=\p{L})/gu
+
+const ANY_TERM = new RegExp(
+  `\\b(?:${Object.entries(TERMS)
+    .map(([term, { source }]) => `(?<${term}>${source})`)
+    .join('|')})\\b`,
+  'gi',
+)
+
+/**
+ * Compares two reasons or descriptions. A new wording may mention more or fewer names and values than the old
+ * one, but not different ones. `isBacked` says that an identical diagram vouches for what happened. Without
+ * one the sentence is the only evidence, so its facts must also stay in order.
+ */
+export function sameReason(expected: string, actual: string, data: DataWords, isBacked: boolean): boolean {
+  if (expected === '' || actual === '') return expected === actual
+  const literals = new Set([expected, actual].flatMap(literalsOf))
+  const [old, now] = [factsOf(expected, data, literals), factsOf(actual, data, literals)]
+  if (isSame(old.prose, now.prose)) return isSame(old.facts, now.facts)
+  const isData = (word: string): boolean =>
+    !isBacked ||
+    data.seen.has(word) ||
+    data.seen.has(word.replace(/(?:s|ed)$/, '')) ||
+    factOf(word, data, literals) !== null
+  if (replacesData(wordsOf(expected), wordsOf(actual), isData)) return false
+  const fits = isBacked ? isSubset : isSubsequence
+  return (['names', 'values'] as const).every(
+    (kind) => fits(old[kind], now[kind]) || fits(now[kind], old[kind]),
+  )
+}
+
+/** Splits text into words and numbers, without thousands separators. */
+export function wordsOf(text: string): string[] {
+  const plain = text.replace(/(?<![\w,])\d{1,3}(?:,\d{3})+(?!\d)/g, (number) => number.replaceAll(',', ''))
+  return plain.match(/(?:(?<!\w)-(?=\d))?(?:[\p{L}\p{N}_]|(?<=\d)[./](?=\d))+/gu) ?? []
+}
+
+/** Returns the words that a sentence marks as data, by quotes or as part of `key=value`. */
+function literalsOf(text: string): string[] {
+  return (text.match(/"[^"]*"|\w+=\w*/g) ?? []).flatMap(wordsOf)
+}
+
+interface Facts {
+  /** The names and values together, in order. */
+  readonly facts: string[]
+  readonly names: string[]
+  readonly values: string[]
+  /** The other words, without those that vary with the length of a list. */
+  readonly prose: string[]
+}
+
+function factsOf(text: string, data: DataWords, literals: ReadonlySet<string>): Facts {
+  const found: Facts = { facts: [], names: [], values: [], prose: [] }
+  for (const word of wordsOf(text.replace(/^A /, ''))) {
+    const fact = factOf(word, data, literals)
+    if (fact !== null) {
+      found.facts.push(fact.text)
+      found[fact.kind].push(fact.text)
+    } else if (!/^(?:an?|the|and|or|is|are|was|were|has|have)$/i.test(word))
+      found.prose.push(word.toLowerCase().replace(/s$/, ''))
+  }
+  return found
+}
+
+/** Classifies a word as a name, such as `bank`, `t1` or `EffectOnce`, or a value. Returns null for prose. */
+function factOf(
+  word: string,
+  { names }: DataWords,
+  literals: ReadonlySet<string>,
+): { readonly kind: 'names' | 'values'; readonly text: string } | null {
+  if (names.has(word) || /^\p{L}.*[\d_]|[a-z][A-Z]/u.test(word)) return { kind: 'names', text: word }
+  const value = Object.keys(VALUES).find((one) => VALUES[one]!.test(word.toLowerCase()))
+  if (value !== undefined) return { kind: 'values', text: value }
+  return literals.has(word) || /\d|^[A-Z]$/.test(word) ? { kind: 'values', text: word } : null
+}
+
+/** The most distinct words that may differ for two sentences to count as one template with other data. */
+const MAX_REPLACED = 2
+
+/** Detects a changed value that nothing marks as one, such as `retreat` in the place of `attack`. */
+function replacesData(
+  old: readonly string[],
+  now: readonly string[],
+  isData: (word: string) => boolean,
+): boolean {
+  if (old.length !== now.length) return false
+  const replaced = old
+    .map((word, i) => [word, now[i]!])
+    .filter((pair) => pair[0]!.toLowerCase() !== pair[1]!.toLowerCase())
+    .filter(
+      (pair) =>
+        ![...SYNONYMS, ...Object.values(VALUES)].some((group) =>
+          pair.every((word) => group.test(word.toLowerCase())),
+        ),
+    )
+  if (new Set(replaced.map(String)).size > MAX_REPLACED) return false
+  return replaced.flat().some(isData)
+}
+
+function isSame(a: readonly string[], b: readonly string[]): boolean {
+  return a.length === b.length && a.every((word, i) => word === b[i])
+}
+
+function isSubset(part: readonly string[], whole: readonly string[]): boolean {
+  return part.every((word) => whole.includes(word))
+}
+
+function isSubsequence(part: readonly string[], whole: readonly string[]): boolean {
+  return whole.reduce((found, word) => (word === part[found] ? found + 1 : found), 0) === part.length
+}

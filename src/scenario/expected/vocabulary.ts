@@ -1,0 +1,95 @@
+/**
+ * Lists the words whose meaning matters when expected output is compared, in every spelling that we print.
+ *
+ * When a rewording introduces a new spelling, add it here. A missing one causes a mismatch, never a false match.
+ */
+import { EMPTY_TEXT } from '../../base/emptyText.ts'
+import type { Mark, VerdictView } from '../../base/view.ts'
+
+/** The words that open the headline of a verdict or a row of `check` and `judge`. */
+export const VERDICTS: { readonly [kind in VerdictView['verdict']]: RegExp } = {
+  held: /^(?:held|holds|passed|satisfied)\b/i,
+  broken: /^(?:broken|violated|failed|fails)\b/i,
+  gaveUp: /^(?:gave up|inconclusive)\b/i,
+}
+
+/** The things that a bound or a summary counts, and its qualifiers. They tell `1 crash` from `1 timeout`. */
+export const TERMS: { readonly [term: string]: RegExp } = {
+  run: /(?<=\d (?:\w+ )?)(?:runs?|seeds?|simulations?)/,
+  process: /process(?:es)?/,
+  crash: /crash(?:es)?/,
+  loss: /loss(?:es)?|lost|drops?|dropped/,
+  duplicate: /duplicates?|duplicated|duplications?|copy|copies|(?<=any number of )times/,
+  timeout: /timeouts?/,
+  partition: /partitions?/,
+  pause: /pauses?/,
+  corruption: /corruptions?|corrupted/,
+  traitor: /traitors?|byzantine/,
+  lie: /(?<=\d )lies?/,
+  tick: /ticks?/,
+  ms: /ms|milliseconds?/,
+  jump: /jumps?/,
+  fault: /faults?/,
+  unlimited: /any number|unlimited|unbounded/,
+  partial: /first|initial/,
+  never: /never/,
+  same: /same|identical|indistinguishable/,
+  different: /apart|differs?|distinguish(?:es)?/,
+}
+
+/** Ordinary words that report a value in the reason for a verdict. */
+export const VALUES: { readonly [value: string]: RegExp } = {
+  commit: /^commit(?:s|ted)?$/,
+  abort: /^abort(?:s|ed)?$/,
+  empty: /^(?:empty|null|nothing)$/,
+  yes: /^yes$/,
+  true: /^true$/,
+  false: /^false$/,
+  2: /^(?:two|twice)$/,
+  3: /^three$/,
+  4: /^four$/,
+  5: /^five$/,
+}
+
+/** Words that may replace each other in a sentence that is otherwise unchanged. */
+export const SYNONYMS: readonly RegExp[] = [
+  /^(?:world|state)s?$/,
+  /^(?:story|stories|traces?|counterexamples?)$/,
+  /^(?:copy|copies|replicas?|duplicates?)$/,
+  /^(?:answer(?:s|ed)?|responses?|respon(?:ds|ded)|reply|replies|replied)$/,
+  /^(?:ask(?:s|ed)?|questions?|request(?:s|ed)?)$/,
+  /^(?:keeps?|kept|store[sd]?)$/,
+  /^(?:tells?|told|report(?:s|ed)?)$/,
+  /^(?:site|node)s?$/,
+  /^(?:old|stale)$/,
+  /^(?:wire|network)$/,
+  /^(?:cut|partition)s?$/,
+  /^(?:patience|timeout)$/,
+  /^(?:traitor|byzantine)$/,
+  /^(?:broken|violated)$/,
+]
+
+/**
+ * Our own phrases inside diagrams and data tables, where everything else must match exactly. Each entry gives
+ * the place, the phrase in the standard terms, and the released phrase.
+ */
+const PHRASES: readonly (readonly [Mark | 'note' | 'cell', RegExp, string])[] = [
+  ['note', /^the network duplicates /, 'the network copies '],
+  ['lie', /^is Byzantine$/, 'is a traitor'],
+  ['resume', /^resumes$/, 'goes on'],
+  ['doubt', /^no response$/, 'no answer'],
+  ['cell', /^no response yet$/, 'no answer yet'],
+]
+
+/** Rewrites the text at a place in a diagram or data table. */
+export type Spelling = (text: string, place: string) => string
+
+const released: Spelling = (text, place) =>
+  PHRASES.reduce((now, [at, phrase, old]) => (at === place ? now.replace(phrase, old) : now), text)
+
+/** The ways in which releases have spelled the same diagram or table, newest first. */
+export const SPELLINGS: readonly Spelling[] = [
+  (text) => text,
+  released,
+  (text, place) => released(text, place).replaceAll(EMPTY_TEXT, 'nothing'),
+]
