@@ -127,6 +127,8 @@ export const fallback = defineProtocol({
   assign([own, ...others], { patienceMs = 50, needed = [] }) {
     if (own === undefined || others.length === 0)
       throw new RangeError('fallback needs two nodes or more, such as: shop advice')
+    if (!Array.isArray(needed))
+      throw new RangeError(`needed must be a list of services, not ${JSON.stringify(needed)}`)
     const stranger = (needed as readonly string[]).find((name) => !others.includes(name))
     if (stranger !== undefined)
       throw new RangeError(`needed names ${stranger}, and the services are ${others.join(', ')}`)

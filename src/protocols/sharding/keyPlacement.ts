@@ -141,7 +141,7 @@ function validateParams(given: { readonly [param: string]: unknown }): void {
   if (!Object.hasOwn(SCHEMES, scheme))
     refuse(`there is no scheme ${scheme}: one of ${Object.keys(SCHEMES).join(', ')}`)
   for (const [param, min] of Object.entries(MIN_VALUES)) {
-    const value = Number(given[param])
+    const value = typeof given[param] === 'number' ? given[param] : Number.NaN
     const isInteger = param !== 'skew' && param !== 'cap'
     if (!(value >= min) || (isInteger && !Number.isInteger(value)))
       refuse(`${param} is a${isInteger ? ' whole' : ''} number from ${min} on, not ${given[param]}`)

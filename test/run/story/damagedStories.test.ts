@@ -127,6 +127,14 @@ test.each([
   expect(() => storyOf(pack(json))).toThrow(`its "${field}" part is invalid`)
 })
 
+test.each([
+  ['fallback', 'shop', { needed: 5 }],
+  ['key-placement', 'map', { split: [0] }],
+])('a token for %s with a parameter of the wrong type is rejected', async (program, node, params) => {
+  const token = pack(JSON.stringify([program, [], [node, 'other'], params, {}, []]))
+  await expect(runCommand(replay, token)).rejects.toThrow(UsageProblem)
+})
+
 test('a mutated token is replayed or rejected', { tags: 'full', timeout: 600_000 }, async () => {
   const tokens = mutationsOf(sessions.map((session) => unpack(session.token())))
   await fc.assert(
