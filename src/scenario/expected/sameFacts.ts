@@ -44,7 +44,8 @@ export function sameReason(expected: string, actual: string, data: DataWords, is
   if (expected === '' || actual === '') return expected === actual
   const literals = new Set([expected, actual].flatMap(literalsOf))
   const [old, now] = [factsOf(expected, data, literals), factsOf(actual, data, literals)]
-  if (isSame(old.prose, now.prose)) return isSame(old.facts, now.facts)
+  if (isSmallEdit(old.prose, now.prose) && !isSame(old.facts, now.facts)) return false
+  if (isSame(old.prose, now.prose)) return true
   const isData = (word: string): boolean =>
     !isBacked ||
     data.seen.has(word) ||
@@ -123,6 +124,15 @@ function replacesData(
     )
   if (new Set(replaced.map(String)).size > MAX_REPLACED) return false
   return replaced.flat().some(isData)
+}
+
+/** Returns whether two sentences differ in one short passage at most. That doesn't explain a change of facts. */
+function isSmallEdit(old: readonly string[], now: readonly string[]): boolean {
+  const shared = Math.min(old.length, now.length)
+  let [start, end] = [0, 0]
+  while (start < shared && old[start] === now[start]) start++
+  while (start + end < shared && old.at(-1 - end) === now.at(-1 - end)) end++
+  return Math.max(old.length, now.length) - start - end <= MAX_REPLACED
 }
 
 function isSame(a: readonly string[], b: readonly string[]): boolean {

@@ -32,6 +32,7 @@ export const TERMS: { readonly [term: string]: RegExp } = {
   fault: /faults?/,
   unlimited: /any number|unlimited|unbounded/,
   partial: /first|initial/,
+  none: /^(?:nothing|no)|empty/,
   never: /never/,
   same: /same|identical|indistinguishable/,
   different: /apart|differs?|distinguish(?:es)?/,

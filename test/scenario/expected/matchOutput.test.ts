@@ -80,6 +80,8 @@ const CHANGES: readonly Edit[] = [
   ['phase  others', 'votes  others'],
   ['Attributed       Attr', 'Available        Attr'],
   ['nothing is in flight', 'from  to  message'],
+  ['nothing is in flight', 'something is in flight'],
+  ['\no1 at bank took effect 2 times', '\no1 at bank took effect late'],
   ['nothing is in flight\n\n', ''],
   [/$/, '\n\nheld so far  AC1'],
   [/\n\nbroken {2}Linearizable[\s\S]*/, ''],
