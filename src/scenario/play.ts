@@ -38,10 +38,14 @@ export function play(
     for (const { text, line } of lines) {
       onLine(line)
       try {
+        const stepsBefore = session.run?.moments.length ?? 0
         const result = session.execute(text)
         if (result.view !== null) views.push(result.view)
         verdicts.push(...result.verdicts)
         for (const warning of result.warnings ?? []) onWarning(line, warning)
+        // A scenario prints no notes, so a handler that throws would otherwise go unnoticed.
+        const threw = session.run?.moments.slice(stepsBefore).find((step) => step.threw !== null)?.threw
+        if (threw) onWarning(line, { column: 0, message: threw.message })
       } catch (error) {
         if (error instanceof ScenarioProblem) throw new LineProblem(line, text, error)
         throw error

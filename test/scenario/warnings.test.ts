@@ -77,3 +77,13 @@ test('a numeric per-node setting of null is 0 for built-in nodes and null for an
   session.execute('cluster raft-election-watched n1.rangeMs=null')
   expect(session.current.model.assignment['n1']!.config['rangeMs']).toBeNull()
 })
+
+test.each([
+  ['cluster deposit\nrun until booked', 'no output "booked" came'],
+  ['cluster last-writer-wins\nrequest ann a put value=A\ndeliver all\nrequest ann a add\ndeliver all', 'NaN'],
+])('%j warns about its last line', (source, message) => {
+  const { commands } = parseScenario(source)
+  const found: unknown[] = []
+  play(newSession(), commands, undefined, (line, warning) => found.push([line, warning.message]))
+  expect(found).toEqual([[commands.length, expect.stringContaining(message)]])
+})

@@ -156,7 +156,11 @@ function runUntil(session: Session, words: readonly Word[]): Result {
     session.current.moments.at(-1)!.outputs.some(({ body }) => body.type === type.text),
   )
   const note = noteOf(session.current.model, session.current.moments.slice(from))
-  return { ...NOTHING, note: found ? note : `no output "${type.text}" came; ${note}` }
+  if (found) return { ...NOTHING, note }
+  return {
+    ...NOTHING,
+    warnings: [{ column: type.column, message: `no output "${type.text}" came; ${note}` }],
+  }
 }
 
 /** Takes every step that is due by `endUs`. Returns true if `stop` ended the loop early. */
