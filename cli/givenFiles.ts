@@ -42,7 +42,10 @@ export function readFile(file: string): { readonly text: string } | { readonly p
   }
 }
 
-/** Reads standard input to its end. Node.js makes a pipe nonblocking, so wait whenever the writer falls behind. */
+/**
+ * Reads all of standard input. Node.js makes pipes nonblocking, so this function sleeps and retries whenever
+ * no data is available yet.
+ */
 function inputBytes(): Buffer {
   const chunks: Buffer[] = []
   const buffer = Buffer.alloc(65_536)

@@ -64,7 +64,7 @@ const { version } = JSON.parse(readFileSync(join(packageRoot(), 'package.json'),
   readonly version: string
 }
 const program = { version, commands: COMMANDS, io: ioOf, debug: Boolean(env['SPLITBRAIN_DEBUG']), out, err }
-// Node would exit with code 1, which means that a check failed.
+// By default, Node would exit with code 1, but this program uses that code to mean that a check failed.
 process.on('unhandledRejection', (error) => {
   closeScreen()
   void exitFor(error, program, []).then((code) => stderr.write('', () => process.exit(code)))

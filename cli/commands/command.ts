@@ -68,7 +68,7 @@ export interface Io {
   /** Runs long synchronous work, during which Ctrl-C exits immediately without any cleanup. */
   compute<T>(work: () => T): T
   /**
-   * Yields each input line. Both Esc and Ctrl-C call `stop`. If it returns false, Ctrl-C also exits the
+   * Yields each input line. Both Esc and Ctrl-C call `stop`. If `stop` returns false, Ctrl-C also exits the
    * program.
    */
   lines(

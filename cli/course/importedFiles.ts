@@ -12,8 +12,8 @@ import { MAX_SOURCE_BYTES } from '../../src/sandbox/limits.ts'
 const RELATIVE_IMPORT = /\b(?:from|import|require)\s*\(?\s*(['"])(\..*?)\1/g
 
 /**
- * Returns the answer's path and the paths of all files in the same folder tree that it imports, directly or
- * indirectly. Paths that don't exist yet are included, because creating such a file changes the answer.
+ * Returns the paths of the answer and of every file that it imports, directly or indirectly, from its own
+ * folder tree. Paths that don't exist yet are included, because creating such a file changes the answer.
  */
 export function importedFiles(answer: string): readonly string[] {
   const folder = dirname(resolve(answer)) + sep
@@ -26,8 +26,8 @@ export function importedFiles(answer: string): readonly string[] {
 }
 
 /**
- * Returns a file's text, or an empty string if the file is unreadable or too large to compile. Checking the
- * answer reports the problem.
+ * Returns a file's text, or an empty string if the file is unreadable or too large to compile. Those errors
+ * are reported later, when the answer is checked.
  */
 function sourceOf(file: string): string {
   try {

@@ -188,8 +188,8 @@ export function counterexamplesIn(view: View | null): NamedWalk[] {
 }
 
 /**
- * Returns the first position from which a violation persists to the end, or null if the final state violates
- * no property.
+ * Returns the position where the final violation begins, that is, the earliest position after which it
+ * persists to the end of the trace. Returns null if the final state violates no property.
  */
 export function violationPosition(walk: Walk): number | null {
   const last = walk.steps.length

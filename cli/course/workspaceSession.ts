@@ -110,7 +110,7 @@ export class WorkspaceSession implements ExerciseSession {
     this.#checker ??= import('../../src/exercise/check/checker.ts').then(
       ({ Checker }) => new Checker(this.exercise),
     )
-    // The caller reports the error. Forget it, so that the next check tries again.
+    // The caller reports the error. Discard the failed promise, so that the next check tries again.
     this.#checker.catch(() => {
       this.#checker = null
     })

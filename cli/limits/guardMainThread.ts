@@ -1,4 +1,7 @@
-/** Limits the course protocols that run on the main thread, and keeps signals working while they run. */
+/**
+ * Enforces time and memory limits on course protocols that run on the main thread, and keeps signals working
+ * while those protocols run.
+ */
 import process from 'node:process'
 import { Worker } from 'node:worker_threads'
 import { requireMemory, THREAD_LIMITS, THREAD_MB } from '../../src/sandbox/memoryLimits.ts'
@@ -18,7 +21,7 @@ export function guardMainThread(entry: URL, exitCodes: MainWatchdogStart['exitCo
   onGuestCall(() => {
     if (isInTurn) return
     isInTurn = true
-    // In raw mode the handlers must stay, because they restore the terminal.
+    // In raw mode, leave the signal handlers installed, because they restore the terminal.
     const isRaw = process.stdin.isRaw === true
     if (isRaw) Atomics.store(screenTurn, 0, ++turns)
     const restores = isRaw ? [] : (['SIGINT', 'SIGTERM', 'SIGHUP'] as const).map(suspendHandlers)
@@ -31,8 +34,9 @@ export function guardMainThread(entry: URL, exitCodes: MainWatchdogStart['exitCo
 }
 
 /**
- * Restores the signal's default action of terminating, because a busy thread never runs its handlers. The
- * result reinstalls them, unless others have replaced them in the meantime.
+ * Removes a signal's handlers so that the signal terminates the process, because a busy thread would never
+ * run them. Returns a function that reinstalls the handlers, unless new ones have been installed in the
+ * meantime.
  */
 function suspendHandlers(signal: NodeJS.Signals): () => void {
   const handlers = process.rawListeners(signal) as (() => void)[]

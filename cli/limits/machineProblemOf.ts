@@ -8,7 +8,7 @@ export function machineProblemOf(error: unknown): MachineProblem | null {
   if (!(error instanceof Error)) return null
   const { code, syscall } = error as NodeJS.ErrnoException
   if (code !== undefined && syscall === 'mkdtemp') return temporaryProblem(code)
-  // At the limit, libraries fail in many ways that don't mention memory.
+  // When memory is nearly exhausted, libraries fail with many different errors that don't mention memory.
   const isAtLimit = spareMemoryMb() < THREAD_MB / 2
   return shortageIn(error.message) ?? (isAtLimit ? shortage(error.message.split('\n')[0]!) : null)
 }

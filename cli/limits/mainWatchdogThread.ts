@@ -1,6 +1,6 @@
 /**
- * Watches the course protocols that run on the main thread. A busy thread handles no events, so this one
- * interrupts it through the in-process inspector, which opens no port.
+ * Watches the course protocols that run on the main thread. The main thread handles no events while it is
+ * busy, so the watchdog thread interrupts it through the in-process inspector, which opens no port.
  */
 import { spawnSync } from 'node:child_process'
 import { constants, openSync, readSync, writeSync } from 'node:fs'
@@ -9,9 +9,12 @@ import { workerData } from 'node:worker_threads'
 import { CallMeter, currentUsage, POLL_MS, threadMs } from '../../src/sandbox/guestWatch.ts'
 import { END_HOOK, type MainWatchdogStart } from './mainWatchdogStart.ts'
 
-/** How long a screen must be frozen before this thread reads the keyboard in its place. */
+/** How long the screen must be frozen before this thread starts reading the keyboard itself. */
 const FROZEN_MS = 1000
-/** The CPU time for which a screen may be frozen, and so the longest that it can delay a signal. */
+/**
+ * The maximum CPU time for which the screen may stay frozen. This also limits how long a signal can be
+ * delayed.
+ */
 const MAX_FROZEN_MS = 15_000
 const CTRL_C = 3
 /** Leaves the alternate screen and shows the cursor. */
@@ -49,7 +52,7 @@ async function end(code: number, says: string | null): Promise<void> {
   }
 }
 
-/** The last resort, for a built-in function that never checks for interrupts. */
+/** Kills the process. This is the last resort when a built-in function never checks for interrupts. */
 function kill(says: string): void {
   try {
     if (turn.number !== 0) {
@@ -62,7 +65,10 @@ function kill(says: string): void {
   }
 }
 
-/** Reads the pending keys, because in raw mode Ctrl-C is a key and not a signal. */
+/**
+ * Reads the pending keystrokes and returns whether they include Ctrl-C. In raw mode, Ctrl-C doesn't raise a
+ * signal.
+ */
 function isCtrlCPressed(): boolean {
   try {
     keyboard ??= openSync('/dev/tty', constants.O_RDONLY | constants.O_NONBLOCK)

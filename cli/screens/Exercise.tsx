@@ -46,8 +46,8 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
   const [notice, say] = useNotice(problem === null ? null : toned('bad', problem))
   const [isResetting, setResetting] = useState(false)
   /**
-   * The number of the run whose report was showing when the learner switched to the task, or -1. The verdict
-   * of any later run replaces the task automatically.
+   * The run whose report was on screen when the learner switched to the task, or -1. When a later run
+   * produces a report, that report replaces the task automatically.
    */
   const [taskInRun, setTaskInRun] = useState(-1)
   const [hinted, setHinted] = useState({ check: '', count: 0 })

@@ -17,7 +17,7 @@ export class AnswerChecks extends Store {
   reportedRun = 0
   /** The results of the current run so far, or null if no run is in progress. */
   results: readonly CheckResult[] | null = null
-  /** A sentence on why the last run ended without a report, or null. */
+  /** A sentence that explains why the last run ended without a report, or null. */
   problem: string | null = null
   /** The number of the current or most recent run. */
   run = 0

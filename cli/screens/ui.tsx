@@ -94,8 +94,8 @@ export async function showPresentation(kernel: KernelClient, ascii: boolean): Pr
 }
 
 async function show(stack: ScreenStack, ascii: boolean): Promise<number> {
-  // From now on, a signal closes the screens so that they save their position, and only then is the terminal
-  // restored.
+  // From now on, a signal must first close the screens, so that they save their position before the terminal
+  // is restored.
   for (const [signal] of SIGNALS) process.removeAllListeners(signal)
   // Keys typed during startup were echoed and moved the cursor. Disable echo and return to the first column.
   process.stdin.setRawMode(true)

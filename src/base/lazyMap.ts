@@ -1,10 +1,10 @@
-/** Implements drafts of large Maps that copy only the entries a handler touches. */
+/** Implements lazy drafts of large Maps. A lazy draft copies only the entries that a handler touches. */
 import { byText, canonicalText, type Value } from './canonical.ts'
 import { makePrivateTag } from './privateTag.ts'
 
 type Entries = ReadonlyMap<Value, Value>
 
-/** Smaller Maps are cheaper to copy than to wrap. */
+/** The minimum size for a lazy draft. Smaller Maps are cheaper to copy than to wrap. */
 const MIN_SIZE = 64
 
 /**
@@ -13,13 +13,17 @@ const MIN_SIZE = 64
  */
 const versions = new WeakMap<Entries, { id: symbol; parent: symbol | null; changes: Entries | null }>()
 
-/** A draft as its base Map and the entries read or written since. */
+/**
+ * The contents of a lazy draft: its base Map, plus the entries that have been read or written through the
+ * draft.
+ */
 export interface Overlay {
   readonly base: Entries
   readonly touched: ReadonlyMap<Value, unknown>
 }
 
-// A WeakMap from drafts to overlays would keep each base alive for one more garbage collection.
+// Drafts are tagged rather than stored in a WeakMap, which would keep each base Map alive for one extra
+// garbage collection cycle.
 const drafts = makePrivateTag()
 const OVERLAY = Symbol('overlay')
 
@@ -31,9 +35,9 @@ export function allowLazyDrafts(map: Entries): Entries {
 }
 
 /**
- * Returns a draft that behaves like a mutable copy of `base`, or null if `base` doesn't qualify. `get`, `has`,
- * `set` and `size` take constant time, and anything else makes a real copy first. The draft is a proxy, so
- * native code such as `structuredClone` throws instead of seeing missing entries.
+ * Returns a draft that behaves like a mutable copy of `base`, or null if lazy drafts aren't enabled for
+ * `base`. `get`, `has`, `set` and `size` take constant time, and any other operation makes a real copy first.
+ * The draft is a proxy, so native code such as `structuredClone` throws instead of seeing an incomplete Map.
  */
 export function lazyDraft(base: Entries, draftOf: (value: Value) => Value): Map<Value, Value> | null {
   if (base.size < MIN_SIZE || !versions.has(base)) return null
@@ -83,8 +87,9 @@ export function overlayOf(draft: object): Overlay | undefined {
 }
 
 /**
- * Returns `base` with `changes` applied, in canonical order. Returns `known` if it was derived in the same way,
- * so that the second run of a handler costs no copy.
+ * Returns `base` with `changes` applied, in canonical order. If `known` was derived from the same base with
+ * the same changes, returns `known` itself, so that running a handler a second time doesn't copy the Map
+ * again.
  */
 export function withChanges(base: Entries, changes: Entries, known: Entries): Entries {
   if (changes.size === 0) return base

@@ -24,8 +24,8 @@ export function parseCsv(text: string, separator = separatorOf(text)): readonly 
 }
 
 /**
- * Detects the separator from the first line: a semicolon or tab if it outnumbers the commas, or else a comma.
- * Semicolons are common in locales that use a decimal comma.
+ * Detects the separator from the first line. Returns a semicolon or a tab if that character outnumbers the
+ * commas, and a comma otherwise. Semicolons are common in locales that use a decimal comma.
  */
 export function separatorOf(text: string): string {
   const [head = ''] = text.split('\n', 1)

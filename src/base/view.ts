@@ -32,7 +32,9 @@ export type View =
   | {
       readonly kind: 'lines'
       readonly lines: readonly Line[]
-      /** Marks a sentence of counts, which may be reworded without invalidating expected output. */
+      /**
+       * Marks the lines as a summary sentence, which may be reworded without invalidating expected output.
+       */
       readonly prose?: 'summary'
     }
   | {
@@ -40,9 +42,10 @@ export type View =
       readonly columns: readonly string[]
       readonly rows: readonly (readonly TableCell[])[]
       /**
-       * The part that may be reworded without invalidating expected output: the `headings`, the
-       * `laterHeadings` after the first, the text of `descriptions` (rows of a name and a sentence), or the text
-       * of `verdicts` (rows of a toned verdict, a property and a reason). By default nothing may.
+       * The part of the table that may be reworded without invalidating expected output. `headings` means all
+       * column headings, and `laterHeadings` means all but the first. `descriptions` means the sentence in
+       * rows that consist of a name and a sentence. `verdicts` means the wording in rows that consist of a
+       * styled verdict, a property and a reason. By default, the whole table must match exactly.
        */
       readonly prose?: 'headings' | 'laterHeadings' | 'descriptions' | 'verdicts'
     }
@@ -161,7 +164,7 @@ export interface CurveView {
 
 export interface Axis {
   readonly name: string
-  /** The lower bound of the axis, or null to derive it from the data. The same applies to `to`. */
+  /** The lower and upper bounds of the axis. A bound that is null is derived from the data. */
   readonly from: number | null
   readonly to: number | null
 }
@@ -193,7 +196,10 @@ export function linesView(...lines: readonly (string | Line)[]): View {
   return { kind: 'lines', lines: lines.map((line) => (typeof line === 'string' ? plain(line) : line)) }
 }
 
-/** Returns a view of one sentence whose facts are its numbers and names. See `prose`. */
+/**
+ * Returns a view of a one-sentence summary. When the view is compared with expected output, its wording may
+ * differ, but its numbers and names may not. See `prose`.
+ */
 export function summaryView(line: string | Line): View {
   return { kind: 'lines', lines: [typeof line === 'string' ? plain(line) : line], prose: 'summary' }
 }

@@ -1,5 +1,6 @@
 /**
- * Loads the protocols of an instructor's course into the sandbox, for this thread and the threads it starts.
+ * Loads the protocols of an instructor's course into the sandbox, both on this thread and on any threads that
+ * it starts.
  */
 import { basename, join } from 'node:path'
 import { courseFileNames } from '../courseFiles.ts'

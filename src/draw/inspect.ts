@@ -15,7 +15,7 @@ import { brief, type Change, diffFacts, type Fact, memoryFacts } from './state.t
  */
 export const LOOK_AHEAD = 1_000
 
-/** A fact about a node and the way the last step changed it. */
+/** A fact about a node, and how the last step changed that fact. */
 export interface NodeFact extends Fact {
   readonly node: string
   readonly change: Change
@@ -106,10 +106,13 @@ export function sightOf(
   }
 }
 
-/** The reason why there is no verdict in the state where a replay stopped early. */
+/** The reason shown for the missing verdicts when a replay stops early. */
 export const CUT_SHORT = 'the replay stopped early'
 
-/** Returns the details of the state where a replay stopped early, in which no property counts as holding. */
+/**
+ * Returns the details with every property that holds marked as undecided. Use this for the state where a
+ * replay stopped early.
+ */
 export function withoutPasses(details: StepDetails): StepDetails {
   const properties = details.properties.map(
     (now): Now => (now.kind === 'holds' ? { ...now, kind: 'open', why: CUT_SHORT } : now),

@@ -8,8 +8,9 @@ export interface Drawing {
   readonly body: string
 }
 
-/** The width of a character in pixels. `ROW` is the corresponding line height. */
+/** The width of a character in pixels. */
 const CHARACTER_WIDTH = 7.8
+/** The line height in pixels. */
 export const ROW = 19
 
 type Anchor = 'start' | 'middle' | 'end'

@@ -3,8 +3,8 @@ import type { Mark, TimelineRow, TimelineView, Tone } from '../base/view.ts'
 import { type Drawing, ROW, round, svgText, textPixels } from './svgParts.ts'
 
 /**
- * The minimum width of the column that holds step numbers or times. `LABEL_GAP` separates that column from
- * the diagram.
+ * The minimum width of the column that holds step numbers or times, including the `LABEL_GAP` before the
+ * diagram.
  */
 const MIN_LABELS = 70
 const LABEL_GAP = 14

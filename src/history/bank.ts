@@ -19,8 +19,8 @@ export interface BankOptions {
 
 /**
  * Checks the invariants of Jepsen's bank test: every read has the same total, and no balance is missing or
- * negative. A read is a map from accounts to balances, or a list of balances. Transfers are not replayed.
- * Throws `HistoryProblem` for other operations.
+ * negative. A read returns a map from accounts to balances, or a list of balances. Transfers are not
+ * replayed. Throws `HistoryProblem` for any operation other than `read` and `transfer`.
  */
 export function bank(history: History, options: BankOptions = {}): HistoryVerdict {
   const property = 'BankBalances'

@@ -21,7 +21,7 @@ export interface HistoryOperation {
   readonly invoke: number
   readonly return: number | null
   readonly outcome: 'ok' | 'fail' | 'info'
-  /** The kind of operation: `read`, `write`, `cas`, `enqueue`, `dequeue`, `add`. */
+  /** The kind of operation, such as `read`, `write`, `cas`, `enqueue`, `dequeue` or `add`. */
   readonly f: string
   /** The key, if the object is a map of registers. Null if there is only one object. */
   readonly key: string | null
@@ -45,7 +45,7 @@ export class HistoryProblem extends Error {
   }
 }
 
-/** Returns the name that messages use for an operation, such as `c1.3`. */
+/** Returns an operation's name for use in messages, such as `c1.3`. */
 export function operationName(operation: Pick<HistoryOperation, 'process' | 'n'>): string {
   return `${operation.process}.${operation.n}`
 }

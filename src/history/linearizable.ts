@@ -69,8 +69,9 @@ export function linearizable(
 }
 
 /**
- * Merges the linearizations of independent objects. Each operation takes effect at the latest invocation so
- * far on its own object, which lies within its interval, so sorting by that point respects real time.
+ * Merges the linearizations of independent objects. An operation's linearization point is taken to be the
+ * latest invocation among it and its predecessors on the same object. That point lies within the operation's
+ * interval, so sorting by it preserves the real-time order.
  */
 function merged(orders: readonly History[]): History {
   const points = orders.flatMap((order) => {
@@ -83,7 +84,10 @@ function merged(orders: readonly History[]): History {
   return points.sort((a, b) => a.point - b.point).map(({ operation }) => operation)
 }
 
-/** The relevant operations of one object, and the search that ordered them unless the shortcut applied. */
+/**
+ * The relevant operations of one object, and the search for their linearization. `search` is null if the
+ * shortcut decided the result.
+ */
 interface Part {
   readonly left: History
   readonly search: Search | null

@@ -19,7 +19,10 @@ interface Item {
 
 const NO_LANES: readonly number[] = []
 
-/** A stack frame: a configuration on the current path, and the progress made through its successors. */
+/**
+ * A stack frame. It holds a configuration on the current path and records which of its successors have been
+ * tried.
+ */
 interface Frame {
   readonly items: Item[]
   /** The index of the current item in `items`. */
@@ -45,7 +48,7 @@ export interface DeadEnd {
   readonly states: readonly Value[]
   /** The optional operations that were tried at this point. */
   readonly tried: readonly number[]
-  /** The operations that the order allows next but whose results the model rejects. */
+  /** The operations that could come next according to `order`, but whose results the model rejects. */
   readonly rejected: readonly number[]
 }
 
@@ -252,7 +255,7 @@ export class Search {
     return limit
   }
 
-  /** Returns the operations that the order allows next. */
+  /** Returns the operations that could come next according to `order`. */
   private heads(): number[] {
     const { lanes, from } = this.order
     const limit = this.limit()
@@ -276,7 +279,9 @@ export class Search {
     this.frames.length = 0
   }
 
-  /** Returns the operations that were linearized in the given frames, each of which has advanced a lane. */
+  /**
+   * Returns the operations that were linearized in the given frames. Every frame must have advanced a lane.
+   */
   private pathOf(frames: readonly Frame[]): number[] {
     const path: number[] = []
     const cursor = new Int32Array(this.done.length)
@@ -305,8 +310,9 @@ function hasBit(words: Int32Array, bit: number): boolean {
 }
 
 /**
- * Returns the twin of each optional operation, as an index into `optional`, or -1 if it has none. A twin is
- * the closest earlier operation that has the same effect and is enabled whenever the later one is.
+ * Returns the twin of each optional operation, as an index into `optional`, or -1 if it has none. An
+ * operation's twin is the closest earlier operation that has the same effect and is enabled under the same
+ * conditions.
  */
 function twinsOf(
   { operations, optional, until, needLane, need, strict }: Order,

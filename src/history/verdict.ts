@@ -4,8 +4,9 @@ import type { HistoryOperation } from './history.ts'
 /**
  * The verdict on a history.
  *
- * - `held`: some order explains the whole history. `linearizable` returns it as `order` on request: the
- *   successful operations, and those of unknown outcome that it takes to have happened.
+ * - `held`: some order explains the whole history. On request, `linearizable` returns that order in `order`.
+ *   It contains the successful operations, plus the operations of unknown outcome that are assumed to have
+ *   taken effect.
  * - `broken`: no order does. `witness` is a small set of operations that demonstrates the violation, in
  *   invocation order, and `why` explains it in a sentence.
  * - `gaveUp`: `why` names the exhausted budget or the reason the history cannot be checked. This is not a

@@ -52,8 +52,8 @@ export function checkByZones(history: readonly HistoryOperation[], model: Sequen
 }
 
 /**
- * Returns a linearization of a history that `checkByZones` has accepted. No zone starts inside a forward zone
- * and also ends there, so the clusters can run in the order in which their zones start.
+ * Returns a linearization of a history that `checkByZones` has accepted. No zone lies entirely inside a
+ * forward zone, so the clusters can be ordered by the start of their zones.
  */
 export function orderByZones(
   history: readonly HistoryOperation[],

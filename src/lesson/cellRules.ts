@@ -1,4 +1,4 @@
-/** Advises on cells that parse but probably don't mean what their author intended. */
+/** Reports advice for cells that parse but probably don't mean what their author intended. */
 import { type Cell, cellsOf, isNamed, type Lesson } from './lesson.ts'
 import type { LessonIssue, LessonRule } from './lessonIssue.ts'
 import { suggest } from './typos.ts'
@@ -24,7 +24,8 @@ export function cellAdvice(lesson: Lesson, text: string): readonly LessonIssue[]
 }
 
 function* idAdvice({ id, kind }: Cell, settings: readonly string[]): Generator<Advice> {
-  // An explicit `id=cell-3` is fixed too.
+  // An explicit id such as `id=cell-3` looks positional, but it doesn't change when cells are added or
+  // removed.
   if (!isNamed(id) && !settings.includes('id'))
     yield [
       'cell id',

@@ -1,10 +1,14 @@
-/** Maps the positional cell ids that earlier releases stored to the fixed ids of the built-in lessons. */
+/**
+ * Earlier releases identified cells by position. This module maps those positional ids to the fixed ids that
+ * the built-in lessons use now.
+ */
 import { cellsOf, isNamed, type Lesson } from './lesson.ts'
 import { RELEASED_CELLS, type Release } from './releasedCells.ts'
 
 /**
- * Returns the fixed id of the cell that `release` called `id`. If the release is unknown (null), the releases
- * that used the id must agree on it. Returns null if they don't, or if there is no such cell anymore.
+ * Returns the fixed id of the cell that had the positional id `id` in `release`. If `release` is null
+ * (unknown), the id must refer to the same cell in every release that used it. Returns null if the id is
+ * ambiguous or the cell no longer exists.
  */
 export function fixedId(lesson: string, id: string, release: Release | null): string | null {
   if (isNamed(id) || !Object.hasOwn(RELEASED_CELLS, lesson)) return null
@@ -16,8 +20,9 @@ export function fixedId(lesson: string, id: string, release: Release | null): st
 }
 
 /**
- * Returns the id under which `lesson` has the cell that was stored as `id`, or `id` if there is no better
- * one. An instructor's lesson may share its name with a built-in lesson, so its own ids take precedence.
+ * Translates a stored cell id to the id that the cell now has in `lesson`. Returns `id` unchanged if there is
+ * no translation. An instructor's lesson may have the same name as a built-in lesson, so an id that already
+ * exists in `lesson` is never translated.
  */
 export function currentId(lesson: Lesson, id: string, release: Release | null): string {
   const fixed = fixedId(lesson.id, id, release)

@@ -1,14 +1,15 @@
 /**
- * Lists the cells of the built-in lessons that two releases identified by position, as `cell-N`. Learners'
- * progress files and notebooks still contain those ids, so the numbers in this file never change.
+ * Two earlier releases identified some cells of the built-in lessons by position, as `cell-N`. This file
+ * lists those cells. Learners' progress files and notebooks still contain the positional ids, so the numbers
+ * here must never change.
  */
 
 /** `first` is commit 79bf9dd and `second` is commit 704f9d80. */
 export type Release = 'first' | 'second'
 
 /**
- * A cell's fixed id and its position in each release, or null if that release didn't have it. The id is null
- * if the cell has been removed or now asks something else.
+ * A cell's fixed id, followed by its position in each release. A position is null if that release didn't have
+ * the cell. The id is null if the cell has been removed or now asks a different question.
  */
 type ReleasedCell = readonly [id: string | null, first: number | null, second: number | null]
 
@@ -235,11 +236,11 @@ export const RELEASED_CELLS: { readonly [lesson: string]: readonly ReleasedCell[
   ],
 }
 
-/** The evidence from which stored data can be attributed to a release. */
+/** The clues that show which release stored some data. */
 interface ReleaseEvidence {
   /** The opening words of the cell's source. */
   readonly opening: string
-  /** The ids of the lesson's cells that the other release didn't have, separated by spaces. */
+  /** The ids of the lesson's cells that exist only in this release, separated by spaces. */
   readonly ownCells: string
 }
 

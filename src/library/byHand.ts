@@ -1,4 +1,7 @@
-/** The public `byHand`, whose run validates node names and watches each step. */
+/**
+ * The public `byHand` function. The run that it returns validates node names and monitors each step for
+ * mistakes in the test.
+ */
 import {
   matches,
   type Pattern,
@@ -30,7 +33,7 @@ export function byHand(model: Model, second?: string | Strictness, third: Strict
   return watch.run(() => startRun(model, token, watchedRun(watch)))
 }
 
-/** Returns the class of a run, and of its branches, that reports to `watch`. */
+/** Returns a subclass of `ScriptedRun` that reports to `watch`. Branches of the run use the same subclass. */
 function watchedRun(watch: Watch): typeof ScriptedRun {
   return class WatchedRun extends ScriptedRun {
     override take(choice: Choice): this {
@@ -46,7 +49,8 @@ function watchedRun(watch: Watch): typeof ScriptedRun {
       return watch.run(() => super.tryTo(choice))
     }
 
-    // These two take many steps, and intercept the globals only once.
+    // `deliverAll` and `wait` take many steps. Wrapping the whole call means that the globals are patched
+    // only once.
     override deliverAll(except?: Pattern): this {
       return watch.run(() => super.deliverAll(except))
     }

@@ -1,4 +1,4 @@
-/** Records which messages, timers and requests a run exercised, and describes those that it didn't. */
+/** Records which messages, timers and requests a run exercised, and describes the ones that it missed. */
 import type { StepInput } from '../node/input.ts'
 import type { AnyNode, Effect } from '../node/node.ts'
 import { findHandler } from '../node/step.ts'
@@ -8,16 +8,22 @@ import type { World } from '../world/world.ts'
 import { didYouMean } from './shapes.ts'
 
 export class Coverage {
-  /** Whether a message or timer handler ran, possibly before the run's starting state. */
+  /**
+   * Whether a message or timer handler has run, either during the run or in the steps that led to its
+   * starting state.
+   */
   handlerRan = false
-  /** Whether there was a message or timer with a handler, whether or not it got to run. */
+  /** Whether any message or timer had a handler, even if that handler never ran. */
   hadWork = false
   /** Whether a node sent a message or emitted an output. */
   hadEffect = false
   hadOutput = false
   /** Whether a handler read the clock after the first boot. */
   readClockInHandler = false
-  /** The warnings about missing handlers. Those for messages between nodes are keyed by type. */
+  /**
+   * The warnings about missing handlers. A warning about a message between nodes is keyed by the message
+   * type.
+   */
   private readonly unhandled = new Map<string, string>()
   /** The types of the messages that were sent to at least one node with a handler. */
   private readonly handledTypes = new Set<string>()
@@ -28,7 +34,7 @@ export class Coverage {
   private readonly sent = new Map<string, number>()
   private readonly tooLate = new Map<string, string>()
 
-  /** `model` is the model being run. A series of runs may replace it. */
+  /** `model` is the model being run. During a series of runs, it may be replaced for each run. */
   constructor(public model: Model) {}
 
   /** Records a node's processing of one event. */
@@ -48,7 +54,10 @@ export class Coverage {
     }
   }
 
-  /** Records the state in which a run starts and, if known, the trace that led to it. */
+  /**
+   * Records the state in which a run starts, along with the trace that led to that state if the trace is
+   * known.
+   */
   noteStart(world: World, trace?: readonly Choice[]): void {
     this.noteSentIn(world)
     // Without a trace, elapsed time is the only evidence of earlier steps.
@@ -57,12 +66,18 @@ export class Coverage {
     this.hadEffect ||= ran
   }
 
-  /** Records the requests that the clients have sent in a state, whether or not they arrived. */
+  /**
+   * Records the requests that the clients have sent as of the given state, including any that haven't
+   * arrived.
+   */
   noteSentIn({ clients }: World): void {
     for (const [client, operations] of Object.entries(clients)) this.noteSent(client, operations.length)
   }
 
-  /** Records the requests of a run that ends at `untilMs`: the given ones and those of the model's clients. */
+  /**
+   * Records the requests planned for a run that ends at `untilMs`. These include both `requests` and the
+   * requests of the model's clients.
+   */
   notePlan(requests: readonly TimedRequest[] = [], untilMs = Number.POSITIVE_INFINITY): void {
     for (const { to, body } of Object.values(this.model.clients).flat()) this.noteRequest(to, body.type)
     for (const { atMs, client, to, body } of requests)
@@ -80,7 +95,10 @@ export class Coverage {
     return [...unhandled.map(([, warning]) => warning), ...this.tooLate.values()]
   }
 
-  /** Describes the first request of each client that was never sent. */
+  /**
+   * Returns a warning for each client that didn't send all of its requests. The warning names the first
+   * unsent request.
+   */
   get unsentRequests(): readonly string[] {
     return Object.entries(this.model.clients).flatMap(([client, requests]) => {
       const sent = Math.max(1, this.sent.get(client) ?? 0)
@@ -125,7 +143,10 @@ export class Coverage {
       )
   }
 
-  /** A broadcast may reach roles that ignore it, so one receiver with a handler is enough. */
+  /**
+   * Records a message. A broadcast may reach roles that ignore it, so a message type counts as handled if at
+   * least one receiver has a handler for it.
+   */
   private noteMessage(from: string, to: string, type: string): void {
     const handlers = this.model.nodes[to]?.on
     if (handlers === undefined || this.handledTypes.has(type)) return

@@ -49,7 +49,7 @@ const PROTOCOL = Object.keys({
   view: 0,
 } satisfies Record<keyof ProtocolDefinition, 0>)
 
-/** The function that each kind of judge needs. */
+/** The name of the function that each kind of `judge` must define. */
 const JUDGES: Record<AnyProperty['judge']['kind'], string> = {
   always: 'broken',
   atRest: 'broken',
@@ -62,8 +62,9 @@ const JUDGES: Record<AnyProperty['judge']['kind'], string> = {
 const clientRequests = listOf(fields({ to: nodeName, body } satisfies Shapes<ClientRequest>, ['to', 'body']))
 
 /**
- * Throws for a request to a missing node, an invalid judge or a misspelled field. A definition may also carry
- * its author's own data, so other unknown fields only produce the warnings that this function returns.
+ * Validates a model's definitions and returns any warnings. Throws for a request to a nonexistent node, an
+ * invalid `judge` or a misspelled field. Other unknown fields produce only a warning, because authors may
+ * attach their own data to a definition.
  */
 export function checkDefinitions(model: Model, place: Place): readonly string[] {
   for (const [client, list] of Object.entries(model.clients))

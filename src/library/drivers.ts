@@ -1,4 +1,7 @@
-/** The public `explore`, `simulate`, `fuzz` and `shrink`, which validate their options and watch the run. */
+/**
+ * The public `explore`, `simulate`, `fuzz` and `shrink` functions. All of them validate their options, and
+ * all but `shrink` also monitor the run for mistakes in the test.
+ */
 import {
   type Exploration,
   type ExploreOptions as SearchOptions,
@@ -70,7 +73,10 @@ export function explore(model: Model, options: ExploreOptions = {}): Exploration
   })
 }
 
-/** Like `Watch.requireCoverage`, but also warns about timers that a timed search is too short for. */
+/**
+ * Like `Watch.requireCoverage`, but also warns about timers that can't expire within the time that a timed
+ * search covers.
+ */
 export function requireSearchCoverage(
   watch: Watch,
   verdicts: Exploration['verdicts'],
@@ -141,7 +147,8 @@ export function fuzz(model: Model, options: FuzzOptions = {}): Fuzzed {
     if (options.from !== undefined) watch.coverage.noteStart(options.from)
     watch.coverage.notePlan(options.requests, runLengthMs(options))
     const result = runFuzzer(model, options)
-    // Random runs always give up on some kinds of property, which doesn't mean that they stopped early.
+    // Random runs can't check some kinds of property, so a `gaveUp` verdict doesn't mean that the runs
+    // stopped early.
     const judged = result.verdicts.filter(({ kind }) => kind !== 'gaveUp')
     const isJudged = judged.length > 0 || result.verdicts.length === 0
     if (options.runs === undefined && isJudged) watch.requireCoverage(judged)
@@ -150,8 +157,9 @@ export function fuzz(model: Model, options: FuzzOptions = {}): Fuzzed {
 }
 
 /**
- * Minimizes a counterexample to one with fewer faults, fewer events and smaller values. Only `explore`
- * guarantees a shortest one. Returns null if the trace, replayed from `first`, does not violate the property.
+ * Minimizes a counterexample, so that it has fewer faults, fewer events and smaller values. The result isn't
+ * necessarily a shortest counterexample; only `explore` guarantees that. Returns null if the trace does not
+ * violate the property when replayed from `first`.
  */
 export function shrink(
   model: Model,

@@ -1,4 +1,7 @@
-/** The public `explored`, which validates its options and watches the search. */
+/**
+ * The public `explored` function, which validates its options and monitors the search for mistakes in the
+ * test.
+ */
 import { count } from '../base/verdict.ts'
 import { CLOCK, exploreFrom } from '../exercise/kit/drivers.ts'
 import type { DriverResult } from '../exercise/kit/matchers.ts'

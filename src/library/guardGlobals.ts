@@ -1,7 +1,10 @@
-/** Detects handlers that use real time, real randomness or asynchronous work, which no driver controls. */
+/**
+ * Detects handlers that use real time, real randomness or asynchronous work, none of which the simulator or
+ * the model checker can control.
+ */
 import { createHook } from 'node:async_hooks'
 
-/** Something that a handler must not do, such as `called Date.now()`, and what to do instead. */
+/** A forbidden action by a handler, such as `called Date.now()`, and advice on what to do instead. */
 export interface Leak {
   readonly did: string
   readonly instead: string
@@ -22,15 +25,18 @@ export const ASYNC_WORK: Leak = {
   instead: 'Handlers are synchronous: send a message or arm a timer, and continue in its handler.',
 }
 
-/** The number of reads after which a handler is assumed to be busy-waiting and gets the real time again. */
+/**
+ * The number of clock reads after which a handler is assumed to be busy-waiting. From then on, handlers see
+ * the real time again.
+ */
 const MAX_FROZEN_READS = 10_000
 
 type AnyFunction = (...args: unknown[]) => unknown
 
 /**
  * Runs the synchronous function `body` with the globals intercepted, and then restores them. If `blocks` is
- * set, an intercepted call throws, so that no timer is left running. Otherwise it goes through, except that
- * `Date` stands still for handlers, so that the verdict doesn't depend on the speed of the machine.
+ * set, an intercepted call throws, so that no timer is left running. Otherwise the call proceeds, but
+ * handlers see a frozen `Date`, so that the verdict doesn't depend on the speed of the machine.
  */
 export function guardGlobals<T>(listener: GuardListener, blocks: boolean, body: () => T): T {
   const restore: (() => void)[] = []
@@ -68,7 +74,7 @@ export function guardGlobals<T>(listener: GuardListener, blocks: boolean, body: 
           },
         }),
     )
-  // The hook also sees promises, and timers that were imported from `node:timers`.
+  // The async hook also detects promises, as well as timer functions imported from `node:timers`.
   const hook = createHook({
     init(_id, type) {
       if (!listener.isInHandler) return

@@ -1,4 +1,4 @@
-/** The public `makeModel`, which validates its input. */
+/** The public `makeModel` function, which validates its input. */
 import { currentRun } from '../exercise/kit/checkRun.ts'
 import type { Model, ModelInput, ModelOptions, Protocol } from '../world/model.ts'
 import { makeModel as instantiate } from '../world/protocol.ts'
@@ -60,7 +60,8 @@ export function makeModel(protocol: Protocol, input: ModelInput = {}): Model {
   // An option that is undefined must not replace the protocol's setting.
   const given = Object.entries(input.options ?? {}).filter(([, value]) => value !== undefined)
   const model = instantiate(protocol, { ...input, options: Object.fromEntries(given) })
-  // The drivers print the warnings, because they know whether the test is strict.
+  // Ignore the warnings here. Functions such as `explore` report them later, because only they know whether
+  // the test is strict.
   checkDefinitions(model, place)
   return model
 }

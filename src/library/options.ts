@@ -1,4 +1,4 @@
-/** The options that each driver accepts. */
+/** Defines the valid options for `explore`, `simulate`, `fuzz` and the other functions that run a model. */
 import type { ExploreOptions } from '../run/explore/explore.ts'
 import type { FuzzOptions } from '../run/fuzz/fuzz.ts'
 import type { ShrinkOptions } from '../run/fuzz/shrink.ts'
@@ -28,7 +28,7 @@ import {
   valid,
 } from './shapes.ts'
 
-/** The option that every driver accepts. */
+/** The option shared by the functions that run a model. */
 export interface Strictness {
   /**
    * Whether to throw instead of printing a warning when a run may have tested less than intended, for example
@@ -39,7 +39,10 @@ export interface Strictness {
 
 const isModel = (value: unknown): boolean => isRecord(value) && 'protocol' in value && 'nodes' in value
 
-/** Checks that `model` is one, and returns the place of the options in a call on it. */
+/**
+ * Throws if `model` is not a model. Otherwise returns the `Place` of the options argument in `call`, for use
+ * in error messages.
+ */
 export function placeIn(call: string, model: Model): Place {
   valid('the result of makeModel(protocol)', isModel)(model, { call, path: 'the model', nodes: [] })
   return { call, path: '', nodes: model.cluster.names }
@@ -62,7 +65,7 @@ export const requests = listOf(
 const nodeNames = listOf(nodeName)
 const traitors: Shape = (value, place) => (Array.isArray(value) ? nodeNames : amount)(value, place)
 
-/** `budgetsOf` validates the counts. */
+/** The shape of the budgets. The numeric budgets are validated later, by `budgetsOf`. */
 const budgets = fields({
   ...Object.fromEntries(Object.keys(DEFAULT_BUDGETS).map((name) => [name, anything])),
   ...({ traitors, mayCrash: nodeNames, badClocks: nodeNames } satisfies Partial<Shapes<Budgets>>),

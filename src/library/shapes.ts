@@ -9,10 +9,10 @@ export interface Place {
   readonly nodes: readonly string[]
 }
 
-/** Throws if a value is invalid. */
+/** A validator, which throws if the value is invalid. */
 export type Shape = ((value: unknown, place: Place) => void) & { readonly fields?: readonly string[] }
 
-/** A shape for every field of `T`, so that the compiler notices a new option that has none. */
+/** A validator for every field of `T`, so that adding an option without a validator is a compile error. */
 export type Shapes<T> = { readonly [Field in keyof T]-?: Shape }
 
 export function inside(place: Place, field: string): Place {
@@ -31,7 +31,7 @@ export function didYouMean(word: string, known: readonly string[]): string {
   return meant === null ? '' : ` Did you mean "${meant}"?`
 }
 
-/** Names for the same thing in different drivers or in common usage. */
+/** Groups of names that mean the same thing, either in different parts of the API or in common usage. */
 const SYNONYMS: readonly (readonly string[])[] = [
   ['budgets', 'faults', 'limits'],
   ['drops', 'drop', 'loss', 'losses'],
@@ -62,7 +62,7 @@ export function isRecord(value: unknown): value is { readonly [field: string]: u
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** For a value that the engine validates. */
+/** Accepts any value. Use it for values that the engine validates itself. */
 export const anything: Shape = () => {}
 export const flag = valid('true or false', (value) => typeof value === 'boolean')
 export const text = valid('a string', (value) => typeof value === 'string')
@@ -84,7 +84,10 @@ export function listOf(item: Shape): Shape {
   }
 }
 
-/** One of the `known` strings. `what` is their noun, such as `node`. */
+/**
+ * Returns a validator that accepts only the `known` strings. `what` is the noun to use in the error message,
+ * such as `node`.
+ */
 export function oneOf(what: string, known: readonly string[]): Shape {
   return (value, place) => {
     text(value, place)
@@ -98,7 +101,10 @@ export function oneOf(what: string, known: readonly string[]): Shape {
 
 export const nodeName: Shape = (value, place) => oneOf('node', place.nodes)(value, place)
 
-/** An object with only the given fields. A field that is `undefined` counts as absent. */
+/**
+ * Returns a validator for an object that has only the given fields. A field that is `undefined` counts as
+ * absent.
+ */
 export function fields(shapes: { readonly [field: string]: Shape }, required: readonly string[] = []): Shape {
   const known = Object.keys(shapes)
   const shape: Shape = (value, place) => {

@@ -1,4 +1,7 @@
-/** The public `simulated`, which fills in defaults, validates its options and watches the runs. */
+/**
+ * The public `simulated` function, which fills in defaults, validates its options and monitors the runs for
+ * mistakes in the test.
+ */
 import { randomStream } from '../base/random.ts'
 import { type SimulateRunsOptions, simulateRuns } from '../exercise/kit/drivers.ts'
 import type { DriverResult } from '../exercise/kit/matchers.ts'
@@ -22,17 +25,23 @@ import { validates, Watch, watches } from './watch.ts'
 
 type RunPlan = Omit<SimulateOptions, 'seed'>
 
-/** The options of `simulated`. Whatever `run(n)` returns overrides the options that all runs share. */
+/** The options for `simulated`. The options that `run(n)` returns override those shared by all runs. */
 export interface SimulatedOptions
   extends Partial<Omit<SimulateRunsOptions, 'faults'>>,
     Pick<SimulateOptions, 'untilMs' | 'maxSteps' | 'requests'>,
     Strictness {
-  /** The faults of every run. If `run` supplies the faults, this may list their names for the reported bound. */
+  /**
+   * The fault plan for every run. If `run` supplies the faults, this may instead be a list of their names,
+   * which is shown in the reported bound.
+   */
   readonly faults?: FaultPlan | readonly string[]
 }
 
 const DEFAULT_RUNS = 100
-/** Replaces a model's default delay of exactly 1 ms, with which every run would deliver in the same order. */
+/**
+ * The delay range that replaces a model's default delay of exactly 1 ms. With a fixed delay, every run would
+ * deliver its messages in the same order.
+ */
 const VARIED_DELAY_MS = [1, 20] as const
 
 const runOptions = fields(RUN_OPTIONS)
@@ -79,7 +88,10 @@ export function simulated(
   return watchRuns(new Watch('simulated', first, options.strict), modelOf, filled)
 }
 
-/** Validation needs the first run's model early, and the user's function must not be called twice for it. */
+/**
+ * Caches the result of `make(0)`. Validation needs the first run's model early, and the user's function must
+ * not be called twice for that run.
+ */
 function rememberingFirst<T>(make: (n: number) => T): (n: number) => T {
   let first: T | undefined
   return (n) => {
@@ -92,7 +104,8 @@ function rememberingFirst<T>(make: (n: number) => T): (n: number) => T {
 function withDefaults(options: SimulatedOptions): SimulateRunsOptions {
   const { runs = DEFAULT_RUNS, run, faults = [], untilMs, maxSteps, requests } = options
   const isPlan = (value: typeof faults): value is FaultPlan => isRecord(value)
-  // Published checks may carry stray fields with these names, which have never had an effect.
+  // Existing exercise checks may pass these options along with `run`. There they have never had an effect, so
+  // keep ignoring them.
   const shared: RunPlan =
     run !== undefined && !validates(options)
       ? {}
@@ -168,8 +181,9 @@ function watchRuns(watch: Watch, modelOf: (n: number) => Model, options: Simulat
 }
 
 /**
- * Moves a plan's crashes to just after random handler calls, whose number is estimated from the previous run.
- * A crash at a random time almost always misses a workload that lasts only a few milliseconds.
+ * Reschedules a plan's crashes so that each occurs just after a randomly chosen handler call. The number of
+ * calls is estimated from the previous run. A crash at a random time would almost always miss a workload that
+ * lasts only a few milliseconds.
  */
 function withAimedCrashes(plan: RunPlan, { model, first, moments }: Simulation, n: number): RunPlan {
   const { faults } = plan

@@ -1,4 +1,4 @@
-/** Watches a library call for signs that it tests less than its author intended, and reports them. */
+/** Monitors a library call and reports any sign that it tests less than its author intended. */
 import type { Verdict } from '../base/verdict.ts'
 import { currentRun } from '../exercise/kit/checkRun.ts'
 import { type HandlerObserver, observeHandlers } from '../node/handlerObserver.ts'
@@ -12,14 +12,17 @@ import { ASYNC_WORK, type GuardListener, guardGlobals, type Leak } from './guard
 import { placeIn, type Strictness } from './options.ts'
 
 /**
- * Returns whether to validate a call's options. An exercise's checks must opt in with `strict`, because a slip
- * in a published check must not start to fail learners' answers.
+ * Returns whether to validate a call's options. An exercise's checks must opt in with `strict`, because a
+ * harmless mistake in a published check must not suddenly cause learners' answers to fail.
  */
 export function validates(options: Strictness | undefined): boolean {
   return !currentRun().isHosted || options?.strict === true
 }
 
-/** Returns whether to watch handlers. A learner's starter legitimately has none, and has its own sandbox. */
+/**
+ * Returns whether to monitor handlers. They aren't monitored in an exercise, because starter code may
+ * legitimately have no handlers and an answer already runs in a sandbox.
+ */
 export function watches(): boolean {
   return !currentRun().isHosted
 }
@@ -46,7 +49,7 @@ export class Watch implements HandlerObserver, GuardListener {
     this.use(model)
   }
 
-  /** Validates a model and attributes the following handler calls to it. */
+  /** Validates a model and attributes subsequent handler calls to it. */
   use(model: Model): void {
     this.warn(...checkDefinitions(model, placeIn(this.call, model)))
     this.coverage.model = model
@@ -56,7 +59,10 @@ export class Watch implements HandlerObserver, GuardListener {
     for (const warning of warnings) this.warnings.add(warning)
   }
 
-  /** Runs `body` under observation. Then prints the new warnings, or throws them if the test is strict. */
+  /**
+   * Runs `body` while monitoring its handlers, and then prints any new warnings. If the test is strict,
+   * throws an error with those warnings instead.
+   */
   run<T>(body: () => T): T {
     if (this.isRunning) return body()
     this.isRunning = true
@@ -71,20 +77,20 @@ export class Watch implements HandlerObserver, GuardListener {
       throw error
     } finally {
       this.isRunning = false
-      // After a failure, the warnings often explain it.
+      // Print the warnings even after a failure, because they often explain it.
       for (const warning of this.takeWarnings())
         console.warn(`splitbrain: warning in ${this.call}: ${warning}`)
     }
   }
 
   /**
-   * Throws if a run passed although no handler ran, and warns about requests that it never sent. A run that
-   * failed or gave up may have stopped early, so what it left out proves nothing.
+   * Throws if a run passed even though no handler ran, and warns about requests that were never sent. Does
+   * nothing if the run failed or gave up, because such a run may have stopped early.
    */
   requireCoverage(verdicts: readonly Verdict[]): void {
     if (verdicts.some(({ kind, bound }) => kind !== 'held' || bound.partial)) return
     const { handlerRan, hadWork, hadEffect, hadOutput, mistakes, unsentRequests } = this.coverage
-    // A node that only recovers from its disk and emits the result in `start` is a meaningful test.
+    // A test is still meaningful if its node only recovers from disk and emits the result in `start`.
     if (!handlerRan && !(hadOutput && !hadWork && mistakes.length === 0)) {
       const advice = hadWork
         ? 'Messages or timers were pending, but the budgets, faults or length of the run kept them from being processed.'

@@ -48,9 +48,9 @@ export async function foreignRun(options: ForeignOptions): Promise<ForeignReport
 class ForeignRun {
   private isStopped = false
   private readonly history: HistoryOperation[] = []
-  /** The node that received each operation of the history, by index. */
+  /** The node that received each operation, indexed like `history`. */
   private readonly targets: string[] = []
-  /** The index in the history of the first final request. */
+  /** The index in `history` where the final requests begin. */
   private finalFrom = Number.POSITIVE_INFINITY
   private readonly errors: Record<string, number> = {}
   private readonly plan: readonly PlannedFault[]

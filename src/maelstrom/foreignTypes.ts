@@ -1,4 +1,4 @@
-/** Defines the options and the report of a run of external programs. */
+/** Defines the options and report types for testing external programs. */
 import type { HistoryOperation } from '../history/history.ts'
 import type { IsolationVerdict } from '../history/transactions/isolated.ts'
 import type { LevelName } from '../history/transactions/levels.ts'
@@ -39,7 +39,7 @@ export interface ForeignOptions {
 
 export interface ForeignReport {
   readonly verdict: HistoryVerdict | IsolationVerdict
-  /** What the run never exercised. Empty unless the check passed. */
+  /** The behavior that the run never exercised. Empty unless the check passed. */
   readonly notShown: readonly Gap[]
   /** The protocol violation that ended the run, if any. */
   readonly misdeed: ProtocolViolation | null

@@ -88,8 +88,9 @@ function messageGaps(traffic: Traffic): readonly Gap[] {
 }
 
 /**
- * Reports that no committed offset was ever listed, or none on a node other than those that received it. A
- * commit of offset 0 proves nothing, because a node that stores no commits may list 0 by default.
+ * Reports a gap if no node ever listed a committed offset, or if offsets were listed only by the nodes that
+ * received the commits. A commit of offset 0 proves nothing, because a node that stores no commits may list 0
+ * by default.
  */
 function commitGaps({ operations, nodes }: Traffic): readonly Gap[] {
   const offsetsIn = (value: Json) => Object.entries(value as { readonly [key: string]: number })
@@ -102,7 +103,7 @@ function commitGaps({ operations, nodes }: Traffic): readonly Gap[] {
   let [anywhere, acrossNodes] = [false, false]
   for (const list of operations.filter((one) => one.f === 'list_committed_offsets' && isOk(one)))
     for (const [key, listed] of offsetsIn(list.result)) {
-      // Some implementations list the next offset to read, which is one more.
+      // Some implementations list the next offset to read, which is the committed offset plus one.
       const sources = (commits.get(key) ?? []).filter(
         ({ offset, invoke }) => invoke < list.return! && (listed === offset || listed === offset + 1),
       )

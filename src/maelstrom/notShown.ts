@@ -1,4 +1,6 @@
-/** Lists the behavior that a passing run never exercised, and about which its verdict therefore says nothing. */
+/**
+ * Lists the behavior that a passing run never exercised. The run's verdict says nothing about that behavior.
+ */
 import { count } from '../base/verdict.ts'
 import type { HistoryOperation } from '../history/history.ts'
 import type { FaultKind } from './faults.ts'
@@ -9,24 +11,29 @@ export interface Gap {
   readonly text: string
 }
 
-/** An operation with the node that received it. `isFinal` marks the requests sent after the faults healed. */
+/**
+ * An operation and the node that received it. `isFinal` marks the requests sent after the faults were healed.
+ */
 export interface RoutedOperation extends HistoryOperation {
   readonly node: string
   readonly isFinal: boolean
 }
 
-/** The operations of a run, in order of invocation, and the names of its nodes. */
+/** A run's operations, in invocation order, and its node names. */
 export interface Traffic {
   readonly operations: readonly RoutedOperation[]
   readonly nodes: readonly string[]
 }
 
-/** Returns the gap in a list if `isMissing` is true, and an empty list otherwise. */
+/** Returns a list containing the gap if `isMissing` is true, and an empty list otherwise. */
 export function gapIf(isMissing: boolean, code: string, text: string): readonly Gap[] {
   return isMissing ? [{ code, text }] : []
 }
 
-/** Reports the request types and the nodes that had no success while the clients were running. */
+/**
+ * Reports the request types that never succeeded before the final requests, and the nodes on which no request
+ * succeeded in that time.
+ */
 export function requestGaps({ operations, nodes }: Traffic, types: readonly string[]): readonly Gap[] {
   const byType = types.flatMap((type) => {
     const all = operations.filter(({ f }) => f === type)
@@ -65,8 +72,9 @@ export function faultGaps(
 type Values = (operation: RoutedOperation) => readonly string[]
 
 /**
- * Returns whether any successful operation observed the write of another operation, and whether that write
- * was ever sent to a different node. A write of unknown outcome counts, because it may have taken effect.
+ * Determines whether writes were visible. `anywhere` is true if a successful operation observed another
+ * operation's write. `acrossNodes` is true if, in at least one such case, the two operations went to
+ * different nodes. A write of unknown outcome counts, because it may have taken effect.
  */
 function visibility(
   { operations }: Traffic,
@@ -87,7 +95,7 @@ function visibility(
   return { anywhere, acrossNodes: false }
 }
 
-/** Reports that no write was ever read, or else that none was read on another node. */
+/** Reports a gap if no write was ever read, and another if no write was read on a different node. */
 export function readGaps(traffic: Traffic, written: Values, observed: Values): readonly Gap[] {
   const { anywhere, acrossNodes } = visibility(traffic, written, observed)
   return [
@@ -96,7 +104,9 @@ export function readGaps(traffic: Traffic, written: Values, observed: Values): r
   ]
 }
 
-/** Reports that no write overlapped in time with another successful operation on the same key. */
+/**
+ * Reports a gap if no successful write overlapped in time with another successful operation on the same key.
+ */
 export function concurrencyGaps({ operations }: Traffic, writtenKeys: Values, keys: Values): readonly Gap[] {
   const [usedUntil, writtenUntil] = [new Map<string, number>(), new Map<string, number>()]
   for (const operation of operations.filter(isOk)) {

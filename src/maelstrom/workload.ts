@@ -1,6 +1,4 @@
-/**
- * A workload defines the requests that clients send, how replies are parsed and how the history is checked.
- */
+/** A workload defines which requests clients send, how replies are parsed and how the history is checked. */
 import type { Json } from '../base/canonical.ts'
 import type { RandomStream } from '../base/random.ts'
 import type { History } from '../history/history.ts'
@@ -55,7 +53,10 @@ export interface Workload {
    * by index.
    */
   spread?(history: History, times: readonly number[]): Spread | null
-  /** Lists what a passing run left unexercised, apart from request types that never succeeded. */
+  /**
+   * Lists the behavior that a passing run didn't exercise. Request types that never succeeded are reported
+   * separately.
+   */
   gaps?(traffic: Traffic): readonly Gap[]
   /** Checks the history. `last` holds each node's reply to the final request. */
   judge(history: History, last: History, level: LevelName): HistoryVerdict | IsolationVerdict

@@ -2,9 +2,12 @@
 import type { StepInput } from './input.ts'
 import type { Effect } from './node.ts'
 
-/** A driver may run the same step several times, so an observer must not rely on the number of calls. */
+/**
+ * An observer of handler calls. The same step may run several times, so an observer must not rely on the
+ * number of calls.
+ */
 export interface HandlerObserver {
-  /** Called before a node processes an event, even if it has no handler for it. */
+  /** Called before a node processes an event, even if the node has no handler for the event. */
   enter(input: StepInput): void
   /** Called after the event. `effects` is empty if the handler refused the event or threw. */
   leave(input: StepInput, effects: readonly Effect[], readClock: boolean): void
@@ -18,7 +21,10 @@ export function currentObserver(): HandlerObserver | null {
   return current
 }
 
-/** Reports the handler calls of the synchronous function `body` to `observer` and to no enclosing observer. */
+/**
+ * Runs the synchronous function `body` and reports its handler calls to `observer`. Any enclosing observer
+ * doesn't see those calls.
+ */
 export function observeHandlers<T>(observer: HandlerObserver, body: () => T): T {
   const outer = current
   current = observer

@@ -5,14 +5,14 @@ import type { Json, Value } from '../base/canonical.ts'
 export type Body = { readonly type: string } & { readonly [field: string]: Json }
 
 /**
- * `T`, provided that it contains only JSON. TypeScript doesn't consider an interface assignable to `Json`,
- * because it has no index signature, so this type checks its fields one by one.
+ * Requires `T` to contain only JSON. TypeScript doesn't consider an interface assignable to `Json`, because
+ * interfaces have no index signature, so this type checks the fields of `T` one by one.
  */
 type AsJson<T> = T & JsonFields<T>
 
 /**
- * A body that may have fields typed by an interface. For an unspecified `B` this is just `Body`, so code that
- * wraps a `Context` sees ordinary bodies.
+ * A message body whose fields may have interface types. If `B` is unspecified, this is just `Body`, so code
+ * that wraps a `Context` sees ordinary bodies.
  */
 type BodyLike<B> = B extends unknown ? (keyof B extends 'type' ? Body : AsJson<B>) : never
 
@@ -108,8 +108,8 @@ export interface Context<Config = AnyConfig> {
   /** This node's configuration, as assigned by the protocol. */
   readonly config: Readonly<Config>
   /**
-   * Tells the first boot apart from a restart after a crash. The disk can't do that, because it may be empty
-   * in both cases. Available only in `start`.
+   * Distinguishes the first boot from a restart after a crash. A node can't tell from its disk, which may be
+   * empty in both cases. Available only in `start`.
    */
   readonly boot: 'first' | 'restart'
   readonly disk: NodeDisk
@@ -198,8 +198,9 @@ export interface AnyNode {
 }
 
 /**
- * Defines how a node starts and how it handles each message and timer. The type arguments are its in-memory
- * state, the messages that it accepts and, optionally, its configuration and the argument of each timer.
+ * Defines how a node starts and how it handles each message and timer. The type arguments are the node's
+ * in-memory state and the messages that it accepts, optionally followed by its configuration and the argument
+ * type of each timer.
  *
  * ```ts
  * import { defineNode } from 'splitbrain'

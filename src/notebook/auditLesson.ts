@@ -30,7 +30,9 @@ interface LessonAuditOptions {
    * reported and flaws are not tested until the next audit.
    */
   readonly updates?: boolean
-  /** Whether output that differs only in its wording is advice rather than a mistake. Default: false. */
+  /**
+   * Whether to report output that differs only in wording as advice rather than as a mistake. Default: false.
+   */
   readonly allowsRewording?: boolean
 }
 

@@ -9,7 +9,7 @@ export interface CellState {
   readonly output: View | null
   /** Whether the output matches the expected output, or null if the lesson specifies none. */
   readonly matches: boolean | null
-  /** Set if the output matches although its wording differs from the expected output. */
+  /** Set if the output matches the expected output except for its wording. */
   readonly isReworded?: boolean
   readonly verdicts: Result['verdicts']
   /** For a prediction, the index of the chosen answer. */

@@ -1,4 +1,4 @@
-/** Compares the output of a cell with the expected output in its lesson. */
+/** Compares a cell's output with the expected output in its lesson. */
 import type { View } from '../base/view.ts'
 import { chainTo, type Lesson, type RunCell } from '../lesson/lesson.ts'
 import { matchOutput } from '../scenario/expected/matchOutput.ts'
@@ -16,7 +16,7 @@ export function matchCell(
 ): CellMatch {
   const { kind, expected } = cell
   if (expected === null) return { matches: null }
-  // The author's code decides what a TypeScript cell prints, so all of it is data.
+  // A TypeScript cell's output comes entirely from the author's code, so it must match exactly.
   if (kind === 'ts') return { matches: goldenText(views) === expected }
   const commands = chainTo(lesson, cell)
     .map(({ source }) => source)

@@ -38,7 +38,10 @@ export function migrateNotebook(stored: SavedNotebook, lesson: Lesson): SavedNot
   return { ...own, scratch, cells: found, older: rest }
 }
 
-/** Replaces the positional ids of earlier releases. An entry's source shows which release stored it. */
+/**
+ * Replaces the positional ids from earlier releases with fixed ids. If an id is ambiguous, the entry's source
+ * text shows which release stored it.
+ */
 function withFixedIds(saved: SavedNotebook, lesson: Lesson): SavedNotebook {
   const idOf = (id: string, source = ''): string => currentId(lesson, id, releaseOf(id, source))
   const rename = <T extends Entry>(entries: readonly T[]): T[] =>

@@ -106,7 +106,7 @@ export class Notebook {
     }
   }
 
-  /** Runs each cell once. A cell that continues from the cells just run reuses their session. */
+  /** Runs each cell once. If a cell continues from the cells that have just run, it reuses their session. */
   private *allSteps(): Steps<void> {
     let ran: readonly RunCell[] = []
     for (const { cell } of this.cells) {

@@ -1,4 +1,4 @@
-/** Writes the current output of the cells back into a lesson's source. */
+/** Writes each cell's current output back into the lesson's source. */
 import type { View } from '../base/view.ts'
 import { isRun } from '../lesson/lesson.ts'
 import { swallowedKind } from '../lesson/readCell.ts'

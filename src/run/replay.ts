@@ -7,7 +7,9 @@ import type { World } from '../world/world.ts'
 
 /** The result of `replay`: the states and steps of the part of the trace that could be replayed. */
 export interface Replayed {
-  /** The states in order. `worlds[0]` is the initial state, and `worlds[i]` follows step `moments[i - 1]`. */
+  /**
+   * The states in order. `worlds[0]` is the starting state, and `worlds[i]` follows step `moments[i - 1]`.
+   */
   readonly worlds: readonly World[]
   readonly moments: readonly StepRecord[]
   /**

@@ -93,7 +93,10 @@ export class Fork<Request extends object = object, Message = unknown> {
     return this.stderr.trim()
   }
 
-  /** Waits until the fork is ready. Throws if it exits first, `MachineProblem` if the machine is the cause. */
+  /**
+   * Waits until the fork is ready, and throws if the fork exits first. The error is a `MachineProblem` if the
+   * machine caused the exit.
+   */
   async started(): Promise<void> {
     if (await this.ready) return
     throw machineEnding(await this.ended) ?? new Error(`the sandbox did not start: ${this.stderrText}`)

@@ -7,12 +7,15 @@ import { WATCHER_KEY, type WatchedThread, type Watcher } from './watchedThread.t
 
 export const POLL_MS = 20
 const MB = 1024 * 1024
-/** Threads measure their heaps whenever the process has grown by this much. */
+/** The watched threads measure their heaps each time the process's memory has grown by this much. */
 const MEASURE_EVERY_MB = 64
-/** The CPU time that a call gets to react to being stopped. Some built-in functions never do. */
+/**
+ * The CPU time that a call may use after it has been told to stop. Some built-in functions can't be
+ * interrupted at all.
+ */
 const GRACE_MS = 3000
 
-/** A reading of the clocks and of the process's memory. */
+/** A snapshot of wall-clock time, CPU time and the process's memory use. */
 export interface Usage {
   readonly wallMs: number
   readonly cpuMs: number
@@ -24,20 +27,20 @@ export function currentUsage(): Usage {
   return { wallMs: performance.now(), cpuMs: (user + system) / 1000, rssMb: process.memoryUsage.rss() / MB }
 }
 
-/** Returns the CPU time that one thread can have used between two readings. */
+/** Returns an upper bound on the CPU time that a single thread used between two snapshots. */
 export function threadMs(from: Usage, to: Usage): number {
   return Math.min(to.cpuMs - from.cpuMs, to.wallMs - from.wallMs)
 }
 
 /** A limit that guest code exceeded. */
 export interface Excess {
-  /** What was stopped, why, and what to look for. */
+  /** A message that explains what was stopped and why, and what to look for in the code. */
   readonly says: string
-  /** Whether the call was reported before and is still running. */
+  /** Whether the call is still running despite an earlier report. */
   readonly isStuck: boolean
 }
 
-/** Meters the calls into guest code on one thread, by sampling them. */
+/** Measures the time and memory used by one thread's calls into guest code, by sampling them periodically. */
 export class CallMeter {
   private readonly words: Int32Array
   private call = 0
@@ -56,7 +59,9 @@ export class CallMeter {
     return Atomics.load(this.words, ENTERED) !== 0
   }
 
-  /** Takes a sample. Reports an excess once, and then again only if the call doesn't stop. */
+  /**
+   * Takes a sample. An exceeded limit is reported once, and is reported again only if the call doesn't stop.
+   */
   sample(now: Usage): Excess | null {
     const { words, limits, reported } = this
     if (reported !== null) {
@@ -97,7 +102,10 @@ const openWatches = new Set<GuestWatch>()
 let watchCount = 0
 let onStuck: (says: string) => void = () => {}
 
-/** Sets what happens when a terminated thread keeps running, which only ending the process can stop. */
+/**
+ * Sets the handler for a thread that keeps running after it was terminated. The only way to stop such a
+ * thread is to end the process.
+ */
 export function onStuckThread(handler: (says: string) => void): void {
   onStuck = handler
 }
@@ -108,15 +116,15 @@ export function isGuestRunning(): boolean {
 }
 
 /**
- * Watches the next worker thread that this thread starts, and that worker's helpers. It polls from this
- * thread's event loop, and only once a thread has loaded guest code.
+ * Watches the next worker thread that this thread starts, along with that worker's helper threads. Polling
+ * runs on this thread's event loop, and starts only after a watched thread has loaded guest code.
  */
 export class GuestWatch {
   private readonly channel = new BroadcastChannel(`splitbrain: guests ${threadId} ${++watchCount}`)
   private meters: readonly CallMeter[] = []
   private timer: NodeJS.Timeout | undefined
 
-  /** `exceeded` must terminate the worker. Call `close` when the worker has exited. */
+  /** The `exceeded` callback must terminate the worker. Call `close` when the worker has exited. */
   constructor(
     private readonly exceeded: (says: string) => void,
     limits: GuestLimits = GUEST_LIMITS,

@@ -10,7 +10,8 @@ export function isHeapFull(): boolean {
   setFlagsFromString('--expose-gc')
   const collectGarbage = runInNewContext('gc') as () => void
   collectGarbage()
-  // The margin keeps a heap that is just below the limit from being collected again and again.
+  // Use a lower threshold here, so that a heap just below the limit doesn't trigger one collection after
+  // another.
   return usedBytes() > limit * 0.9
 }
 

@@ -1,9 +1,14 @@
-/** The error for trouble with the machine or the installation, which says nothing about an answer. */
+/**
+ * Defines the error for problems that are caused by the machine or the installation rather than by an answer.
+ */
 import type { Ending } from './ending.ts'
 
 export class MachineProblem extends Error {
   override readonly name = 'MachineProblem'
-  /** `setup` is something that the user must fix. `resources` means that memory or processes ran out. */
+  /**
+   * `setup` means that the user must fix the configuration or installation. `resources` means that the system
+   * ran out of memory or processes.
+   */
   readonly kind: 'setup' | 'resources'
   readonly next: string
 
@@ -14,11 +19,17 @@ export class MachineProblem extends Error {
   }
 }
 
-/** How Node, V8 and the C++ runtime report that the system refused them memory, a thread or a file. */
+/**
+ * Matches the errors that Node, V8 and the C++ runtime report when they can't allocate memory, a thread or a
+ * file descriptor.
+ */
 const SHORTAGE =
   /process out of memory|Failed to reserve|Cannot allocate|bad_alloc|Array buffer allocation failed|uv_thread_create|ERR_WORKER_INIT_FAILED|\b(?:ENOMEM|EAGAIN|EMFILE|ENFILE)\b/i
 
-/** Returns the problem that an error message or a process's stderr describes, or null if it is no shortage. */
+/**
+ * Returns a `MachineProblem` if the text, such as an error message or a process's stderr, reports resource
+ * exhaustion. Otherwise returns null.
+ */
 export function shortageIn(text: string): MachineProblem | null {
   const line = text.split('\n').find((one) => SHORTAGE.test(one))
   return line === undefined ? null : shortage(line.replace(/^[#\s]+/, ''))
@@ -32,7 +43,10 @@ export function shortage(detail: string): MachineProblem {
   )
 }
 
-/** Returns the problem if a fork ended for a reason that no answer can cause, and null otherwise. */
+/**
+ * Returns a `MachineProblem` if a fork exited for a reason that an answer can't have caused, and null
+ * otherwise.
+ */
 export function machineEnding(ending: Ending): MachineProblem | null {
   if (ending.kind !== 'exited') return null
   if (!['SIGKILL', 'SIGTERM', 'SIGINT', 'SIGHUP'].includes(ending.signal ?? ''))

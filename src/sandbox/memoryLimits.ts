@@ -1,13 +1,19 @@
-/** Reads the operating system's limits on this process's memory, at which V8 aborts instead of throwing. */
+/**
+ * Reads the memory limits that the operating system imposes on this process. When V8 hits one of these
+ * limits, it aborts instead of throwing.
+ */
 import { readFileSync } from 'node:fs'
 import { MachineProblem } from './machineProblem.ts'
 
-/** V8 reserves 512 MB per thread for compiled code by default, which quickly exhausts `ulimit -v`. */
+/**
+ * The resource limits for worker threads. By default, V8 reserves 512 MB per thread for compiled code, which
+ * quickly exhausts `ulimit -v`.
+ */
 export const THREAD_LIMITS = { codeRangeSizeMb: 64 }
 /** The address space that a worker thread needs in order to start and load the protocols. */
 export const THREAD_MB = 300
 
-/** The option of `ulimit` that sets a limit: `-v` for the address space, and `-d` for data. */
+/** The `ulimit` flag that sets a limit: `-v` for the address space, or `-d` for the data segment. */
 type Flag = '-v' | '-d'
 
 export interface MemoryLimit {
@@ -16,7 +22,10 @@ export interface MemoryLimit {
   readonly usedMb: number
 }
 
-/** Returns the limits in the text of `/proc/self/limits` and `/proc/self/status`, except unlimited ones. */
+/**
+ * Parses the limits from the contents of `/proc/self/limits` and `/proc/self/status`. Unlimited resources are
+ * omitted.
+ */
 export function parseMemoryLimits(limits: string, status: string): readonly MemoryLimit[] {
   const read = (flag: Flag, limit: RegExp, used: RegExp): MemoryLimit => ({
     flag,
@@ -41,12 +50,18 @@ export function memoryLimits(): readonly MemoryLimit[] {
   }
 }
 
-/** Returns how much more memory this process may reserve, which is usually infinite. */
+/**
+ * Returns how much more memory this process may reserve, or `Infinity` in the usual case where there is no
+ * limit.
+ */
 export function spareMemoryMb(): number {
   return Math.min(...memoryLimits().map(({ limitMb, usedMb }) => limitMb - usedMb))
 }
 
-/** Throws `MachineProblem` if a limit is lower than what `purpose` needs. */
+/**
+ * Throws `MachineProblem` if any limit is below `neededMb`. `purpose` describes the work in the error
+ * message.
+ */
 export function requireMemory(
   purpose: string,
   neededMb: (limit: MemoryLimit) => number,

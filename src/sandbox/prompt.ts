@@ -11,8 +11,8 @@ import { labelNumber } from './watchdog.ts'
 import { registerThread } from './watchedThread.ts'
 
 /**
- * A value provided to the prompt. Data is copied, and a function has its arguments and result copied on each
- * call.
+ * A value provided to the prompt. Data is copied. For a function, the arguments and the result are copied on
+ * each call.
  */
 type PromptValue = Value | ((...args: Value[]) => Value | undefined)
 

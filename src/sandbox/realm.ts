@@ -18,7 +18,7 @@ export interface Engine {
 
 /** The location at which guest code was stopped and the limit that it exceeded. */
 export interface FuelStop {
-  /** The label of the host call that was running the guest code. */
+  /** The label that the host passed to `enter` when it called the guest code. */
   readonly label: string
   /** The site index for `CompiledAnswer.placeOfSite`, or -1 if no particular line was running. */
   readonly site: number
@@ -60,7 +60,7 @@ export class Realm {
   isReused = false
   /** The source location of each line of the code. If set, error messages end with the location. */
   places: readonly (string | null)[] = []
-  /** The label of the course's protocol file that runs in this realm, if any. */
+  /** The label number of the course protocol file that runs in this realm, or `NO_FILE`. */
   file: number = NO_FILE
   /** The global object. It contains only an `eval` that throws and whatever the caller adds. */
   readonly globals: object

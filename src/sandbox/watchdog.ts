@@ -1,4 +1,4 @@
-/** Signals to a watching thread when guest code is running, and starts that thread in a fork. */
+/** Tells a watchdog thread when guest code is running. In a fork, this module also starts that thread. */
 import process from 'node:process'
 import { Worker } from 'node:worker_threads'
 import { isHeapFull } from './isHeapFull.ts'
@@ -12,7 +12,10 @@ const LABEL = 1
 const WORK = 2
 const LABEL_BYTES = 3
 const FILE = 4
-/** The watcher sets this word to `HEAP_UNCHECKED`, and this thread answers with 0 or `HEAP_FULL`. */
+/**
+ * The index of the shared word for heap checks. The watcher sets the word to `HEAP_UNCHECKED`, and this
+ * thread responds by setting it to 0 or `HEAP_FULL`.
+ */
 export const HEAP = 5
 export const [HEAP_UNCHECKED, HEAP_FULL] = [1, 2]
 export const NO_FILE = -1
@@ -26,7 +29,7 @@ let entries = 0
 let workUnits = 0
 let beforeCall: (() => void) | null = null
 
-/** The memory through which another thread observes a thread's calls into guest code. */
+/** The shared memory that lets a watcher observe another thread's calls into guest code. */
 export interface SharedCalls {
   readonly control: SharedArrayBuffer
   readonly labels: SharedArrayBuffer
@@ -34,7 +37,9 @@ export interface SharedCalls {
 
 export const sharedCalls: SharedCalls = { control, labels: labelBytes }
 
-/** Returns the label and the protocol file, if any, of a thread's most recent call. */
+/**
+ * Returns the label of a thread's most recent call, and the protocol file that the call belongs to, if any.
+ */
 export function readLabels(calls: SharedCalls): { readonly label: string; readonly file: string | null } {
   const theirs = new Int32Array(calls.control)
   const bytes = new Uint8Array(calls.labels).slice(0, Atomics.load(theirs, LABEL_BYTES))

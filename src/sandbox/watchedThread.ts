@@ -1,10 +1,10 @@
-/** Registers a thread that runs guest code with the `GuestWatch` of the thread that started it. */
+/** Registers a thread that runs guest code with its parent thread's `GuestWatch`. */
 import { BroadcastChannel, getEnvironmentData, isMainThread, setEnvironmentData } from 'node:worker_threads'
 import { type SharedCalls, sharedCalls } from './watchdog.ts'
 
 export const WATCHER_KEY = 'splitbrain: watcher of guest code'
 
-/** What a thread inherits from its watcher. */
+/** The settings that a thread inherits from its watcher. */
 export interface Watcher {
   /** The name of the channel to register on. */
   readonly channel: string
@@ -16,7 +16,9 @@ export type WatchedThread = SharedCalls & Pick<Watcher, 'released'>
 
 let isRegistered = false
 
-/** Puts this worker thread's guest code under its watcher's limits. Idempotent. */
+/**
+ * Registers this worker thread with its watcher, so that the limits on guest code apply to it. Idempotent.
+ */
 export function registerThread(): void {
   const watcher = getEnvironmentData(WATCHER_KEY) as Watcher | undefined
   if (isRegistered || isMainThread || watcher === undefined) return
@@ -27,8 +29,9 @@ export function registerThread(): void {
 }
 
 /**
- * Call this before starting helper threads, and call the result when terminating them. Otherwise a helper
- * that was terminated in the middle of a handler would look as if it hung there.
+ * Call this before starting helper threads, and call the returned function when you terminate them.
+ * Otherwise, a helper that was terminated in the middle of a handler would appear to be stuck in that
+ * handler.
  */
 export function watchHelpers(): () => void {
   const watcher = getEnvironmentData(WATCHER_KEY) as Watcher | undefined

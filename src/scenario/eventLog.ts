@@ -17,7 +17,9 @@ export interface MessageOrOutput {
   readonly body: Body
 }
 
-/** The value that the sender, the receiver or a field such as `tag.count` must have. */
+/**
+ * A condition that requires the sender, the receiver or a field such as `tag.count` to have a given value.
+ */
 export interface Condition {
   readonly on: 'by' | 'to' | { readonly field: string }
   readonly value: Json
@@ -26,11 +28,13 @@ export interface Condition {
 /** The messages or outputs of all nodes, including those at startup. Excludes client requests. */
 export class EventLog {
   readonly events: MessageOrOutput[] = []
-  /** The fields that each type has had so far. */
+  /** The field names seen so far for each message or output type. */
   readonly fields = new Map<string, Set<string>>()
   private steps = 0
   private lastStep: StepRecord | undefined
-  /** One index for each combination of a type and the parts that conditions refer to. */
+  /**
+   * The lookup indexes. There is one for each combination of an event type and the fields that a query tests.
+   */
   private readonly indexes = new Map<string, { read: number; first: Map<string, MessageOrOutput> }>()
 
   constructor(
@@ -40,7 +44,10 @@ export class EventLog {
     for (const record of begin(model).moments) this.add(record)
   }
 
-  /** Reads the steps that are new. Returns false if the run no longer starts with the steps already read. */
+  /**
+   * Adds the new steps to the log. Returns false if the run no longer starts with the steps that were already
+   * added.
+   */
   update(moments: readonly StepRecord[]): boolean {
     if (moments[this.steps - 1] !== this.lastStep) return false
     while (this.steps < moments.length) this.add(moments[this.steps++]!)
@@ -48,7 +55,7 @@ export class EventLog {
     return true
   }
 
-  /** Returns the first event of a type that meets all conditions. */
+  /** Returns the first event that has the given type and meets all conditions. */
   first(type: string, conditions: readonly Condition[]): MessageOrOutput | undefined {
     const name = canonicalText([type, conditions.map(({ on }) => on)])
     const index = this.indexes.get(name) ?? { read: 0, first: new Map<string, MessageOrOutput>() }
@@ -93,7 +100,10 @@ export function eventLog({ model, moments }: Run, verb: Verb): EventLog {
   return log
 }
 
-/** Serializes values. Text such as `[1,2]` counts as the JSON that it spells, so it matches a list. */
+/**
+ * Serializes values as an index key. A string such as `[1,2]` is parsed as JSON first, so that it matches the
+ * corresponding list.
+ */
 function keyOf(values: readonly Json[]): string {
   return canonicalText(
     values.map((value) =>

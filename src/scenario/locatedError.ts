@@ -1,4 +1,4 @@
-/** Converts the errors that a command throws into errors that point at a word of the line. */
+/** Converts the errors that a command throws into errors that point to the offending word in the line. */
 import { ValueProblem } from '../base/canonical.ts'
 import { lookalikeIn, lookalikeRemedy, lookalikeText } from '../base/lookalike.ts'
 import { ownValue } from '../base/ownValue.ts'
@@ -26,7 +26,9 @@ export function unknownCommand({ text, column }: Word, names: readonly string[])
   return new ScenarioProblem(column, `no command is called "${text}"; type help for all of them`, near)
 }
 
-/** Returns a `ScenarioProblem` for an error that the line's arguments caused, and any other error unchanged. */
+/**
+ * Converts an error caused by the line's arguments to a `ScenarioProblem`. Returns any other error unchanged.
+ */
 export function locatedError(error: unknown, line: string, command: Word, words: readonly Word[]): unknown {
   if (error instanceof ScenarioProblem) return lookalikeProblem(line) ?? error
   if (error instanceof UnknownName)
@@ -37,7 +39,8 @@ export function locatedError(error: unknown, line: string, command: Word, words:
 }
 
 /**
- * Returns an error for a Unicode lookalike in a failed line, since that is the most likely cause, or null.
+ * Returns an error if a failed line contains a Unicode lookalike character, since that is the most likely
+ * cause of the failure. Otherwise returns null.
  */
 function lookalikeProblem(line: string): ScenarioProblem | null {
   const outsideQuotes = normalizeQuotes(line)

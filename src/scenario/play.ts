@@ -43,7 +43,7 @@ export function play(
         if (result.view !== null) views.push(result.view)
         verdicts.push(...result.verdicts)
         for (const warning of result.warnings ?? []) onWarning(line, warning)
-        // A scenario prints no notes, so a handler that throws would otherwise go unnoticed.
+        // Scenarios don't print notes, so without this warning an exception in a handler would go unnoticed.
         const threw = session.run?.moments.slice(stepsBefore).find((step) => step.threw !== null)?.threw
         if (threw) onWarning(line, { column: 0, message: threw.message })
       } catch (error) {

@@ -1,4 +1,4 @@
-/** Implements the scenario session, which executes commands on one cluster and records every state. */
+/** Implements the scenario session, which executes commands on one cluster and records the resulting run. */
 
 import type { Json } from '../base/canonical.ts'
 import type { TimelineView, View } from '../base/view.ts'
@@ -41,7 +41,7 @@ export interface Run {
   readonly budgets: Partial<Budgets>
   readonly worlds: readonly World[]
   readonly moments: readonly StepRecord[]
-  /** Set if a replay stopped early: the last step that it could take, if any. See `isCutShort`. */
+  /** Set if a replay stopped early. `after` is the last step that was replayed, if any. See `isCutShort`. */
   readonly cutShort?: { readonly after: StepRecord | undefined }
 }
 
@@ -101,7 +101,10 @@ export interface WorkerPool {
 export interface Result {
   readonly view: View | null
   readonly note: string | null
-  /** Input that was accepted but probably doesn't do what its author meant. The note repeats each message. */
+  /**
+   * Warnings about input that was accepted but probably doesn't do what its author meant. Their messages are
+   * also appended to `note`.
+   */
   readonly warnings?: readonly Warning[]
   /** The verdicts of any properties that the command checked. */
   readonly verdicts: readonly {
@@ -179,8 +182,8 @@ export class Session {
   }
 
   /**
-   * Calls `work`, during which the run is updated in place instead of being copied for each line. `work` must
-   * not rely on a `Run` that it obtained before a line still having the same steps afterward.
+   * Calls `work`, during which the run is updated in place instead of being copied for each line. As a
+   * result, executing a line may modify any `Run` that `work` obtained earlier.
    */
   batch<T>(work: () => T): T {
     this.batchDepth++
@@ -191,7 +194,7 @@ export class Session {
     }
   }
 
-  /** Returns completions for the last word of a line, best match first. */
+  /** Returns the possible completions for the last word of a line. */
   complete(line: string): readonly string[] {
     const words = splitWords(line)
     const typing = line === '' || /\s$/.test(line) ? '' : (words.pop()?.text ?? '')

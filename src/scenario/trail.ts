@@ -12,19 +12,25 @@ export interface Trail {
   readonly moments: StepRecord[]
 }
 
-/** The number of steps whose states are always stored, so that ordinary runs never replay anything. */
+/**
+ * The number of initial steps whose states are always stored, so that runs of ordinary length never need a
+ * replay.
+ */
 const ALWAYS_STORED = 1024
-/** The distance between checkpoints after that. */
+/** The number of steps between checkpoints, once a run is longer than `ALWAYS_STORED`. */
 const CHECKPOINT_EVERY = 512
-/** The number of most recent states that are stored. It is small so that discarded states die young. */
+/**
+ * The number of most recent states that are stored. It is small so that discarded states are collected while
+ * still in the young generation.
+ */
 const RECENT = 8
 
-/** The most recently recomputed states of each trail, which start at step `from`. */
+/** The most recently recomputed states of each trail. `from` is the step of the first of these states. */
 const recomputed = new WeakMap<World[], { readonly from: number; readonly worlds: readonly World[] }>()
 
 /**
  * Appends a step. Nodes and clients accumulate data, so storing every state would take quadratic memory. A
- * discarded state is replaced with a getter, and readers still see an ordinary array.
+ * discarded state is replaced with a getter that recomputes it, so callers still see an ordinary array.
  */
 export function extend(trail: Trail, world: World, moment: StepRecord): void {
   trail.worlds.push(world)
@@ -41,7 +47,10 @@ export function truncate({ worlds, moments }: Trail, step: number): void {
   recomputed.delete(worlds)
 }
 
-/** A step in which a handler threw is never replayed, because the handler may be nondeterministic. */
+/**
+ * Returns whether the state after `step` is stored permanently. This includes any step in which a handler
+ * threw, because that handler may be nondeterministic and so can't be replayed.
+ */
 function isCheckpoint({ moments }: Trail, step: number): boolean {
   return step <= ALWAYS_STORED || step % CHECKPOINT_EVERY === 0 || moments[step - 1]!.threw !== null
 }

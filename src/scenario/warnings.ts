@@ -1,4 +1,7 @@
-/** Finds arguments that a command accepts but doesn't use. Rejecting them would break existing scenarios. */
+/**
+ * Warns about arguments that a command accepts but doesn't use. Rejecting them would break existing
+ * scenarios.
+ */
 import type { Word } from './problem.ts'
 import { setting } from './words.ts'
 
@@ -13,7 +16,10 @@ export interface Grammar {
   readonly usage: string
   /** Returns the number of arguments that the command uses. Any extra ones cause a warning. */
   reads?(words: readonly Word[]): number
-  /** Returns the unused arguments, for a command in which they aren't simply the last ones. */
+  /**
+   * Returns the unused arguments. Define this instead of `reads` if they aren't always at the end of the
+   * line.
+   */
   ignores?(words: readonly Word[]): readonly Word[]
   /** Whether the same setting may appear several times, with every occurrence taking effect. */
   readonly repeatsSettings?: true
@@ -52,7 +58,8 @@ function unusedWords({ reads, ignores, usage }: Grammar, words: readonly Word[])
 function repeatedSettings(words: readonly Word[]): readonly Warning[] {
   const seen = new Map<string, string>()
   return words.flatMap((word) => {
-    // In `client`, each request after `then` has its own fields. Each `pick` answers one call of `ctx.pick`.
+    // In the `client` command, each request after `then` has its own fields. `pick` may also be repeated,
+    // once for each call to `ctx.pick`.
     if (word.text === 'then') seen.clear()
     const name = setting(word)?.name
     if (name === undefined || name === 'pick') return []

@@ -1,4 +1,4 @@
-/** Translates the positional cell ids in progress that an earlier release stored. */
+/** Migrates progress saved by an earlier release, translating its positional cell ids to fixed ids. */
 import { fixedId } from '../lesson/fixedId.ts'
 import { AMBIGUOUS_CELL, RELEASED_CELLS, type Release } from '../lesson/releasedCells.ts'
 
@@ -9,16 +9,17 @@ export interface CellProgress {
   /** The index of the chosen option for each prediction. */
   readonly chosen: { readonly [cell: string]: number }
   /**
-   * The release that stored an ambiguous positional id, present only if there is such an id. It is decided
-   * once, because saving and merging destroy the evidence.
+   * The release that stored the ambiguous positional id. Present only if the progress contains that id. It is
+   * determined once and then stored, because saving and merging destroy the evidence.
    */
   readonly storedBy?: Release | 'unknown' | undefined
 }
 
 /**
- * Copies each entry with a positional id to the cell's fixed id, unless that already has one. The positional
- * entries remain: some belong to no current question, and an instructor's lesson of the same name may still
- * use them. `isFirstRelease` is true if no later release has ever written the file.
+ * Copies each entry with a positional id to the cell's fixed id, unless the fixed id already has an entry.
+ * The positional entries are preserved, because some match no current question, and an instructor's lesson
+ * with the same name may still use them. `isFirstRelease` is true if no later release has ever written the
+ * file.
  */
 export function migrateLessonProgress<T extends CellProgress>(
   lesson: string,
@@ -34,7 +35,8 @@ export function migrateLessonProgress<T extends CellProgress>(
   const storedBy = isUndecided ? (isFirstRelease ? 'first' : releaseFromOrder(stored.done)) : undefined
   const fixed = (id: string): string | null =>
     fixedId(lesson, id, id === ambiguous ? knownRelease(storedBy) : null)
-  // If a question was answered in both releases, the second answer comes last and wins.
+  // If a question was answered in both releases, sort the answer from the second release last, so that it
+  // wins.
   const isSecond = (id: string): number => Number(fixedId(lesson, id, 'second') === fixed(id))
   const answers = Object.entries(stored.chosen)
     .sort(([a], [b]) => isSecond(a) - isSecond(b))
@@ -52,8 +54,10 @@ export function migrateLessonProgress<T extends CellProgress>(
 }
 
 /**
- * Attributes the ambiguous id to the second release if it was recorded after a cell that only that release
- * had. Cells of the first release prove nothing, because the learner may have upgraded and answered again.
+ * Attributes the ambiguous id to the second release if it was recorded after a cell that only the second
+ * release had, and the progress contains no cell that only the first release had. Otherwise the release is
+ * unknown. Cells from the first release don't prove that it stored the id, because the learner may have
+ * upgraded and answered again.
  */
 function releaseFromOrder(done: readonly string[]): Release | 'unknown' {
   const has = (ids: readonly string[], release: Release): boolean =>

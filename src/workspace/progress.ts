@@ -121,7 +121,10 @@ const names = field(v.array(v.string()), [])
 
 const VERSION = v.looseObject({ schemaVersion: v.number() })
 
-/** Matches a file that only the first release has written. Later ones add `hinted` to every exercise. */
+/**
+ * Matches a file that has been written only by the first release. Later releases add `hinted` to every
+ * exercise.
+ */
 const FIRST_RELEASE = v.looseObject({
   exercises: v.pipe(
     objectOf(v.looseObject({ hinted: v.optional(v.never()) })),

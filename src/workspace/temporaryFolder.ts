@@ -7,7 +7,7 @@ import { MachineProblem } from '../sandbox/machineProblem.ts'
 
 /**
  * The minimum age at which an abandoned folder is removed. The process that owns a newer folder may look dead
- * but actually be running in another container.
+ * even though it is running in another container.
  */
 const MIN_ABANDONED_AGE_MS = 3_600_000
 

@@ -52,15 +52,19 @@ export function temporaryPath(target: string, pid: number): string {
 }
 
 /**
- * Replaces a file that only the program writes, and removes the temporary files that killed processes left
- * beside it. Not for files that users name or edit, where a similarly named file may be theirs.
+ * Replaces a file that only splitbrain writes, and removes any temporary files that killed processes left
+ * next to it. Don't use this for files that users name or edit, because a file that looks like a leftover may
+ * belong to the user.
  */
 export function writeOwnFile(file: string, text: string): void {
   removeTemporaryFiles(file, hasExited)
   writeAtomically(file, text)
 }
 
-/** Removes the temporary versions of a file that belong to a process for which `isAbandoned` returns true. */
+/**
+ * Removes a file's temporary versions. A version is removed only if `isAbandoned` returns true for the id of
+ * the process that wrote it.
+ */
 export function removeTemporaryFiles(file: string, isAbandoned: (pid: number) => boolean): void {
   const target = followLinks(file)
   const [folder, name] = [dirname(target), basename(target)]

@@ -19,7 +19,10 @@ import type { World } from './world.ts'
 export const WIRES = ['bag', 'set', 'fifo'] as const
 export type Wire = (typeof WIRES)[number]
 
-/** A named design decision of a protocol, expressed as a function. Each protocol declares its signatures. */
+/**
+ * A named design decision of a protocol, expressed as a function. Each protocol declares the signatures of
+ * its own rules.
+ */
 // biome-ignore lint/suspicious/noExplicitAny: must accept the rule signatures of every protocol
 export type Rule = (...args: any[]) => unknown
 
@@ -135,7 +138,10 @@ export interface Protocol<_Rules = AnyRules> extends ProtocolDefinition {
 /** The type of a protocol's rules: `RulesOf<typeof lock>`. */
 export type RulesOf<Of extends Protocol> = Of extends Protocol<infer Rules> ? Rules : never
 
-/** The signature of a replacement for the rule `Of`. A literal result such as `true` widens to `boolean`. */
+/**
+ * The signature of a replacement for the rule `Of`. A literal return type such as `true` is widened to
+ * `boolean`.
+ */
 export type Replacement<Of> = Of extends (...args: infer Args) => infer Result
   ? (...args: Args) => Result extends boolean ? boolean : Result
   : never

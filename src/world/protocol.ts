@@ -56,7 +56,7 @@ export function defineProtocol<const Rules extends RuleSet<Rules> = AnyRules>(
 
 type View = NonNullable<ProtocolDefinition['view']>
 
-/** The views that `viewOf` created, as opposed to those that an author wrote. */
+/** The view functions created by `viewOf`, as opposed to those written by a protocol's author. */
 const derivedViews = new WeakSet<View>()
 
 /**
@@ -212,12 +212,15 @@ function unknown(what: string, word: string, among: object = {}): UnknownName {
   return new UnknownName(`${what} "${word}"; it has ${known.join(', ') || 'none'}`, word, known)
 }
 
-/** The `roles` of the built-in protocols. Variants share them, but a protocol with its own nodes doesn't. */
+/**
+ * Maps the `roles` function of each built-in protocol to its nullable settings. A variant shares that
+ * function and so counts as built in, but a protocol that defines its own nodes doesn't.
+ */
 const builtInRoles = new WeakMap<Protocol['roles'], readonly string[]>()
 
 /**
- * Marks a protocol as built in. Its nodes receive 0 when a numeric per-node setting is overridden with null,
- * except for the settings in `nullable`.
+ * Marks a protocol as built in. If one of its numeric per-node settings is overridden with null, the node
+ * receives 0 instead, unless the setting is listed in `nullable`.
  */
 export function markBuiltIn({ roles }: Protocol, nullable: readonly string[] = []): void {
   builtInRoles.set(roles, nullable)

@@ -160,8 +160,8 @@ export function placesOf(wire: readonly Pick<Envelope, 'from' | 'to'>[]): number
 }
 
 /**
- * Serializes a message together with its position in the link's queue. The result sorts directly after the
- * text of the same message at earlier positions.
+ * Serializes a message together with its position in the link's queue. Identical messages sort next to each
+ * other, ordered by position.
  */
 export function placedText(parcel: Pick<Envelope, 'from' | 'to' | 'body' | 'op'>, place: number): string {
   return place === 0 ? envelopeText(parcel) : `${envelopeText(parcel)}\0${String.fromCharCode(place)}`

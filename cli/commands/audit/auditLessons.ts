@@ -68,8 +68,8 @@ export function readIssues(lessons: readonly Lesson[], isWhole: boolean): readon
 }
 
 /**
- * Runs the cells, claims and challenges in these lessons. If `updates` is set, writes the cell output back to
- * the lesson files.
+ * Runs the cells, claims and challenges in these lessons. If `updates` is set, writes each cell's output back
+ * to its lesson file.
  */
 export async function runLessons(
   io: Io,

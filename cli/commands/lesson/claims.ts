@@ -35,8 +35,8 @@ interface Row extends ClaimProof {
   readonly cells: readonly string[]
   readonly proven: boolean
   /**
-   * The author's reason for not testing a faulty variant, or for not testing any more of them. Null if no
-   * reason is given.
+   * The author's reason for testing no faulty variants, or no additional ones. Null if the author gives no
+   * reason.
    */
   readonly noFlaw: string | null
   /** The source location of the claim, such as `05-cap.md:120`. */
@@ -80,7 +80,10 @@ export const claims: CliCommand = {
   },
 }
 
-/** Wraps `run` to collect the cells that match only in other words. In a built-in lesson they don't match. */
+/**
+ * Wraps `run` so that it adds a cell's id to `reworded` if the cell's output differs from the expected output
+ * only in wording. In a built-in lesson, such a difference counts as a mismatch.
+ */
 function notingRewording(run: RunOneCell, reworded: Set<string>): RunOneCell {
   return async (lesson, cell) => {
     const outcome = await run(lesson, cell)
@@ -131,8 +134,8 @@ export async function claimRows(
 }
 
 /**
- * Formats a claim. A proven claim is followed by the bugs that its proof detects, and an unproven one by the
- * reasons why the proof failed.
+ * Formats a claim. A proven claim is followed by the bugs that its proof detects. An unproven claim is
+ * followed by the reasons why the proof failed.
  */
 function rowLines(row: Row, lesson: Lesson, width: number): Line[] {
   const [, tone] = VERDICT_STYLES[row.verdict]

@@ -4,9 +4,15 @@ import { runInNewContext } from 'node:vm'
 
 /** The part of the heap limit that is reserved for the young generation. */
 const YOUNG_GENERATION_BYTES = 200e6
-/** The heap usage at which a forced garbage collection, which takes about a second, is worth its cost. */
+/**
+ * The fraction of the heap in use at which it is worth forcing a garbage collection, which takes about a
+ * second.
+ */
 const COLLECT_THRESHOLD = 0.75
-/** The usage after a collection above which Node.js would soon spend most of its time collecting garbage. */
+/**
+ * If more than this fraction of the heap is still in use after a collection, Node.js would soon spend most of
+ * its time collecting garbage.
+ */
 const FULL_THRESHOLD = 0.55
 
 export function isMemoryFull(): boolean {

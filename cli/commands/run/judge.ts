@@ -114,7 +114,10 @@ function requireMemory(text: string): void {
     )
 }
 
-/** Estimates the number of invocations and responses without parsing. A record is a line or a map. */
+/**
+ * Estimates the number of invocations and responses without parsing the text. Each line or each `{...}` map
+ * is assumed to be one record.
+ */
 function estimateEvents(text: string): number {
   const occurrences = (pattern: RegExp): number => {
     let found = 0
@@ -168,7 +171,7 @@ function missingModel(io: Io, file: string, format: Format | undefined): UsagePr
 interface Check {
   /** The level, or null for a model that has none. */
   readonly level: string | null
-  /** What a pass establishes. */
+  /** A description of the guarantee that holds if the check passes. */
   readonly promise: string
   run(text: string, limits: Pick<ForeignOptions, 'format' | 'maxMegabytes'>): Judgement
 }

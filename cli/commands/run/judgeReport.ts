@@ -12,7 +12,7 @@ export type Judgement = ForeignJudgement | TransactionJudgement
 /** The maximum number of ignored fields to print. `--json` has no limit. */
 const MAX_FIELDS = 20
 
-/** Prints a judgement. `promise` says what a pass establishes. */
+/** Prints a judgement. `promise` describes the guarantee that holds if the check passes. */
 export function printJudgement(io: Io, promise: string, judgement: Judgement, maxMegabytes: number): void {
   const { history, verdict, ignoredFields, notes } = judgement
   const processes = new Set(history.map((operation) => operation.process)).size

@@ -37,8 +37,8 @@ export class LineRunner {
   }
 
   /**
-   * Stops the current line, forcibly after `timeoutMs`, and skips all later lines. Returns false if no line
-   * is running.
+   * Cancels the current line and skips all later lines. If the line hasn't stopped after `timeoutMs`, its
+   * thread is terminated. Returns false if no line is running.
    */
   stop(timeoutMs: number): boolean {
     if (!this.kernel.stop(timeoutMs)) return false

@@ -99,7 +99,10 @@ function update(io: Io, file: string, source: string, views: readonly View[]): n
   return EXIT.good
 }
 
-/** Prints the first line that differs, or a note if only the wording does. Returns the exit code. */
+/**
+ * Prints the first line that differs from the expected output, or a note if only the wording differs. Returns
+ * the exit code.
+ */
 function reportMatch(io: Io, file: string, match: OutputMatch): number {
   if (match.kind === 'reworded')
     io.err(

@@ -127,7 +127,10 @@ function queueFor(io: Io, options: Options): QueueAddress | null {
   return queueOf(io, url)
 }
 
-/** Returns the properties to check (those named, or else the defaults) and those that must be skipped. */
+/**
+ * Returns the properties to check and the properties to skip. If the user named no properties, the protocol's
+ * default properties are used.
+ */
 function selectProperties(
   { checksAll, unsupportedKinds }: SearchDefinition,
   name: string,
@@ -138,7 +141,7 @@ function selectProperties(
     unsupportedKinds === undefined ? !byName : byName !== 'always'
   const all = protocols.find((one) => one.name === name)?.properties.filter(isDefault) ?? []
   const supported = all.filter(({ judge }) => !unsupportedKinds?.includes(judge.kind))
-  // If none can be checked, pass them all so that the search itself reports why.
+  // If the command can't check any of the properties, pass all of them so that the search itself reports why.
   const wanted = supported.length > 0 ? supported : all
   const names = (list: typeof all) => list.map((one) => one.name)
   return { wanted: names(wanted), skipped: names(all.filter((one) => !wanted.includes(one))) }

@@ -123,7 +123,7 @@ function nameIn(options: Options, name: string): string | null {
   return typeof given === 'string' ? given : null
 }
 
-/** Converts a node error to an error type that maps to an exit code. */
+/** Converts an error from the served node to an error type that maps to an exit code. */
 function toExitError(error: unknown): unknown {
   if (error instanceof DiskProblem || error instanceof TraceProblem) return new InvalidFiles([error.message])
   if (error instanceof RangeError || error instanceof CannotStart) return new UsageProblem(error.message)

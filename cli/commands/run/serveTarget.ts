@@ -1,4 +1,4 @@
-/** Resolves the protocol or answer that `serve` runs or that a recorded trace refers to. */
+/** Resolves the protocol or answer to run, either for `serve` or for replaying a recorded trace. */
 
 import { AnswerProblem, ServedAnswer } from '../../../src/exercise/check/servedAnswer.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'

@@ -17,7 +17,10 @@ import { anomalyJson, printWitness } from './printWitness.ts'
 /** Operations whose completion event carries the value that they read. */
 const READ_OPERATIONS = ['read', 'poll', 'list_committed_offsets']
 
-/** Writes the history, in the format that `judge` reads, and each node's standard error to `folder`. */
+/**
+ * Writes the history and each node's standard error to `folder`. The history is in the format that `judge`
+ * reads.
+ */
 export function writeExecFiles(io: Io, folder: string, { history, nodes }: ForeignReport): void {
   const events = history.flatMap((operation, i) => {
     const { process: by, f, key, value, result, outcome, invoke } = operation
@@ -97,7 +100,10 @@ export function printExecReport(io: Io, options: ForeignOptions, report: Foreign
   print(io, [plain(''), ...wrapSpans(toned('dim', note), io.columns)])
 }
 
-/** Reports messages per operation and propagation latency, which the Gossip Glomers challenges limit. */
+/**
+ * Reports the messages per operation and the propagation latency. The Gossip Glomers challenges set limits on
+ * both.
+ */
 function effortText({ messages, history, nodes, spread }: ForeignReport): readonly string[] {
   const sent = messages.arrived + messages.lost + messages.services
   // Exclude the final reads, which are issued under a node's name and are not client requests.
@@ -122,7 +128,7 @@ function namesHint({ nodes, fromZero }: ForeignOptions, { astrayTo, misdeed }: F
   return `${begins} nodes are called ${nodeNames(nodes).join(', ')} here. For a program that expects the names n0, n1, ... use --node-count ${nodes} instead of --nodes.`
 }
 
-/** The delivery delay at which nodes waiting for a reply may have timed out. */
+/** The delivery delay beyond which a node that is waiting for a reply may have timed out. */
 const LATE_MS = 500
 
 /** Warns that a violation may be caused by an overloaded machine that made correct nodes time out. */

@@ -123,7 +123,10 @@ function numberOf(word: string): number {
   throw new UsageProblem(`--take needs numbers such as 3 or 3,1, not "${word}"`, '--next lists them')
 }
 
-/** Opens the trace of a token, exercise or file. Returns null or an exit code if there is no trace. */
+/**
+ * Opens the trace of a token, exercise or file. Returns null if the exercise has no failing check, or an exit
+ * code if the file is an invalid scenario.
+ */
 async function openStory(
   io: Io,
   word: string,
@@ -145,8 +148,8 @@ async function openStory(
 }
 
 /**
- * Opens a trace from a token, or from `read` if it is already parsed. An exercise's trace is replayed against
- * the learner's answer.
+ * Opens the trace in a token. If the caller has already parsed the trace, it is passed as `read`. An
+ * exercise's trace is replayed against the learner's answer.
  */
 export async function openToken(
   io: Io,

@@ -53,8 +53,8 @@ export async function openScenario(
 }
 
 /**
- * Reads a scenario such as `outbox/first.scenario`, relative to the working directory or else to the
- * workspace's `answers` folder.
+ * Reads a scenario such as `outbox/first.scenario`. The path is resolved against the working directory first,
+ * and then against the workspace's `answers` folder.
  */
 function readScenario(io: Io, word: string): { readonly path: string; readonly text: string } {
   const own = join(workspaceFolder(io.workspace), 'answers', word)

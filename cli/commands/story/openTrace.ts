@@ -13,8 +13,9 @@ import { findServedAnswer, openServedAnswer, servedModel } from '../run/serveTar
 export type PlacesToShow = readonly number[] | null
 
 /**
- * Opens a recorded trace. A trace of an answer is replayed against the current answer, or against the file
- * `answer` if given. Rejects with `InvalidFiles` if the trace file is corrupt.
+ * Opens a recorded trace. If the trace was recorded from an exercise answer, it is replayed against the file
+ * `answer`, which defaults to the learner's current answer. Rejects with `InvalidFiles` if the trace file is
+ * corrupt.
  */
 export async function openTrace(
   io: Io,

@@ -25,7 +25,7 @@ export interface StoryView {
   readonly filter: TimelineFilter
   /** The positions at which to print the state. */
   readonly places: readonly number[]
-  /** Whether to list the possible next steps at the last of these positions. */
+  /** Whether to list the possible next steps at the last position in `places`. */
   readonly next: boolean
 }
 

@@ -1,4 +1,4 @@
-/** The state of an open lesson, including its text and the learner's edits and saved progress. */
+/** The state of an open lesson: its text, the learner's edits and the saved progress. */
 import { type Line, toned } from '../../../src/base/view.ts'
 import { type Cell, type ClaimCell, cellsOf, type Lesson } from '../../../src/lesson/lesson.ts'
 import { cellsOfProof } from '../../../src/notebook/claimWords.ts'

@@ -1,4 +1,4 @@
-/** Finds a saved reading position in a lesson that may have changed since. */
+/** Finds a saved reading position in a lesson that may have changed since the position was saved. */
 import { currentId } from '../../../src/lesson/fixedId.ts'
 import type { Lesson } from '../../../src/lesson/lesson.ts'
 import type { SavedCell } from '../../../src/notebook/savedNotebook.ts'
@@ -7,8 +7,9 @@ import type { LessonProgress } from '../../../src/workspace/progress.ts'
 import { piecesOf } from '../../lines/lesson/pieces.ts'
 
 /**
- * Returns the position with current cell ids. Prose is identified by position only, so if the top block is
- * gone or has moved below the focused cell, the page opens at that cell instead.
+ * Returns the saved position, updated to use the current cell ids. Prose blocks are identified only by
+ * position, so the block that was at the top of the page may have disappeared or moved below the focused
+ * cell. In that case, the page opens at the focused cell instead.
  */
 export function savedPlace(
   lesson: Lesson,

@@ -67,12 +67,13 @@ export type ScenarioWalk =
 
 /**
  * Checks answers, keeping Vitest and a spare fork ready. Call `close` to terminate its processes. The
- * constructor and the methods throw `MachineProblem` if the machine prevents a result.
+ * constructor and the methods throw `MachineProblem` if a problem with the machine, such as a lack of memory,
+ * prevents them from producing a result.
  */
 export class Checker {
   private readonly vitest: Promise<WarmVitest>
   private readonly forks: CheckForkSupply
-  /** The code that the spare fork warms up on. Compiling it also warms up the compiler. */
+  /** The code that the spare fork runs to warm up. Compiling this code also warms up the compiler. */
   private readonly warmUpCode: Promise<string> | null = null
   private queue: Promise<unknown> = Promise.resolve()
 
@@ -94,14 +95,18 @@ export class Checker {
     this.warm()
   }
 
-  /** Checks one answer. Concurrent calls are serialized. Rejects only on an internal error. */
+  /**
+   * Checks one answer. Concurrent calls are serialized. Rejects only on a `MachineProblem` or an internal
+   * error.
+   */
   check(file: string, options: CheckOptions = {}): Promise<CheckReport> {
     return this.enqueue(() => this.checkNow(file, options))
   }
 
   /**
    * Replays a trace on the current version of the answer. `story` is a replay token from one of this
-   * exercise's check results. Concurrent calls are serialized. Rejects only on an internal error.
+   * exercise's check results. Concurrent calls are serialized. Rejects only on a `MachineProblem` or an
+   * internal error.
    */
   retell(file: string, story: string): Promise<StoryReplay> {
     return this.enqueue(() => this.replayNow(file, story))
@@ -109,7 +114,7 @@ export class Checker {
 
   /**
    * Runs one of the learner's scenarios on the current version of the answer. Concurrent calls are
-   * serialized. Rejects only on an internal error.
+   * serialized. Rejects only on a `MachineProblem` or an internal error.
    */
   walk(file: string, scenario: ScenarioFile): Promise<ScenarioWalk> {
     return this.enqueue(() => this.walkNow(file, scenario))
@@ -288,7 +293,10 @@ async function compileWarmUp(): Promise<string> {
   return compiled.program.code
 }
 
-/** Like `runAnswer`, but throws `MachineProblem` if the machine rather than the answer ended the fork. */
+/**
+ * Like `runAnswer`, but throws `MachineProblem` if the fork exited because of the machine and not because of
+ * the answer.
+ */
 const runOnMachine: typeof runAnswer = async (program, limits) => {
   const ending = await runAnswer(program, limits)
   const problem = machineEnding(ending)

@@ -1,6 +1,6 @@
 /**
- * Lets Vite load the checks from a path that contains `#`, `?` or `%`. Vite treats paths as URLs, so it
- * receives escaped names instead, and a plugin reads the real files.
+ * Lets Vite load the checks from a path that contains `#`, `?` or `%`. Vite treats paths as URLs, so we give
+ * it escaped names instead, and a plugin reads the real files.
  */
 import { readFileSync, statSync } from 'node:fs'
 import { createRequire, isBuiltin } from 'node:module'
@@ -16,7 +16,10 @@ export function needsEscaping(path: string): boolean {
   return /[#?%]/.test(path)
 }
 
-/** Returns the name under which Vite knows a file. The extension is kept, because it selects the loader. */
+/**
+ * Returns the escaped name that Vite uses for a file. The extension is preserved, because Vite uses it to
+ * select a loader.
+ */
 export function escapedPath(file: string): string {
   return `${FILES}${Buffer.from(file).toString('hex')}${extname(file)}`
 }
@@ -26,8 +29,8 @@ function realPath(id: string): string {
 }
 
 /**
- * Returns the plugin that resolves and loads escaped names. Node itself loads packages and the files that
- * `kit`, the build folder, holds.
+ * Returns the plugin that resolves and loads escaped names. Packages and the files in the build folder `kit`
+ * are left for Node to load.
  */
 export function escapedPaths(kit: string): Vite.Plugin {
   const external = (file: string): string => `${EXTERNALS}${Buffer.from(file).toString('hex')}.js`
@@ -66,7 +69,10 @@ function findFile(path: string): string | undefined {
   )
 }
 
-/** Returns the ES module of the Vitest that runs the checks. Its `require` entry point only throws. */
+/**
+ * Returns the path of Vitest's ES module entry point. The CommonJS entry point can't be used, because it only
+ * throws an error.
+ */
 function vitestEntry(kit: string): string {
   return join(
     dirname(createRequire(join(kit, 'index.js')).resolve('vitest/package.json')),
@@ -75,7 +81,7 @@ function vitestEntry(kit: string): string {
   )
 }
 
-/** Finds a package near the importing file, or else in this installation. */
+/** Resolves a package from the importing file, falling back to splitbrain's own installation. */
 function findPackage(name: string, importer: string, kit: string): string {
   try {
     return createRequire(importer).resolve(name)
@@ -84,7 +90,7 @@ function findPackage(name: string, importer: string, kit: string): string {
   }
 }
 
-/** Reads a file so that its `import.meta` describes the real path. */
+/** Reads a file and replaces its `import.meta` fields with values for the file's real path. */
 function withRealLocation(file: string): string {
   const meta = { url: pathToFileURL(file).href, filename: file, dirname: dirname(file) }
   return readFileSync(file, 'utf8').replace(

@@ -81,8 +81,8 @@ function run(
     const child = spawn(program, [...before, ...args], {
       stdio: ['ignore', 'pipe', 'ignore'],
       detached: true,
-      // The native compiler finishes before garbage collection pays off, so collect only near the memory
-      // limit.
+      // The native compiler finishes before garbage collection pays off, so collect garbage only near the
+      // memory limit.
       env: { ...process.env, GOGC: 'off', GOMEMLIMIT: '500MiB' },
     })
     let text = ''

@@ -17,9 +17,7 @@ import type { ScenarioOutcome } from '../kit/checkMessages.ts'
 import type { CheckRun } from '../kit/checkRun.ts'
 import { type StoryWalk, storyOf, walkedStory } from '../kit/story.ts'
 
-/**
- * The memory limit for the states that a search stores, set slightly below the memory available to the fork.
- */
+/** The memory limit for the states that a search stores. It is lower than the fork's own memory limit. */
 const SEARCH_BYTES = 96 * 1024 ** 2
 /** The output limit, in characters of serialized JSON. */
 const MAX_PRINTED = 200_000
@@ -180,7 +178,10 @@ function stopOf(run: CheckRun, error: unknown, line: Stop['line']): Stop {
   throw error
 }
 
-/** Locates a difference from the expected output in the text of the scenario file. */
+/**
+ * Returns a failure that points to the line of the scenario file where the output first differs from the
+ * expected output.
+ */
 function stopAtDifference(
   { at, expected, printed }: OutputMatch & { kind: 'different' },
   text: string,

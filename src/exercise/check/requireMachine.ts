@@ -1,10 +1,16 @@
-/** Verifies that checks can run here, so that trouble with the machine is never blamed on an answer. */
+/**
+ * Verifies that this machine can run the checks, so that a problem with the machine is never blamed on an
+ * answer.
+ */
 import { rmSync } from 'node:fs'
 import { requireMemory } from '../../sandbox/memoryLimits.ts'
 import { temporaryFolder } from '../../workspace/temporaryFolder.ts'
 import { requireVitest } from './requireVitest.ts'
 
-/** What Node reserves for itself, plus Vitest or an answer at its memory limit. */
+/**
+ * The memory needed under each `ulimit` flag. It covers Node's own reservations, plus either Vitest or an
+ * answer that has reached its memory limit.
+ */
 const NEEDED_MB = { '-v': 2900, '-d': 1300 }
 
 /** Throws `MachineProblem` if there is too little memory, no temporary folder or no suitable Vitest. */

@@ -1,13 +1,16 @@
-/** Verifies that the Vitest that Node would load is one that the checks can run on. */
+/** Verifies that the installed version of Vitest can run the checks. */
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname } from 'node:path'
 import { MachineProblem } from '../../sandbox/machineProblem.ts'
 
-/** The checks use Vitest's worker API, which changes between major versions. */
+/** The required major version. The checks use Vitest's worker API, which changes between major versions. */
 export const VITEST_MAJOR = 5
 
-/** Throws `MachineProblem` if the Vitest that the module at `from` imports is missing or unsupported. */
+/**
+ * Resolves Vitest from the module at `from`. Throws `MachineProblem` if Vitest is missing or its version is
+ * unsupported.
+ */
 export function requireVitest(from: string): void {
   const manifest = findManifest(from)
   const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { readonly version: string }

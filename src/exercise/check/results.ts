@@ -43,9 +43,10 @@ export class Results {
   }
 
   /**
-   * Returns the results of all checks in order. If the fork was terminated, the check that was running gets
-   * the reason as its result. `all` means that every check should have run, so a missing result is an
-   * internal error. `totalMs` is the wall-clock limit, which a busy machine can exceed with a correct answer.
+   * Returns the results of all checks in order. If the fork was terminated, the reason for the termination
+   * becomes the result of the check that was running. If `all` is set, every check should have run, so a
+   * missing result is an internal error. `totalMs` is the wall-clock limit, which even a correct answer can
+   * exceed on a busy machine.
    */
   finish(ending: Ending, all: boolean, totalMs?: number): Pick<CheckReport, 'verdict' | 'checks'> {
     const stopped =

@@ -39,7 +39,7 @@ export class SharedChecker {
     this.vitest.catch(() => {})
   }
 
-  /** Checks one answer. Calls must not overlap. Rejects only on an internal error. */
+  /** Checks one answer. Calls must not overlap. Rejects only on a `MachineProblem` or an internal error. */
   async check(
     file: string,
     { types = true, stopAtFirst = false, only, scenarios = [] }: SharedOptions = {},

@@ -34,7 +34,7 @@ export function checkForks(entry: string, limits: Limits): CheckForkSupply {
   return new ForkSupply(kitFile(entry), limits, readCheckMessage)
 }
 
-/** A fork that has loaded or is loading the checks. They run once the fork receives an answer. */
+/** A fork that has loaded the checks or is loading them. The checks run once the fork receives an answer. */
 interface LoadedFork {
   readonly fork: CheckFork
   /** The version of the checks that the fork loaded. */
@@ -56,7 +56,7 @@ export class WarmVitest {
   private constructor(
     private readonly vitest: Vitest,
     private readonly exercise: Exercise,
-    /** Returns the name under which Vite knows a file. */
+    /** Returns the name that Vite uses for a file. */
     private readonly viteName: (file: string) => string,
   ) {}
 
@@ -96,7 +96,7 @@ export class WarmVitest {
       },
       {
         server: { watch: null, hmr: false, ws: false },
-        // Without this, Vite would find and execute the PostCSS configuration of a surrounding project.
+        // Without this, Vite would find and execute the PostCSS configuration of an enclosing project.
         css: { postcss: {} },
         plugins: [isEscaped ? escapedPaths(kit) : installedLibraries],
         resolve: {
@@ -176,8 +176,8 @@ export class WarmVitest {
 }
 
 /**
- * Lets the checks in an instructor's course import this installation's libraries, wherever the course is
- * located.
+ * Lets the checks in an instructor's course import the libraries that are installed with splitbrain, wherever
+ * the course is located.
  */
 const installedLibraries: Vite.Plugin = {
   name: 'our-libraries',

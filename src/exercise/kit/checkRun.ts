@@ -34,7 +34,7 @@ const NO_HOST = (): void => {}
 export class CheckRun {
   /** Resolves when an answer is assigned. The checks file is loaded before then. */
   readonly assigned: Promise<void>
-  /** Opens the built-in answer that the fork warms up on while it waits for a real one. */
+  /** Opens the built-in warm-up answer, which the fork runs while it waits for a real answer. */
   openWarmUp: (() => GuestModule) | null = null
   /** The function passed to `scenariosOn`. */
   protocols: (() => readonly Protocol[]) | null = null
@@ -69,7 +69,10 @@ export class CheckRun {
     return this.assignment !== null
   }
 
-  /** Whether these are an exercise's checks, even before an answer is assigned, and not a standalone test. */
+  /**
+   * Whether the checks are running as part of an exercise rather than as a standalone test. This can be true
+   * even before an answer is assigned.
+   */
   get isHosted(): boolean {
     return this.send !== NO_HOST || this.isAssigned
   }
@@ -169,9 +172,9 @@ export class CheckRun {
   }
 
   /**
-   * Replays the requested trace if `model` is the model it was recorded on, sends the result to the host, and
-   * throws to abort the check. The replay uses the trace's own seed, delays and network options. Must be
-   * called with every model that a check creates.
+   * If the requested trace was recorded on `model`, replays the trace, sends the result to the host, and
+   * throws to abort the check. The replay uses the trace's own seed, delays and network options. This method
+   * must be called with every model that a check creates.
    */
   matchStoryModel(model: Model): void {
     if (this.story === null) return

@@ -49,7 +49,10 @@ export function exploreFrom(from: ScriptedRun | Model, options: SearchOptions = 
   }
 }
 
-/** Extra budgets for an answer that reads its clock. Time advances in ticks, and timers wait until due. */
+/**
+ * Extra budgets for an answer that reads its clock. With these budgets, time advances in ticks, and a timer
+ * can't fire before it is due.
+ */
 export const CLOCK = { ticks: 2, tickMs: 500 }
 
 function search(start: ScriptedRun, options: SearchOptions): DriverResult {
@@ -111,12 +114,14 @@ export interface SimulateRunsOptions {
 }
 
 /**
- * The number of additional runs performed after the first violation in search of a shorter counterexample.
+ * The number of additional runs to perform after the first violation, in the hope of finding a shorter
+ * counterexample.
  */
 const EXTRA_RUNS = 12
 
 /**
- * Runs a series of seeded simulations and, if any violate a property, reports the shortest counterexample.
+ * Runs a series of seeded simulations. If any of them violate a property, reports the shortest counterexample
+ * found.
  */
 export function simulateRuns(
   modelOf: (n: number) => Model,

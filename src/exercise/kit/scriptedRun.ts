@@ -40,8 +40,8 @@ const MAX_MESSAGES = 500
 /** The maximum number of steps in a single `wait`. */
 const MAX_STEPS = 20_000
 /**
- * The number of steps between tests for a message loop. The same number serves as the backlog size above
- * which a loop is suspected.
+ * The number of steps between tests for a message loop. A loop is also suspected when more than this many
+ * deliverable messages are in flight.
  */
 const LOOP_CHECK_INTERVAL = 100
 
@@ -198,7 +198,8 @@ export class ScriptedRun {
   }
 
   /**
-   * Returns whether the nodes are stuck in a message loop. Called only periodically, since loops are rare.
+   * Returns whether the nodes are stuck in a message loop. It is called only periodically, because loops are
+   * rare.
    */
   private isFlooded(steps: number): boolean {
     const isFull = this.world.wire.filter((e) => this.reachable(e)).length > LOOP_CHECK_INTERVAL

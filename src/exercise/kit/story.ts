@@ -39,7 +39,8 @@ export interface StoryWalk {
   /** The choices enabled after the last step. */
   readonly next: readonly Choice[]
   /**
-   * If the replay stopped early because the answer now behaves differently, an explanation. Otherwise null.
+   * The reason why the replay stopped early, or null if it didn't. A replay stops early if the answer's
+   * behavior has changed.
    */
   readonly stopped: string | null
   /** A one-sentence notice that the same steps now lead to different states, or null if they don't. */
@@ -52,7 +53,10 @@ type TakeLines = () => readonly string[]
 /** The maximum number of log lines per step in the diagram. */
 const MAX_LINES = 4
 const MAX_CHARACTERS = 60
-/** The total number of states that look-ahead properties may explore across all steps of a trace. */
+/**
+ * The total number of states that may be explored to evaluate look-ahead properties, summed over all steps of
+ * a trace.
+ */
 const TOTAL_LOOK_AHEAD = 40_000
 
 /**

@@ -21,7 +21,8 @@ export class CellRunner {
     try {
       kernel.revise(lesson, [])
       const alone = await outcomeOf(kernel, { kind: 'cell', id: cell.id }, cell)
-      // On failure, run the whole lesson, because the cell may need a run that another cell saves.
+      // If the cell fails, run the whole lesson, because the cell may load a run that was saved by another
+      // cell.
       return alone.status === 'failed' && lesson.parts.length > 1
         ? await outcomeOf(kernel, { kind: 'all' }, cell)
         : alone

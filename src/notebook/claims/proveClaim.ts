@@ -26,7 +26,10 @@ export interface FlawVerdict {
   readonly cell: string
   /** The property, or null if the claim covers every property that the cell checks. */
   readonly property: string | null
-  /** The words applied to the `cluster` line, as written in the lesson: `rule.forceVote=never`. */
+  /**
+   * The arguments that inject the flaw into the `cluster` line, as written in the lesson, such as
+   * `rule.forceVote=never`.
+   */
   readonly flaw: string
   /**
    * The result. `broken` means that the cell detected the flaw, and `stopped` means that the cell could not
@@ -51,9 +54,9 @@ export async function proveClaim(lesson: Lesson, claim: ClaimCell, run: RunOneCe
 }
 
 /**
- * Injects flaws into the cells where a property must hold. It tries the flaws that the claim names, followed
- * by the rule overrides from the claim's violating cells. Each flaw must cause a violation of that property
- * in at least one cell.
+ * Injects flaws into the cells where a property must hold. The flaws that the claim names are tried first,
+ * followed by the rule overrides from the cells where the claim expects a violation. Each flaw must cause a
+ * violation of the property in at least one cell.
  */
 export async function tryFlaws(lesson: Lesson, claim: ClaimCell, run: RunOneCell): Promise<ClaimProof> {
   if (!claim.proof.some(mustHold)) return { missing: [], flaws: [] }
@@ -145,7 +148,7 @@ function explainUndetected(tried: readonly FlawVerdict[]): string {
   return `${reasons.join('; ').replace(/\.$/, '')}. ${NEXT[worst(tried)!.verdict]}`
 }
 
-/** Returns advice for a claim that names no flaw, when none can be inferred from a violating cell either. */
+/** Returns advice for a claim that names no flaw and whose cells offer no flaw to infer. */
 function askForFlaw({ proof }: ClaimCell, property: string | null): string {
   const held = proof.find((one) => mustHold(one) && (property === null || one.property === property))!
   const what = property ?? held.property ?? 'its properties'

@@ -29,7 +29,7 @@ export interface FuzzPoolParts {
    * cannot handle worker events itself.
    */
   readonly supervisor: URL
-  /** The heap limit per worker. Defaults to 1,024; a typical run needs less than a tenth of that. */
+  /** The heap limit per worker. Defaults to 1,024 MB. A typical run needs less than a tenth of that. */
   readonly memoryMb?: number
   /** How long to wait for any run to finish before abandoning the current runs. Defaults to two minutes. */
   readonly timeoutMs?: number
@@ -40,9 +40,10 @@ export interface FuzzPoolParts {
 export function fuzzPool(parts: FuzzPoolParts): WorkerPool {
   return {
     isRemote: parts.queue !== undefined,
-    // Start the threads lazily on the first `next()`. An unstarted generator would never terminate them.
+    // Start the threads on the first `next()`, because a generator that is never started can't run its
+    // cleanup code.
     *runs(workers, job) {
-      // One thread is the supervisor. The results don't depend on the number of workers.
+      // Subtract one thread for the supervisor. Using fewer workers doesn't change the results.
       const affordable = Math.floor(spareMemoryMb() / THREAD_MB) - 1
       if (affordable < 1) return yield { seed: null, why: 'there is not enough memory to start a worker' }
       yield* new Runs(

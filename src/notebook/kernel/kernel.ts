@@ -156,7 +156,10 @@ export class Kernel implements KernelClient {
     this.worker.postMessage({ ask: first.ask } satisfies ToKernelThread)
   }
 
-  /** Returns null if there is no memory for another thread, in which case V8 would abort the process. */
+  /**
+   * Starts a thread. Returns null if there isn't enough memory for one, because V8 would abort the process if
+   * we tried.
+   */
   private boot(): Worker | null {
     if (spareMemoryMb() < THREAD_MB) return null
     const start: KernelStart = {

@@ -25,13 +25,17 @@ interface SearchThreadsParts extends Pick<SearchWorkerStart, 'run' | 'search'> {
   /** The bundled modules for the workers and for the supervisor that starts them. */
   readonly searcher: URL
   readonly supervisor: URL
-  /** The number of helper threads. Defaults to one per additional core, up to seven. */
+  /**
+   * The number of helper threads. Defaults to one per additional core, up to seven, or fewer if memory is
+   * limited.
+   */
   readonly threads?: number
 }
 
-/** Returns the helper threads, or null on a single-core machine. */
+/** Returns the helper threads, or null if the machine has only one core or too little memory. */
 export function searchThreads(parts: SearchThreadsParts): Helpers | null {
-  // Under a memory limit, leave most of what remains for the states, and count the supervisor.
+  // Under a memory limit, reserve most of the remaining memory for the states. Subtract one thread for the
+  // supervisor.
   const affordable = Math.floor(spareMemoryMb() / (3 * THREAD_MB)) - 1
   const { threads = Math.min(7, availableParallelism() - 1, affordable) } = parts
   return threads < 1 ? null : new SearchThreads(parts, threads)

@@ -115,7 +115,10 @@ class Search {
   private stopped: string | null = null
   private cut = false
   private visits = 0
-  /** The number of rows reached by ordinary choices. Any later rows were reached through an `Aftermath`. */
+  /**
+   * The number of rows reached by ordinary choices. Any later rows were reached through an `Aftermath`, that
+   * is, a permanent message loss or a repair at the end of a trace.
+   */
   private mainRows = 0
   /** The number of states found by a parallel search, or null if the search stayed on one thread. */
   private parallelCount: number | null = null
@@ -239,8 +242,8 @@ class Search {
   }
 
   /**
-   * Describes the limit that prevents storing more states, or returns null. `otherBytes` is memory in use
-   * outside the rows.
+   * Returns a description of the limit that prevents the search from storing more states, or null if no limit
+   * has been reached. `otherBytes` is the memory in use outside the rows.
    */
   private exceededLimit(otherBytes = 0): string | null {
     const { maxBytes } = this.options

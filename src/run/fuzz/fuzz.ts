@@ -142,8 +142,8 @@ class Fuzzer {
   }
 
   /**
-   * Shrinks the counterexample on the model passed to `fuzz` if it reproduces there, and otherwise on the
-   * run's own model.
+   * Shrinks the counterexample. Uses the model passed to `fuzz` if the violation reproduces on that model,
+   * and the run's own model otherwise.
    */
   private minimize(
     seed: number,

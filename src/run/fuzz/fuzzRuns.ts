@@ -34,7 +34,10 @@ export interface RunOptions {
   readonly requests?: SimulateOptions['requests']
   /** The period during which faults are injected, in virtual milliseconds. Default: 2,000. */
   readonly faultsMs?: number
-  /** The time allowed for meeting an `afterRepair` property once faults have ended. Default: `CALM_MS`. */
+  /**
+   * The time allowed for satisfying an `afterRepair` property after the faults have ended. Default:
+   * `CALM_MS`.
+   */
   readonly calmMs?: number
   /** The maximum number of steps per run. Default: 2,000. */
   readonly maxSteps?: number
@@ -115,7 +118,8 @@ function runOf(model: Model, options: RunOptions, wanted: readonly string[], see
 
 /** Returns the duration of a run, in virtual milliseconds. */
 export function runLengthMs({ faultsMs = 2000, calmMs = CALM_MS }: RunOptions): number {
-  // Leave time for a node that crashes just before `faultsMs` to restart, which is the last disturbance.
+  // Leave time for the last possible disturbance, which is the restart of a node that crashed just before
+  // `faultsMs`.
   return faultsMs + 2 * MAX_FAULT_MS + calmMs
 }
 

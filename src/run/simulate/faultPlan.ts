@@ -23,9 +23,9 @@ export interface FaultPlan {
   /** The maximum downtime after a crash. */
   readonly downMs?: number
   /**
-   * Additional crashes that are placed by progress instead of time. With `[3]`, the node that processes the
-   * run's third message or timer crashes right afterward, and restarts either at once or within `downMs`.
-   * Only nodes that may crash are counted.
+   * Additional crashes that are triggered by an event count instead of a time. With `[3]`, the node that
+   * processes the run's third message or timer crashes right afterward, and restarts either immediately or
+   * within `downMs`. Only events at nodes that may crash are counted.
    */
   readonly crashAfter?: readonly number[]
   /** The number of two-way network partitions. */
@@ -62,7 +62,10 @@ export interface Planned {
   readonly choice: Choice
 }
 
-/** Returns the node at which a choice delivers a message or fires a timer, if that node may crash. */
+/**
+ * Returns the node that handles a choice's message or timer, provided that the node may crash. Otherwise
+ * returns null.
+ */
 export function crashableNodeOf(model: Model, { mayCrash }: FaultPlan, choice: Choice): string | null {
   const node = choice.kind === 'deliver' ? choice.parcel.to : choice.kind === 'fire' ? choice.node : null
   return node !== null && (mayCrash ?? model.cluster.names).includes(node) ? node : null

@@ -36,8 +36,8 @@ export function simulate(model: Model, options: SimulateOptions = {}): Simulatio
 }
 
 /**
- * `dueToSharing` is set if the difference disappears when the step is rerun with its original stepping
- * strategy.
+ * A difference between two executions of a step. `dueToSharing` is set if the difference disappears when the
+ * step is rerun with its original stepping strategy.
  */
 type FoundDifference = Difference & { readonly dueToSharing: boolean }
 

@@ -52,7 +52,8 @@ export const DEFAULT_UNTIL_MS = 10_000
 export const BOUND = { driver: 'simulate', runs: 1, budgets: [] } as const
 
 /**
- * The maximum number of fabricated messages per run. Without a limit, each one could trigger another forever.
+ * The maximum number of fabricated messages per run. Without a limit, fabricated messages could keep
+ * triggering each other forever.
  */
 const MAX_FABRICATED = 20
 
@@ -84,7 +85,7 @@ export class Simulator {
   private readonly backend: SimulationBackend
   private stopped: string | null = null
   private fabricated = 0
-  /** The number of messages and timers that count toward `crashAfter`. */
+  /** The number of messages and timers processed so far that count toward `crashAfter`. */
   private processed = 0
 
   constructor(
@@ -260,7 +261,7 @@ export class Simulator {
     return true
   }
 
-  /** Crashes the node that has just processed `choice`, if `crashAfter` asks for it. */
+  /** Crashes the node that has just processed `choice`, if `crashAfter` schedules a crash at this point. */
   private crashIfPlanned(choice: Choice): void {
     const { faults } = this.options
     if (faults?.crashAfter === undefined) return
@@ -270,7 +271,8 @@ export class Simulator {
     if (timeUs >= this.startUs + faults.untilMs * 1000) return
     const { crash } = this.random
     if (!this.take({ kind: 'crash', node, disk: crash.integer(0, 7) })) return
-    // Messages to a node that is down are lost, so only an immediate restart receives those in flight.
+    // Messages to a node that is down are lost, so the node receives the messages in flight only if it
+    // restarts immediately.
     if (crash.chance(0.5)) this.take({ kind: 'restart', node })
     else this.schedule(timeUs + crash.integer(1, faults.downMs ?? 500) * 1000, { kind: 'restart', node })
   }

@@ -5,8 +5,9 @@ import { sameParcel } from '../../world/draft.ts'
 import type { World } from '../../world/world.ts'
 
 /**
- * Returns the choice with its message replaced by the one in flight that has all the recorded fields and some
- * more. Returns `choice` itself if the recorded message is in flight, or if no single message extends it.
+ * Replaces the choice's recorded message with the message in flight that extends it, meaning that it has the
+ * same fields plus some new ones. Returns `choice` unchanged if the recorded message is itself in flight, or
+ * if there is no unique extension.
  */
 export function currentChoice({ wire }: World, choice: Choice): Choice {
   if (!('parcel' in choice) || wire.some((envelope) => sameParcel(envelope, choice.parcel))) return choice

@@ -3,7 +3,10 @@ import * as v from 'valibot'
 import { objectOf } from '../../base/schema.ts'
 import type { Choice } from '../../world/choice.ts'
 
-/** Checks every field that a driver reads. Whether the choice is possible is left to `apply`. */
+/**
+ * Validates every field that is needed to apply the choice. It is up to `apply` to check that the choice is
+ * enabled.
+ */
 export function isChoice(value: unknown): value is Choice {
   const kind = v.is(KIND, value) ? value.kind : ''
   return Object.hasOwn(FIELDS, kind) && v.is(FIELDS[kind as Choice['kind']], value)

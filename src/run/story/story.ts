@@ -1,4 +1,7 @@
-/** Reads and writes trace files, JSON documents with everything needed to understand and replay a failure. */
+/**
+ * Reads and writes trace files. A trace file is a JSON document with everything needed to understand and
+ * replay a failure.
+ */
 import * as v from 'valibot'
 import { anyObject } from '../../base/schema.ts'
 import type { Model } from '../../world/model.ts'
@@ -11,7 +14,10 @@ import { firstDifference, worldHash } from './worldHash.ts'
 
 const STORY_SCHEMA = 1
 
-/** A saved trace, with a diagram for readers who lack the program and hashes that detect changes to it. */
+/**
+ * A saved trace. It includes a diagram for readers who don't have the program, and hashes that detect changes
+ * to the program's behavior.
+ */
 export interface StoryFile extends Story {
   readonly schemaVersion: typeof STORY_SCHEMA
   /** The property violated at the end, or null if the trace is only an illustration. */

@@ -59,10 +59,16 @@ export const STORY_FIELDS = {
   met: v.optional(v.string()),
 }
 
-/** The maximum nesting of a story. Values are processed recursively, so a deeper one could overflow the stack. */
+/**
+ * The maximum nesting depth of a field. Values are processed recursively, so deeper nesting could overflow
+ * the stack.
+ */
 const MAX_DEPTH = 200
 
-/** Returns the name of the first field of `story` that doesn't fit its schema, or null if all do. */
+/**
+ * Returns the name of the first field of `story` that doesn't match its schema, or null if all fields are
+ * valid.
+ */
 export function invalidField(
   fields: { readonly [field: string]: v.GenericSchema },
   story: { readonly [field: string]: unknown },

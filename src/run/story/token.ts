@@ -92,7 +92,10 @@ function decode(data: string): Story {
   }
 }
 
-/** The encoding of unlimited timeouts, since JSON cannot represent `Infinity`. Unlimited drops become null. */
+/**
+ * The encoding of an unlimited timeout budget, since JSON cannot represent `Infinity`. An unlimited drop
+ * budget is encoded as null.
+ */
 const UNLIMITED = -1
 
 function packBudgets(budgets: Partial<Budgets>): Partial<Budgets> | 0 {

@@ -1,9 +1,10 @@
 /**
  * Computes short hashes of the states in a trace, to detect whether a program's behavior has changed.
  *
- * A hash covers the folds of all properties that the program had when the trace was recorded, but doesn't say
- * which those were. A property only observes, so adding one changes no behavior. The comparisons therefore
- * accept a hash if it matches with any subset of today's properties.
+ * A hash covers the folds of all properties that the program had when the trace was recorded, but doesn't
+ * identify those properties. Properties only observe a run, so adding one doesn't change the program's
+ * behavior. A recorded hash is therefore accepted if it can be reproduced with some subset of the current
+ * properties.
  */
 import { createHash } from 'node:crypto'
 import { canonicalText } from '../../base/canonical.ts'
@@ -15,8 +16,9 @@ import { replay } from '../replay.ts'
 import type { Story } from './token.ts'
 
 /**
- * Hashes the node states, timers, disks, messages in flight, clients, property folds and virtual time. 48
- * bits are enough to distinguish two versions of a step, and short enough for one line of a file.
+ * Hashes the node states, timers, disks, messages in flight, clients, property folds and virtual time. The
+ * hash has 48 bits, which is enough to distinguish two versions of a step and short enough for one line of a
+ * file.
  */
 export function worldHash(world: World): string {
   return hasherOf(world)([])
@@ -38,7 +40,10 @@ export function hasDiverged({ met }: Pick<Story, 'met'>, worlds: readonly World[
   return !possibleAdditions(worlds).some((added) => met === pathHash(hashers.map((hash) => hash(added))))
 }
 
-/** Returns the index of the first recorded hash that the replayed states don't reproduce, or null. */
+/**
+ * Returns the index of the first recorded hash that the replayed states don't reproduce, or null if all
+ * hashes match.
+ */
 export function firstDifference(recorded: readonly string[], worlds: readonly World[]): number | null {
   const hashers = worlds.map(hasherOf)
   let furthest = 0
@@ -67,12 +72,16 @@ function hasherOf(world: World): (added: Added) => string {
       .slice(0, 12)
 }
 
-/** Bounds the work for a trace that really has changed, for which every subset is tried in vain. */
+/**
+ * Limits the number of hashes computed. If the behavior really has changed, no subset of the properties
+ * matches, so all of them would be tried.
+ */
 const MAX_HASHES = 100_000
 
 /**
- * Lists the sets of properties that may have been added, most likely first: every run of adjacent properties,
- * and then as many other sets as `MAX_HASHES` allows, smallest first.
+ * Lists the sets of properties that may have been added, most likely first. The list starts with the empty
+ * set and every contiguous range of properties. As many other sets as `MAX_HASHES` allows follow, smallest
+ * first.
  */
 function possibleAdditions(worlds: readonly World[]): readonly Added[] {
   const all = worlds[0]?.folds.map((_, i) => i) ?? []

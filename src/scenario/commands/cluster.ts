@@ -53,7 +53,8 @@ export const cluster: Command = {
       const overrides = overridesOf(protocol, names, params, settings)
       session.make({ protocol, names, params, overrides, rules, options, budgets })
     } catch (error) {
-      // Most protocols don't validate the types of their parameters, so a wrong one fails inside `assign`.
+      // Most protocols don't validate their parameter types, so a value of the wrong type causes an error
+      // inside `assign`.
       if (!(error instanceof TypeError) || words[1] === undefined) throw error
       throw new ScenarioProblem(
         words[1].column,

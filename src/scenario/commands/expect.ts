@@ -110,7 +110,7 @@ function parseConditions(run: Run, verb: Verb, words: readonly Word[]): readonly
   return conditions
 }
 
-/** Warns about a probable typo in `expect no`, which would make the expectation hold whatever happens. */
+/** Warns about a probable typo in `expect no`. A typo would make the expectation hold vacuously. */
 function typoWarnings(log: EventLog, verb: Verb, type: Word, words: readonly Word[]): readonly Warning[] {
   const fields = log.fields.get(type.text)
   if (fields === undefined) {
@@ -126,7 +126,11 @@ function typoWarnings(log: EventLog, verb: Verb, type: Word, words: readonly Wor
   })
 }
 
-/** Accepts one wrong, missing or extra letter, or swapped letters, but not pairs such as `ack` and `nack`. */
+/**
+ * Returns whether `text` looks like a typo of `known`: it has one wrong, missing or extra letter, or its
+ * letters are in a different order. The first letter must match, which excludes pairs such as `ack` and
+ * `nack`.
+ */
 function isTypoOf(text: string, known: string): boolean {
   const [typed, meant] = [text.toLowerCase(), known.toLowerCase()]
   const letters = (word: string) => [...word].sort().join('')

@@ -18,7 +18,10 @@ export const FAULT_SETTINGS = [
   'may-crash',
 ] as const
 
-/** Faults are planned before a run starts, so an unbounded number of them would exhaust memory. */
+/**
+ * The maximum number of faults of each kind. Faults are planned before a run starts, so an unbounded number
+ * would exhaust memory.
+ */
 const MAX_FAULTS = 100_000
 
 type FaultSetting = (typeof FAULT_SETTINGS)[number]

@@ -51,8 +51,9 @@ export const history: Command = {
 }
 
 /**
- * Returns true if `events` are certain to continue a valid history, without reading all of it again. Only the
- * client's open operation matters, and whether the first operation has a key.
+ * Returns true if appending `events` to a valid history is certain to keep it valid. This avoids revalidating
+ * the whole history, because only two things matter: the client's pending operation, and whether the first
+ * operation is keyed or transactional.
  */
 function extendsValidly(before: readonly HistoryEvent[], events: readonly HistoryEvent[]): boolean {
   const first = before.slice(0, 1)

@@ -51,7 +51,7 @@ export function matchingMessages(session: Session, words: readonly string[]): re
     .sort((a, b) => a.dueUs - b.dueUs || a.id - b.id)
 }
 
-/** Returns the words that follow a complete selector, or a final `from` that names no sender. */
+/** Returns the unused words after a selector. A trailing `from` without a sender counts as unused. */
 export function afterSelector(words: readonly Word[]): readonly Word[] {
   return words.slice(words.length === 3 ? 2 : 4)
 }

@@ -86,8 +86,8 @@ function historyView(session: Session): View {
 }
 
 /**
- * Counts each node's disk syncs and the messages it sent to other nodes, including during startup. Ignores
- * client traffic.
+ * Counts each node's disk syncs and the messages that it sent to other nodes, including those at startup.
+ * Ignores client traffic.
  */
 function costsView(session: Session): View {
   const { model } = session.current

@@ -1,4 +1,7 @@
-/** Collects the words of a scenario that are data rather than our wording. */
+/**
+ * Collects the words in a scenario that are data, such as names and values, as opposed to splitbrain's own
+ * wording.
+ */
 import type { View } from '../../base/view.ts'
 import type { Protocol } from '../../world/model.ts'
 import { type DataWords, wordsOf } from './sameFacts.ts'
@@ -10,7 +13,10 @@ export interface OutputSource {
   readonly protocols: readonly Protocol[]
 }
 
-/** Returns the names and other data in the commands and in `views`, which must not contain stacks. */
+/**
+ * Returns the names and other data that appear in the commands and views. `views` must not contain a `stack`
+ * view.
+ */
 export function dataWords(views: readonly View[], { commands, protocols }: OutputSource): DataWords {
   const lines = commands.split('\n').map((line) => line.replace(/(^|\s)#.*/, '').trim())
   const names = lines.flatMap((line) => {

@@ -1,6 +1,7 @@
 /**
- * Compares the output of a scenario with the expected output that a user recorded, perhaps with an earlier
- * release. Only verdicts and the views that declare `prose` may differ, and only in their wording.
+ * Compares a scenario's output with the expected output that a user recorded, perhaps with an earlier
+ * release. Verdicts, views that declare `prose`, and a few fixed phrases in diagrams may differ in wording.
+ * Everything else must match exactly.
  */
 import { lineText, type TableCell, type TimelineView, type VerdictView, type View } from '../../base/view.ts'
 import { viewText } from '../../draw/text.ts'
@@ -15,7 +16,10 @@ export type OutputMatch =
       readonly kind: 'different'
       /** The index in the expected output of the first line that differs in more than its wording. */
       readonly at: number
-      /** That line and the line printed in its place. Each is null if its output has ended. */
+      /**
+       * The expected line at `at`. `printed` is the actual line. Either is null if that output has already
+       * ended.
+       */
       readonly expected: string | null
       readonly printed: string | null
     }
@@ -42,7 +46,7 @@ export function matchOutput(views: readonly View[], expected: string, source: Ou
   return { kind: 'different', at, expected: lines[at]!, printed: null }
 }
 
-/** Splits a view into the parts that blank lines separate when it is printed. */
+/** Splits a view into blocks, which are separated by blank lines when printed. */
 function blocksOf(view: View): readonly View[] {
   if (view.kind === 'stack') return view.views.flatMap(blocksOf)
   return view.kind === 'verdict' && view.picture !== null
@@ -82,9 +86,10 @@ function isSameVerdict(
   const why = rest.join(' ')
   if (!first.startsWith(`${view.property} `) || !VERDICTS[view.verdict].test(headline)) return false
   if (!sameCounts(headline, view.headline, data)) return false
-  // A reason is running text, so a gap between columns means that the paragraph holds something else as well.
+  // A reason is ordinary prose, so a double space indicates table columns, which must belong to some other
+  // output.
   if (why.includes('  ') && view.why?.includes('  ') !== true) return false
-  // The explanation of a search that gave up contains its bound.
+  // If a search gave up, its explanation includes the bound, so compare the numbers.
   if (view.verdict === 'gaveUp') return sameCounts(why, view.why ?? '', data)
   return sameReason(why, view.why ?? '', data, isBacked)
 }
@@ -140,8 +145,8 @@ function cellsOf(line: string, count: number): string[] {
 }
 
 /**
- * Returns a data table as it would have looked under the expected headings, in each of
- * `SPELLINGS`. Drawing it again lets the cells be compared exactly although the column widths have changed.
+ * Returns versions of a data table that use the expected headings, one version for each of the `SPELLINGS`.
+ * Rendering these versions lets the cells be compared exactly, even though the column widths have changed.
  */
 function withHeadingsOf(line: string, table: TableView): readonly TableView[] {
   if (table.prose !== 'headings' && table.prose !== 'laterHeadings') return []
@@ -165,7 +170,10 @@ function respelled(view: TimelineView, spell: Spelling): TimelineView {
   return { ...view, rows }
 }
 
-/** Finds the line to report for a block that doesn't match, skipping table headings that are only reworded. */
+/**
+ * Finds the line to report for a block that doesn't match. Table headings that differ only in wording are
+ * skipped.
+ */
 function differenceIn(block: View, lines: readonly string[], start: number): OutputMatch {
   const [table = block] = block.kind === 'table' ? withHeadingsOf(lines[start] ?? '', block) : []
   const printed = viewText(table).split('\n')

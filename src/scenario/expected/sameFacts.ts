@@ -10,8 +10,8 @@ export interface DataWords {
 }
 
 /**
- * Compares two headlines or summaries. They must have the same numbers and count the same things, each in the
- * same order, and name the same nodes.
+ * Compares two headlines or summaries. They match if they contain the same numbers, the same counted terms
+ * and the same node names, all in the same order.
  */
 export function sameCounts(expected: string, actual: string, { names }: DataWords): boolean {
   const countsOf = (text: string): string[] => {
@@ -25,7 +25,7 @@ export function sameCounts(expected: string, actual: string, { names }: DataWord
   return isSame(countsOf(expected), countsOf(actual))
 }
 
-/** The article `a`, as opposed to a node of that name. */
+/** Matches the article `a`, but not a node named `a`. */
 const ARTICLE = /\ba (?!(?:a|and|is|or)\b)(?=\p{L})/gu
 
 const ANY_TERM = new RegExp(
@@ -36,9 +36,10 @@ const ANY_TERM = new RegExp(
 )
 
 /**
- * Compares two reasons or descriptions. A new wording may mention more or fewer names and values than the old
- * one, but not different ones. `isBacked` says that an identical diagram vouches for what happened. Without
- * one the sentence is the only evidence, so its facts must also stay in order.
+ * Compares two reasons or descriptions. The new wording may add names and values or omit some, but it may not
+ * replace them with different ones. `isBacked` means that the sentence comes with a diagram that is compared
+ * separately. Without a diagram, the sentence is the only evidence of what happened, so its facts must also
+ * appear in the same order.
  */
 export function sameReason(expected: string, actual: string, data: DataWords, isBacked: boolean): boolean {
   if (expected === '' || actual === '') return expected === actual
@@ -64,7 +65,10 @@ export function wordsOf(text: string): string[] {
   return plain.match(/(?:(?<!\w)-(?=\d))?(?:[\p{L}\p{N}_]|(?<=\d)[./](?=\d))+/gu) ?? []
 }
 
-/** Returns the words that a sentence marks as data, by quotes or as part of `key=value`. */
+/**
+ * Returns the words that are explicitly marked as data, because they are quoted or are part of a `key=value`
+ * pair.
+ */
 function literalsOf(text: string): string[] {
   return (text.match(/"[^"]*"|\w+=\w*/g) ?? []).flatMap(wordsOf)
 }
@@ -74,7 +78,10 @@ interface Facts {
   readonly facts: string[]
   readonly names: string[]
   readonly values: string[]
-  /** The other words, without those that vary with the length of a list. */
+  /**
+   * The remaining words, excluding articles and words such as `and` or `are` that vary with the length of a
+   * list.
+   */
   readonly prose: string[]
 }
 
@@ -103,10 +110,13 @@ function factOf(
   return literals.has(word) || /\d|^[A-Z]$/.test(word) ? { kind: 'values', text: word } : null
 }
 
-/** The most distinct words that may differ for two sentences to count as one template with other data. */
+/**
+ * The maximum number of words in which two sentences may differ and still count as the same template filled
+ * with different data.
+ */
 const MAX_REPLACED = 2
 
-/** Detects a changed value that nothing marks as one, such as `retreat` in the place of `attack`. */
+/** Detects a changed value that looks like an ordinary word, such as `retreat` in place of `attack`. */
 function replacesData(
   old: readonly string[],
   now: readonly string[],
@@ -126,7 +136,10 @@ function replacesData(
   return replaced.flat().some(isData)
 }
 
-/** Returns whether two sentences differ in one short passage at most. That doesn't explain a change of facts. */
+/**
+ * Returns whether two sentences differ in at most one short passage. Such a small edit is too little
+ * rewording to account for a change in the facts.
+ */
 function isSmallEdit(old: readonly string[], now: readonly string[]): boolean {
   const shared = Math.min(old.length, now.length)
   let [start, end] = [0, 0]

@@ -1,19 +1,22 @@
 /**
  * Lists the words whose meaning matters when expected output is compared, in every spelling that we print.
  *
- * When a rewording introduces a new spelling, add it here. A missing one causes a mismatch, never a false match.
+ * When a rewording introduces a new spelling, add it here. A missing spelling causes a mismatch, never a
+ * false match.
  */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import type { Mark, VerdictView } from '../../base/view.ts'
 
-/** The words that open the headline of a verdict or a row of `check` and `judge`. */
+/** The words that can start a verdict's headline, or a row in the output of `check` or `judge`. */
 export const VERDICTS: { readonly [kind in VerdictView['verdict']]: RegExp } = {
   held: /^(?:held|holds|passed|satisfied)\b/i,
   broken: /^(?:broken|violated|failed|fails)\b/i,
   gaveUp: /^(?:gave up|inconclusive)\b/i,
 }
 
-/** The things that a bound or a summary counts, and its qualifiers. They tell `1 crash` from `1 timeout`. */
+/**
+ * The nouns and qualifiers that appear in bounds and summaries. They distinguish `1 crash` from `1 timeout`.
+ */
 export const TERMS: { readonly [term: string]: RegExp } = {
   run: /(?<=\d (?:\w+ )?)(?:runs?|seeds?|simulations?)/,
   process: /process(?:es)?/,
@@ -38,7 +41,7 @@ export const TERMS: { readonly [term: string]: RegExp } = {
   different: /apart|differs?|distinguish(?:es)?/,
 }
 
-/** Ordinary words that report a value in the reason for a verdict. */
+/** Ordinary words that stand for a value when they appear in the reason for a verdict. */
 export const VALUES: { readonly [value: string]: RegExp } = {
   commit: /^commit(?:s|ted)?$/,
   abort: /^abort(?:s|ed)?$/,
@@ -71,8 +74,9 @@ export const SYNONYMS: readonly RegExp[] = [
 ]
 
 /**
- * Our own phrases inside diagrams and data tables, where everything else must match exactly. Each entry gives
- * the place, the phrase in the standard terms, and the released phrase.
+ * The phrases that may vary inside diagrams and data tables, where everything else must match exactly. Each
+ * entry gives the place where the phrase appears, its wording in standard terms, and its wording in earlier
+ * releases.
  */
 const PHRASES: readonly (readonly [Mark | 'note' | 'cell', RegExp, string])[] = [
   ['note', /^the network duplicates /, 'the network copies '],
@@ -82,13 +86,13 @@ const PHRASES: readonly (readonly [Mark | 'note' | 'cell', RegExp, string])[] = 
   ['cell', /^no response yet$/, 'no answer yet'],
 ]
 
-/** Rewrites the text at a place in a diagram or data table. */
+/** Rewrites a piece of text in a diagram or data table. `place` says where the text appears. */
 export type Spelling = (text: string, place: string) => string
 
 const released: Spelling = (text, place) =>
   PHRASES.reduce((now, [at, phrase, old]) => (at === place ? now.replace(phrase, old) : now), text)
 
-/** The ways in which releases have spelled the same diagram or table, newest first. */
+/** The wordings that different releases have used for the same diagram or table, newest first. */
 export const SPELLINGS: readonly Spelling[] = [
   (text) => text,
   released,

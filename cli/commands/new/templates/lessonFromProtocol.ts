@@ -19,7 +19,7 @@ const FAULTS: { readonly [words: string]: string } = {
   '': '',
 }
 const MAX_WORLDS = 20_000
-/** The time limit for the search for a proof. */
+/** The time limit for finding a proof. */
 const SEARCH_MS = 20_000
 
 export function lessonFromProtocol(subject: LessonSubject): string {
@@ -64,7 +64,10 @@ interface Proof {
   readonly flaw: RuleOverride
 }
 
-/** Finds a property that holds in every schedule but is violated by a faulty variant, or returns null. */
+/**
+ * Finds a property that holds in every schedule of the protocol but that a faulty variant violates. Returns
+ * null if none is found within the time limit.
+ */
 function findProof(subject: LessonSubject, opening: readonly string[]): Proof | null {
   const { protocol, flawed } = subject
   const end = performance.now() + SEARCH_MS
