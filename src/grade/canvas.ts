@@ -5,6 +5,7 @@ import {
   columnNamed,
   type Filling,
   fillRows,
+  isSameFullName,
   isSameName,
   type Match,
   numberIn,
@@ -32,7 +33,8 @@ export function fillCanvas(
       'export it in Canvas: Grades, Export, Export Entire Gradebook',
     )
   const possible = rows.find((row) => row[id] === '' && /Points Possible/.test(row[0]!))
-  // An assignment's header ends with its numeric id: `Hash ring (4711)`. So can a total: `Final Score (2027)`.
+  // An assignment's header ends with its numeric id: `Hash ring (4711)`. A total's header can look
+  // the same, but its points cell is in parentheses.
   const assignments = head.filter(
     (name, i) => i > section && / \(\d+\)$/.test(name) && !possible?.[i]?.startsWith('('),
   )
@@ -69,15 +71,19 @@ function holdOf(cell: string): StudentRow['hold'] {
 }
 
 function matchOf({ student }: StudentResult, people: readonly StudentRow[]): Match {
-  const { name, number, platform = 'canvas' } = student
+  const { name, number, otherNumber, platform = 'canvas' } = student
   if (number === null) return { why: 'its file name contains no Canvas id' }
-  // `doe_12_345_2027_start.ts` also reads as the group `doe_12` with the id 345. The row's name decides.
+  // `doe_12_345_2027_start.ts` is parsed as the group `doe_12` with the id 345. Prefer the id 12 if that
+  // row's name matches.
   const [, shorter = '', other] = /^(.*)_(\d+)$/s.exec(name) ?? []
-  const named = people.filter((row) => row.id === other && isSameName(shorter, row.name))
+  const named = people.filter((row) => row.id === other && isSameFullName(shorter, row.name))
   const rows = platform === 'canvas' && named.length > 0 ? named : people.filter(({ id }) => id === number)
   if (rows.length === 0) return { why: `no row has the id ${number}` }
-  if (rows === named || rows.every((row) => isSameName(name, row.name))) return { rows }
+  const isSame = platform === 'canvas' ? isSameFullName : isSameName
+  if (rows === named || rows.every((row) => isSame(name, row.name))) return { rows }
   if (platform !== 'canvas') return { why: `the row with the id ${number} belongs to ${rows[0]!.name}` }
+  if (otherNumber !== undefined)
+    return { why: `the id in its file name could be ${number} or ${otherNumber}` }
   // A group's files have the group's name and the id of one member. The export doesn't list the others.
   return { rows, note: `submitted as ${name}; if that is a group, check its other members after the import` }
 }

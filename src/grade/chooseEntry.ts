@@ -1,5 +1,6 @@
 /** Decides which of a student's files is the answer to an exercise, when several could be. */
 import type { SourceFile } from '../exercise/solution.ts'
+import { assembleAnswer } from './assembleAnswer.ts'
 import { folderOf, isBackupFolder, isStart, nameOf, stem } from './fileNames.ts'
 import type { SubmittedFile } from './submittedFile.ts'
 
@@ -9,7 +10,9 @@ export interface Choice {
   readonly rival: SubmittedFile | null
   /** Whether the entry is the starter code as it was handed out. */
   readonly isUntouched: boolean
-  /** One sentence for each different version that was passed over. */
+  /** The different versions that were not chosen. */
+  readonly others: readonly SubmittedFile[]
+  /** Explains the choice to the instructor. Empty if there is a rival. */
   readonly notes: readonly string[]
 }
 
@@ -45,7 +48,8 @@ export function chooseEntry(
   const current = own.filter((file) => !own.some((other) => isBackupOf(file, other)))
   const entry = current.find((file) => edited.includes(file)) ?? current[0]!
   const others = sorted.filter((file) => file !== entry && !isSameAnswer(file, entry, code))
-  // An edited version counts as a rival wherever it is, unless the student has also edited the usual file.
+  // If the entry is unedited, every edited version is a rival. Otherwise only the current ones are, which
+  // excludes backups, compiler output and other courses.
   const rivals = others.filter(
     (file) =>
       edited.includes(file) &&
@@ -53,6 +57,7 @@ export function chooseEntry(
   )
   return {
     entry,
+    others,
     rival: rivals[0] ?? null,
     isUntouched: isUntouched(entry),
     notes:
@@ -76,21 +81,25 @@ function isBackupOf(file: SubmittedFile, other: SubmittedFile): boolean {
 }
 
 /** Returns true for `start.js` beside `start.ts`, which is what running `tsc` leaves behind. */
-function isCompiledFrom(file: SubmittedFile, entry: SubmittedFile): boolean {
+export function isCompiledFrom(file: SubmittedFile, entry: SubmittedFile): boolean {
   return entry.path.endsWith('.ts') && file.path === `${stem(entry.path)}.js`
 }
 
-/** Compares two entry points and, if they are in different folders, the files of equal name beside them. */
+/** Compares two entry points and all the files that they import. */
 function isSameAnswer(a: SubmittedFile, b: SubmittedFile, code: readonly SubmittedFile[]): boolean {
   if (!isSameText(a.text, b.text)) return false
-  const beside = (entry: SubmittedFile): readonly SubmittedFile[] =>
-    code.filter((file) => file !== entry && folderOf(file.path) === folderOf(entry.path))
-  const others = new Map(beside(b).map(({ path, text }) => [nameOf(path), text]))
-  return beside(a).every(({ path, text }) => !others.has(nameOf(path)) || others.get(nameOf(path)) === text)
+  const x = assembleAnswer(a, code).used
+  const y = assembleAnswer(b, code).used
+  return x.length === y.length && x.every(({ text }, i) => isSameText(text, y[i]!.text))
 }
 
 function isSameText(a: string | null, b: string | null): boolean {
-  return a !== null && b !== null && a.replaceAll('\r', '').trim() === b.replaceAll('\r', '').trim()
+  return a !== null && b !== null && normalized(a) === normalized(b)
+}
+
+/** Removes the differences that an editor or a transfer introduces: line endings and outer whitespace. */
+export function normalized(text: string): string {
+  return text.replaceAll('\r', '').trim()
 }
 
 function depthOf({ path }: SubmittedFile): number {

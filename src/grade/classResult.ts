@@ -1,4 +1,4 @@
-/** The grading results of a class, from which all tables and pages are generated. */
+/** A class's grading results, from which all tables and pages are generated. */
 import type { CheckResult, Exercise } from '../exercise/exercise.ts'
 import type { Answer } from './findAnswers.ts'
 import type { Grade } from './gradeOf.ts'
@@ -45,6 +45,17 @@ export function reasonOf(answer: GradedAnswer): string | null {
   return failed === null ? null : `${failed.name}: ${failed.happened ?? 'it has no verdict'}`
 }
 
+/**
+ * Marks an answer as not graded if it earned nothing while `unused`, a file that could hold the student's
+ * work, was left out. The wrong file may have been graded.
+ */
+export function withholdZero(answer: GradedAnswer, unused: string | undefined): GradedAnswer {
+  if (unused === undefined || pointsOf(answer)?.earned !== 0) return answer
+  const problem = `the answer doesn't use ${unused} and would earn no points: move that file into place or delete it`
+  // Gradescope shows `problem` to the student at once, so it must not reveal the result of a secret run.
+  return { ...answer, problem, grade: { kind: 'notGraded', why: `${problem} (${reasonOf(answer)})` } }
+}
+
 export interface StudentResult {
   readonly student: Student
   readonly answers: readonly GradedAnswer[]
@@ -54,14 +65,14 @@ export interface StudentResult {
   readonly points: Points | null
 }
 
-/** Returns the points that the exercises are worth together. */
+/** Returns the exercises' total points. */
 export function worthOf(exercises: readonly Exercise[]): number {
   return exercises.flatMap(({ checks }) => checks).reduce((sum, { points }) => sum + points, 0)
 }
 
 /**
- * Groups the answers by student, preserving order. `assigned` are the exercises that count, by default all
- * that anybody submitted. An exercise that a student skipped earns zero points.
+ * Groups the answers by student, preserving order. `assigned` are the exercises that count, which default to
+ * every exercise that anybody submitted. A skipped exercise earns zero points.
  */
 export function studentsOf(
   answers: readonly GradedAnswer[],

@@ -117,14 +117,14 @@ export function countAnswers(
   })
 }
 
-/** Returns the number of stored answers that belong to no option of a question that the lessons have now. */
+/** Returns the number of stored answers that match no option of any current question. */
 export function countUnmatchedAnswers(lessons: readonly Lesson[], students: readonly Progress[]): number {
   return lessons.flatMap((lesson) =>
     students.flatMap(({ lessons: all }) => {
       if (!Object.hasOwn(all, lesson.id)) return []
       const progress = all[lesson.id]!
       const answers = Object.entries(progress.chosen)
-      // A positional id and the fixed id that it was copied to are one answer.
+      // An answer stored under both its positional id and its fixed id counts once.
       const keyOf = (id: string): string => fixedId(lesson.id, id, releaseOf(progress, id)) ?? id
       const unmatched = new Set(answers.map(([id]) => keyOf(id)))
       for (const [id, answer] of answers) {

@@ -3,6 +3,9 @@
 /** Matches what browsers, file managers and Canvas append to a second copy: ` (1)`, ` copy`, `-1`. */
 const COPY_SUFFIX = /(?: ?\(\d+\)|[- ]\d+|(?: -)? copy(?: \d+| \(\d+\))?)$/i
 
+/** Matches source files, including those to which a browser or mail client has appended `.txt`. */
+export const CODE = /\.[cm]?[jt]s(?:\.txt)?$/i
+
 /** Returns the last segment of a path. */
 export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)
@@ -15,12 +18,17 @@ export function folderOf(path: string): string {
 
 /** Matches `start.ts` and its renamed or resubmitted variants: `start.js`, `start (1).ts`, `start.ts.txt`. */
 export function isStart(name: string): boolean {
-  return /\.[cm]?[jt]s(?:\.txt)?$/i.test(name) && originalStem(name) === 'start'
+  return CODE.test(name) && originalStem(name) === 'start'
 }
 
 /** Matches files that cannot be graded, but that a student may well submit as an answer. */
 export function isAttempt(name: string): boolean {
   return /^start(?:\.\w+)?$|\.(?:zip|rar|7z|tar|t?gz|bz2|xz|[jt]sx|py|java|go|rs|c|cpp)$/i.test(name)
+}
+
+/** Matches the configuration files of tools, such as `.eslintrc.js` and `vitest.config.ts`. */
+export function isConfiguration(name: string): boolean {
+  return /^\..*(?:rc|config)\.|\.config\./.test(name)
 }
 
 /** Matches the names of folders that hold old versions or compiler output. */

@@ -1,7 +1,18 @@
 /** Finds the answers among the submitted files, and determines the student and exercise of each. */
 import type { SourceFile } from '../exercise/solution.ts'
-import { chooseEntry, isInWorkspace } from './chooseEntry.ts'
-import { exerciseNamed, folderOf, isAttempt, isStart, nameOf, originalStem, stem } from './fileNames.ts'
+import { assembleAnswer, cannotRead, importedNames } from './assembleAnswer.ts'
+import { chooseEntry, isCompiledFrom, isInWorkspace, normalized } from './chooseEntry.ts'
+import {
+  exerciseNamed,
+  folderOf,
+  isAttempt,
+  isBackupFolder,
+  isConfiguration,
+  isStart,
+  nameOf,
+  originalStem,
+  stem,
+} from './fileNames.ts'
 import { keyOf, type Student } from './student.ts'
 import { type IgnoredFile, type Submission, splitSubmissions } from './submissions.ts'
 import type { SubmittedFile, SubmittedFiles } from './submittedFile.ts'
@@ -14,8 +25,10 @@ export interface Answer {
   readonly files: readonly SourceFile[]
   /** A one-sentence reason why the answer cannot be graded, or null if it can. */
   readonly problem: string | null
-  /** What the instructor should know about the choice of files, such as a version that was passed over. */
+  /** What the instructor should know about the choice of files, such as a version that was not graded. */
   readonly notes?: readonly string[]
+  /** The path of an unused file that could hold the student's work. If set, a score of zero is withheld. */
+  readonly unused?: string | undefined
   /** Whether the answer may be there by accident: it is unchanged starter code, or part of a workspace. */
   readonly isIncidental?: boolean
 }
@@ -40,7 +53,8 @@ export interface FoundAnswers {
   readonly ignored: readonly IgnoredFile[]
 }
 
-const MAX_CHARACTERS = 1024 * 1024
+/** The number of ignored files that are named individually for one student. */
+const MAX_NOTES = 30
 /** Bounds the pairwise comparison of one student's versions of an answer. */
 const MAX_VERSIONS = 50
 
@@ -61,7 +75,7 @@ export function surveySubmissions(submitted: SubmittedFiles, options: AnswerOpti
   for (const one of submissions)
     byStudent.set(keyOf(one.student), [...(byStudent.get(keyOf(one.student)) ?? []), one])
   const answers = [...byStudent.values()]
-    .flatMap((own) => answersOf(own, options))
+    .flatMap((own) => answersOf(own, options, byStudent.size === 1))
     .sort(
       (a, b) =>
         compare(a.student.name, b.student.name) ||
@@ -71,107 +85,193 @@ export function surveySubmissions(submitted: SubmittedFiles, options: AnswerOpti
   return { answers, ignored }
 }
 
-/** Returns one student's answers, at most one per exercise. */
-function answersOf(submissions: readonly Submission[], options: AnswerOptions): readonly Answer[] {
+/**
+ * Returns one student's answers, at most one per exercise. Every source file is either used by an answer,
+ * identical to a used file or to starter code, or named in a note. `isAlone` means that no other student was
+ * found.
+ */
+function answersOf(
+  submissions: readonly Submission[],
+  options: AnswerOptions,
+  isAlone: boolean,
+): readonly Answer[] {
   const { exercises, course = null } = options
   const { student } = submissions[0]!
   const only = options.only === null ? null : [options.only].flat()
-  const assumed = only?.length === 1 ? only[0]! : null
   const own = submissions.map(ownFiles)
-  const parts = own.map((files) => files.filter(({ text, problem }) => (text ?? problem) !== null))
-  const attempts = own.flat().filter(({ path, text }) => text === null && isAttempt(nameOf(path)))
+  const parts = own.map(({ files }) => files.filter(({ text, problem }) => (text ?? problem) !== null))
+  const attempts = own
+    .flatMap(({ files }) => files)
+    .filter(({ path, text }) => text === null && isAttempt(nameOf(path)))
   const code = parts.flat()
-  const imported = new Set(importedNames(code).map(originalStem))
-  const standalone = code.filter(({ path }) => !imported.has(originalStem(nameOf(path))))
-  const entries = new Set(parts.flatMap((files) => entriesIn(files, imported, exercises)))
-  const groups = new Map<string | null, SubmittedFile[]>()
-  const unassigned = new Set<string>()
-  for (const file of entries) {
-    const exercise = exerciseOf(file, exercises) ?? assumed
-    if (exercise !== null && !(only ?? exercises).includes(exercise)) {
-      if (!isInWorkspace(file)) unassigned.add(`ignored ${file.path}, because ${exercise} is not assigned`)
-    } else groups.set(exercise, [...(groups.get(exercise) ?? []), file])
-  }
-  const unused = standalone.filter((file) => !entries.has(file))
-  const loose = unused.filter((file) => !isInWorkspace(file))
-  const answers = [...groups].map(([exercise, versions], i): Answer => {
-    const starter = exercise === null ? [] : (options.starterOf?.(exercise) ?? [])
-    const choice = chooseEntry(versions.slice(0, MAX_VERSIONS), { code, starter, course })
-    const { entry, isUntouched } = choice
-    const beside = unused.filter(
-      ({ path }) =>
-        folderOf(path) === folderOf(entry.path) && !starter.some(({ name }) => name === nameOf(path)),
-    )
-    // Unchanged starter code beside a file of another name suggests that the work is in that file.
-    const rival =
-      choice.rival ?? (isUntouched ? (beside[0] ?? attempts[0]) : undefined) ?? versions[MAX_VERSIONS]
-    const { files, problem } = filesOf(entry, code)
-    const unlabeled =
-      exercise === null && only !== null
-        ? `${entry.path} could answer ${only.join(' or ')}: name its folder after the exercise`
-        : null
-    return {
-      student,
-      exercise,
-      files,
-      problem:
-        unlabeled ??
-        problem ??
-        (rival === undefined ? null : `there are two answers, ${entry.path} and ${rival.path}: keep one`),
-      notes: [
-        ...choice.notes,
-        ...(rival === undefined ? beside : []).map(
-          ({ path }) => `ignored ${path}, which the answer doesn't import`,
-        ),
-        ...(isUntouched && rival === undefined && !isInWorkspace(entry)
-          ? [`${entry.path} is the unchanged starter code`]
-          : []),
-        ...(i === 0 ? unassigned : []),
-        ...(i === 0 && (problem ?? rival ?? null) === null ? attempts : []).map(
-          ({ path }) => `ignored ${path}, which cannot be graded`,
-        ),
-      ],
-      isIncidental: isUntouched || isInWorkspace(entry),
-    }
-  })
+  const { groups, entries } = groupEntries(parts, exercises, only)
   const missing = (exercise: string | null, problem: string): Answer => ({
     student,
     exercise,
     files: [],
     problem,
   })
-  if (answers.length === 0)
+  if (groups.size === 0)
     return (only ?? [submissions[0]!.exercise]).map((id) =>
-      missing(id, explainMissingAnswer(code, entries.size, id)),
+      missing(id, explainMissingAnswer(code, entries, id)),
     )
-  // A skipped exercise earns zero points, so make sure that no file could be its answer.
-  const stray = loose[0] ?? attempts[0]
-  if (stray === undefined || groups.has(null)) return answers
-  const skipped = (only ?? []).filter((id) => !groups.has(id))
-  return [
-    ...answers,
-    ...skipped.map((id) => missing(id, `there is no answer to ${id}, unless it is ${stray.path}`)),
+
+  const isFlattened =
+    student.platform !== undefined && new Set(code.map(({ path }) => folderOf(path))).size === 1
+  const chosen = [...groups].map(([exercise, versions]) => {
+    const starter = exercise === null ? [] : (options.starterOf?.(exercise) ?? [])
+    const choice = chooseEntry(versions.slice(0, MAX_VERSIONS), { code, starter, course })
+    return { exercise, versions, choice, assembly: assembleAnswer(choice.entry, code, isFlattened) }
+  })
+  const used = chosen.flatMap(({ assembly }) => assembly.used)
+  const unused = unusedFiles(code, used, options)
+  const knownExerciseOf = (file: SubmittedFile): string | null =>
+    exercises.find((id) => id === exerciseOf(file, exercises)) ?? null
+  // Earlier homework is normal in a workspace. Elsewhere, an unassigned exercise's name may be a mistake.
+  const isMisnamed = (file: SubmittedFile): boolean =>
+    !isInWorkspace(file) && only?.includes(knownExerciseOf(file) ?? '') === false
+  /** Returns the unused files that could hold the work for an exercise. */
+  const suspectsFor = (exercise: string | null): readonly SubmittedFile[] =>
+    [...unused, ...attempts].filter(
+      (file) =>
+        ([null, exercise].includes(knownExerciseOf(file)) || isMisnamed(file)) &&
+        !isConfiguration(nameOf(file.path)) &&
+        !used.some((source) => isCompiledFrom(file, source)),
+    )
+  const whyIgnored = (file: SubmittedFile): string => {
+    const id = knownExerciseOf(file)
+    return id !== null && only?.includes(id) === false
+      ? `ignored ${file.path}, because ${id} is not assigned`
+      : `ignored ${file.path}, which the answer doesn't import`
+  }
+  const ignored = [
+    ...unused.filter((file) => !chosen.some(({ choice }) => choice.others.includes(file))).map(whyIgnored),
+    ...attempts.map(({ path }) => `ignored ${path}, which cannot be graded`),
+    ...own.flatMap(({ notes }) => notes),
   ]
+  if (ignored.length > MAX_NOTES + 1)
+    ignored.splice(MAX_NOTES, Infinity, `ignored ${ignored.length - MAX_NOTES} more files`)
+
+  const answers = chosen.map(({ exercise, versions, choice, assembly }, i): Answer => {
+    const { entry, isUntouched } = choice
+    const suspects = suspectsFor(exercise)
+    // Unchanged starter code suggests that the work is in another file.
+    const rival = choice.rival ?? (isUntouched ? suspects[0] : undefined) ?? versions[MAX_VERSIONS]
+    const unlabeled =
+      exercise === null && only !== null
+        ? `${entry.path} could answer ${only.join(' or ')}: name its folder after the exercise`
+        : null
+    // What looks like a single submission may be a class whose layout was not recognized.
+    const mayBeClass = isAlone && options.isSingle !== true && student.platform === undefined
+    const stranger = mayBeClass ? suspects.find(isSeparateAnswer) : undefined
+    const problem =
+      unlabeled ??
+      assembly.problem ??
+      (rival === undefined ? null : `there are two answers, ${entry.path} and ${rival.path}: keep one`) ??
+      (stranger === undefined
+        ? null
+        : `${entry.path} and ${stranger.path} may be from different students: give each student a folder, or keep one`)
+    return {
+      student,
+      exercise,
+      files: assembly.files,
+      problem,
+      notes: [
+        ...(problem === null ? [...choice.notes, ...assembly.notes] : []),
+        ...(isUntouched && problem === null && !isInWorkspace(entry)
+          ? [`${entry.path} is the unchanged starter code`]
+          : []),
+        ...(i === 0 ? ignored : []),
+      ],
+      unused: suspects[0]?.path,
+      isIncidental: isUntouched || isInWorkspace(entry),
+    }
+  })
+  if (groups.has(null)) return answers
+  // A skipped exercise earns zero points, so make sure that no file could be its answer.
+  const doubtful = (only ?? []).flatMap((id) => {
+    if (groups.has(id)) return []
+    const stray = suspectsFor(id)[0] ?? used.find((file) => exerciseOf(file, exercises) === id)
+    return stray === undefined ? [] : missing(id, `there is no answer to ${id}, unless it is ${stray.path}`)
+  })
+  return [...answers, ...doubtful]
 }
 
-/** Returns the student's own files. If the submission is for one exercise, their paths start with its id. */
-function ownFiles({ files, exercise }: Submission): readonly SubmittedFile[] {
+/** Groups the possible entry points by assigned exercise. `entries` also counts those of other exercises. */
+function groupEntries(
+  parts: readonly (readonly SubmittedFile[])[],
+  exercises: readonly string[],
+  only: readonly string[] | null,
+): { readonly groups: ReadonlyMap<string | null, readonly SubmittedFile[]>; readonly entries: number } {
+  const assumed = only?.length === 1 ? only[0]! : null
+  const imported = new Set(importedNames(parts.flat()).map(originalStem))
+  const entries = parts.flatMap((files) => entriesIn(files, imported, exercises))
+  const groups = new Map<string | null, SubmittedFile[]>()
+  const add = (file: SubmittedFile): void => {
+    const exercise = exerciseOf(file, exercises) ?? assumed
+    if (exercise === null || (only ?? exercises).includes(exercise))
+      groups.set(exercise, [...(groups.get(exercise) ?? []), file])
+  }
+  entries.forEach(add)
+  // One answer may import another, so a file named after an exercise can be its answer even if it is imported.
+  const shared = parts.flat().filter((file) => {
+    const id = exerciseNamed(nameOf(file.path), exercises)
+    const isInFolder = exerciseOf({ ...file, path: folderOf(file.path) }, exercises) !== null
+    return id !== null && !groups.has(id) && !groups.has(null) && !isInFolder
+  })
+  shared.forEach(add)
+  return { groups, entries: entries.length }
+}
+
+/** Returns the files whose contents occur neither in `used` nor in any exercise's starter code. */
+function unusedFiles(
+  code: readonly SubmittedFile[],
+  used: readonly SubmittedFile[],
+  { exercises, starterOf }: AnswerOptions,
+): readonly SubmittedFile[] {
+  const rest = code.filter((file) => !used.includes(file))
+  if (rest.length === 0) return []
+  const starters = exercises.flatMap((id) => starterOf?.(id) ?? [])
+  const known = new Set([...used, ...starters].map(({ text }) => normalized(text ?? '')))
+  return rest.filter(({ text }) => text === null || !known.has(normalized(text)))
+}
+
+/** Returns true for a file that defines a node and is neither a backup nor part of a workspace. */
+function isSeparateAnswer(file: SubmittedFile): boolean {
+  const isBackup = file.path.split('/').some(isBackupFolder)
+  return /\bdefineNode\b/.test(file.text ?? '') && !isBackup && !isInWorkspace(file)
+}
+
+/**
+ * Returns the student's own files, and notes that name the rest. If the submission is for one exercise, the
+ * paths start with its id.
+ */
+function ownFiles({ files, exercise }: Submission): {
+  readonly files: readonly SubmittedFile[]
+  readonly notes: readonly string[]
+} {
   // A student who works in a clone also submits Splitbrain's source code, solutions and tests.
   const clone = files
     .find(({ path }) => /(?:^|\/)cli\/splitbrain\.cjs$/.test(path))
     ?.path.replace(/cli\/[^/]+$/, '')
-  const isBuiltIn = (path: string): boolean =>
-    path.split('/').includes('hidden') ||
-    /\.(?:test|d)\.ts$/.test(path) ||
-    (clone !== undefined && ['cli/', 'src/', 'test/'].some((folder) => path.startsWith(clone + folder)))
-  return files
-    .filter(({ path }) => !isBuiltIn(path))
-    .map((file) => (exercise === null ? file : { ...file, path: `${exercise}/${file.path}` }))
-}
-
-/** Returns the names of the files that other files import: `ring.ts` for `import './lib/ring.ts'`. */
-function importedNames(code: readonly SubmittedFile[]): readonly string[] {
-  return code.flatMap(({ text }) => text?.match(/(?<=["'])\.\.?\/[^"'\n]{1,200}(?=["'])/g) ?? []).map(nameOf)
+  const isCloned = ({ path }: SubmittedFile): boolean =>
+    clone !== undefined &&
+    path.startsWith(clone) &&
+    /^(?:cli|src|test|exercises\/[^/]+\/hidden)\//.test(path.slice(clone.length))
+  const isCheck = ({ path }: SubmittedFile): boolean =>
+    path.split('/').includes('hidden') || /\.(?:test|d)\.ts$/.test(path)
+  const rest = files.filter((file) => !isCloned(file))
+  return {
+    files: rest
+      .filter((file) => !isCheck(file))
+      .map((file) => (exercise === null ? file : { ...file, path: `${exercise}/${file.path}` })),
+    notes: [
+      ...(clone === undefined ? [] : ["ignored Splitbrain's own code in the clone"]),
+      ...rest
+        .filter((file) => isCheck(file) && file.text !== null)
+        .map(({ path }) => `ignored ${path}, because tests, declarations and hidden/ are never graded`),
+    ],
+  }
 }
 
 /**
@@ -202,39 +302,6 @@ function exerciseOf({ path }: SubmittedFile, exercises: readonly string[]): stri
   const folder = /(?:^|\/)(?:answers\/|exercises\/\d\d-)([^/]+)\//.exec(path)?.[1]
   const named = path.split('/').map((part) => exerciseNamed(part, exercises))
   return named.findLast((id) => id !== null) ?? folder ?? null
-}
-
-function filesOf(entry: SubmittedFile, code: readonly SubmittedFile[]): Pick<Answer, 'files' | 'problem'> {
-  const folder = folderOf(entry.path)
-  const siblings = code.filter(({ path }) => path.startsWith(folder))
-  const files = new Map([['start.ts', entry.text ?? '']])
-  const others = siblings.flatMap((file) =>
-    file === entry || file.text === null
-      ? []
-      : [{ name: file.path.slice(folder.length).replace(/\.txt$/i, ''), text: file.text }],
-  )
-  for (const { name, text } of others) if (!files.has(name)) files.set(name, text)
-  // A second upload of `ring.ts` is renamed to `ring-1.ts` or `ring (1).ts`, but is still imported as `ring.ts`.
-  let twice: string | null = null
-  const specifiers = new Set(importedNames(siblings).map(stem))
-  for (const { name, text } of others) {
-    const original = name.replace(/(?:-\d+| ?\(\d+\))(?=\.\w+$)/, '')
-    const isCopy = specifiers.has(stem(nameOf(original))) && !specifiers.has(stem(nameOf(name)))
-    if (!files.has(original)) files.set(original, text)
-    else if (isCopy && files.get(original) !== text)
-      twice ??= `there are two versions of ${original}: keep one`
-  }
-  const unread = [entry, ...siblings].find(({ problem }) => problem !== null)
-  const size = [...files.values()].reduce((sum, text) => sum + text.length, 0)
-  const tooLarge = size > MAX_CHARACTERS ? 'the files of the answer are larger than 1 MB together' : null
-  return {
-    files: [...files].map(([name, text]) => ({ name, text })),
-    problem: unread === undefined ? (tooLarge ?? twice) : cannotRead(unread),
-  }
-}
-
-function cannotRead({ path, problem }: SubmittedFile): string {
-  return `${nameOf(path) || 'the folder'} cannot be read: ${problem}`
 }
 
 function explainMissingAnswer(

@@ -5,7 +5,7 @@
  */
 import type { SourceFile } from '../exercise/solution.ts'
 
-/** The indexes of two similar answers, and the fraction (0 to 1) of the smaller one found in the other. */
+/** Two similar answers, by index. `share` is the fraction of the smaller answer that the other contains. */
 export interface Copy {
   readonly first: number
   readonly second: number

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { startFiles } from '../exercise/answerFiles.ts'
 import type { Exercise } from '../exercise/exercise.ts'
 import type { Limits } from '../sandbox/limits.ts'
-import type { GradedAnswer } from './classResult.ts'
+import { type GradedAnswer, withholdZero } from './classResult.ts'
 import type { Answer } from './findAnswers.ts'
 import { findCopies } from './findCopies.ts'
 import { folderField } from './folderField.ts'
@@ -12,7 +12,7 @@ import type { Grade } from './gradeOf.ts'
 import type { Student } from './student.ts'
 
 interface ClassOptions extends Omit<GradeOptions, 'onGrade'> {
-  /** The seeds to run the checks with. The first is the public seed that students use. */
+  /** The seeds to run the checks with. The first seed is the public one that students use. */
   readonly seeds: readonly number[]
   readonly limits: Limits
   /** Called once per graded answer. For cached results, the call happens before the first `await`. */
@@ -41,14 +41,19 @@ export async function gradeClass(
   })
   if (grades.includes(null)) return null
   const similar = similarStudents(gradable, exercises)
-  return answers.map((answer) => ({
-    student: answer.student,
-    problem: answer.problem,
-    notes: answer.notes ?? [],
-    exercise: known.get(answer.exercise ?? '') ?? null,
-    grade: grades[gradable.indexOf(answer)] ?? { kind: 'notGraded', why: whyUngradable(answer)! },
-    similar: similar.get(answer) ?? [],
-  }))
+  return answers.map((answer) =>
+    withholdZero(
+      {
+        student: answer.student,
+        problem: answer.problem,
+        notes: answer.notes ?? [],
+        exercise: known.get(answer.exercise ?? '') ?? null,
+        grade: grades[gradable.indexOf(answer)] ?? { kind: 'notGraded', why: whyUngradable(answer)! },
+        similar: similar.get(answer) ?? [],
+      },
+      answer.unused,
+    ),
+  )
 }
 
 /** Returns the reason why an answer cannot be graded, or null if it can. */

@@ -30,7 +30,7 @@ export interface StudentRow {
   readonly name: string
   readonly id: string | null
   readonly maximum: number
-  /** Set if the platform would reject a mark (`locked`) or the instructor has excused the student. */
+  /** Why the row must not be filled in: the platform would reject a mark, or the student is excused. */
   readonly hold: { readonly status: 'locked' | 'excused'; readonly why: string } | null
 }
 
@@ -162,10 +162,13 @@ export function withMarks(rows: readonly Cells[], column: number, filling: Filli
 export function isSameName(a: string, b: string): boolean {
   const [x, y] = [wordsOf(a), wordsOf(b)]
   if (x.length === 0 || y.length === 0) return x.length === y.length
-  const letters = (words: readonly string[]): string => [...words.join('')].sort().join('')
-  return (
-    x.every((word) => y.includes(word)) || y.every((word) => x.includes(word)) || letters(x) === letters(y)
-  )
+  return x.every((word) => y.includes(word)) || y.every((word) => x.includes(word)) || isSameFullName(a, b)
+}
+
+/** Like `isSameName`, but neither name may have additional words. */
+export function isSameFullName(a: string, b: string): boolean {
+  const letters = (name: string): string => [...wordsOf(name).join('')].sort().join('')
+  return letters(a) === letters(b)
 }
 
 function wordsOf(name: string): readonly string[] {

@@ -28,7 +28,7 @@ const RESULTS = /^(?:kept|junit\.xml|(?:grades|moodle|canvas)\.csv|students\/[^/
 /** Throws `ZipProblem` or a file system error if `path` itself cannot be read. */
 export function listFiles(path: string, wanted: RegExp): Listing {
   const lister = new Lister(wanted)
-  if (statSync(path).isDirectory()) lister.addFolder(path, '', ResultCache.isIn(path))
+  if (statSync(path).isDirectory()) lister.addFolder(path, '', null)
   else for (const entry of lister.select(readZip(readFileSync(path)), '')) lister.addFile(entry)
   return lister.listing
 }
@@ -48,20 +48,20 @@ class Lister {
 
   constructor(private readonly wanted: RegExp) {}
 
-  addFolder(folder: string, name: string, hasResults: boolean): void {
+  /** `outer` is the path prefix of the nearest enclosing folder that holds grading results, or null. */
+  addFolder(folder: string, name: string, outer: string | null): void {
+    const results = ResultCache.isIn(folder) ? name && `${name}/` : outer
     if (existsSync(join(folder, '.git'))) this.listing.checkouts.push(name)
     const entries = readdirSync(folder, { withFileTypes: true })
     if (entries.length === 0 && name !== '') this.listing.omitted.push(`${name}/`)
     for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
       const path = name === '' ? entry.name : `${name}/${entry.name}`
       const fullPath = join(folder, entry.name)
-      if ((hasResults && RESULTS.test(path)) || this.omits(path)) continue
+      if ((results !== null && RESULTS.test(path.slice(results.length))) || this.omits(path)) continue
       try {
         if (entry.isFile())
           this.addFile({ path, bytes: statSync(fullPath).size, read: () => readFileSync(fullPath) })
-        else if (entry.isDirectory()) {
-          if (!ResultCache.isIn(fullPath)) this.addFolder(fullPath, path, hasResults)
-        }
+        else if (entry.isDirectory()) this.addFolder(fullPath, path, results)
         // A link is never followed, because it could point to the instructor's own files.
         else if (name === '' || this.wanted.test(path)) this.addProblem(path, 'it is a symbolic link')
         else this.listing.omitted.push(path)
@@ -117,8 +117,8 @@ class Lister {
   }
 
   /**
-   * Returns true for generated files and for `..`, and records the omission. Other names that start with a dot
-   * are kept wherever they could name a student.
+   * Returns true for tool files, deeply nested dotfiles and `..`, and records the omission. Near the root, a
+   * name that starts with a dot is kept, because it could be a student's.
    */
   private omits(path: string): boolean {
     const parts = path.split('/')
@@ -126,7 +126,9 @@ class Lister {
       (part, depth) => TOOLS.test(part) || (depth > 1 && part.startsWith('.') && !readPlatformName(part)),
     )
     if (at < 0) return false
-    const omitted = parts[at] === '..' ? path : parts.slice(0, at + 1).join('/')
+    const parent = parts.slice(0, at).join('/')
+    if (parts[at] === '.git' && !this.listing.checkouts.includes(parent)) this.listing.checkouts.push(parent)
+    const omitted = parts[at] === '..' || !TOOLS.test(parts[at]!) ? path : parts.slice(0, at + 1).join('/')
     if (this.listing.omitted.at(-1) !== omitted) this.listing.omitted.push(omitted)
     return true
   }

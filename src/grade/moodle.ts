@@ -6,6 +6,7 @@ import {
   columnNamed,
   type Filling,
   fillRows,
+  isSameFullName,
   isSameName,
   type Match,
   numberIn,
@@ -16,8 +17,15 @@ import {
 } from './gradebook.ts'
 import type { Student } from './student.ts'
 
-/** Matches "No" in the languages that Moodle is most often used in. */
-const NO = /^(?:No|Non|Não|Nein|Nee|Nej|Nei|Nie|Ne|Ei|Нет|Ні|否|いいえ)$/
+/** "Yes" and "No" in the languages that Moodle is most often used in. */
+const YES =
+  /^(?:Yes|Oui|Sim|Ja|S[iíì]|Tak|Ano|Áno|Da|Kyllä|Jah|Igen|Evet|Taip|Jā|Ya|Có|Да|Так|Ναι|是|はい|예|네|نعم|بله|כן|ใช่)$/iu
+const NO =
+  /^(?:No|Non|Não|Nein|Nee|Nej|Nei|Nie|Ne|Nē|Nem|Nu|Ei|Hayır|Tidak|Không|Нет|Ні|Не|Όχι|否|いいえ|아니오|아니요|لا|خیر|לא|ไม่)$/iu
+/** The first words of a draft's status, and of a submitted assignment's status. */
+const DRAFT =
+  /^(?:Draft|Entwurf|Brouillon|Borrador|Bozza|Rascunho|Concept|Utkast|Kladde|Luonnos|Taslak|Черновик|草稿|下書き)/
+const SUBMITTED = /^(?:Submitted|Zur Bewertung abgegeben|Remis pour|Enviado para|Consegnato per|Ingestuurd)/
 
 /**
  * Returns the filled-in worksheet. Its headers are localized, so `column` names the grade column if it is not
@@ -31,13 +39,9 @@ export function fillMoodle(
   const { head, rows } = readTable(table)
   const grade = columnNamed(head, column)
   const identifier = Math.max(0, head.indexOf('Identifier'))
-  // This column follows the maximum and, if there is one, the state of the marking workflow.
-  const changeable = head.includes('Grade can be changed')
-    ? [head.indexOf('Grade can be changed')]
-    : [grade + 2, grade + 3]
+  const isLocked = lockReader(head, rows, grade)
   const status = head.indexOf('Status')
   const maximumOf = maximumReader(head, rows, grade)
-  const team = teamColumn(head, rows, grade, students)
   // With anonymous submissions there is no name column, and the status comes second.
   const nameAt = head.includes('Full name')
     ? head.indexOf('Full name')
@@ -46,7 +50,6 @@ export function fillMoodle(
       : 1
   const people = rows.flatMap((cells, i): StudentRow[] => {
     if (cells.every((cell) => cell === '')) return []
-    const isLocked = changeable.some((at) => NO.test(cells[at] ?? ''))
     return [
       {
         cells,
@@ -54,26 +57,34 @@ export function fillMoodle(
         name: cells[nameAt] || cells[identifier]!,
         id: /(?<!\d)\d+$/.exec(cells[identifier]!.trim())?.[0] ?? null,
         maximum: maximumOf(cells, i + 2),
-        hold: isLocked ? { status: 'locked', why: 'the grade is locked or overridden in Moodle' } : null,
+        hold: isLocked(cells)
+          ? { status: 'locked', why: 'the grade is locked or overridden in Moodle' }
+          : null,
       },
     ]
   })
+  const hasStatus = (cells: Cells, pattern: RegExp): boolean =>
+    (status < 0 ? cells.slice(2, grade) : [cells[status]!]).some((cell) => pattern.test(cell))
+  const matched = (found: readonly StudentRow[]): Match => ({
+    rows: found,
+    ...(found.some(({ cells }) => hasStatus(cells, DRAFT)) && {
+      note: 'Moodle lists this submission as a draft',
+    }),
+  })
+  const team = teamColumn(head, people, grade, students)
   const matchOf = ({ student }: StudentResult): Match => {
     const members = team < 0 ? [] : people.filter(({ cells }) => isTeam(cells[team]!, student))
     if (new Set(members.map(({ cells }) => cells[team])).size > 1)
       return { why: 'several groups have this name, apart from punctuation' }
-    if (members.length > 0) return { rows: members }
+    const namesake = participantOf(student, people)
+    if (members.length > 0 && namesake !== undefined && !members.includes(namesake))
+      return { why: `it could be from the group or from the participant called ${student.name}` }
+    if (members.length > 0) return matched(members)
     const found = people.filter(({ id }) => id !== null && id === student.number)
     // A team's folder has the id of the group, which can equal that of an unrelated participant.
     const isNamed = ({ name, cells }: StudentRow): boolean =>
       isSameName(student.name, name) || isSameName(`${student.name} ${student.number}`, cells[identifier]!)
-    if (found.length > 0 && found.every(isNamed))
-      return {
-        rows: found,
-        ...(found[0]!.cells[status]?.startsWith('Draft') && {
-          note: 'Moodle lists this submission as a draft',
-        }),
-      }
+    if (found.length > 0 && found.every(isNamed)) return matched(found)
     if (team >= 0) return { why: `no row has this name in the column "${head[team]}"` }
     if (student.number === null) return { why: 'its file name contains no Moodle id' }
     return {
@@ -85,7 +96,7 @@ export function fillMoodle(
   }
   const filling = fillRows(people, grade, students, matchOf)
   const outcomes = filling.rows.map((one) =>
-    one.status === 'noSubmission' && rows[one.row - 2]![status]?.startsWith('Submitted')
+    one.status === 'noSubmission' && hasStatus(rows[one.row - 2]!, SUBMITTED)
       ? { ...one, note: 'Moodle lists a submission, but none of the files matches this row' }
       : one,
   )
@@ -107,7 +118,7 @@ function maximumReader(
     )
   const maxima = new Set(rows.flatMap((cells) => numberIn(cells[at] ?? '') ?? []))
   return (cells, row) => {
-    // A row that ends early has the maximum that all other rows share.
+    // A truncated row inherits the maximum, provided that all other rows agree on it.
     const isShort = maxima.size === 1 && cells.slice(grade).every((cell) => cell === '')
     const maximum = isShort ? [...maxima][0]! : numberIn(cells[at] ?? '')
     if (maximum !== null && maximum > 0) return maximum
@@ -118,19 +129,52 @@ function maximumReader(
   }
 }
 
+/** Returns a function that reports whether a row's grade is locked. Throws `TableProblem` if that is unclear. */
+function lockReader(head: Cells, rows: readonly Cells[], grade: number): (cells: Cells) => boolean {
+  const named = head.indexOf('Grade can be changed')
+  // This column follows the maximum and, if there is one, the state of the marking workflow.
+  const candidates = named < 0 ? [grade + 2, grade + 3] : [named]
+  const valuesAt = (at: number): readonly string[] => rows.flatMap((cells) => cells[at]?.trim() || [])
+  for (const at of candidates) {
+    const values = new Set(valuesAt(at))
+    // The column has only two values, so it is enough to recognize one of them.
+    if ([...values].some((value) => YES.test(value)))
+      return (cells) => values.has(cells[at]!.trim()) && !YES.test(cells[at]!.trim())
+    if ([...values].some((value) => NO.test(value))) return (cells) => NO.test(cells[at]!.trim())
+  }
+  // Dates and dashes belong to the next column, so a worksheet that has them here lacks this one.
+  const unknown = valuesAt(candidates[0]!).find((value) => /^\p{L}\D*$/u.test(value))
+  if (unknown === undefined || (named < 0 && isEnglish(head))) return () => false
+  throw new TableProblem(
+    `it is unclear which grades are locked, because "${unknown}" in the column "${head[candidates[0]!]}" is neither yes nor no in a known language`,
+    "switch Moodle's language to English, and download the worksheet again",
+  )
+}
+
+function isEnglish(head: Cells): boolean {
+  return head.includes('Identifier') && head.includes('Grade')
+}
+
+/** Returns the row that has both the student's id and exactly the student's name. */
+function participantOf(student: Student, people: readonly StudentRow[]): StudentRow | undefined {
+  return people.find(({ id, name }) => id === student.number && isSameFullName(student.name, name))
+}
+
 /** Returns the index of the group column, which only team assignments have, or -1. */
 function teamColumn(
   head: Cells,
-  rows: readonly Cells[],
+  people: readonly StudentRow[],
   grade: number,
   students: readonly StudentResult[],
 ): number {
-  if (head.includes('Group')) return head.lastIndexOf('Group')
-  // In any language it precedes the grade, with at most the allocated marker in between.
+  if (head.includes('Group') || isEnglish(head)) return head.lastIndexOf('Group')
+  // In any language the group precedes the grade, with at most the marker in between. A marker can share a
+  // student's name, so a column counts only if it explains more submissions than the participant ids do.
+  const others = students.filter(({ student }) => participantOf(student, people) === undefined)
   const holdsTeams = (at: number): boolean =>
     at >= 2 &&
-    head[at] !== 'Full name' &&
-    rows.some((cells) => students.some(({ student }) => isTeam(cells[at]!, student)))
+    others.filter(({ student }) => people.some(({ cells }) => isTeam(cells[at]!, student))).length >
+      students.length - others.length
   return [grade - 2, grade - 1].find(holdsTeams) ?? -1
 }
 

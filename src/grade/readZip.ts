@@ -24,6 +24,9 @@ const UNIX_LINK = 0xa
 const MAX_COMMENT_BYTES = 0xffff
 /** The placeholder for a value too large for its field. The actual value is in the ZIP64 extra field. */
 const ZIP64_MARKER = 0xffffffff
+/** The characters 128 to 255 of code page 437, the format's default encoding for names. */
+const CP437 =
+  'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0'
 
 /**
  * Lists the files in archive order, omitting folders. Throws `ZipProblem` if the archive is invalid. The
@@ -119,12 +122,13 @@ function zip64Values(extra: Buffer): number[] {
 }
 
 /**
- * Decodes a file name as UTF-8, falling back to Latin-1. Not every archiver that writes UTF-8 sets the flag.
+ * Decodes a file name as UTF-8, falling back to CP437. The UTF-8 flag is ignored, because some archivers
+ * don't set it.
  */
 function decodeName(name: Buffer): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(name)
   } catch {
-    return name.toString('latin1')
+    return Array.from(name, (byte) => (byte < 128 ? String.fromCharCode(byte) : CP437[byte - 128])).join('')
   }
 }

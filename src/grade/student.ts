@@ -7,8 +7,10 @@ export interface Student {
   readonly number: string | null
   /** Whether the platform marked the submission as late. */
   readonly late: boolean
-  /** The platform that issued `number`. On any other, the same number is somebody else. */
+  /** The platform that issued `number`. On another platform, the same number identifies someone else. */
   readonly platform?: 'moodle' | 'canvas' | 'gradescope'
+  /** Another number in a Canvas file name that could be the student's id instead of `number`. */
+  readonly otherNumber?: string
 }
 
 /** A student and the original name of the submitted file. `file` is empty for a folder. */
@@ -31,7 +33,7 @@ const MOODLE = /^(?<name>.*?)(?:_(?<number>\d+))?_assignsubmission_[a-z]+_?(?<fi
 const CANVAS = /^(?<name>.*?)(?<late>_LATE)?_(?<number>\d+)_(?:\d+_|(?=(?:text|link)\.html$))(?<file>.+)$/s
 
 /** Matches a Canvas name that may end in a number, such as `team_1_12_345_start.ts` for the group `team_1`. */
-const CANVAS_NUMBERED = /^(?<name>\D*_\d{1,3})_(?<number>\d+)_(?<id>[1-9]\d*)_(?<file>.+)$/s
+const CANVAS_NUMBERED = /^(?<name>(?:(?!_\d+_\d+_).)*_\d{1,3})_(?<number>\d+)_(?<id>[1-9]\d*)_(?<file>.+)$/s
 
 /** Matches anonymized Canvas names such as `LATE_anon_x7Yz2_345_start.ts`. */
 const CANVAS_ANONYMOUS = /^(?<late>LATE_)?(?<name>anon_[^_]+)_(?!\d+_\d+_)(?:\d+_)?(?<file>.+)$/s
@@ -46,12 +48,24 @@ export function readPlatformName(name: string, isFile = false): NamedFile | null
   if (groups === undefined) return null
   const { name: student = '', number = null, late, file = '' } = groups
   const platform = moodle === undefined ? 'canvas' : 'moodle'
-  return { student: { name: student || (number ?? name), number, late: late !== undefined, platform }, file }
+  // If the file's name starts with a number, that may be the file id, and the number before it the student's.
+  const isShifted = platform === 'canvas' && /^\d+_/.test(file)
+  const otherNumber = isShifted ? /_(\d+)_$/.exec(name.slice(0, -file.length))?.[1] : undefined
+  return {
+    student: {
+      name: student || (number ?? name),
+      number,
+      late: late !== undefined,
+      platform,
+      ...(otherNumber !== undefined && { otherNumber }),
+    },
+    file,
+  }
 }
 
 function canvasParts(name: string): { readonly [part: string]: string | undefined } | undefined {
-  // Of three numbers in a row, the first can belong to the name or the last to the file. Canvas stores far
-  // more files than users, so the file id is the larger of the last two.
+  // With three numbers in a row, either the first ends the student's name or the last starts the file's name.
+  // Canvas has far more files than users, so the larger of the last two numbers is taken as the file id.
   const numbered = CANVAS_NUMBERED.exec(name)?.groups
   if (numbered !== undefined && Number(numbered['id']) > Number(numbered['number'])) return numbered
   return (CANVAS_ANONYMOUS.exec(name) ?? CANVAS.exec(name))?.groups

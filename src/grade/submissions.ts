@@ -1,6 +1,17 @@
-/** Groups the submitted files of a class by student. */
-import { exerciseNamed, isAttempt, isBackupFolder, isStart, nameOf, stem } from './fileNames.ts'
+/** Groups a class's submitted files by student. */
+import { specifiersIn } from './assembleAnswer.ts'
+import {
+  CODE,
+  exerciseNamed,
+  isAttempt,
+  isBackupFolder,
+  isConfiguration,
+  isStart,
+  nameOf,
+  stem,
+} from './fileNames.ts'
 import { gradescopeNames, METADATA } from './gradescopeNames.ts'
+import { readRepositoryNames } from './repositoryNames.ts'
 import { keyOf, readPlatformName, type Student } from './student.ts'
 import type { SubmittedFile, SubmittedFiles } from './submittedFile.ts'
 
@@ -26,12 +37,10 @@ interface Split<File> {
 
 /** Folder names that occur inside a submission and are never student names. */
 const SUBMISSION_FOLDERS = ['answers', 'courses', 'exercises', 'src']
-/** Matches hidden names such as `.eslintrc.js`. Any other hidden name that holds code is a student's. */
-const CONFIGURATION = /(?:rc|config)\./
 
 /**
- * Splits the files into submissions. If the whole folder is a single submission, which `isSingle` can
- * declare, `owner` is its student.
+ * Splits the files into submissions. If the whole folder is a single submission, `owner` is its student. Set
+ * `isSingle` to force that reading.
  */
 export function splitSubmissions<File extends SubmittedFile>(
   { files, checkouts, omitted = [] }: SubmittedFiles & { readonly files: readonly File[] },
@@ -45,10 +54,21 @@ export function splitSubmissions<File extends SubmittedFile>(
   const all = given.filter((file) => file !== list).sort((a, b) => (a.path < b.path ? -1 : 1))
   const visible = all.filter(({ path }) => !path.split('/').some(isHidden))
   const isStudent = (name: string): boolean => names.has(name) || readPlatformName(name) !== null
-  if (isSingle || isOneStudent(visible, checkouts, exercises, isStudent))
-    return { submissions: [{ student: named(owner), exercise: null, files: visible }], ignored: [] }
-
   const ignored = new Map<string, string>()
+  const reportHidden = (path: string): void => {
+    const name = nameOf(path)
+    if (CODE.test(name) && !isConfiguration(name) && !name.startsWith('._')) ignored.set(path, 'it is hidden')
+  }
+  const result = (submissions: readonly Submission<File>[]): Split<File> => ({
+    submissions,
+    ignored: [...ignored].map(([path, why]) => ({ path, why })),
+  })
+  for (const path of omitted) reportHidden(path)
+  if (isSingle || isOneStudent(visible, checkouts, exercises, isStudent)) {
+    for (const { path } of all) if (path.split('/').some(isHidden)) reportHidden(path)
+    return result([{ student: named(owner), exercise: null, files: visible }])
+  }
+
   if (list !== undefined && names.size === 0)
     ignored.set(list.path, `${list.problem ?? 'it lists no students'}, so folder names are used instead`)
   const isAnswer = ({ path }: SubmittedFile): boolean =>
@@ -62,49 +82,51 @@ export function splitSubmissions<File extends SubmittedFile>(
   const wrapper = wrapperFolder(
     layout,
     exercises,
-    (path, name) => checkouts.includes(path) || isStudent(name),
+    (path, name) => (path !== null && checkouts.includes(path)) || isStudent(name),
   )
-  const prefix = commonPrefix(
-    checkouts.filter((path) => path !== '').map((path) => path.slice(wrapper.length)),
+  const folders = exerciseFolders(layout, wrapper, exercises)
+  const repositories = readRepositoryNames(
+    checkouts
+      .filter((path) => path !== '' && placeOf(path, wrapper, folders).top === path)
+      .map((path) => stem(nameOf(path))),
+    exercises,
   )
   const submissions = new Map<string, Submission<File> & { readonly files: File[] }>()
   const used = new Set<string>()
   const add = (place: Place, file: File | null): void => {
     const { first, rest, top } = place
-    const isCheckout = checkouts.includes(top)
+    const repository = checkouts.includes(top) ? repositories.get(stem(first)) : undefined
     const platform = readPlatformName(first, rest.length === 0)
-    const student =
-      names.get(first) ??
-      platform?.student ??
-      named(isCheckout ? repositoryOwner(first, prefix, exercises) : stem(first))
-    const exercise = place.exercise ?? (isCheckout ? repositoryExercise(first, exercises) : null)
+    const student = names.get(first) ?? platform?.student ?? named(repository?.owner ?? stem(first))
+    const exercise = place.exercise ?? repository?.exercise ?? null
     const key = keyOf(student) + exercise
     const submission = submissions.get(key) ?? { student, exercise, files: [] }
     submissions.set(key, submission)
     used.add(top)
     const name = platform?.file ?? (rest.length === 0 ? first : '')
-    if (file !== null && !rest.some(isHidden))
-      submission.files.push({ ...file, path: [...(name === '' ? [] : [name]), ...rest].join('/') })
+    if (file === null) return
+    if (rest.some(isHidden)) reportHidden(file.path)
+    else submission.files.push({ ...file, path: [...(name === '' ? [] : [name]), ...rest].join('/') })
   }
   const withCode = new Set(
     all.flatMap(({ path, text, problem }) =>
-      (text ?? problem) === null ? [] : placeOf(path, wrapper, exercises).top,
+      (text ?? problem) === null ? [] : placeOf(path, wrapper, folders).top,
     ),
   )
   for (const file of all) {
-    const place = placeOf(file.path, wrapper, exercises)
+    const place = placeOf(file.path, wrapper, folders)
     const { first, rest, top } = place
     if (!file.path.startsWith(wrapper)) ignored.set(file.path.split('/')[0]!, `it is outside ${wrapper}`)
-    else if (isHidden(first) && (CONFIGURATION.test(first) || !withCode.has(top)))
+    else if (isHidden(first) && (isConfiguration(first) || !withCode.has(top)))
       ignored.set(top, 'it is hidden')
     else if (rest.length > 0) add(place, file)
     else if (!isLooseSubmission(file, first)) ignored.set(top, 'it is not a source file')
     else if (file.text !== null && isEntry(first, exercises)) ignored.set(top, "it is in no student's folder")
     else add(place, file)
   }
-  // A student whose folder holds nothing that was read must not vanish.
+  // A student must be reported even if none of their files was read.
   for (const path of omitted) {
-    const place = placeOf(path, wrapper, exercises)
+    const place = placeOf(path, wrapper, folders)
     if (path.split('/').includes('..')) ignored.set(path, 'its path leads out of the archive')
     else if (!path.startsWith(wrapper) || used.has(place.top) || place.first === '') continue
     else if (isStudent(place.first) && !place.first.startsWith('._') && place.rest[0] !== '') add(place, null)
@@ -112,10 +134,7 @@ export function splitSubmissions<File extends SubmittedFile>(
   }
   for (const [folder, student] of names)
     if (!used.has(wrapper + folder)) submissions.set(folder, { student, exercise: null, files: [] })
-  return {
-    submissions: [...submissions.values()],
-    ignored: [...ignored].map(([path, why]) => ({ path, why })),
-  }
+  return result([...submissions.values()])
 }
 
 /** A path, split at the file or folder that names the student. */
@@ -128,9 +147,37 @@ interface Place {
   readonly top: string
 }
 
-function placeOf(path: string, wrapper: string, exercises: readonly string[]): Place {
+/**
+ * Maps each top-level folder that holds one exercise's submissions to that exercise. A student can have the
+ * name of an exercise, such as Saga. Beside other students, a folder must therefore look like a class to count.
+ */
+function exerciseFolders(
+  files: readonly SubmittedFile[],
+  wrapper: string,
+  exercises: readonly string[],
+): ReadonlyMap<string, string> {
+  const paths = files.map(({ path }) => path.slice(wrapper.length).split('/'))
+  const tops = [...new Set(paths.filter((parts) => CODE.test(parts.at(-1)!)).map(([top]) => top!))]
+  const hasStudents = tops.some((top) => !isEntry(top, exercises))
+  const holdsClass = (top: string): boolean => {
+    const inner = paths.filter(([first]) => first === top).map((parts) => parts.slice(1))
+    const children = new Set(inner.filter((parts) => CODE.test(parts.at(-1)!)).map(([child]) => child!))
+    const isOwnWork = [...children].some(
+      (child) => isEntry(child, exercises) || SUBMISSION_FOLDERS.includes(child),
+    )
+    return studentFolders(inner, exercises) > 1 || (children.size > 1 && !isOwnWork)
+  }
+  return new Map(
+    [...new Set(paths.map(([top]) => top!))].flatMap((top) => {
+      const exercise = exerciseNamed(top, exercises)
+      return exercise !== null && (!hasStudents || holdsClass(top)) ? [[top, exercise] as const] : []
+    }),
+  )
+}
+
+function placeOf(path: string, wrapper: string, folders: ReadonlyMap<string, string>): Place {
   const parts = path.slice(wrapper.length).split('/')
-  const exercise = parts.length > 1 ? exerciseNamed(parts[0]!, exercises) : null
+  const exercise = parts.length > 1 ? (folders.get(parts[0]!) ?? null) : null
   const depth = exercise === null ? 1 : 2
   const top = wrapper + parts.slice(0, depth).join('/')
   return { exercise, first: nameOf(top), rest: parts.slice(depth), top }
@@ -148,7 +195,7 @@ function isEntry(name: string, exercises: readonly string[]): boolean {
   return isStart(name) || exerciseNamed(name, exercises) !== null
 }
 
-/** Returns false for a file outside any student's folder that is no submission, such as a spreadsheet. */
+/** Returns true if a file outside the students' folders could be a submission. A spreadsheet, say, cannot. */
 function isLooseSubmission({ text, problem }: SubmittedFile, name: string): boolean {
   return text !== null || problem !== null || isAttempt(name) || readPlatformName(name, true) !== null
 }
@@ -164,28 +211,50 @@ function isOneStudent(
 ): boolean {
   const paths = files.map(({ path }) => path.split('/'))
   // The instructor's own `start.ts` or `.git` beside the students' folders doesn't make them one submission.
-  const others = paths.filter(
-    ([first = '', ...rest]) =>
-      rest.some(isStart) &&
-      !rest.includes('answers') &&
-      !(SUBMISSION_FOLDERS.includes(first) || isBackupFolder(first) || isEntry(first, exercises)),
-  )
+  const students = studentFolders(paths, exercises)
   if (files.some(({ path }) => path === 'cli/splitbrain.cjs')) return true
-  if (new Set(others.map(([first]) => first)).size > 1) return false
+  if (students > 1) return false
   if (paths.some((parts) => parts.slice(0, 2).some(isStudent))) return false
   if (paths.length > 0 && checkouts.includes('')) return true
   return paths.some(([first = '', second, third]) => {
-    if (second === undefined) return isEntry(first, exercises)
+    if (second === undefined) return isEntry(first, exercises) && unrelatedFolders(files, exercises) < 2
     if (first === 'answers' || (first === 'courses' && third === 'answers')) return true
-    return exerciseNamed(first, exercises) !== null && isStart(second)
+    return exerciseNamed(first, exercises) !== null && isStart(second) && students === 0
   })
+}
+
+/** Returns false for folder names that are typical of the inside of a submission. */
+function mayNameStudent(name: string, exercises: readonly string[]): boolean {
+  return !(SUBMISSION_FOLDERS.includes(name) || isBackupFolder(name) || isEntry(name, exercises))
+}
+
+/** Counts the top-level folders that could be a student's and that contain a `start.ts` outside a workspace. */
+function studentFolders(paths: readonly (readonly string[])[], exercises: readonly string[]): number {
+  const found = paths.filter(
+    ([first = '', ...rest]) =>
+      rest.some(isStart) && !rest.includes('answers') && mayNameStudent(first, exercises),
+  )
+  return new Set(found.map(([first]) => first)).size
+}
+
+/** Counts the top-level folders that could be a student's and that contain code, but that nothing imports. */
+function unrelatedFolders(files: readonly SubmittedFile[], exercises: readonly string[]): number {
+  const imported = new Set(files.flatMap(specifiersIn).flatMap((path) => path.split('/')))
+  const folders = files.flatMap(({ path }) =>
+    path.includes('/') && CODE.test(path) ? path.split('/')[0]! : [],
+  )
+  const isUnrelated = (name: string): boolean =>
+    mayNameStudent(name, exercises) &&
+    !imported.has(name) &&
+    !/^(?:lib|utils?|tests?|scripts|hidden)$/i.test(name)
+  return new Set(folders.filter(isUnrelated)).size
 }
 
 /** Returns the wrapper folders that enclose all submissions, such as `hw1/` in an archive, or '' if none. */
 function wrapperFolder(
   files: readonly SubmittedFile[],
   exercises: readonly string[],
-  isStudent: (path: string, name: string) => boolean,
+  isStudent: (path: string | null, name: string) => boolean,
 ): string {
   for (let wrapper = ''; ; ) {
     const inner = files.map(({ path }) => path.slice(wrapper.length).split('/'))
@@ -194,6 +263,12 @@ function wrapperFolder(
     const children = [...new Set(inner.map((parts) => parts[1]!))]
     const isAnswer = (child: string): boolean =>
       SUBMISSION_FOLDERS.includes(child) || isEntry(child, exercises)
+    // Neither a starter file nor a `.git` folder beside the students' folders makes them one submission.
+    const contents = inner.map((parts) => parts.slice(1))
+    if (studentFolders(contents, exercises) > 1 && !isStudent(null, name) && !isEntry(name, exercises)) {
+      wrapper += `${name}/`
+      continue
+    }
     if (isStudent(wrapper + name, name) || exerciseNamed(name, exercises) !== null) return wrapper
     const hasStudents = children.some((child) => isStudent(`${wrapper}${name}/${child}`, child))
     // In `hw1/paxos/alice/start.ts`, the exercise's folder holds the students rather than one student's answer.
@@ -209,29 +284,4 @@ function wrapperFolder(
     if (children.length === 1 && !hasStudents && !isDeeper) return wrapper
     wrapper += `${name}/`
   }
-}
-
-/**
- * Returns the longest common prefix of the checkout names that ends in a hyphen: `cs-ring-` for
- * `cs-ring-alice` and `cs-ring-bob`.
- */
-function commonPrefix([first = '', ...others]: readonly string[]): string {
-  if (others.length === 0) return ''
-  let length = 0
-  while (length < first.length && others.every((other) => other[length] === first[length])) length++
-  return length === 0 ? '' : first.slice(0, first.lastIndexOf('-', length - 1) + 1)
-}
-
-/** Extracts the student from a Classroom 50 repository name, `CLASSROOM-ASSIGNMENT-STUDENT`. */
-function repositoryOwner(name: string, prefix: string, exercises: readonly string[]): string {
-  const exercise = repositoryExercise(name, exercises)
-  const after =
-    exercise === null ? '' : name.slice(name.toLowerCase().indexOf(exercise) + exercise.length + 1)
-  return after || name.slice(prefix.length) || name
-}
-
-/** Returns the longest exercise id contained in the repository name, or null if there is none. */
-function repositoryExercise(name: string, exercises: readonly string[]): string | null {
-  const found = exercises.filter((id) => `-${name.toLowerCase()}-`.includes(`-${id}-`))
-  return found.sort((a, b) => b.length - a.length)[0] ?? null
 }

@@ -1,4 +1,4 @@
-/** The files of a class, as read from a folder or zip archive. */
+/** A class's files, as read from a folder or zip archive. */
 
 export interface SubmittedFile {
   /** The path relative to the folder being graded, such as `Jane Doe/start.ts`. */
@@ -13,9 +13,9 @@ export interface SubmittedFiles {
   readonly files: readonly SubmittedFile[]
   /** The folders that are git checkouts. The empty path denotes the root. */
   readonly checkouts: readonly string[]
-  /** Paths that were not opened: empty folders, which end in `/`, and the files and folders of tools. */
+  /** Paths that were not opened: tool files, nested dotfiles, and empty folders (with a trailing `/`). */
   readonly omitted?: readonly string[]
 }
 
-/** Starts the `problem` of a file that the operating system refused to read, which is no student's fault. */
+/** The prefix of `problem` when the operating system refused to read a file. That is not the student's fault. */
 export const SYSTEM_REFUSAL = 'you may not read it'

@@ -1,5 +1,6 @@
 /** Reads student submissions from a folder or zip archive, without extracting anything to disk. */
 import { decodeText } from '../base/decodeText.ts'
+import { CODE } from './fileNames.ts'
 import { METADATA } from './gradescopeNames.ts'
 import { type ListedFile, listFiles, whyUnreadable } from './listFiles.ts'
 import { splitSubmissions } from './submissions.ts'
@@ -7,12 +8,10 @@ import type { SubmittedFile, SubmittedFiles } from './submittedFile.ts'
 
 export type { SubmittedFile, SubmittedFiles }
 
-/** Matches source files, including those to which a browser or mail client has appended `.txt`. */
-const CODE = /\.[cm]?[jt]s(?:\.txt)?$/i
 const MB = 1024 * 1024
 const MAX_FILE_MB = 1
 const MAX_METADATA_MB = 64
-/** The limits for everything that is read of one student's submission. */
+/** The limits on the total size and number of files read from one submission. */
 const MAX_SUBMISSION_MB = 32
 const MAX_SUBMISSION_FILES = 5000
 

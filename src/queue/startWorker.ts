@@ -69,7 +69,7 @@ export async function startWorker(
     },
   )
   const reportRejection = rejectionReporter(notify)
-  // A finished task no longer needs its input, which is a student's answer. Its result waits for a day.
+  // A finished task no longer needs its input, which is a student's answer. Its result is kept for a day.
   let erasing: Promise<unknown> = Promise.resolve()
   const erase = (job: Job | undefined): void => {
     if (job?.finishedOn === undefined) return

@@ -11,7 +11,7 @@ import type { Task, TaskResult } from './task.ts'
 const POLL_MS = 5000
 /** The time to wait for Redis when closing. Anything left behind expires after a day. */
 const CLOSE_TIMEOUT_MS = 1000
-/** Tasks get two attempts, as in local grading. The ages clear the ids of expired tasks from BullMQ's sets. */
+/** Tasks get two attempts, as in local grading. `age` makes BullMQ drop the ids of expired tasks. */
 const TASK_OPTIONS = {
   attempts: 2,
   removeOnComplete: { age: RETENTION_SECONDS },
@@ -119,7 +119,7 @@ export class WorkQueue {
   /** Enqueues the task if it is missing, or collects its result if it has finished. */
   private async poll(task: Task, isNew: boolean): Promise<void> {
     const key = this.queue.toKey(task.id)
-    // Renew the task while somebody waits for it. If it has expired, its id may still be in one of the lists.
+    // Renew the TTL while a caller is waiting. An expired task's id may still be in one of BullMQ's lists.
     if ((await this.redis.expire(key, RETENTION_SECONDS)) === 0 && isNew) await this.removeExpired(task)
     const state = await this.queue.getJobState(task.id)
     if (state === 'completed' || state === 'failed') {

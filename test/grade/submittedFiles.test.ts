@@ -46,7 +46,7 @@ test('reads archives and nested archives like folders', () => {
 test('reports symbolic links without following them, and skips results folders', () => {
   const secret = write('secret.ts', 'secret')
   write('links/alice/start.ts', 'a')
-  write('links/grades/start.ts', 'b')
+  write('links/grades/grades.csv', 'b')
   new ResultCache(join(folder, 'links/grades'), (file, text) => write(file.slice(folder.length), text))
   write('links/bob/.git/config', '')
   symlinkSync(secret, join(folder, 'links/alice/ring.ts'))

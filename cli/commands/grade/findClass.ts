@@ -1,4 +1,4 @@
-/** Finds a class's answers and determines which exercises count, as the `grade` command line specifies. */
+/** Finds a class's answers and determines which exercises count toward the grade. */
 
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
@@ -83,8 +83,8 @@ function readStarter(exercise: Exercise): readonly SourceFile[] {
 }
 
 /**
- * An autograder's folder holds whatever one student uploaded, under any names. Returns false if it looks like
- * a class instead, with complete answers from several students, or if it already reads as one named student.
+ * An autograder's folder holds whatever one student uploaded, under any names. Returns false if the folder
+ * has complete answers from several students, or if it was already parsed as one valid submission.
  */
 function isOneSubmission(folder: string, { answers }: FoundAnswers): boolean {
   // Gradescope puts this file beside the submission.

@@ -187,7 +187,7 @@ function platformFiles(options: Options): PlatformFiles {
 }
 
 function visibilityOf(options: Options): Visibility {
-  // Results that show at once would let students probe the secret runs by resubmitting.
+  // Immediately visible results would let students probe the secret runs by resubmitting.
   const word = options['visibility'] ?? (options['secretSeed'] === undefined ? 'visible' : 'after_published')
   const visibility = VISIBILITIES.find((one) => one === word)
   if (visibility === undefined)

@@ -32,7 +32,7 @@ interface Written {
   /** One line for each file that was written or left out. */
   readonly messages: readonly string[]
   readonly gradebooks: readonly FilledGradebook[]
-  /** Whether Gradescope is the only destination and has its result, even if that only explains a mistake. */
+  /** Whether a Gradescope result was the only platform file written. It may merely explain a mistake. */
   readonly isReported: boolean
 }
 
