@@ -139,6 +139,7 @@ function answersOf(
         !used.some((source) => isCompiledFrom(file, source)),
     )
   const whyIgnored = (file: SubmittedFile): string => {
+    if (used.some(({ path }) => path === file.path)) return `${file.path} was submitted twice`
     const id = knownExerciseOf(file)
     return id !== null && only?.includes(id) === false
       ? `ignored ${file.path}, because ${id} is not assigned`
@@ -163,7 +164,9 @@ function answersOf(
         : null
     // What looks like a single submission may be a class whose layout was not recognized.
     const mayBeClass = isAlone && options.isSingle !== true && student.platform === undefined
-    const stranger = mayBeClass ? suspects.find(isSeparateAnswer) : undefined
+    const copies = code.filter((file) => file.text === entry.text && !versions.includes(file))
+    const strangers = copies.length > 1 ? [...suspects, ...copies] : suspects
+    const stranger = mayBeClass ? strangers.find(isSeparateAnswer) : undefined
     const problem =
       unlabeled ??
       assembly.problem ??

@@ -118,6 +118,8 @@ describe('students', () => {
       'ann: a',
       'bob: b',
     ])
+    const same = { 'paxos.ts': 'defineNode', 'ann.ts': 'defineNode', 'bob.ts': 'defineNode' }
+    expect(graded(same)[0]).toContain('may be from different students')
     expect(graded({ 'paxos.ts': 's', 'ann.ts': 'defineNode' })[0]).toContain('may be from different students')
   })
 

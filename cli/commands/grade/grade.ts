@@ -114,10 +114,11 @@ async function gradeAll(
   const work = gradeClass(answers, exercises, {
     ...settings,
     signal: stop.signal,
-    onGrade({ student, exercise }, found) {
+    onGrade({ student, exercise, unused }, found) {
       done++
       const points = pointsOf({ grade: found })
-      const score = points === null ? 'not graded' : `${points.earned} of ${points.most}`
+      const isWithheld = points?.earned === 0 && unused !== undefined
+      const score = points === null || isWithheld ? 'not graded' : `${points.earned} of ${points.most}`
       if (isRunning) io.err(`${done} of ${all}  ${safeLine(student.name)}  ${exercise}  ${score}\n`)
     },
   })

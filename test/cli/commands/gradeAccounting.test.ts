@@ -48,6 +48,12 @@ test('accounts for every submission and row, and fails only if a mark is lost', 
     'Ann,100,100\r\nParticipant 2,Bob,100,100\r\nParticipant 3,Cy,,100',
   )
 
+  expect(grade('class --exercise vector-clock,paxos').out).toMatch(
+    /Bob \(2\): not graded, there is no answer to paxos/,
+  )
+
+  // A mere copy of the graded file cannot be the missing answer.
+  folder.write('class/Bob_2_assignsubmission_file/token-bucket.ts', solution)
   const some = grade('class --moodle some.csv --exercise vector-clock,paxos --exercise saga --json')
   expect(some.code).toBe(4)
   expect(JSON.parse(some.out)).toMatchObject({
