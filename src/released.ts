@@ -17,21 +17,21 @@ export {
   canonical,
   /** @deprecated Import it from `splitbrain/checks`. */
   canonicalText,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type Value,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   ValueProblem,
 } from './base/canonical.ts'
 export {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type Bound,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   boundText,
   /** @deprecated Import it from `splitbrain/checks`. */
   count,
   /** @deprecated Import it from `splitbrain/checks`. */
   grouped,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type Verdict,
 } from './base/verdict.ts'
 export {
@@ -71,7 +71,7 @@ export {
   toned,
   /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type VerdictView,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type View,
 } from './base/view.ts'
 export {
@@ -151,23 +151,23 @@ export {
 export {
   /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   renderView,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type TextOptions,
   /** @deprecated Use `viewText` with `sentences: true`. */
   timelineSentences,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   viewText,
   /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   wrapLine,
 } from './draw/text.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   timelineOf,
 } from './draw/timeline.ts'
 export {
   /** @deprecated Internal to the course, but still available. To render a view, use `viewText`. */
   type Stage,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   verdictView,
 } from './draw/verdict.ts'
 export {
@@ -337,51 +337,51 @@ export {
   ForeignProblem,
 } from './history/foreign/problem.ts'
 export {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type History,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type HistoryOperation,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   HistoryProblem,
 } from './history/history.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   linearizable,
 } from './history/linearizable.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   casRegister,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   counter,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   growSet,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   keyValue,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   queue,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   register,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type SequentialModel,
 } from './history/models.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   historyOfClients,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   historyOfEvents,
 } from './history/read.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   sequential,
 } from './history/sequential.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   monotonicReads,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   monotonicWrites,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   readYourWrites,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   writesFollowReads,
 } from './history/sessions.ts'
 export type {
@@ -401,7 +401,7 @@ export {
   type TransactionModel,
 } from './history/transactions/transaction.ts'
 export type {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   HistoryVerdict,
 } from './history/verdict.ts'
 export {
@@ -485,19 +485,19 @@ export {
   byHand,
 } from './library/byHand.ts'
 export {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type ExploreOptions,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   explore,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type FuzzOptions,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   fuzz,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type SimulateOptions,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   shrink,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   simulate,
 } from './library/drivers.ts'
 export {
@@ -505,7 +505,7 @@ export {
   explored,
 } from './library/explored.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   makeModel,
 } from './library/makeModel.ts'
 export {
@@ -583,7 +583,7 @@ export {
   WORKLOADS,
 } from './maelstrom/workloads.ts'
 export type {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   Event,
 } from './node/node.ts'
 export {
@@ -695,7 +695,7 @@ export {
 export {
   /** @deprecated Import it from `splitbrain/checks`. */
   agreement,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   atomicCommit,
   /** @deprecated Import it from `splitbrain/checks`. */
   commitLabel,
@@ -717,19 +717,19 @@ export {
 export {
   /** @deprecated Use `variant` with your own rule. */
   alternatives,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   protocols,
 } from './protocols/index.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   electionSafety,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   leaderAppendOnly,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   leaderCompleteness,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   logMatching,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   stateMachineSafety,
 } from './protocols/raft/raftProperties.ts'
 export {
@@ -741,19 +741,19 @@ export {
   sagaProperties,
 } from './protocols/sagas/sagaProperties.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   linearizableRegister,
 } from './protocols/shared/clients.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   consensus,
 } from './protocols/shared/consensus.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   effectOnce,
 } from './protocols/shared/effectOnce.ts'
 export {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type Exploration,
   /** @deprecated Use the `properties` option of `explore`. */
   onlyProperties,
@@ -763,33 +763,33 @@ export {
   nextChoices,
 } from './run/explore/nextChoices.ts'
 export type {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   Finding,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   Fuzzed,
 } from './run/fuzz/fuzz.ts'
 export type {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   ShrinkOptions,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   Shrunk,
 } from './run/fuzz/shrink.ts'
 export type {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   SwarmLimits,
 } from './run/fuzz/swarm.ts'
 export {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type Replayed,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   replay,
 } from './run/replay.ts'
 export type {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   FaultPlan,
 } from './run/simulate/faultPlan.ts'
 export type {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   Simulation,
 } from './run/simulate/simulator.ts'
 export {
@@ -909,23 +909,23 @@ export {
   writeAtomically,
 } from './workspace/writeAtomically.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   apply,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   begin,
 } from './world/apply.ts'
 export type {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   Budgets,
 } from './world/budgets.ts'
 export {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type Choice,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   choiceText,
 } from './world/choice.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   choices,
 } from './world/choices.ts'
 export type {
@@ -933,43 +933,43 @@ export type {
   StepRecord as Moment,
 } from './world/draft.ts'
 export type {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   Model,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   Protocol,
   /** @deprecated Use `variant` with your own rule. */
   RuleOverride as Alternative,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   Situation,
 } from './world/model.ts'
 export {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type AnyProperty,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type Obligation,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type Observation,
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   type Property,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   property,
 } from './world/property.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   defineProtocol,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   requestBody,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   variant,
 } from './world/protocol.ts'
 export {
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   enter,
-  /** @deprecated Only in exercise answers, which can't use it. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Not usable in exercise answers. In other code, import it from `splitbrain`. */
   Walk,
 } from './world/situation.ts'
 export type {
-  /** @deprecated Only in exercise answers, where it still works. Elsewhere, import it from `splitbrain`. */
+  /** @deprecated Deprecated in exercise answers only. In other code, import it from `splitbrain`. */
   World,
 } from './world/world.ts'
 
