@@ -1,6 +1,7 @@
 /** Checkers for workloads that promise at most eventual consistency: echo, unique ids, sets and counters. */
 import { canonicalText, type Json } from '../base/canonical.ts'
 import { count } from '../base/verdict.ts'
+import { decimalSum } from './decimal.ts'
 import { type History, type HistoryOperation, operationText, valueText } from './history.ts'
 import type { HistoryVerdict } from './verdict.ts'
 
@@ -77,12 +78,22 @@ export function eventualSet(history: History, last: History): HistoryVerdict {
 const BROADCAST = { done: 'broadcast', member: 'message' }
 const ADDED = { done: 'added', member: 'member' }
 
+/** Checks a counter as `boundedCounter` does, and also that all final reads return the same value. */
+export function eventualCounter(history: History, last: History): HistoryVerdict {
+  const verdict = boundedCounter(history, last)
+  const [first] = last
+  const other = last.find(({ result }) => result !== first?.result)
+  if (verdict.kind !== 'held' || first === undefined || other === undefined) return verdict
+  const why = `${operationText(first)} at the end, and ${operationText(other)}`
+  return { kind: 'broken', property: verdict.property, why, witness: [first, other] }
+}
+
 /**
  * Checks a counter with the operations `add` and `read`. Every read must be within the range allowed by the
- * additions invoked so far. `last` holds each node's final read. The final reads must all return the same
- * value: the sum of all acknowledged additions and any subset of the additions whose outcome is unknown.
+ * additions invoked so far. `last` holds each node's final read, which must return the sum of all acknowledged
+ * additions and any subset of the additions whose outcome is unknown.
  */
-export function eventualCounter(history: History, last: History): HistoryVerdict {
+export function boundedCounter(history: History, last: History): HistoryVerdict {
   const property = 'EventualCounter'
   const adds = history.filter(({ f, outcome }) => f === 'add' && outcome !== 'fail')
   const maxBefore = sumsBefore(adds.filter(({ value }) => Number(value) > 0))
@@ -108,12 +119,7 @@ export function eventualCounter(history: History, last: History): HistoryVerdict
     const why = `${operationText(read)} at the end, but ${least} were added and acknowledged${uncertainty}`
     return { kind: 'broken', property, why, witness: [read] }
   }
-  const [first] = last
-  const other = last.find(({ result }) => result !== first?.result)
-  if (first === undefined || other === undefined)
-    return { kind: 'held', property, operations: history.length }
-  const why = `${operationText(first)} at the end, and ${operationText(other)}`
-  return { kind: 'broken', property, why, witness: [first, other] }
+  return { kind: 'held', property, operations: history.length }
 }
 
 function succeeded(history: History): History {
@@ -139,7 +145,7 @@ function sumsBefore(adds: History): (position: number) => number {
     .map(({ invoke, value }) => [invoke, Number(value)] as const)
     .sort(([a], [b]) => a - b)
   let all = 0
-  const sums = invocations.map(([, value]) => (all += value))
+  const sums = invocations.map(([, value]) => (all = decimalSum(all, value)))
   return (position) => {
     let [from, to] = [0, invocations.length]
     while (from < to) {
@@ -152,12 +158,12 @@ function sumsBefore(adds: History): (position: number) => number {
 }
 
 function sum(adds: History): number {
-  return adds.reduce((all, { value }) => all + Number(value), 0)
+  return adds.reduce((all, { value }) => decimalSum(all, Number(value)), 0)
 }
 
 /** Returns every value obtainable by adding a subset of `others` to `least`. */
 function sums(least: number, others: readonly number[]): ReadonlySet<number> {
   const found = new Set([least])
-  for (const other of others) for (const one of [...found]) found.add(one + other)
+  for (const other of others) for (const one of [...found]) found.add(decimalSum(one, other))
   return found
 }

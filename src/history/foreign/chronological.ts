@@ -6,7 +6,7 @@ import { problemAt } from './problem.ts'
 import type { Reading } from './reading.ts'
 import { compareTimes, inNanoseconds, timeOf } from './time.ts'
 
-/** A backward jump in time is attributed to clock skew unless it exceeds the time span divided by this. */
+/** A backward jump in time is attributed to clock skew unless it exceeds `1 / SKEW_DIVISOR` of the total span. */
 const SKEW_DIVISOR = 10n
 
 /**
@@ -25,8 +25,9 @@ export function chronological(
   const parts = times === null || isIndexed ? [] : partsOf(times)
   if (times === null || parts.length < 2) {
     if (problem !== null) throw problem
-    if (times !== null) noteDisorder(events, times, reading)
-    return events
+    if (times === null) return events
+    noteDisorder(events, times, reading)
+    return isIndexed ? events : withTies(events, times)
   }
   const partOf = new Map<ForeignEvent['process'], number>()
   for (const [part, [from, to]] of parts.entries())
@@ -42,6 +43,27 @@ export function chronological(
     }
   reading.note('order', `The file joins ${parts.length} logs, which were merged by time.`)
   return byTime(events, times)
+}
+
+/**
+ * Marks consecutive events with the same time as a `group` if a response among them precedes another client's
+ * invocation, because the two operations may really have overlapped.
+ */
+function withTies(events: readonly ForeignEvent[], times: readonly bigint[]): readonly ForeignEvent[] {
+  const marked = [...events]
+  const positions = [...events.keys()].filter((i) => events[i]!.process !== NEMESIS)
+  for (let from = 0, to = 1; from < positions.length; from = to++) {
+    while (to < positions.length && times[positions[to]!] === times[positions[from]!]) to++
+    const tied = positions.slice(from, to)
+    const answered = new Set<ForeignEvent['process']>()
+    let isGuess = false
+    for (const { type, process: client } of tied.map((i) => events[i]!)) {
+      if (type !== 'invoke') answered.add(client)
+      else isGuess ||= answered.size > Number(answered.has(client))
+    }
+    if (isGuess) for (const i of tied) marked[i] = { ...events[i]!, group: `time ${from}` }
+  }
+  return marked
 }
 
 /** Adds a note if sorting by time would change which operations overlap. */
@@ -112,7 +134,7 @@ function partsOf(times: readonly bigint[]): readonly (readonly [from: number, to
   return begins.map((from, i) => [from, begins[i + 1] ?? times.length])
 }
 
-/** The position of an event among those of the same instant. */
+/** The sort order of events that have the same time. */
 const [FIRST, BETWEEN, LAST] = [0, 1, 2]
 
 interface Entry {

@@ -4,7 +4,7 @@ import type { ForeignEvent } from './event.ts'
 import { isPair } from './fields.ts'
 import { problemAt } from './problem.ts'
 
-/** A dequeue that is not in the file: the one with which a drain found the queue empty. */
+/** An event that may be implied rather than recorded: the final dequeue of a drain, which finds nothing. */
 export interface ImpliedEvent extends ForeignEvent {
   readonly isImplied?: true
 }

@@ -17,7 +17,7 @@ export interface ForeignEvent extends HistoryEvent {
   readonly isResult?: true
   /** Set on a read that the test marked as final. */
   readonly isFinal?: true
-  /** Shared by events whose order among each other is only a guess. */
+  /** Shared by events whose relative order is only a guess. */
   readonly group?: string
 }
 
@@ -28,7 +28,7 @@ export const ANONYMOUS = ''
 
 /**
  * Returns the invocation that a record describes. `name` and `process` replace the record's own fields.
- * Throws `ForeignProblem` if either is invalid.
+ * Throws `ForeignProblem` if the name or the process is invalid.
  */
 export function invocationOf(
   { location, fields, layout }: NamedRecord,

@@ -55,11 +55,11 @@ export function unitNamed(word: string): number | null {
 
 /** How the fields of a record map to the standard ones. Records with the same field names share a layout. */
 export interface Layout {
-  /** The name in the file of each standard field that is present. */
+  /** For each standard field that is present, its name in the file. */
   readonly names: { readonly [field in Field]?: string }
   /** The unit in the name of a time field, as returned by `unitNamed`. */
   readonly units: { readonly [field in Field]?: number }
-  /** The fields that are not recognized, or that lost to a preferred alias. */
+  /** The fields that are not recognized, or that duplicate a field with a preferred name. */
   readonly others: readonly string[]
 }
 

@@ -4,7 +4,7 @@ import { type ForeignEvent, NEMESIS } from './event.ts'
 import { fieldNamer, isRecord } from './fields.ts'
 import { jepsenForms } from './jepsen.ts'
 import { isJson, jsonForms } from './json.ts'
-import { flattened } from './nested.ts'
+import { flattened, withoutPlaceholders } from './nested.ts'
 import { pairedEvents } from './pairedEvents.ts'
 import { type Located, notAnOperation, problemAt } from './problem.ts'
 import { Reading } from './reading.ts'
@@ -20,8 +20,8 @@ export type Format = (typeof FORMATS)[number]
  * and reports to `reading` whatever it ignores or assumes.
  *
  * The formats are:
- * - `jepsen`: EDN maps, either consecutive or in one vector; a log, of which only the `jepsen.util` lines are
- *   read; or a `history.txt`.
+ * - `jepsen`: EDN maps, either consecutive or in one vector; a log, of which only the `jepsen.util` and
+ *   `jepsen.print` lines are read; or a `history.txt`.
  * - `jsonl`: JSON objects, either consecutive or in one array.
  * - `csv`: a table with a header row.
  */
@@ -33,8 +33,9 @@ export function readForeign(file: string, format?: Format, reading = new Reading
     if (!isRecord(form)) throw notAnOperation(location, form)
     return named(location, form)
   })
-  const records = flattened(given)
-  const events = (areWhole(records) ? splitOperations : pairedEvents)(records, reading)
+  const records = withoutPlaceholders(flattened(given))
+  reading.isPaired = !areWhole(records)
+  const events = (reading.isPaired ? pairedEvents : splitOperations)(records, reading)
   const clientEvents = events.filter((event) => event.process !== NEMESIS)
   if (clientEvents.length > 0) return clientEvents
   const only =

@@ -52,11 +52,15 @@ function ednMaps(text: string, reading: Reading): readonly Located[] {
  * Matches the prefix of a log line such as `INFO  jepsen.util - 0 :invoke :read nil`; the dash is optional.
  * The prefix is followed by the process, type, f, value and possibly an error.
  */
-const LOGGED = /^.*?\bjepsen\.util\s*[-:]?\s*(?=:?[\w-]+\s+:(?:invoke|ok|fail|info)\b)/m
+const LOGGED = /^.*?\bjepsen\.(?:util|print)\s*[-:]?\s*(?=:?[\w-]+\s+:(?:invoke|ok|fail|info)\b)/m
 /** Matches a line of Jepsen's history.txt, which has the same fields without the log prefix. */
 const PRINTED = /^\s*(?=(?!:type\b):?[\w-]+\s+:(?:invoke|ok|fail|info)\s)/
 /** Matches a log line that looks like a client's event, even if it is damaged or has lost its prefix. */
-const EVENT_LIKE = /\bjepsen\.util\s*[-:]?\s*\d+\s+:|(?:^|\s)\d+\s+:(?:invoke|ok|fail|info)\s+:/
+const EVENT_LIKE = /\bjepsen\.(?:util|print)\s*[-:]?\s*\d+\s+:|(?:^|\s)\d+\s+:(?:invoke|ok|fail|info)\s+:/
+/** Matches an event that may end with an error message, which can continue on the following lines. */
+const UNSUCCESSFUL = /^\S+\s+:(?:fail|info)\s/
+/** Matches a line of history.txt that is the remains of an event, rather than part of an error message. */
+const DAMAGED = /^\d+(?:\t|\s+:|\s*$)|(?:^|\s):(?:invoke|ok|fail|info)\s+:/
 /** Matches the line with which Jepsen begins a test. */
 const NEW_TEST = /\bjepsen\.core\W+Running test\b/
 
@@ -64,14 +68,16 @@ function loggedMaps(text: string, linePrefix: RegExp, reading: Reading): readonl
   const maps: Located[] = []
   let skipped = 0
   let nextTest: string | null = null
+  let mayContinue = false
   for (const [i, line] of text.split('\n').entries()) {
     const [before] = linePrefix.exec(line) ?? []
     const location = `line ${i + 1}`
     if (before !== undefined) {
       if (nextTest !== null) throw problemAt(nextTest, 'a second test begins here; judge each run alone')
       maps.push({ location, form: loggedMap(line, before.length, location, reading) })
+      mayContinue = UNSUCCESSFUL.test(line.slice(before.length))
     } else if (line.trim() === '') continue
-    else if (linePrefix === PRINTED)
+    else if (linePrefix === PRINTED && (!mayContinue || DAMAGED.test(line) || EVENT_LIKE.test(line)))
       throw problemAt(location, `a line of history.txt is process, type, f and value, not ${preview(line)}`)
     else if (EVENT_LIKE.test(line))
       throw problemAt(

@@ -10,8 +10,8 @@ import type { Reading } from './reading.ts'
 const SNIFF_LENGTH = 10_000
 
 /**
- * Returns whether the text starts with `{"` or `[{"`, ignoring comments, which EDN histories never do. Single
- * quotes also count, since the author clearly intended JSON.
+ * Returns whether the text, apart from comments, starts with `{"` or `[{"`. An EDN history never starts that
+ * way. Single quotes also count, since the author clearly intended JSON.
  */
 export function isJson(text: string): boolean {
   return /^\s*\[?\s*\{\s*["']/.test(withoutExtras(text.slice(0, SNIFF_LENGTH)))

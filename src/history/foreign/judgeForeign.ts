@@ -18,16 +18,17 @@ import { type IsolationVerdict, isolated } from '../transactions/isolated.ts'
 import type { LevelName } from '../transactions/levels.ts'
 import type { TransactionModel } from '../transactions/transaction.ts'
 import type { HistoryVerdict } from '../verdict.ts'
+import { despiteAmbiguity } from './ambiguity.ts'
 import { withoutDrains } from './drain.ts'
-import type { ForeignEvent } from './event.ts'
-import { QUERIES } from './fields.ts'
+import { ANONYMOUS, type ForeignEvent } from './event.ts'
+import { isPair, QUERIES } from './fields.ts'
 import { type Format, readForeign } from './foreign.ts'
 import { despiteGuesses } from './guessedOrder.ts'
-import { hasKeys, holdsStrings, withKeys } from './keys.ts'
+import { hasKeys, holdsStrings, pairsAreKeyed, withKeys } from './keys.ts'
 import { levelsOf, type ObjectLevelName, objectLevel } from './objectLevels.ts'
 import { assertValues, completed } from './operations.ts'
 import { preview, problemAt } from './problem.ts'
-import { Reading } from './reading.ts'
+import type { Reading } from './reading.ts'
 import { returningCounter } from './returningCounter.ts'
 import { withSteps } from './transactions.ts'
 
@@ -85,17 +86,27 @@ export interface ForeignOptions extends BankOptions {
  * `ForeignProblem` if the text is not a valid history for that model.
  */
 export function judgeForeign(text: string, model: string, options: ForeignOptions = {}): ForeignJudgement {
-  if (model === 'bank') return judgeBank(text, options)
+  return despiteAmbiguity((reading) =>
+    model === 'bank' ? judgeBank(text, options, reading) : judgeObject(text, model, options, reading),
+  )
+}
+
+function judgeObject(
+  text: string,
+  model: string,
+  options: ForeignOptions,
+  reading: Reading,
+): ForeignJudgement {
   const { maxMegabytes = 256, level: levelName = 'linearizable', order = false } = options
   if (!levelsOf(model).includes(levelName))
     throw new RangeError(`there is no model "${model}" with the level "${levelName}"`)
   const level = objectLevel(levelName)
-  const reading = new Reading()
   const read = readForeign(text, options.format, reading)
   assertValues(read, reading)
   if (level.needsClients && reading.anonymousAt !== null)
     throw problemAt(reading.anonymousAt, `"process" is missing, and --level ${levelName} needs it`)
-  const keyed = model === 'kv' || (!model.endsWith('register') && hasKeys(read))
+  const keyed =
+    model === 'kv' || (!model.endsWith('register') && (hasKeys(read) || pairsAreKeyed(read, model, reading)))
   const named = withKeys(read, model, keyed)
   const events = model === 'queue' ? withoutDrains(named, keyed) : named
   const limits = { maxMegabytes, maxConfigurations: Number.POSITIVE_INFINITY, order }
@@ -112,16 +123,36 @@ export function judgeForeign(text: string, model: string, options: ForeignOption
     const verdict = levelName === 'linearizable' ? despiteGuesses(history, events, check) : check(history)
     if (verdict.kind === 'held' && model !== 'mutex' && !history.some(isObservation))
       reading.note('reads', 'No read succeeded, so this pass does not show that any write took effect.')
+    if (verdict.kind === 'broken') noteAssumptions(verdict.witness, history, model, reading)
     return { history: history.filter(({ invoke }) => !('isImplied' in events[invoke]!)), verdict }
   })
   return { ...judgement, mayBeJoined: mayBeJoined(read) }
+}
+
+/** Names the assumptions behind a violation that the history's author may not share. */
+function noteAssumptions(witness: History, history: History, model: string, reading: Reading): void {
+  const isRegister = model.endsWith('register')
+  const hasNilRead = witness.some(
+    ({ f, outcome, result }) => f === 'read' && outcome === 'ok' && result === null,
+  )
+  if (hasNilRead && reading.isPaired && (isRegister || model === 'kv'))
+    reading.note(
+      'nil',
+      'A read of nil counts as finding the register empty, although Knossos accepts it in any state. If nil means that the value is unknown, record the read as info.',
+    )
+  const writes = history.filter(({ f }) => f === 'write' || f === 'add' || f === 'enqueue')
+  if (writes.length > 0 && writes.every(({ key, value }) => key === null && isPair(value)))
+    reading.note(
+      'pairs',
+      `A pair such as ${preview(writes[0]!.value)} counts as one value. If it is [key value], ${isRegister ? 'use --model kv' : 'put the key in "key"'}.`,
+    )
 }
 
 function isObservation({ f, outcome, result }: History[number]): boolean {
   return outcome === 'ok' && (QUERIES.includes(f) || f === 'cas' || result !== null)
 }
 
-/** Returns the sequential models that the history may follow. It is valid if it is valid for any of them. */
+/** Returns the sequential models that the history may follow. Satisfying any one of them is enough. */
 function candidates(
   model: string,
   events: readonly ForeignEvent[],
@@ -159,8 +190,7 @@ function best(
   return verdicts.find(({ kind }) => kind === 'gaveUp') ?? verdicts[0]!
 }
 
-function judgeBank(text: string, options: ForeignOptions): ForeignJudgement {
-  const reading = new Reading()
+function judgeBank(text: string, options: ForeignOptions, reading: Reading): ForeignJudgement {
   const read = readForeign(text, options.format, reading)
   assertValues(read, reading)
   const events = withKeys(read, 'bank', false)
@@ -186,15 +216,32 @@ function mayBeJoined(events: readonly ForeignEvent[]): boolean {
   )
 }
 
+interface TransactionOptions {
+  readonly format?: Format
+  readonly maxMegabytes?: number
+  readonly level?: LevelName
+}
+
 /** Parses a transaction history and checks an isolation level. Throws `ForeignProblem` for invalid input. */
 export function judgeTransactions(
   text: string,
   model: TransactionModel,
-  options: { readonly format?: Format; readonly maxMegabytes?: number; readonly level?: LevelName } = {},
+  options: TransactionOptions = {},
+): TransactionJudgement {
+  return despiteAmbiguity((reading) => judgeIsolation(text, model, options, reading))
+}
+
+function judgeIsolation(
+  text: string,
+  model: TransactionModel,
+  options: TransactionOptions,
+  reading: Reading,
 ): TransactionJudgement {
   const { format, ...limits } = options
-  const reading = new Reading()
   const read = readForeign(text, format, reading)
+  const anonymousAt = reading.anonymousAt ?? read.find(({ process }) => process === ANONYMOUS)?.location
+  if (anonymousAt !== undefined && limits.level?.startsWith('strong-session'))
+    throw problemAt(anonymousAt, `"process" is missing, and --level ${limits.level} needs it`)
   const events = withSteps(read, model)
   const isStrict = limits.level === 'strict-serializable'
   if (read.some(({ key }) => key !== undefined)) reading.ignore('key')

@@ -3,9 +3,10 @@ import type { Json } from '../../base/canonical.ts'
 import { shortText } from '../history.ts'
 import { ANONYMOUS, type ForeignEvent } from './event.ts'
 import { isPair, isSame } from './fields.ts'
-import { problemAt } from './problem.ts'
+import { preview, problemAt } from './problem.ts'
+import type { Reading } from './reading.ts'
 
-/** The names that key-value stores use for a write of nothing. */
+/** The names that key-value stores use for a deletion, which the models treat as a write of null. */
 export const DELETES: readonly string[] = ['delete', 'del', 'remove']
 
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
@@ -78,6 +79,26 @@ function assertSingleKey(events: readonly ForeignEvent[], model: string): void {
 
 export function hasKeys(events: readonly ForeignEvent[]): boolean {
   return events.some(({ key }) => key !== undefined) || keyedInvocation(events) !== undefined
+}
+
+/**
+ * Returns whether the values of a set, counter or queue are `[key, value]` pairs, in a history where no
+ * invocation reveals that. A single record holds what a read found, instead of `[key nil]`.
+ */
+export function pairsAreKeyed(events: readonly ForeignEvent[], model: string, reading: Reading): boolean {
+  const invoked = events.filter(({ type }) => type === 'invoke')
+  const [first] = invoked
+  if (first === undefined || !invoked.every(({ value }) => isPair(value))) return false
+  if (model === 'queue')
+    return reading.isOtherwise('pairs', {
+      question: `${preview(first.value)} at ${first.location} is one element or [key value]`,
+      remedy: 'put a key in "key", or put what a dequeue returned in "result"',
+      onlyIfBroken: true,
+    })
+  // If the members of a set were pairs, a read would return a list of pairs.
+  const isKeyedRead = ({ f, value }: ForeignEvent): boolean =>
+    standardName(f) === 'read' && isPair(value) && !Array.isArray(value[0]) && Array.isArray(value[1])
+  return model === 'counter' || (model === 'set' && invoked.some(isKeyedRead))
 }
 
 /**

@@ -14,7 +14,7 @@ export function likelyModel(events: readonly ForeignEvent[]): string | null {
   if (only('acquire', 'release')) return 'mutex'
   const isKeyed = hasKeys(events)
   const found = events.filter(({ f, type }) => f === 'read' && type === 'ok').map(({ value }) => value)
-  // A register that nobody writes could not return a map, so reads alone can identify a bank.
+  // A register that is never written cannot return a map, so reads alone can identify a bank.
   if (only('read', 'transfer') && (has('transfer') || found.some(isRecord))) return 'bank'
   if (only('broadcast', 'read') && has('broadcast')) return 'set'
   if (only('add', 'read') && has('add')) {

@@ -8,6 +8,7 @@ import {
   normalizeKeyword,
   normalizeName,
 } from './fields.ts'
+import { flagOf } from './outcome.ts'
 
 const INPUT: readonly Field[] = ['f', 'type', 'key', 'value', 'process', 'start', 'end']
 const OUTPUT: readonly Field[] = ['outcome', 'http', 'ok', 'success', 'error', 'unknown', 'found']
@@ -51,5 +52,25 @@ export function flattened(records: readonly NamedRecord[]): readonly NamedRecord
       return OUTPUT.includes(field) ? field : null
     })
     return { location, fields, layout: { names, units: layout.units, others } }
+  })
+}
+
+/**
+ * Stops reading the `ok` field of reads and writes if it is only a placeholder. Porcupine's etcd model has one
+ * output type for all operations and sets `Ok` only for a cas, so it is false everywhere else.
+ */
+export function withoutPlaceholders(records: readonly NamedRecord[]): readonly NamedRecord[] {
+  const isCas = ({ fields }: NamedRecord): boolean => normalizeKeyword(fields.f ?? fields.type) === 'cas'
+  const hasCas = records.some(isCas)
+  const isPlaceholder = ({ fields, layout }: NamedRecord): boolean =>
+    flagOf(fields.ok) === false &&
+    (fields.unknown !== undefined || (hasCas && layout.names.ok!.includes('.')))
+  const responses = records.filter(({ fields }) => normalizeKeyword(fields.type) !== 'invoke')
+  if (!responses.every((record) => isCas(record) || isPlaceholder(record))) return records
+  return records.map((record) => {
+    const { ok, ...fields } = record.fields
+    if (ok === undefined || isCas(record)) return record
+    const { layout } = record
+    return { ...record, fields, layout: { ...layout, others: [...layout.others, layout.names.ok!] } }
   })
 }

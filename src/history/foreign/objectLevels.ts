@@ -1,7 +1,7 @@
-/** The consistency levels that can be checked on single operations, and the checker for each. */
+/** The consistency levels for non-transactional histories, and the checker for each. */
 import { count } from '../../base/verdict.ts'
 import type { SearchLimits } from '../budget.ts'
-import { eventualCounter, eventualSet } from '../convergent.ts'
+import { boundedCounter, eventualSet } from '../convergent.ts'
 import type { History, HistoryOperation } from '../history.ts'
 import { byKey, linearizable } from '../linearizable.ts'
 import { assertSupported, type SequentialModel } from '../models.ts'
@@ -100,7 +100,7 @@ export function worst(verdicts: readonly HistoryVerdict[]): HistoryVerdict {
   )
 }
 
-/** The most sums that the additions of unknown outcome may produce, since the checker lists them all. */
+/** The limit on the number of sums that additions of unknown outcome can produce. The checker lists them all. */
 const MAX_SUMS = 100_000
 
 function eventual(history: History, { model, reading, isFinal }: Subject): HistoryVerdict {
@@ -122,7 +122,13 @@ function eventual(history: History, { model, reading, isFinal }: Subject): Histo
       : Infinity
     if (!isSet && Math.min(range, 2 ** unknown.length) > MAX_SUMS)
       return { kind: 'gaveUp', property, why: 'too many additions have an unknown outcome' }
-    const verdict = (isSet ? eventualSet : eventualCounter)(part, last)
+    // An addition of unknown outcome may take effect between two final reads, so they need not agree.
+    const verdict = isSet ? eventualSet(part, last) : boundedCounter(part, last)
+    if (!isSet && verdict.kind === 'held' && last.some(({ result }) => result !== last[0]!.result))
+      reading.note(
+        'agreement',
+        'The final reads differ, which adds of unknown outcome can explain. This pass does not show that the replicas converged.',
+      )
     if (verdict.kind !== 'held' || last.length > 0) return verdict
     const of = key === null ? '' : ` of key ${key}`
     return {

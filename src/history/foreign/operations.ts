@@ -1,5 +1,6 @@
-/** Matches each response with its invocation, and checks that the pair means what a model takes it to mean. */
+/** Matches each response with its invocation, and checks that the model can interpret the pair. */
 import type { Json } from '../../base/canonical.ts'
+import { decimalPlaces } from '../decimal.ts'
 import type { History, HistoryOperation } from '../history.ts'
 import type { ForeignEvent } from './event.ts'
 import { isPair, isSame, QUERIES } from './fields.ts'
@@ -12,9 +13,9 @@ const WRITES = ['write', 'append', 'add', 'enqueue']
 const LOCKING = ['acquire', 'release']
 
 /**
- * Completes the operations that `historyOfEvents` built from `events`, which ignores everything in a response
- * but the value of a read. Throws `ForeignProblem` if a response does not belong to its invocation or has a
- * value that the model cannot interpret.
+ * Completes the operations that `historyOfEvents` built from `events`. That function uses a response's value
+ * only for reads and dequeues. Throws `ForeignProblem` if a response does not belong to its invocation or has
+ * a value that the model cannot interpret.
  */
 export function completed(
   history: History,
@@ -26,7 +27,7 @@ export function completed(
     const { value } = events[operation.return!]!
     return operation.key !== null && isPair(value) ? value[1] : value
   }
-  // A response normally repeats the argument. If any does not, the additions return the counter's value.
+  // A response normally repeats the argument. If one differs, additions must be returning the counter's value.
   const addsReturn =
     model === 'counter' &&
     history.some((operation) => {
@@ -37,11 +38,16 @@ export function completed(
       )
     })
   const hasResults = events.some(({ f, isResult }) => f === 'add' && isResult)
+  const places = history.reduce(
+    (most, { f, value }) =>
+      f === 'add' && typeof value === 'number' ? Math.max(most, decimalPlaces(value)) : most,
+    0,
+  )
 
   return history.map((operation): HistoryOperation => {
     const { f, key, value, outcome } = operation
     const invocation = events[operation.invoke]!
-    if (LOCKING.includes(f) && value !== null)
+    if (LOCKING.includes(f) && value !== null && typeof value !== 'boolean')
       reading.note(
         'lock',
         `The values of acquire and release were not read, such as ${preview(value)} at ${invocation.location}. Name separate locks in "key".`,
@@ -60,11 +66,19 @@ export function completed(
           'argument',
           `The argument of a ${f} was not read, such as ${preview(argument)} at ${invocation.location}. A key belongs in "key".`,
         )
-      return withResult(operation, model, response.location)
+      const result = model === 'counter' ? withoutNoise(operation.result, places) : operation.result
+      return withResult({ ...operation, result }, model, response.location)
     }
     if (addsReturn && f === 'add' && typeof returned === 'number' && (response.isResult || !hasResults))
-      return { ...operation, result: returned }
-    // Like Knossos, take an argument that the invocation lacks from the response.
+      return { ...operation, result: withoutNoise(returned, places) }
+    if (model === 'counter' && f === 'add' && value === null && typeof returned === 'number') {
+      const isIncrement = reading.isOtherwise('increment', {
+        question: `${returned} at ${response.location} is the amount added or the counter's value after adding 1`,
+        remedy: 'give each add its amount when it is invoked',
+      })
+      if (isIncrement) return { ...operation, value: 1, result: returned }
+    }
+    // If the invocation has no argument, take it from the response, as Knossos does.
     if (value === null && !response.isResult && (WRITES.includes(f) || f === 'cas'))
       return { ...operation, value: returned }
     const isAck = returned === null || returned === '' || returned === true || outcomeNamed(returned) === 'ok'
@@ -90,6 +104,14 @@ function assertMatch(invocation: ForeignEvent, response: ForeignEvent, keyed: bo
   if (!keyed || !hasKey || !isPair(invocation.value) || !isPair(response.value)) return
   const [asked, answered] = [invocation.value[0], response.value[0]]
   if (!isSame(asked, answered)) throw mismatch('key', asked, answered)
+}
+
+/** Removes the floating-point error from a sum whose terms have at most `places` decimal places. */
+function withoutNoise(sum: Json, places: number): Json {
+  const isFraction = typeof sum === 'number' || (typeof sum === 'string' && /^-?\d+\.\d{9}/.test(sum))
+  if (places === 0 || !isFraction) return sum
+  const rounded = Number(Number(sum).toFixed(places)) || 0
+  return Math.abs(rounded - Number(sum)) < 10 ** -(places + 4) ? rounded : sum
 }
 
 /** Checks the type of a read's result. A set or counter that does not exist yet reads as null. */

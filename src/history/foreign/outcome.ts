@@ -1,5 +1,6 @@
 /** Decides whether an operation succeeded, from the many ways in which programs record that. */
 import type { Json } from '../../base/canonical.ts'
+import { saysAbsent, saysMismatch, saysTimeout } from './errorText.ts'
 import { type Field, isSame, type NamedRecord, normalizeKeyword, QUERIES } from './fields.ts'
 import { preview, problemAt } from './problem.ts'
 import type { Reading } from './reading.ts'
@@ -45,15 +46,16 @@ export function resultsAreOutcomes(records: readonly NamedRecord[]): boolean {
 }
 
 const NO_ERROR = /^(?:|-|0|false|ok|none|null|nil|<nil>)$/i
-const NOT_FOUND = /^(?:err)?(?:key)?(?:notfound|nokey|nosuchkey|doesnotexist)$/
 /** The operations for which a result of false means that nothing happened. */
 const CONDITIONAL = ['cas', 'acquire', 'release', 'enqueue', 'txn']
-/** The operations for which false only says whether the element was present. */
+/** The operations that are refused in normal use, so that a flag such as `ok` holds their answer. */
+const REFUSABLE = ['cas', 'acquire']
+/** The operations whose boolean result only reports whether anything changed. */
 const IDEMPOTENT = ['add', 'delete', 'del', 'remove']
 
 export interface Response {
   readonly outcome: Outcome
-  /** What the operation returned, if the record has that apart from its `value`. */
+  /** What the operation returned, if the record stores that separately from `value`. */
   readonly result: Json | undefined
   /** The fields that were taken into account. */
   readonly read: readonly Field[]
@@ -89,7 +91,8 @@ export function responseOf(
     if (flag === undefined) throw unclear(field, 'true or false')
     read.push(field)
     if (field === 'found') isAbsent = !flag
-    else if (flag === (field === 'unknown')) doubts.push([field, 'info'])
+    else if (flag === (field === 'unknown'))
+      doubts.push([field, !flag && REFUSABLE.includes(f) ? 'fail' : 'info'])
   }
   const stated = outcomeNamed(fields.outcome)
   if (stated !== undefined) read.push('outcome')
@@ -100,14 +103,17 @@ export function responseOf(
     const status = Number(fields.http)
     read.push('http')
     if (status === 404 && isQuery) isAbsent = true
+    else if ((status === 409 || status === 412) && REFUSABLE.includes(f)) doubts.push(['http', 'fail'])
     else if (status < 200 || status >= 300 || status === 202) doubts.push(['http', 'info'])
   }
+  const { error = null } = fields
+  const errorText = typeof error === 'object' ? JSON.stringify(error) : String(error)
+  const absence = isQuery ? saysAbsent(errorText) : 'no'
   if (declared === undefined) {
-    const { error = null } = fields
-    const text = typeof error === 'object' ? JSON.stringify(error) : String(error)
     read.push('error')
-    if (isQuery && NOT_FOUND.test(text.toLowerCase().replace(/[\s:_-]/g, ''))) isAbsent = true
-    else if (!NO_ERROR.test(text)) doubts.push(['error', 'info'])
+    if (absence === 'yes' || (isAbsent && absence === 'maybe')) isAbsent = true
+    else if (f === 'cas' && saysMismatch(errorText)) doubts.push(['error', 'fail'])
+    else if (!NO_ERROR.test(errorText)) doubts.push(['error', 'info'])
   }
 
   const isEcho = isSame(result, fields.value)
@@ -119,8 +125,16 @@ export function responseOf(
       if (resultIsOutcome || said !== undefined || booleanOf(result) === true) result = undefined
     }
   }
-  // Some programs put the answer to a cas in the `value` of its response.
-  if (f === 'cas' && booleanOf(fields.value) === false) doubts.push(['value', 'fail'])
+  // Some programs put the answer to a cas or a lock operation in the `value` of its response.
+  if ((REFUSABLE.includes(f) || f === 'release') && booleanOf(fields.value) === false)
+    doubts.push(['value', 'fail'])
+  // Redis answers a refused SETNX with 0, and a refused SET NX with null instead of OK.
+  const mayBeRefusal = fields.result === 0 || (resultIsOutcome && fields.result === null)
+  if (REFUSABLE.includes(f) && mayBeRefusal && doubts.length === 0) {
+    const question = `the result ${preview(fields.result)} at ${location} means that the ${f} was refused`
+    if (reading.isOtherwise('refusal', { question, remedy: 'record true or false', onlyIfBroken: true }))
+      doubts.push(['result', 'fail'])
+  }
 
   const [doubt] = doubts
   const isRefusal =
@@ -130,12 +144,40 @@ export function responseOf(
       location,
       `the outcome is ok, but "${layout.names[doubt[0]]}" is ${preview(fields[doubt[0]])}; record an operation that had no effect as fail, and one that may have had as info`,
     )
-  const outcome = combined(declared, doubts, isAbsent)
-  if (f === 'cas' && outcome === 'fail' && stated !== 'fail' && declared !== 'fail')
-    reading.note(
-      'cas',
-      'A cas that returned false counts as having no effect. Its comparison is not checked.',
-    )
+  const outcome = combined(declared, doubts, isAbsent, Number(fields.http ?? 200))
+  // In Go, a lookup or a dequeue that finds nothing returns false as its `ok`.
+  const isCommaOk = doubts.length === 1 && doubt![0] === 'ok' && layout.names.ok!.includes('.')
+  if (isQuery && outcome !== 'ok' && (absence !== 'no' || Number(fields.http) === 404 || isCommaOk)) {
+    const question = `the ${f} at ${location} failed or found nothing`
+    const remedy =
+      'record one that found nothing as ok with a null result, and a failed one with its cause as the error'
+    if (reading.isOtherwise('absence', { question, remedy })) {
+      reading.valued.add(f)
+      return { outcome: 'ok', result: null, read }
+    }
+  }
+  if (outcome === 'fail' && !isQuery && saysTimeout(errorText)) {
+    const question = `the ${f} at ${location}, which timed out but is marked as failed, took effect`
+    const remedy = 'record a timeout as info'
+    if (reading.isOtherwise('timeout', { question, remedy, onlyIfBroken: true }))
+      return { outcome: 'info', result, read }
+  }
+  if (outcome === 'info' && declared === undefined) {
+    const [field] = doubts.findLast(([, said]) => said === 'info')!
+    if (field !== 'unknown' && !saysTimeout(errorText))
+      reading.note(
+        'unknown',
+        `The outcome counts as unknown where "${layout.names[field]}" is ${preview(fields[field])}, as at ${location}. A "status" of ok or fail settles it.`,
+      )
+  }
+  if (outcome === 'fail' && stated !== 'fail' && declared !== 'fail') {
+    if (f === 'cas')
+      reading.note(
+        'cas',
+        'A cas that returned false counts as having no effect. Its comparison is not checked.',
+      )
+    if (f === 'acquire') reading.note('acquire', 'An acquire that returned false counts as having no effect.')
+  }
   const isSettled =
     declared !== undefined || read.includes('ok') || read.includes('success') || outcome !== 'ok'
   if (f === 'cas' && !isSettled && !isEcho && (result ?? '') !== '')
@@ -147,11 +189,15 @@ function combined(
   declared: Outcome | undefined,
   doubts: readonly (readonly [Field, Outcome])[],
   isAbsent: boolean,
+  http: number,
 ): Outcome {
   if (declared === 'ok') return doubts.length === 0 ? 'ok' : 'fail'
   if (declared !== undefined) return declared
   // A read of a missing key has succeeded, even if the program also set `success` to false.
   if (doubts.every(([field]) => isAbsent && (field === 'ok' || field === 'success'))) return 'ok'
-  const isUnknown = doubts.some(([field]) => field === 'error' || field === 'unknown')
+  const isUnanswered = http === 0 || http === 202 || http === 408 || http >= 500
+  const isUnknown =
+    isUnanswered ||
+    doubts.some(([field, said]) => said === 'info' && ['error', 'unknown', 'result'].includes(field))
   return !isUnknown && doubts.some(([, outcome]) => outcome === 'fail') ? 'fail' : 'info'
 }

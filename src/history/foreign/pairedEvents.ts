@@ -44,7 +44,7 @@ export function pairedEvents(records: readonly NamedRecord[], reading: Reading):
   return chronological(records, events, reading)
 }
 
-/** Returns the value of a response that also has a `result`, or undefined if its own `value` stands. */
+/** Returns the value of a response that also has a `result`, or undefined if `value` takes precedence. */
 function returned({ f, key, value }: ForeignEvent, result: Json): Json | undefined {
   if (f === 'txn') return Array.isArray(result) ? result : undefined
   if (!QUERIES.includes(f) || value === null || isSame(value, result)) return result

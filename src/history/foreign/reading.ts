@@ -1,14 +1,37 @@
 /** Collects what the reader of a history left out or had to assume, so that a verdict can report it. */
 import { byText } from '../../base/canonical.ts'
 
+/** Something in a file that has two plausible meanings. */
+export interface Ambiguity {
+  /** Completes the sentence "The verdict depends on whether ...". */
+  readonly question: string
+  /** How to make the file unambiguous. */
+  readonly remedy: string
+  /** Set if the other meaning is worth trying only when the usual one gives a violation. */
+  readonly onlyIfBroken?: boolean
+}
+
 export class Reading {
   /** For each field that was not read, the kinds of operation that had it. */
   readonly #ignored = new Map<string, Set<string>>()
   readonly #notes = new Map<string, string>()
   /** The kinds of operation for which some record has a value or a result, even a null one. */
   readonly valued = new Set<string>()
-  /** Set if some operation names no client, so that nothing is known about its session. */
+  /** The location of the first operation that names no client, or null if they all name one. */
   anonymousAt: string | null = null
+  /** Whether invocations and responses are separate records, as in Jepsen. */
+  isPaired = false
+  /** The first ambiguity found on each topic. */
+  readonly ambiguities = new Map<string, Ambiguity>()
+
+  /** `otherwise` is the topic of the one ambiguity that gets its less likely meaning. */
+  constructor(private readonly otherwise: string | null = null) {}
+
+  /** Records an ambiguity, and returns whether the caller should use its less likely meaning. */
+  isOtherwise(topic: string, ambiguity: Ambiguity): boolean {
+    if (!this.ambiguities.has(topic)) this.ambiguities.set(topic, ambiguity)
+    return topic === this.otherwise
+  }
 
   /** Records a field that was not read, as it is spelled in the file. `f` is the operation that had it. */
   ignore(name: string, f = ''): void {

@@ -1,11 +1,9 @@
 /** Parses a table of operations, such as a CSV file, into records. */
-import type { Json } from '../../base/canonical.ts'
 import { parseCsv, separatorOf } from '../../base/parseCsv.ts'
 import { count } from '../../base/verdict.ts'
+import { type Cell, cellReader, type Row, trimmed } from './cells.ts'
 import { type Field, layoutOf } from './fields.ts'
-import { exactJson } from './json.ts'
 import { lineFinder } from './lineFinder.ts'
-import { exactNumber } from './number.ts'
 import { type Located, problemAt } from './problem.ts'
 import type { Reading } from './reading.ts'
 
@@ -42,14 +40,16 @@ export function tableForms(text: string, reading: Reading): readonly Located[] {
   const from = above.reduce((length, line) => length + line.length + 1, 0)
   const [header, ...rows] = rowsOf(text, from, separator)
   if (header === undefined) return []
-  const names = header.cells.map((name, at) => name.trim() || `column ${at + 1}`)
+  const names = header.cells.map(({ text }, at) => text.trim() || `column ${at + 1}`)
   const fields = new Map(Object.entries(layoutOf(names).names).map(([field, name]) => [name, field as Field]))
   const repeated = names.find((name, at) => fields.has(name) && names.indexOf(name) < at)
   if (repeated !== undefined)
     throw problemAt(header.location, `two columns are named "${repeated}"; rename or remove one`)
-  return rows.flatMap(({ location, cells }): readonly Located[] => {
-    if (cells.every((cell) => /^-*$/.test(cell))) return []
-    if (cells.slice(names.length).some((cell) => cell !== ''))
+  const rowsWithData = rows.filter(({ cells }) => !cells.every((cell) => /^-*$/.test(trimmed(cell))))
+  const columns = names.map((name) => fields.get(name))
+  const valueIn = cellReader(header, rowsWithData, columns, separator, reading)
+  return rowsWithData.map(({ location, cells }): Located => {
+    if (cells.slice(names.length).some((cell) => trimmed(cell) !== ''))
       throw problemAt(
         location,
         `the row has ${cells.length} cells, but the header has ${names.length}; put double quotes around a cell that contains ${JSON.stringify(separator)}`,
@@ -59,21 +59,14 @@ export function tableForms(text: string, reading: Reading): readonly Located[] {
         'cells',
         `The row at ${location} is shorter than the header, so its last cells count as empty.`,
       )
-    const given = cells.flatMap((cell, at) =>
-      cell === '' ? [] : [[names[at], cellValue(cell, fields.get(names[at]!), separator)]],
-    )
-    return [{ location, form: Object.fromEntries(given) }]
+    const given = cells.map((cell, at) => [names[at], valueIn(cell, at)])
+    return { location, form: Object.fromEntries(given.filter(([, value]) => value !== undefined)) }
   })
-}
-
-interface Row {
-  readonly location: string
-  readonly cells: readonly string[]
 }
 
 /**
  * Splits the text from offset `from` into rows. Unlike `parseCsv`, this reports lines and rejects a quote
- * that is never closed. Only unquoted cells are trimmed, and a quoted one may span lines.
+ * that is never closed. A quoted cell may span lines.
  */
 function rowsOf(text: string, from: number, separator: string): readonly Row[] {
   const blank = separator === '\t' ? '[ \\r]*' : '[ \\t\\r]*'
@@ -82,7 +75,7 @@ function rowsOf(text: string, from: number, separator: string): readonly Row[] {
   const lineAt = lineFinder(text)
   const rows: Row[] = []
   for (let at = from; at < text.length; ) {
-    const row = { location: `line ${lineAt(at)}`, cells: [] as string[] }
+    const row = { location: `line ${lineAt(at)}`, cells: [] as Cell[] }
     for (let end = separator; end === separator; at = cell.lastIndex) {
       cell.lastIndex = at
       const match = cell.exec(text)
@@ -91,24 +84,11 @@ function rowsOf(text: string, from: number, separator: string): readonly Row[] {
           `line ${lineAt(at)}`,
           'a quoted cell is not closed properly; end it with a double quote, and double any quote inside it',
         )
-      row.cells.push(match[1]?.replaceAll('""', '"') ?? match[2]!.trim())
+      const content = match[1]?.replaceAll('""', '"') ?? match[2]!.replace(/\r+$/, '')
+      row.cells.push({ text: content, isQuoted: match[1] !== undefined })
       end = match[3]!
     }
     rows.push(row)
   }
   return rows
-}
-
-const TIMES: readonly (Field | undefined)[] = ['time', 'start', 'end', 'duration']
-
-/** Parses numbers, `null`, arrays and objects as JSON, and returns anything else as a string. */
-function cellValue(cell: string, field: Field | undefined, separator: string): Json {
-  if (/^-?(?:0|[1-9]\d*)$/.test(cell)) return exactNumber(cell)
-  if (cell === 'null' || cell === 'nil') return null
-  // Spreadsheets separate cells with semicolons in locales that write a decimal comma.
-  if (TIMES.includes(field)) return separator === ';' ? cell.replace(/^(-?\d+),(?=\d)/, '$1.') : cell
-  // Data frames write 1 as 1.0 in a column that has empty cells. Names such as 1.10 must stay distinct.
-  const isName = field === 'key' || field === 'process'
-  if (!isName && /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]?\d+)?$/i.test(cell)) return exactNumber(cell)
-  return (/^[[{]/.test(cell) ? exactJson(cell) : undefined) ?? cell
 }

@@ -17,8 +17,8 @@ const EXPECTED: { readonly [model in TransactionModel]: string } = {
 
 /**
  * Stores each transaction's steps in its invocation event. A committed transaction takes them from its
- * response. Any other keeps the requested steps, without read results. Throws `ForeignProblem` if they are
- * invalid.
+ * response. Other transactions keep the requested steps, without read results. Throws `ForeignProblem` if
+ * the steps are invalid.
  */
 export function withSteps(given: readonly ForeignEvent[], model: TransactionModel): readonly ForeignEvent[] {
   const events = withInvocations(withClients(given, model))

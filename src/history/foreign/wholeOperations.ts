@@ -1,7 +1,7 @@
 /** Splits records that describe a whole operation, with `start` and `end`, into invocations and responses. */
 import { byTime } from './chronological.ts'
 import { account, type ForeignEvent, invocationOf, NEMESIS } from './event.ts'
-import { type Field, type NamedRecord, normalizeKeyword } from './fields.ts'
+import { type Field, type NamedRecord, normalizeKeyword, normalizeName } from './fields.ts'
 import { endField, intervalsOf } from './intervals.ts'
 import { outcomeNamed, responseOf, resultsAreOutcomes } from './outcome.ts'
 import { preview, problemAt } from './problem.ts'
@@ -36,11 +36,20 @@ export function splitOperations(records: readonly NamedRecord[], reading: Readin
     const { location, process } = operations[i]![0]
     const before = last.get(process)
     last.set(process, i)
-    if (before !== undefined && timesOf(before)[1] > timesOf(i)[0])
-      throw problemAt(
-        location,
-        `process ${records[i]!.fields.process} asks while its operation of ${records[before]!.location} runs; a process has one operation at a time: give each thread a name of its own`,
+    if (before === undefined || timesOf(before)[1] <= timesOf(i)[0]) continue
+    if (records.every(hasDefaultClient)) {
+      const name = records[i]!.layout.names.process
+      reading.note(
+        'clients',
+        `"${name}" is always 0 and operations overlap, so each counts as a separate client.`,
       )
+      const anonymous = records.map((one) => ({ ...one, fields: { ...one.fields, process: null } }))
+      return splitOperations(anonymous, reading)
+    }
+    throw problemAt(
+      location,
+      `process ${records[i]!.fields.process} asks while its operation of ${records[before]!.location} runs; a process has one operation at a time: give each thread a name of its own`,
+    )
   }
   const times = byStart.flatMap(timesOf)
   if (last.size > 1 && times.every((time) => time === times[0]))
@@ -54,7 +63,12 @@ export function splitOperations(records: readonly NamedRecord[], reading: Readin
   )
 }
 
-/** Splits one record. A record without a client gets a client of its own, so only its times order it. */
+/** Returns whether a record has Porcupine's optional `ClientId` with the value that Go gives it by default. */
+function hasDefaultClient({ fields, layout }: NamedRecord): boolean {
+  return fields.process === 0 && normalizeName(layout.names.process!) === 'clientid'
+}
+
+/** Splits one record. If it names no client, it gets a new one, so it is ordered only by its times. */
 function eventsOf(
   record: NamedRecord,
   i: number,

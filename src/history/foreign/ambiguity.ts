@@ -1,0 +1,30 @@
+/** Withholds a verdict that depends on how an ambiguous file is interpreted. */
+import type { HistoryVerdict } from '../verdict.ts'
+import { ForeignProblem } from './problem.ts'
+import { Reading } from './reading.ts'
+
+/**
+ * Calls `judge` with the usual interpretation, and once more for each ambiguity that it reports. If another
+ * interpretation gives a different verdict, the result is `gaveUp`. An interpretation under which the file is
+ * invalid is ruled out.
+ */
+export function despiteAmbiguity<Judgement extends { readonly verdict: HistoryVerdict }>(
+  judge: (reading: Reading) => Judgement,
+): Judgement {
+  const reading = new Reading()
+  const judgement = judge(reading)
+  const { kind, property } = judgement.verdict
+  if (kind === 'gaveUp') return judgement
+  for (const [topic, { question, remedy, onlyIfBroken }] of reading.ambiguities) {
+    if (onlyIfBroken && kind !== 'broken') continue
+    try {
+      if (judge(new Reading(topic)).verdict.kind === kind) continue
+    } catch (error) {
+      if (error instanceof ForeignProblem) continue
+      throw error
+    }
+    const why = `the verdict depends on whether ${question}; ${remedy}`
+    return { ...judgement, verdict: { kind: 'gaveUp', property, why } }
+  }
+  return judgement
+}

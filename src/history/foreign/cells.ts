@@ -1,0 +1,123 @@
+/** Converts the cells of a table to values. A table has no types, so spaces and digits can be ambiguous. */
+import type { Json } from '../../base/canonical.ts'
+import { type Field, QUERIES } from './fields.ts'
+import { exactJson } from './json.ts'
+import { exactNumber } from './number.ts'
+import { preview } from './problem.ts'
+import type { Reading } from './reading.ts'
+
+export interface Cell {
+  /** The content without its quotes. An unquoted cell still has any surrounding spaces. */
+  readonly text: string
+  readonly isQuoted: boolean
+}
+
+export interface Row {
+  readonly location: string
+  readonly cells: readonly Cell[]
+}
+
+const TIMES: readonly (Field | undefined)[] = ['time', 'start', 'end', 'duration']
+const VALUES: readonly (Field | undefined)[] = ['value', 'result']
+const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]?\d+)?$/i
+
+export function trimmed({ text, isQuoted }: Cell): string {
+  return isQuoted ? text : text.trim()
+}
+
+/**
+ * Returns a function that gives the value of a cell in a column, or undefined if the cell is empty. `fields`
+ * has the standard field of each column.
+ */
+export function cellReader(
+  header: Row,
+  rows: readonly Row[],
+  fields: readonly (Field | undefined)[],
+  separator: string,
+  reading: Reading,
+): (cell: Cell, column: number) => Json | undefined {
+  const isData = (column: number): boolean => fields[column] === 'key' || VALUES.includes(fields[column])
+  const hasSpaces = spacesAreData(header, rows, isData, reading)
+  const literals = literalNumbers(rows, fields, reading)
+  return (cell, column) => {
+    const field = fields[column]
+    const text = hasSpaces && isData(column) ? cell.text : trimmed(cell)
+    if (text === '') return undefined
+    return VALUES.includes(field) && literals.has(text) ? text : cellValue(text, field, separator)
+  }
+}
+
+/** Returns whether the spaces around keys and values belong to them, rather than being padding. */
+function spacesAreData(
+  header: Row,
+  rows: readonly Row[],
+  isData: (column: number) => boolean,
+  reading: Reading,
+): boolean {
+  const isPadded = (cell: Cell): boolean => trimmed(cell) !== cell.text
+  const first = rows.find(({ cells }) => cells.some(isPadded))
+  if (first === undefined || header.cells.some(isPadded)) return false
+  if (rows.some(({ cells }) => cells.some((cell, column) => isPadded(cell) && !isData(column)))) return false
+  const example = `${preview(first.cells.find(isPadded)!.text)} at ${first.location}`
+  const isText = (cell: Cell): boolean =>
+    trimmed(cell) !== '' && typeof cellValue(trimmed(cell), 'value', ',') === 'string'
+  const areText = rows.every(({ cells }) => cells.filter(isPadded).every(isText))
+  const isOther = reading.isOtherwise('spaces', {
+    question: `the spaces in cells such as ${example} are part of the value`,
+    remedy: 'remove them, or put double quotes around the cell',
+    onlyIfBroken: true,
+  })
+  const areData = areText !== isOther
+  reading.note('spaces', `The spaces in cells such as ${example} were ${areData ? 'kept' : 'removed'}.`)
+  return areData
+}
+
+/**
+ * Returns the cells that must stay text because they would lose their spelling as numbers, such as the
+ * version 1.10. Quotes mark a cell as text, unless the table quotes every number.
+ */
+function literalNumbers(
+  rows: readonly Row[],
+  fields: readonly (Field | undefined)[],
+  reading: Reading,
+): ReadonlySet<string> {
+  const unusual: { text: string; isQuoted: boolean; location: string }[] = []
+  const written = new Set<string>()
+  let quotesMatter = false
+  for (const { location, cells } of rows)
+    for (const [column, cell] of cells.entries()) {
+      const text = trimmed(cell)
+      if (!NUMBER.test(text)) continue
+      quotesMatter ||= !cell.isQuoted
+      if (!VALUES.includes(fields[column])) continue
+      const f = cells[fields.indexOf('f')]?.text.trim().toLowerCase() ?? ''
+      if (fields[column] === 'value' && !QUERIES.includes(f)) written.add(text)
+      if (String(exactNumber(text)) !== text) unusual.push({ ...cell, text, location })
+    }
+  const literals = new Set(unusual.filter(({ isQuoted }) => isQuoted && quotesMatter).map(({ text }) => text))
+  const unclear = unusual.filter(({ text }) => !literals.has(text))
+  // Data frames write 1 as 1.0, so that spelling is suspect only if both forms were written.
+  const suspect = unclear.find(
+    ({ text }) => !text.endsWith('.0') || (written.has(text) && written.has(text.slice(0, -2))),
+  )
+  const example = suspect ?? unclear[0]
+  if (example === undefined) return literals
+  const areText = reading.isOtherwise('digits', {
+    question: `${example.text} at ${example.location} is text or the number ${exactNumber(example.text)}`,
+    remedy: 'write each number in its shortest form, and put double quotes around text only',
+    onlyIfBroken: suspect === undefined,
+  })
+  return areText ? new Set(unusual.map(({ text }) => text)) : literals
+}
+
+/** Parses numbers, `null`, arrays and objects as JSON, and returns anything else as a string. */
+function cellValue(cell: string, field: Field | undefined, separator: string): Json {
+  if (/^(?:0|-?[1-9]\d*)$/.test(cell)) return exactNumber(cell)
+  if (cell === 'null' || cell === 'nil') return null
+  // Spreadsheets separate cells with semicolons in locales that write a decimal comma.
+  if (TIMES.includes(field)) return separator === ';' ? cell.replace(/^(-?\d+),(?=\d)/, '$1.') : cell
+  // Names such as 1.1 and 1.10 must stay distinct.
+  const isName = field === 'key' || field === 'process'
+  if (!isName && NUMBER.test(cell)) return exactNumber(cell)
+  return (/^[[{]/.test(cell) ? exactJson(cell) : undefined) ?? cell
+}

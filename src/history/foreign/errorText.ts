@@ -1,0 +1,32 @@
+/** Recognizes the error messages that report a definite answer rather than a failure. */
+
+const ABSENT = '(?:notfound|doesnotexist|doesntexist|notexists?|missing)'
+const MISSING_KEY = new RegExp(
+  `^(?:err(?:or)?|http)?(?:404)?(?:key)?${ABSENT}(?:error|exception)?$|nosuchkey|errnokey|^nokey$|^redisnil$|key${ABSENT}|codenotfound`,
+)
+const POSSIBLY_MISSING = new RegExp(`${ABSENT}|nosuch|nokey|nonode|norows|novalue|keyerror|unknownkey|^404$`)
+/** Matches the things other than a key that a client may fail to find. */
+const INFRASTRUCTURE = /\b(?:enotfound|host|leader|primary|route|server|session|peer|shard|region|quorum)\b/i
+const EMPTY_QUEUE = /^(?:err(?:or)?)?(?:queue(?:is)?empty|empty(?:queue)?)(?:error|exception)?$/
+const MISMATCH = /(?:precondition|condition(?:al)?(?:check)?|compare|comparison)failed|(?:cas|value)mismatch/
+
+function squeezed(error: string): string {
+  return error.toLowerCase().replace(/[^a-z\d]/g, '')
+}
+
+/** Returns whether the error of a read or a dequeue says that there was nothing to return. */
+export function saysAbsent(error: string): 'yes' | 'maybe' | 'no' {
+  const text = squeezed(error)
+  if (MISSING_KEY.test(text) || EMPTY_QUEUE.test(text)) return 'yes'
+  if (/\bkey \S+ (?:was |is )?(?:not found|does not exist)/i.test(error)) return 'yes'
+  return POSSIBLY_MISSING.test(text) && !INFRASTRUCTURE.test(error) ? 'maybe' : 'no'
+}
+
+/** Returns whether the error of a cas says that its comparison failed. */
+export function saysMismatch(error: string): boolean {
+  return MISMATCH.test(squeezed(error))
+}
+
+export function saysTimeout(error: string): boolean {
+  return /timed?out|deadlineexceeded/.test(squeezed(error))
+}
