@@ -140,6 +140,8 @@ function noteAssumptions(witness: History, history: History, model: string, read
       'nil',
       'A read of nil counts as finding the register empty, although Knossos accepts it in any state. If nil means that the value is unknown, record the read as info.',
     )
+  if (witness.some(({ result }) => result === '') && !history.some(({ value }) => value === ''))
+    reading.note('empty', 'A result of "" counts as a value. Record a read that found nothing as null.')
   const writes = history.filter(({ f }) => f === 'write' || f === 'add' || f === 'enqueue')
   if (writes.length > 0 && writes.every(({ key, value }) => key === null && isPair(value)))
     reading.note(
@@ -239,7 +241,7 @@ function judgeIsolation(
 ): TransactionJudgement {
   const { format, ...limits } = options
   const read = readForeign(text, format, reading)
-  const anonymousAt = reading.anonymousAt ?? read.find(({ process }) => process === ANONYMOUS)?.location
+  const anonymousAt = reading.anonymousAt ?? read.find((event) => event.process === ANONYMOUS)?.location
   if (anonymousAt !== undefined && limits.level?.startsWith('strong-session'))
     throw problemAt(anonymousAt, `"process" is missing, and --level ${limits.level} needs it`)
   const events = withSteps(read, model)

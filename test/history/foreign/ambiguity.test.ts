@@ -153,6 +153,10 @@ test('a violation with a read of nil mentions that Knossos differs', () => {
   expect(notesOf(edn('write 1 1', 'read nil 2'))).not.toContain('Knossos')
 })
 
+test('a violation with a read of an empty string says that it counts as a value', () => {
+  expect(notesOf(serial({ f: 'read', result: '' }))).toContain('A result of "" counts as a value')
+})
+
 test('operations may be logged by jepsen.print', () => {
   const prefix = 'INFO\t[jepsen worker 0] jepsen.print: 0'
   expect(kindOf(`${prefix}\t:invoke\t:read\tnil\n${prefix}\t:ok\t:read\t1\n`)).toBe('broken')
