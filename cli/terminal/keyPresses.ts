@@ -44,8 +44,8 @@ const FLAG_NAMES = {
 } as const
 
 /**
- * Parses the arguments from one call of Ink's input hook. They can hold several keys if the terminal sent
- * those keys in a single write.
+ * Converts one Ink input event into key presses. An event can contain several keys if the terminal sent them
+ * in a single write.
  */
 export function parseKeys(input: string, flags: InkKeyFlags): KeyPress[] {
   for (const [flag, name] of Object.entries(FLAG_NAMES))

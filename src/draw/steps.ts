@@ -10,8 +10,8 @@ import { labelOf, shownOutputs } from './timeline.ts'
 
 export interface Step {
   /**
-   * The node or client at which the step happens. Null for client requests, network events and the passage of
-   * time.
+   * The node or client at which the step happens. For a delivery, this is the recipient. Null for client
+   * requests, network faults, healing, a full repair and the passage of time.
    */
   readonly node: string | null
   /** The nodes involved in the step. */
@@ -21,11 +21,14 @@ export interface Step {
   /** Whether the step is a fault or a repair. */
   readonly isFault: boolean
   /**
-   * Whether the step is externally visible. That is the case for an output, a handler error, a crash or a
-   * reply to a client.
+   * Whether the step is externally visible: it produces an output that the timeline shows, throws an error,
+   * crashes a node, or acts on an in-flight message to a client.
    */
   readonly isSeen: boolean
-  /** The step's sends, writes and syncs, which the timeline's arrows don't show. */
+  /**
+   * The step's sends, disk writes and syncs. The timeline lists these separately, because it draws a
+   * message's arrow only when the message is delivered or lost.
+   */
   readonly did: readonly { readonly node: string; readonly mark: Mark; readonly text: string }[]
 }
 

@@ -143,7 +143,10 @@ class ProcessEnvironment implements ServerEnvironment {
   }
 }
 
-/** Writes the trace header. Throws `TraceProblem` if another node creates the same file concurrently. */
+/**
+ * Writes the trace header, replacing any existing contents. Throws `TraceProblem` if another node creates the
+ * file between the existence check and the write.
+ */
 function beginTrace(file: string, head: TraceHead): void {
   const text = `${JSON.stringify(head)}\n`
   try {
@@ -157,7 +160,10 @@ function beginTrace(file: string, head: TraceHead): void {
 /** The maximum delay that `setTimeout` supports. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1
 
-/** Returns a monotonic wall-clock time, in milliseconds since the Unix epoch. */
+/**
+ * Returns the time in milliseconds since the Unix epoch. It uses a monotonic clock, so it never goes backward
+ * while the process is running.
+ */
 function wallMs(): number {
   return performance.timeOrigin + performance.now()
 }

@@ -30,7 +30,7 @@ export interface ServedStep {
   readonly refused: { readonly isKnown: boolean } | null
   readonly effects: readonly Effect[]
   readonly threw: HandlerError | null
-  /** The next timer that is due, if any. */
+  /** The pending timer with the earliest deadline, or null if there is none. */
   readonly next: Alarm | null
   /**
    * A short hash of the effects and any error. A replay compares it with the recorded hash to detect changes

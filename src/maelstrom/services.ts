@@ -40,7 +40,7 @@ interface Store {
   set(key: string, value: Json): void
 }
 
-/** Executes a request against one state of a store. */
+/** Executes a read, write or compare-and-set request against `store`. */
 function execute(store: Store, { type, ...request }: WireBody): WireBody {
   const key = canonicalText(request['key'] ?? null)
   const value = store.get(key)
@@ -80,7 +80,8 @@ const VISIBLE_STATES = 32
  */
 class Sequential {
   /**
-   * The versions of each key, oldest first. `since` is the number of the state that introduced the version.
+   * The versions of each key, oldest first. `since` is the sequence number of the first state that contains
+   * the version.
    */
   private readonly versions = new Map<string, { readonly since: number; readonly value: Json }[]>()
   private readonly seen = new Map<string, number>()

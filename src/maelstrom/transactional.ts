@@ -27,8 +27,8 @@ const MAX_STEPS = 4
 type MicroOp = readonly [f: string, key: Json, value: Json]
 
 /**
- * The probability that a blind register write is left blind instead of being preceded by a read. The order of
- * blind writes can't be inferred, so too many of them make the check inconclusive.
+ * The probability of allowing a blind write to a register. Otherwise, a read of the key is inserted first.
+ * The order of blind writes can't be inferred, so too many of them make the check inconclusive.
  */
 const BLIND_WRITE_CHANCE = 0.1
 
@@ -111,7 +111,10 @@ function callOf(model: TransactionModel, { txn }: WireBody, answer: WireBody | n
   return call(steps)
 }
 
-/** Treats 0 as null, as Maelstrom does. An unset number is 0 in Go, and no client ever writes 0. */
+/**
+ * Treats 0 as null, as Maelstrom does, because a node written in Go may return the zero value for a missing
+ * key. This is safe because clients never write 0.
+ */
 function withoutZero(result: Json): Json {
   return result === 0 ? null : result
 }

@@ -1,4 +1,4 @@
-/** The `replay` command, which replays and prints the trace of a token or file. */
+/** The `replay` command, which replays and prints a run recorded in a token, a story file or a trace file. */
 
 import { plain, toned } from '../../../src/base/view.ts'
 import { wrapSpans } from '../../../src/draw/wrap.ts'

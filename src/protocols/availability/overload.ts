@@ -44,7 +44,10 @@ export type SecondStats = {
 export type Overload = {
   /** The arrival time of the next new call. */
   nextCallUs: number
-  /** Attempts that have not timed out, oldest first. The first `taken` entries have left the queue. */
+  /**
+   * Admitted attempts that have neither been answered nor timed out, oldest first. The first `taken` entries
+   * have left the queue.
+   */
   waiting: { readonly sentUs: number; readonly attempt: number }[]
   taken: number
   /** The number of queued calls that have already timed out. The queue is FIFO, so they are at its head. */

@@ -63,7 +63,10 @@ type OrderHistory = {
   readonly command: string | null
   readonly decided: { readonly [lieutenant: string]: string }
   readonly traitors: readonly string[]
-  /** Whether any general has crashed. A crash erases its state, so a decision is no longer required. */
+  /**
+   * Whether any general has crashed. A crashed general loses its state, so after any crash the lieutenants
+   * are no longer required to decide.
+   */
   readonly crashed: boolean
 }
 
@@ -79,7 +82,10 @@ function trackOrders(fold: OrderHistory, seen: Observation): OrderHistory {
   return { ...fold, decided: { ...fold.decided, [seen.node]: order } }
 }
 
-/** If there is only one loyal lieutenant, IC1 requires only that this lieutenant decides. */
+/**
+ * Agreement and termination: all loyal lieutenants must decide on the same order. With only one loyal
+ * lieutenant, agreement is trivial, so only termination is checked.
+ */
 const ic1 = property<OrderHistory>({
   name: 'IC1',
   says: 'IC1: all loyal lieutenants decide, and decide the same',

@@ -10,11 +10,13 @@ import { lockLabel, lockWorker, lockWorkerParams } from './lockWorker.ts'
 
 /** The rules that the faulty variants in `lockFlaws.ts` replace. */
 interface RedlockRules {
-  /** Returns true if a release request for `id` may delete the lock stored under `held`. */
+  /**
+   * Returns true if a release request from `id` may delete the lock. `held` is the ID of the current holder.
+   */
   mayDelete(held: string, id: string): boolean
   /**
-   * Returns how long a restarted server denies all requests. The delay is needed because the server has lost
-   * its state, while a worker may still hold the lock.
+   * Returns how long a server refuses to grant the lock after a restart (a delayed restart). The server has
+   * lost its state, so it must wait until any lock that it granted earlier has expired.
    */
   recoverMs(termMs: number): number
   /** Returns the number of servers that must grant the lock. */

@@ -51,9 +51,9 @@ export const history: Command = {
 }
 
 /**
- * Returns true if appending `events` to a valid history is certain to keep it valid. This avoids revalidating
- * the whole history, because only two things matter: the client's pending operation, and whether the first
- * operation is keyed or transactional.
+ * Returns true if appending `events` to a valid history is guaranteed to keep it valid. To avoid revalidating
+ * the whole history, it checks the new events only against the client's pending operation and the form of the
+ * first operation (plain, keyed or transactional).
  */
 function extendsValidly(before: readonly HistoryEvent[], events: readonly HistoryEvent[]): boolean {
   const first = before.slice(0, 1)
