@@ -91,7 +91,7 @@ function axis(given: string | Axis): Axis {
   return typeof given === 'string' ? { name: given, from: null, to: null } : given
 }
 
-/** Creates a hash ring diagram. Each key belongs to the next point clockwise. */
+/** Creates a hash ring diagram. Each key is assigned to the owner of the next point clockwise. */
 export function ring(
   title: string,
   points: readonly { readonly at: number; readonly owner: string }[],
@@ -120,7 +120,10 @@ export function ringShares(view: RingView): readonly { readonly owner: string; r
   return [...shares].sort(([a], [b]) => byText(a, b)).map(([owner, share]) => ({ owner, share }))
 }
 
-/** Returns the range of an axis, taking missing bounds from the data. The range is never empty. */
+/**
+ * Returns the range of an axis. Any bound that the axis doesn't specify is computed from the data. The range
+ * is never empty.
+ */
 export function axisRange(view: CurveView, axis: 'x' | 'y'): { readonly from: number; readonly to: number } {
   const given = view[axis]
   const values = view.series.flatMap(({ points }) => points.map(([x, y]) => (axis === 'x' ? x : y)))

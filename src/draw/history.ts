@@ -7,7 +7,7 @@ import { safeLine } from './wrap.ts'
 interface TimedEvent {
   readonly at: number
   readonly operation: HistoryOperation
-  /** The rows for this event. Only the first is numbered. */
+  /** The timeline rows for this event. Only the first row is labeled with the event number. */
   readonly rows: readonly (readonly ['ask' | 'within' | 'answer', string])[]
 }
 

@@ -41,7 +41,10 @@ export interface StepDetails {
   }[]
   /** The links cut by a partition, as `from>to` strings. */
   readonly cut: readonly string[]
-  /** Each node's local time, and its clock rate if it differs from real time. */
+  /**
+   * Each node's local time in microseconds, and its clock rate relative to real time. The rate is null if the
+   * clock doesn't drift.
+   */
   readonly clocks: readonly { readonly node: string; readonly us: number; readonly rate: string | null }[]
   readonly clients: readonly {
     readonly client: string
@@ -106,12 +109,12 @@ export function sightOf(
   }
 }
 
-/** The reason shown for the missing verdicts when a replay stops early. */
+/** The explanation shown in place of a verdict when a replay stops early. */
 export const CUT_SHORT = 'the replay stopped early'
 
 /**
- * Returns the details with every property that holds marked as undecided. Use this for the state where a
- * replay stopped early.
+ * Returns a copy of the details in which passing properties are marked as undecided. Use this for the state
+ * where a replay stopped early.
  */
 export function withoutPasses(details: StepDetails): StepDetails {
   const properties = details.properties.map(
@@ -120,12 +123,15 @@ export function withoutPasses(details: StepDetails): StepDetails {
   return { ...details, properties }
 }
 
-/** Describes a step. Returns an empty string for null. */
+/** Returns a description of the step, or an empty string if `step` is null. */
 export function saysOf(step: StepRecord | null): string {
   return step === null ? '' : choiceText(step.choice)
 }
 
-/** Returns one fact per key and one per log record, with names such as `log 2`. */
+/**
+ * Returns one fact per key and one per log record. A record is named after its log and its 1-based position,
+ * such as `log 2`.
+ */
 function diskFacts({ current }: Disk): Fact[] {
   const keys = Object.entries(current.keys).map(([name, value]) => ({ name, text: brief(value) }))
   const records = Object.entries(current.logs).flatMap(([log, list]) =>
@@ -154,8 +160,8 @@ function sameText(a: Parameters<typeof canonicalText>[0] | undefined, b: typeof 
 }
 
 /**
- * Lists the client operations, sorted by how many operations preceded their invocation and then by client
- * name.
+ * Lists the client operations in approximate invocation order. They are sorted by how many operations
+ * preceded their invocation, and then by client name.
  */
 function clientsOf(world: World, before: World | null): StepDetails['clients'] {
   const asked = Object.values(world.clients).flat()

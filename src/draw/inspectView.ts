@@ -12,8 +12,8 @@ export interface Section {
 }
 
 /**
- * Returns the sections, starting with any violated properties. `nodes` selects the nodes to show, and null
- * selects all of them.
+ * Returns the debugger's sections for one step. Violated properties come first, if there are any. `nodes`
+ * selects the nodes to show, and null selects all of them.
  */
 export function sightSections(details: StepDetails, nodes: ReadonlySet<string> | null = null): Section[] {
   const has = (node: string): boolean => nodes === null || nodes.has(node)
@@ -148,8 +148,8 @@ function clockSection({ clocks, timeUs }: StepDetails, has: (node: string) => bo
 }
 
 /**
- * Builds a property section. Each open or violated property gets its own line with the reason, and the
- * properties that hold share a single line.
+ * Builds a section that lists properties. Each undecided or violated property gets its own line with the
+ * reason, and the properties that hold share a single line.
  */
 function propertySection(title: string, properties: readonly Now[]): Section {
   if (properties.length === 0) return emptySection(title, 'nothing is demanded here')
@@ -193,7 +193,7 @@ function emptySection(title: string, says: string): Section {
   }
 }
 
-/** Returns the cell for the node's name, which is blank in all but the node's first row. */
+/** Returns the node name cell for row `i`. The name appears only in each node's first row. */
 function ownerCell(facts: readonly NodeFact[], i: number): TableCell {
   return { text: facts[i - 1]?.node === facts[i]!.node ? '' : facts[i]!.node, tone: 'strong' }
 }

@@ -6,8 +6,8 @@ import { cutLine, lineWidth, type Margin, padLine, safeText, wrapSpans } from '.
 
 /**
  * Renders Markdown with a blank line between blocks. If `width` is at least 20, no line exceeds it. By
- * default, a link's target is printed after the link text. Pass `follow` as `links` to omit the target on
- * screens where links can be opened.
+ * default, a link's target is printed after the link text. On screens where the user can open links, set
+ * `links` to `'follow'` to omit the targets.
  */
 export function renderMarkdown(markdown: string, width: number, links: 'told' | 'follow' = 'told'): Line[] {
   const tokens = marked.lexer(markdown)
@@ -171,7 +171,7 @@ function columnWidths(rows: readonly (readonly Line[])[], width: number): number
     const shortfall = widths.map((w, i) => natural[i]! - w)
     const open = shortfall.filter((w) => w > 0)
     if (open.length === 0) break
-    // Widen the columns that need the least first, so that only the widest ones wrap.
+    // Start with the columns that need the least extra space, so that only the widest columns wrap.
     widths[shortfall.indexOf(Math.min(...open))]!++
     left--
   }
@@ -241,8 +241,8 @@ function linked(token: Tokens.Link, tone: Tone): Span[] {
 }
 
 /**
- * Returns a link's target in parentheses. Returns nothing if the link text already contains the target, or if
- * the target is neither a lesson nor a web URL.
+ * Returns a link's target in parentheses. Returns an empty list if the link text already contains the target,
+ * or if the target is neither a lesson nor a web URL.
  */
 function target({ href, tokens }: Tokens.Link): Span[] {
   const lesson = linkedLesson(href)

@@ -94,8 +94,8 @@ const MAX_HEADINGS = 3
 const MIN_NAME = 3
 
 /**
- * Returns the lines of a timeline. The header lines with the lane names come first and have step -1. `gap` is
- * the preferred distance between lanes.
+ * Returns the lines of a timeline, each with the index of the step that it shows. The header lines with the
+ * lane names come first, and their index is -1. `gap` is the preferred distance between lanes.
  */
 export function paintTimeline(
   view: TimelineView,
@@ -238,7 +238,7 @@ class Canvas {
     cells.write(head, what.fate === 'lost' ? lost : from < to ? right : left, tone)
   }
 
-  /** Repeats a truncated label in full after the last lane, if there is room. */
+  /** Writes the full text of a truncated label to the right of the last lane, if there is room. */
   private margin(cells: Cells, text: string, tone: Tone): void {
     const at = this.x(this.view.lanes.at(-1)!) + 2
     if (at + text.length <= this.width) cells.write(at, text, tone)

@@ -20,7 +20,7 @@ function paintBody(view: ChartView, width: number, ascii: boolean): Line[] {
   }
 }
 
-/** Describes a chart for a screen reader, giving its title and its key values. */
+/** Describes a chart for a screen reader, giving its title and its most important values. */
 export function chartSentences(view: ChartView): string[] {
   const head = view.title === '' ? [] : [`${view.title}.`]
   switch (view.kind) {

@@ -8,7 +8,9 @@ import { hasUnsynced } from '../world/disk.ts'
 import type { Model } from '../world/model.ts'
 import { localUs, type NodeSlot, TRUE_CLOCK, type World } from '../world/world.ts'
 
-/** A named piece of a node's state, such as `phase t1` with the text `prepared`. */
+/**
+ * A named piece of a node's state. For example, `name` might be `phase t1` and `text` might be `prepared`.
+ */
 export interface Fact {
   readonly name: string
   readonly text: string
@@ -35,8 +37,9 @@ export function wireView(world: World): View {
 export type Change = '+' | '~' | '-' | ' '
 
 /**
- * Marks each current fact with how it has changed since `then`, and appends the facts that were removed. If
- * `then` is null, all facts are marked as unchanged.
+ * Compares the current facts (`now`) with the previous ones (`then`). Returns the current facts, each marked
+ * with how it changed, followed by the facts that were removed. If `then` is null, all facts are marked as
+ * unchanged.
  */
 export function diffFacts(
   now: readonly Fact[],

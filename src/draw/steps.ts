@@ -53,7 +53,7 @@ export function stepsOf(model: Model, steps: readonly StepRecord[]): Step[] {
   })
 }
 
-/** Returns the node that handles the event or suffers the fault. */
+/** Returns the node that handles the event or is affected by the fault, or null if there is no such node. */
 function actorOf(choice: Choice): string | null {
   if (choice.kind === 'deliver') return choice.parcel.to
   return 'node' in choice ? choice.node : null

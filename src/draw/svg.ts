@@ -29,7 +29,10 @@ export function svgFile(view: View, title: string): string {
   return `${svgElement(view, title, `<style>${SVG_STYLE}</style>`)}\n`
 }
 
-/** Returns an `<svg>` element for embedding in a page that already includes `SVG_STYLE`. */
+/**
+ * Returns an `<svg>` element for embedding in a page that already includes `SVG_STYLE`. `before` is extra
+ * markup to insert ahead of the drawing.
+ */
 export function svgElement(view: View, title: string, before = ''): string {
   const drawing = draw(view)
   const width = Math.ceil(drawing.width + 2 * PAD)

@@ -49,7 +49,7 @@ export function svgTimeline(view: TimelineView): Drawing {
   }
 }
 
-/** Returns the distance between lanes that a message's label needs. */
+/** Returns how far apart the lanes must be to fit a message's label, up to 200 pixels. */
 function roomFor(what: TimelineRow['what']): number {
   return what.kind === 'message' ? Math.min(200, textPixels(what.text) + 44) : 0
 }

@@ -65,7 +65,10 @@ export function viewText(view: View, options: TextOptions = { width: 80 }): stri
     .join('\n')
 }
 
-/** Wraps a line at word boundaries. A line with several tones loses its styling if it has to be wrapped. */
+/**
+ * Wraps a line at word boundaries, prefixing continuation lines with `indent`. A line with several tones
+ * loses its styling if it has to be wrapped.
+ */
 export function wrapLine(line: Line, width: number, indent = ''): Line[] {
   const text = lineText(line)
   if (textWidth(text) <= width) return [line]
@@ -179,7 +182,10 @@ function renderTable(
   })
 }
 
-/** Wraps one cell of a row, producing several rows. */
+/**
+ * Wraps the cell in `column` to `width`, and returns one table row per wrapped line. The other cells appear
+ * only in the first row.
+ */
 function wrapCell(row: readonly TableCell[], column: number, width: number): readonly TableCell[][] {
   const { text = '', tone = 'plain' } = row[column] ?? {}
   return wrapLine([{ text, tone }], width).map((line, i) =>

@@ -11,7 +11,7 @@ interface TimelineOptions {
   readonly labels: 'time' | 'step'
   /** The final state. It currently has no effect on the timeline. */
   readonly last?: World
-  /** The nodes to mark at the end of the timeline, each with a label such as `in doubt`. */
+  /** The nodes to flag at the end of the timeline. `state` is the label to show, such as `in doubt`. */
   readonly doubts?: readonly { readonly node: string; readonly state: string }[]
 }
 
@@ -67,8 +67,8 @@ function rowsOfStep(model: Model, record: StepRecord, labels: TimelineOptions['l
 }
 
 /**
- * Returns the text of a step's outputs. Omits an output if the protocol hides it, or if the node sent a
- * message of the same type in that step.
+ * Returns the text of a step's outputs. Omits an output if the protocol hides it. Also omits an output if the
+ * node sent a message of the same type in that step, because the message's arrow already shows it.
  */
 export function shownOutputs(model: Model, { outputs, sent }: StepRecord): { node: string; text: string }[] {
   return outputs.flatMap(({ node, body }) => {

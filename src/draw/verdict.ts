@@ -75,7 +75,10 @@ function counterexampleTimeline(
   return timelineOf(model, moments, { labels: 'step', last, doubts: doubts(model, last, verdict.property) })
 }
 
-/** Returns the open obligations that running nodes have under the violated property. */
+/**
+ * Returns the unmet obligations of running nodes under the property called `name`. The timeline marks these
+ * nodes as stuck.
+ */
 function doubts(model: Model, world: World, name: string): { node: string; state: string }[] {
   const index = model.properties.findIndex((property) => property.name === name)
   const judge = judgeOf(model, name)

@@ -40,8 +40,8 @@ export interface Margin {
 const NO_MARGIN: Margin = { first: [], rest: [] }
 
 /**
- * Wraps spans at `width` columns, breaking between words where possible and preserving newlines. Drops the
- * margin if it would leave fewer than eight columns.
+ * Wraps spans at `width` columns, breaking between words where possible and preserving newlines. `margin` is
+ * prefixed to each line, unless that would leave fewer than eight columns for the text.
  */
 export function wrapSpans(spans: Line, width: number, margin: Margin = NO_MARGIN): Line[] {
   const own = Math.max(lineWidth(margin.first), lineWidth(margin.rest))
@@ -100,7 +100,7 @@ export function justify(left: Line, right: Line, width: number): Line {
   return cutLine(left, width)
 }
 
-/** Created lazily, because constructing a segmenter takes longer than most commands take to run. */
+/** The segmenter is created lazily, because constructing it takes longer than most commands take to run. */
 let segmenter: Intl.Segmenter | null = null
 
 /** Returns the longest prefix of a string that fits in `room` columns. */
@@ -117,7 +117,10 @@ function headOf(text: string, room: number): string {
   return head
 }
 
-/** Restores the styling of wrapped rows by matching them to the original text, skipping dropped spaces. */
+/**
+ * Reapplies the original styling to wrapped rows. It walks through the unwrapped text in step with the rows,
+ * skipping the spaces that wrapping removed.
+ */
 class Cursor {
   /** The span that each character belongs to. */
   readonly #spans: Span[] = []

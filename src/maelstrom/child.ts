@@ -27,7 +27,8 @@ const MAX_BUFFERED_INPUT = 8_000_000
 const MAX_STDERR_CHARS = 100_000
 
 /**
- * The maximum time to wait between a program exiting and its pipes closing, which can happen in either order.
+ * A program can exit before or after its pipes close. Once one of these has happened, this is how long to
+ * wait for the other.
  */
 const EXIT_GRACE_MS = 1000
 /** The time allowed for the event loop to deliver an exit event that is already pending. */
@@ -50,7 +51,10 @@ export class Child {
   private readonly process: ChildProcess
   private readonly lines: Lines
   private hasExited = false
-  /** Whether the process is suspended, in which case unread input is not an error. */
+  /**
+   * Whether the process has been suspended with SIGSTOP. A suspended process can't read its input, so a
+   * backlog is not an error.
+   */
   private isStopped = false
   private stdoutClosedTimer: NodeJS.Timeout | undefined
 
@@ -108,7 +112,10 @@ export class Child {
     return this.lines.partialLine
   }
 
-  /** Writes a line to the program's stdin. `from` names the sender in error messages. */
+  /**
+   * Writes a line to the program's stdin. `from` identifies the sender, so that an error can name the main
+   * source of a backlog.
+   */
   send(line: string, from: string): void {
     const stdin = this.process.stdin!
     if (this.hasExited || !stdin.writable) return

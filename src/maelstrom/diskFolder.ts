@@ -22,7 +22,7 @@ interface DiskOwner {
   readonly node: string
 }
 
-/** Thrown if a disk folder belongs to another node or is unusable. The message starts with the path. */
+/** Thrown if a disk folder belongs to another node or is unusable. */
 export class DiskProblem extends Error {
   override readonly name = 'DiskProblem'
 }
@@ -133,7 +133,7 @@ function readDisk(path: string, owner: DiskOwner) {
     lines++
     at = end + 1
   }
-  // If there is no complete line, the folder was created but the node never started.
+  // A file without a complete line has no header, so treat it as a disk that has never been used.
   return head === null ? nothing : { head, image: imageAfter(image, effects), length: at, lines }
 }
 

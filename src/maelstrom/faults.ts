@@ -21,9 +21,9 @@ export type PlannedFault = { readonly fromMs: number; readonly untilMs: number }
 
 /** The fraction of a run during which faults occur. The remainder is left for recovery. */
 const FAULT_FRACTION = 0.8
-/** The range for a fault's duration. A fault may be cut short if the run is brief. */
+/** The minimum and maximum duration of a fault. A fault ends early if the recovery phase begins first. */
 const DURATION_MS = [400, 1500] as const
-/** The range for the gap between two faults of the same kind. */
+/** The minimum and maximum gap between two faults of the same kind. */
 const GAP_MS = [300, 1200] as const
 
 /**
@@ -75,7 +75,7 @@ function randomFault(kind: Exclude<FaultKind, 'members'>, names: readonly string
     case 'loss':
       return { kind, chance: rng.integer(5, 30) / 100 }
     case 'kill': {
-      // Simulate a power failure, which kills all nodes at once.
+      // Sometimes kill all nodes at once, to simulate a power failure. Otherwise kill a minority.
       const count = rng.chance(0.4) ? names.length : rng.integer(1, minority)
       return { kind, nodes: order.slice(0, count).sort() }
     }

@@ -17,16 +17,18 @@ import { WORKLOADS } from './workloads.ts'
 export const DEFAULT_LATENCY_MS = 5
 /** The minimum client timeout. The outcome of a request that times out is unknown. */
 const MIN_CLIENT_TIMEOUT_MS = 1000
-/** The client timeout is also at least this multiple of the message latency. */
+/**
+ * The minimum client timeout as a multiple of the message latency. The larger of the two minimums applies.
+ */
 const CLIENT_TIMEOUT_LATENCIES = 20
 /**
- * The limit on the total settling time, as a multiple of `settleMs`. It applies even if nodes are still
- * making progress.
+ * Caps the time allowed for nodes to converge at the end of a run, as a multiple of `settleMs`. The cap
+ * applies even if the nodes are still making progress.
  */
 const MAX_SETTLE_FACTOR = 6
 /** The pause between rounds of final requests. */
 const FINAL_RETRY_MS = 200
-/** The shorter pause used by workloads that page through their final results. */
+/** Replaces `FINAL_RETRY_MS` for workloads that read their final results one page at a time. */
 const FINAL_PAGE_MS = 20
 
 /**
@@ -157,8 +159,8 @@ class ForeignRun {
     const { forMs, rate, seed } = this.options
     const { names } = this.network
     const rng = randomStream(seed, 'load')
-    // As in Maelstrom, each client is pinned to one node, because some guarantees hold only for sticky
-    // clients.
+    // As in Maelstrom, each client is pinned to one node, because some guarantees hold only if a client
+    // always talks to the same node.
     const free = [...names, ...names].map((home, i) => ({ home, client: `c${i + 1}` }))
     const open = new Set<Promise<void>>()
     const startMs = this.network.nowMs
@@ -202,7 +204,7 @@ class ForeignRun {
 
   /**
    * Repeats the final requests until every node has responded or time runs out. For an eventually consistent
-   * workload, the check must also pass before the retries stop.
+   * workload, it also keeps retrying until the history passes the check.
    */
   private async sendFinalRequests(): Promise<void> {
     const { names } = this.network
@@ -242,7 +244,7 @@ class ForeignRun {
     }
   }
 
-  /** Sends a request and records it in the history under the name `process`. */
+  /** Sends a request from `client` to the node `to`. The history attributes the operation to `process`. */
   private async send(process: string, client: string, to: string, request: WireBody) {
     const n = (this.asked.get(process) ?? 0) + 1
     this.asked.set(process, n)

@@ -14,7 +14,7 @@ export interface ForeignOptions {
   /** The shell command that starts one node. */
   readonly command: string
   readonly nodes: number
-  /** Whether nodes are named n0, n1, ..., as with Maelstrom's `--node-count`. Default: n1, n2, ... */
+  /** Whether node names start at n0, as with Maelstrom's `--node-count`. By default, they start at n1. */
   readonly fromZero?: boolean
   /** A key of `WORKLOADS`. */
   readonly workload: string
@@ -22,7 +22,7 @@ export interface ForeignOptions {
   readonly level?: LevelName
   readonly faults: readonly FaultKind[]
   readonly seed: number
-  /** The duration of the request phase. */
+  /** How long the clients keep sending requests. */
   readonly forMs: number
   /** The total request rate across all clients, per second. */
   readonly rate: number
@@ -58,8 +58,8 @@ export interface ForeignReport {
    */
   readonly spread: Spread | null
   /**
-   * The longest time by which any message missed its scheduled delivery. More than a few milliseconds
-   * indicates a busy machine.
+   * The worst delivery lag, measured from a message's scheduled time to its actual delivery. More than a few
+   * milliseconds indicates a busy machine.
    */
   readonly lateMs: number
   /** The name of a nonexistent node that some message was addressed to, or null if there was none. */

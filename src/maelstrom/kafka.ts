@@ -15,8 +15,8 @@ import type { Workload } from './workload.ts'
 /** How many of a node's most recent replies are used to choose the next poll offset. */
 const RECENT_REPLIES = 500
 /**
- * The maximum number of keys in a final poll. It is small because some nodes call a service for every
- * message.
+ * The maximum number of keys in one poll at the end of a run. It is small because some nodes make a service
+ * call for every message that they return.
  */
 const MAX_FINAL_POLL_KEYS = 10
 
@@ -89,8 +89,8 @@ function messageGaps(traffic: Traffic): readonly Gap[] {
 
 /**
  * Reports a gap if no node ever listed a committed offset, or if offsets were listed only by the nodes that
- * received the commits. A commit of offset 0 proves nothing, because a node that stores no commits may list 0
- * by default.
+ * received the commits. Commits of offset 0 are ignored, because a node that discards commits may return 0 by
+ * default.
  */
 function commitGaps({ operations, nodes }: Traffic): readonly Gap[] {
   const offsetsIn = (value: Json) => Object.entries(value as { readonly [key: string]: number })
@@ -125,7 +125,10 @@ function offsetFor(key: string, seen: ReadonlyMap<string, number>, rng: RandomSt
   return rng.chance(0.1) ? rng.integer(0, last) : last + 1
 }
 
-/** Returns the highest polled offset for each key. The node may not know about any later offset yet. */
+/**
+ * Returns the highest offset that a node's poll replies have contained for each key. The node may not know
+ * about any later offset yet.
+ */
 function lastSeen(answers: History): ReadonlyMap<string, number> {
   const seen = new Map<string, number>()
   for (const { f, result } of answers)

@@ -8,12 +8,15 @@ import type { RandomStream } from '../base/random.ts'
 const REQUESTS_PER_KEY = 40
 const ACTIVE_KEYS = 3
 
-/** Returns the highest key in use at request `i`. Keys start at 0. */
+/**
+ * Returns the highest key that request number `i` may use. Keys start at 0, and the range of active keys
+ * moves upward as the run goes on.
+ */
 export function newestKey(i: number): number {
   return ACTIVE_KEYS * (1 + Math.floor(i / (REQUESTS_PER_KEY * ACTIVE_KEYS))) - 1
 }
 
-/** Returns a random key from those in use at request `i`. */
+/** Returns a random key from the range that is active for request number `i`. */
 export function randomKey(rng: RandomStream, i: number): number {
   return newestKey(i) - rng.integer(0, ACTIVE_KEYS - 1)
 }

@@ -40,8 +40,8 @@ function markedProcesses(marks: readonly string[]): readonly number[] {
 }
 
 /**
- * Starts a watchdog that kills the marked processes and removes `folder` if this process dies. Returns a
- * function that stops the watchdog.
+ * Starts a watchdog process that cleans up if this process dies. The watchdog kills every process whose
+ * environment contains `markPrefix`, and then removes `folder`. Returns a function that stops the watchdog.
  */
 export function startWatchdog(markPrefix: string, folder: string): () => void {
   const script = `

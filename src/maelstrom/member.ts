@@ -16,16 +16,16 @@ export interface NodeLife {
   readonly starts: number
   /** The number of times that the node was killed by an injected fault. */
   readonly kills: number
-  /** The number of lines that the node printed. */
+  /** The number of lines that the node wrote to stdout. */
   readonly lines: number
   readonly lastLine: Printed | null
-  /** The start of the node's last line, if that line was not terminated. */
+  /** The first characters of any output that is not yet terminated by a newline. Empty if there is none. */
   readonly openLine: string
   /** Whether the unterminated line is a complete message that lacks only its newline. */
   readonly openIsMessage: boolean
   /** The number of messages that the node sent to clients without a matching request. */
   readonly unasked: number
-  /** The most recent of those unsolicited messages. */
+  /** The first characters of the most recent unsolicited message to a client, or null if there was none. */
   readonly lastUnasked: string | null
   /** The tail of the node's stderr. */
   readonly stderr: string
@@ -33,7 +33,7 @@ export interface NodeLife {
 
 interface Printed {
   readonly atMs: number
-  /** The start of the line. */
+  /** The first `MAX_LINE_CHARS` characters of the line. */
   readonly text: string
 }
 
@@ -50,7 +50,7 @@ export class Member {
   isReady = false
   /** Whether messages from other nodes are being delivered to this node. */
   isReceiving = false
-  /** Messages that are buffered until delivery starts. */
+  /** Messages from other nodes that are buffered until `isReceiving` becomes true. */
   early: MessageInFlight[] = []
   starts = 0
   kills = 0

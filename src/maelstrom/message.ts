@@ -45,9 +45,9 @@ export interface Envelope {
 }
 
 /**
- * Parses a line that has `src`, `dest` and `body`, or returns a one-sentence error. If `exactly` is set,
- * integers that a double cannot represent, such as 64-bit IDs, are preserved as raw JSON numbers instead of
- * being rounded.
+ * Parses a JSON line with `src`, `dest` and `body` fields. Returns a one-sentence error if the line is
+ * invalid. If `exactly` is set, integers that a double cannot represent, such as 64-bit IDs, are preserved as
+ * raw JSON numbers instead of being rounded.
  */
 export function readEnvelope(line: string, exactly = false): Envelope | string {
   let value: unknown
@@ -151,7 +151,10 @@ export function errorBody(code: number, text: string): WireBody {
   return { type: 'error', code, text }
 }
 
-/** Formats a line for an error message, truncating it and quoting it unless it looks like printable JSON. */
+/**
+ * Truncates a line for use in an error message. The line is also quoted, unless it looks like JSON and has no
+ * control characters.
+ */
 export function lineShown(line: string, maxLength = 120): string {
   const isPlain = /^[{[][^\u0000-\u001f\u007f-\u009f]*$/.test(line)
   return isPlain ? truncate(line, maxLength) : shown(line, maxLength)

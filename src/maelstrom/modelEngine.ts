@@ -4,7 +4,8 @@ import { ServedNode } from './servedNode.ts'
 import type { Engine } from './server.ts'
 
 /**
- * Creates the engine. `modelOf` builds the model for the given node names; if it throws, `prepare` rejects.
+ * Creates an in-process engine. Its `prepare` method calls `modelOf` to build a model for the cluster's node
+ * names, and rejects if `modelOf` throws.
  */
 export function modelEngine(modelOf: (names: readonly string[]) => Model): Engine {
   let node: ServedNode | null = null
@@ -22,7 +23,10 @@ export function modelEngine(modelOf: (names: readonly string[]) => Model): Engin
   }
 }
 
-/** Returns the model, or throws `RangeError` if it assumes a network that cannot exist in practice. */
+/**
+ * Returns the model unchanged. Throws `RangeError` if the model uses the `set` network, which keeps every
+ * message in flight forever and so has no real-world equivalent.
+ */
 export function mustBeServable(model: Model): Model {
   if (model.options.wire === 'set')
     throw new RangeError(

@@ -29,7 +29,9 @@ import { Transport } from './transport.ts'
 /** A protocol violation by a node, which ends the run. */
 export interface ProtocolViolation {
   readonly property: 'Protocol' | 'StaysUp'
-  /** Whether the node has printed nothing yet, in which case it may just be slow to start. */
+  /**
+   * True if the node timed out on its first boot without printing anything, so it may just be slow to start.
+   */
   readonly mayBeSlow: boolean
   readonly node: string
   readonly atMs: number
@@ -62,8 +64,8 @@ export class Network {
    */
   readonly counts = { arrived: 0, lost: 0, astray: 0, services: 0 }
   /**
-   * An example of an unknown destination. It is `n0` if any message was addressed to that name, and otherwise
-   * the first unknown name seen.
+   * One nonexistent node that a message was addressed to, or null if there was none. This is normally the
+   * first such name seen, but `n0` takes precedence because it suggests zero-based node names.
    */
   astrayTo: string | null = null
   private readonly members: ReadonlyMap<string, Member>
@@ -107,7 +109,7 @@ export class Network {
     return Math.round(performance.now() - this.startMs)
   }
 
-  /** The longest time by which any message missed its scheduled delivery. */
+  /** The worst delivery lag so far, measured from a message's scheduled time to its actual delivery. */
   get lateMs(): number {
     return this.transport.lateMs
   }
@@ -156,7 +158,7 @@ export class Network {
     }
   }
 
-  /** Flushes a node's buffered messages and delivers later ones immediately. */
+  /** Delivers a node's buffered messages and stops buffering new ones. */
   private startDelivery(member: Member): void {
     member.isReceiving = true
     for (const { line, src } of member.early.splice(0)) member.child?.send(line, src)
@@ -172,8 +174,8 @@ export class Network {
   }
 
   /**
-   * Returns the first ready node, starting at `name` and wrapping around. Returns `name` if all nodes are
-   * down.
+   * Returns the first node that has replied to `init`, searching from `name` onward and wrapping around.
+   * Returns `name` if no node is ready.
    */
   firstReadyFrom(name: string): string {
     const at = this.names.indexOf(name)
@@ -257,8 +259,8 @@ export class Network {
     const envelope = readEnvelope(text)
     if (typeof envelope === 'string') return this.onMalformedLine(member, envelope, text)
     const { src, dest } = envelope
-    // Some nodes forward a message without changing `src`, so that the receiver replies to the original
-    // sender.
+    // `src` need not be this node's name, because some nodes forward a message unchanged so that the receiver
+    // replies to the original sender.
     if (!this.members.has(src) && !this.requests.isClient(src) && !this.services.has(src))
       return this.fail('Protocol', member, `printed a message with "src" ${shown(src)}: ${lineShown(text)}`)
     // Messages between nodes are delivered verbatim.
@@ -363,8 +365,8 @@ function isMessage(text: string): boolean {
 }
 
 /**
- * Formats an exit code. Shells report death by signal as 128 plus the signal number, so the signal is named
- * too.
+ * Formats an exit code. If the code is 128 plus a signal number, which is how shells report death by a
+ * signal, the text also names the signal.
  */
 function exitText(code: number | null): string {
   const [signal] = Object.entries(constants.signals).find(([, n]) => code === 128 + n) ?? []

@@ -31,8 +31,8 @@ export function gapIf(isMissing: boolean, code: string, text: string): readonly 
 }
 
 /**
- * Reports the request types that never succeeded before the final requests, and the nodes on which no request
- * succeeded in that time.
+ * Reports the request types that never succeeded and the nodes on which no request succeeded. The final
+ * requests don't count as successes.
  */
 export function requestGaps({ operations, nodes }: Traffic, types: readonly string[]): readonly Gap[] {
   const byType = types.flatMap((type) => {
@@ -49,7 +49,10 @@ export function requestGaps({ operations, nodes }: Traffic, types: readonly stri
   return [...byType, ...gapIf(active.size > 0 && idle.length > 0, 'idle-nodes', text)]
 }
 
-/** Reports the requested faults that never occurred, or that had no effect because no message was lost. */
+/**
+ * Reports each requested kind of fault that was never injected. Also reports a gap if network faults were
+ * injected but no message was lost.
+ */
 export function faultGaps(
   requested: readonly FaultKind[],
   injected: readonly FaultKind[],
@@ -68,13 +71,16 @@ export function faultGaps(
   ]
 }
 
-/** Identifies the values that an operation wrote or observed. Equal strings mean the same write. */
+/**
+ * Returns a string that identifies each value that an operation wrote or observed. Equal strings refer to the
+ * same write.
+ */
 type Values = (operation: RoutedOperation) => readonly string[]
 
 /**
  * Determines whether writes were visible. `anywhere` is true if a successful operation observed another
  * operation's write. `acrossNodes` is true if, in at least one such case, the two operations went to
- * different nodes. A write of unknown outcome counts, because it may have taken effect.
+ * different nodes. Writes with an unknown outcome are included, because they may have taken effect.
  */
 function visibility(
   { operations }: Traffic,

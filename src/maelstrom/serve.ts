@@ -71,8 +71,8 @@ class ProcessEnvironment implements ServerEnvironment {
   }
 
   /**
-   * Opens the trace file. A restarted node appends to its existing trace. A file that isn't this node's trace
-   * is never overwritten.
+   * Opens the trace file. A restarted node appends to its existing trace. Throws `TraceProblem` rather than
+   * overwrite a file that isn't this node's trace.
    */
   openTrace(self: string, names: readonly string[], isUsed: boolean): void {
     const { trace } = this.options

@@ -24,8 +24,8 @@ export interface Alarm {
 /** The result of one event. */
 export interface ServedStep {
   /**
-   * Set if the node refused the event, in which case the event had no effect. `isKnown` is true if the node
-   * has a handler for the event.
+   * Null if the node accepted the event. Otherwise the event had no effect, and `isKnown` indicates whether
+   * the node has a handler for it.
    */
   readonly refused: { readonly isKnown: boolean } | null
   readonly effects: readonly Effect[]

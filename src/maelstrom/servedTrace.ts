@@ -1,4 +1,7 @@
-/** Parses the trace of a served node: a JSON Lines file with a header followed by one line per event. */
+/**
+ * Parses the trace that a node writes when it runs as a process. A trace is a JSON Lines file with a header
+ * followed by one line per event.
+ */
 import * as v from 'valibot'
 import { anyObject } from '../base/schema.ts'
 import type { TracedEvent } from './server.ts'
@@ -34,7 +37,8 @@ export function isTrace(text: string): boolean {
 }
 
 /**
- * Parses the header of a trace. Returns null if it is truncated, and throws `TraceProblem` if it is invalid.
+ * Parses the header of a trace. Returns null if the header line is incomplete, and throws `TraceProblem` if
+ * it is invalid.
  */
 export function headOf(text: string): TraceHead | null {
   const [first] = text.split('\n', 1)

@@ -18,16 +18,21 @@ export interface ServedWalk {
   readonly steps: readonly Step[]
   /** Returns the node's details after a step. Step 0 is the initial state. */
   sightAt(at: number): StepDetails
-  /** Returns the description of a step, as included in `sightAt`. */
+  /** Returns only the description of a step. This is the `says` field of the result of `sightAt`. */
   saysAt(at: number): string
-  /** The 1-based index of the first event at which the program now behaves differently, or null. */
+  /**
+   * The 1-based index of the first event whose effects differ from the recorded ones, or null if they all
+   * match.
+   */
   readonly changedAt: number | null
 }
 
 /**
  * Replays a node in isolation, feeding a `ServedNode` the recorded events, times and seeds. Incoming messages
- * come from the trace, and outgoing messages are not delivered. If `places` is given, only those steps can be
- * inspected, because the states of a long trace may not all fit in memory.
+ * come from the trace, and outgoing messages are not delivered.
+ *
+ * `places` lists the step numbers that the caller will inspect, or is null for all steps. Only the states
+ * needed for those steps are retained, because the states of a long trace may not all fit in memory.
  */
 export function servedWalk(
   model: Model,

@@ -20,13 +20,16 @@ import type { ServedStep } from './servedNode.ts'
 
 /** Executes the node's handlers, either in this process or in another. */
 export interface Engine {
-  /** Sets up the cluster. Rejects with `RangeError` if the protocol doesn't support these nodes. */
+  /**
+   * Initializes node `self` as a member of the cluster `names`. Rejects with `RangeError` if the protocol
+   * doesn't support that cluster.
+   */
   prepare(names: readonly string[], self: string): Promise<void>
   start(boot: 'first' | 'restart', disk: DiskImage, atUs: number, seed: number): Promise<ServedStep>
   take(event: Event, atUs: number, seed: number): Promise<ServedStep>
   /** Returns the lines that the node has printed since the last call. */
   printed(): readonly string[]
-  /** Rejects if the node fails permanently, even between requests. */
+  /** A promise that rejects if the node fails permanently, even while no request is being processed. */
   readonly failure?: Promise<never>
 }
 
@@ -61,7 +64,10 @@ export interface ServerEnvironment {
   seed(): number
   send(line: string): void
   log(text: string): void
-  /** Schedules a call to `Server.wake`, replacing any earlier one. Null cancels the call. */
+  /**
+   * Schedules a call to `Server.wake` at `atUs`, replacing any previously scheduled call. Passing null
+   * cancels the call.
+   */
   wakeAt(atUs: number | null): void
 }
 
@@ -70,7 +76,7 @@ export interface ServerEnvironment {
  * other holds refused messages awaiting redelivery.
  */
 const MAX_BUFFERED = 1000
-/** The maximum number of timers to fire before reading the next line. */
+/** The maximum number of timers to fire in a row before processing the next line of input. */
 const MAX_TIMERS_PER_WAKE = 10
 
 type Received = Event & { readonly kind: 'receive' }
@@ -106,7 +112,7 @@ export class Server {
     })
   }
 
-  /** Fires the timers that are due. */
+  /** Fires the timers whose deadlines have passed. */
   wake(): Promise<void> {
     return this.enqueue(async () => {
       // Limit the loop so that a timer that rearms with zero delay cannot starve other events.
@@ -115,7 +121,8 @@ export class Server {
         const nowUs = this.environment.nowUs()
         if (next === null || next.dueUs > nowUs) break
         await this.take({ kind: 'timer', timer: next.timer, arg: next.arg })
-        // A refused timer stays armed, as it does in the simulator. Retry it after a short delay.
+        // If the handler refused the event, the timer stays armed, as it does in the simulator. Retry after a
+        // short delay.
         if (this.next !== null && sameAlarm(this.next, next)) {
           this.environment.wakeAt(this.environment.nowUs() + 10_000)
           return
@@ -177,8 +184,8 @@ export class Server {
   }
 
   /**
-   * Delivers a message to the node. Returns false only for a `topology` message that the node has no handler
-   * for.
+   * Delivers a message to the node. Returns true unless it is a `topology` message and the node has no
+   * handler for that type.
    */
   private async deliver(message: WireMessage): Promise<boolean> {
     const { src, body } = message
@@ -217,7 +224,10 @@ export class Server {
     return true
   }
 
-  /** Redelivers refused messages after a state change. */
+  /**
+   * Retries the messages that the node refused earlier, since it may accept them now that its state has
+   * changed.
+   */
   private async redeliver(): Promise<void> {
     for (let taken = this.deferred.length > 0; taken; ) {
       taken = false

@@ -70,7 +70,7 @@ class Linearizable {
   }
 }
 
-/** The number of recent states that remain visible to clients. */
+/** The number of recent states that the sequential store may serve reads from. */
 const VISIBLE_STATES = 32
 
 /**

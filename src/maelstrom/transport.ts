@@ -12,8 +12,8 @@ export class Transport {
   /** The current network partition. Nodes in different groups cannot communicate. */
   groups: readonly (readonly string[])[] = []
   /**
-   * The longest time by which any message missed its scheduled delivery. A busy machine slows down both
-   * messages and nodes.
+   * The worst delivery lag so far, measured from a message's scheduled time to its actual delivery. A high
+   * value indicates a busy machine, which slows down the nodes too.
    */
   lateMs = 0
   private readonly timers = new Set<NodeJS.Timeout>()

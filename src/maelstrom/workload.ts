@@ -17,22 +17,25 @@ export interface Workload {
   /** Builds the setup message that each node receives after `init`. */
   before?(names: readonly string[]): WireBody
   /**
-   * Generates request number `i`, counting from 1. `answers` holds the target node's successful operations so
-   * far.
+   * Generates request number `i`, counting from 1. `answers` holds the operations that have succeeded so far
+   * on the node that will receive the request.
    */
   draw(rng: RandomStream, i: number, answers?: History): WireBody
   /** The final request, sent to each node after all faults have healed. */
   readonly last: WireBody
-  /** Returns a request to send instead of `last` while the node still has unread data, and null otherwise. */
+  /**
+   * Returns a final request that fetches data that has not been read yet. Returns null once everything has
+   * been read, in which case `last` is sent instead.
+   */
   lastOf?(history: History, answers: History): WireBody | null
   /**
-   * Converts a request and its reply (null if there was none) into a call. Returns an error message if the
-   * reply is malformed.
+   * Converts a request and its reply into an operation for the history. `answer` is null if there is no
+   * reply. Returns an error message if the reply is malformed.
    */
   call(request: WireBody, answer: WireBody | null): Call | string
   /**
-   * Returns the successful reply that is equivalent to an error code, or null if the code indicates a real
-   * error.
+   * Translates an error code that represents a normal result, such as a missing key, into the equivalent
+   * successful reply. Returns null for a real error.
    */
   means?(request: WireBody, code: Json): WireBody | null
   /**
@@ -45,7 +48,8 @@ export interface Workload {
   /** Whether the workload is transactional, and so is checked against an isolation level. */
   readonly hasLevel?: true
   /**
-   * Returns a number that increases while the nodes are converging. Each increase extends the final deadline, up to a limit.
+   * Returns a number that increases while the nodes are converging. Each increase gives the nodes more time
+   * to answer the final requests, up to a limit.
    */
   progress?(history: History, last: History): number
   /**
@@ -54,8 +58,8 @@ export interface Workload {
    */
   spread?(history: History, times: readonly number[]): Spread | null
   /**
-   * Lists the behavior that a passing run didn't exercise. Request types that never succeeded are reported
-   * separately.
+   * Lists the behavior that a passing run didn't exercise. It need not list request types that never
+   * succeeded, because `requestGaps` reports those.
    */
   gaps?(traffic: Traffic): readonly Gap[]
   /** Checks the history. `last` holds each node's reply to the final request. */

@@ -138,7 +138,10 @@ function counterGaps({ operations }: Traffic): readonly Gap[] {
   return gapIf(!hasMoved, 'no-write-read', 'every read returned 0')
 }
 
-/** A successful `cas` counts as a read of its old value and a write of its new one. */
+/**
+ * Reports the coverage gaps of a key-value run. A successful `cas` counts as a read of its old value and a
+ * write of its new one.
+ */
 function keyValueGaps(traffic: Traffic): readonly Gap[] {
   const part = (value: Json, at: number): Json => (Array.isArray(value) ? value[at] : value)
   return [
@@ -156,7 +159,10 @@ function keyValueGaps(traffic: Traffic): readonly Gap[] {
   ]
 }
 
-/** Builds a call from one field of the reply. The field is treated as null if there was no reply. */
+/**
+ * Extracts the field `name` from the reply and passes it to `call`. Passes null if there was no reply, and
+ * returns an error message if the reply lacks the field.
+ */
 function field(
   request: WireBody,
   answer: WireBody | null,
@@ -173,7 +179,10 @@ function membersRead(_history: History, last: History): number {
   return last.reduce((sum, { result }) => sum + (Array.isArray(result) ? result.length : 0), 0)
 }
 
-/** Returns a parser for a read whose result must be a list. */
+/**
+ * Returns a parser for a read whose result must be a list. `name` is the field name to use in the error
+ * message.
+ */
 function listed(name: string): (result: Json) => Call | string {
   return (result) =>
     Array.isArray(result) || result === null

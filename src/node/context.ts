@@ -23,7 +23,7 @@ export class Call {
   private readonly requested: Effect[] = []
   private readonly lengths: number[] = []
   private finished = false
-  /** The disk contents after the first `appliedEffects` effects. */
+  /** The disk contents with the first `appliedEffects` entries of `requested` applied. */
   private disk: DiskImage
   private appliedEffects = 0
 

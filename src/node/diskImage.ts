@@ -5,7 +5,10 @@ import { ownValue } from '../base/ownValue.ts'
 import type { DiskImage } from './input.ts'
 import type { Effect } from './node.ts'
 
-/** A disk image whose `keys` record is built on first access. Copying it yields a plain object. */
+/**
+ * A disk image whose `keys` record is built lazily, on first access. Spreading or cloning an instance yields
+ * a plain `DiskImage`.
+ */
 class GrowingImage implements DiskImage {
   declare readonly keys: DiskImage['keys']
   declare readonly logs: DiskImage['logs']

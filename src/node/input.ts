@@ -27,10 +27,13 @@ export interface StepInput {
   readonly nowMs: number
   readonly signatures: Signatures
   /**
-   * The indexes that `ctx.pick` selects, in call order. When the list runs out, further indexes come from
+   * The indexes that successive `ctx.pick` calls select. When the list runs out, further indexes come from
    * `draw`, or are 0 if there is no `draw`.
    */
   readonly picks: readonly number[]
-  /** Chooses an index for a `ctx.pick` call with `arity` options and appends it to `picks`. */
+  /**
+   * Chooses the index for a `ctx.pick` call that has `arity` options. It must also append the index to
+   * `picks`, so that a rerun of the step makes the same choice.
+   */
   readonly draw?: ((arity: number) => number) | undefined
 }

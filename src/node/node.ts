@@ -33,7 +33,10 @@ export type OperationId = {
   readonly n: number
 }
 
-/** A received message. `op` is set if it's a client request, which you answer with `ctx.reply`. */
+/**
+ * A received message. `op` is set if the message is a client request. Use `ctx.reply` to answer such a
+ * request.
+ */
 export interface Message<B = Body> {
   readonly from: string
   readonly body: B
@@ -72,7 +75,7 @@ export type Refusal = typeof REFUSED
 
 /** A node's disk. A crash may lose writes that haven't been synced. Reads always see unsynced writes. */
 export interface NodeDisk {
-  /** Returns the value last written under `key`, or null if there is none. */
+  /** Returns the value last written for `key`, or null if there is none. */
   read<T = Json>(key: string): T | null
   /** Stores a JSON value under `key`. The write isn't durable until `sync` is called. */
   write(key: string, value: unknown): void
@@ -108,8 +111,8 @@ export interface Context<Config = AnyConfig> {
   /** This node's configuration, as assigned by the protocol. */
   readonly config: Readonly<Config>
   /**
-   * Distinguishes the first boot from a restart after a crash. A node can't tell from its disk, which may be
-   * empty in both cases. Available only in `start`.
+   * Distinguishes the first boot from a restart after a crash. The disk alone can't tell them apart, because
+   * it may be empty in both cases. Available only in `start`.
    */
   readonly boot: 'first' | 'restart'
   readonly disk: NodeDisk
@@ -123,8 +126,9 @@ export interface Context<Config = AnyConfig> {
     body: Body | BodyLike<B>,
   ): void
   /**
-   * Starts a timer, or resets it if it's already armed. Given a `[min, max]` range, the simulator picks a
-   * random delay within it.
+   * Starts a timer, or resets it if it's already armed. If `delayMs` is a `[min, max]` range, the simulator
+   * picks a random delay within it. `arg` is passed to the timer's handler, and timers with different
+   * arguments are independent.
    */
   arm<Arg extends object>(
     timer: string,
@@ -160,7 +164,10 @@ type Handler<State, Messages, Type, Config> = (
   ctx: Context<Config>,
 ) => HandlerResult
 
-/** Declared as a method, so that a handler may annotate `arg` with a narrower type, such as `string`. */
+/**
+ * A timer handler. The type is derived from a method signature, because method parameters are bivariant. That
+ * lets a handler annotate `arg` with a narrower type, such as `string`.
+ */
 type TimerHandler<State, Config, Arg> = {
   handle(state: State, ctx: Context<Config>, arg: Arg): HandlerResult
 }['handle']

@@ -115,7 +115,8 @@ function done(state: unknown, { effects, arities, readClock }: Call): RawResult 
 }
 
 /**
- * Replaces the result's state with a canonical copy. Returns a `threw` result if the state isn't a `Value`.
+ * Replaces the result's state with a canonical copy that the handler has no reference to. Returns a `threw`
+ * result if the state isn't a valid `Value`.
  */
 function detached(result: RawResult, event: Event): StepResult {
   return commitResult(result, event, copyState)

@@ -56,7 +56,10 @@ export function stepSharedTwice(input: StepInput): StepResult {
   return { kind: 'threw', error, arities: first.arities, readClock: first.readClock }
 }
 
-/** Nodes that modify the shared parts of a draft. They get deep copies, which is slower but equivalent. */
+/**
+ * Nodes whose handlers have tried to modify a frozen, shared part of their state. These handlers run on deep
+ * copies instead, which is slower but gives the same results.
+ */
 const needsDeepCopy = new WeakSet<AnyNode>()
 
 /** Reruns a step. Returns an error describing the first difference, or null if the results match. */
@@ -64,7 +67,9 @@ export function runAgain(input: StepInput, first: StepResult): HandlerError | nu
   return differenceOf(input.event, first, run(input, deepCopy))
 }
 
-/** Returns whether rerunning a step with the original `step` function gives the same result. */
+/**
+ * Reruns a step with `step`, the function that produced `first`, and returns whether the result is the same.
+ */
 export function sameAgain(
   input: StepInput,
   first: StepResult,

@@ -33,7 +33,8 @@ export class EventLog {
   private steps = 0
   private lastStep: StepRecord | undefined
   /**
-   * The lookup indexes. There is one for each combination of an event type and the fields that a query tests.
+   * The lookup indexes, built on demand. Queries share an index if they have the same event type and test the
+   * same fields.
    */
   private readonly indexes = new Map<string, { read: number; first: Map<string, MessageOrOutput> }>()
 
@@ -45,8 +46,8 @@ export class EventLog {
   }
 
   /**
-   * Adds the new steps to the log. Returns false if the run no longer starts with the steps that were already
-   * added.
+   * Adds any steps of the run that aren't in the log yet. Returns false if the run has been rewound, so that
+   * it no longer starts with the steps in the log.
    */
   update(moments: readonly StepRecord[]): boolean {
     if (moments[this.steps - 1] !== this.lastStep) return false
@@ -90,7 +91,9 @@ export class EventLog {
 
 const logs = { sent: new WeakMap<Model, EventLog>(), announced: new WeakMap<Model, EventLog>() }
 
-/** Returns the up-to-date log of a run. It is rebuilt only after the run has been rewound. */
+/**
+ * Returns the up-to-date log of a run. The log is cached, and is rebuilt only if the run has been rewound.
+ */
 export function eventLog({ model, moments }: Run, verb: Verb): EventLog {
   const cached = logs[verb].get(model)
   if (cached?.update(moments)) return cached

@@ -6,7 +6,7 @@ import { UnknownName } from '../base/unknownName.ts'
 import { ScenarioProblem, type Word } from './problem.ts'
 import { nearest, normalizeQuotes } from './words.ts'
 
-/** Maps words that users often try to the commands to suggest instead. */
+/** Maps words that users often mistake for commands to the commands that they probably meant. */
 const COMMAND_SUGGESTIONS: { readonly [word: string]: string } = {
   undo: 'back',
   wait: 'run',
@@ -55,7 +55,10 @@ function lookalikeProblem(line: string): ScenarioProblem | null {
     : new ScenarioProblem(found.at, lookalikeText(found), found.plain)
 }
 
-/** Returns the column of `name` among the words, where it appears alone or as the name of a setting. */
+/**
+ * Returns the column of `name` among the words, where it appears alone or as the name of a setting. Falls
+ * back to the column of the first word.
+ */
 function columnOf(name: string, words: readonly Word[]): number {
   for (const { text, column } of words) {
     const [before = ''] = text.split('=')

@@ -43,7 +43,8 @@ export function play(
         if (result.view !== null) views.push(result.view)
         verdicts.push(...result.verdicts)
         for (const warning of result.warnings ?? []) onWarning(line, warning)
-        // Scenarios don't print notes, so without this warning an exception in a handler would go unnoticed.
+        // Scenario output omits the notes that report handler exceptions, so report the exception as a
+        // warning.
         const threw = session.run?.moments.slice(stepsBefore).find((step) => step.threw !== null)?.threw
         if (threw) onWarning(line, { column: 0, message: threw.message })
       } catch (error) {
@@ -88,7 +89,10 @@ export function parseScenario(source: string): {
   return { commands, expected }
 }
 
-/** Returns the text of a scenario file with `output` as its expected output. Keeps the file's line endings. */
+/**
+ * Returns the scenario file `source` with its expected output replaced by `output`. Preserves the file's line
+ * endings.
+ */
 export function withExpected(source: string, output: string): string {
   const lines = source.replace(/\r\n?/g, '\n').replace(/\n$/, '').split('\n')
   const separator = lines.findIndex((line) => line.trimEnd() === '----')

@@ -43,7 +43,7 @@ export function isCutShort({ cutShort, moments }: Run): boolean {
 }
 
 /**
- * Returns a warning if a completed replay ended in a different state than the recorded run did, and null
+ * Checks a completed replay against its recording. Returns a warning if the replay has diverged, and null
  * otherwise.
  */
 export function changedSince(session: Session, story: Story): string | null {

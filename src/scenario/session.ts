@@ -33,7 +33,10 @@ export interface Origin {
   readonly clients?: Story['clients'] | undefined
 }
 
-/** A cluster and its history. `worlds[0]` is the initial state, and `worlds[i]` follows `moments[i - 1]`. */
+/**
+ * A cluster and its history. `worlds[0]` is the initial state, and `worlds[i]` is the state after the step
+ * `moments[i - 1]`.
+ */
 export interface Run {
   readonly model: Model
   readonly origin: Origin
@@ -93,7 +96,10 @@ export interface FuzzJob {
 export interface WorkerPool {
   /** Whether the workers are remote, in which case the pool is used even for a single worker. */
   readonly isRemote?: boolean
-  /** Yields runs in seed order, or null while the next one is pending. Stops after the first lost run. */
+  /**
+   * Yields runs in seed order, or null while the next one is pending. Stops after yielding a `LostRun`, which
+   * represents a run that the workers failed to complete.
+   */
   runs(workers: number, job: FuzzJob): Iterable<FuzzRun | LostRun | null>
 }
 
@@ -122,7 +128,7 @@ export interface Command extends Grammar {
   readonly example: string
   /** Executes the command. Throws `ScenarioProblem` without changing the run if the arguments are invalid. */
   run(session: Session, words: readonly Word[]): Result
-  /** Returns completions for the word being typed, given the preceding arguments. */
+  /** Returns completions for the word being typed. `before` holds the preceding arguments. */
   complete(session: Session, before: readonly string[]): readonly string[]
 }
 
@@ -182,7 +188,7 @@ export class Session {
   }
 
   /**
-   * Calls `work`, during which the run is updated in place instead of being copied for each line. As a
+   * Calls `work` in batch mode, where the run is updated in place instead of being copied for each line. As a
    * result, executing a line may modify any `Run` that `work` obtained earlier.
    */
   batch<T>(work: () => T): T {
@@ -263,7 +269,7 @@ export class Session {
     this.written = null
   }
 
-  /** Applies a choice. Throws `ScenarioProblem` at `column` if the choice isn't enabled. */
+  /** Applies a choice. If the choice isn't enabled, throws a `ScenarioProblem` that points to `column`. */
   take(choice: Choice, column = 0): StepRecord {
     const { model } = this.current
     const applied = apply(model, this.world, choice)
@@ -291,8 +297,8 @@ export class Session {
   }
 
   /**
-   * Returns a replay token for the run so far, followed by `trace`. `options` overrides the run's own
-   * options.
+   * Returns a replay token that encodes the steps taken so far plus the additional steps in `trace`.
+   * `options` overrides the run's own options.
    */
   token(trace: readonly Choice[] = [], options: Story['options'] = {}): string {
     const { origin, budgets, model, moments } = this.current
@@ -313,7 +319,8 @@ export class Session {
   }
 
   /**
-   * Returns the timeline from `fromMs` on. If a node is down at that time, its earlier crash is included too.
+   * Returns the timeline from `fromMs` on. If a node is down at that time, the timeline also includes the
+   * crash that took it down.
    */
   timelineView(fromMs = 0): TimelineView {
     const { model, moments, worlds } = this.current

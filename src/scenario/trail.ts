@@ -5,7 +5,10 @@ import type { Model } from '../world/model.ts'
 import type { World } from '../world/world.ts'
 import { ScenarioProblem } from './problem.ts'
 
-/** `worlds[0]` is the initial state, and `worlds[i]` follows `moments[i - 1]`. */
+/**
+ * The states and steps of a run. `worlds[0]` is the initial state, and `worlds[i]` is the state after the
+ * step `moments[i - 1]`.
+ */
 export interface Trail {
   readonly model: Model
   readonly worlds: World[]
@@ -20,17 +23,21 @@ const ALWAYS_STORED = 1024
 /** The number of steps between checkpoints, once a run is longer than `ALWAYS_STORED`. */
 const CHECKPOINT_EVERY = 512
 /**
- * The number of most recent states that are stored. It is small so that discarded states are collected while
- * still in the young generation.
+ * The number of most recent states that are stored. It is small so that the garbage collector can free
+ * discarded states while they are still in the young generation.
  */
 const RECENT = 8
 
-/** The most recently recomputed states of each trail. `from` is the step of the first of these states. */
+/**
+ * Caches the last range of states that was recomputed for each trail. `from` is the step at which the range
+ * starts.
+ */
 const recomputed = new WeakMap<World[], { readonly from: number; readonly worlds: readonly World[] }>()
 
 /**
- * Appends a step. Nodes and clients accumulate data, so storing every state would take quadratic memory. A
- * discarded state is replaced with a getter that recomputes it, so callers still see an ordinary array.
+ * Appends a step and its resulting state. Nodes and clients accumulate data, so storing every state would
+ * take quadratic memory. Instead, older states are replaced with getters that recompute them, so callers
+ * still see an ordinary array.
  */
 export function extend(trail: Trail, world: World, moment: StepRecord): void {
   trail.worlds.push(world)
@@ -48,14 +55,18 @@ export function truncate({ worlds, moments }: Trail, step: number): void {
 }
 
 /**
- * Returns whether the state after `step` is stored permanently. This includes any step in which a handler
- * threw, because that handler may be nondeterministic and so can't be replayed.
+ * Returns whether the state after `step` is stored permanently. That is true for the early steps and for
+ * periodic checkpoints. It is also true if a handler threw in that step, because the handler may be
+ * nondeterministic and so can't be replayed.
  */
 function isCheckpoint({ moments }: Trail, step: number): boolean {
   return step <= ALWAYS_STORED || step % CHECKPOINT_EVERY === 0 || moments[step - 1]!.threw !== null
 }
 
-/** Replays the steps between the two checkpoints around `step`, and caches their states. */
+/**
+ * Recomputes the state after `step` by replaying from the previous checkpoint. Caches all the states up to
+ * the next checkpoint.
+ */
 function recompute(trail: Trail, step: number): World {
   const cached = recomputed.get(trail.worlds)
   const known = cached?.worlds[step - cached.from]

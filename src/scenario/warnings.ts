@@ -14,11 +14,11 @@ export interface Warning {
 export interface Grammar {
   /** A one-line syntax summary, such as `crash NODE [process]`. */
   readonly usage: string
-  /** Returns the number of arguments that the command uses. Any extra ones cause a warning. */
+  /** Returns how many leading arguments the command uses. Any remaining arguments cause a warning. */
   reads?(words: readonly Word[]): number
   /**
-   * Returns the unused arguments. Define this instead of `reads` if they aren't always at the end of the
-   * line.
+   * Returns the arguments that the command doesn't use. Define this instead of `reads` if unused arguments
+   * can appear before the end of the line.
    */
   ignores?(words: readonly Word[]): readonly Word[]
   /** Whether the same setting may appear several times, with every occurrence taking effect. */
@@ -30,7 +30,10 @@ interface Noted {
   readonly warnings?: readonly Warning[]
 }
 
-/** Adds the warnings about a command's arguments to its result, and appends all warnings to the note. */
+/**
+ * Checks a command's arguments and adds any warnings to its result. The text of every warning is also
+ * appended to the result's `note`.
+ */
 export function withWarnings<T extends Noted>(result: T, grammar: Grammar, words: readonly Word[]): T {
   const warnings = [
     ...unusedWords(grammar, words),

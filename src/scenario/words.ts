@@ -40,8 +40,8 @@ export function jsonOf(text: string): Json {
 }
 
 /**
- * Parses a parameter value. Accepts a comma-separated list if the default is an array (`mayStop=c,p1`), and
- * JSON for any parameter (`votes={"rm1":"no"}`).
+ * Parses a parameter value. JSON objects and arrays are always accepted (`votes={"rm1":"no"}`). If the
+ * parameter's default value is an array, a comma-separated list is accepted too (`mayStop=c,p1`).
  */
 export function parseParameter(defaultValue: Json, text: string): Json {
   const json = /^[[{]/.test(text) ? parseJson(text) : null
@@ -108,7 +108,10 @@ export function fractionOf(word: Word): readonly [number, number] {
   return [Number(match[1]), Number(match[2])]
 }
 
-/** Returns the word's text if it is in `list`. Otherwise throws `ScenarioProblem` with the closest match. */
+/**
+ * Returns the word's text if it is in `list`. Otherwise throws a `ScenarioProblem` that suggests the closest
+ * match. `what` names the expected kind of word, and `after` is the column to report if the word is missing.
+ */
 export function oneOf(word: Word | undefined, list: readonly string[], what: string, after: number): string {
   if (word === undefined)
     throw new ScenarioProblem(
@@ -125,8 +128,8 @@ export function oneOf(word: Word | undefined, list: readonly string[], what: str
 }
 
 /**
- * Formats the candidates for an error message. A long list is shortened, and candidates that contain `text`
- * are preferred.
+ * Formats a list of valid words for an error message. A long list is shortened, preferring the words that
+ * contain the user's input, `text`.
  */
 function candidatesText(text: string, list: readonly string[]): string {
   if (list.length <= 20) return list.join(', ') || 'none'

@@ -44,7 +44,9 @@ export function allOutcomes(
   return distinctOutcomes(found, nowUs)
 }
 
-/** In an untimed search, any timer may fire at any point, and handlers can't read the clock. */
+/**
+ * Arms a timer in an untimed search. Deadlines are irrelevant there, because any timer may fire at any point.
+ */
 const UNTIMED: Arm = () => ({ dueUs: 0, fromUs: 0, order: 0 })
 
 /** Returns an `Arm` for a timed search, in which a timer may fire once its minimum delay has elapsed. */
@@ -97,8 +99,9 @@ function* crashes(
   result: StepResult & { kind: 'done' },
 ): Generator<LocalOutcome> {
   const boundaries = result.effects.filter(isVisible).length
-  // A crash before the first effect matters only if it consumes a message, so skip it otherwise. A node that
-  // crashes immediately on startup just stays down, and on a `set` network the message stays in flight.
+  // A crash before the first effect is a distinct outcome only if it consumes a message, so skip it in all
+  // other cases. Timer and start events have no message to consume, and on a `set` network the message stays
+  // in flight.
   const nothingHappened = event.kind !== 'receive' || model.options.wire === 'set'
   for (let after = nothingHappened ? 1 : 0; after < boundaries; after++) {
     const { survivors } = writeAll(slot.disk, firstVisible(result.effects, after), model.options.disk)

@@ -5,7 +5,7 @@ import { type Envelope, linkText } from './world.ts'
 
 /**
  * A message identified by its content. If several identical messages are in flight, a parcel refers to the
- * one that is due first.
+ * one with the earliest scheduled delivery.
  */
 export interface Parcel {
   readonly from: string
@@ -15,8 +15,8 @@ export interface Parcel {
 }
 
 /**
- * A crash in the middle of a step. `after` is the number of visible effects that happen before the crash, and
- * `disk` is an index into `Disk.survivors`.
+ * A crash in the middle of a step. `after` is the number of sends, outputs and disk operations that happen
+ * before the crash. `disk` selects the disk image that survives, as an index into `Disk.survivors`.
  */
 interface CrashPoint {
   readonly after: number
@@ -29,7 +29,7 @@ export interface HandlerPath {
   readonly crash?: CrashPoint
 }
 
-/** The time of a step in a timed search. Without `atUs`, the step happens when it is due. */
+/** The time of a step in a timed search. If `atUs` is omitted, the step happens at its scheduled time. */
 export interface Timed {
   readonly atUs?: number
 }
@@ -53,8 +53,8 @@ export type Choice =
       Timed)
   | ({ readonly kind: 'restart'; readonly node: string } & HandlerPath)
   /**
-   * A node crashes. A numeric `disk` means a power failure, and selects which writes survive it. If `disk` is
-   * `cache`, only the process crashes and no writes are lost.
+   * A node crashes. If `disk` is a number, the crash is a power failure, and the number selects an image from
+   * `Disk.survivors`. If `disk` is `cache`, only the process crashes and no writes are lost.
    */
   | { readonly kind: 'crash'; readonly node: string; readonly disk: number | 'cache' }
   | { readonly kind: 'drop'; readonly parcel: Parcel }
@@ -69,9 +69,9 @@ export type Choice =
   /** The node becomes Byzantine. From now on it may lie, and properties no longer constrain it. */
   | { readonly kind: 'traitor'; readonly node: string }
   /**
-   * A Byzantine node deviates from the protocol by replacing an in-flight message (`instead`) with `body`,
-   * withholding it (`body` is null), or sending an unsolicited message (`instead` is null). It can't spoof
-   * the sender.
+   * A Byzantine node deviates from the protocol by replacing the in-flight message `instead` with `body`. If
+   * `body` is null, the message is withheld. If `instead` is null, `body` is sent unsolicited. The node can't
+   * spoof the sender.
    */
   | {
       readonly kind: 'lie'

@@ -19,8 +19,9 @@ import {
 } from './world.ts'
 
 /**
- * Returns the fault-free subset of `choices`. It consists of deliveries and timers with every handler path,
- * the resumption of paused nodes, and, if anything is waiting for time to pass, one tick without clock drift.
+ * Returns the enabled choices that don't inject a fault: deliveries, timer firings and the resumption of
+ * paused nodes. If a message or timer is waiting for time to pass, the list also includes one tick without
+ * clock drift.
  */
 export function faultFreeChoices(model: Model, world: World, budgets: Budgets): Choice[] {
   return [
@@ -56,8 +57,8 @@ export function choices(model: Model, world: World, budgets: Budgets): Choice[] 
 }
 
 /**
- * Returns the enabled deliveries and timers. In a timed search they happen at the current time, and a timer
- * is enabled only once the node's clock has reached its earliest deadline.
+ * Returns the enabled deliveries and timer firings. In a timed search they happen at the current time, and a
+ * timer is enabled only once its minimum delay has elapsed on the node's clock.
  */
 function events(model: Model, world: World, budgets: Budgets): Choice[] {
   const found: Choice[] = []
@@ -87,8 +88,8 @@ function events(model: Model, world: World, budgets: Budgets): Choice[] {
 }
 
 /**
- * Returns the timers that can fire. These are the ordinary timeouts, plus the end-of-round timer of the node
- * named by `ending`.
+ * Returns the timer firings that are enabled. In a round-based protocol, `ending` is the only node whose
+ * round timer may fire, or null if no node may end its round yet.
  */
 function fires(model: Model, world: World, budgets: Budgets, ending: string | null): Choice[] {
   const { rounds } = model.protocol
@@ -188,7 +189,7 @@ function clockJumpsAndCorruptions(model: Model, world: World, budgets: Budgets):
 /**
  * Returns whether the search is cut off at this state because a budget is exhausted. That is the case if a
  * timer is armed but no timeouts are left. It is also the case if no ticks are left but a message is in
- * flight or a timer is not yet due.
+ * flight or a timer's minimum delay has not yet elapsed.
  */
 export function isCut(model: Model, world: World, budgets: Budgets): boolean {
   const nodes = Object.values(world.nodes)
@@ -200,7 +201,10 @@ export function isCut(model: Model, world: World, budgets: Budgets): boolean {
   )
 }
 
-/** Returns whether a message is in flight or a timer is not yet due, so that advancing time could matter. */
+/**
+ * Returns whether advancing time could matter, because a message is in flight or a timer's minimum delay has
+ * not yet elapsed.
+ */
 function isPending({ wire, nodes, timeUs }: World): boolean {
   const isEarly = ({ timers, clock }: NodeSlot) => timers.some((t) => t.fromUs > localUs(clock, timeUs))
   return wire.length > 0 || Object.values(nodes).some(isEarly)
@@ -238,8 +242,9 @@ function mayCrash(world: World, budgets: Budgets, node: string): boolean {
 }
 
 /**
- * Returns every path through the event's handler. Returns an empty list if the node refuses the event, unless
- * the event is a message that is discarded when refused.
+ * Returns every way that the event's handler can run, given the possible `ctx.pick` results and crash points.
+ * If the node refuses the event, the list is normally empty. The exception is a message under `refusals:
+ * 'consume'`, which can still be delivered and is then discarded.
  */
 function handlerPaths(
   model: Model,

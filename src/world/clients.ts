@@ -35,15 +35,18 @@ export function answeredBy(
 }
 
 /**
- * Returns whether a client is waiting for this reply. With `refusals: 'stay'`, any other reply is refused,
- * like a message without a handler.
+ * Returns whether a client is waiting for this reply. With `refusals: 'stay'`, a reply that the client isn't
+ * waiting for can't be delivered, just like a message that has no handler.
  */
 export function isAwaited(world: Pick<World, 'clients'>, { to, op }: Parcel): boolean {
   const last = world.clients[to]?.at(-1)
   return last !== undefined && last.n === op?.n && last.outcome === 'open'
 }
 
-/** Classifies a reply. As in Maelstrom, an error is definite unless its code is 0 (timeout) or 13 (crash). */
+/**
+ * Returns the outcome that a reply implies. As in Maelstrom, the error codes 0 (timeout) and 13 (crash) leave
+ * the outcome unknown. Any other error means that the operation definitely failed.
+ */
 export function outcomeOf(body: Body): Outcome {
   if (body.type !== 'error') return 'ok'
   const code: Json = body['code'] ?? null

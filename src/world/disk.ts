@@ -58,7 +58,9 @@ export function isDiskEffect(effect: Effect): effect is DiskEffect {
   return ['write', 'append', 'truncate', 'sync'].includes(effect.kind)
 }
 
-/** Returns the disk after a power failure that leaves `survivors[index]`. */
+/**
+ * Returns the disk after a power failure, when its contents have reverted to the image `survivors[index]`.
+ */
 export function survivor(disk: Disk, index: number): Disk {
   const image = disk.survivors[index] ?? disk.survivors[0]!
   return { current: image, survivors: [image] }
@@ -70,8 +72,9 @@ export function hasUnsynced(disk: Disk): boolean {
 }
 
 /**
- * Applies a write to every survivor that can take it. Only a prefix of a log can survive, so a log operation
- * applies only to the images whose log is up to date.
+ * Returns the additional images that a crash could leave if this effect survives. A key write can survive on
+ * top of any image. A log can only survive as a prefix, so a log operation applies only to the images whose
+ * log is up to date.
  */
 function withEffect(disk: Disk, effect: Exclude<DiskEffect, { kind: 'sync' }>): DiskImage[] {
   if (effect.kind === 'write') return disk.survivors.map((image) => imageAfter(image, [effect]))

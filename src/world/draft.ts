@@ -44,8 +44,8 @@ export interface StepRecord {
 export const NONE: readonly never[] = Object.freeze([])
 
 /**
- * Returns an exact-size copy of a list, or a shared empty list. This saves memory, which matters because all
- * step records are retained.
+ * Returns a copy of a list without spare capacity, or a shared instance if the list is empty. This saves
+ * memory, which matters because all step records are retained.
  */
 function orNone<T>(list: readonly T[]): readonly T[] {
   return list.length > 0 ? list.slice() : NONE

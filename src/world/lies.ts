@@ -49,9 +49,9 @@ export function addHeard(heard: readonly Body[], body: Body): readonly Body[] {
 }
 
 /**
- * Returns every set of additional nodes that can become Byzantine within `bound`, smallest first. The nodes
- * in `already` count toward a numeric bound. If `bound` is a list of names, the result is a single set that
- * contains the listed nodes that aren't Byzantine yet.
+ * Returns every set of additional nodes that can become Byzantine, smallest first. `already` lists the nodes
+ * that are Byzantine now. If `bound` is a number, it limits the total, including those nodes. If `bound` is a
+ * list of names, the result is a single set that contains the listed nodes that aren't Byzantine yet.
  */
 export function traitorSets(
   names: readonly string[],

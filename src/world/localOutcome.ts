@@ -24,7 +24,10 @@ export interface LocalOutcome {
 
 type LocalResult = LocalOutcome | { readonly kind: 'refused' }
 
-/** Executes one event at a node along the given handler path. Does not modify `slot`. */
+/**
+ * Executes one event at a node, using the `ctx.pick` results and crash point in `handlerPath`. Does not
+ * modify `slot`.
+ */
 export function localOutcome(
   model: Model,
   name: string,
@@ -102,8 +105,8 @@ export function outcomeOfStep(
   if (result.kind === 'refused') return result
   const { arities } = result
   if (result.kind === 'threw') {
-    // Discard the draft and its effects. A fired timer is still consumed, and a node that fails to start
-    // stays down.
+    // The handler threw, so discard its state changes and effects. A timer that fired is still removed, and a
+    // node that failed to start stays down.
     const after =
       event.kind === 'start'
         ? downNode(slot.disk, slot.clock)

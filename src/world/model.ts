@@ -66,9 +66,11 @@ export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
   /** Returns the node definition for each role. */
   roles(rules: Rules): { readonly [role: string]: AnyNode }
   /**
-   * Assigns a role, peers and a config to each node. Should throw `RangeError` if there are too few nodes. By
-   * default, a node gets the protocol's only role or the role that it is named after (`shop` or `shop2`), all
-   * other nodes as peers, and an empty config.
+   * Assigns a role, peers and a config to each node. Should throw `RangeError` if there are too few nodes.
+   *
+   * By default, a node's role is taken from its name, so `shop` and `shop2` both get the role `shop`. If the
+   * protocol has only one role, every node gets that role. Each node also gets all other nodes as peers, and
+   * an empty config.
    */
   assign?(
     names: readonly string[],
@@ -82,12 +84,16 @@ export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
    * default field values.
    */
   load?(rng: RandomStream, cluster: Cluster, forMs: number): readonly TimedRequest[]
-  /** Situations in which the protocol is known to be fragile. `fuzz` also starts runs from them. */
+  /**
+   * Named states in which the protocol is known to be fragile. `fuzz` starts some of its runs from these
+   * states.
+   */
   readonly situations?: readonly Situation[]
   /**
-   * Returns the messages that a Byzantine node may send in place of `said`. If `said` is null, returns the
-   * messages that the node may send unprompted. A Byzantine node can always withhold and replay messages as
-   * well. By default, it negates one boolean field of a message and fabricates nothing.
+   * Returns the messages that a Byzantine node may send in place of `said`, the message that a correct node
+   * would send. If `said` is null, returns the messages that the node may send unprompted. A Byzantine node
+   * can always withhold and replay messages as well. By default, it negates one boolean field of a message
+   * and fabricates nothing.
    */
   lies?(said: Body | null, liar: Liar): readonly Body[]
   /**
@@ -108,12 +114,13 @@ export interface ProtocolDefinition<Rules extends RuleSet<Rules> = AnyRules> {
    */
   readonly refusals?: 'stay' | 'consume'
   /**
-   * How to treat a delivery that changes nothing. Applies only with `refusals: 'stay'`. Default: `refused`.
+   * Determines whether a delivery that has no effect counts as refused or as handled. Applies only with
+   * `refusals: 'stay'`. Default: `refused`.
    */
   readonly unchanged?: 'refused' | 'handled'
   /**
-   * Returns a short label for a message's arrow in a diagram. The default is the message type. `fits`
-   * verifies a signature, so that the label can flag forgeries.
+   * Returns a short label for a message's arrow in a diagram. The default is the message type. `fits` is a
+   * callback that verifies a signature, so that the label can flag forgeries.
    */
   label?(body: Body, fits?: (by: string, value: Json, signature: Json) => boolean): string
   /**
@@ -135,7 +142,7 @@ export interface Protocol<_Rules = AnyRules> extends ProtocolDefinition {
   assign: NonNullable<ProtocolDefinition['assign']>
 }
 
-/** The type of a protocol's rules: `RulesOf<typeof lock>`. */
+/** Extracts the type of a protocol's rules, as in `RulesOf<typeof lock>`. */
 export type RulesOf<Of extends Protocol> = Of extends Protocol<infer Rules> ? Rules : never
 
 /**
@@ -198,7 +205,7 @@ export interface Situation {
   readonly play: readonly Choice[] | ((model: Model, first: World) => readonly Choice[] | null)
 }
 
-/** A Byzantine node, as passed to a protocol's `lies`. All Byzantine nodes share their knowledge. */
+/** Describes a Byzantine node to a protocol's `lies` function. All Byzantine nodes share their knowledge. */
 export interface Liar {
   readonly self: string
   readonly peers: readonly string[]
@@ -219,7 +226,10 @@ export interface ModelOptions {
   readonly disk: DiskMode
   /** The range of message delays in milliseconds. Untimed searches ignore it. */
   readonly delayMs: readonly [number, number]
-  /** The duration of a disk sync in milliseconds. It delays messages sent after the sync. Default: 0. */
+  /**
+   * The duration of a disk sync in milliseconds. Messages that a handler sends after a sync are delayed by
+   * this amount. Default: 0.
+   */
   readonly forcedWriteMs?: number
   readonly seed: number
   /**

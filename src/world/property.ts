@@ -94,7 +94,10 @@ export interface Property<F extends Value = Value, Output = Body> extends Proper
   readonly says: string
 }
 
-/** A property with its fold type erased. A fold is only ever passed back to the property that created it. */
+/**
+ * A property with its fold type erased. This is safe because a fold is only ever passed back to the property
+ * that created it.
+ */
 export type AnyProperty = Property<Value>
 
 /**

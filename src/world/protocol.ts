@@ -91,7 +91,10 @@ export function assignAlike(
   )
 }
 
-/** The default `assign`. Each node gets the only role, or else the role that it is named after. */
+/**
+ * The default `assign`. Each node gets the role that it is named after, unless the protocol has only one
+ * role, in which case every node gets that role.
+ */
 function assignByName(
   protocol: string,
   roles: readonly string[],
@@ -213,8 +216,9 @@ function unknown(what: string, word: string, among: object = {}): UnknownName {
 }
 
 /**
- * Maps the `roles` function of each built-in protocol to its nullable settings. A variant shares that
- * function and so counts as built in, but a protocol that defines its own nodes doesn't.
+ * Maps each built-in protocol to the names of its nullable settings. The key is the protocol's `roles`
+ * function. A variant shares that function and so counts as built in, but a protocol that defines its own
+ * nodes doesn't.
  */
 const builtInRoles = new WeakMap<Protocol['roles'], readonly string[]>()
 

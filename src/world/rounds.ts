@@ -12,8 +12,8 @@ interface Turn {
 }
 
 /**
- * Given each node's current round, returns the turn of the first node that is in the lowest round. Returns
- * null if no round is in progress.
+ * Returns the node that must end its round next, which is the first node in the lowest round. `rounds` holds
+ * each node's current round, or null for a node that isn't in one. Returns null if no round is in progress.
  */
 export function turnOf(rounds: readonly (number | null)[]): Turn | null {
   let [node, min, max] = [-1, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]

@@ -9,8 +9,8 @@ import { sameTimer } from './timers.ts'
 import { type Envelope, linkText, localUs, type NodeSlot, trueSpanUs } from './world.ts'
 
 /**
- * Applies a choice, or returns the reason why it isn't enabled. A refused choice may still have advanced time
- * and consumed random numbers, but changes nothing else.
+ * Applies a choice to the draft, or returns the reason why the choice isn't enabled. Even a refused choice
+ * may advance the draft's time and consume random numbers, but it changes nothing else.
  */
 export function take(draft: Draft, choice: Choice): string | { envelope: Envelope | null } {
   const { world } = draft
@@ -104,8 +104,8 @@ export function take(draft: Draft, choice: Choice): string | { envelope: Envelop
       const slot = world.nodes[choice.node]
       if (slot === undefined) return `${choice.node} is no node`
       draft.setSlot(choice.node, setClock(slot, choice, world.timeUs))
-      // Random runs set every clock at the start, even if its rate stays the same. That doesn't count as a
-      // disturbance.
+      // A change that leaves the clock as it was isn't reported to properties as a disturbance. Random runs
+      // make such changes, because they set every clock at the start.
       const isUnchanged = choice.stepUs === 0 && sameRate(choice.rate ?? slot.clock.rate, slot.clock.rate)
       draft.spend('clockSteps', isUnchanged ? null : 'clock')
       return { envelope: null }
@@ -178,7 +178,10 @@ function lie(draft: Draft, choice: Choice & { kind: 'lie' }): string | { envelop
   return { envelope: altered ?? envelope }
 }
 
-/** Advances time. Clocks listed in `rates` revert to their previous rate afterward. */
+/**
+ * Advances time to `untilUs`. The clocks listed in `rates` run at those rates during the wait, and revert to
+ * their previous rates afterward.
+ */
 function wait(draft: Draft, { untilUs, rates }: Choice & { kind: 'wait' }): void {
   const { world } = draft
   if (rates === undefined) {
@@ -205,8 +208,8 @@ function notInFlight(parcel: Parcel): string {
 }
 
 /**
- * Returns the slot after its clock jumps or changes rate. Timers measure elapsed local time, so a faster
- * clock makes an armed timer fire earlier, whereas a jump doesn't affect it.
+ * Returns a node's state after its clock jumps or changes rate. Timers measure elapsed local time, so
+ * speeding up the clock makes an armed timer fire earlier, whereas a jump doesn't affect the timer.
  */
 function setClock(
   slot: NodeSlot,

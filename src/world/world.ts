@@ -26,8 +26,8 @@ export interface Timer {
 }
 
 /**
- * A node's local clock. At real time `sinceUs` its reading was `localUs`, and it has run at the rate `rate[0]
- * / rate[1]` since then.
+ * A node's local clock. It showed `localUs` at the real time `sinceUs`, and has run at a constant rate since
+ * then. `rate` is relative to real time, as a numerator and a denominator.
  */
 export interface Clock {
   readonly rate: readonly [number, number]
@@ -62,7 +62,7 @@ export interface NodeSlot {
   readonly disk: Disk
 }
 
-/** Returns the slot of a crashed node, which retains only its disk and clock. */
+/** Returns the state of a crashed node, which retains only its disk and clock. */
 export function downNode(disk: Disk, clock = TRUE_CLOCK): NodeSlot {
   return { up: false, paused: false, clock, state: null, timers: [], disk }
 }
@@ -99,7 +99,7 @@ export interface World {
   readonly traitors: readonly string[]
   /** The distinct messages that Byzantine nodes have received and can replay, in canonical order. */
   readonly heard: readonly Body[]
-  /** The current fold of each property, in the order of `Model.properties`. */
+  /** Each property's summary of the observations so far (its fold), in the order of `Model.properties`. */
   readonly folds: readonly Value[]
   readonly spent: Spent
   /** The number of values drawn from each named random stream. */
@@ -129,13 +129,13 @@ export function envelopeText(envelope: Pick<Envelope, 'from' | 'to' | 'body' | '
   return `${envelope.to}<${envelope.from} ${canonicalText(envelope.body)}${op}`
 }
 
-/** Serializes a node's slot without its timer deadlines. */
+/** Serializes a node's state, omitting its timer deadlines. */
 export function slotText(slot: NodeSlot): string {
   const clock = slot.clock === TRUE_CLOCK ? '' : canonicalText(slot.clock)
   return textOfSlot(slot, clock, () => '')
 }
 
-/** Serializes a node's slot, including its local time at `timeUs` and the time remaining on each timer. */
+/** Serializes a node's state, including its local time at `timeUs` and the time remaining on each timer. */
 export function timedSlotText(slot: NodeSlot, timeUs: number): string {
   const nowUs = localUs(slot.clock, timeUs)
   return textOfSlot(slot, ` at ${nowUs}`, ({ fromUs }) =>
@@ -160,8 +160,8 @@ export function placesOf(wire: readonly Pick<Envelope, 'from' | 'to'>[]): number
 }
 
 /**
- * Serializes a message together with its position in the link's queue. Identical messages sort next to each
- * other, ordered by position.
+ * Serializes a message together with `place`, its position in the link's queue. When the texts are sorted,
+ * identical messages are adjacent and ordered by position.
  */
 export function placedText(parcel: Pick<Envelope, 'from' | 'to' | 'body' | 'op'>, place: number): string {
   return place === 0 ? envelopeText(parcel) : `${envelopeText(parcel)}\0${String.fromCharCode(place)}`

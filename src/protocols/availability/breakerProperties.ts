@@ -1,5 +1,6 @@
 /**
- * The properties of a circuit breaker: it shields a failing service and lets calls through after recovery.
+ * The properties of a circuit breaker, which must shield a failing service and let calls through again once
+ * the service recovers.
  */
 import { property } from '../../world/property.ts'
 import type { Mode } from './breakerState.ts'
@@ -61,7 +62,10 @@ export const spares = property<Calls>({
   judge: { kind: 'always', broken: ({ why }) => why },
 })
 
-/** Explains why a call should not have been sent, or returns null. `calls` is the sliding window size. */
+/**
+ * Returns the reason why the breaker should have blocked a call, or null if the call was allowed. `calls` is
+ * the size of the sliding window.
+ */
 function violationOf({ mode, probes, failures }: Calls, node: string, calls: number): string | null {
   if (mode === 'open') return `${node} sent a call while its breaker was open`
   if (mode === 'half-open' && probes <= 0) return `${node} sent one probe too many`

@@ -6,7 +6,7 @@ export type Mode = 'closed' | 'open' | 'half-open'
 /**
  * Returns the breaker's next state, or null if it doesn't change. `outcomes` holds the most recent results
  * (true for a success). Once there are `windowSize` of them, the breaker opens if the failure rate is at
- * least `percent`.
+ * least `percent`, and closes otherwise.
  */
 export function nextMode(
   mode: Mode,

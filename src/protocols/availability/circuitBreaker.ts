@@ -9,7 +9,10 @@ import { recovers, spares } from './breakerProperties.ts'
 import { type Mode, nextMode } from './breakerState.ts'
 
 interface BreakerRules {
-  /** Returns true if a call may be sent. `probesSent` counts the calls since the breaker became half-open. */
+  /**
+   * Returns true if a call may be sent. `probesSent` counts the calls since the breaker became half-open, and
+   * `probes` is the maximum number of such calls.
+   */
   mayAsk(mode: Mode, probesSent: number, probes: number): boolean
   /**
    * Returns true if a call's outcome is recorded. `isCurrent` is false if the breaker changed state while the
@@ -42,7 +45,7 @@ type ToShop =
 
 type Client = { readonly from: string; readonly op: OperationId | null }
 
-/** A pending call for suggestions, made for a checkout or a page refresh. */
+/** A pending call to the suggestion service, made for a checkout or a page refresh. */
 interface Call {
   /** The client to reply to, or null for a page refresh. */
   readonly client: Client | null
@@ -55,7 +58,7 @@ interface State {
   /** The sliding window of outcomes since the last state transition (true for a success). */
   outcomes: boolean[]
   probesSent: number
-  /** Pending calls, keyed by order or page. */
+  /** Pending calls, keyed by order ID or page name. */
   calls: { [order: string]: Call }
 }
 

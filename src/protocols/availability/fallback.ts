@@ -9,7 +9,7 @@ import { property } from '../../world/property.ts'
 import { defineProtocol } from '../../world/protocol.ts'
 
 const rules = {
-  /** Handles the timeout of an optional service. */
+  /** Decides what the shop does when an optional service times out: answer without it or keep waiting. */
   late: (act: { answerWithout(): void; wait(): void }): void => act.answerWithout(),
 }
 
@@ -68,7 +68,7 @@ const advice = defineNode<object, { readonly type: 'ask'; readonly order: string
 
 type Orders = { readonly [order: string]: string | null }
 
-/** Records the harvest of each order's response, or null while the order is pending. */
+/** Records how complete each order's response was (its harvest), or null while the order is pending. */
 function trackOrders(orders: Orders, seen: Observation): Orders {
   if (seen.kind === 'invoke') return { ...orders, [String(seen.body['order'])]: null }
   if (seen.kind !== 'return') return orders
@@ -98,7 +98,7 @@ export const yields = property<Orders>({
   },
 })
 
-/** Harvest is the fraction of the data that a response includes. */
+/** Harvest is the fraction of the data that a response includes. This property requires 100%. */
 export const harvest = property<Orders>({
   name: 'Harvest',
   says: 'Harvest: every answer is whole',

@@ -18,7 +18,10 @@ export type Policy = {
   readonly limit: Limit
   /** The maximum queue length. */
   readonly queue: Limit
-  /** With `hopeless`, the service drops calls that it cannot finish before the client times out. */
+  /**
+   * The load shedding policy. With `hopeless`, the service drops calls that it cannot finish before the
+   * client times out.
+   */
   readonly skips: 'nothing' | 'hopeless'
 }
 
@@ -52,7 +55,7 @@ export type Overload = {
   taken: number
   /** The number of queued calls that have already timed out. The queue is FIFO, so they are at its head. */
   vain: number
-  /** The time at which the server becomes free, or null if it is idle. */
+  /** The time at which the server finishes its current work or stall, or null if it is idle. */
   busyUntilUs: number | null
   /** Whether a client is still waiting for the call that the server is processing. */
   isUseful: boolean

@@ -45,7 +45,8 @@ function stock(rule: typeof rules) {
   const scheduleJob = (ctx: Context<Config>) => ctx.arm('night', ctx.config.nightMs)
   return defineNode<{ errors: string[] }, ToStock, Config>({
     start(ctx) {
-      // The node may have crashed after the write but before emitting the output.
+      // Report all shipped orders again, because the node may have crashed after recording an order but
+      // before emitting the output.
       for (const order of ctx.disk.keys()) ctx.output({ type: 'shipped', order })
       scheduleJob(ctx)
       return { errors: [] }

@@ -16,8 +16,8 @@ interface State {
   now: Overload
   startedMs: number
   /**
-   * Statistics for each second since startup. Elapsed time is derived from their count, because the clock may
-   * jump.
+   * Statistics for each second since startup. The simulation derives elapsed time from the length of this
+   * list, because the node's clock may jump.
    */
   seconds: SecondStats[]
 }

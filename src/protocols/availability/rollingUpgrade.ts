@@ -30,8 +30,8 @@ type Show = { readonly type: 'show' }
 type Ask = { readonly type: 'ask' }
 
 /**
- * Creates a server that fetches a price from its peer for each client request, and serves its peer's requests
- * in turn.
+ * Creates a server that answers each client request by fetching a price from its peer. It also answers the
+ * peer's price requests.
  */
 function server(rule: typeof rules) {
   const versionOf = (ctx: Context<Config>) => (ctx.config.version === 'old' ? OLD : rule)

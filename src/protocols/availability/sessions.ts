@@ -49,8 +49,8 @@ function begin(state: BalancerState, message: Message<Ask>, ctx: Context<Balance
 }
 
 /**
- * Forwards the request to the user's instance. After trying the last instance, the balancer waits without a
- * timeout.
+ * Forwards the request to the user's instance and starts the failover timer. If this is the last untried
+ * instance, no timer is started and the balancer waits indefinitely.
  */
 function forward(state: BalancerState, user: string, ctx: Context<BalancerConfig>): void {
   const { message, asked } = state.open[user]!

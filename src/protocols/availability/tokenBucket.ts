@@ -8,8 +8,8 @@ import { defineProtocol } from '../../world/protocol.ts'
 import { answered } from '../shared/clients.ts'
 
 /**
- * The state of the bucket when a call arrives. The level is measured in milliseconds, and one token is worth
- * `everyMs`.
+ * The state of the bucket when a call arrives. The fill level (`contentMs`) and the capacity (`fullMs`) are
+ * measured in milliseconds of refill time, so one token equals `everyMs`.
  */
 export interface Bucket {
   readonly contentMs: number
@@ -22,7 +22,7 @@ export interface Bucket {
 }
 
 const rules = {
-  /** Returns the current level of the bucket. */
+  /** Returns the bucket's fill level after refilling it for the time since the previous call. */
   refill: ({ contentMs, fullMs, lastMs, nowMs }: Bucket): number =>
     Math.min(fullMs, contentMs + Math.max(0, nowMs - lastMs)),
   /** Returns true if the call consumes a token. */
@@ -60,8 +60,8 @@ const limiter = (rule: typeof rules) =>
   })
 
 /**
- * The capacity in use, in milliseconds. Each admitted call adds `everyMs`, and the total drains as time
- * passes.
+ * Tracks how much of the rate limit has been used, in milliseconds. Each admitted call adds one token's worth
+ * (`everyMs`) to `usedMs`, which drains as time passes.
  */
 type Usage = { readonly usedMs: number; readonly atMs: number; readonly why: string | null }
 

@@ -28,18 +28,21 @@ type Message = { readonly type: 'order'; readonly path: Path; readonly value: Or
 interface OralMessagesRules {
   /** Returns the number of rounds: one for the commander, plus one per traitor tolerated. */
   rounds(m: number): number
-  /** Checks that the path ends with the sender. By assumption A2, the receiver knows who sent a message. */
+  /**
+   * Checks that the path ends with the actual sender. By the paper's assumption A2, the receiver knows who
+   * sent a message.
+   */
   mayBelieve(from: string, path: Path): boolean
   /** Returns the order to relay after receiving `order`. */
   relay(order: Order): Order
   /**
-   * Returns the substitute for a missing order, or null for none. By assumption A3, the absence of a message
-   * can be detected.
+   * Returns the order to use in place of one that never arrived, or null to leave it out. By the paper's
+   * assumption A3, the absence of a message can be detected.
    */
   absent(): Order | null
   /**
-   * Returns the orders that count toward one general's value. The orders in `own` came directly from that
-   * general, and those in `others` were relayed by other lieutenants.
+   * Returns the orders to include in the majority vote on what one general said. The orders in `own` came
+   * directly from that general, and those in `others` were relayed by other lieutenants.
    */
   counted(own: readonly Order[], others: readonly Order[]): readonly Order[]
   /** Picks one of the orders. When there is no majority, all lieutenants must pick the same one. */
@@ -82,7 +85,10 @@ function lieutenant(rule: OralMessagesRules) {
       ctx.send(peer, { type: 'order', path: [...path, ctx.self], value: rule.relay(order) })
   }
 
-  /** Computes the order to attribute to the last general on `path` (OM(m), step 3). */
+  /**
+   * Determines which order the last general on `path` sent, by taking a recursive majority of the direct and
+   * relayed orders (OM(m), step 3).
+   */
   function orderOf(state: Lieutenant, ctx: Context<LieutenantConfig>, path: Path): Order {
     const own = state.said.get(path.join(' '))
     if (path.length >= rounds(ctx)) return own ?? DEFAULT_ORDER
@@ -102,7 +108,8 @@ function lieutenant(rule: OralMessagesRules) {
       order(state, { from, body: { path, value } }, ctx) {
         const expected = pathsTo(ctx, path.length).some((one) => one.join(' ') === path.join(' '))
         if (!expected || path.length > rounds(ctx) || !rule.mayBelieve(from, path)) return ctx.refuse()
-        // Only the first order for a path counts, even if it was a default that stood in for a missing order.
+        // Accept only one order per path. If a default was already substituted for a missing order, the late
+        // order is refused too.
         if (state.decided || state.said.has(path.join(' '))) return ctx.refuse()
         storeOrder(state, ctx, path, value)
       },
@@ -130,7 +137,10 @@ function pathsTo(ctx: Context<LieutenantConfig>, length: number): readonly Path[
   return all.filter((path) => path.length === length)
 }
 
-/** Returns `path` and all its extensions through `peers`, up to `maxLength`. No general appears twice. */
+/**
+ * Returns `path` and every path that extends it with generals from `peers`, up to `maxLength` generals in
+ * total. No general appears twice in a path.
+ */
 function pathsThrough(peers: readonly string[], path: Path, maxLength: number): readonly Path[] {
   if (path.length > maxLength) return []
   return [path, ...without(peers, path).flatMap((peer) => pathsThrough(peers, [...path, peer], maxLength))]

@@ -4,9 +4,9 @@ import type { Body } from '../../node/node.ts'
 import type { Liar } from '../../world/model.ts'
 
 /**
- * Returns the messages that a Byzantine replica may send instead of `said`. If `said` is null, returns the
- * messages that it may send unprompted. The messages carry conflicting commands, or they omit or forge
- * certificates.
+ * Returns the messages that a Byzantine replica may send instead of `said`, the message that a correct
+ * replica would send. If `said` is null, returns the messages that the replica may send unprompted. The
+ * messages carry conflicting commands, or they omit or forge certificates.
  */
 export function pbftLies(said: Body | null, liar: Liar): readonly Body[] {
   const heard = [

@@ -18,7 +18,8 @@ function executedByCorrect({
 }
 
 /**
- * Correct replicas agree on the command at each sequence number. Replicas emit `execute { index, command }`.
+ * Requires correct replicas to agree on the command at each sequence number. Replicas must emit an `execute {
+ * index, command }` output for each command that they execute.
  */
 export const loyalAgreement = property<History>({
   name: 'Agreement',
@@ -43,7 +44,10 @@ export const loyalAgreement = property<History>({
   },
 })
 
-/** Keeps a search from passing vacuously, since replicas that execute nothing never disagree. */
+/**
+ * Requires that at least one run executes a command. This keeps a search from passing vacuously, since
+ * replicas that execute nothing never disagree.
+ */
 export const loyalExecutes = property<boolean>({
   name: 'SomeExecute',
   says: 'Some execute: in some run a replica executes a command',

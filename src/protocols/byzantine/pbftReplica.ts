@@ -34,7 +34,8 @@ type Message =
 
 export type PbftRules = {
   /**
-   * Returns the quorum size for `n` replicas with up to `f` faults. Any two quorums share a correct replica.
+   * Returns the quorum size for `n` replicas, of which up to `f` are faulty. Any two quorums must have a
+   * correct replica in common.
    */
   quorum(n: number, f: number): number
   /** Returns the number of view-change messages needed to start a new view. */
@@ -43,13 +44,19 @@ export type PbftRules = {
   waitsForCommit(): boolean
   /** Whether a replica may prepare a second command for the same view and sequence number. */
   preparesTwo(): boolean
-  /** Returns the command that a new view re-proposes for a sequence number, or null if none was prepared. */
+  /**
+   * Returns the command that a new view re-proposes for a sequence number, given the prepared certificates
+   * for that number. Returns null if there are none.
+   */
   repeated(certificates: readonly Certificate[]): string | null
   /** Checks a signature. */
   believes(verify: Context['verify'], by: string, value: Json, signature: string): boolean
   /** Whether backups validate a new-view message against the view-change messages that it carries. */
   checksNewView(): boolean
-  /** Returns how long a replica waits in `view` before it starts a view change. */
+  /**
+   * Returns how long a replica waits for progress before it starts a view change. `view` is the current view
+   * number.
+   */
   timeout(baseMs: number, view: number): number
 }
 
@@ -114,8 +121,9 @@ export function pbftReplica(rule: PbftRules) {
     wanted.size > 0 || [...accepted.keys()].some((seq) => !committed.has(seq))
 
   /**
-   * Restarts or stops the view-change timer after progress. New requests must not restart the timer;
-   * otherwise a busy client could keep a silent primary from being replaced.
+   * Called after the replica makes progress. Restarts the view-change timer if work is still pending, and
+   * stops it otherwise. New requests must not restart the timer, because a busy client could then keep a
+   * silent primary from being replaced.
    */
   function resetTimer(state: PbftState, ctx: Context<Config>): void {
     if (isWaiting(state)) startTimer(state, ctx)
@@ -196,8 +204,8 @@ export function pbftReplica(rule: PbftRules) {
   }
 
   /**
-   * Commits a proposal and executes commands in sequence order. A command that has already been executed is
-   * not executed again when a new view re-proposes it.
+   * Marks a proposal as committed, then executes the committed commands in sequence order up to the first
+   * gap. A command that has already been executed is not executed again when a new view re-proposes it.
    */
   function execute(state: PbftState, ctx: Context<Config>, { seq, command }: Proposal): void {
     const before = state.executed

@@ -28,21 +28,27 @@ interface SignedMessagesRules {
   rounds(m: number): number
   /** Checks every signature in the chain. */
   mayBelieve(order: Order, chain: Chain, verify: Context['verify']): boolean
-  /** Checks that the signers are distinct. Otherwise a single traitor could build a chain of any length. */
+  /**
+   * Checks that the signers are distinct. Without this check, a single traitor could build a chain of any
+   * length.
+   */
   mayHaveSigned(signers: readonly string[]): boolean
   /**
-   * Checks that an order received in round r has at least r signatures. Otherwise a traitor could send an
-   * order too late for it to be relayed. This rule is from Dolev & Strong 1983; the original paper uses a
-   * timeout for each hop instead.
+   * Checks that an order received in round r has at least r signatures. Without this check, a traitor could
+   * send an order too late for it to be relayed. This rule is from Dolev & Strong 1983; the original paper
+   * uses a timeout for each hop instead.
    */
   inTime(signatures: number, round: number): boolean
   /** Adds an order to the set of received orders. Duplicates have no effect. */
   keep(orders: readonly Order[], order: Order): readonly Order[]
-  /** Whether a lieutenant relays `order`. Every new order must be relayed. */
+  /**
+   * Returns whether a lieutenant must relay `order`, given the `orders` that it has already received. Every
+   * new order must be relayed.
+   */
   mustRelay(orders: readonly Order[], order: Order): boolean
   /**
-   * Picks one of the orders. Two different orders prove that the commander is a traitor, and all lieutenants
-   * must then pick the same one.
+   * Picks the order to obey from those received. If there are two different orders, the commander is a
+   * traitor, and all loyal lieutenants must pick the same one.
    */
   decide(orders: readonly Order[]): Order
 }

@@ -11,9 +11,11 @@ export type StorageRules = {
    * far.
    */
   accepts(token: number, highest: number): boolean
-  /** Returns true if reads, like writes, raise the highest token and so fence off older holders. */
+  /**
+   * Returns true if a read updates the highest token seen, as a write does, and so fences off older holders.
+   */
   marksReads(): boolean
-  /** Makes a read's token durable before the storage replies. */
+  /** Makes the highest token durable after a read has updated it. Called before the storage replies. */
   forceMark(ctx: Context): void
 }
 

@@ -18,7 +18,7 @@ interface FencingTokenRules extends LockRules {
    * Returns true if the storage accepts a write with this token. `highest` is the highest token seen so far.
    */
   accepts(token: number, highest: number): boolean
-  /** Returns true if a worker may send its write under a lease that expires at `untilMs`. */
+  /** Returns true if a worker may send its write. `untilMs` is the time at which its lease expires. */
   mayUse(nowMs: number, untilMs: number): boolean
 }
 
@@ -52,7 +52,7 @@ interface WorkerState {
   puts: Message<Put>[]
   /** The pending lease request. */
   asked: { readonly id: string; readonly askedMs: number } | null
-  /** The lease under which the current write was sent. */
+  /** The lease that authorized the write in progress, or null if the worker has no lease. */
   lease: { readonly id: string; readonly token: number } | null
 }
 

@@ -16,8 +16,8 @@ export interface LockRules {
 
 export const lockRules = {
   mayGrant: (isFree: boolean) => isFree,
-  // A holder measures the term from the time of its request. If the request waited in the queue for a full
-  // term, the lease would already have expired when it was granted.
+  // Make the requester retry, because a holder measures the term from the time of its request. If the request
+  // waited in the queue for a full term, the lease would already have expired when it was granted.
   keepsQuestions: () => false,
 }
 
@@ -42,8 +42,8 @@ export interface LockState {
 }
 
 /**
- * Returns the lock's handlers. `sendGrant` sends a lease to its holder in the calling protocol's message
- * format.
+ * Returns the lock's handlers. The caller provides `sendGrant`, which sends a lease to its holder in the
+ * protocol's own message format.
  */
 export function leaseLock(
   rule: LockRules,

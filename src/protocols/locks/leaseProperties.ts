@@ -52,7 +52,8 @@ export const noOvertaking = property<boolean>({
 })
 
 /**
- * Checks that in some run a read is served from a cache, so that the other properties don't hold vacuously.
+ * Requires that at least one run serves a read from a cache after a write. This ensures that the other
+ * properties don't hold vacuously.
  */
 export const readsFromCopy = property<boolean>({
   name: 'ReadsFromCopy',
@@ -71,7 +72,10 @@ type Reads = {
   readonly twice: string | null
 }
 
-/** Only the first read at each cache may miss. This assumes that a cache's reads don't overlap. */
+/**
+ * Requires that only the first read at each cache is a cache miss. This assumes that a cache's reads don't
+ * overlap.
+ */
 export const readsLocally = property<Reads>({
   name: 'ReadsLocally',
   says: 'Reads locally: of the reads at a cache only the first has to ask the server',
@@ -126,7 +130,10 @@ export const fencedMonotonic = property<Fence>({
 
 type Outstanding = { readonly number: number; readonly twice: string | null }
 
-/** Checks only the server's view. A holder may still believe that its expired lease is valid. */
+/**
+ * Requires that at most one lease is outstanding from the server's point of view. A holder may still believe
+ * that its expired lease is valid.
+ */
 export const singleGrant = property<Outstanding>({
   name: 'SingleGrant',
   says: 'Single grant: the server never has two leases out that have not ended by its own clock',

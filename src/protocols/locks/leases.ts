@@ -18,7 +18,10 @@ import {
   readsLocally,
 } from './leaseProperties.ts'
 
-/** A lease as its holder receives it. `askedMs` and `grantedMs` are read from the holder's clock. */
+/**
+ * A granted lease. `askedMs` is when the holder sent its request, and `grantedMs` is when the grant arrived.
+ * Both times are read from the holder's clock.
+ */
 export interface LeaseGrant {
   readonly askedMs: number
   readonly grantedMs: number
@@ -34,7 +37,10 @@ interface LeaseRules {
   until(lease: LeaseGrant): number
   /** Returns true if a grant carries an absolute expiry time from the server's clock. */
   isDated(): boolean
-  /** Returns true if a holder may serve a read from its cache, under a lease that expires at `untilMs`. */
+  /**
+   * Returns true if a holder may serve a read from its cache. `untilMs` is the time at which its lease
+   * expires.
+   */
   mayRead(nowMs: number, untilMs: number): boolean
   /**
    * Returns the number of pending reads that a grant may serve. `pendingAtRequest` is the number of reads
@@ -57,15 +63,15 @@ interface LeaseRules {
 }
 
 const rules: LeaseRules = {
-  // Measure from the request rather than the reply, because the server's term began somewhere between the
-  // two.
+  // Measure the term from when the request was sent, not from when the grant arrived, because the server
+  // started the term at some point between the two.
   until: ({ askedMs, termMs, drift, endsMs }) => endsMs ?? askedMs + safeLeaseMs(termMs, drift),
   // Clocks agree on durations to within their drift, but they may disagree on absolute times.
   isDated: () => false,
   // Check the clock on every read, because an expiry timer could fire late.
   mayRead: (nowMs, untilMs) => nowMs < untilMs,
-  // If the lease has expired, serve only the reads that preceded the request. A newer value may have been
-  // written before the later reads began.
+  // If the lease has already expired, serve only the reads that began before the lease was requested. A newer
+  // value may have been written before the later reads began.
   answered: (isLive, pendingAtRequest, pendingNow) => (isLive ? pendingNow : pendingAtRequest),
   mayWrite: (leases) => leases === 0,
   // Granting leases while a write is waiting could starve the write.
@@ -73,7 +79,7 @@ const rules: LeaseRules = {
   notes: () => true,
   expires: () => true,
   patienceMs: () => null,
-  // A restarted server has forgotten its leases, but they all expire within one term.
+  // A restarted server has forgotten its leases, but they all expire within one term, so it waits that long.
   recoverMs: (termMs) => termMs,
 }
 
@@ -257,7 +263,8 @@ function holder(rule: LeaseRules) {
       },
       recall(state, { from, body: { id } }, ctx) {
         if (state.lease?.id === id) state.lease = null
-        // The grant may still be in flight. Sending a new request ensures that the old grant will be ignored.
+        // The grant for the recalled lease may still be in flight. Sending a new request ensures that the old
+        // grant will be ignored.
         if (state.asked?.id === id) requestLease(state, ctx)
         ctx.send(from, { type: 'approve', id })
       },

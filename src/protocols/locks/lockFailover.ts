@@ -18,7 +18,7 @@ const rules: LockFailoverRules = { awaitsCopy: () => true }
 
 type Config = {
   readonly termMs: number
-  /** The master's replica, or null on the replica itself. */
+  /** The name of this server's replica, or null if this server is itself the replica. */
   readonly replica: string | null
 }
 
@@ -34,7 +34,10 @@ type ToServer =
 
 const untilMs = (ctx: Context<Config>) => ctx.now() + ctx.config.termMs
 
-/** Acquires the lock for a worker. Returns false if the lock is already held under another ID. */
+/**
+ * Tries to acquire the lock for a worker. Returns false if a different request holds the lock and it hasn't
+ * expired.
+ */
 function tryAcquire(state: Server, id: string, worker: string, ctx: Context<Config>): boolean {
   if (state.lock !== null && state.lock.id !== id && ctx.now() < state.lock.untilMs) return false
   state.lock = { id, worker, untilMs: untilMs(ctx) }
@@ -45,7 +48,8 @@ const server = (rule: LockFailoverRules) =>
   defineNode<Server, ToServer, Config>({
     start(ctx) {
       const isMaster = ctx.config.replica !== null || ctx.disk.read('promoted') === true
-      // A restart loses the lock state, but a worker may still hold the lock.
+      // A restart loses the lock state, but a worker may still hold the lock, so treat the lock as held for
+      // one full term.
       const unknown = { id: 'unknown', worker: 'unknown', untilMs: untilMs(ctx) }
       return { lock: ctx.boot === 'restart' ? unknown : null, isMaster }
     },

@@ -43,8 +43,8 @@ function isCurrentReply(state: LockWorker, { id }: Reply, ctx: Context<Config>):
 
 /**
  * Creates a worker whose peers are the lock servers. `quorum` maps the number of servers to the number of
- * grants required. The worker measures the lock's validity on its own clock, starting from its request. It
- * works for `workMs` and then releases the lock, even if the lock has expired by then.
+ * grants required. The worker measures the lock's term on its own clock, starting when it sends the request.
+ * Once it has the lock, it works for `workMs` and then sends a release, even if the lock has expired by then.
  */
 export const lockWorker = (quorum: (servers: number) => number) =>
   defineNode<LockWorker, Reply, Config>({
@@ -100,8 +100,8 @@ export const lockWorker = (quorum: (servers: number) => number) =>
   })
 
 /**
- * Releases the lock on every server that has not denied the request, because a server's grant may have been
- * lost in transit.
+ * Releases the lock on every server that has not denied the request. This includes servers that haven't
+ * replied, because their grants may have been lost in transit.
  */
 function release(state: LockWorker, ctx: Context<Config>): void {
   state.phase = 'idle'

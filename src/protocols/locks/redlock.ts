@@ -31,8 +31,8 @@ const rules: RedlockRules = {
 
 interface Server {
   /**
-   * The current lock. As in Redis, its expiry is an absolute time on the server's clock rather than a
-   * duration.
+   * The current lock, or null. As in Redis, its expiry is an absolute time on the server's clock rather than
+   * a duration.
    */
   lock: { readonly id: string; readonly untilMs: number } | null
 }

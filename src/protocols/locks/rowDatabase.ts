@@ -7,8 +7,8 @@ export type Rows = { readonly [row: string]: Row }
 
 /**
  * A request to lock a row. Each app numbers its transactions in increasing order, and a transaction begins
- * with its first lock request. The reply carries a connection number, which becomes invalid when the database
- * restarts.
+ * with its first lock request. The reply carries a connection number, which the app includes in later
+ * requests. The number becomes invalid when the database restarts.
  */
 export type Lock = {
   readonly type: 'lock'
@@ -23,9 +23,14 @@ export type Commit = {
   readonly tx: number
   /** The connection number, or null if the transaction holds no locks. */
   readonly connection: number | null
-  /** The row versions to validate before committing. */
+  /**
+   * The row versions that the app read. The transaction aborts if any of these rows has changed since then.
+   */
   readonly versions: { readonly [row: string]: number }
-  /** The row to write, with the value that the app had read from it. Null for a read-only transaction. */
+  /**
+   * The row to write, its new `value` and the value that the app `read` from it earlier. Null for a read-only
+   * transaction.
+   */
   readonly write: { readonly row: string; readonly value: number; readonly read: number } | null
 }
 

@@ -8,8 +8,8 @@ import type { Lock, Read, Row, Rows } from './rowDatabase.ts'
 /** The rules that the faulty variants in `lockFlaws.ts` replace. */
 export interface RowLocksRules {
   /**
-   * Returns the rows that a pessimistic transaction locks, in locking order. The transaction reads `rows`
-   * (sorted by name) and writes `own`.
+   * Returns the rows that a pessimistic transaction locks, in locking order. `rows` lists the rows that the
+   * transaction reads, sorted by name, and `own` is the row that it writes.
    */
   locked(rows: readonly string[], own: string): readonly string[]
   /** Returns the rows whose versions an optimistic transaction validates at commit. */
@@ -54,7 +54,8 @@ interface App {
 }
 
 /**
- * Computes the new value of the app's own row from the rows that were read, or returns null to write nothing.
+ * Computes the new value of the row `own` from the rows that the transaction has read. Returns null to skip
+ * the write.
  */
 export type Decide = (read: Rows, own: string) => number | null
 

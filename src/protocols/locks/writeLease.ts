@@ -1,6 +1,7 @@
 /**
  * An exclusive write lease, whose holder may write and may serve reads from its cache. The server rejects
- * writes made under an earlier lease. Gray and Cheriton (1989) mention such leases for write-back caches.
+ * writes that were sent by the holder of an earlier lease. Gray and Cheriton (1989) mention such leases for
+ * write-back caches.
  */
 import { EMPTY_TEXT } from '../../base/emptyText.ts'
 import { type Context, defineNode, type Message } from '../../node/node.ts'
@@ -29,14 +30,14 @@ const rules: WriteLeaseRules = {
   ...lockRules,
   until: ({ askedMs, termMs, drift }) => askedMs + safeLeaseMs(termMs, drift),
   mayUse: (nowMs, untilMs) => nowMs < untilMs,
-  // The holder checked its clock before sending the write, but the message may have been delayed in the
-  // network.
+  // The server must check the lease too. The holder checked its clock before sending the write, but the lease
+  // may have expired while the message was in flight.
   accepts: (isCurrent) => isCurrent,
 }
 
 /**
- * A write made under lease `number`. `life` is the holder's boot count, and `n` is the write's sequence
- * number since that boot.
+ * A write request. `number` identifies the lease that authorizes the write, `life` is the holder's boot
+ * count, and `n` is the write's sequence number since that boot.
  */
 type Write = {
   readonly type: 'write'
@@ -136,7 +137,7 @@ function holder(rule: WriteLeaseRules) {
     ctx.arm('retry', ctx.config.retryMs)
   }
 
-  /** Serves queued requests while the lease is valid. If there is no valid lease, requests a new one. */
+  /** Serves queued requests as long as the lease is valid. If there is no valid lease, requests a new one. */
   function serveWaiting(state: HolderState, ctx: Context<HolderConfig>): void {
     while (state.open === null && state.waiting.length > 0) {
       if (!mayUse(state, ctx)) return state.asked === null ? requestLease(state, ctx) : undefined
@@ -187,7 +188,8 @@ function holder(rule: WriteLeaseRules) {
         if (mayUse(state, ctx)) write(state, ctx)
         else requestLease(state, ctx)
       },
-      // Send a new request, because the lease term is measured from the time of the request.
+      // The lease is available again. Send a fresh request, because the holder measures the term from the
+      // time of its request.
       free(state, _message, ctx) {
         if (state.asked !== null) requestLease(state, ctx)
       },

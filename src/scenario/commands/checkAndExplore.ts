@@ -150,7 +150,10 @@ interface CurrentVerdict {
   readonly why: string | null
 }
 
-/** Checks a property in the current state. Any lookahead that it needs assumes no further faults. */
+/**
+ * Checks a property in the current state. If the check has to search future states, it assumes that no more
+ * faults occur.
+ */
 export function checkCurrentState(session: Session, property: AnyProperty): CurrentVerdict {
   const why = currentViolation(session.current.model, session.world, property)
   if (why === null && isCutShort(session.current))

@@ -53,8 +53,8 @@ export const cluster: Command = {
       const overrides = overridesOf(protocol, names, params, settings)
       session.make({ protocol, names, params, overrides, rules, options, budgets })
     } catch (error) {
-      // Most protocols don't validate their parameter types, so a value of the wrong type causes an error
-      // inside `assign`.
+      // Most protocols don't validate their parameter types, so a `TypeError` here usually means that a value
+      // of the wrong type reached `assign`.
       if (!(error instanceof TypeError) || words[1] === undefined) throw error
       throw new ScenarioProblem(
         words[1].column,

@@ -57,7 +57,8 @@ function eventsOf({ model, moments }: Run, node: string): readonly RunEvent[] {
 }
 
 /**
- * Returns whether a row is a mark on the node's own lane. A lie is visible only to the node that tells it.
+ * Returns whether a row is a mark on the node's own lane. A node observes only its own marks, so it can't see
+ * that another node has lied.
  */
 function isOwn(what: TimelineRow['what'], node: string): boolean {
   return what.kind === 'mark' && what.lane === node

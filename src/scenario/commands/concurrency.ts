@@ -75,8 +75,8 @@ function fieldOf(session: Session, words: readonly Word[]): string {
       `expected a field of a state: ${known.join(', ') || 'there is none'}`,
       known[0] ?? null,
     )
-  // Some fields, such as a transaction's, appear only later in a run, so reject a name only if it looks like
-  // a typo.
+  // An unknown name is rejected only if it looks like a typo, because some fields, such as those of a
+  // transaction, appear only later in a run.
   const near = known.includes(word.text) ? null : nearest(word.text, known)
   if (near !== null)
     throw new ScenarioProblem(

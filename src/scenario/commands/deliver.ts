@@ -29,7 +29,10 @@ export const deliver: Command = {
     before.length === 0 ? ['all', ...completeParcel(session, before)] : completeParcel(session, before),
 }
 
-/** Delivers all messages in deadline order without firing timers. Messages to a crashed node are lost. */
+/**
+ * Delivers all messages in order of their scheduled delivery times, without firing timers. Messages to a
+ * crashed node are lost.
+ */
 function deliverAll(session: Session): Result {
   const from = session.current.moments.length
   for (let i = 0; session.world.wire.length > 0; i++) {
@@ -47,7 +50,10 @@ function deliverAll(session: Session): Result {
   return { ...NOTHING, note: noteOf(session.current.model, session.current.moments.slice(from)) }
 }
 
-/** Parses the settings that select a path through a handler, such as `crash=2 disk=1 pick=0`. */
+/**
+ * Parses the settings that control a handler's `ctx.pick` results and crash point, such as `crash=2 disk=1
+ * pick=0`.
+ */
 export function readHandlerPath(words: readonly Word[]): HandlerPath {
   const handlerPath: { picks?: number[]; crash?: { after: number; disk: number } } = {}
   for (const word of words) {

@@ -110,7 +110,10 @@ function parseConditions(run: Run, verb: Verb, words: readonly Word[]): readonly
   return conditions
 }
 
-/** Warns about a probable typo in `expect no`. A typo would make the expectation hold vacuously. */
+/**
+ * Warns about a probable typo in `expect no`. A misspelled type or field matches nothing, so the expectation
+ * would hold vacuously.
+ */
 function typoWarnings(log: EventLog, verb: Verb, type: Word, words: readonly Word[]): readonly Warning[] {
   const fields = log.fields.get(type.text)
   if (fields === undefined) {

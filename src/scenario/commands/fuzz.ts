@@ -78,7 +78,8 @@ function viewOf(session: Session, verdict: Verdict<Choice>, findings: readonly F
   const finding = findings.find((f) => f.property === verdict.property)
   const { model } = session.current
   if (finding === undefined) return verdictView(verdict, { model, from: session.world })
-  // A token replays from the initial state, so it can't combine manual steps with another run's delays.
+  // A replay token starts from the initial state and has a single set of options. If the random run used its
+  // own options, such as message delays, they can't be combined with steps that the user took earlier.
   const portable = session.current.moments.length === 0 || Object.keys(finding.options).length === 0
   return verdictView(verdict, {
     model: finding.model,

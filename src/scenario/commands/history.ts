@@ -70,8 +70,8 @@ function extendsValidly(before: readonly HistoryEvent[], events: readonly Histor
 }
 
 /**
- * Returns whether the history uses keyed registers, as in `write x=1`. If any operation has a key, all must
- * have one.
+ * Returns whether any invocation names a register by key, as in `write x=1`. In a valid history, either all
+ * reads and writes have a key or none do.
  */
 export function isKeyed(events: readonly HistoryEvent[]): boolean {
   return events.some(({ type, f, value }) => type === 'invoke' && f !== 'txn' && Array.isArray(value))

@@ -38,8 +38,9 @@ export function findParcel(session: Session, words: readonly Word[]): Parcel {
 }
 
 /**
- * Returns the messages that match a selector such as `vote tm from rm2`, in deadline order. The first word is
- * a message type or, if no message has that type, the first word of a message's timeline label.
+ * Returns the messages that match a selector such as `vote tm from rm2`, ordered by scheduled delivery time.
+ * The selector's first word is matched against message types. If no message has that type, it is matched
+ * against the first word of each message's timeline label.
  */
 export function matchingMessages(session: Session, words: readonly string[]): readonly Envelope[] {
   const [type = '', to, , sender] = words
@@ -68,7 +69,8 @@ function textOf(session: Session, { body }: Envelope): string {
 }
 
 /**
- * Returns a note that lists the other messages matching the selector, or an empty string if there are none.
+ * Returns a note that lists the other messages that match the selector besides the one chosen. Returns an
+ * empty string if the selector is unambiguous.
  */
 export function ambiguityNote(session: Session, words: readonly Word[]): string {
   const texts = matchingMessages(

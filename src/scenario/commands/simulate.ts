@@ -17,7 +17,9 @@ import { FAULT_SETTINGS, type Faults, findFaultSetting, readFault } from './faul
 const SETTINGS = ['seed', 'until', ...FAULT_SETTINGS] as const
 
 const DEFAULT_UNTIL_MS = 2_000
-/** A crash, partition or pause lasts no longer than the fault phase divided by this number. */
+/**
+ * Limits the duration of a crash, partition or pause to a quarter of the period in which faults are injected.
+ */
 const FAULT_DURATION_DIVISOR = 4
 
 export const simulate: Command = {
@@ -32,11 +34,13 @@ export const simulate: Command = {
     reseed(session, options.seed, ed25519)
     const run = simulateModel(session.current.model, { ...options, from: session.world })
     if (ed25519 && !session.current.model.signatures.used) {
-      // No node signed anything, so the run's tokens don't need to specify a signature scheme.
+      // No node signed anything, so switch back to the default signature scheme. Replay tokens then don't
+      // need to specify one.
       replayRun(session, before)
       reseed(session, options.seed, false)
     }
-    // Build the verdicts before the session advances, because their traces and tokens start from this state.
+    // Build the verdicts before the session advances, because their traces and replay tokens start from the
+    // current state.
     const result = resultOf(session, run.verdicts)
     const isAtStart = session.current.moments.length === 0
     for (const choice of run.trace) session.take(choice)

@@ -137,7 +137,7 @@ export const goto: Command = {
   complete: () => [],
 }
 
-/** Executes all events that are due at the next deadline. */
+/** Executes the next scheduled event, and then all other events that are scheduled for the same instant. */
 function stepOver(session: Session): Result {
   const from = session.current.moments.length
   if (oneStep(session, Number.POSITIVE_INFINITY)) advance(session, session.world.timeUs, () => false)
@@ -163,7 +163,10 @@ function runUntil(session: Session, words: readonly Word[]): Result {
   }
 }
 
-/** Takes every step that is due by `endUs`. Returns true if `stop` ended the loop early. */
+/**
+ * Executes every event scheduled up to `endUs`, calling `stop` after each one. Stops early and returns true
+ * if `stop` returns true.
+ */
 function advance(session: Session, endUs: number, stop: () => boolean): boolean {
   for (let i = 0; oneStep(session, endUs); i++) {
     if (stop()) return true

@@ -1,5 +1,6 @@
 /**
- * The `traitor` command, which makes a node Byzantine. The user can specify its lies or choose a strategy.
+ * The `traitor` command, which makes a node Byzantine. The user can either specify the node's lies or choose
+ * a strategy that generates them.
  */
 import { canonicalText } from '../../base/canonical.ts'
 import { linesView } from '../../base/view.ts'

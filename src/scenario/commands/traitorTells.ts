@@ -1,4 +1,4 @@
-/** Implements `traitor NODE tells`, which specifies the lie that each receiver gets. */
+/** Implements `traitor NODE tells`, which specifies the lie that a Byzantine node sends to each receiver. */
 import { byText, canonicalText } from '../../base/canonical.ts'
 import { labelOf } from '../../draw/timeline.ts'
 import type { Body } from '../../node/node.ts'
@@ -12,7 +12,7 @@ import { bodyFields, type Changes, changedBody } from './parcels.ts'
 
 /** The keyword that selects every receiver to which the node has a message in flight. */
 export const ALL_RECEIVERS = 'all'
-/** The setting that selects a whole message by its diagram label. */
+/** The name of the setting that specifies an entire replacement message by its diagram label. */
 export const SAYING = 'saying'
 
 /** A parsed lie: the receiver, the message type and the change to make. */
@@ -20,7 +20,9 @@ interface LieSpec {
   readonly to: string
   readonly type: Word | undefined
   readonly changes: Changes
-  /** The label of a whole message, or null if the lie changes fields or withholds the message. */
+  /**
+   * The diagram label of the message to send. Null if the lie only changes fields or withholds the message.
+   */
   readonly saying: Word | null
   readonly silent: boolean
   readonly column: number
@@ -110,7 +112,10 @@ function parseClause(session: Session, node: string, words: readonly Word[], end
   return { to, type, changes, saying, silent: silent !== undefined, column }
 }
 
-/** Joins a setting's value with all following words, to suggest the quoted form that the user meant. */
+/**
+ * Joins the value of the setting `name` with all the words after it. Error messages use the result to suggest
+ * a quoted value.
+ */
 function wordsAfter(name: string, words: readonly Word[]): string {
   const at = words.findIndex((word) => setting(word)?.name === name)
   return [setting(words[at]!)!.value, ...words.slice(at + 1)].map(({ text }) => text).join(' ')
@@ -185,8 +190,9 @@ function lieToAll(session: Session, node: string, spec: LieSpec): void {
 }
 
 /**
- * Returns the node's first message in flight to the receiver, or null. If the lie is a whole message, returns
- * the first message that the lie can replace.
+ * Returns the message that the lie applies to, or null if there is none. This is the node's first matching
+ * message in flight to the receiver. If the lie specifies a message label, a message matches if it can be
+ * replaced by one with that label. Otherwise it matches by type.
  */
 function sentTo(session: Session, node: string, { to, type, saying }: LieSpec): Parcel | null {
   const { model } = session.current
@@ -202,8 +208,9 @@ function sentTo(session: Session, node: string, { to, type, saying }: LieSpec): 
 }
 
 /**
- * Returns the replacement body for a message. Changed fields are re-signed if the Byzantine nodes have the
- * keys. Otherwise the original signature remains and is no longer valid.
+ * Returns the replacement body for a message, or null to withhold it. A modified message is re-signed if the
+ * Byzantine nodes have the necessary keys. Otherwise it keeps its original signature, which is no longer
+ * valid.
  */
 function bodyFor(session: Session, parcel: Parcel, { changes, saying, silent }: LieSpec): Body | null {
   if (silent) return null
@@ -250,7 +257,8 @@ function unsolicitedLie(
  * This order ensures that a genuine message comes before a fabricated one with the same label.
  */
 function sendableBodies({ current, world }: Session, node: string): readonly Body[] {
-  // Tab completion calls this before the node has become Byzantine.
+  // Treat the node as Byzantine even if it isn't yet, because tab completion calls this before the command
+  // runs.
   const traitors = [...new Set([...world.traitors, node])].sort()
   return [...world.heard, ...fabricatedMessages(current.model, { traitors, heard: world.heard }, node)]
 }

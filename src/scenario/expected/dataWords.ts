@@ -8,7 +8,10 @@ import { type DataWords, wordsOf } from './sameFacts.ts'
 
 /** The scenario that produced an output. */
 export interface OutputSource {
-  /** The text of the commands, including those of any cells that this one continues. */
+  /**
+   * The text of the scenario's commands. If the scenario is a lesson cell that continues earlier cells, their
+   * commands are included too.
+   */
   readonly commands: string
   readonly protocols: readonly Protocol[]
 }

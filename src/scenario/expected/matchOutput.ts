@@ -17,8 +17,8 @@ export type OutputMatch =
       /** The index in the expected output of the first line that differs in more than its wording. */
       readonly at: number
       /**
-       * The expected line at `at`. `printed` is the actual line. Either is null if that output has already
-       * ended.
+       * The expected line at index `at`, or null if the expected output ends before that line. `printed` is
+       * the equivalent for the actual output.
        */
       readonly expected: string | null
       readonly printed: string | null
@@ -86,8 +86,8 @@ function isSameVerdict(
   const why = rest.join(' ')
   if (!first.startsWith(`${view.property} `) || !VERDICTS[view.verdict].test(headline)) return false
   if (!sameCounts(headline, view.headline, data)) return false
-  // A reason is ordinary prose, so a double space indicates table columns, which must belong to some other
-  // output.
+  // A verdict's explanation is ordinary prose. If the expected text contains a double space, it must be a
+  // table row from some other output.
   if (why.includes('  ') && view.why?.includes('  ') !== true) return false
   // If a search gave up, its explanation includes the bound, so compare the numbers.
   if (view.verdict === 'gaveUp') return sameCounts(why, view.why ?? '', data)
@@ -133,7 +133,7 @@ function everyRow(
   return expected.length === rows.length && rows.every((row, i) => isSame(row, expected[i]!))
 }
 
-/** Joins each indented line to the line that it continues. */
+/** Undoes line wrapping by joining each indented line to the previous line. */
 function unwrap(lines: readonly string[]): string[] {
   return lines.join('\n').replace(/\n +/g, ' ').split('\n')
 }
@@ -145,8 +145,9 @@ function cellsOf(line: string, count: number): string[] {
 }
 
 /**
- * Returns versions of a data table that use the expected headings, one version for each of the `SPELLINGS`.
- * Rendering these versions lets the cells be compared exactly, even though the column widths have changed.
+ * Returns copies of a data table with its headings replaced by those in `line`, the header row of the
+ * expected output. There is one copy for each of the `SPELLINGS`. Headings affect the column widths, so
+ * rendering these copies lets the cells be compared exactly.
  */
 function withHeadingsOf(line: string, table: TableView): readonly TableView[] {
   if (table.prose !== 'headings' && table.prose !== 'laterHeadings') return []

@@ -5,13 +5,13 @@ import { SYNONYMS, TERMS, VALUES } from './vocabulary.ts'
 export interface DataWords {
   /** The names of nodes and clients. */
   readonly names: ReadonlySet<string>
-  /** Every word of the commands, diagrams and data tables. */
+  /** Every word that appears in the scenario's commands, diagrams and data tables. */
   readonly seen: ReadonlySet<string>
 }
 
 /**
- * Compares two headlines or summaries. They match if they contain the same numbers, the same counted terms
- * and the same node names, all in the same order.
+ * Compares two headlines or summaries. They match if they contain the same numbers, the same `TERMS` and the
+ * same node names, all in the same order.
  */
 export function sameCounts(expected: string, actual: string, { names }: DataWords): boolean {
   const countsOf = (text: string): string[] => {
@@ -36,10 +36,10 @@ const ANY_TERM = new RegExp(
 )
 
 /**
- * Compares two reasons or descriptions. The new wording may add names and values or omit some, but it may not
- * replace them with different ones. `isBacked` means that the sentence comes with a diagram that is compared
- * separately. Without a diagram, the sentence is the only evidence of what happened, so its facts must also
- * appear in the same order.
+ * Returns whether two explanations or descriptions state the same facts. The new wording may add names and
+ * values or omit some, but it may not replace them with different ones. `isBacked` means that the sentence
+ * comes with a diagram that is compared separately. Without a diagram, the sentence is the only evidence of
+ * what happened, so its facts must also appear in the same order.
  */
 export function sameReason(expected: string, actual: string, data: DataWords, isBacked: boolean): boolean {
   if (expected === '' || actual === '') return expected === actual
@@ -137,8 +137,8 @@ function replacesData(
 }
 
 /**
- * Returns whether two sentences differ in at most one short passage. Such a small edit is too little
- * rewording to account for a change in the facts.
+ * Returns whether two sentences differ in at most one short passage. If they are this similar, any difference
+ * in their names or values is a real change and not a side effect of rewording.
  */
 function isSmallEdit(old: readonly string[], now: readonly string[]): boolean {
   const shared = Math.min(old.length, now.length)

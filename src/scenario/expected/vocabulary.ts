@@ -15,7 +15,8 @@ export const VERDICTS: { readonly [kind in VerdictView['verdict']]: RegExp } = {
 }
 
 /**
- * The nouns and qualifiers that appear in bounds and summaries. They distinguish `1 crash` from `1 timeout`.
+ * The nouns and qualifiers that appear in search bounds and summaries. Comparing them ensures that `1 crash`
+ * doesn't match `1 timeout`.
  */
 export const TERMS: { readonly [term: string]: RegExp } = {
   run: /(?<=\d (?:\w+ )?)(?:runs?|seeds?|simulations?)/,
@@ -41,7 +42,7 @@ export const TERMS: { readonly [term: string]: RegExp } = {
   different: /apart|differs?|distinguish(?:es)?/,
 }
 
-/** Ordinary words that stand for a value when they appear in the reason for a verdict. */
+/** Ordinary words that are treated as data values when they appear in a verdict's explanation. */
 export const VALUES: { readonly [value: string]: RegExp } = {
   commit: /^commit(?:s|ted)?$/,
   abort: /^abort(?:s|ed)?$/,
@@ -86,7 +87,10 @@ const PHRASES: readonly (readonly [Mark | 'note' | 'cell', RegExp, string])[] = 
   ['cell', /^no response yet$/, 'no answer yet'],
 ]
 
-/** Rewrites a piece of text in a diagram or data table. `place` says where the text appears. */
+/**
+ * Rewrites a piece of text in a diagram or data table. `place` is the kind of element that contains the text,
+ * such as `note` or `cell`.
+ */
 export type Spelling = (text: string, place: string) => string
 
 const released: Spelling = (text, place) =>
