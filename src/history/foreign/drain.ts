@@ -1,5 +1,6 @@
 /** Expands the `drain` operation that ends Jepsen's queue tests into individual dequeues. */
 import type { Json } from '../../base/canonical.ts'
+import { wasSet } from './edn.ts'
 import type { ForeignEvent } from './event.ts'
 import { isPair } from './fields.ts'
 import { problemAt } from './problem.ts'
@@ -30,6 +31,11 @@ export function withoutDrains(events: readonly ForeignEvent[], keyed: boolean): 
     if (type !== 'ok') continue
     const [key, all] = keyed && isPair(value) ? value : [undefined, value]
     if (!Array.isArray(all)) throw problemAt(location, 'a drain answers with the list of what it took out')
+    if (all.length > 1 && wasSet(all))
+      throw problemAt(
+        location,
+        'the drain returns a set, which has no order; record a vector in the order of removal',
+      )
     const withKey = (item: Json): Json => (key === undefined ? item : [key, item])
     // If other clients were active during the drain, it is not known when each dequeue took place.
     const group = from !== undefined && from + 1 < i ? { group: `drain ${i}` } : {}

@@ -6,6 +6,13 @@ import { preview } from './problem.ts'
 /** The maximum nesting depth of forms. */
 export const MAX_DEPTH = 200
 
+const sets = new WeakSet<readonly Json[]>()
+
+/** Returns whether an array was read from a set, so that its order means nothing. */
+export function wasSet(array: readonly Json[]): boolean {
+  return sets.has(array)
+}
+
 /** Thrown for invalid EDN. `at` is the offset in the text. */
 export class EdnProblem extends Error {
   override readonly name = 'EdnProblem'
@@ -155,8 +162,11 @@ export class EdnReader {
 
   /** Reads a form that starts with `#`: a set, a symbolic value or a tagged form. */
   #dispatch(): Json {
-    if (this.text[this.#at + 1] === '{')
-      return this.#many(2, '}').sort((a, b) => byText(canonicalText(a), canonicalText(b)))
+    if (this.text[this.#at + 1] === '{') {
+      const members = this.#many(2, '}').sort((a, b) => byText(canonicalText(a), canonicalText(b)))
+      sets.add(members)
+      return members
+    }
     this.#at++
     if (this.text[this.#at] === '#') return this.#symbolic()
     if (this.#word() === '')

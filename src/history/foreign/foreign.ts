@@ -1,4 +1,5 @@
 /** Reads histories recorded by other tools: Jepsen's EDN, logs and history.txt, as well as JSON and CSV. */
+import { withoutBlanks } from './blanks.ts'
 import { plainText } from './encoding.ts'
 import { type ForeignEvent, NEMESIS } from './event.ts'
 import { fieldNamer, isRecord } from './fields.ts'
@@ -35,7 +36,7 @@ export function readForeign(file: string, format?: Format, reading = new Reading
   })
   const records = withoutPlaceholders(flattened(given))
   reading.isPaired = !areWhole(records)
-  const events = (reading.isPaired ? pairedEvents : splitOperations)(records, reading)
+  const events = (reading.isPaired ? pairedEvents : splitOperations)(withoutBlanks(records, reading), reading)
   const clientEvents = events.filter((event) => event.process !== NEMESIS)
   if (clientEvents.length > 0) return clientEvents
   const only =

@@ -2,6 +2,7 @@
 import type { Json } from '../../base/canonical.ts'
 import { count } from '../../base/verdict.ts'
 import { EdnProblem, EdnReader } from './edn.ts'
+import { saysTimeout } from './errorText.ts'
 import { lineFinder } from './lineFinder.ts'
 import { type Located, notAnOperation, preview, problemAt } from './problem.ts'
 import type { Reading } from './reading.ts'
@@ -102,7 +103,8 @@ function loggedMap(line: string, from: number, location: string, reading: Readin
     const value = reader.done ? null : reader.next()
     if (!reader.done && process !== 'nemesis' && (type === 'ok' || type === 'invoke'))
       reading.note('rest', `Text after the value was not read, first at ${location}.`)
-    return { process, type, f, value }
+    const error = type === 'fail' ? line.slice(reader.at) : ''
+    return { process, type, f, value, ...(saysTimeout(error) && { error }) }
   } catch (error) {
     if (error instanceof EdnProblem) throw problemAt(location, error.message)
     throw error

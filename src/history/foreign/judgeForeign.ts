@@ -15,7 +15,7 @@ import {
 } from '../models.ts'
 import { historyOfEvents } from '../read.ts'
 import { type IsolationVerdict, isolated } from '../transactions/isolated.ts'
-import type { LevelName } from '../transactions/levels.ts'
+import { LEVELS, type LevelName } from '../transactions/levels.ts'
 import type { TransactionModel } from '../transactions/transaction.ts'
 import type { HistoryVerdict } from '../verdict.ts'
 import { despiteAmbiguity } from './ambiguity.ts'
@@ -245,12 +245,17 @@ function judgeIsolation(
   if (anonymousAt !== undefined && limits.level?.startsWith('strong-session'))
     throw problemAt(anonymousAt, `"process" is missing, and --level ${limits.level} needs it`)
   const events = withSteps(read, model)
-  const isStrict = limits.level === 'strict-serializable'
+  const isStrict = limits.level !== undefined && LEVELS[limits.level]?.order === 'realtime'
   if (read.some(({ key }) => key !== undefined)) reading.ignore('key')
   if (isStrict && !read.some(({ type }) => type === 'invoke'))
     reading.note(
       'invocations',
       'The file has no invocations, so real-time order between clients was not checked.',
+    )
+  else if (isStrict && mayBeJoined(read))
+    reading.note(
+      'joined',
+      'The records are grouped by client and have no times, so their order counts as real time. If separate logs were concatenated, add a time to each record.',
     )
   const check = (history: History): IsolationVerdict => isolated(history, { model, ...limits })
   return checkEvents(events, false, reading, (history) => ({

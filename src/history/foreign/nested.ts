@@ -8,7 +8,7 @@ import {
   normalizeKeyword,
   normalizeName,
 } from './fields.ts'
-import { flagOf } from './outcome.ts'
+import { flagOf, REFUSABLE } from './outcome.ts'
 
 const INPUT: readonly Field[] = ['f', 'type', 'key', 'value', 'process', 'start', 'end']
 const OUTPUT: readonly Field[] = ['outcome', 'http', 'ok', 'success', 'error', 'unknown', 'found']
@@ -26,7 +26,7 @@ export function flattened(records: readonly NamedRecord[]): readonly NamedRecord
     return normalizeName(layout.names.value!) === 'input' && (inner.key ?? inner.value) !== undefined
   }
   if (!records.some(isNested)) return records
-  return records.map(({ location, fields: outer, layout }) => {
+  return withOmittedFlags(records).map(({ location, fields: outer, layout }) => {
     const fields: { [field in Field]?: Json } = { ...outer }
     const [names, others] = [{ ...layout.names }, [...layout.others]]
     const lift = (parent: 'value' | 'result', target: (field: Field) => Field | null): void => {
@@ -52,6 +52,25 @@ export function flattened(records: readonly NamedRecord[]): readonly NamedRecord
       return OUTPUT.includes(field) ? field : null
     })
     return { location, fields, layout: { names, units: layout.units, others } }
+  })
+}
+
+/** Restores the `Ok: false` of a refused cas or acquire, which Go's `omitempty` leaves out of the output. */
+function withOmittedFlags(records: readonly NamedRecord[]): readonly NamedRecord[] {
+  const named = fieldNamer()
+  const outputs = records.map(({ location, fields: { f, type, value, result } }) => {
+    const input = isRecord(value) ? named(location, value).fields : {}
+    const name = String(normalizeKeyword(f ?? input.f ?? input.type ?? type))
+    return REFUSABLE.includes(name) && isRecord(result) ? named(location, result) : null
+  })
+  const flag = (output: NamedRecord | null): Json | undefined => output?.fields.ok ?? output?.fields.success
+  const names = outputs.find((output) => flag(output) === true)?.layout.names
+  if (names === undefined || outputs.some((output) => flag(output) === false)) return records
+  return records.map((record, i) => {
+    const { result } = record.fields
+    if (outputs[i] === null || !isRecord(result)) return record
+    const restored = { [names.ok ?? names.success!]: false, ...result }
+    return { ...record, fields: { ...record.fields, result: restored } }
   })
 }
 

@@ -1,4 +1,6 @@
 /** The consistency levels for non-transactional histories, and the checker for each. */
+
+import { canonicalText } from '../../base/canonical.ts'
 import { count } from '../../base/verdict.ts'
 import type { SearchLimits } from '../budget.ts'
 import { boundedCounter, eventualSet } from '../convergent.ts'
@@ -107,6 +109,16 @@ function eventual(history: History, { model, reading, isFinal }: Subject): Histo
   assertSupported(history, model)
   const isSet = (model.part ?? model).name === 'set'
   const property = isSet ? 'EventualSet' : 'EventualCounter'
+  const repeating = history.find(
+    ({ result }) => Array.isArray(result) && new Set(result.map(canonicalText)).size < result.length,
+  )
+  if (repeating !== undefined)
+    return {
+      kind: 'broken',
+      property,
+      why: `${repeating.process} reads the same member twice`,
+      witness: [repeating],
+    }
   const isMarked = history.some(isFinal)
   let finalReads = 0
   const verdicts = [...byKey(history)].map(([key, part]): HistoryVerdict => {

@@ -2,6 +2,7 @@
 import type { Json } from '../../base/canonical.ts'
 import { decimalPlaces } from '../decimal.ts'
 import type { History, HistoryOperation } from '../history.ts'
+import { saysTimeout } from './errorText.ts'
 import type { ForeignEvent } from './event.ts'
 import { isPair, isSame, QUERIES } from './fields.ts'
 import { DELETES, standardName } from './keys.ts'
@@ -43,6 +44,7 @@ export function completed(
       f === 'add' && typeof value === 'number' ? Math.max(most, decimalPlaces(value)) : most,
     0,
   )
+  const infos = infoResponses(events)
 
   return history.map((operation): HistoryOperation => {
     const { f, key, value, outcome } = operation
@@ -54,7 +56,16 @@ export function completed(
       )
     const isDelete = DELETES.includes(f) && (model === 'kv' || model.endsWith('register'))
     const given = isDelete ? { ...operation, f: 'write', value: null } : operation
-    if (operation.return === null) return given
+    if (operation.return === null) {
+      const late =
+        value === null && (WRITES.includes(f) || f === 'cas') ? infos.get(operation.invoke) : undefined
+      if (late === undefined || late.isResult) return given
+      const argument = key !== null && isPair(late.value) ? late.value[1] : late.value
+      // Some tests put the error in place of the value.
+      const isError =
+        typeof argument === 'string' && (saysTimeout(argument) || outcomeNamed(argument) !== undefined)
+      return isError ? given : { ...given, value: argument }
+    }
     const response = events[operation.return]!
     assertMatch(invocation, response, key !== null)
     if (outcome !== 'ok') return given
@@ -90,6 +101,17 @@ export function completed(
       )
     return given
   })
+}
+
+/** Returns each `info` response, keyed by the position of its invocation. */
+function infoResponses(events: readonly ForeignEvent[]): ReadonlyMap<number, ForeignEvent> {
+  const invoked = new Map<ForeignEvent['process'], number>()
+  const infos = new Map<number, ForeignEvent>()
+  for (const [i, event] of events.entries()) {
+    if (event.type === 'invoke') invoked.set(event.process, i)
+    if (event.type === 'info') infos.set(invoked.get(event.process)!, event)
+  }
+  return infos
 }
 
 function assertMatch(invocation: ForeignEvent, response: ForeignEvent, keyed: boolean): void {

@@ -29,7 +29,7 @@ export function flagOf(given: Json | undefined): boolean | undefined {
 }
 
 /** Like `flagOf`, but only for `true` and `false`, because a result of 0 or `"n"` is usually data. */
-function booleanOf(given: Json | undefined): boolean | undefined {
+export function booleanOf(given: Json | undefined): boolean | undefined {
   return typeof given === 'boolean' || (typeof given === 'string' && /^(?:true|false)$/i.test(given))
     ? flagOf(given)
     : undefined
@@ -49,7 +49,7 @@ const NO_ERROR = /^(?:|-|0|false|ok|none|null|nil|<nil>)$/i
 /** The operations for which a result of false means that nothing happened. */
 const CONDITIONAL = ['cas', 'acquire', 'release', 'enqueue', 'txn']
 /** The operations that are refused in normal use, so that a flag such as `ok` holds their answer. */
-const REFUSABLE = ['cas', 'acquire']
+export const REFUSABLE = ['cas', 'acquire']
 /** The operations whose boolean result only reports whether anything changed. */
 const IDEMPOTENT = ['add', 'delete', 'del', 'remove']
 
@@ -156,12 +156,8 @@ export function responseOf(
       return { outcome: 'ok', result: null, read }
     }
   }
-  if (outcome === 'fail' && !isQuery && saysTimeout(errorText)) {
-    const question = `the ${f} at ${location}, which timed out but is marked as failed, took effect`
-    const remedy = 'record a timeout as info'
-    if (reading.isOtherwise('timeout', { question, remedy, onlyIfBroken: true }))
-      return { outcome: 'info', result, read }
-  }
+  if (outcome === 'fail' && failureIsUnknown(f, error, location, reading))
+    return { outcome: 'info', result, read }
   if (outcome === 'info' && declared === undefined) {
     const [field] = doubts.findLast(([, said]) => said === 'info')!
     if (field !== 'unknown' && !saysTimeout(errorText))
@@ -183,6 +179,13 @@ export function responseOf(
   if (f === 'cas' && !isSettled && !isEcho && (result ?? '') !== '')
     throw unclear('result', 'true or false for a cas')
   return { outcome, result: isAbsent ? null : result, read }
+}
+
+/** Returns whether a failure counts as an unknown outcome in this reading, because its error is a timeout. */
+export function failureIsUnknown(f: string, error: Json, location: string, reading: Reading): boolean {
+  if (QUERIES.includes(f) || !saysTimeout(JSON.stringify(error))) return false
+  const question = `the ${f} at ${location}, which timed out but is marked as failed, took effect`
+  return reading.isOtherwise('timeout', { question, remedy: 'record a timeout as info', onlyIfBroken: true })
 }
 
 function combined(

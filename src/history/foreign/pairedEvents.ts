@@ -3,7 +3,7 @@ import type { Json } from '../../base/canonical.ts'
 import { chronological } from './chronological.ts'
 import { account, type ForeignEvent, invocationOf, NEMESIS } from './event.ts'
 import { type Field, isPair, isSame, type NamedRecord, normalizeKeyword, QUERIES } from './fields.ts'
-import { responseOf, resultsAreOutcomes } from './outcome.ts'
+import { failureIsUnknown, responseOf, resultsAreOutcomes } from './outcome.ts'
 import { preview, problemAt } from './problem.ts'
 import type { Reading } from './reading.ts'
 
@@ -26,7 +26,10 @@ export function pairedEvents(records: readonly NamedRecord[], reading: Reading):
     const event = { ...invocationOf(record, fields.f, fields.process), type }
     if (type !== 'ok' || event.process === NEMESIS) {
       account(record, event, ORDERING, reading)
-      return event
+      // Some tests put the error in place of the value.
+      const error = fields.error ?? fields.result ?? (typeof event.value === 'string' ? event.value : null)
+      const isUnknown = type === 'fail' && failureIsUnknown(event.f, error, location, reading)
+      return isUnknown ? { ...event, type: 'info' } : event
     }
     const { outcome, result, read } = responseOf(record, event.f, type, resultIsOutcome, reading)
     const value = result === undefined ? undefined : returned(event, result)

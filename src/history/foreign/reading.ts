@@ -21,6 +21,8 @@ export class Reading {
   anonymousAt: string | null = null
   /** Whether invocations and responses are separate records, as in Jepsen. */
   isPaired = false
+  /** Whether the file is a table with a column for results. Its records omit empty cells. */
+  hasResultColumn = false
   /** The first ambiguity found on each topic. */
   readonly ambiguities = new Map<string, Ambiguity>()
 

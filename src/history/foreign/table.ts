@@ -47,6 +47,7 @@ export function tableForms(text: string, reading: Reading): readonly Located[] {
     throw problemAt(header.location, `two columns are named "${repeated}"; rename or remove one`)
   const rowsWithData = rows.filter(({ cells }) => !cells.every((cell) => /^-*$/.test(trimmed(cell))))
   const columns = names.map((name) => fields.get(name))
+  reading.hasResultColumn = columns.includes('result')
   const valueIn = cellReader(header, rowsWithData, columns, separator, reading)
   return rowsWithData.map(({ location, cells }): Located => {
     if (cells.slice(names.length).some((cell) => trimmed(cell) !== ''))

@@ -1,0 +1,111 @@
+/** Interprets fields that are absent, blank or hold a marker, by comparing a record with the rest of its file. */
+import type { Json } from '../../base/canonical.ts'
+import { saysAbsent, saysTimeout } from './errorText.ts'
+import { isPair, type NamedRecord, normalizeKeyword, QUERIES, type StandardFields } from './fields.ts'
+import { booleanOf, flagOf, outcomeNamed, REFUSABLE, resultsAreOutcomes } from './outcome.ts'
+import { preview } from './problem.ts'
+import type { Reading } from './reading.ts'
+
+const nameOf = ({ fields }: NamedRecord): string => String(normalizeKeyword(fields.f ?? fields.type))
+const isQuery = (record: NamedRecord): boolean => QUERIES.includes(nameOf(record))
+const isBlank = (given: Json | undefined): boolean => (given ?? '') === ''
+const changed = (record: NamedRecord, fields: StandardFields): NamedRecord => ({
+  ...record,
+  fields: { ...record.fields, ...fields },
+})
+
+/** Returns the records with their blanks and markers resolved, and reports any ambiguity to `reading`. */
+export function withoutBlanks(records: readonly NamedRecord[], reading: Reading): readonly NamedRecord[] {
+  const filled = reading.isPaired ? records : withResults(withOutcomes(records, reading), reading)
+  return withoutMarkers(filled, reading)
+}
+
+/** Go and Java programs give an unanswered operation the largest 64-bit integer as its end. */
+const NEVER = 2 ** 63
+
+/** Questions a blank outcome if comparable records state their success. */
+function withOutcomes(records: readonly NamedRecord[], reading: Reading): readonly NamedRecord[] {
+  const isStated = ({ fields }: NamedRecord): boolean =>
+    outcomeNamed(fields.outcome ?? fields.type) === 'ok' || String(fields.http).startsWith('2')
+  const isFlagged = ({ fields }: NamedRecord): boolean => flagOf(fields.ok ?? fields.success) === true
+  const resultIsOutcome = resultsAreOutcomes(records)
+  const isAcknowledged = (record: NamedRecord): boolean =>
+    (resultIsOutcome || !isQuery(record)) &&
+    (outcomeNamed(record.fields.result) === 'ok' || booleanOf(record.fields.result) === true)
+  // The flag of a cas or a lookup may be its answer, which other operations do not have.
+  const allState = records.some(
+    (one) => isStated(one) || (isFlagged(one) && !isQuery(one) && !REFUSABLE.includes(nameOf(one))),
+  )
+  const stating = new Set(records.filter((one) => isFlagged(one) || isAcknowledged(one)).map(nameOf))
+  const nested = new Set(records.filter(({ layout }) => layout.names.result?.includes('.')).map(nameOf))
+
+  return records.map((record) => {
+    const { location, fields } = record
+    const f = nameOf(record)
+    if (!isBlank(fields.outcome) || outcomeNamed(fields.type) !== undefined) return record
+    if (Number(fields.end) >= NEVER && !fields.result) return changed(record, { outcome: 'info' })
+    const isSilent =
+      [fields.ok, fields.success, fields.http, fields.error].every(isBlank) &&
+      flagOf(fields.unknown) !== true &&
+      ((isQuery(record) && !resultIsOutcome) || isBlank(fields.result))
+    const lacksOutput = fields.result === null && nested.has(f) && !record.layout.names.result!.includes('.')
+    if (!isSilent || !(allState || stating.has(f) || lacksOutput)) return record
+    const question = `the ${f} at ${location} succeeded, since its outcome is blank`
+    const remedy = 'give every operation a "status" of ok, fail or info'
+    if (REFUSABLE.includes(f) && reading.isOtherwise('blank refusal', { question, remedy }))
+      return changed(record, { outcome: 'fail' })
+    const isUnknown = reading.isOtherwise('blank outcome', { question, remedy, onlyIfBroken: true })
+    return isUnknown ? changed(record, { outcome: 'info' }) : record
+  })
+}
+
+/** Keeps the argument of a read from standing in for a blank result. */
+function withResults(records: readonly NamedRecord[], reading: Reading): readonly NamedRecord[] {
+  if (resultsAreOutcomes(records)) return records
+  const answered = records.filter((one) => isQuery(one) && one.fields.result !== undefined)
+  const hasArguments = answered.some(({ fields }) => !isBlank(fields.value))
+  const isUnused = reading.hasResultColumn && records.every(({ fields }) => fields.result === undefined)
+  return records.map((record) => {
+    const { location, fields, layout } = record
+    const { value, result } = fields
+    if (!isQuery(record) || result !== undefined || isBlank(value) || (isPair(value) && value[1] === null))
+      return record
+    const isInput = /^(?:input|arg)/i.test(layout.names.value!)
+    const hasOutput = reading.hasResultColumn || layout.names.value!.includes('.')
+    if (hasArguments || (isInput && hasOutput && !isUnused)) return changed(record, { result: null })
+    if (answered.length === 0 && !isUnused) return record
+    const isNothing = reading.isOtherwise('blank result', {
+      question: `the ${nameOf(record)} at ${location} returned ${preview(value)} or nothing`,
+      remedy: `put what it returned in "result", or null if it found nothing`,
+    })
+    return isNothing ? changed(record, { result: null }) : record
+  })
+}
+
+const NOTHING = /^(?:[(<]?(?:null|nil|none|empty)[)>]?|undefined|nan|n\/?a|\\N|-)$/i
+const FAILURE = /^(?:err(?:or)?\b|fail(?:ed|ure)?$|unknown$|unavailable$|\?$)/i
+
+/** Questions a read of a word such as `NULL` or `timeout` that no operation wrote. */
+function withoutMarkers(records: readonly NamedRecord[], reading: Reading): readonly NamedRecord[] {
+  const written = new Set(records.flatMap((one) => (isQuery(one) ? [] : [one.fields.value].flat(2))))
+  const resultIsOutcome = resultsAreOutcomes(records)
+  return records.map((record) => {
+    const { location, fields } = record
+    if (!isQuery(record) || (outcomeNamed(fields.type) ?? (reading.isPaired ? null : 'ok')) !== 'ok')
+      return record
+    const field = resultIsOutcome || fields.result === undefined ? 'value' : 'result'
+    const given = fields[field]
+    const word = isPair(given) ? given[1] : given
+    if (typeof word !== 'string' || written.has(word)) return record
+    const isNothing = NOTHING.test(word) || saysAbsent(word) === 'yes'
+    if (!isNothing && !FAILURE.test(word) && !saysTimeout(word)) return record
+    const isMarker = reading.isOtherwise('marker', {
+      question: `${preview(word)} at ${location} is a value or means that the ${nameOf(record)} ${isNothing ? 'found nothing' : 'failed'}`,
+      remedy: isNothing ? 'write null instead' : 'record a failure as fail or info',
+      onlyIfBroken: true,
+    })
+    if (!isMarker) return record
+    if (isNothing) return changed(record, { [field]: isPair(given) ? [given[0], null] : null })
+    return changed(record, reading.isPaired ? { type: 'info' } : { outcome: 'info' })
+  })
+}
