@@ -181,9 +181,13 @@ export function responseOf(
   return { outcome, result: isAbsent ? null : result, read }
 }
 
+export function isTimedOutUpdate(f: string, error: Json): boolean {
+  return !QUERIES.includes(f) && saysTimeout(JSON.stringify(error))
+}
+
 /** Returns whether a failure counts as an unknown outcome in this reading, because its error is a timeout. */
-export function failureIsUnknown(f: string, error: Json, location: string, reading: Reading): boolean {
-  if (QUERIES.includes(f) || !saysTimeout(JSON.stringify(error))) return false
+function failureIsUnknown(f: string, error: Json, location: string, reading: Reading): boolean {
+  if (!isTimedOutUpdate(f, error)) return false
   const question = `the ${f} at ${location}, which timed out but is marked as failed, took effect`
   return reading.isOtherwise('timeout', { question, remedy: 'record a timeout as info', onlyIfBroken: true })
 }

@@ -3,7 +3,7 @@ import type { Json } from '../../base/canonical.ts'
 import { chronological } from './chronological.ts'
 import { account, type ForeignEvent, invocationOf, NEMESIS } from './event.ts'
 import { type Field, isPair, isSame, type NamedRecord, normalizeKeyword, QUERIES } from './fields.ts'
-import { failureIsUnknown, responseOf, resultsAreOutcomes } from './outcome.ts'
+import { isTimedOutUpdate, responseOf, resultsAreOutcomes } from './outcome.ts'
 import { preview, problemAt } from './problem.ts'
 import type { Reading } from './reading.ts'
 
@@ -28,8 +28,12 @@ export function pairedEvents(records: readonly NamedRecord[], reading: Reading):
       account(record, event, ORDERING, reading)
       // Some tests put the error in place of the value.
       const error = fields.error ?? fields.result ?? (typeof event.value === 'string' ? event.value : null)
-      const isUnknown = type === 'fail' && failureIsUnknown(event.f, error, location, reading)
-      return isUnknown ? { ...event, type: 'info' } : event
+      if (type === 'fail' && isTimedOutUpdate(event.f, error))
+        reading.note(
+          'timeout',
+          `The ${event.f} at ${location} timed out but is marked as fail, so it counts as having no effect. If it may have had one, record it as info.`,
+        )
+      return event
     }
     const { outcome, result, read } = responseOf(record, event.f, type, resultIsOutcome, reading)
     const value = result === undefined ? undefined : returned(event, result)

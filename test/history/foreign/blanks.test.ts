@@ -41,13 +41,19 @@ test('Go outputs that are omitted or never arrived are not answers', () => {
   expect(after(go(4, 'get', null, null), go(6, 'get', null, { Value: 2 }))).toBe('gaveUp')
 })
 
-test('an info response supplies a missing argument, and a failure by timeout is questioned', () => {
+test('an info response supplies a missing argument', () => {
   const read = ['1 invoke read nil', '1 ok read 3']
   expect(kindOf(edn('0 invoke write nil', '0 info write 3', ...read))).toBe('held')
-  expect(kindOf(edn('0 invoke write 3', '0 fail write 3 :error :timeout', ...read))).toBe('gaveUp')
-  expect(kindOf('0 :invoke :write 3\n0 :fail :write 3 :timeout\n1 :invoke :read nil\n1 :ok :read 3')).toBe(
-    'gaveUp',
-  )
+})
+
+test.each([
+  edn('0 invoke write 3', '0 fail write 3 :error :timeout', '1 invoke read nil', '1 ok read 3'),
+  '0 :invoke :write 3\n0 :fail :write 3 :timeout\n1 :invoke :read nil\n1 :ok :read 3',
+])('a Jepsen :fail is definite even after a timeout, with a note: %#', (text) => {
+  expect(judgeForeign(text, 'register')).toMatchObject({
+    verdict: { kind: 'broken' },
+    notes: expect.arrayContaining([expect.stringContaining('timed out but is marked as fail')]),
+  })
 })
 
 test('a drain of a set is refused, and a set may not repeat a member', () => {
