@@ -45,7 +45,7 @@ export function fillCanvas(
   if (maximum === null || maximum === 0)
     throw new TableProblem(
       `"Points Possible" for ${head[grade]} is "${possible?.[grade] ?? ''}", so the points cannot be scaled`,
-      'give the assignment a positive number of points in Canvas, and export the gradebook again',
+      'give the assignment a positive number of points in Canvas and export the gradebook again, or write the number without separators, such as 1000',
     )
   const people = rows.flatMap((cells, i): StudentRow[] => {
     const name = cells.slice(0, id).join(', ')
@@ -53,7 +53,11 @@ export function fillCanvas(
     if (cells === possible || cells.slice(0, id + 1).every((cell) => cell.trim() === '')) return []
     return [{ cells, row: i + 2, name, id: cells[id]!.trim() || null, maximum, hold: holdOf(cells[grade]!) }]
   })
-  const filling = fillRows(people, grade, students, (student) => matchOf(student, people))
+  const filling = fillRows(people, grade, students, (result) =>
+    result.student.platform === 'gradescope'
+      ? matchSubmitters(result, people, [head.indexOf('SIS User ID'), id])
+      : matchOf(result, people),
+  )
   const trimmed = [head, ...withMarks(rows, grade, filling)].map((row) => [
     ...row.slice(0, section + 1),
     row[grade]!,
@@ -70,6 +74,25 @@ function holdOf(cell: string): StudentRow['hold'] {
   }
 }
 
+/** Matches each Gradescope submitter to the row that has the same name and, in one of `columns`, the same id. */
+function matchSubmitters(
+  { student }: StudentResult,
+  people: readonly StudentRow[],
+  columns: readonly number[],
+): Match {
+  const rows: StudentRow[] = []
+  for (const { name, number } of student.members ?? [student]) {
+    if (number === null) return { why: `${name} has no student id in Gradescope` }
+    const found = people.filter(({ cells }) => columns.some((at) => cells[at]?.trim() === number))
+    const named = found.filter((row) => isSameName(name, row.name))
+    if (found.length === 0) return { why: `no row has the id ${number}` }
+    if (named.length === 0) return { why: `the row with the id ${number} belongs to ${found[0]!.name}` }
+    if (named.length > 1) return { why: `several rows have the id ${number}` }
+    rows.push(...named)
+  }
+  return { rows }
+}
+
 function matchOf({ student }: StudentResult, people: readonly StudentRow[]): Match {
   const { name, number, otherNumber, platform = 'canvas' } = student
   if (number === null) return { why: 'its file name contains no Canvas id' }
@@ -82,8 +105,8 @@ function matchOf({ student }: StudentResult, people: readonly StudentRow[]): Mat
   const isSame = platform === 'canvas' ? isSameFullName : isSameName
   if (rows === named || rows.every((row) => isSame(name, row.name))) return { rows }
   if (platform !== 'canvas') return { why: `the row with the id ${number} belongs to ${rows[0]!.name}` }
-  if (otherNumber !== undefined)
-    return { why: `the id in its file name could be ${number} or ${otherNumber}` }
+  const rival = otherNumber ?? people.find(({ id }) => id === other)?.id
+  if (rival !== undefined) return { why: `the id in its file name could be ${number} or ${rival}` }
   // A group's files have the group's name and the id of one member. The export doesn't list the others.
   return { rows, note: `submitted as ${name}; if that is a group, check its other members after the import` }
 }

@@ -6,6 +6,9 @@ const COPY_SUFFIX = /(?: ?\(\d+\)|[- ]\d+|(?: -)? copy(?: \d+| \(\d+\))?)$/i
 /** Matches source files, including those to which a browser or mail client has appended `.txt`. */
 export const CODE = /\.[cm]?[jt]s(?:\.txt)?$/i
 
+/** Folder names that occur inside a submission and are never student names. */
+export const SUBMISSION_FOLDERS = ['answers', 'courses', 'exercises', 'src']
+
 /** Returns the last segment of a path. */
 export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)
@@ -24,6 +27,13 @@ export function isStart(name: string): boolean {
 /** Matches files that cannot be graded, but that a student may well submit as an answer. */
 export function isAttempt(name: string): boolean {
   return /^start(?:\.\w+)?$|\.(?:zip|rar|7z|tar|t?gz|bz2|xz|[jt]sx|py|java|go|rs|c|cpp)$/i.test(name)
+}
+
+/** Returns false only for the files that come with a project or a workspace, and for data. */
+export function mayHoldWork(name: string): boolean {
+  return !/^(?:(?:readme|licen[sc]e)(?:\.md|\.txt)?|thumbs\.db|desktop\.ini)$|\.(?:json|ya?ml|lock|map|csv|scenario)$/i.test(
+    name,
+  )
 }
 
 /** Matches the configuration files of tools, such as `.eslintrc.js` and `vitest.config.ts`. */
@@ -52,4 +62,14 @@ export function exerciseNamed(name: string, exercises: readonly string[]): strin
     id.replace(/[_ ]/g, '-').replace(/^\d\d-/, ''),
   )
   return ids.find((id) => exercises.includes(id)) ?? null
+}
+
+/** Matches the name of a file or folder that holds an answer. */
+export function isEntry(name: string, exercises: readonly string[]): boolean {
+  return isStart(name) || exerciseNamed(name, exercises) !== null
+}
+
+/** Returns false for folder names that are typical of the inside of a submission. */
+export function mayNameStudent(name: string, exercises: readonly string[]): boolean {
+  return !(SUBMISSION_FOLDERS.includes(name) || isBackupFolder(name) || isEntry(name, exercises))
 }

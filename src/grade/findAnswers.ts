@@ -3,19 +3,22 @@ import type { SourceFile } from '../exercise/solution.ts'
 import { assembleAnswer, cannotRead, importedNames } from './assembleAnswer.ts'
 import { chooseEntry, isCompiledFrom, isInWorkspace, normalized } from './chooseEntry.ts'
 import {
+  CODE,
   exerciseNamed,
   folderOf,
   isAttempt,
   isBackupFolder,
   isConfiguration,
   isStart,
+  mayHoldWork,
   nameOf,
   originalStem,
   stem,
 } from './fileNames.ts'
 import { keyOf, type Student } from './student.ts'
 import { type IgnoredFile, type Submission, splitSubmissions } from './submissions.ts'
-import type { SubmittedFile, SubmittedFiles } from './submittedFile.ts'
+import { LINK, type SubmittedFile, type SubmittedFiles } from './submittedFile.ts'
+import { whyMixed, whySplit } from './unclearOwner.ts'
 
 export interface Answer {
   readonly student: Student
@@ -74,8 +77,10 @@ export function surveySubmissions(submitted: SubmittedFiles, options: AnswerOpti
   const byStudent = new Map<string, Submission[]>()
   for (const one of submissions)
     byStudent.set(keyOf(one.student), [...(byStudent.get(keyOf(one.student)) ?? []), one])
+  const students = submissions.map(({ student }) => student)
   const answers = [...byStudent.values()]
     .flatMap((own) => answersOf(own, options, byStudent.size === 1))
+    .map((answer) => ({ ...answer, problem: whySplit(answer.student, students) ?? answer.problem }))
     .sort(
       (a, b) =>
         compare(a.student.name, b.student.name) ||
@@ -86,7 +91,7 @@ export function surveySubmissions(submitted: SubmittedFiles, options: AnswerOpti
 }
 
 /**
- * Returns one student's answers, at most one per exercise. Every source file is either used by an answer,
+ * Returns one student's answers, at most one per exercise. Every file is either used by an answer,
  * identical to a used file or to starter code, or named in a note. `isAlone` means that no other student was
  * found.
  */
@@ -100,9 +105,8 @@ function answersOf(
   const only = options.only === null ? null : [options.only].flat()
   const own = submissions.map(ownFiles)
   const parts = own.map(({ files }) => files.filter(({ text, problem }) => (text ?? problem) !== null))
-  const attempts = own
-    .flatMap(({ files }) => files)
-    .filter(({ path, text }) => text === null && isAttempt(nameOf(path)))
+  const unread = own.flatMap(({ files }) => files).filter(({ text, problem }) => (text ?? problem) === null)
+  const attempts = unread.filter(({ path }) => isAttempt(nameOf(path)) || mayHoldWork(nameOf(path)))
   const code = parts.flat()
   const { groups, entries } = groupEntries(parts, exercises, only)
   const missing = (exercise: string | null, problem: string): Answer => ({
@@ -113,7 +117,7 @@ function answersOf(
   })
   if (groups.size === 0)
     return (only ?? [submissions[0]!.exercise]).map((id) =>
-      missing(id, explainMissingAnswer(code, entries, id)),
+      missing(id, explainMissingAnswer(code, entries.length, id)),
     )
 
   const isFlattened =
@@ -149,9 +153,16 @@ function answersOf(
     ...unused.filter((file) => !chosen.some(({ choice }) => choice.others.includes(file))).map(whyIgnored),
     ...attempts.map(({ path }) => `ignored ${path}, which cannot be graded`),
     ...own.flatMap(({ notes }) => notes),
+    ...unread
+      .filter((file) => !attempts.includes(file))
+      .map(({ path }) => `ignored ${path}, which is not code`),
   ]
   if (ignored.length > MAX_NOTES + 1)
     ignored.splice(MAX_NOTES, Infinity, `ignored ${ignored.length - MAX_NOTES} more files`)
+
+  const isIdentified = options.isSingle === true || student.platform !== undefined
+  const answerPaths = [...entries, ...unused.filter(isSeparateAnswer)].map(({ path }) => path)
+  const mixed = isIdentified ? null : whyMixed(answerPaths, exercises)
 
   const answers = chosen.map(({ exercise, versions, choice, assembly }, i): Answer => {
     const { entry, isUntouched } = choice
@@ -163,7 +174,7 @@ function answersOf(
         ? `${entry.path} could answer ${only.join(' or ')}: name its folder after the exercise`
         : null
     // What looks like a single submission may be a class whose layout was not recognized.
-    const mayBeClass = isAlone && options.isSingle !== true && student.platform === undefined
+    const mayBeClass = isAlone && !isIdentified
     const copies = code.filter((file) => file.text === entry.text && !versions.includes(file))
     const strangers = copies.length > 1 ? [...suspects, ...copies] : suspects
     const stranger = mayBeClass ? strangers.find(isSeparateAnswer) : undefined
@@ -171,6 +182,7 @@ function answersOf(
       unlabeled ??
       assembly.problem ??
       (rival === undefined ? null : `there are two answers, ${entry.path} and ${rival.path}: keep one`) ??
+      mixed ??
       (stranger === undefined
         ? null
         : `${entry.path} and ${stranger.path} may be from different students: give each student a folder, or keep one`)
@@ -200,12 +212,15 @@ function answersOf(
   return [...answers, ...doubtful]
 }
 
-/** Groups the possible entry points by assigned exercise. `entries` also counts those of other exercises. */
+/** Groups the possible entry points by assigned exercise. `entries` also has those of other exercises. */
 function groupEntries(
   parts: readonly (readonly SubmittedFile[])[],
   exercises: readonly string[],
   only: readonly string[] | null,
-): { readonly groups: ReadonlyMap<string | null, readonly SubmittedFile[]>; readonly entries: number } {
+): {
+  readonly groups: ReadonlyMap<string | null, readonly SubmittedFile[]>
+  readonly entries: readonly SubmittedFile[]
+} {
   const assumed = only?.length === 1 ? only[0]! : null
   const imported = new Set(importedNames(parts.flat()).map(originalStem))
   const entries = parts.flatMap((files) => entriesIn(files, imported, exercises))
@@ -223,7 +238,7 @@ function groupEntries(
     return id !== null && !groups.has(id) && !groups.has(null) && !isInFolder
   })
   shared.forEach(add)
-  return { groups, entries: entries.length }
+  return { groups, entries }
 }
 
 /** Returns the files whose contents occur neither in `used` nor in any exercise's starter code. */
@@ -260,10 +275,18 @@ function ownFiles({ files, exercise }: Submission): {
   const isCloned = ({ path }: SubmittedFile): boolean =>
     clone !== undefined &&
     path.startsWith(clone) &&
-    /^(?:cli|src|test|exercises\/[^/]+\/hidden)\//.test(path.slice(clone.length))
+    (CODE.test(path)
+      ? /^(?:cli|src|test|exercises\/[^/]+\/hidden)\//.test(path.slice(clone.length))
+      : !path.includes('answers/') && !isAttempt(nameOf(path)))
   const isCheck = ({ path }: SubmittedFile): boolean =>
     path.split('/').includes('hidden') || /\.(?:test|d)\.ts$/.test(path)
-  const rest = files.filter((file) => !isCloned(file))
+  // Beside real code, a link to a folder or a document is just another file that cannot be graded.
+  const hasCode = files.some(({ text }) => text !== null)
+  const rest = files
+    .filter((file) => !isCloned(file))
+    .map((file) =>
+      hasCode && file.problem === LINK && !CODE.test(file.path) ? { ...file, problem: null } : file,
+    )
   return {
     files: rest
       .filter((file) => !isCheck(file))
@@ -271,7 +294,7 @@ function ownFiles({ files, exercise }: Submission): {
     notes: [
       ...(clone === undefined ? [] : ["ignored Splitbrain's own code in the clone"]),
       ...rest
-        .filter((file) => isCheck(file) && file.text !== null)
+        .filter((file) => isCheck(file))
         .map(({ path }) => `ignored ${path}, because tests, declarations and hidden/ are never graded`),
     ],
   }

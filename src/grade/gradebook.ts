@@ -92,8 +92,12 @@ export function columnNamed(head: Cells, name: string | undefined, choices = hea
   )
 }
 
-/** Parses `100`, `100.00`, `100,00`, `1,000.00` or `1.000,00`. Returns null for anything else. */
+/**
+ * Parses `100`, `100.00`, `100,00`, `1,000.00` or `1.000,00`. Returns null for anything else, including
+ * `1,000`, which could be one or a thousand.
+ */
 export function numberIn(cell: string): number | null {
+  if (/^[1-9](?:\d{0,2},\d{3}|\.\d\d0)$/.test(cell.trim())) return null
   const [, whole, fraction = '0'] =
     /^(\d{1,9})(?:[.,](\d+))?$/.exec(cell.trim()) ??
     /^(\d{1,3}(?:[.,'\s]\d{3}){1,2})[.,](\d\d)$/.exec(cell.trim()) ??
@@ -108,7 +112,11 @@ export function fillRows(
   students: readonly StudentResult[],
   matchOf: (student: StudentResult) => Match,
 ): Filling {
-  const matches = students.map((result) => ({ result, match: matchOf(result) }))
+  const matches = students.map((result): { readonly result: StudentResult; readonly match: Match } => {
+    const match = matchOf(result)
+    const isPartial = 'rows' in match && new Set(match.rows).size < (result.student.members?.length ?? 0)
+    return { result, match: isPartial ? { why: 'not every member of the group has a row' } : match }
+  })
   const lost = new Map(
     matches.flatMap(({ result, match }) => ('why' in match ? [[result, match.why] as const] : [])),
   )

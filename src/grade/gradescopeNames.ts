@@ -23,13 +23,23 @@ export function gradescopeNames(text: string): ReadonlyMap<string, Student> {
       const submitters = isRecord(entry) ? entry[':submitters'] : null
       if (!Array.isArray(submitters)) return []
       const people = submitters.filter(isRecord)
-      const all = (field: string): string =>
-        people
+      const all = (field: string, among = people): string =>
+        among
           .flatMap((one) => (typeof one[field] === 'string' && one[field] !== '' ? [one[field]] : []))
           .join(', ')
       const name = all(':name') || all(':email')
       if (name === '') return []
-      const student: Student = { name, number: all(':sid') || null, late: false, platform: 'gradescope' }
+      const members = people.map((one) => ({
+        name: all(':name', [one]) || all(':email', [one]),
+        number: all(':sid', [one]) || null,
+      }))
+      const student: Student = {
+        name,
+        number: all(':sid') || null,
+        late: false,
+        platform: 'gradescope',
+        ...(members.length > 1 && { members }),
+      }
       // Two students with the same name and no id must not be merged into one.
       const isTaken = seen.has(keyOf(student))
       seen.add(keyOf(student))

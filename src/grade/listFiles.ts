@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { readZip, type ZipEntry, ZipProblem } from './readZip.ts'
 import { ResultCache } from './resultCache.ts'
 import { readPlatformName } from './student.ts'
-import { SYSTEM_REFUSAL } from './submittedFile.ts'
+import { LINK, SYSTEM_REFUSAL } from './submittedFile.ts'
 
 export interface ListedFile extends ZipEntry {
   /** Set for an archive, folder or link whose contents cannot be listed. */
@@ -26,8 +26,8 @@ const TOOLS =
 const RESULTS = /^(?:kept|junit\.xml|(?:grades|moodle|canvas)\.csv|students\/[^/]+\.html)$/
 
 /** Throws `ZipProblem` or a file system error if `path` itself cannot be read. */
-export function listFiles(path: string, wanted: RegExp): Listing {
-  const lister = new Lister(wanted)
+export function listFiles(path: string): Listing {
+  const lister = new Lister()
   if (statSync(path).isDirectory()) lister.addFolder(path, '', null)
   else for (const entry of lister.select(readZip(readFileSync(path)), '')) lister.addFile(entry)
   return lister.listing
@@ -46,8 +46,6 @@ class Lister {
   /** The nested archive that was opened last. Keeping only one bounds the memory for a whole class. */
   private opened: { readonly archive: ZipEntry; readonly entries: readonly ZipEntry[] } | null = null
 
-  constructor(private readonly wanted: RegExp) {}
-
   /** `outer` is the path prefix of the nearest enclosing folder that holds grading results, or null. */
   addFolder(folder: string, name: string, outer: string | null): void {
     const results = ResultCache.isIn(folder) ? name && `${name}/` : outer
@@ -62,9 +60,7 @@ class Lister {
         if (entry.isFile())
           this.addFile({ path, bytes: statSync(fullPath).size, read: () => readFileSync(fullPath) })
         else if (entry.isDirectory()) this.addFolder(fullPath, path, results)
-        // A link is never followed, because it could point to the instructor's own files.
-        else if (name === '' || this.wanted.test(path)) this.addProblem(path, 'it is a symbolic link')
-        else this.listing.omitted.push(path)
+        else this.addProblem(path, LINK)
       } catch (error) {
         // One unreadable folder must not prevent the other students from being graded.
         this.addProblem(path, whyUnreadable(error))

@@ -25,6 +25,8 @@ const NO =
 /** The first words of a draft's status, and of a submitted assignment's status. */
 const DRAFT =
   /^(?:Draft|Entwurf|Brouillon|Borrador|Bozza|Rascunho|Concept|Utkast|Kladde|Luonnos|Taslak|Черновик|草稿|下書き)/
+const NOTHING =
+  /^(?:No submission|Keine Abgabe|Pas de travail|Sin entrega|Nessuna consegna|Nenhum envio|Geen inzending)/
 const SUBMITTED = /^(?:Submitted|Zur Bewertung abgegeben|Remis pour|Enviado para|Consegnato per|Ingestuurd)/
 
 /**
@@ -67,6 +69,9 @@ export function fillMoodle(
     (status < 0 ? cells.slice(2, grade) : [cells[status]!]).some((cell) => pattern.test(cell))
   const matched = (found: readonly StudentRow[]): Match => ({
     rows: found,
+    ...(found.some(({ cells }) => hasStatus(cells, NOTHING)) && {
+      note: 'Moodle lists no submission for this row',
+    }),
     ...(found.some(({ cells }) => hasStatus(cells, DRAFT)) && {
       note: 'Moodle lists this submission as a draft',
     }),
@@ -76,6 +81,11 @@ export function fillMoodle(
     const members = team < 0 ? [] : people.filter(({ cells }) => isTeam(cells[team]!, student))
     if (new Set(members.map(({ cells }) => cells[team])).size > 1)
       return { why: 'several groups have this name, apart from punctuation' }
+    // The members of one group share their submission's status.
+    const differs = (pattern: RegExp): boolean =>
+      new Set(members.map(({ cells }) => hasStatus(cells, pattern))).size > 1
+    if (differs(NOTHING))
+      return { why: 'only some rows of this group have a submission, so two groups may share its name' }
     const namesake = participantOf(student, people)
     if (members.length > 0 && namesake !== undefined && !members.includes(namesake))
       return { why: `it could be from the group or from the participant called ${student.name}` }
@@ -124,7 +134,7 @@ function maximumReader(
     if (maximum !== null && maximum > 0) return maximum
     throw new TableProblem(
       `row ${row}: the maximum grade is "${cells[at] ?? ''}", so the points cannot be scaled`,
-      `the column after "${head[grade]}" must hold a positive number: download the worksheet again`,
+      `the column after "${head[grade]}" must hold a positive number, such as 1000 or 10.00: download the worksheet again`,
     )
   }
 }

@@ -19,12 +19,26 @@ export function readRepositoryNames(
   const assignmentOf = (name: string): string | null =>
     plainPrefix !== '' && name.startsWith(plainPrefix) ? null : exerciseIn(name, exercises)
   const assignments = new Map(names.map((name) => [name, assignmentOf(name)]))
+  const groups = [...new Set(assignments.values())].map((exercise) => {
+    const peers = names.filter((name) => assignments.get(name) === exercise)
+    const ownersAfter = (length: number): readonly string[] =>
+      peers.map((name) => {
+        const afterId = exercise === null ? 0 : indexIn(name, exercise) + exercise.length + 1
+        return name.slice(Math.max(length, afterId)) || name
+      })
+    const prefix = peers.length > 1 ? commonPrefix(peers) : ''
+    // The possible lists of owners, from the longest names to the shortest. A bare number is no name.
+    const readings = [0, ...[...prefix.matchAll(/-/g)].map(({ index }) => index + 1)]
+      .map(ownersAfter)
+      .filter((owners, i) => i === 0 || !owners.every((owner) => /^\d+$/.test(owner)))
+    return { exercise, peers, readings }
+  })
+  // `li-wei` and `li-na` share more than the prefix. Another assignment can reveal their full names.
+  const known = new Set(groups.flatMap(({ readings }) => readings.at(-1)!))
   return new Map(
-    [...assignments].map(([name, exercise]) => {
-      const peers = names.filter((other) => assignments.get(other) === exercise)
-      const shared = peers.length > 1 ? commonPrefix(peers).length : 0
-      const afterId = exercise === null ? 0 : indexIn(name, exercise) + exercise.length + 1
-      return [name, { owner: name.slice(Math.max(shared, afterId)) || name, exercise }]
+    groups.flatMap(({ exercise, peers, readings }) => {
+      const owners = readings.find((reading) => reading.some((owner) => known.has(owner)))!
+      return peers.map((name, i) => [name, { owner: owners[i]!, exercise }] as const)
     }),
   )
 }

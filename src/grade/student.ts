@@ -11,6 +11,8 @@ export interface Student {
   readonly platform?: 'moodle' | 'canvas' | 'gradescope'
   /** Another number in a Canvas file name that could be the student's id instead of `number`. */
   readonly otherNumber?: string
+  /** The members of a group, if the platform lists them. */
+  readonly members?: readonly Pick<Student, 'name' | 'number'>[]
 }
 
 /** A student and the original name of the submitted file. `file` is empty for a folder. */

@@ -6,8 +6,12 @@ import {
   isAttempt,
   isBackupFolder,
   isConfiguration,
+  isEntry,
   isStart,
+  mayHoldWork,
+  mayNameStudent,
   nameOf,
+  SUBMISSION_FOLDERS,
   stem,
 } from './fileNames.ts'
 import { gradescopeNames, METADATA } from './gradescopeNames.ts'
@@ -35,9 +39,6 @@ interface Split<File> {
   readonly ignored: readonly IgnoredFile[]
 }
 
-/** Folder names that occur inside a submission and are never student names. */
-const SUBMISSION_FOLDERS = ['answers', 'courses', 'exercises', 'src']
-
 /**
  * Splits the files into submissions. If the whole folder is a single submission, `owner` is its student. Set
  * `isSingle` to force that reading.
@@ -57,7 +58,8 @@ export function splitSubmissions<File extends SubmittedFile>(
   const ignored = new Map<string, string>()
   const reportHidden = (path: string): void => {
     const name = nameOf(path)
-    if (CODE.test(name) && !isConfiguration(name) && !name.startsWith('._')) ignored.set(path, 'it is hidden')
+    if (/.\.\w+$/.test(name) && mayHoldWork(name) && !isConfiguration(name) && !name.startsWith('._'))
+      ignored.set(path, 'it is hidden')
   }
   const result = (submissions: readonly Submission<File>[]): Split<File> => ({
     submissions,
@@ -191,10 +193,6 @@ function isHidden(name: string): boolean {
   return name.startsWith('.') && readPlatformName(name) === null
 }
 
-function isEntry(name: string, exercises: readonly string[]): boolean {
-  return isStart(name) || exerciseNamed(name, exercises) !== null
-}
-
 /** Returns true if a file outside the students' folders could be a submission. A spreadsheet, say, cannot. */
 function isLooseSubmission({ text, problem }: SubmittedFile, name: string): boolean {
   return text !== null || problem !== null || isAttempt(name) || readPlatformName(name, true) !== null
@@ -215,17 +213,13 @@ function isOneStudent(
   if (files.some(({ path }) => path === 'cli/splitbrain.cjs')) return true
   if (students > 1) return false
   if (paths.some((parts) => parts.slice(0, 2).some(isStudent))) return false
-  if (paths.length > 0 && checkouts.includes('')) return true
+  const isOnlyCheckout = checkouts.length === 1 && checkouts[0] === ''
+  if (paths.length > 0 && isOnlyCheckout && unrelatedFolders(files, exercises) < 2) return true
   return paths.some(([first = '', second, third]) => {
     if (second === undefined) return isEntry(first, exercises) && unrelatedFolders(files, exercises) < 2
     if (first === 'answers' || (first === 'courses' && third === 'answers')) return true
     return exerciseNamed(first, exercises) !== null && isStart(second) && students === 0
   })
-}
-
-/** Returns false for folder names that are typical of the inside of a submission. */
-function mayNameStudent(name: string, exercises: readonly string[]): boolean {
-  return !(SUBMISSION_FOLDERS.includes(name) || isBackupFolder(name) || isEntry(name, exercises))
 }
 
 /** Counts the top-level folders that could be a student's and that contain a `start.ts` outside a workspace. */

@@ -17,5 +17,8 @@ export interface SubmittedFiles {
   readonly omitted?: readonly string[]
 }
 
+/** The `problem` of a link, which is never followed because it could point to the instructor's own files. */
+export const LINK = 'it is a symbolic link'
+
 /** The prefix of `problem` when the operating system refused to read a file. That is not the student's fault. */
 export const SYSTEM_REFUSAL = 'you may not read it'

@@ -24,7 +24,7 @@ export function readSubmittedFiles(
   wanted = CODE,
   exercises: readonly string[] = [],
 ): SubmittedFiles {
-  const { files: listed, checkouts, omitted } = listFiles(path, wanted)
+  const { files: listed, checkouts, omitted } = listFiles(path)
   const [metadata] = listed
     .filter((file) => METADATA.test(file.path))
     .sort((a, b) => a.path.split('/').length - b.path.split('/').length)

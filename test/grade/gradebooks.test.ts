@@ -97,7 +97,7 @@ describe('Canvas', () => {
 
   test('tells a numbered group from a numbered file', () => {
     const rows = book('"Doe, Jane",1,S,\nRoe,100,S,')
-    expect(marks(fillCanvas(rows, [canvas('team_1_100_9001')]))).toEqual(['noSubmission', '20'])
+    expect(marks(fillCanvas(rows, [canvas('team_2_100_9001')]))).toEqual(['noSubmission', '20'])
     expect(marks(fillCanvas(rows, [canvas('doejane_1_100_2027')]))).toEqual(['20', 'noSubmission'])
   })
 

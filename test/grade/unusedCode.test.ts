@@ -184,7 +184,8 @@ describe('gradebooks', () => {
   })
 
   test("a number in a Canvas group's name is not a student id", () => {
-    expect(marks(canvas('hw1_team_3_4711_99001'))).toEqual(['noSubmission', '10'])
+    expect(marks(canvas('hw1_team_5_4711_99001'))).toEqual(['noSubmission', '10'])
+    expect(canvas('team_3_4711_99001').missing[0]!.why).toContain('could be 4711 or 3')
     expect(canvas('team_1_3_4711_99001').missing[0]!.why).toContain('could be 3 or 4711')
   })
 
