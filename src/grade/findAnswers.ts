@@ -18,7 +18,7 @@ import {
 import { keyOf, type Student } from './student.ts'
 import { type IgnoredFile, type Submission, splitSubmissions } from './submissions.ts'
 import { LINK, type SubmittedFile, type SubmittedFiles } from './submittedFile.ts'
-import { whyMixed, whySplit } from './unclearOwner.ts'
+import { whyMixed, whyRepeated, whySplit } from './unclearOwner.ts'
 
 export interface Answer {
   readonly student: Student
@@ -80,7 +80,13 @@ export function surveySubmissions(submitted: SubmittedFiles, options: AnswerOpti
   const students = submissions.map(({ student }) => student)
   const answers = [...byStudent.values()]
     .flatMap((own) => answersOf(own, options, byStudent.size === 1))
-    .map((answer) => ({ ...answer, problem: whySplit(answer.student, students) ?? answer.problem }))
+    .map((answer) => ({
+      ...answer,
+      problem:
+        whySplit(answer.student, students) ??
+        answer.problem ??
+        whyRepeated(answer.student, students, exercises),
+    }))
     .sort(
       (a, b) =>
         compare(a.student.name, b.student.name) ||

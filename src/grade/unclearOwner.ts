@@ -36,3 +36,22 @@ export function whySplit(student: Student, students: readonly Student[]): string
     ? `it is unclear whether the files that start with ${prefixOf(student)}_ are from one student: remove the number that starts the original file name`
     : null
 }
+
+/** Returns a reason if another student's name differs only in the assignment, as `hw1-ann` and `hw2-ann` do. */
+export function whyRepeated(
+  student: Student,
+  students: readonly Student[],
+  exercises: readonly string[],
+): string | null {
+  if (student.platform !== undefined) return null
+  const ids = [...exercises, '(?:hw|homework|lab|assignment|project)-?\\d+'].join('|')
+  const assignment = new RegExp(`-(?:${ids})(?=-)`, 'g')
+  const bare = ({ name }: Student): string => `-${name.replaceAll('_', '-')}-`.replace(assignment, '')
+  const own = bare(student)
+  // Names that differ only in their separators, or that consist of nothing but an assignment, are distinct.
+  if (own === '-' || own.length === student.name.length + 2) return null
+  const twin = students.find((other) => other.name !== student.name && bare(other) === own)
+  return twin === undefined
+    ? null
+    : `${student.name} and ${twin.name} may be the same student: grade each assignment separately, or give each student one folder`
+}

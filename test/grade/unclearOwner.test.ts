@@ -55,6 +55,7 @@ test.each([
   ],
   ['different students', 'a/ann/paxos/start.ts', 'a/bob/saga/start.ts', 'b/cy/paxos/start.ts'],
   ['from one student', 'lee_12_345_2027_paxos.ts', 'lee_12_346_saga.ts'],
+  ['the same student', 'hw1-ann/paxos/start.ts', 'hw2-ann/saga/start.ts'],
 ])('an unclear owner is not graded: %s', (why, ...paths) => {
   expect(
     answersIn(paths, exercises)
