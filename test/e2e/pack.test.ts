@@ -197,7 +197,9 @@ test('a crash does not free the lock', () => { ${call} })
     expect(run).toMatchObject({ status: 1, stdout: expect.stringContaining('ann and bob hold the lock') })
     expect(npx(light, ['--no-install', 'splitbrain', 'check', 'two-phase-commit'])).toMatchObject({
       status: 2,
-      stderr: expect.stringMatching(/needs esbuild, which was left out[\s\S]*npm install --include=optional/),
+      stderr: expect.stringMatching(
+        /needs (?:esbuild|vitest), which was left out[\s\S]*npm install --include=optional/,
+      ),
     })
   })
 })
