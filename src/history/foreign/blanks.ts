@@ -2,6 +2,7 @@
 import type { Json } from '../../base/canonical.ts'
 import { saysAbsent, saysTimeout } from './errorText.ts'
 import { isPair, type NamedRecord, normalizeKeyword, QUERIES, type StandardFields } from './fields.ts'
+import { DELETES, standardName } from './keys.ts'
 import { booleanOf, flagOf, outcomeNamed, REFUSABLE, resultsAreOutcomes } from './outcome.ts'
 import { preview } from './problem.ts'
 import type { Reading } from './reading.ts'
@@ -17,7 +18,50 @@ const changed = (record: NamedRecord, fields: StandardFields): NamedRecord => ({
 /** Returns the records with their blanks and markers resolved, and reports any ambiguity to `reading`. */
 export function withoutBlanks(records: readonly NamedRecord[], reading: Reading): readonly NamedRecord[] {
   const filled = reading.isPaired ? records : withResults(withOutcomes(records, reading), reading)
-  return withoutMarkers(filled, reading)
+  return withoutMarkers(withPreviousValues(withAnsweredSteps(filled, reading), reading), reading)
+}
+
+const mayBeOk = ({ fields }: NamedRecord): boolean =>
+  normalizeKeyword(fields.type) !== 'invoke' && (outcomeNamed(fields.outcome ?? fields.type) ?? 'ok') === 'ok'
+const asUnknown = (record: NamedRecord, reading: Reading): NamedRecord =>
+  changed(record, reading.isPaired ? { type: 'info' } : { outcome: 'info' })
+const writtenValues = (records: readonly NamedRecord[]): ReadonlySet<unknown> =>
+  new Set(records.flatMap((one) => (isQuery(one) ? [] : [one.fields.value].flat(2))))
+
+/** Questions a transaction that has only the placeholders of its reads, if others list their results. */
+function withAnsweredSteps(records: readonly NamedRecord[], reading: Reading): readonly NamedRecord[] {
+  const readsIn = (steps: Json | undefined): readonly Json[][] =>
+    Array.isArray(steps) ? steps.filter((step) => Array.isArray(step) && /^:?r(?:ead)?$/.test(step[0])) : []
+  if (!records.some(({ fields }) => Array.isArray(fields.result))) return records
+  return records.map((record) => {
+    const { location, fields } = record
+    const reads = readsIn(fields.value)
+    const isUnanswered = reads.length > 0 && reads.every((step) => isBlank(step[2]))
+    if (!isUnanswered || Array.isArray(fields.result) || !mayBeOk(record)) return record
+    const isUnknown = reading.isOtherwise('blank steps', {
+      question: `the transaction at ${location}, whose result has no steps, found nothing or was never answered`,
+      remedy: 'put its steps in "result", or record it as info',
+      onlyIfBroken: true,
+    })
+    return isUnknown ? asUnknown(record, reading) : record
+  })
+}
+
+/** Questions a result such as `failed` that was also written, because a write may return the old value. */
+function withPreviousValues(records: readonly NamedRecord[], reading: Reading): readonly NamedRecord[] {
+  const written = writtenValues(records)
+  return records.map((record) => {
+    const { result } = record.fields
+    const f = nameOf(record)
+    const isDoubt = (outcomeNamed(result) ?? 'ok') !== 'ok' || booleanOf(result) === false
+    if (!isDoubt || !written.has(result) || (standardName(f) !== 'write' && !DELETES.includes(f)))
+      return record
+    const isPrevious = reading.isOtherwise('previous value', {
+      question: `${preview(result)} at ${record.location} is the outcome of the ${f} or the previous value`,
+      remedy: 'put the outcome in "status", and leave out the result',
+    })
+    return isPrevious ? changed(record, { result: null }) : record
+  })
 }
 
 /** Go and Java programs give an unanswered operation the largest 64-bit integer as its end. */
@@ -87,7 +131,7 @@ const FAILURE = /^(?:err(?:or)?\b|fail(?:ed|ure)?$|unknown$|unavailable$|\?$)/i
 
 /** Questions a read of a word such as `NULL` or `timeout` that no operation wrote. */
 function withoutMarkers(records: readonly NamedRecord[], reading: Reading): readonly NamedRecord[] {
-  const written = new Set(records.flatMap((one) => (isQuery(one) ? [] : [one.fields.value].flat(2))))
+  const written = writtenValues(records)
   const resultIsOutcome = resultsAreOutcomes(records)
   return records.map((record) => {
     const { location, fields } = record
@@ -106,6 +150,6 @@ function withoutMarkers(records: readonly NamedRecord[], reading: Reading): read
     })
     if (!isMarker) return record
     if (isNothing) return changed(record, { [field]: isPair(given) ? [given[0], null] : null })
-    return changed(record, reading.isPaired ? { type: 'info' } : { outcome: 'info' })
+    return asUnknown(record, reading)
   })
 }

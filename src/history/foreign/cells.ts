@@ -39,12 +39,51 @@ export function cellReader(
   const isData = (column: number): boolean => fields[column] === 'key' || VALUES.includes(fields[column])
   const hasSpaces = spacesAreData(header, rows, isData, reading)
   const literals = literalNumbers(rows, fields, reading)
+  const quotedIsText = quotedNothingIsText(rows, fields, reading)
+  const openers = appendedOpeners(rows, fields)
   return (cell, column) => {
     const field = fields[column]
     const text = hasSpaces && isData(column) ? cell.text : trimmed(cell)
+    const isText = openers.has(text[0]) || (quotedIsText && cell.isQuoted && NOTHING.test(text))
+    if (isText && VALUES.includes(field)) return text
     if (text === '') return undefined
     return VALUES.includes(field) && literals.has(text) ? text : cellValue(text, field, separator)
   }
+}
+
+const NOTHING = /^(?:|null|nil)$/
+
+/** Questions a quoted `""`, `"nil"` or `"null"` if the table also has such a cell without quotes. */
+function quotedNothingIsText(
+  rows: readonly Row[],
+  fields: readonly (Field | undefined)[],
+  reading: Reading,
+): boolean {
+  const find = (isQuoted: boolean): Row | undefined =>
+    rows.find(({ cells }) =>
+      cells.some(
+        (cell, at) =>
+          cell.isQuoted === isQuoted && VALUES.includes(fields[at]) && NOTHING.test(trimmed(cell)),
+      ),
+    )
+  const quoted = find(true)
+  if (quoted === undefined || find(false) === undefined) return false
+  return reading.isOtherwise('quoted nothing', {
+    question: `the quoted value at ${quoted.location} is text or means nothing`,
+    remedy: 'remove the quotes, or record the history as JSON',
+  })
+}
+
+/** Returns the brackets with which appended strings begin. Cells that begin the same way are not JSON. */
+function appendedOpeners(
+  rows: readonly Row[],
+  fields: readonly (Field | undefined)[],
+): ReadonlySet<string | undefined> {
+  const textIn = ({ cells }: Row, field: Field): string => cells[fields.indexOf(field)]?.text.trim() ?? ''
+  const appends = rows.filter((row) => /^:?append$/i.test(textIn(row, 'f') || textIn(row, 'type')))
+  // Without a key column, an array is `[key, value]`.
+  const brackets = fields.includes('key') ? ['{', '['] : ['{']
+  return new Set(brackets.filter((one) => appends.some((row) => textIn(row, 'value').startsWith(one))))
 }
 
 /** Returns whether the spaces around keys and values belong to them, rather than being padding. */

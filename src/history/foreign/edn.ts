@@ -2,6 +2,7 @@
 import { byText, canonicalText, type Json } from '../../base/canonical.ts'
 import { exactNumber } from './number.ts'
 import { preview } from './problem.ts'
+import { inUtc } from './time.ts'
 
 /** The maximum nesting depth of forms. */
 export const MAX_DEPTH = 200
@@ -169,9 +170,11 @@ export class EdnReader {
     }
     this.#at++
     if (this.text[this.#at] === '#') return this.#symbolic()
-    if (this.#word() === '')
-      throw new EdnProblem(this.#at - 1, '"#" is followed by a set or the name of a tag')
-    return this.next()
+    const tag = this.#word()
+    if (tag === '') throw new EdnProblem(this.#at - 1, '"#" is followed by a set or the name of a tag')
+    const form = this.next()
+    if (typeof form !== 'string') return form
+    return tag === 'inst' ? inUtc(form) : tag === 'uuid' ? form.toLowerCase() : form
   }
 
   #atom(): Json {

@@ -2,11 +2,16 @@
 
 const ABSENT = '(?:notfound|doesnotexist|doesntexist|notexists?|missing)'
 const MISSING_KEY = new RegExp(
-  `^(?:err(?:or)?|http)?(?:404)?(?:key)?${ABSENT}(?:error|exception)?$|nosuchkey|errnokey|^nokey$|^redisnil$|key${ABSENT}|codenotfound`,
+  `^(?:err(?:or)?|http)?(?:404)?(?:key)?${ABSENT}(?:error|exception)?$|nosuchkey|errnokey|^nokey$|^redisnil$|key${ABSENT}`,
 )
 const POSSIBLY_MISSING = new RegExp(`${ABSENT}|nosuch|nokey|nonode|norows|novalue|keyerror|unknownkey|^404$`)
 /** Matches the things other than a key that a client may fail to find. */
 const INFRASTRUCTURE = /\b(?:enotfound|host|leader|primary|route|server|session|peer|shard|region|quorum)\b/i
+const CREDENTIALS = /\b(?:api|access|secret|signing)[ _-]?key|\bunauth(?:ori[sz]|enticat)ed\b/i
+/** Matches a message that may be about another kind of key, such as `encryption key not found`. */
+const QUALIFIED_KEY = /\b(?!(?:the|err|error|requested|specified)\b)[a-z]+ key (?:not|does|missing)/i
+/** Matches the prefix of a gRPC error. Its code does not say what was missing. */
+const GRPC_NOT_FOUND = /^.*\bcode\W+not_?found\b\W*(?:desc\W+)?/i
 const EMPTY_QUEUE = /^(?:err(?:or)?)?(?:queue(?:is)?empty|empty(?:queue)?)(?:error|exception)?$/
 const MISMATCH = /(?:precondition|condition(?:al)?(?:check)?|compare|comparison)failed|(?:cas|value)mismatch/
 
@@ -16,8 +21,12 @@ function squeezed(error: string): string {
 
 /** Returns whether the error of a read or a dequeue says that there was nothing to return. */
 export function saysAbsent(error: string): 'yes' | 'maybe' | 'no' {
+  if (CREDENTIALS.test(error)) return 'no'
   const text = squeezed(error)
-  if (MISSING_KEY.test(text) || EMPTY_QUEUE.test(text)) return 'yes'
+  const detail =
+    squeezed(error.replace(GRPC_NOT_FOUND, '')) || text.replace(/.*code/, '').replace(/desc$/, '')
+  if (MISSING_KEY.test(detail)) return QUALIFIED_KEY.test(error) ? 'maybe' : 'yes'
+  if (EMPTY_QUEUE.test(text)) return 'yes'
   if (/\bkey \S+ (?:was |is )?(?:not found|does not exist)/i.test(error)) return 'yes'
   return POSSIBLY_MISSING.test(text) && !INFRASTRUCTURE.test(error) ? 'maybe' : 'no'
 }

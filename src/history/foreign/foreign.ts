@@ -5,7 +5,7 @@ import { type ForeignEvent, NEMESIS } from './event.ts'
 import { fieldNamer, isRecord } from './fields.ts'
 import { jepsenForms } from './jepsen.ts'
 import { isJson, jsonForms } from './json.ts'
-import { flattened, withoutPlaceholders } from './nested.ts'
+import { flattened, withOmittedValues, withoutPlaceholders } from './nested.ts'
 import { pairedEvents } from './pairedEvents.ts'
 import { type Located, notAnOperation, problemAt } from './problem.ts'
 import { Reading } from './reading.ts'
@@ -34,7 +34,7 @@ export function readForeign(file: string, format?: Format, reading = new Reading
     if (!isRecord(form)) throw notAnOperation(location, form)
     return named(location, form)
   })
-  const records = withoutPlaceholders(flattened(given))
+  const records = withOmittedValues(withoutPlaceholders(flattened(given)), reading)
   reading.isPaired = !areWhole(records)
   const events = (reading.isPaired ? pairedEvents : splitOperations)(withoutBlanks(records, reading), reading)
   const clientEvents = events.filter((event) => event.process !== NEMESIS)

@@ -2,7 +2,7 @@
 import type { Field, NamedRecord } from './fields.ts'
 import { preview, problemAt } from './problem.ts'
 import type { Reading } from './reading.ts'
-import { epochUnit, inNanoseconds, type Time, timeOf, unitText } from './time.ts'
+import { compareTimes, epochUnit, inNanoseconds, type Time, timeOf, unitText } from './time.ts'
 
 /** Two times on a scale shared by the whole file. `end` is null if the operation never returned. */
 export interface Interval {
@@ -28,7 +28,7 @@ export function intervalsOf(records: readonly NamedRecord[], reading: Reading): 
   const usual = stated ?? epoch ?? ofEnds ?? -9
   const scaled = ({ amount, unit }: Time): bigint => inNanoseconds(amount, unit ?? usual)
 
-  return records.map((record, i) => {
+  const intervals = records.map((record, i): Interval => {
     const { location, fields, layout } = record
     const [from, to, field] = [starts[i]!, ends[i] ?? null, endField(record)]
     for (const time of field === 'end' ? [from, to!] : [from])
@@ -60,6 +60,43 @@ export function intervalsOf(records: readonly NamedRecord[], reading: Reading): 
       )
     return { start, end }
   })
+  let tick = scaled({ ...starts[0]!, amount: timeOf(1)!.amount })
+  for (const { start } of intervals) while (start % tick !== 0n) tick /= 10n
+  return withTruncatedStarts(records, intervals, tick, reading)
+}
+
+/**
+ * Questions an end computed from a duration that is finer than `tick`, the precision of the starts. Such an
+ * operation may have ended up to a tick later, though not after its client's next one began.
+ */
+function withTruncatedStarts(
+  records: readonly NamedRecord[],
+  intervals: readonly Interval[],
+  tick: bigint,
+  reading: Reading,
+): readonly Interval[] {
+  const finer = records.find((one, i) => endField(one) === 'duration' && intervals[i]!.end! % tick !== 0n)
+  if (finer === undefined) return intervals
+  const areTruncated = reading.isOtherwise('truncated start', {
+    question: `"${finer.layout.names.start}" is exact, since it is less precise than the duration at ${finer.location}`,
+    remedy: 'record both with the same precision',
+    onlyIfBroken: true,
+  })
+  if (!areTruncated) return intervals
+  const widened = [...intervals]
+  const nextStarts = new Map<unknown, bigint>()
+  for (const i of [...intervals.keys()].sort((a, b) =>
+    compareTimes(intervals[b]!.start, intervals[a]!.start),
+  )) {
+    const [{ start, end }, record] = [intervals[i]!, records[i]!]
+    const client = record.fields.process ?? record
+    const next = nextStarts.get(client)
+    nextStarts.set(client, start)
+    if (end === null || endField(record) !== 'duration') continue
+    const latest = end + tick - 1n
+    widened[i] = { start, end: next !== undefined && next >= end && next < latest ? next : latest }
+  }
+  return widened
 }
 
 /** Matches a long number that has lost most of its digits, such as `1.70001E+18`. */

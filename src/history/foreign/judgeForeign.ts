@@ -1,4 +1,5 @@
 /** Parses a history recorded by another tool and checks it against a model. */
+import type { Json } from '../../base/canonical.ts'
 import { type BankOptions, bank, totalOf } from '../bank.ts'
 import { type History, HistoryProblem, operationName } from '../history.ts'
 import {
@@ -129,17 +130,16 @@ function judgeObject(
   return { ...judgement, mayBeJoined: mayBeJoined(read) }
 }
 
+const NIL_NOTE =
+  'A read of nil counts as finding the register empty, although Knossos accepts it in any state. If nil means that the value is unknown, record the read as info.'
+
 /** Names the assumptions behind a violation that the history's author may not share. */
 function noteAssumptions(witness: History, history: History, model: string, reading: Reading): void {
   const isRegister = model.endsWith('register')
   const hasNilRead = witness.some(
     ({ f, outcome, result }) => f === 'read' && outcome === 'ok' && result === null,
   )
-  if (hasNilRead && reading.isPaired && (isRegister || model === 'kv'))
-    reading.note(
-      'nil',
-      'A read of nil counts as finding the register empty, although Knossos accepts it in any state. If nil means that the value is unknown, record the read as info.',
-    )
+  if (hasNilRead && reading.isPaired && (isRegister || model === 'kv')) reading.note('nil', NIL_NOTE)
   if (witness.some(({ result }) => result === '') && !history.some(({ value }) => value === ''))
     reading.note('empty', 'A result of "" counts as a value. Record a read that found nothing as null.')
   const writes = history.filter(({ f }) => f === 'write' || f === 'add' || f === 'enqueue')
@@ -202,6 +202,18 @@ function judgeBank(text: string, options: ForeignOptions, reading: Reading): For
     const first = history.find(({ f, outcome }) => f === 'read' && outcome === 'ok')
     if (first !== undefined && options.total === undefined)
       reading.note('total', `The total of ${totalOf(first)} comes from the first read. --total sets it.`)
+    const accountsOf = ({ result }: History[number]): string =>
+      Object.keys(result ?? {})
+        .sort()
+        .join()
+    const other = history.find(
+      (one) => one.f === 'read' && one.outcome === 'ok' && accountsOf(one) !== accountsOf(first!),
+    )
+    if (other !== undefined)
+      reading.note(
+        'accounts',
+        `The read at ${events[other.return!]!.location} lists different accounts from the first read. Which accounts exist was not checked.`,
+      )
     return { history, verdict }
   })
   return { ...judgement, mayBeJoined: false }
@@ -258,10 +270,16 @@ function judgeIsolation(
       'The records are grouped by client and have no times, so their order counts as real time. If separate logs were concatenated, add a time to each record.',
     )
   const check = (history: History): IsolationVerdict => isolated(history, { model, ...limits })
-  return checkEvents(events, false, reading, (history) => ({
-    history,
-    verdict: isStrict ? despiteGuesses(history, events, check) : check(history),
-  }))
+  // Knossos's multi-register tests spell a step `:read`, where Elle's have `:r`.
+  const isNilRead = (step: Json): boolean => Array.isArray(step) && step[0] === 'read' && step[2] === null
+  const hasNilRead = read.some(
+    ({ type, value }) => type === 'ok' && Array.isArray(value) && value.some(isNilRead),
+  )
+  return checkEvents(events, false, reading, (history) => {
+    const verdict = isStrict ? despiteGuesses(history, events, check) : check(history)
+    if (verdict.kind === 'broken' && model === 'rw-register' && hasNilRead) reading.note('nil', NIL_NOTE)
+    return { history, verdict }
+  })
 }
 
 /** Pairs the events and checks the operations, converting any `HistoryProblem` to a `ForeignProblem`. */

@@ -7,8 +7,12 @@ import {
   type NamedRecord,
   normalizeKeyword,
   normalizeName,
+  QUERIES,
 } from './fields.ts'
+import { standardName } from './keys.ts'
 import { flagOf, REFUSABLE } from './outcome.ts'
+import { preview } from './problem.ts'
+import type { Reading } from './reading.ts'
 
 const INPUT: readonly Field[] = ['f', 'type', 'key', 'value', 'process', 'start', 'end']
 const OUTPUT: readonly Field[] = ['outcome', 'http', 'ok', 'success', 'error', 'unknown', 'found']
@@ -25,7 +29,17 @@ export function flattened(records: readonly NamedRecord[]): readonly NamedRecord
     if (fields.f === undefined && (inner.f !== undefined || fields.type === undefined)) return true
     return normalizeName(layout.names.value!) === 'input' && (inner.key ?? inner.value) !== undefined
   }
-  if (!records.some(isNested)) return records
+  const outputs = records.flatMap(({ location, fields: { result } }) =>
+    isRecord(result) ? [named(location, result)] : [],
+  )
+  // If no map is ever written, a result such as `{Value, Exists}` cannot be the stored value.
+  const hasWrappedOutputs =
+    outputs.some(
+      ({ fields, layout }) => (fields.value ?? fields.found) !== undefined && layout.others.length === 0,
+    ) && !records.some(({ fields }) => [fields.value].flat(2).some(isRecord))
+  if (!hasWrappedOutputs && !records.some(isNested)) return records
+  const founds = new Set(outputs.map(({ fields }) => fields.found))
+  const omitsFound = founds.has(true) && !founds.has(false)
   return withOmittedFlags(records).map(({ location, fields: outer, layout }) => {
     const fields: { [field in Field]?: Json } = { ...outer }
     const [names, others] = [{ ...layout.names }, [...layout.others]]
@@ -51,7 +65,31 @@ export function flattened(records: readonly NamedRecord[]): readonly NamedRecord
       if (hasOk ? field === 'ok' : field === 'value' || field === 'result') return 'result'
       return OUTPUT.includes(field) ? field : null
     })
+    const isZero = names.result?.includes('.') && !fields.result
+    const isQuery = QUERIES.includes(String(normalizeKeyword(fields.f ?? fields.type)))
+    if (omitsFound && isQuery && isZero && fields.found === undefined) fields.result = null
     return { location, fields, layout: { names, units: layout.units, others } }
+  })
+}
+
+/** Questions a nested write without a value, because Go's `omitempty` leaves out 0, `""` and false. */
+export function withOmittedValues(records: readonly NamedRecord[], reading: Reading): readonly NamedRecord[] {
+  const nameOf = ({ fields }: NamedRecord): string => String(normalizeKeyword(fields.f ?? fields.type))
+  const isWrite = (one: NamedRecord): boolean =>
+    ['write', 'add', 'enqueue'].includes(standardName(nameOf(one)))
+  const example = records.find((one) => isWrite(one) && one.layout.names.value?.includes('.'))?.fields.value
+  if (example === undefined || typeof example === 'object') return records
+  const zero = typeof example === 'number' ? 0 : typeof example === 'string' ? '' : false
+  return records.map((record) => {
+    const { location, fields, layout } = record
+    if (!isWrite(record) || fields.value !== undefined) return record
+    const isZero = reading.isOtherwise('omitted value', {
+      question: `the ${nameOf(record)} at ${location}, which has no value, wrote null or ${preview(zero)}`,
+      remedy: 'record every value, without omitempty',
+      onlyIfBroken: true,
+    })
+    const names = { ...layout.names, value: 'value' }
+    return isZero ? { location, fields: { ...fields, value: zero }, layout: { ...layout, names } } : record
   })
 }
 

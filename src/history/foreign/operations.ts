@@ -121,9 +121,11 @@ function assertMatch(invocation: ForeignEvent, response: ForeignEvent, keyed: bo
       `the response has the ${what} ${preview(answered)}, but ${response.process} invoked ${preview(asked)} at ${invocation.location}; a process has one operation at a time, so give each thread its own name`,
     )
   if (response.f !== invocation.f) throw mismatch('operation', invocation.f, response.f)
-  // Without a `key` field, only the response to a read is certain to be a `[key, value]` pair.
+  // Without a `key` field, only an echo or the response to a read is certain to be a `[key, value]` pair.
   const hasKey = response.key !== undefined || (response.type === 'ok' && QUERIES.includes(response.f))
-  if (!keyed || !hasKey || !isPair(invocation.value) || !isPair(response.value)) return
+  if (!keyed || !isPair(invocation.value) || !isPair(response.value)) return
+  const isEcho = !response.isResult && isSame(invocation.value[1], response.value[1])
+  if (!hasKey && !isEcho) return
   const [asked, answered] = [invocation.value[0], response.value[0]]
   if (!isSame(asked, answered)) throw mismatch('key', asked, answered)
 }

@@ -116,6 +116,11 @@ export function responseOf(
     else if (!NO_ERROR.test(errorText)) doubts.push(['error', 'info'])
   }
 
+  if (IDEMPOTENT.includes(f) && booleanOf(result) !== undefined)
+    reading.note(
+      `result of ${f}`,
+      `The results of ${f} were not checked, such as ${preview(result)} at ${location}.`,
+    )
   const isEcho = isSame(result, fields.value)
   if (resultIsOutcome || (!isQuery && !isEcho)) {
     const isFalse = booleanOf(result) === false

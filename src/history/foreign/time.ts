@@ -46,6 +46,25 @@ function dateOf(text: string): Time | null {
   return { amount, unit: 0, clock: offset === null ? `local ${zone}` : 'UTC' }
 }
 
+/** Returns the same text for every spelling of an instant. Without an offset, it is in UTC, as in EDN. */
+export function inUtc(text: string): string {
+  const full = text + '0000-01-01T00:00:00'.slice(text.length)
+  const time = dateOf(full)
+  if (time === null) return text
+  const seconds = Number(time.amount / ONE)
+  const fraction = `.${String(time.amount % ONE).padStart(PLACES, '0')}`.replace(/\.?0*$/, '')
+  return `${stampOf(seconds)}${fraction}Z`
+}
+
+/** The inverse of `secondsOf`. It raises each part of the date, from the year down, as far as it can. */
+function stampOf(seconds: number): string {
+  const parts = [Math.max(0, Math.floor(seconds / (366 * 86_400)) - 1), 1, 1, 0, 0, 0]
+  for (const [i, most] of [9999, 12, 31, 23, 59, 59].entries())
+    while (parts[i]! < most && secondsOf(parts.with(i, parts[i]! + 1).join('-')) <= seconds) parts[i]!++
+  const padded = parts.map((part) => String(part).padStart(2, '0'))
+  return `${padded.slice(0, 3).join('-')}T${padded.slice(3).join(':')}`
+}
+
 /** Converts a date such as `2026-01-02T03:04:05` to seconds since a fixed day in the Gregorian calendar. */
 function secondsOf(stamp: string): number {
   const [year, month, day, hour, minute, second] = stamp.split(/\D/).map(Number)
