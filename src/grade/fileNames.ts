@@ -9,6 +9,9 @@ export const CODE = /\.[cm]?[jt]s(?:\.txt)?$/i
 /** Folder names that occur inside a submission and are never student names. */
 export const SUBMISSION_FOLDERS = ['answers', 'courses', 'exercises', 'src']
 
+/** The pattern of a numbered assignment, such as `hw1`. */
+export const ASSIGNMENT = '(?:hw|homework|lab|assignment|project)-?\\d+'
+
 /** Returns the last segment of a path. */
 export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)

@@ -16,9 +16,9 @@ import {
   stem,
 } from './fileNames.ts'
 import { keyOf, type Student } from './student.ts'
-import { type IgnoredFile, type Submission, splitSubmissions } from './submissions.ts'
+import { groupSubmissions, type IgnoredFile, type Submission, splitSubmissions } from './submissions.ts'
 import { LINK, type SubmittedFile, type SubmittedFiles } from './submittedFile.ts'
-import { whyMixed, whyRepeated, whySplit } from './unclearOwner.ts'
+import { layoutDoubts, whyMixed, whyRepeated, whySplit } from './unclearOwner.ts'
 
 export interface Answer {
   readonly student: Student
@@ -74,9 +74,8 @@ export function surveySubmissions(submitted: SubmittedFiles, options: AnswerOpti
   const { exercises, owner, isSingle } = options
   const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
   const { submissions, ignored } = splitSubmissions(submitted, exercises, owner, isSingle)
-  const byStudent = new Map<string, Submission[]>()
-  for (const one of submissions)
-    byStudent.set(keyOf(one.student), [...(byStudent.get(keyOf(one.student)) ?? []), one])
+  const byStudent = groupSubmissions(submissions, keyOf)
+  const doubts = layoutDoubts(submissions, exercises)
   const students = submissions.map(({ student }) => student)
   const answers = [...byStudent.values()]
     .flatMap((own) => answersOf(own, options, byStudent.size === 1))
@@ -85,6 +84,7 @@ export function surveySubmissions(submitted: SubmittedFiles, options: AnswerOpti
       problem:
         whySplit(answer.student, students) ??
         answer.problem ??
+        doubts.get(keyOf(answer.student)) ??
         whyRepeated(answer.student, students, exercises),
     }))
     .sort(
@@ -270,7 +270,7 @@ function isSeparateAnswer(file: SubmittedFile): boolean {
  * Returns the student's own files, and notes that name the rest. If the submission is for one exercise, the
  * paths start with its id.
  */
-function ownFiles({ files, exercise }: Submission): {
+function ownFiles({ files, exercise, note }: Submission): {
   readonly files: readonly SubmittedFile[]
   readonly notes: readonly string[]
 } {
@@ -298,6 +298,7 @@ function ownFiles({ files, exercise }: Submission): {
       .filter((file) => !isCheck(file))
       .map((file) => (exercise === null ? file : { ...file, path: `${exercise}/${file.path}` })),
     notes: [
+      ...(note === undefined ? [] : [note]),
       ...(clone === undefined ? [] : ["ignored Splitbrain's own code in the clone"]),
       ...rest
         .filter((file) => isCheck(file))

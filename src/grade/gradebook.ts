@@ -56,6 +56,10 @@ export interface Filling {
   /** Graded submissions whose mark reached no row, or not every row of the team. */
   readonly missing: readonly (StudentResult & { readonly why: string })[]
   readonly rows: readonly RowOutcome[]
+  /** The submissions that the table lists as late. */
+  readonly late?: readonly StudentResult[]
+  /** What the instructor should know about the table as a whole. */
+  readonly note?: string
 }
 
 /** Throws `TableProblem` if the cells might not line up with the header. */

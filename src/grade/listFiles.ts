@@ -1,6 +1,7 @@
 /** Lists the files in a folder or zip archive, including those in nested archives, without reading them. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { folderOf } from './fileNames.ts'
 import { readZip, type ZipEntry, ZipProblem } from './readZip.ts'
 import { ResultCache } from './resultCache.ts'
 import { readPlatformName } from './student.ts'
@@ -29,7 +30,7 @@ const RESULTS = /^(?:kept|junit\.xml|(?:grades|moodle|canvas)\.csv|students\/[^/
 export function listFiles(path: string): Listing {
   const lister = new Lister()
   if (statSync(path).isDirectory()) lister.addFolder(path, '', null)
-  else for (const entry of lister.select(readZip(readFileSync(path)), '')) lister.addFile(entry)
+  else lister.addRootArchive(readZip(readFileSync(path), true))
   return lister.listing
 }
 
@@ -66,6 +67,15 @@ class Lister {
         this.addProblem(path, whyUnreadable(error))
       }
     }
+  }
+
+  addRootArchive(entries: readonly ZipEntry[]): void {
+    const parents = new Set(entries.map(({ path }) => folderOf(path.replace(/\/$/, ''))))
+    for (const entry of entries)
+      for (const selected of this.select([entry], '')) {
+        if (!entry.path.endsWith('/')) this.addFile(selected)
+        else if (!parents.has(entry.path)) this.listing.omitted.push(`${selected.path}/`)
+      }
   }
 
   /** Adds a file. A zip archive is listed as if it were a folder. */

@@ -28,6 +28,7 @@ const DRAFT =
 const NOTHING =
   /^(?:No submission|Keine Abgabe|Pas de travail|Sin entrega|Nessuna consegna|Nenhum envio|Geen inzending)/
 const SUBMITTED = /^(?:Submitted|Zur Bewertung abgegeben|Remis pour|Enviado para|Consegnato per|Ingestuurd)/
+const LATE = / - .*(?:\blate|zu spät|en retard|in ritardo|te laat|después|tarde|atrasad[oa])(?: -|\s*$)/
 
 /**
  * Returns the filled-in worksheet. Its headers are localized, so `column` names the grade column if it is not
@@ -67,8 +68,10 @@ export function fillMoodle(
   })
   const hasStatus = (cells: Cells, pattern: RegExp): boolean =>
     (status < 0 ? cells.slice(2, grade) : [cells[status]!]).some((cell) => pattern.test(cell))
+  const isLate = (found: readonly StudentRow[]): boolean => found.some(({ cells }) => hasStatus(cells, LATE))
   const matched = (found: readonly StudentRow[]): Match => ({
     rows: found,
+    ...(isLate(found) && { note: 'Moodle lists this submission as late' }),
     ...(found.some(({ cells }) => hasStatus(cells, NOTHING)) && {
       note: 'Moodle lists no submission for this row',
     }),
@@ -77,6 +80,9 @@ export function fillMoodle(
     }),
   })
   const team = teamColumn(head, people, grade, students)
+  // The status precedes the group. Remarks about an individual, such as an extension, follow a dash.
+  const statusAt = status >= 0 || isEnglish(head) || team < 3 ? status : team - 1
+  const stateOf = ({ cells }: StudentRow): string => (cells[statusAt] ?? '').replace(/ -.*|.*@.*/s, '').trim()
   const matchOf = ({ student }: StudentResult): Match => {
     const members = team < 0 ? [] : people.filter(({ cells }) => isTeam(cells[team]!, student))
     if (new Set(members.map(({ cells }) => cells[team])).size > 1)
@@ -86,6 +92,8 @@ export function fillMoodle(
       new Set(members.map(({ cells }) => hasStatus(cells, pattern))).size > 1
     if (differs(NOTHING))
       return { why: 'only some rows of this group have a submission, so two groups may share its name' }
+    if (new Set(members.map(stateOf)).size > 1)
+      return { why: 'the rows of this group differ in their status, so two groups may share its name' }
     const namesake = participantOf(student, people)
     if (members.length > 0 && namesake !== undefined && !members.includes(namesake))
       return { why: `it could be from the group or from the participant called ${student.name}` }
@@ -110,7 +118,21 @@ export function fillMoodle(
       ? { ...one, note: 'Moodle lists a submission, but none of the files matches this row' }
       : one,
   )
-  return { ...filling, rows: outcomes, text: csvText([head, ...withMarks(rows, grade, filling)], ',') }
+  const late = students.filter((one) => {
+    const match = matchOf(one)
+    return 'rows' in match && isLate(match.rows)
+  })
+  const isUnread = ({ cells }: StudentRow): boolean =>
+    hasStatus(cells, /\S/) && ![DRAFT, NOTHING, SUBMITTED].some((known) => hasStatus(cells, known))
+  const note =
+    "Some statuses couldn't be read, so check Moodle for drafts, late work and submissions without a file."
+  return {
+    ...filling,
+    rows: outcomes,
+    late,
+    ...(!isEnglish(head) && people.some(isUnread) && { note }),
+    text: csvText([head, ...withMarks(rows, grade, filling)], ','),
+  }
 }
 
 /** Returns a function that reads a row's maximum grade, which Moodle puts right after the grade. */

@@ -29,12 +29,12 @@ const CP437 =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0'
 
 /**
- * Lists the files in archive order, omitting folders. Throws `ZipProblem` if the archive is invalid. The
- * format is specified in PKWARE's APPNOTE.TXT, section 4.3.
+ * Lists the files in archive order, and with `withFolders` the folders, whose paths end in `/`. Throws
+ * `ZipProblem` if the archive is invalid. The format is specified in PKWARE's APPNOTE.TXT, section 4.3.
  */
-export function readZip(archive: Buffer): readonly ZipEntry[] {
+export function readZip(archive: Buffer, withFolders = false): readonly ZipEntry[] {
   try {
-    return entriesOf(archive)
+    return entriesOf(archive).filter(({ path }) => withFolders || !path.endsWith('/'))
   } catch (error) {
     if (error instanceof RangeError) throw new ZipProblem('the zip archive is damaged or incomplete')
     throw error
@@ -51,8 +51,9 @@ function entriesOf(archive: Buffer): readonly ZipEntry[] {
       archive.readUInt16LE(at + field),
     )
     const name = archive.subarray(at + ENTRY_BYTES, at + ENTRY_BYTES + nameBytes!)
-    const path = decodeName(name).replaceAll('\\', '/')
-    if (!path.endsWith('/')) entries.push(entryAt(archive, at, path, nameBytes!, extraBytes!))
+    const extra = archive.subarray(at + ENTRY_BYTES + nameBytes!).subarray(0, extraBytes)
+    const path = decodeName(unicodeName(name, extra)).replaceAll('\\', '/')
+    entries.push(entryAt(archive, at, path, extra))
     at += ENTRY_BYTES + nameBytes! + extraBytes! + commentBytes!
   }
   return entries
@@ -76,12 +77,11 @@ function findCentralDirectory(archive: Buffer): { at: number; count: number } {
   throw new ZipProblem('this is not a zip archive')
 }
 
-function entryAt(archive: Buffer, at: number, path: string, nameBytes: number, extraBytes: number): ZipEntry {
+function entryAt(archive: Buffer, at: number, path: string, extra: Buffer): ZipEntry {
   const isEncrypted = (archive.readUInt16LE(at + 8) & 1) === 1
   const isLink = archive.readUInt32LE(at + 38) >>> 28 === UNIX_LINK
   const method = archive.readUInt16LE(at + 10)
   const checksum = archive.readUInt32LE(at + 16)
-  const extra = archive.subarray(at + ENTRY_BYTES + nameBytes, at + ENTRY_BYTES + nameBytes + extraBytes)
   // The ZIP64 field contains only the values that overflowed, in this order.
   const zip64 = zip64Values(extra)
   const [bytes, compressedBytes, start] = [24, 20, 42].map((field) => {
@@ -110,15 +110,24 @@ function entryAt(archive: Buffer, at: number, path: string, nameBytes: number, e
   }
 }
 
+/** Returns the data of the extra field with this id, which is empty if there is no such field. */
+function extraField(extra: Buffer, id: number): Buffer {
+  for (let at = 0; at + 4 <= extra.length; at += 4 + extra.readUInt16LE(at + 2))
+    if (extra.readUInt16LE(at) === id) return extra.subarray(at + 4, at + 4 + extra.readUInt16LE(at + 2))
+  return Buffer.alloc(0)
+}
+
 function zip64Values(extra: Buffer): number[] {
-  for (let at = 0; at + 4 <= extra.length; at += 4 + extra.readUInt16LE(at + 2)) {
-    if (extra.readUInt16LE(at) !== 1) continue
-    const field = extra.subarray(at + 4, at + 4 + extra.readUInt16LE(at + 2))
-    return Array.from({ length: Math.floor(field.length / 8) }, (_, i) =>
-      Number(field.readBigUInt64LE(i * 8)),
-    )
-  }
-  return []
+  const field = extraField(extra, 1)
+  return Array.from({ length: Math.floor(field.length / 8) }, (_, i) => Number(field.readBigUInt64LE(i * 8)))
+}
+
+/** Prefers the Unicode Path field, unless its checksum shows that the entry has since been renamed. */
+function unicodeName(name: Buffer, extra: Buffer): Buffer {
+  const field = extraField(extra, 0x7075)
+  return field.length > 5 && field[0] === 1 && field.readUInt32LE(1) === crc32(name)
+    ? field.subarray(5)
+    : name
 }
 
 /**

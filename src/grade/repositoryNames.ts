@@ -1,19 +1,30 @@
 /** Parses Classroom 50 repository names, which have the form `CLASSROOM-ASSIGNMENT-STUDENT`. */
+import { ASSIGNMENT } from './fileNames.ts'
 
 interface Repository {
   readonly owner: string
   /** The exercise that the assignment is named after, or null. */
   readonly exercise: string | null
+  /** Says what was removed from the name, if that may include part of the username. */
+  readonly note?: string
 }
+
+/** With at least this many repositories, the usernames are unlikely to share their first word. */
+const MANY = 5
 
 /**
  * Splits each name at the end of the prefix that it shares with the other repositories of its assignment.
  * Both the assignment and the username can contain hyphens and exercise ids, so one name alone is ambiguous.
  */
 export function readRepositoryNames(
-  names: readonly string[],
-  exercises: readonly string[],
+  all: readonly string[],
+  ids: readonly string[],
 ): ReadonlyMap<string, Repository> {
+  // The instructor's own checkout must not shorten the students' common prefix. It keeps its name.
+  const isOwn = (name: string): boolean => /^[^-]*$|(?:^|-)(?:starter|template|solution)s?(?:-|$)/i.test(name)
+  const shared = commonPrefix(all.filter((name) => !isOwn(name)))
+  const names = all.filter((name) => name.startsWith(shared) || !isOwn(name))
+  const exercises = ids.filter((id) => !namesClassroom(id, names, ids))
   const plain = names.filter((name) => exerciseIn(name, exercises) === null)
   const plainPrefix = commonPrefix(plain)
   const assignmentOf = (name: string): string | null =>
@@ -38,9 +49,27 @@ export function readRepositoryNames(
   return new Map(
     groups.flatMap(({ exercise, peers, readings }) => {
       const owners = readings.find((reading) => reading.some((owner) => known.has(owner)))!
-      return peers.map((name, i) => [name, { owner: owners[i]!, exercise }] as const)
+      return peers.map((name, i): readonly [string, Repository] => {
+        const owner = owners[i]!
+        const prefix = name.slice(0, -owner.length)
+        const isClear =
+          peers.length >= MANY || new RegExp(`^$|(?:${exercise ?? ASSIGNMENT})-$`, 'i').test(prefix)
+        const note = `the name is ${name} without ${prefix}, which may include part of the username`
+        return [name, { owner, exercise, ...(!isClear && { note }) }]
+      })
     }),
   )
+}
+
+/** Returns true if an exercise id seems to be part of the classroom's name, as in `gossip-101-paxos-ann`. */
+function namesClassroom(id: string, names: readonly string[], ids: readonly string[]): boolean {
+  const peers = names.filter((name) => exerciseIn(name, ids) === id)
+  const rests = peers.map((name) => name.slice(indexIn(name, id) + id.length + 1))
+  const isFirst = peers.every((name) => indexIn(name, id) === 0)
+  if (rests.every((rest) => exerciseIn(rest, ids) !== null))
+    return peers.length > 1 || (isFirst && peers.length > 0)
+  // In `gossip-101-hw1-ann`, a classroom and an assignment follow the id, or at least they could.
+  return isFirst && peers.length > 1 && commonPrefix(rests).split('-').length > 2
 }
 
 /** Returns the longest common prefix that ends in a hyphen: `cs-ring-` for `cs-ring-al` and `cs-ring-amy`. */

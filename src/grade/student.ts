@@ -51,7 +51,7 @@ export function readPlatformName(name: string, isFile = false): NamedFile | null
   const { name: student = '', number = null, late, file = '' } = groups
   const platform = moodle === undefined ? 'canvas' : 'moodle'
   // If the file's name starts with a number, that may be the file id, and the number before it the student's.
-  const isShifted = platform === 'canvas' && /^\d+_/.test(file)
+  const isShifted = platform === 'canvas' && late === undefined && /^\d+_/.test(file)
   const otherNumber = isShifted ? /_(\d+)_$/.exec(name.slice(0, -file.length))?.[1] : undefined
   return {
     student: {
@@ -68,7 +68,9 @@ export function readPlatformName(name: string, isFile = false): NamedFile | null
 function canvasParts(name: string): { readonly [part: string]: string | undefined } | undefined {
   // With three numbers in a row, either the first ends the student's name or the last starts the file's name.
   // Canvas has far more files than users, so the larger of the last two numbers is taken as the file id.
-  const numbered = CANVAS_NUMBERED.exec(name)?.groups
+  // That doesn't apply if the last is a date, or if `LATE` marks the end of the name.
+  const isSettled = /_LATE_\d+_\d+_|_\d+_\d+_20\d\d(?:0[1-9]|1[0-2])[0-3]\d(?:\d{4}|\d{6})?_/.test(name)
+  const numbered = isSettled ? undefined : CANVAS_NUMBERED.exec(name)?.groups
   if (numbered !== undefined && Number(numbered['id']) > Number(numbered['number'])) return numbered
   return (CANVAS_ANONYMOUS.exec(name) ?? CANVAS.exec(name))?.groups
 }

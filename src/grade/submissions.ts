@@ -26,6 +26,8 @@ export interface Submission<File = SubmittedFile> {
   readonly exercise: string | null
   /** The files, with paths relative to the student's folder. */
   readonly files: readonly File[]
+  /** What the instructor should know about how the student's name was determined. */
+  readonly note?: string
 }
 
 /** A file or folder that belongs to no submission. */
@@ -102,7 +104,12 @@ export function splitSubmissions<File extends SubmittedFile>(
     const student = names.get(first) ?? platform?.student ?? named(repository?.owner ?? stem(first))
     const exercise = place.exercise ?? repository?.exercise ?? null
     const key = keyOf(student) + exercise
-    const submission = submissions.get(key) ?? { student, exercise, files: [] }
+    const submission = submissions.get(key) ?? {
+      student,
+      exercise,
+      files: [],
+      ...(repository?.note && { note: repository.note }),
+    }
     submissions.set(key, submission)
     used.add(top)
     const name = platform?.file ?? (rest.length === 0 ? first : '')
@@ -137,6 +144,15 @@ export function splitSubmissions<File extends SubmittedFile>(
   for (const [folder, student] of names)
     if (!used.has(wrapper + folder)) submissions.set(folder, { student, exercise: null, files: [] })
   return result([...submissions.values()])
+}
+
+export function groupSubmissions(
+  submissions: readonly Submission[],
+  by: (student: Student) => string,
+): ReadonlyMap<string, readonly Submission[]> {
+  const groups = new Map<string, Submission[]>()
+  for (const one of submissions) groups.set(by(one.student), [...(groups.get(by(one.student)) ?? []), one])
+  return groups
 }
 
 /** A path, split at the file or folder that names the student. */

@@ -1,6 +1,56 @@
 /** Detects files that may have been attributed to the wrong student. Such answers are left ungraded. */
-import { mayNameStudent } from './fileNames.ts'
+import { ASSIGNMENT, CODE, isEntry, mayNameStudent, nameOf, stem } from './fileNames.ts'
 import { keyOf, readPlatformName, type Student } from './student.ts'
+import { groupSubmissions, type Submission } from './submissions.ts'
+
+/** Matches the names of folders in which an instructor collects submissions. */
+const COLLECTION =
+  /^(?:(?:late|re-?submi(?:ssions?|ts?|tted)|regrades?|extensions?|make-?ups?|(?:un)?graded)(?:[-_ ](?:submissions?|work|\d+))?|(?:section|sec)[-_ ]?(?:\d+|[-_ ][a-z]))$/i
+/** Matches the start of a plain file name that merely looks like Canvas's, such as `hw_1_1001_start.ts`. */
+const COURSE_WORD = /^(?:hw|homework|lab|assignment|project|exercise|ex|task|week|ps|pset|cs[ce]?|comp)\d*$/i
+
+/** Returns the reason why a submission's owner is in doubt, by student key, judging by the class's layout. */
+export function layoutDoubts(
+  submissions: readonly Submission[],
+  exercises: readonly string[],
+): ReadonlyMap<string, string> {
+  const doubts = new Map<string, string>()
+  const byName = groupSubmissions(submissions, ({ name }) => name)
+  for (const { student, files } of submissions) {
+    const { name, number, platform } = student
+    const doubt = (why: string, owner = student): unknown => doubts.set(keyOf(owner), why)
+    const code = files.map(({ path }) => path).filter((path) => CODE.test(path))
+    const entries = code.filter((path) => code.length === 1 || isEntry(nameOf(path), exercises))
+    if (platform === 'canvas' && entries.length > 1 && COURSE_WORD.test(name))
+      doubt(
+        `the files that start with ${name}_${number}_ may be from different students: give each student a folder`,
+      )
+    if (platform === 'moodle') {
+      // Moodle numbers the participants anew for each assignment.
+      const namesakes = byName.get(name)!
+      const own = namesakes.filter((one) => one.student.number === number).map(({ exercise }) => exercise)
+      const twin = namesakes.find(({ exercise }) => !own.includes(exercise))
+      if (twin !== undefined)
+        doubt(
+          `${name} has the id ${number} in one download and ${twin.student.number} in another: grade each download separately`,
+        )
+    }
+    if (platform !== undefined || byName.size === 1) continue
+    if (COLLECTION.test(name))
+      doubt(
+        `${name} looks like a folder of submissions, not a student: move its contents beside the other students`,
+      )
+    for (const path of COLLECTION.test(name) ? code : entries)
+      for (const part of path.split('/').map(stem)) {
+        const other = byName.get(part)?.[0]?.student
+        if (other === undefined || part === name || !mayNameStudent(part, exercises)) continue
+        if (/^(?:starter|template|solution|answer|submission|main|index)s?$/i.test(part)) continue
+        for (const owner of [student, other])
+          doubt(`${name}/${path} may be the work of ${part}: keep one answer, in its student's folder`, owner)
+      }
+  }
+  return doubts
+}
 
 /**
  * Returns the reason why the answers at `paths` may not be the work of the student that their folder names,
@@ -44,7 +94,7 @@ export function whyRepeated(
   exercises: readonly string[],
 ): string | null {
   if (student.platform !== undefined) return null
-  const ids = [...exercises, '(?:hw|homework|lab|assignment|project)-?\\d+'].join('|')
+  const ids = [...exercises, ASSIGNMENT].join('|')
   const assignment = new RegExp(`-(?:${ids})(?=-)`, 'g')
   const bare = ({ name }: Student): string => `-${name.replaceAll('_', '-')}-`.replace(assignment, '')
   const own = bare(student)

@@ -56,7 +56,7 @@ export function accountsJson({ assigned, students, ignored, gradebooks }: Accoun
       ...outcomeOf(one, gradebooks),
     })),
     ignored,
-    gradebooks: gradebooks.map(({ platform, file, rows }) => ({ platform, file, rows })),
+    gradebooks: gradebooks.map(({ platform, file, rows, note }) => ({ platform, file, rows, note })),
   }
 }
 
@@ -84,13 +84,14 @@ export function accountsLines(
     }),
     ...(ignored.length === 0 ? [] : heading('Not part of any submission:')),
     ...ignored.flatMap(({ path, why }) => item(`${path}: ${why}`)),
-    ...gradebooks.flatMap(({ platform, rows }) => {
+    ...gradebooks.flatMap(({ platform, rows, note: warning }) => {
       const absent = rows.filter(({ status, note }) => status === 'noSubmission' && note === null)
       const names = absent.map(({ name, previous }) =>
         previous === '' ? name : `${name} (keeps ${previous})`,
       )
       return [
         ...heading(`${count(rows.length, 'row')} in ${platform}.csv: ${tally(rows, ROW_WORDS)}.`),
+        ...(warning === undefined ? [] : item(warning, 'warn')),
         ...rows.flatMap(({ name, note }) => (note === null ? [] : item(`${name}: ${note}`))),
         ...(names.length === 0 ? [] : item(`No submission: ${names.join('; ')}`)),
       ]

@@ -13,8 +13,9 @@ import { programName } from '../../../src/workspace/programName.ts'
 import { shellWord } from '../../../src/workspace/shellWord.ts'
 import { findByName } from '../../course/findByName.ts'
 import { UsageProblem } from '../../errors.ts'
+import type { Io } from '../command.ts'
 import { readSubmissions } from './readSubmissions.ts'
-import type { PlatformFiles } from './writeGrades.ts'
+import { type PlatformFiles, withLateness } from './writeGrades.ts'
 
 export interface FoundClass extends FoundAnswers {
   /** The exercises that count toward each student's total, in course order. */
@@ -23,6 +24,7 @@ export interface FoundClass extends FoundAnswers {
 
 /** `list` is the comma-separated value of `--exercise`. Throws `UsageProblem` rather than guessing. */
 export function findClass(
+  io: Io,
   folder: string,
   exercises: readonly Exercise[],
   list: string | undefined,
@@ -65,7 +67,7 @@ export function findClass(
       `the gradebook cannot be filled in, because it is unclear which exercises were assigned: ${inferred.doubt}`,
       `list the assigned ones with --exercise. The submissions contain: ${assigned.map(({ id }) => id).join(',')}`,
     )
-  return { ...found, assigned }
+  return { ...found, answers: withLateness(io, found.answers, platform), assigned }
 }
 
 function exerciseIds(list: string, exercises: readonly Exercise[]): readonly string[] {

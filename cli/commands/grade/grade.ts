@@ -59,6 +59,7 @@ export const grade: CliCommand = {
     const platform = platformFiles(options)
     const settings = settingsOf(options)
     const { answers, ignored, assigned } = findClass(
+      io,
       folder!,
       exercises,
       textOf(options['exercise']),

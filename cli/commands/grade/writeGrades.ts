@@ -5,11 +5,13 @@ import { count } from '../../../src/base/verdict.ts'
 import type { StudentResult } from '../../../src/grade/classResult.ts'
 import { CLASSROOM50_NEEDS, classroom50Result } from '../../../src/grade/classroom50.ts'
 import { fillCanvas, fillMoodle } from '../../../src/grade/fillTable.ts'
+import type { Answer } from '../../../src/grade/findAnswers.ts'
 import { TableProblem } from '../../../src/grade/gradebook.ts'
 import { gradescopeResults, type Visibility } from '../../../src/grade/gradescope.ts'
 import { gradesTable } from '../../../src/grade/gradesTable.ts'
 import { junitXml } from '../../../src/grade/junit.ts'
 import { printable } from '../../../src/grade/printable.ts'
+import { keyOf } from '../../../src/grade/student.ts'
 import { UsageProblem } from '../../errors.ts'
 import { studentPage } from '../../lines/class/studentPage.ts'
 import type { Io } from '../command.ts'
@@ -99,6 +101,24 @@ export function checkPlatformFiles(io: Io, platform: PlatformFiles, students: nu
       `--classroom50 needs ${missing.join(', ')} in the environment`,
       'use it in the autograder.py of a classroom, whose runner sets them',
     )
+}
+
+/** Marks the answers that the Moodle worksheet lists as late. Moodle's file names don't show that. */
+export function withLateness(
+  io: Io,
+  answers: readonly Answer[],
+  { moodle, column }: PlatformFiles,
+): readonly Answer[] {
+  if (moodle === null) return answers
+  const students = [...new Map(answers.map(({ student }) => [keyOf(student), student])).values()]
+  const results = students.map(
+    (student): StudentResult => ({ student, answers: [], skipped: [], points: null }),
+  )
+  const { late = [] } = fillFrom(io, moodle, (text) => fillMoodle(text, results, column))
+  const keys = new Set(late.map(({ student }) => keyOf(student)))
+  return answers.map((one) =>
+    keys.has(keyOf(one.student)) ? { ...one, student: { ...one.student, late: true } } : one,
+  )
 }
 
 function fillFrom<Filled>(io: Io, table: string, fill: (text: string) => Filled): Filled {
