@@ -28,7 +28,7 @@ export interface Answer {
   readonly files: readonly SourceFile[]
   /** A one-sentence reason why the answer cannot be graded, or null if it can. */
   readonly problem: string | null
-  /** What the instructor should know about the choice of files, such as a version that was not graded. */
+  /** A note for the instructor about the choice of files, such as a version that was not graded. */
   readonly notes?: readonly string[]
   /** The path of an unused file that could hold the student's work. If set, a score of zero is withheld. */
   readonly unused?: string | undefined

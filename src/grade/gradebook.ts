@@ -46,7 +46,7 @@ export interface RowOutcome extends Pick<StudentRow, 'row' | 'name' | 'id'> {
   readonly mark: string | null
   /** The cell's contents before it was filled in. */
   readonly previous: string
-  /** What the instructor should know about this row, or null if it is unremarkable. */
+  /** A note for the instructor about this row, or null if it is unremarkable. */
   readonly note: string | null
 }
 
@@ -58,7 +58,7 @@ export interface Filling {
   readonly rows: readonly RowOutcome[]
   /** The submissions that the table lists as late. */
   readonly late?: readonly StudentResult[]
-  /** What the instructor should know about the table as a whole. */
+  /** A note for the instructor about the table as a whole. */
   readonly note?: string
 }
 

@@ -26,7 +26,7 @@ export interface Submission<File = SubmittedFile> {
   readonly exercise: string | null
   /** The files, with paths relative to the student's folder. */
   readonly files: readonly File[]
-  /** What the instructor should know about how the student's name was determined. */
+  /** A note for the instructor about how the student's name was determined. */
   readonly note?: string
 }
 

@@ -21,7 +21,7 @@ export interface Subject {
 }
 
 interface ObjectLevel {
-  /** What a pass establishes. */
+  /** The guarantee that a pass establishes. */
   readonly says: string
   /** The models to which the level applies. */
   readonly models: readonly string[]

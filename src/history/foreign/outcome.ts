@@ -55,7 +55,7 @@ const IDEMPOTENT = ['add', 'delete', 'del', 'remove']
 
 export interface Response {
   readonly outcome: Outcome
-  /** What the operation returned, if the record stores that separately from `value`. */
+  /** The operation's result, if the record stores that separately from `value`. */
   readonly result: Json | undefined
   /** The fields that were taken into account. */
   readonly read: readonly Field[]
