@@ -1,0 +1,79 @@
+/** Writes the students' first page: how to install the program, join the course and hand in work. */
+
+/** What the page says about the course. It leaves out any section for which the course has no example. */
+export interface FirstSteps {
+  /** The title of an instructor's course, or null for the built-in course, which nobody has to join. */
+  readonly course: string | null
+  /** The ids to use in the examples, usually the first of each kind. */
+  readonly lesson: string | undefined
+  readonly exercise: string | undefined
+  readonly assignment: string | undefined
+}
+
+/** Returns the page as Markdown. It has no relative links, so it can serve as a README or a web page. */
+export function gettingStarted({ course, lesson, exercise, assignment }: FirstSteps): string {
+  const sections = [
+    '# Getting started',
+    INSTALL,
+    course === null ? null : joinCourse(course),
+    lesson === undefined ? null : takeLesson(lesson),
+    exercise === undefined ? null : solveExercise(exercise),
+    assignment === undefined ? null : handIn(assignment),
+  ]
+  return `${sections.filter((section) => section !== null).join('\n\n')}\n`
+}
+
+const commands = (...lines: readonly string[]): string => ['```sh', ...lines, '```'].join('\n')
+
+const INSTALL = `You take the lessons and check your answers with Splitbrain, a program that runs in a terminal on Linux,
+macOS or Windows with WSL.
+
+## Install Splitbrain
+
+Splitbrain isn't on a package registry, so you need either its git repository or a package file.
+
+**From the repository**, with npm and Node.js 20 or later. Replace \`REPOSITORY\` with its address:
+
+${commands('git clone REPOSITORY splitbrain-program', 'cd splitbrain-program', 'npm ci')}
+
+**From a package file**, with npm and Node.js 22 (22.12 or later), 24, or 26 and later. Replace \`FILE.tgz\` with
+the path of the file, which \`npm pack\` creates in a clone:
+
+${commands('mkdir splitbrain-program', 'cd splitbrain-program', 'npm init --yes', 'npm install FILE.tgz')}
+
+Either way, \`npx splitbrain --version\` now prints a version. **Run every command on this page in the folder
+\`splitbrain-program\`.** If \`npx\` offers to download a package, you are in another folder, so answer no.`
+
+const joinCourse = (title: string): string => `## Join the course
+
+Get the folder of "${title}" from your instructor, and unpack it if it is an archive. It is the folder that
+contains \`lessons\` or \`course.yaml\`. Replace \`FOLDER\` with its path:
+
+${commands('npx splitbrain init --course FOLDER')}
+
+This creates your workspace in \`~/splitbrain\`, which holds your answers and progress. The program reads the
+course from its folder each time, so if you move the folder, run the command again. Your work is never
+overwritten.`
+
+const takeLesson = (id: string): string => `## Take a lesson
+
+${commands(`npx splitbrain learn ${id}`)}
+
+Press Enter to move on, answer the questions as they come, and press \`?\` to list the keys. Your progress is
+saved as you go. \`npx splitbrain\` on its own opens the course map.`
+
+const solveExercise = (id: string): string => `## Solve an exercise
+
+${commands(`npx splitbrain check ${id} --watch`)}
+
+This shows where your answer file is, and checks it each time you save it in your editor. If you are stuck,
+\`npx splitbrain hint ${id}\` gives a hint for the first failing check, and \`npx splitbrain debug ${id}\`
+steps through the failure. \`npx splitbrain status\` shows your progress on every exercise.`
+
+const handIn = (id: string): string => `## Hand in an assignment
+
+${commands(`npx splitbrain submit ${id}`)}
+
+This checks your answers to the assignment's exercises and writes one file. It doesn't send anything, so upload
+that file where your instructor collects homework. If you change an answer, run the command again and upload the
+new file.`
