@@ -7,12 +7,15 @@ import { inLessonOrder } from '../../src/lesson/exerciseOrder.ts'
 import { packageRoot } from '../../src/packageRoot.ts'
 import { readLessons } from './readLessons.ts'
 
-/** Returns the course's own exercises, plus the built-in exercises that its lessons refer to. */
+/** Returns the course's own exercises, plus the built-in exercises that its lessons or assignments name. */
 export function listExercises(): ReturnType<typeof exerciseFolders> {
-  const { id, folder } = currentCourse()
+  const { id, folder, assignments = [] } = currentCourse()
   const own = exerciseFolders(join(folder, 'exercises'))
   if (id === null) return own
-  const named = readLessons().lessons.flatMap(({ exercises }) => exercises)
+  const named = [
+    ...readLessons().lessons.flatMap(({ exercises }) => exercises),
+    ...assignments.flatMap(({ exercises }) => exercises.map((one) => one.id)),
+  ]
   const builtIn = exerciseFolders(join(packageRoot(), 'exercises')).filter(
     (one) => named.includes(one.id) && !own.some((other) => other.id === one.id),
   )

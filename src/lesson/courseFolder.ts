@@ -1,4 +1,5 @@
 /** Reads a course folder, which holds lessons, exercises, protocols and an optional `course.yaml`. */
+
 import { existsSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { isMap, isScalar, isSeq, LineCounter, type Node, parseDocument } from 'yaml'
@@ -7,6 +8,9 @@ import { yamlProblem } from '../base/yamlProblem.ts'
 import { courseFileNames, readCourseFile } from '../courseFiles.ts'
 import { packageRoot } from '../packageRoot.ts'
 import { nearest } from '../scenario/words.ts'
+import type { Assignment } from './assignments.ts'
+import { isDate } from './courseYaml.ts'
+import { parseAssignments } from './parseAssignments.ts'
 import { type PlannedPath, parsePaths } from './parsePaths.ts'
 
 export interface CourseFolder {
@@ -18,6 +22,8 @@ export interface CourseFolder {
   readonly plan: readonly PlannedLesson[] | null
   /** The paths that `course.yaml` defines. */
   readonly paths?: readonly PlannedPath[]
+  /** The assignments that `course.yaml` defines. */
+  readonly assignments?: readonly Assignment[]
 }
 
 /**
@@ -82,7 +88,7 @@ export function idOf(name: string): string {
   return id === '' ? 'course' : id
 }
 
-const FIELDS = ['title', 'id', 'lessons', 'paths']
+const FIELDS = ['title', 'id', 'lessons', 'paths', 'assignments']
 
 function parseCourse(folder: string, text: string): CourseFolder {
   const counter = new LineCounter()
@@ -127,12 +133,13 @@ function parseCourse(folder: string, text: string): CourseFolder {
   if (id !== idOf(id))
     throw problem(
       lineOf(fields.get('id')?.key),
-      `the id "${id}" names a folder in each workspace, and has other signs than small letters, digits and dashes`,
+      `the id "${id}" names a folder in each workspace, so it may contain only lowercase letters, digits and dashes`,
       `write id: ${idOf(id)}`,
     )
   const paths = parsePaths(fields.get('paths'), { lineOf, problem })
+  const assignments = parseAssignments(fields.get('assignments'), { lineOf, problem })
   const list = fields.get('lessons')
-  if (list === undefined) return { id, title, folder, paths, plan: null }
+  if (list === undefined) return { id, title, folder, paths, assignments, plan: null }
   if (!isSeq(list.value))
     throw problem(
       lineOf(list.key),
@@ -150,13 +157,7 @@ function parseCourse(folder: string, text: string): CourseFolder {
       throw problem(line, `"${date}" is not a date`, `write it as year-month-day: - ${pair.key}: 2027-02-15`)
     return { lesson: String(pair.key), date, line }
   })
-  return { id, title, folder, paths, plan }
-}
-
-function isDate(text: string): boolean {
-  const time = /^\d{4}-\d\d-\d\d$/.test(text) ? Date.parse(text) : Number.NaN
-  // `Date.parse` rolls a day such as February 30 over into the next month, so check the round trip.
-  return !Number.isNaN(time) && new Date(time).toISOString().startsWith(text)
+  return { id, title, folder, paths, assignments, plan }
 }
 
 /** The location of a lesson file. */

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { decodeText } from '../base/decodeText.ts'
 import { readCourseFile } from '../courseFiles.ts'
 import { packageRoot } from '../packageRoot.ts'
+import { assignmentIssues } from './assignmentRules.ts'
 import { type Course, loadLessonsOf } from './course.ts'
 import {
   COURSE_FILE,
@@ -34,6 +35,7 @@ export function courseIssues(course: CourseFolder, exercises: readonly string[])
   return [
     ...planIssues(course, lessons),
     ...pathIssues(course, lessons),
+    ...assignmentIssues(course.assignments ?? [], exercises),
     ...problems.map(formatIssue),
     ...own.flatMap((lesson) =>
       lessonIssues(lesson, texts[lesson.file]!, {

@@ -1,6 +1,7 @@
 /** Parses the `paths` field of `course.yaml`. */
-import { isMap, isScalar, isSeq } from 'yaml'
-import { nearest } from '../scenario/words.ts'
+import { isMap, isSeq } from 'yaml'
+import { knownFields, textOf } from './courseYaml.ts'
+import type { Field, Source } from './yamlSource.ts'
 
 /** A path as its author wrote it. Its lessons have not been looked up yet. */
 export interface PlannedPath {
@@ -11,18 +12,6 @@ export interface PlannedPath {
   /** The names of the lessons, each with its 1-based line in `course.yaml`. */
   readonly lessons: readonly { readonly lesson: string; readonly line: number }[]
   readonly line: number
-}
-
-/** A key of a YAML mapping with its value. */
-interface Field {
-  readonly key: unknown
-  readonly value: unknown
-}
-
-/** Locates and reports mistakes in the document being parsed. */
-interface Source {
-  lineOf(node: unknown): number
-  problem(line: number, message: string, next: string): Error
 }
 
 /** The id of the path that every course has, which covers all of its lessons. */
@@ -42,7 +31,8 @@ export function parsePaths(field: Field | undefined, source: Source): readonly P
   return field.value.items.map((pair) => parsePath(pair, source))
 }
 
-function parsePath({ key, value }: Field, { lineOf, problem }: Source): PlannedPath {
+function parsePath({ key, value }: Field, source: Source): PlannedPath {
+  const { lineOf, problem } = source
   const id = String(key)
   const line = lineOf(key)
   if (!/^[a-z][a-z0-9-]*$/.test(id))
@@ -55,24 +45,10 @@ function parsePath({ key, value }: Field, { lineOf, problem }: Source): PlannedP
     throw problem(line, `every course already has a path called "${id}"`, 'remove this path, or rename it')
   if (!isMap(value))
     throw problem(line, `the path "${id}" has no fields`, 'write "lessons: [cap, locks]" below it, indented')
-  const fields = new Map(value.items.map((pair) => [String(pair.key), pair]))
-  for (const [name, pair] of fields)
-    if (!FIELDS.includes(name)) {
-      const near = nearest(name, FIELDS)
-      throw problem(
-        lineOf(pair.key),
-        `"${name}" is not a field of a path`,
-        near === null ? `a path may have ${FIELDS.join(', ')}` : `write ${near}:`,
-      )
-    }
-  const text = (node: unknown, at: unknown, what: string): string => {
-    const written = isScalar(node) ? String(node.value ?? '').trim() : ''
-    if (written !== '') return written.replace(/\s+/g, ' ')
-    throw problem(lineOf(at), `${what} must be text`, 'write it on this line, in quotes if it has a colon')
-  }
+  const fields = knownFields(value, FIELDS, 'a path', source)
   const optional = (name: string): string | null => {
     const pair = fields.get(name)
-    return pair === undefined ? null : text(pair.value, pair.key, `"${name}"`)
+    return pair === undefined ? null : textOf(pair, `"${name}"`, source)
   }
   const list = fields.get('lessons')
   if (!isSeq(list?.value) || list.value.items.length === 0)
@@ -82,7 +58,7 @@ function parsePath({ key, value }: Field, { lineOf, problem }: Source): PlannedP
       'list them in the order in which to take them, as in lessons: [cap, locks]',
     )
   const lessons = list.value.items.map((item) => ({
-    lesson: text(item, item, 'the name of a lesson'),
+    lesson: textOf({ key: item, value: item }, 'the name of a lesson', source),
     line: lineOf(item),
   }))
   return { id, title: optional('title') ?? id, goal: optional('goal') ?? '', lessons, line }

@@ -1,0 +1,23 @@
+/** Checks a course's assignments against its exercises. */
+import type { Assignment } from './assignments.ts'
+import { COURSE_FILE } from './courseFolder.ts'
+import type { LessonIssue } from './lessonIssue.ts'
+import { suggest } from './typos.ts'
+
+/** Reports each assigned exercise that is not among the ids in `exercises`. */
+export function assignmentIssues(
+  assignments: readonly Assignment[],
+  exercises: readonly string[],
+): readonly LessonIssue[] {
+  return assignments.flatMap((assignment) =>
+    assignment.exercises
+      .filter(({ id }) => !exercises.includes(id))
+      .map(({ id, line }) => ({
+        file: COURSE_FILE,
+        line,
+        rule: 'course',
+        message: `the assignment "${assignment.id}" lists "${id}", which is not an exercise`,
+        remedy: suggest(id, exercises, `create it with "new exercise ${id}", or remove this line`),
+      })),
+  )
+}

@@ -1,0 +1,35 @@
+/** Defines a course's assignments, which are weighted sets of exercises with a due date. */
+
+export interface Assignment {
+  readonly id: string
+  readonly title: string
+  /** A date such as `2027-03-01`, optionally followed by a time such as ` 17:00`. Null if there is none. */
+  readonly due: string | null
+  /** Whether the `solution` command may print the solutions of its exercises. */
+  readonly showsSolution: boolean
+  /** The exercises as the author listed them. They have not been looked up yet. */
+  readonly exercises: readonly AssignedExercise[]
+}
+
+export interface AssignedExercise {
+  readonly id: string
+  /** The points that the exercise contributes to the assignment, or null to use the points of its checks. */
+  readonly weight: number | null
+  /** The 1-based line in `course.yaml`. */
+  readonly line: number
+}
+
+/** Returns the assignments that include an exercise. */
+export function assignmentsWith(
+  exercise: string,
+  assignments: readonly Assignment[] = [],
+): readonly Assignment[] {
+  return assignments.filter(({ exercises }) => exercises.some(({ id }) => id === exercise))
+}
+
+/** Returns true if the deadline has passed in the local time zone. A date alone lasts until midnight. */
+export function isOverdue({ due }: Assignment, now: Date): boolean {
+  if (due === null) return false
+  const [date, time = '23:59'] = due.split(' ')
+  return now > new Date(`${date}T${time}:59.999`)
+}
