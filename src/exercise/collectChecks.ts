@@ -1,9 +1,11 @@
 /** Reads the names, levels, points and hints from a checks file without running the checks. */
+
 import { basename } from 'node:path'
 import { compileFunction } from 'node:vm'
 import { readSourceMap } from '../sandbox/readSourceMap.ts'
 import { bundleChecks } from './bundleChecks.ts'
 import type { CheckInfo, ReferenceCost } from './exercise.ts'
+import { PRIVATE_CHECKS } from './privateChecks.ts'
 import { stubModule, universalStub } from './stubModule.ts'
 
 /** An error in a checks file. The message explains how to fix it. */
@@ -18,10 +20,11 @@ export class ChecksProblem extends Error {
 export function collectChecks(file: string): readonly CheckInfo[] {
   const found: CheckInfo[] = []
   const { code, map } = bundleChecks(file)
+  const test = testOf(found, basename(file) === PRIVATE_CHECKS)
   const vitest = stubModule({
     describe: runBody,
-    test: testOf(found),
-    it: testOf(found),
+    test,
+    it: test,
     expect: universalStub,
     beforeEach: () => {},
     afterEach: () => {},
@@ -67,13 +70,18 @@ function runBody(_title: string, ...rest: unknown[]): void {
   for (const part of rest) if (typeof part === 'function') part()
 }
 
-function testOf(found: CheckInfo[]) {
+function testOf(found: CheckInfo[], isPrivateFile: boolean) {
   const declare = (name: unknown, options: unknown, body: unknown) => {
     if (typeof name !== 'string' || typeof body !== 'function')
       throw new ChecksProblem(
         `a check is test(name, { meta: { rung, points, expected, why, hints } }, () => { ... }); "${String(name)}" is not`,
       )
-    found.push(readMeta(name, (options as { meta?: Record<string, unknown> }).meta ?? {}))
+    const meta = (options as { meta?: Record<string, unknown> }).meta ?? {}
+    if (meta['private'] === true && !isPrivateFile)
+      throw new ChecksProblem(
+        `students receive this file, so move "${name}" to hidden/${PRIVATE_CHECKS} to make it private`,
+      )
+    found.push(readMeta(name, meta))
   }
   const never = () => {
     throw new ChecksProblem('a check cannot have skip, only or todo: every check of an exercise counts')
@@ -83,7 +91,7 @@ function testOf(found: CheckInfo[]) {
       throw new ChecksProblem(`"${title}": give test.each a list of cases, not a table in a text`)
     cases.forEach((one: unknown, i) => declare(titleOf(title, one, i), options, body))
   }
-  const fixtures = (): unknown => testOf(found)
+  const fixtures = (): unknown => testOf(found, isPrivateFile)
   return Object.assign(declare, {
     each,
     for: each,

@@ -17,6 +17,8 @@ export interface Exercise {
   readonly notShown: readonly string[]
   /** The hidden checks, in execution order. */
   readonly checks: readonly CheckInfo[]
+  /** The checks in `hidden/private.test.ts`, if there are any. Learners never see or run them. */
+  readonly privateChecks?: readonly CheckInfo[]
   /**
    * The file names of the answers that must fail, such as `no-sync.ts`. Entries in `hidden/wrong.md` are
    * listed as if they were files. Empty in the published package.
@@ -40,6 +42,8 @@ export interface CheckInfo {
   readonly section: string | null
   /** The solution's cost in this check, shown next to the answer's cost. Null if cost is irrelevant. */
   readonly reference: ReferenceCost | null
+  /** Set for a check in `hidden/private.test.ts`. */
+  readonly isPrivate?: true
 }
 
 /** The number of messages and fsyncs in a fault-free run. */

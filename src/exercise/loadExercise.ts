@@ -1,4 +1,5 @@
 /** Loads and validates an exercise from its folder. */
+
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Message } from 'esbuild'
@@ -6,10 +7,11 @@ import { decodeText } from '../base/decodeText.ts'
 import { CourseFileProblem, readCourseFile } from '../courseFiles.ts'
 import { SourceReader } from './checksVersion.ts'
 import { ChecksProblem, collectChecks } from './collectChecks.ts'
-import type { Exercise } from './exercise.ts'
+import type { CheckInfo, Exercise } from './exercise.ts'
 import { cachedExercise, fileNames } from './exerciseCache.ts'
 import { EXERCISES, ExerciseProblem, exerciseFolders, nameOf } from './exerciseFolders.ts'
 import { parseTask, type Task, TaskProblem } from './parseTask.ts'
+import { PRIVATE_CHECKS } from './privateChecks.ts'
 
 /** Loads all exercises in course order. Throws `ExerciseProblem` for the first invalid folder. */
 export function loadExercises(root: string = EXERCISES): readonly Exercise[] {
@@ -60,7 +62,7 @@ export function readExercise(folder: string): Exercise {
     title: title.trim(),
     folder,
     ...readTask(folder, id, task),
-    checks: checksIn(folder),
+    ...readChecks(folder),
     ...fileNames(folder),
   }
 }
@@ -75,26 +77,39 @@ function readTask(folder: string, id: string, task: string): Task {
   }
 }
 
-function checksIn(folder: string) {
+function readChecks(folder: string): Pick<Exercise, 'checks' | 'privateChecks'> {
+  const checks = checksIn(folder, 'checks.test.ts')
+  if (!existsSync(join(folder, 'hidden', PRIVATE_CHECKS))) return { checks }
+  const privateChecks = checksIn(folder, PRIVATE_CHECKS)
+  const duplicate = privateChecks.find(({ name }) => checks.some((check) => check.name === name))
+  if (duplicate !== undefined)
+    throw new ExerciseProblem(
+      folder,
+      `"${duplicate.name}" is both a public and a private check`,
+      `rename one of them, and don't import checks.test.ts from hidden/${PRIVATE_CHECKS}`,
+    )
+  return { checks, privateChecks: privateChecks.map((check) => ({ ...check, isPrivate: true })) }
+}
+
+function checksIn(folder: string, name: string): readonly CheckInfo[] {
   try {
-    return collectChecks(join(folder, 'hidden', 'checks.test.ts'))
+    return collectChecks(join(folder, 'hidden', name))
   } catch (error) {
-    const message = explainLoadError(error)
     const next =
       error instanceof ChecksProblem
-        ? 'correct hidden/checks.test.ts'
-        : 'make hidden/checks.test.ts load: npx vitest list shows its errors'
-    throw new ExerciseProblem(folder, message, next)
+        ? `correct hidden/${name}`
+        : `make hidden/${name} load: npx vitest list shows its errors`
+    throw new ExerciseProblem(folder, explainLoadError(error, name), next)
   }
 }
 
-/** Explains why the checks file failed to load, including the line if the compiler reported one. */
-function explainLoadError(error: unknown): string {
+/** Explains why a checks file failed to load, including the line if the compiler reported one. */
+function explainLoadError(error: unknown, name: string): string {
   const first = (error as { errors?: readonly Message[] }).errors?.[0]
   if (first?.location)
-    return `hidden/checks.test.ts cannot be read: ${first.text} (${basename(first.location.file)}:${first.location.line})`
+    return `hidden/${name} cannot be read: ${first.text} (${basename(first.location.file)}:${first.location.line})`
   const says = error instanceof Error ? error.message.split('\n', 1)[0]! : String(error)
-  return error instanceof ChecksProblem ? says : `hidden/checks.test.ts cannot be loaded: ${says}`
+  return error instanceof ChecksProblem ? says : `hidden/${name} cannot be loaded: ${says}`
 }
 
 function readPart(folder: string, name: string, next: string): string {

@@ -2,6 +2,7 @@
  * The entry point of a judge process, which grades answers sequentially and reuses the checker of the most
  * recent exercise.
  */
+
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve, sep } from 'node:path'
@@ -10,6 +11,7 @@ import { Checker } from '../exercise/check/checker.ts'
 import type { Exercise } from '../exercise/exercise.ts'
 import { exerciseFolders } from '../exercise/exerciseFolders.ts'
 import { loadExercise } from '../exercise/loadExercise.ts'
+import { withPrivateChecks } from '../exercise/privateChecks.ts'
 import type { SourceFile } from '../exercise/solution.ts'
 import type { Ending } from '../sandbox/ending.ts'
 import type { Limits } from '../sandbox/limits.ts'
@@ -84,10 +86,10 @@ function writeAnswer(folder: string, files: readonly SourceFile[]): void {
 }
 
 function findExercise({ exercise: id, folder }: JudgeJob): Exercise {
-  if (folder !== undefined) return loadExercise(folder)
+  if (folder !== undefined) return withPrivateChecks(loadExercise(folder))
   const found = exerciseFolders().find((one) => one.id === id)
   if (found === undefined) throw new Error(`this program has no exercise "${id}"`)
-  return loadExercise(found.folder)
+  return withPrivateChecks(loadExercise(found.folder))
 }
 
 async function checkerFor(exercise: Exercise, limits: Limits): Promise<Checker> {

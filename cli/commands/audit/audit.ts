@@ -13,6 +13,7 @@ import { type Mutation, mutate } from '../../../src/exercise/audit/mutate.ts'
 import { mapConcurrently } from '../../../src/exercise/check/mapConcurrently.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
 import { loadExercise } from '../../../src/exercise/loadExercise.ts'
+import { withPrivateChecks } from '../../../src/exercise/privateChecks.ts'
 import { currentCourse } from '../../../src/lesson/currentCourse.ts'
 import { linkableHeadings } from '../../../src/lesson/headings.ts'
 import type { Lesson } from '../../../src/lesson/lesson.ts'
@@ -95,7 +96,7 @@ function selectTargets(
   if (exercise instanceof Error && lesson instanceof Error) throw exercise
   return {
     lessons: lesson instanceof Error ? [] : [lesson],
-    exercises: exercise instanceof Error ? [] : [loadExercise(exercise.folder)],
+    exercises: exercise instanceof Error ? [] : [withPrivateChecks(loadExercise(exercise.folder))],
   }
 }
 
@@ -115,7 +116,7 @@ function exercisesNamed(name: string | undefined): readonly Exercise[] {
     name === undefined
       ? all.filter(({ folder }) => dirname(folder) === own)
       : [findByName(all, name, 'exercise')]
-  return chosen.map(({ folder }) => loadExercise(folder))
+  return chosen.map(({ folder }) => withPrivateChecks(loadExercise(folder)))
 }
 
 /** Validates the lesson files and runs the lessons that parse. */

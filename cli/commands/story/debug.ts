@@ -4,6 +4,7 @@ import { plain } from '../../../src/base/view.ts'
 import { Checker, checkExercise } from '../../../src/exercise/check/checker.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
 import { checkOf } from '../../../src/exercise/kit/story.ts'
+import { withPrivateChecks } from '../../../src/exercise/privateChecks.ts'
 import { exerciseNumber } from '../../../src/lesson/exerciseOrder.ts'
 import { isTrace } from '../../../src/maelstrom/servedTrace.ts'
 import { changedSince } from '../../../src/scenario/replayRun.ts'
@@ -195,7 +196,8 @@ export async function openToken(
   const from = checkOf(story.program)
   if (from !== null && token !== null) {
     const exercise = await findExercise(from.exercise)
-    return openAnswerStory(io, exercise, token, file)
+    // An instructor can replay a private check's token from `grades.csv`.
+    return openAnswerStory(io, withPrivateChecks(exercise), token, file)
   }
   const session = newSession()
   const stopped = replayStory(session, story)

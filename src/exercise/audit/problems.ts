@@ -86,7 +86,9 @@ export function wrongProblems(name: string, expected: string, report: CheckRepor
 /** Reports checks that use the clock or random numbers, either while running or to compute their names. */
 export function nondeterminismProblems(exercise: Exercise, calls: readonly NondeterministicCall[]): string[] {
   const again = collectChecks(checksFile(exercise))
-  const moved = exercise.checks.find(({ name }) => !again.some((check) => check.name === name))
+  const moved = exercise.checks.find(
+    ({ name, isPrivate }) => !isPrivate && !again.some((check) => check.name === name),
+  )
   const advice =
     'the same seed would not give the same result; write the numbers in the check, or derive them from runSeed()'
   const problems = [undefined, ...exercise.checks].flatMap((check) =>

@@ -1,4 +1,5 @@
 /** Keeps a Vitest instance running in this process and uses sandbox forks as its workers. */
+
 import { realpathSync } from 'node:fs'
 import process from 'node:process'
 import { Writable } from 'node:stream'
@@ -11,6 +12,7 @@ import { checksVersion, versionedFiles } from '../checksVersion.ts'
 import type { CheckReport, Exercise } from '../exercise.ts'
 import { checksFile } from '../exerciseFolders.ts'
 import type { CheckMessage, CheckRequest } from '../kit/checkMessages.ts'
+import { isPrivate, PRIVATE_CHECKS } from '../privateChecks.ts'
 import { escapedPath, escapedPaths, needsEscaping } from './escapedPaths.ts'
 import { readCheckMessage } from './readCheckMessage.ts'
 
@@ -98,7 +100,11 @@ export class WarmVitest {
         server: { watch: null, hmr: false, ws: false },
         // Without this, Vite would find and execute the PostCSS configuration of an enclosing project.
         css: { postcss: {} },
-        plugins: [isEscaped ? escapedPaths(kit) : installedLibraries],
+        plugins: [
+          isEscaped ? escapedPaths(kit) : installedLibraries,
+          exercise.checks.some(isPrivate) &&
+            appendPrivateChecks([checksFile(exercise), realpathSync(checksFile(exercise))].map(viteName)),
+        ],
         resolve: {
           alias: isEscaped
             ? {}
@@ -187,6 +193,16 @@ const installedLibraries: Vite.Plugin = {
     const own = await this.resolve(name, importer, { ...options, skipSelf: true })
     return own ?? this.resolve(name, fileURLToPath(import.meta.url), { ...options, skipSelf: true })
   },
+}
+
+/** Makes the checks file, known by any of `names`, load the private checks after it has declared its own. */
+function appendPrivateChecks(names: readonly string[]): Vite.Plugin {
+  return {
+    name: 'private-checks',
+    enforce: 'pre',
+    transform: (code, id) =>
+      names.includes(id) ? { code: `${code}\n;await import('./${PRIVATE_CHECKS}')\n`, map: null } : null,
+  }
 }
 
 /** Adapts a fork to Vitest's pool. Stop requests are acknowledged immediately, since forks aren't reused. */
