@@ -1,0 +1,72 @@
+/** The key bindings of the screens that lead to a lesson: the first start, paths, the map and the search. */
+import { HELP, type KeyTables } from './binding.ts'
+
+export const COURSE_KEYS = {
+  firstStart: [
+    { action: 'begin', keys: ['enter'], label: 'begin', says: 'begin with the first lesson of the path' },
+    { action: 'up', keys: ['up', 'k'], shown: '↑↓', label: 'path', says: 'the previous path' },
+    { action: 'down', keys: ['down', 'j'], says: 'the next path' },
+    { action: 'map', keys: ['m', 'esc'], label: 'see the whole course', says: 'the map of the course' },
+    { action: 'quit', keys: ['q'], label: 'leave', says: 'leave' },
+    HELP,
+  ],
+  paths: [
+    { action: 'pick', keys: ['enter'], label: 'follow this path', says: 'follow the marked path' },
+    { action: 'up', keys: ['up', 'k'], shown: '↑↓', label: 'choose', says: 'the previous path' },
+    { action: 'down', keys: ['down', 'j'], says: 'the next path' },
+    { action: 'back', keys: ['esc', 'q'], label: 'back', says: 'keep your path and return to the map' },
+    HELP,
+  ],
+  map: [
+    { action: 'open', keys: ['enter'], label: 'open', says: 'open the lesson or exercise' },
+    { action: 'path', keys: ['p'], label: 'path', says: 'choose a path, or the route to the marked lesson' },
+    { action: 'up', keys: ['up', 'k'], shown: '↑↓', label: 'choose', says: 'one up' },
+    { action: 'down', keys: ['down', 'j'], says: 'one down' },
+    { action: 'review', keys: ['r'], says: 'review what is due, or take a mock interview' },
+    { action: 'cheatSheet', keys: ['c'], says: 'read the takeaways and interview answers of your path' },
+    { action: 'unit', keys: ['right', 'l'], shown: '←→', label: 'unit', says: 'the next unit' },
+    { action: 'unitBefore', keys: ['left', 'h'], says: 'the previous unit' },
+    { action: 'pageUp', keys: ['pgup'], says: 'ten up' },
+    { action: 'pageDown', keys: ['pgdn'], says: 'ten down' },
+    { action: 'first', keys: ['home'], says: 'the first' },
+    { action: 'last', keys: ['end', 'G'], says: 'the last' },
+    {
+      action: 'glossary',
+      keys: ['g'],
+      label: 'glossary',
+      says: 'the glossary',
+    },
+    {
+      action: 'find',
+      keys: ['/'],
+      label: 'search',
+      says: 'search the whole course; typing the number of a lesson starts it too',
+      isRight: true,
+    },
+    {
+      action: 'quit',
+      keys: ['q'],
+      label: 'leave',
+      says: 'exit; you resume here next time',
+      isRight: true,
+    },
+    HELP,
+  ],
+  courseSearch: [
+    { action: 'open', keys: ['enter'], label: 'open', says: 'open the selected result' },
+    {
+      action: 'up',
+      keys: ['up', 'ctrl-p', 'shift-tab'],
+      shown: '↑↓',
+      label: 'choose',
+      says: 'previous result',
+    },
+    { action: 'down', keys: ['down', 'ctrl-n', 'tab'], says: 'next result' },
+    { action: 'pageUp', keys: ['pgup'], says: 'one page up' },
+    { action: 'pageDown', keys: ['pgdn'], says: 'one page down' },
+    { action: 'erase', keys: ['backspace', 'ctrl-h'], says: 'erase one character' },
+    { action: 'eraseWord', keys: ['ctrl-w', 'alt-backspace'], says: 'erase one word' },
+    { action: 'eraseAll', keys: ['ctrl-u'], label: 'clear', says: 'erase the query' },
+    { action: 'back', keys: ['esc'], label: 'back', says: 'leave the search', isRight: true },
+  ],
+} as const satisfies KeyTables
