@@ -39,16 +39,20 @@ export type Verdict<Step = unknown> =
 export function boundText(bound: Bound): string {
   const budgets = bound.budgets.length > 0 ? `; ${bound.budgets.join(', ')}` : ''
   switch (bound.driver) {
-    case 'explore': {
-      const states = count(bound.worlds ?? 0, 'state')
-      const seen = bound.partial ? `the first ${states.replace(/^1 /, '')}` : `all ${states}`
-      return `${seen} up to depth ${bound.depth ?? 0}${budgets}`
-    }
+    case 'explore':
+      return `${statesText(bound.worlds ?? 0, bound.partial === true)} up to depth ${bound.depth ?? 0}${budgets}`
     case 'simulate':
       return `${count(bound.runs ?? 0, 'random run')}${budgets}${excusedText(bound)}`
     case 'by hand':
       return `this one run${budgets}`
   }
+}
+
+/** Describes the states that a search visited, such as `all 288 states` or `the first 100 states`. */
+export function statesText(states: number, isPartial: boolean): string {
+  // Keep the digit, because expected output is matched by its numbers.
+  if (states === 1) return isPartial ? 'the first state' : '1 state'
+  return `${isPartial ? 'the first' : 'all'} ${count(states, 'state')}`
 }
 
 /** Formats the `budget` of a verdict for display. The field itself says "worlds", because programs parse it. */

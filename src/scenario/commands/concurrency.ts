@@ -1,6 +1,6 @@
 /** The `concurrency` command, which lists the local states that can coexist (Skeen's concurrency sets). */
 import { byText } from '../../base/canonical.ts'
-import { count } from '../../base/verdict.ts'
+import { count, statesText } from '../../base/verdict.ts'
 import { summaryView, type TableCell, toned } from '../../base/view.ts'
 import { brief } from '../../draw/state.ts'
 import { everyWorld } from '../../run/explore/everyWorld.ts'
@@ -44,9 +44,7 @@ export const concurrency: Command = {
           { text: marked ? '<- both' : '', tone: 'bad' },
         ]
       })
-    const seen = whole
-      ? `in all ${count(worlds, 'state')}`
-      : `in the first ${count(worlds, 'state')}, not all`
+    const seen = whole ? `in ${statesText(worlds, false)}` : `in the first ${count(worlds, 'state')}, not all`
     return {
       ...NOTHING,
       view: {

@@ -193,3 +193,11 @@ test.each([
 ])('recording new output in %j keeps the commands and line endings', (before, after) => {
   expect(withExpected(before, 'new')).toBe(after)
 })
+
+test('a search of a single state still matches the wording "all 1 state"', () => {
+  const commands = 'cluster two-phase-commit\nexplore AC1 timeouts=any'
+  const now = play(newSession(), parseScenario(commands).commands).views
+  expect(goldenText(now)).toContain('held in 1 state up to')
+  const old = 'AC1  held in all 1 state up to depth 1; any number of timeouts'
+  expect(matchOutput(now, old, { commands, protocols })).toEqual({ kind: 'reworded' })
+})
