@@ -87,6 +87,6 @@ function endAct(lesson: LessonModel, page: LessonPage, { next, goOn, back }: Ent
   }
   const [place] = next
   return place === undefined
-    ? { label: 'back to the map', act: back }
+    ? { label: 'leave the lesson', act: back }
     : { label: `next: ${place.title}`, act: () => goOn(place) }
 }

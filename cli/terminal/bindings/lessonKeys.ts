@@ -75,7 +75,7 @@ export const LESSON_KEYS = {
     { action: 'first', keys: ['home'], says: 'the beginning' },
     { action: 'last', keys: ['end', 'G'], says: 'the end' },
     { action: 'glossary', keys: ['g'], says: 'the glossary' },
-    { action: 'back', keys: ['q', 'esc'], label: 'map', says: 'back to the course map', isRight: true },
+    { action: 'back', keys: ['q', 'esc'], label: 'back', says: 'back to where you came from', isRight: true },
     HELP,
   ],
   present: [
