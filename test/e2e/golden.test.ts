@@ -77,6 +77,30 @@ test('the debugger, on a trace in which the coordinator crashes', async () => {
   await golden('timeline', terminal)
 })
 
+test('the cluster view, while a new Raft leader replicates an entry', async () => {
+  const token = sessionAfter([
+    'cluster raft-log n1 n2 n3 n4 n5',
+    'run 400ms',
+    'request ann n1 submit command=a',
+    'run 20ms',
+    'request ann n1 submit command=b',
+    'run 20ms',
+    'crash n1',
+    'run 400ms',
+    'request ann n2 submit command=c',
+    'run 20ms',
+    'request ann n2 submit command=d',
+    'deliver submit',
+    'deliver AppendEntries n3',
+    'deliver AppendEntriesResult n2',
+  ]).token()
+  terminal = new Terminal({ columns: 100, rows: 26, workspace, words: ['debug', token] })
+  await terminal.sees(/step (\d+) of \1/)
+  terminal.type('C')
+  await terminal.sees('★ n2 leader T2')
+  await golden('cluster', terminal)
+})
+
 test('a check that fails', { timeout: 120_000 }, async () => {
   terminal = new Terminal({ columns: 80, rows: 30, workspace })
   await terminal.sees('Choose a path')
