@@ -8,7 +8,8 @@ import { useNavigation } from '../hooks/navigation.ts'
 import { useNotice } from '../hooks/notice.ts'
 import { useRoom } from '../hooks/room.ts'
 import { useStore } from '../hooks/store.ts'
-import { nextOf, slideLines } from '../lines/lesson/slides.ts'
+import { slideLayout } from '../lines/lesson/slideLayout.ts'
+import { nextOf } from '../lines/lesson/slides.ts'
 import { progressLine } from '../lines/progressLine.ts'
 import { labelled } from '../terminal/keys.ts'
 import { Help } from './Help.tsx'
@@ -22,17 +23,17 @@ export function Presentation({ model }: { readonly model: PresentationModel }) {
   const { slides, slide, at, isOpen, activity } = model
   const { lesson } = model.kernel.notebook
 
-  const lines = activity === null ? slideLines(slide, model.state, isOpen, { width, height }) : []
-  const top = Math.max(0, Math.min(model.top, lines.length - height))
-  const below = Math.max(0, lines.length - top - height)
+  const { length, page, linesAt } = slideLayout(slide, model.result, { width, height })
+  const top = Math.max(0, Math.min(model.top, length - page))
+  const below = Math.max(0, length - top - page)
   const unseen = nextOf(slide, isOpen)
   const isLast = at === slides.length - 1
-  const label = unseen ?? (below > 0 ? 'read on' : isLast ? 'leave' : 'next')
+  const label = below > 0 ? 'read on' : (unseen ?? (isLast ? 'leave' : 'next'))
 
   useKeys('present', {
     next() {
       if (model.isRunning) return
-      if (below > 0) model.scroll(top + height - 1)
+      if (below > 0) model.scroll(top + Math.max(1, page - 1))
       else if (unseen !== null) model.open()
       else if (isLast) back()
       else model.go(at + 1)
@@ -40,7 +41,7 @@ export function Presentation({ model }: { readonly model: PresentationModel }) {
     back: () => model.isRunning || model.back() || say('This is the beginning.'),
     run: () => model.rerun() || say('Nothing runs here.'),
     up: () => model.scroll(top - 1),
-    down: () => model.scroll(Math.min(top + 1, lines.length - height)),
+    down: () => model.scroll(Math.min(top + 1, length - page)),
     first: () => model.go(0),
     last: () => model.go(slides.length - 1),
     quit: () => model.stop() || back(),
@@ -61,7 +62,7 @@ export function Presentation({ model }: { readonly model: PresentationModel }) {
       keys={labelled('present', { next: label, run: isOpen && model.hasRun ? 'run again' : '' })}
       notice={notice}
     >
-      <Page lines={lines} top={top} height={height} margin={0} />
+      <Page lines={linesAt(top)} top={0} height={height} margin={0} />
     </Frame>
   )
 }

@@ -12,16 +12,21 @@ import { KernelQueue } from './kernelQueue.ts'
 export class PresentationModel extends Store {
   readonly slides: readonly Slide[]
   at = 0
-  /** The first visible line of a slide that is taller than the screen. */
+  /** The first visible line of the part of the slide that scrolls. */
   top = 0
   /** The indexes of the slides whose output, answer or verdict has been revealed. */
   readonly #open = new Set<number>()
-  readonly #queue: KernelQueue<{ readonly request: KernelRequest }>
+  /** Why a cell's last run ended without a result, by cell id. */
+  readonly #ended = new Map<string, string>()
+  readonly #queue: KernelQueue<{ readonly id: string; readonly request: KernelRequest }>
 
   constructor(readonly kernel: KernelClient) {
     super()
     this.slides = slidesOf(kernel.notebook.lesson)
-    this.#queue = new KernelQueue(kernel, () => {})
+    this.#queue = new KernelQueue(kernel, ({ id }, outcome) => {
+      if (outcome.kind === 'ended') this.#ended.set(id, outcome.says)
+      else this.#ended.delete(id)
+    })
     this.#queue.subscribe(() => this.changed())
   }
 
@@ -47,6 +52,14 @@ export class PresentationModel extends Store {
     const { slide } = this
     if (slide.kind === 'heading') return null
     return this.kernel.notebook.cells.find(({ cell }) => cell.id === slide.cell.id) ?? null
+  }
+
+  /** The result to show on the current slide, or null while it is hidden or still being computed. */
+  get result(): CellState | null {
+    const { state } = this
+    if (state === null || !this.isOpen || this.isRunning) return null
+    const problem = this.#ended.get(state.cell.id)
+    return problem === undefined ? state : { ...state, status: 'idle', problem }
   }
 
   /** Whether the current slide has a runnable cell. */
@@ -105,6 +118,6 @@ export class PresentationModel extends Store {
   }
 
   #run(id: string): void {
-    this.#queue.add([{ request: { kind: 'cell', id } }])
+    this.#queue.add([{ id, request: { kind: 'cell', id } }])
   }
 }

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { lessonAloud } from '../../cli/lines/lesson/lessonAloud.ts'
 import { linearLesson } from '../../cli/lines/lesson/linear.ts'
 import { countedCells } from '../../cli/lines/lesson/pieces.ts'
-import { slideLines, slidesOf } from '../../cli/lines/lesson/slides.ts'
+import { slideLayout } from '../../cli/lines/lesson/slideLayout.ts'
+import { slidesOf } from '../../cli/lines/lesson/slides.ts'
 import { type Line, linesView, lineText, type TimelineView } from '../../src/base/view.ts'
 import { viewText } from '../../src/draw/text.ts'
 import { LabHistory } from '../../src/lab/labHistory.ts'
@@ -60,10 +61,10 @@ describe('a recording', () => {
 
   test('appears with its version in every format', () => {
     const notebook = inputOf(lab)
-    const slide = slideLines(slidesOf(notebook.lesson)[1]!, notebook.cells[0]!, true, {
+    const slide = slideLayout(slidesOf(notebook.lesson)[1]!, notebook.cells[0]!, {
       width: 80,
       height: 24,
-    })
+    }).linesAt(0)
     const exported = [exportHtml, exportMarkdown, exportNotebook].map((format) => format(notebook))
     const aloud = textOf(lessonAloud(notebook, 200))
     for (const text of [textOf(linearLesson(notebook, 80)), textOf(slide), aloud, ...exported])

@@ -6,6 +6,7 @@ import { Presentation } from '../../../cli/screens/Presentation.tsx'
 import { PresentationModel } from '../../../cli/screens/presentationModel.ts'
 import { loadCourse } from '../../../src/lesson/course.ts'
 import { headingsOf } from '../../../src/lesson/headings.ts'
+import { parseLesson } from '../../../src/lesson/parseLesson.ts'
 import { fakeCourse, LESSON } from '../fakes.ts'
 import { Mounted } from './mounted.tsx'
 
@@ -24,11 +25,13 @@ test('Enter shows the title, a heading, a question, its answer, and then a run',
   expect(screen.text).not.toContain('Both outcomes are still possible')
   await screen.type('<enter>')
   expect(screen.text).toMatch(/✓ {2}Nothing but wait\n +Both outcomes are still possible/)
+  expect(screen.text).toContain('The coordinator dies')
   await screen.type('<enter><enter>')
   expect(screen.text).toContain('cluster two-phase-commit tm rm1 rm2')
   expect(screen.text).toContain('[Enter] run ')
   await screen.type('<enter>')
   await screen.sees('●──')
+  expect(screen.text).toContain('cluster two-phase-commit tm rm1 rm2')
   expect(screen.text).toContain('[Enter] next')
   expect(screen.text).toContain('r run again')
 })
@@ -45,7 +48,7 @@ test('going back reverses each step, and Enter exits after the last slide', asyn
   expect(screen.text).toContain(`${model.slides.length} of ${model.slides.length}`)
   expect(screen.text).toContain('[Enter] show a solution')
   await screen.type('<enter>')
-  expect(screen.text).toContain('deliver all')
+  expect(screen.text).toMatch(/Leave a participant in doubt[\s\S]*One solution\s+deliver all/)
   expect(screen.text).toContain('[Enter] leave')
   await screen.type('<enter>')
   expect(screen.stack.exitCode).toBe(0)
@@ -60,6 +63,71 @@ test('Enter scrolls through a tall slide before advancing', async () => {
   for (let i = 0; i < 5 && screen.text.includes('read on'); i++) await screen.type('<enter>')
   expect(screen.text).toContain('5 of 8')
   expect(screen.text).toContain('[Enter] next')
+})
+
+describe('a run with 43 commands and a long timeline', () => {
+  const steps = Array.from({ length: 20 }, (_, i) => `request client tm begin tx=t${i}\ndeliver begin\n`)
+  const commands = `cluster two-phase-commit tm rm1 rm2\n${steps.join('')}show timeline\ncheck AC1`
+  const lesson = parseLesson(
+    '01-long.md',
+    `---\ntitle: Long\nunit: A\n---\n\n~~~scenario\n${commands}\n~~~\n`.replaceAll('~', '`'),
+  )
+
+  async function run(columns: number, rows: number): Promise<Mounted> {
+    const model = new PresentationModel(fakeCourse([lesson], []).kernel(lesson))
+    model.go(1)
+    model.open()
+    return Mounted.open(<Presentation model={model} />, { columns, rows })
+  }
+
+  test('counts the commands that it leaves out, and going back shows them', async () => {
+    const screen = await run(80, 24)
+    const hidden = Number(/… (\d+) more commands/.exec(screen.text)?.[1])
+    const shown = screen.text.match(/cluster two|request client|deliver begin|show timeline|check AC1/g)
+    expect(hidden + shown!.length).toBe(43)
+    await screen.type('<left>')
+    expect(screen.text).toContain('[Enter] read on')
+    await screen.type('<enter><enter>')
+    expect(screen.text).toMatch(/check AC1[\s\S]*\[Enter\] run /)
+  })
+
+  test.each([
+    [80, 24],
+    [140, 16],
+  ])('shows every step under the node names and with the commands, at %i by %i', async (columns, rows) => {
+    const screen = await run(columns, rows)
+    const seen = new Set<string>()
+    for (let page = 0; page < 10; page++) {
+      expect(screen.text).toMatch(/cluster two-phase-commit[\s\S]*check AC1/)
+      expect(screen.text).toMatch(/client {2,}tm {2,}rm1/)
+      for (const [step] of screen.text.matchAll(/\d+ ms +●──begin/g)) seen.add(step)
+      if (!screen.text.includes('read on')) break
+      await screen.type('<enter>')
+    }
+    expect(seen.size).toBe(20)
+    expect(screen.text).toContain('held so far')
+  })
+
+  test('puts the commands to the left of the output on a wide terminal', async () => {
+    const screen = await run(140, 50)
+    expect(screen.text).toMatch(/cluster two-phase-commit tm rm1 rm2 +│ +client +tm/)
+    expect(screen.text).not.toContain('more commands')
+  })
+})
+
+test('the commands stay while a cell runs, and a stopped run says so', async () => {
+  const kernel = fakeCourse().kernel(LESSON)
+  kernel.ask = (_, { done }) => {
+    kernel.stop = () => {
+      done({ kind: 'ended', cause: 'stopped', says: 'Stopped.' })
+      return true
+    }
+  }
+  const screen = await Mounted.open(<Presentation model={new PresentationModel(kernel)} />)
+  await screen.type('<enter><enter><enter><enter><enter><enter>')
+  expect(screen.text).toMatch(/deliver all[\s\S]*running/)
+  await screen.type('q')
+  expect(screen.text).toMatch(/deliver all[\s\S]*Stopped\./)
 })
 
 test('collapsed sections get no slides, and the notebook is unchanged', async () => {

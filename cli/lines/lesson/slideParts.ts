@@ -1,0 +1,168 @@
+/** Renders the two parts of a slide: its source (the commands or the question) and its result. */
+import { type Line, lineText, plain, type Tone, toned, type View } from '../../../src/base/view.ts'
+import { highlight } from '../../../src/draw/highlight.ts'
+import { renderMarkdown } from '../../../src/draw/markdown.ts'
+import { renderView } from '../../../src/draw/text.ts'
+import { lineWidth, safeLine, wrapSpans } from '../../../src/draw/wrap.ts'
+import { type Cell, isNamed } from '../../../src/lesson/lesson.ts'
+import type { CellState } from '../../../src/notebook/cellState.ts'
+import { claimWords, VERDICT_WORDS } from '../../../src/notebook/claimWords.ts'
+import { recordedOutput, recordedWords } from '../../../src/notebook/labOutput.ts'
+import { blockLetters } from './blockLetters.ts'
+import { VERDICT_STYLES } from './claimCell.ts'
+
+/** The preferred text width. Longer lines are hard to read from a distance. */
+export const TEXT_WIDTH = 60
+
+/** A paragraph, diagram or list item. */
+export interface Block {
+  readonly lines: readonly Line[]
+  /** Whether the block continues a list. If so, the blank line before it can be dropped to save space. */
+  readonly isItem?: boolean
+}
+
+/** Renders a cell before its result is revealed. */
+export function closedBlocks(cell: Cell, width: number): readonly Block[] {
+  const source = sourceBlocks(cell, width)
+  switch (cell.kind) {
+    case 'scenario':
+    case 'lab':
+      return isNamed(cell.id) ? [words(toned('dim', cell.id), width), ...source] : source
+    case 'predict':
+      return [
+        ...source,
+        ...items(cell.answers.map(({ text }, i) => numbered(`${i + 1}`, inline(text), width))),
+      ]
+    case 'question':
+      return [words(toned('dim', 'Interview question'), width), ...source]
+    case 'claim':
+      return [words(toned('dim', 'Is this true?'), width), ...source]
+    case 'ts':
+    case 'challenge':
+      return source
+  }
+}
+
+/** Renders the part of a cell that stays on the screen with its result. */
+export function sourceBlocks(cell: Cell, width: number): readonly Block[] {
+  switch (cell.kind) {
+    case 'scenario':
+    case 'lab':
+      return commands(cell.commands, width)
+    case 'ts':
+      return [{ lines: highlight(cell.source, 'ts').flatMap((line) => hanging(line, width)) }]
+    case 'predict':
+    case 'question':
+      return [{ lines: strong(renderMarkdown(cell.question, width)) }]
+    case 'claim':
+      return [{ lines: strong(renderMarkdown(cell.statement, width)) }]
+    case 'challenge':
+      return [
+        words(toned('strong', `Break ${cell.property} in at most ${cell.steps} steps`), width),
+        { lines: renderMarkdown(cell.says, width) },
+        ...commands(cell.commands, width),
+      ]
+  }
+}
+
+/** Renders a cell's output, answer, verdict or solution. Only block letters adapt to `height`. */
+export function resultBlocks(state: CellState, width: number, height: number): readonly Block[] {
+  const { cell, output, problem } = state
+  if (state.status === 'idle' && problem !== null) return [words(toned('warn', problem), width)]
+  switch (cell.kind) {
+    case 'scenario':
+    case 'ts':
+      return [
+        ...(output === null ? [] : [{ lines: renderView(output, { width }) }]),
+        ...(problem === null ? [] : [words(toned('bad', problem), width)]),
+        ...(output === null && problem === null ? [words(plain('It ran without output.'), width)] : []),
+      ]
+    case 'lab': {
+      const recorded = recordedOutput(cell)
+      const lines = recorded === null ? [] : renderView(recorded, { width })
+      return [words(toned('dim', recordedWords(cell)), width), { lines }]
+    }
+    case 'predict':
+      return items(
+        cell.answers.map(({ text, right, reason }, i) =>
+          right
+            ? [
+                ...numbered('✓', withTone(inline(text), 'good'), width),
+                ...(reason === '' ? [] : numbered(' ', inline(reason), width)),
+              ]
+            : numbered(`${i + 1}`, withTone(inline(text), 'dim'), width),
+        ),
+      )
+    case 'question':
+      return [{ lines: renderMarkdown(cell.answer, width) }]
+    case 'claim': {
+      const [, tone] = VERDICT_STYLES[cell.verdict]
+      const verdict = state.status === 'done' ? VERDICT_WORDS[cell.verdict] : 'Not proven by its cells.'
+      const why = state.status === 'done' ? claimWords(cell).join(' ') : state.unproven.join('; ')
+      const conclusion = state.status === 'done' ? cell.conclusion : undefined
+      const lines =
+        conclusion === undefined ? wrapSpans(plain(why), width) : renderMarkdown(conclusion, width)
+      return [{ lines: largeLines(verdict, tone, width, height - lines.length - 1) }, { lines }]
+    }
+    case 'challenge':
+      return [
+        words(toned('strong', 'One solution'), width),
+        { lines: cell.solution.flatMap((text) => commandLines(text, width)) },
+      ]
+  }
+}
+
+/** Returns the text of the line that names the nodes, for each timeline in a view. */
+export function laneHeaders(view: View | null, width: number): readonly string[] {
+  if (view?.kind === 'stack') return view.views.flatMap((one) => laneHeaders(one, width))
+  if (view?.kind === 'verdict') return laneHeaders(view.picture, width)
+  if (view?.kind !== 'timeline') return []
+  const first = lineText(renderView(view, { width })[0] ?? [])
+  // A timeline with too many nodes for the width is drawn as a list, which has no header.
+  return view.lanes.every((lane) => first.includes(lane.slice(0, 3))) ? [first] : []
+}
+
+function words(line: Line, width: number): Block {
+  return { lines: wrapSpans(line, width) }
+}
+
+function commands(lines: readonly { readonly text: string }[], width: number): readonly Block[] {
+  return items(lines.map(({ text }) => commandLines(text, width)))
+}
+
+export function commandLines(text: string, width: number): readonly Line[] {
+  return hanging(toned('code', safeLine(text)), width)
+}
+
+function hanging(line: Line, width: number): readonly Line[] {
+  return lineWidth(line) <= width ? [line] : wrapSpans(line, width, { first: [], rest: plain('  ') })
+}
+
+function items(all: readonly (readonly Line[])[]): readonly Block[] {
+  return all.map((lines, i) => ({ lines, isItem: i > 0 }))
+}
+
+function numbered(sign: string, text: Line, width: number): readonly Line[] {
+  return wrapSpans(text, width, { first: toned(text[0]?.tone ?? 'plain', `${sign}  `), rest: plain('   ') })
+}
+
+function strong(lines: readonly Line[]): readonly Line[] {
+  return lines.map((line) => withTone(line, 'strong'))
+}
+
+function withTone(line: Line, tone: Tone): Line {
+  return line.map((span) => ({ ...span, tone }))
+}
+
+/** Renders inline Markdown as a single unwrapped line. */
+function inline(markdown: string): Line {
+  return renderMarkdown(markdown.replace(/\s+/g, ' '), 10_000)[0] ?? []
+}
+
+/** Renders text in block letters, falling back to ordinary text. */
+export function largeLines(words: string, tone: Tone, width: number, height: number): readonly Line[] {
+  const large = blockLetters(words.replace(/[*`]/g, ''), width, height)
+  return large === null
+    ? wrapSpans(toned(tone, words), Math.min(width, TEXT_WIDTH))
+    : large.map((row) => (row === '' ? [] : toned(tone, row)))
+}
