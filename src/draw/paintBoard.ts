@@ -17,9 +17,10 @@ const GRID_SIGNS = [...'●○■◇▷≡']
 /** The room reserved for the number of incoming messages. */
 const INCOMING = 6
 
-export function paintBoard(view: BoardView, width: number): Row[] {
-  const rows = view.nodes.length > MAX_ROWS ? grid(view.nodes, width) : tables(view, width)
-  return [...rows, ...view.notes.flatMap((note) => wrapSpans(toned('bad', note), width))].map((row) =>
+/** Shows as much as fits into `width`. A smaller `wrapAt` spreads the same contents over more rows. */
+export function paintBoard(view: BoardView, width: number, wrapAt = width): Row[] {
+  const rows = view.nodes.length > MAX_ROWS ? grid(view.nodes, width, wrapAt) : tables(view, width, wrapAt)
+  return [...rows, ...view.notes.flatMap((note) => wrapSpans(toned('bad', note), wrapAt))].map((row) =>
     cutLine(row, width),
   )
 }
@@ -30,7 +31,7 @@ interface Column {
   readonly cells: readonly BoardSpan[]
 }
 
-function tables({ nodes, numbered = false }: BoardView, width: number): Row[] {
+function tables({ nodes, numbered = false }: BoardView, width: number, wrapAt: number): Row[] {
   const names = nodes.map(
     (node, i): Row => [
       ...(numbered ? toned('code', i < 9 ? `${i + 1} ` : '  ') : []),
@@ -45,27 +46,39 @@ function tables({ nodes, numbered = false }: BoardView, width: number): Row[] {
     ],
   )
   const left = Math.max(...labels.map(lineWidth)) + 2
-  const room = width - left - INCOMING
-  const log = logColumns(nodes, room)
-  const blocks = [...(log.length > 0 ? [log] : []), ...chunks(valueColumns(nodes), room)]
+  const log = logColumns(nodes, width - left - INCOMING)
+  const room = wrapAt - left - INCOMING
+  const isWrapped = wrapAt < width
+  // In a wrapped picture, the blocks after the first have only the names on their left.
+  const laterLeft = isWrapped ? nameWidth + 1 : left
+  const laterRoom = isWrapped ? wrapAt - laterLeft : room
+  const logs = isWrapped ? chunks(log, room, laterRoom, 0) : log.length > 0 ? [log] : []
+  const blocks = [...logs, ...chunks(valueColumns(nodes), logs.length > 0 ? laterRoom : room, laterRoom, 2)]
+  // If not even one column fits beside the statuses, they get a block of their own.
+  if (isWrapped && blocks.length > 0 && widthOf(blocks[0]![0]!) > room) blocks.unshift([])
   const order = [...nodes.keys()].sort((a, b) => nodes[a]!.side - nodes[b]!.side)
   const rows = (blocks.length > 0 ? blocks : [[]]).flatMap((columns, block): Row[] => {
-    const widths = columns.map((column) => widthOf(column) + (columns === log ? 0 : 2))
-    const total = widths.reduce((sum, one) => sum + one, left)
+    const indent = block === 0 ? left : laterLeft
+    const widths = columns.map((column) => widthOf(column) + (logs.includes(columns) ? 0 : 2))
+    const total = widths.reduce((sum, one) => sum + one, indent)
     const head = columns.flatMap(({ head }, c) => padded(toned('dim', head), widths[c]!))
     const body = order.flatMap((i, at): Row[] => {
       const { side, incoming } = nodes[i]!
       const row = [
-        ...padded(block === 0 ? labels[i]! : names[i]!, left),
+        ...padded(block === 0 ? labels[i]! : names[i]!, indent),
         ...columns.flatMap(({ cells }, c) => padded([cells[i]!], widths[c]!)),
         ...(block === 0 && incoming > 0 ? [...plain(' '), ...toned('dim', `◀ ${incoming}`)] : []),
       ]
       const isNewSide = at > 0 && nodes[order[at - 1]!]!.side !== side
       return isNewSide ? [toned('bad', '╌╌ partition '.padEnd(Math.max(16, total), '╌')), row] : [row]
     })
-    return [...(block > 0 ? [[]] : []), ...(head.length > 0 ? [[...padded([], left), ...head]] : []), ...body]
+    return [
+      ...(block > 0 ? [[]] : []),
+      ...(head.length > 0 ? [[...padded([], indent), ...head]] : []),
+      ...body,
+    ]
   })
-  return [...rows, ...legend(nodes, width)]
+  return [...rows, ...legend(nodes, wrapAt)]
 }
 
 function signOf({ up, leads }: BoardNode): string {
@@ -125,13 +138,13 @@ function valueColumns(nodes: readonly BoardNode[]): Column[] {
   }))
 }
 
-/** Splits columns into groups that each fit in `room`. */
-function chunks(columns: readonly Column[], room: number): Column[][] {
+/** Splits columns that are `gap` apart into groups. The first fits in `room`, and the others in `laterRoom`. */
+function chunks(columns: readonly Column[], room: number, laterRoom: number, gap: number): Column[][] {
   const groups: Column[][] = []
   let used = Number.POSITIVE_INFINITY
   for (const column of columns) {
-    const needed = widthOf(column) + 2
-    if (used + needed > room + 2) {
+    const needed = widthOf(column) + gap
+    if (used + needed > (groups.length > 1 ? laterRoom : room) + gap) {
       groups.push([])
       used = 0
     }
@@ -150,7 +163,7 @@ export function crowdsOf(nodes: readonly BoardNode[]): readonly (readonly [strin
   return [...Map.groupBy(nodes, textOf)].sort(([a], [b]) => (a < b ? -1 : 1))
 }
 
-function grid(nodes: readonly BoardNode[], width: number): Row[] {
+function grid(nodes: readonly BoardNode[], width: number, wrapAt: number): Row[] {
   const signs = new Map<BoardNode, Span>()
   let kinds = 0
   const key = crowdsOf(nodes).map(([text, members]): Row => {
@@ -161,7 +174,7 @@ function grid(nodes: readonly BoardNode[], width: number): Row[] {
     for (const node of members) signs.set(node, sign)
     return [sign, ...plain(' '), ...plain(`${members.length}: ${safeLine(text) || 'nothing'}`)]
   })
-  const across = Math.min(nodes.length > 256 ? 32 : 16, Math.max(1, width >> 1))
+  const across = Math.min(nodes.length > 256 ? 32 : 16, Math.max(1, wrapAt >> 1))
   const sides = [...Map.groupBy(nodes, ({ side }) => side).values()]
   const rows = sides.flatMap((members, side): Row[] => [
     ...(side > 0 ? [toned('bad', '╌╌ partition '.padEnd(2 * across - 1, '╌'))] : []),
@@ -170,7 +183,8 @@ function grid(nodes: readonly BoardNode[], width: number): Row[] {
     ),
   ])
   const hidden = key.length - MAX_ROWS
-  return [...rows, ...key.slice(0, MAX_ROWS), ...(hidden > 0 ? [toned('dim', `and ${hidden} more`)] : [])]
+  const shown = key.slice(0, MAX_ROWS).flatMap((row) => (wrapAt < width ? wrapSpans(row, wrapAt) : [row]))
+  return [...rows, ...shown, ...(hidden > 0 ? [toned('dim', `and ${hidden} more`)] : [])]
 }
 
 function widthOf({ head, cells }: Column): number {

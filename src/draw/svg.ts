@@ -2,6 +2,7 @@
 import type { Line, View } from '../base/view.ts'
 import { svgBoard } from './svgBoard.ts'
 import { svgChart } from './svgChart.ts'
+import { svgNarrowTimeline } from './svgNarrowTimeline.ts'
 import { type Drawing, escapeXml, ROW, round, svgText, textPixels } from './svgParts.ts'
 import { svgTimeline } from './svgTimeline.ts'
 import { renderView } from './text.ts'
@@ -9,6 +10,7 @@ import { renderView } from './text.ts'
 /** The wrap width, in columns, for views that are rendered as text. */
 const TEXT_WIDTH = 80
 const PAD = 14
+const NARROW_PAD = 6
 
 /**
  * The stylesheet for diagrams. It switches to a dark theme if the reader's system prefers one. Every file
@@ -35,14 +37,48 @@ export function svgFile(view: View, title: string): string {
  * markup to insert ahead of the drawing.
  */
 export function svgElement(view: View, title: string, before = ''): string {
-  const drawing = draw(view)
-  const width = Math.ceil(drawing.width + 2 * PAD)
-  const height = Math.ceil(drawing.height + 2 * PAD)
+  return framed(draw(view), title, before)
+}
+
+/**
+ * Like `svgElement`, but rearranges a timeline, cluster picture or chart that is wider than `maxWidth`, with
+ * text of the same size. `width` can exceed `maxWidth` if a part that can't be wrapped is too wide.
+ */
+export function fittedSvg(
+  view: View,
+  title: string,
+  maxWidth: number,
+): { readonly width: number; readonly svg: string } {
+  const room = maxWidth - 2 * NARROW_PAD
+  const natural = draw(view)
+  const drawing = natural.width <= room ? natural : drawNarrow(view, room)
+  const pad = drawing === natural && natural.width + 2 * PAD <= maxWidth ? PAD : NARROW_PAD
+  return { width: Math.ceil(drawing.width + 2 * pad), svg: framed(drawing, title, '', pad) }
+}
+
+function drawNarrow(view: View, width: number): Drawing {
+  switch (view.kind) {
+    case 'timeline':
+      return svgNarrowTimeline(view, width)
+    case 'board':
+      return svgBoard(view, width)
+    case 'bars':
+    case 'curve':
+    case 'ring':
+      return svgChart(view, width)
+    default:
+      return draw(view)
+  }
+}
+
+function framed(drawing: Drawing, title: string, before: string, pad = PAD): string {
+  const width = Math.ceil(drawing.width + 2 * pad)
+  const height = Math.ceil(drawing.height + 2 * pad)
   return [
     `<svg class="sb" xmlns="http://www.w3.org/2000/svg" role="img" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}">`,
     `<title>${escapeXml(title)}</title>${before}`,
     `<rect class="back" width="100%" height="100%" rx="6"/>`,
-    `<g transform="translate(${PAD} ${PAD})">${drawing.body}</g>`,
+    `<g transform="translate(${pad} ${pad})">${drawing.body}</g>`,
     '</svg>',
   ].join('\n')
 }

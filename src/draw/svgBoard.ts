@@ -1,15 +1,16 @@
 /** Draws a cluster picture as SVG. It follows the text layout, and draws each log entry as a box. */
 import type { BoardView } from '../base/view.ts'
 import { type BoardSpan, paintBoard } from './paintBoard.ts'
-import { type Drawing, ROW, round, svgText, textPixels } from './svgParts.ts'
+import { columnsIn, type Drawing, ROW, round, svgText, textPixels } from './svgParts.ts'
 import { lineWidth, textWidth } from './wrap.ts'
 
 const COLUMNS = 100
 const HEIGHT = ROW + 7
 const CHARACTER = textPixels(' ')
 
-export function svgBoard(view: BoardView): Drawing {
-  const rows = paintBoard(view, COLUMNS)
+/** With `width`, the same contents continue in further blocks below. */
+export function svgBoard(view: BoardView, width?: number): Drawing {
+  const rows = paintBoard(view, COLUMNS, width === undefined ? COLUMNS : Math.min(COLUMNS, columnsIn(width)))
   const body = rows.flatMap((row, i) => {
     let column = 0
     return row.map((span) => {

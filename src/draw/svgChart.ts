@@ -1,42 +1,68 @@
 /** Renders bar charts, line charts and hash rings as SVG. */
 import type { BarsView, ChartView, CurveView, RingView, Tone } from '../base/view.ts'
 import { axisRange, ringShares, SERIES_TONES, shortNumber } from './chart.ts'
-import { type Drawing, ROW, round, svgText, textPixels } from './svgParts.ts'
+import { type Drawing, ROW, round, svgText, textPixels, wrapPixels } from './svgParts.ts'
 
-export function svgChart(view: ChartView): Drawing {
-  const title = view.title === '' ? '' : svgText(0, 14, view.title, 'strong')
-  const top = view.title === '' ? 0 : ROW + 8
-  const body = chartBody(view)
+/** With `width`, labels and legends move above or below the chart, so that it fits into that many pixels. */
+export function svgChart(view: ChartView, width?: number): Drawing {
+  const title = view.title === '' ? [] : wrapPixels(view.title, width ?? Number.POSITIVE_INFINITY)
+  const top = title.length === 0 ? 0 : title.length * ROW + 8
+  const body = chartBody(view, width)
   return {
-    width: Math.max(body.width, textPixels(view.title)),
+    width: Math.max(body.width, ...title.map(textPixels)),
     height: top + body.height,
-    body: `${title}<g transform="translate(0 ${top})">${body.body}</g>`,
+    body: `${textLines(title, 0, 14, 'strong')}<g transform="translate(0 ${top})">${body.body}</g>`,
   }
 }
 
-function chartBody(view: ChartView): Drawing {
+function textLines(lines: readonly string[], x: number, y: number, tone: Tone): string {
+  return lines.map((line, i) => svgText(x, y + i * ROW, line, tone)).join('')
+}
+
+function chartBody(view: ChartView, width: number | undefined): Drawing {
   switch (view.kind) {
     case 'bars':
-      return barsBody(view)
+      return width === undefined ? barsBody(view) : narrowBarsBody(view, width)
     case 'curve':
-      return curveBody(view)
+      return curveBody(view, width)
     case 'ring':
-      return ringBody(view)
+      return ringBody(view, width)
   }
 }
 
 const MAX_BAR_WIDTH = 420
 
-function barsBody({ bars, unit }: BarsView): Drawing {
-  const max = Math.max(1e-300, ...bars.map((bar) => bar.value))
-  const labels = Math.max(0, ...bars.map((bar) => textPixels(bar.label))) + 14
-  const words = bars.map(({ value, note }) =>
+function valueTexts({ bars, unit }: BarsView): readonly string[] {
+  return bars.map(({ value, note }) =>
     [`${shortNumber(value)}${unit === '' ? '' : ` ${value === 1 ? unit.replace(/s$/, '') : unit}`}`, note]
       .filter((part) => part !== undefined)
       .join('  '),
   )
+}
+
+function barLength(value: number, { bars }: BarsView, longest: number): number {
+  const max = Math.max(1e-300, ...bars.map((bar) => bar.value))
+  return value === 0 ? 0 : Math.max(1, (value / max) * longest)
+}
+
+function narrowBarsBody(view: BarsView, width: number): Drawing {
+  const words = valueTexts(view)
+  let height = 0
+  const body = view.bars.map(({ label, value, tone = 'accent' }, i) => {
+    const lines = wrapPixels(`${label}: ${words[i]}`, width)
+    const text = textLines(lines, 0, height + 14, 'plain')
+    height += lines.length * ROW + 16
+    return `${text}<rect class="${fillOf(tone)}" y="${height - 16}" width="${round(barLength(value, view, width))}" height="10"/>`
+  })
+  return { width, height, body: body.join('') }
+}
+
+function barsBody(view: BarsView): Drawing {
+  const { bars } = view
+  const labels = Math.max(0, ...bars.map((bar) => textPixels(bar.label))) + 14
+  const words = valueTexts(view)
   const body = bars.map(({ label, value, tone = 'accent' }, i) => {
-    const length = value === 0 ? 0 : Math.max(1, (value / max) * MAX_BAR_WIDTH)
+    const length = barLength(value, view, MAX_BAR_WIDTH)
     const y = i * (ROW + 3)
     return [
       svgText(labels - 14, y + 14, label, 'plain', 'end'),
@@ -53,36 +79,43 @@ function barsBody({ bars, unit }: BarsView): Drawing {
 
 const PLOT = { width: 460, height: 220 }
 
-function curveBody(view: CurveView): Drawing {
+function curveBody(view: CurveView, width: number | undefined): Drawing {
   const [x, y] = [axisRange(view, 'x'), axisRange(view, 'y')]
   const margin = Math.max(textPixels(shortNumber(y.to)), textPixels(shortNumber(y.from))) + 8
+  const plotWidth = width === undefined ? PLOT.width : width - margin - 4
   const at = ([px, py]: readonly [number, number]) =>
     [
-      round(margin + ((px - x.from) / (x.to - x.from)) * PLOT.width),
+      round(margin + ((px - x.from) / (x.to - x.from)) * plotWidth),
       round(ROW + ((y.to - py) / (y.to - y.from)) * PLOT.height),
     ] as const
   const bottom = ROW + PLOT.height
+  let height = bottom + 2 * ROW
   const lines = view.series.map((one, i) => {
     const tone = SERIES_TONES[i % SERIES_TONES.length]!
     const places = one.points.map(at)
     const path = places.map(([px, py], n) => `${n === 0 ? 'M' : 'L'}${px} ${py}`).join('')
     const dots = places.map(([px, py]) => `<circle class="${fillOf(tone)}" cx="${px}" cy="${py}" r="2.5"/>`)
     const dash = i === 0 ? '' : ` stroke-dasharray="${2 + 3 * i} ${2 + i}"`
-    const legend = svgText(margin + PLOT.width + 16, ROW + 14 + i * ROW, one.name, tone)
+    const below = width === undefined ? [] : wrapPixels(one.name, width)
+    const legend =
+      width === undefined
+        ? svgText(margin + plotWidth + 16, ROW + 14 + i * ROW, one.name, tone)
+        : textLines(below, 0, height + 4, tone)
+    height += below.length * ROW
     return `<path class="s-${tone}" stroke-width="1.6"${dash} d="${path}"/>${dots.join('')}${legend}`
   })
   const names = Math.max(0, ...view.series.map((one) => textPixels(one.name)))
   return {
-    width: margin + PLOT.width + (names === 0 ? 8 : names + 24),
-    height: bottom + 2 * ROW,
+    width: Math.max(width ?? margin + plotWidth + (names === 0 ? 8 : names + 24), textPixels(view.y.name)),
+    height,
     body: [
       svgText(0, 10, view.y.name, 'dim'),
       svgText(margin - 6, ROW + 5, shortNumber(y.to), 'dim', 'end'),
       svgText(margin - 6, bottom + 5, shortNumber(y.from), 'dim', 'end'),
-      `<path class="rule" d="M${round(margin)} ${ROW}V${bottom}H${round(margin + PLOT.width)}"/>`,
+      `<path class="rule" d="M${round(margin)} ${ROW}V${bottom}H${round(margin + plotWidth)}"/>`,
       svgText(margin, bottom + ROW, shortNumber(x.from), 'dim'),
-      svgText(margin + PLOT.width / 2, bottom + ROW, view.x.name, 'dim', 'middle'),
-      svgText(margin + PLOT.width, bottom + ROW, shortNumber(x.to), 'dim', 'end'),
+      svgText(margin + plotWidth / 2, bottom + ROW, view.x.name, 'dim', 'middle'),
+      svgText(margin + plotWidth, bottom + ROW, shortNumber(x.to), 'dim', 'end'),
       ...lines,
     ].join(''),
   }
@@ -90,7 +123,7 @@ function curveBody(view: CurveView): Drawing {
 
 const RADIUS = 110
 
-function ringBody(view: RingView): Drawing {
+function ringBody(view: RingView, width: number | undefined): Drawing {
   const shares = ringShares(view)
   const tone = (owner: string): Tone =>
     SERIES_TONES[
@@ -124,15 +157,15 @@ function ringBody(view: RingView): Drawing {
     const anchor = key.at < 0.5 ? 'end' : 'start'
     return `<circle class="s-${tone(key.owner)}" stroke-width="1.6" cx="${x}" cy="${y}" r="4"/>${svgText(tx, ty + 4, key.name, 'plain', anchor)}`
   })
-  const aside = 2 * center + 10
+  const [aside, top] = width === undefined ? [2 * center + 10, 30] : [30, 2 * center]
   const legend = shares.map(({ owner, share }, i) => {
     const count = view.points.filter((point) => point.owner === owner).length
     const words = `${owner}  ${(share * 100).toFixed(1)}%${count === 1 ? '' : `, ${count} points`}`
-    return `<circle class="${fillOf(tone(owner))}" cx="${aside}" cy="${30 + i * ROW}" r="6"/>${svgText(aside + 14, 34 + i * ROW, words, 'plain')}`
+    return `<circle class="${fillOf(tone(owner))}" cx="${aside}" cy="${top + i * ROW}" r="6"/>${svgText(aside + 14, top + 4 + i * ROW, words, 'plain')}`
   })
   return {
-    width: aside + 220,
-    height: Math.max(2 * center, 40 + shares.length * ROW),
+    width: Math.max(2 * center, aside + 220),
+    height: Math.max(2 * center, top + 10 + shares.length * ROW),
     body: [...arcs, ...points, ...keys, ...legend].join(''),
   }
 }

@@ -1,5 +1,6 @@
 /** Shared primitives for SVG rendering. */
-import type { Tone } from '../base/view.ts'
+import { lineText, plain, type Tone } from '../base/view.ts'
+import { textWidth, wrapSpans } from './wrap.ts'
 
 /** An SVG fragment and its size in pixels. The elements in `body` are positioned relative to (0, 0). */
 export interface Drawing {
@@ -23,7 +24,17 @@ export function svgText(x: number, y: number, text: string, tone: Tone, anchor: 
 
 /** Estimates the width of a string in pixels, assuming a monospace font. */
 export function textPixels(text: string): number {
-  return text.length * CHARACTER_WIDTH
+  return textWidth(text) * CHARACTER_WIDTH
+}
+
+/** Returns how many characters fit into `width` pixels, allowing for rounding. */
+export function columnsIn(width: number): number {
+  return Math.floor((width + 0.1) / CHARACTER_WIDTH)
+}
+
+/** Wraps a text into one or more lines that fit into `width` pixels. */
+export function wrapPixels(text: string, width: number): readonly string[] {
+  return textPixels(text) <= width + 0.1 ? [text] : wrapSpans(plain(text), columnsIn(width)).map(lineText)
 }
 
 /** Rounds to two decimal places so that the output is identical on every machine. */

@@ -10,10 +10,10 @@ import { wrapTimeline } from './wrapTimeline.ts'
  */
 const MIN_LABELS = 70
 const LABEL_GAP = 14
-const STEP = 24
+export const STEP = 24
 const MIN_GAP = 120
 
-const SIGNS: { readonly [mark in Mark]: { readonly sign: string; readonly tone: Tone } } = {
+export const SIGNS: { readonly [mark in Mark]: { readonly sign: string; readonly tone: Tone } } = {
   crash: { sign: '✗', tone: 'bad' },
   restart: { sign: '↻', tone: 'accent' },
   pause: { sign: '‖', tone: 'warn' },
@@ -52,7 +52,11 @@ export function svgTimeline(timeline: TimelineView): Drawing {
       ...view.rows.map(({ what }) => rightEdge(what, x, labels)),
     ),
     height,
-    body: [...names, ...view.lanes.map((lane) => laneBody(view, lane, x(lane), y, height)), ...rows].join(''),
+    body: [
+      ...names,
+      ...view.lanes.map((lane) => laneBody(view, lane, x(lane), y, ROW + 4, height)),
+      ...rows,
+    ].join(''),
   }
 }
 
@@ -69,14 +73,15 @@ function rightEdge(what: TimelineRow['what'], x: (lane: string) => number, label
 }
 
 /** Draws a lane's vertical line, with gaps while the node is down. */
-function laneBody(
+export function laneBody(
   view: TimelineView,
   lane: string,
   x: number,
   y: (row: number) => number,
+  top: number,
   height: number,
 ): string {
-  let from: number | null = ROW + 4
+  let from: number | null = top
   let path = ''
   view.rows.forEach(({ what }, i) => {
     const repaired = what.kind === 'note' && what.text === 'everything is repaired'
@@ -113,26 +118,34 @@ function rowBody(
   }
 }
 
+type Message = TimelineRow['what'] & { kind: 'message' }
+
+export function messageTone({ fate }: Message): Tone {
+  return fate === 'lost' ? 'bad' : 'accent'
+}
+
 /** Draws a message. The label goes above the arrow near the sender, so that crossing arrows stay legible. */
-function messageBody(
-  what: TimelineRow['what'] & { kind: 'message' },
-  y: number,
-  x: (lane: string) => number,
-): string {
+function messageBody(what: Message, y: number, x: (lane: string) => number): string {
   const [from, to] = [x(what.from), x(what.to)]
-  const tone: Tone = what.fate === 'lost' ? 'bad' : 'accent'
+  const tone = messageTone(what)
   if (from === to)
     return `<circle class="${tone}" cx="${from}" cy="${y}" r="3.5"/>${svgText(from + 12, y + 4, `${what.text} (to itself)`, tone)}`
+  const label = svgText(from + (to > from ? 12 : -12), y - 4, what.text, tone, to > from ? 'start' : 'end')
+  return arrowBody(what, from, to, y) + label
+}
+
+/** Draws the arrow of a message between two x coordinates. */
+export function arrowBody(what: Message, from: number, to: number, y: number): string {
+  const tone = messageTone(what)
   const direction = to > from ? 1 : -1
   const tip = to - direction * 5
   const head =
     what.fate === 'lost'
-      ? `<path class="s-bad" stroke-width="1.6" d="M${tip - 4} ${y - 4}l8 8m0 -8l-8 8"/>`
+      ? `<path class="s-bad" stroke-width="1.6" d="M${round(tip - 4)} ${y - 4}l8 8m0 -8l-8 8"/>`
       : `<path class="${tone}" d="M${round(tip)} ${y}l${-direction * 8} -4v8z"/>`
   return [
     `<circle class="${tone}" cx="${from}" cy="${y}" r="3.5"/>`,
     `<path class="s-${tone}"${what.fate === 'lost' ? ' stroke-dasharray="4 3"' : ''} d="M${from} ${y}H${round(tip)}"/>`,
     head,
-    svgText(from + direction * 12, y - 4, what.text, tone, direction > 0 ? 'start' : 'end'),
   ].join('')
 }
