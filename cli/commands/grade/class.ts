@@ -13,6 +13,7 @@ import { UsageProblem } from '../../errors.ts'
 import { type ClassCounts, classLines } from '../../lines/class/classLines.ts'
 import { classPage } from '../../lines/class/classPage.ts'
 import { type CliCommand, EXIT, print, printJson } from '../command.ts'
+import { formatOfFile } from '../formatOfFile.ts'
 import { readSubmissions } from './readSubmissions.ts'
 
 export const classProgress: CliCommand = {
@@ -21,7 +22,10 @@ export const classProgress: CliCommand = {
   summary: 'for instructors: show where a class struggles',
   options: [
     ['--exercise <name>', 'only this exercise'],
-    ['-o, --output <file>', 'also write an anonymous HTML report'],
+    [
+      '-o, --output <file>',
+      'also write an anonymous report: an HTML page, or JSON if the name ends in .json',
+    ],
     ['--json', 'print JSON'],
   ],
   run(io, [folder], options) {
@@ -30,6 +34,9 @@ export const classProgress: CliCommand = {
       typeof options['exercise'] === 'string' ? findByName(exercises, options['exercise'], 'exercise') : null
     const page = typeof options['output'] === 'string' ? options['output'] : null
     if (page === '-') throw new UsageProblem('--output needs a file name', 'such as: -o class.html')
+    const format = formatOfFile(page) ?? 'html'
+    if (format !== 'html' && format !== 'json')
+      throw new UsageProblem(`the report has no format that fits ${page}`, 'end the name with .html or .json')
     if (page !== null) io.requireWritable(page)
     const owner = basename(resolve(folder!)).replace(/\.zip$/i, '')
     const { students, problems } = findProgress(
@@ -55,7 +62,14 @@ export const classProgress: CliCommand = {
       exercises: countStruggles(only === null ? exercises : [only], all),
       questions: countAnswers(taught, all),
     }
-    if (page !== null) io.writeFile(page, classPage(counts))
+    // The file leaves out `problems`, which names students.
+    if (page !== null)
+      io.writeFile(
+        page,
+        format === 'html'
+          ? classPage(counts)
+          : `${JSON.stringify({ ...jsonOf(counts), unmatchedAnswers }, null, 2)}\n`,
+      )
     if (options['json'] === true) printJson(io, { ...jsonOf(counts), problems, unmatchedAnswers })
     else print(io, classLines(counts, io.columns))
     if (page !== null) io.err(`wrote ${page}\n`)

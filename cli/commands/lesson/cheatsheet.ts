@@ -1,5 +1,4 @@
 /** The `cheatsheet` command, which prints the takeaways of a path or a lesson. */
-import { extname } from 'node:path'
 import { type Line, toned } from '../../../src/base/view.ts'
 import { renderMarkdown } from '../../../src/draw/markdown.ts'
 import { markdownForScreenReader } from '../../../src/draw/screenReader.ts'
@@ -14,16 +13,10 @@ import { safeMarkdown } from '../../../src/notebook/export/safeMarkdown.ts'
 import { programName } from '../../../src/workspace/programName.ts'
 import { UsageProblem } from '../../errors.ts'
 import { type CliCommand, EXIT, type Io, print } from '../command.ts'
+import { formatOfFile } from '../formatOfFile.ts'
 import { selectLessons } from '../selectLessons.ts'
 
 type Format = 'md' | 'html'
-
-const EXTENSIONS: { readonly [extension: string]: Format } = {
-  '.md': 'md',
-  '.markdown': 'md',
-  '.html': 'html',
-  '.htm': 'html',
-}
 
 const MAX_WIDTH = 100
 
@@ -68,8 +61,8 @@ function formatOf(to: string | boolean | undefined, file: string | null): Format
   if (to === 'md' || to === 'html') return to
   if (to !== undefined) throw new UsageProblem(`a cheat sheet has no format "${to}"`, 'choose md or html')
   if (file === null) return null
-  const format = EXTENSIONS[extname(file).toLowerCase()]
-  if (format !== undefined) return format
+  const format = formatOfFile(file)
+  if (format === 'md' || format === 'html') return format
   throw new UsageProblem(
     `the name ${file} doesn't select a format`,
     'end it with .md or .html, or add --to md or --to html. For a PDF, print the HTML from a browser',
