@@ -80,7 +80,7 @@ function textOf(bytes: Buffer): string {
   return decodeText(isGzipped ? gunzipSync(bytes, { maxOutputLength: MAX_BYTES }) : bytes)
 }
 
-export function writeFile(file: string, text: string): void {
+export function writeFile(file: string, text: string | Uint8Array): void {
   withWriteErrors(file, () => {
     makeFolder(dirname(file))
     if (isDevice(file)) writeFileSync(file, text)

@@ -57,7 +57,7 @@ export interface Io {
   /** Returns the file's text, or a one-sentence reason why it cannot be read. */
   readFile(file: string): { readonly text: string } | { readonly problem: string }
   /** Writes a file, creating its folder if needed. Throws `UsageProblem` on failure. */
-  writeFile(file: string, text: string): void
+  writeFile(file: string, text: string | Uint8Array): void
   /** Throws `UsageProblem` if `writeFile` would fail, so that commands can fail early. Writes nothing. */
   requireWritable(file: string): void
   /**

@@ -29,6 +29,48 @@ export function plainHeading(markdown: string): string {
     .trim()
 }
 
+/** Returns the link anchor for a heading, as authors write it. */
+export function anchorOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N} -]/gu, '')
+    .trim()
+    .replaceAll(' ', '-')
+}
+
+/** Decodes escapes such as `%20`. Text with a malformed escape, such as `100%`, is returned unchanged. */
+export function percentDecode(text: string): string {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    return text
+  }
+}
+
+/** Returns a function that gives each heading of a web page, in order, an id that is unique on the page. */
+export function headingIds(): (heading: string) => string {
+  // The website's frame uses these.
+  const ids = new Set(['main', 'site-menu'])
+  return (heading) => {
+    const name =
+      heading
+        .toLowerCase()
+        .match(/[a-z0-9]+/g)
+        ?.join('-') ?? 'part'
+    let id = name
+    for (let n = 2; ids.has(id); n++) id = `${name}-${n}`
+    ids.add(id)
+    return id
+  }
+}
+
+/** Returns the id on a web page of the heading that a link's fragment refers to, or null if there is none. */
+export function headingId(headings: readonly string[], fragment: string): string | null {
+  const ids = headings.map(headingIds())
+  const wanted = percentDecode(fragment)
+  return ids[headings.map(anchorOf).indexOf(wanted)] ?? (ids.includes(wanted) ? wanted : null)
+}
+
 /** Returns the heading of each section, followed by its former headings. */
 function sectionNames({ parts }: Lesson): readonly (readonly [string, ...string[]])[] {
   const sections: [string, ...string[]][] = []

@@ -19,9 +19,10 @@ export type LessonRule =
   | 'claim'
   | 'challenge'
   | 'lab'
+  | 'page'
 
 export interface LessonIssue {
-  /** The lesson's file name, or `course.yaml`. */
+  /** The lesson's file name, `course.yaml`, or a path that begins with `pages`. */
   readonly file: string
   /** The 1-based line number. */
   readonly line: number

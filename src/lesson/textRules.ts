@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { Lexer, marked, type Token } from 'marked'
 import { lessonLink } from '../draw/lessonLinks.ts'
 import { lessonNumber } from './currentCourse.ts'
-import { linkableHeadings } from './headings.ts'
+import { anchorOf, linkableHeadings, percentDecode } from './headings.ts'
 import { cellsOf, type Lesson } from './lesson.ts'
 import type { LessonContext } from './lessonContext.ts'
 import type { LessonIssue, LessonRule } from './lessonIssue.ts'
@@ -174,24 +174,6 @@ export class TextRules {
           ),
           isAdvice: true,
         }
-  }
-}
-
-/** Returns the link anchor for a heading. */
-function anchorOf(heading: string): string {
-  return heading
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N} -]/gu, '')
-    .trim()
-    .replaceAll(' ', '-')
-}
-
-/** Decodes escapes such as `%20`. Text with a malformed escape, such as `100%`, is returned unchanged. */
-function percentDecode(text: string): string {
-  try {
-    return decodeURIComponent(text)
-  } catch {
-    return text
   }
 }
 

@@ -7,12 +7,12 @@ import { plainHeading } from '../lesson/headings.ts'
 import type { Cell, Lesson } from '../lesson/lesson.ts'
 import { CLAIM_PREFIX } from './claimPrefix.ts'
 
-/** A section of a lesson, the task of an exercise, or a glossary term. */
+/** A section of a lesson or web page, the task of an exercise, or a glossary term. */
 export interface Entry {
   readonly kind: 'lesson' | 'exercise' | 'glossary'
   /** The id of the lesson or exercise, or the term. */
   readonly id: string
-  /** The id of the lesson that the entry belongs to. Null for a glossary term. */
+  /** The id of the lesson that the entry belongs to. Null for a glossary term or a page. */
   readonly lesson: string | null
   /** Where the entry is, such as `08 Locks`, `Exercise` or `Glossary`. */
   readonly source: string
@@ -41,22 +41,30 @@ const FOLD = /<details[^>]*>\s*(?:<summary>([\s\S]*?)<\/summary>)?|<\/details>/g
 
 /** Returns an entry for each heading and fold. For a worksheet, `hidesAnswers` leaves out every answer. */
 export function lessonEntries(lesson: Lesson, hidesAnswers = false): Entry[] {
-  const { id, title } = lesson
+  const source = `${lessonNumber(lesson)} ${lesson.title}`
+  return sectionsOf({ kind: 'lesson', id: lesson.id, lesson: lesson.id, source }, lesson.parts, hidesAnswers)
+}
+
+/** Returns an entry for each section of a Markdown page on the website. They rank like a lesson's. */
+export function pageEntries(id: string, title: string, markdown: string): Entry[] {
+  return sectionsOf(
+    { kind: 'lesson', id, lesson: null, source: title },
+    [{ kind: 'prose', markdown, line: 1 }],
+    false,
+  )
+    .filter(({ section, paragraphs }) => section !== '' || paragraphs.length > 0)
+    .map((entry) => (entry.section === title ? { ...entry, section: '' } : entry))
+}
+
+function sectionsOf(
+  place: Pick<Entry, 'kind' | 'id' | 'lesson' | 'source'>,
+  parts: Lesson['parts'],
+  hidesAnswers: boolean,
+): Entry[] {
   const entries: Entry[] = []
   const begin = (section: string): Entry => {
     const repeat = entries.filter((entry) => entry.section === section).length
-    const source = `${lessonNumber(lesson)} ${title}`
-    entries.push({
-      kind: 'lesson',
-      id,
-      lesson: id,
-      source,
-      section,
-      repeat,
-      paragraphs: [],
-      spoilers: [],
-      bold: [],
-    })
+    entries.push({ ...place, section, repeat, paragraphs: [], spoilers: [], bold: [] })
     return entries.at(-1)!
   }
   let current = begin('')
@@ -76,7 +84,7 @@ export function lessonEntries(lesson: Lesson, hidesAnswers = false): Entry[] {
       if (paragraphs.some((text) => !text.endsWith(':'))) followsPrediction = false
     }
   }
-  for (const part of lesson.parts) {
+  for (const part of parts) {
     if (part.kind === 'cell') {
       addCell(current, part.cell, hidesAnswers)
       followsPrediction ||= part.cell.kind === 'predict'

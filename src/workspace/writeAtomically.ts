@@ -24,7 +24,7 @@ import { hasExited } from './withLock.ts'
  */
 export function writeAtomically(
   file: string,
-  text: string,
+  text: string | Uint8Array,
   isStillWanted: () => boolean = () => true,
 ): boolean {
   const target = followLinks(file)
@@ -75,7 +75,7 @@ export function removeTemporaryFiles(file: string, isAbandoned: (pid: number) =>
   }
 }
 
-function writeAndSync(file: string, text: string): void {
+function writeAndSync(file: string, text: string | Uint8Array): void {
   const opened = openSync(file, 'w')
   try {
     writeFileSync(opened, text)

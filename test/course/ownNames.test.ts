@@ -87,7 +87,17 @@ test('links lead to the lesson that they name, and show its position', () => {
   expect(proseMarkdown(LINKS)).toBe(labelled)
   expect(proseMarkdown('[CAP](05-cap.md)')).toBe('CAP (built-in lesson 05)')
   expect(linksOf(tickets, lessons).filter(({ kind }) => kind === 'lesson')).toHaveLength(2)
-  const site = { title: 'Mine', lessons, exercises: [], terms: [], dateOf: () => null }
+  const site = {
+    title: 'Mine',
+    lessons,
+    exercises: [],
+    terms: [],
+    assignments: [],
+    paths: [],
+    cheatSheet: null,
+    pages: [],
+    dateOf: () => null,
+  }
   const { text } = exportLessonPage({ lesson: tickets, cells: [] }, site)
   expect(text).toContain('<a href="08-tickets.html">mine</a>, <a href="08-locks.html">theirs</a>')
   expect(text).toMatch(/Mine 03 · .*Builds on 01 My saga/)

@@ -7,10 +7,13 @@ import { wrapSpans } from '../../../src/draw/wrap.ts'
 import { kitFile } from '../../../src/exercise/check/warmVitest.ts'
 import { exerciseFolders } from '../../../src/exercise/exerciseFolders.ts'
 import { COURSE_FILE } from '../../../src/lesson/courseFolder.ts'
+import { readCoursePages } from '../../../src/lesson/coursePages.ts'
 import { courseIssues, ownLessons } from '../../../src/lesson/courseRules.ts'
 import { currentCourse } from '../../../src/lesson/currentCourse.ts'
 import { cellsOf, type Lesson } from '../../../src/lesson/lesson.ts'
 import type { LessonIssue } from '../../../src/lesson/lessonIssue.ts'
+import { PAGES } from '../../../src/lesson/pageLinks.ts'
+import { LIST_PAGES } from '../../../src/lesson/siteNames.ts'
 import { auditLesson } from '../../../src/notebook/auditLesson.ts'
 import { CellCache } from '../../../src/notebook/claims/cellCache.ts'
 import { CellRunner } from '../../../src/notebook/claims/cellRunner.ts'
@@ -53,7 +56,8 @@ export function readIssues(lessons: readonly Lesson[], isWhole: boolean): readon
     issues: issues.filter(({ file }) => file === lesson.file),
   }))
   if (!isWhole) return audited
-  const others = [...new Set(issues.map(({ file }) => file))].filter(
+  const all = [...issues, ...pageAdvice()]
+  const others = [...new Set(all.map(({ file }) => file))].filter(
     (file) => !lessons.some((lesson) => lesson.file === file),
   )
   return [
@@ -61,7 +65,7 @@ export function readIssues(lessons: readonly Lesson[], isWhole: boolean): readon
       id: null,
       file,
       cells: 0,
-      issues: issues.filter((one) => one.file === file),
+      issues: all.filter((one) => one.file === file),
     })),
     ...audited,
   ]
@@ -108,6 +112,17 @@ export async function runLessons(
   return found
 }
 
+/** Only `export --all` reads the pages, so their mistakes don't fail the audit. */
+function pageAdvice(): readonly LessonIssue[] {
+  const site = {
+    folder: currentCourse().folder,
+    lessons: readLessons().lessons,
+    exercises: listExercises(),
+    lists: Object.values(LIST_PAGES),
+  }
+  return readCoursePages(site).issues.map((issue) => ({ ...issue, isAdvice: true }))
+}
+
 export function isMistake({ isAdvice = false }: LessonIssue): boolean {
   return !isAdvice
 }
@@ -132,7 +147,7 @@ export function lessonLines(audited: readonly AuditedLesson[], width: number): L
 
 /** Returns the file's path relative to the course folder. */
 export function relativePath(file: string): string {
-  return file === COURSE_FILE ? file : `lessons/${file}`
+  return file === COURSE_FILE || file.split('/')[0] === PAGES ? file : `lessons/${file}`
 }
 
 /** Returns the `--json` form of a lesson. The field names are a public interface and must not change. */

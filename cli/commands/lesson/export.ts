@@ -15,6 +15,7 @@ import { runAllCells } from '../../course/newSession.ts'
 import { findLesson } from '../../course/readLessons.ts'
 import { UsageProblem } from '../../errors.ts'
 import { type CliCommand, EXIT, type Io, type Options } from '../command.ts'
+import { formatOfFile } from '../formatOfFile.ts'
 import { writeQuiz } from './writeQuiz.ts'
 import { writeSite } from './writeSite.ts'
 
@@ -29,7 +30,7 @@ export const exportLesson: CliCommand = {
   options: [
     [
       '--to <format>',
-      'html, md, ipynb (a Jupyter notebook), svg (one file per picture) or moodle (a quiz, also with --all); default: html, or moodle for a file that ends in .xml',
+      'html, md, ipynb (a Jupyter notebook), svg (one file per picture) or moodle (a quiz, also with --all); default: by the extension of the output file (.md, .ipynb, .xml), or else html',
     ],
     ['--all', 'all lessons as a website, with a map and a search; it needs no server'],
     [
@@ -44,7 +45,8 @@ export const exportLesson: CliCommand = {
   async run(io, [id], options) {
     const output = typeof options['output'] === 'string' ? options['output'] : null
     const runOne = options['withoutAnswers'] === true ? runSheet : runWhole
-    const isQuiz = (options['to'] ?? (/\.xml$/i.test(output ?? '') ? 'moodle' : null)) === 'moodle'
+    const named = formatOfFile(output)
+    const isQuiz = (options['to'] ?? named) === 'moodle'
     if (options['all'] === true) refuseWithAll(id, isQuiz ? {} : options)
     else if (id === undefined)
       throw new UsageProblem(
@@ -54,8 +56,14 @@ export const exportLesson: CliCommand = {
     if (isQuiz && options['withoutAnswers'] === true)
       throw new UsageProblem('Moodle needs the answers to grade a quiz', 'leave out --without-answers')
     if (isQuiz) return writeQuiz(io, id, isStandardOutput(output) ? null : output)
-    if (id === undefined) return writeSite(io, output ?? 'splitbrain-course', runOne)
-    const format = formatOf(options['to'])
+    if (id === undefined)
+      return writeSite(io, output ?? 'splitbrain-course', runOne, options['withoutAnswers'] === true)
+    if (options['to'] === undefined && named === 'svg')
+      throw new UsageProblem(
+        `a lesson has many pictures, so they can't go into the one file ${output}`,
+        `write them to a folder: ${programName()} export ${id} --to svg -o FOLDER`,
+      )
+    const format = formatOf(options['to'] ?? FORMATS.find((one) => one === named))
     const lesson = findLesson(id)
     if (format === 'svg') io.requireWritable(`${output ?? lesson.id}/picture.svg`)
     else if (!isStandardOutput(output)) io.requireWritable(output)

@@ -1,17 +1,20 @@
 /** Runs every lesson and exports the course as a static website. */
 
 import { join } from 'node:path'
-import { currentCourse, dateOf, lessonNumber } from '../../../src/lesson/currentCourse.ts'
-import { glossaryOf } from '../../../src/lesson/glossary.ts'
+import { readCourseFile } from '../../../src/courseFiles.ts'
 import type { Lesson } from '../../../src/lesson/lesson.ts'
+import { HOME_PAGE } from '../../../src/lesson/siteNames.ts'
 import type { ExportInput } from '../../../src/notebook/export/exportInput.ts'
 import {
   exportLessonPage,
   exportSiteFrame,
-  type LessonPage,
-  type SiteCourse,
+  type IndexedPage,
 } from '../../../src/notebook/export/exportSite.ts'
-import { openCourse } from '../../course/openCourse.ts'
+import { numberedTitle } from '../../../src/notebook/export/siteCourse.ts'
+import { readExercises } from '../../course/readExercises.ts'
+import { readLessons } from '../../course/readLessons.ts'
+import { readSite } from '../../course/readSite.ts'
+import { InvalidFiles } from '../../errors.ts'
 import { EXIT, type Io } from '../command.ts'
 
 /** Writes the site and returns the exit code. `run` executes a lesson and returns the results to show. */
@@ -19,21 +22,27 @@ export async function writeSite(
   io: Io,
   folder: string,
   run: (lesson: Lesson) => Promise<ExportInput>,
+  hidesAnswers: boolean,
 ): Promise<number> {
-  const { lessons, exercises, problems } = openCourse(io.workspace)
-  const { id, title: own } = currentCourse()
-  const title = id === null ? 'Splitbrain: a course in distributed consistency' : own
-  const course: SiteCourse = { title, lessons, exercises, terms: glossaryOf(lessons), dateOf }
-  io.requireWritable(join(folder, 'index.html'))
-  const pages: LessonPage[] = []
+  const { lessons, problems } = readLessons()
+  const { course, files, issues } = readSite(lessons, readExercises(), hidesAnswers)
+  // Running the lessons can take minutes, so mistakes in the pages are reported first.
+  if (issues.length > 0)
+    throw new InvalidFiles([
+      ...problems,
+      ...issues.map(({ file, line, message, remedy }) => `${file}:${line}: ${message}; ${remedy}`),
+    ])
+  io.requireWritable(join(folder, HOME_PAGE))
+  for (const [name, source] of files) io.writeFile(join(folder, name), readCourseFile(source))
+  const pages: IndexedPage[] = []
   for (const lesson of lessons) {
     const page = exportLessonPage(await run(lesson), course)
     io.writeFile(join(folder, page.name), page.text)
     pages.push(page)
-    io.err(`${pages.length} of ${lessons.length}  ${lessonNumber(lesson)} ${lesson.title}\n`)
+    io.err(`${pages.length} of ${lessons.length}  ${numberedTitle(lesson)}\n`)
   }
   for (const { name, text } of exportSiteFrame(course, pages)) io.writeFile(join(folder, name), text)
   for (const problem of problems) io.err(`left out, because it is not valid: ${problem}\n`)
-  io.err(`Open ${join(folder, 'index.html')} in a browser.\n`)
+  io.err(`Open ${join(folder, HOME_PAGE)} in a browser.\n`)
   return problems.length === 0 ? EXIT.good : EXIT.invalid
 }

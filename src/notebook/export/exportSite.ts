@@ -1,121 +1,92 @@
 /** Exports a course as a static website that can be read without a server or JavaScript. */
 
-import { count } from '../../base/verdict.ts'
-import { SVG_STYLE } from '../../draw/svg.ts'
 import { escapeXml } from '../../draw/svgParts.ts'
-import { lessonNumber } from '../../lesson/currentCourse.ts'
-import type { Term } from '../../lesson/glossary.ts'
+import { assignmentsWith } from '../../lesson/assignments.ts'
+import type { CoursePage } from '../../lesson/coursePages.ts'
+import { lessonOf } from '../../lesson/exerciseOrder.ts'
 import type { Lesson } from '../../lesson/lesson.ts'
-import { runsOfUnits } from '../../lesson/lesson.ts'
-import { lessonEntries, taskEntry, termEntry } from '../../search/entries.ts'
+import { exercisePage, HOME_PAGE, LIST_PAGES, lessonPage, START_PAGE } from '../../lesson/siteNames.ts'
+import { lessonEntries, pageEntries, taskEntry, termEntry } from '../../search/entries.ts'
+import { cheatSheetHtml } from './cheatSheet.ts'
 import type { ExportInput } from './exportInput.ts'
-import { type Heading, htmlWriter } from './htmlWriter.ts'
+import { type Heading, htmlWriter, webLink } from './htmlWriter.ts'
 import { lessonHtml } from './lessonHtml.ts'
-import { pageHtml } from './pageHtml.ts'
 import { PAGE_STYLE } from './pageStyle.ts'
+import {
+  linkToExercise,
+  linkToLesson,
+  listsOf,
+  numberedTitle,
+  type SiteCourse,
+  type SiteExercise,
+  siteWriter,
+} from './siteCourse.ts'
+import {
+  assignmentsHtml,
+  courseMapHtml,
+  exercisesHtml,
+  glossaryHtml,
+  linkToAssignment,
+  pathsHtml,
+  termId,
+} from './siteLists.ts'
+import { type SiteFile, sitePage } from './sitePage.ts'
 import { indexScript, type LinkedEntry, linkSections, searchScript } from './siteSearch.ts'
 import { SITE_STYLE } from './siteStyle.ts'
+import { VIEW_STYLE } from './viewHtml.ts'
 
-interface SiteFile {
-  /** The path relative to the site root, such as `index.html`. */
-  readonly name: string
-  readonly text: string
-}
-
-/** The course data shown on the website. */
-export interface SiteCourse {
-  readonly title: string
-  readonly lessons: readonly Lesson[]
-  readonly exercises: readonly SiteExercise[]
-  readonly terms: readonly Term[]
-  /** Returns the date of a lesson, such as `2027-02-15`, or null if none is set. */
-  dateOf(lesson: Lesson): string | null
-}
-
-interface SiteExercise {
-  readonly id: string
-  readonly title: string
-  /** The id of the exercise's lesson. */
-  readonly lesson: string
-  /** The task description in Markdown, including its title. */
-  readonly task: string
-}
-
-/** A lesson's page and its entries in the search index. */
-export interface LessonPage extends SiteFile {
+/** A page and its entries in the search index. */
+export interface IndexedPage extends SiteFile {
   readonly sections: readonly LinkedEntry[]
 }
 
-/** Returns the file name of a lesson's page, such as `09-two-phase-commit.html`. */
-function pageOf({ number, id }: Lesson): string {
-  return `${number}-${id}.html`
-}
-
-export function exportLessonPage(input: ExportInput, { lessons, exercises }: SiteCourse): LessonPage {
+export function exportLessonPage(input: ExportInput, course: SiteCourse): IndexedPage {
   const { lesson } = input
-  const writer = htmlWriter((id) => {
-    const other = lessons.find((one) => one.id === id)
-    return other === undefined ? null : pageOf(other)
-  })
-  const [header, title, facts, end, ...body] = lessonHtml(input, writer, (id) => {
-    const exercise = exercises.find((one) => one.id === id)
-    return exercise === undefined ? `<code>${escapeXml(id)}</code>` : exerciseLink(exercise)
+  const { lessons, exercises } = course
+  const writer = siteWriter(course, lesson)
+  const [header, title, facts, end, ...body] = lessonHtml(input, writer, {
+    answers: 'folded',
+    exercise(id) {
+      const exercise = exercises.find((one) => one.id === id)
+      return exercise === undefined ? `<code>${escapeXml(id)}</code>` : linkToExercise(exercise)
+    },
   })
   const at = lessons.findIndex(({ id }) => id === lesson.id)
-  const name = pageOf(lesson)
+  const name = lessonPage(lesson)
+  const main = [
+    ...[header!, title!, facts!, end!],
+    contents(writer.headings),
+    ...body,
+    neighborLinks(lessons[at - 1], lessons[at + 1]),
+  ]
   return {
-    name,
-    text: sitePage(lesson.title, [
-      ...[header!, title!, facts!, end!],
-      contents(writer.headings),
-      ...body,
-      neighborLinks(lessons[at - 1], lessons[at + 1]),
-    ]),
+    ...sitePage(course, { name, title: lesson.title, main }),
     sections: linkSections(name, lessonEntries(lesson, input.isTaskSheet), writer.anchors),
   }
 }
 
-/**
- * Generates the exercise pages, course map, glossary, search page and stylesheet. `pages` must contain the
- * pages of all lessons.
- */
-export function exportSiteFrame(course: SiteCourse, pages: readonly LessonPage[]): readonly SiteFile[] {
+/** Generates every file except the pages of the lessons, all of which must be in `lessonPages`. */
+export function exportSiteFrame(
+  course: SiteCourse,
+  lessonPages: readonly IndexedPage[],
+): readonly SiteFile[] {
+  const hasHome = course.pages.some(({ name }) => name === HOME_PAGE)
+  const pages = [
+    ...[...(hasHome ? [] : [DEFAULT_HOME]), ...course.pages].map((page) => markdownPage(page, course)),
+    ...course.exercises.map((exercise) => taskPage(exercise, course)),
+  ]
   const terms = course.terms.map((term) => ({
     entry: termEntry(term),
-    link: `glossary.html#${termId(term.term)}`,
+    link: `${LIST_PAGES.glossary}#${termId(term.term)}`,
   }))
-  const tasks = course.exercises.map((exercise) => taskPage(exercise, course))
-  const index = [...[...pages, ...tasks].flatMap(({ sections }) => sections), ...terms]
+  const index = [...[...lessonPages, ...pages].flatMap(({ sections }) => sections), ...terms]
   return [
-    ...tasks.map(({ name, text }) => ({ name, text })),
-    { name: 'index.html', text: mapPage(course) },
-    { name: 'glossary.html', text: glossaryPage(course) },
-    { name: 'search.html', text: searchPage() },
+    ...pages.map(({ name, text }) => ({ name, text })),
+    ...listsOf(course).map(({ name, title }) => listPage(name, title, course)),
     { name: 'search.js', text: searchScript() },
     { name: 'search-index.js', text: indexScript(index, course.terms) },
-    { name: 'style.css', text: `${PAGE_STYLE}\n${SVG_STYLE}\n${SITE_STYLE}\n` },
+    { name: 'style.css', text: `${PAGE_STYLE}\n${VIEW_STYLE}\n${SITE_STYLE}\n` },
   ]
-}
-
-const LICENSE = 'https://creativecommons.org/licenses/by/4.0/'
-
-function sitePage(title: string, main: readonly string[], head: readonly string[] = []): string {
-  return pageHtml({
-    title,
-    head: ['<link rel="stylesheet" href="style.css">', ...head],
-    body: [
-      '<a class="skip" href="#main">Skip to the text</a>',
-      '<nav class="site" aria-label="Course">',
-      '<a href="index.html">Course map</a>',
-      '<a href="glossary.html">Glossary</a>',
-      '<a href="search.html">Search</a>',
-      '</nav>',
-      '<main id="main">',
-      ...main,
-      '</main>',
-      `<footer><p class="facts">Made with Splitbrain. The texts that come with it are <a href="${LICENSE}">CC BY 4.0</a>.</p></footer>`,
-    ],
-  })
 }
 
 function contents(headings: readonly Heading[]): string {
@@ -129,100 +100,82 @@ function withoutLinks(html: string): string {
 }
 
 function neighborLinks(before: Lesson | undefined, after: Lesson | undefined): string {
-  const link = (lesson: Lesson | undefined, word: string): string =>
-    lesson === undefined ? '' : `<a href="${pageOf(lesson)}">${word}: ${escapeXml(lesson.title)}</a>`
-  return `<nav class="next" aria-label="Other lessons">\n${link(before, 'Before')}\n${link(after, 'Next')}\n</nav>`
+  const link = (lesson: Lesson | undefined, rel: string, word: string): string =>
+    lesson === undefined
+      ? ''
+      : `<a href="${lessonPage(lesson)}" rel="${rel}">${word}: ${escapeXml(numberedTitle(lesson))}</a>`
+  return `<nav class="next" aria-label="Other lessons">\n${link(before, 'prev', 'Previous')}\n${link(after, 'next', 'Next')}\n</nav>`
 }
 
-function mapPage({ title, lessons, exercises, dateOf }: SiteCourse): string {
-  const units = runsOfUnits(lessons)
-  const minutes = lessons.reduce((sum, lesson) => sum + lesson.minutes, 0)
-  const item = (lesson: Lesson): string => {
-    const own = exercises.filter((one) => one.lesson === lesson.id)
-    const needs = lessons.filter(({ id }) => lesson.needs.includes(id)).map(({ title }) => escapeXml(title))
-    const date = dateOf(lesson)
-    const facts = [
-      ...(date === null ? [] : [`<time>${escapeXml(date)}</time>`]),
-      `${lesson.minutes} minutes`,
-      ...(needs.length === 0 ? [] : [`builds on ${needs.join(', ')}`]),
-      ...(own.length === 0
-        ? []
-        : [`${own.length === 1 ? 'exercise' : 'exercises'}: ${own.map(exerciseLink).join(', ')}`]),
-    ]
-    return `<li><a href="${pageOf(lesson)}">${lessonNumber(lesson)} ${escapeXml(lesson.title)}</a> <span class="facts">${facts.join(' · ')}</span></li>`
+const DEFAULT_HOME: CoursePage = {
+  name: HOME_PAGE,
+  title: '',
+  markdown: `You can read every lesson here. To run the lessons and check your answers in a terminal, see [Getting started](${START_PAGE}).`,
+  links: new Map([[START_PAGE, START_PAGE]]),
+}
+
+/** Renders a page that is written in Markdown. The home page continues with the course map. */
+function markdownPage(page: CoursePage, course: SiteCourse): IndexedPage {
+  const { name, markdown, links } = page
+  const isHome = name === HOME_PAGE
+  const writer = htmlWriter((href, kind) => links.get(href) ?? webLink(href, kind))
+  const body = writer.prose(markdown)
+  const title = isHome ? course.title : page.title
+  const heading = isHome && !body.includes('<h1 ') ? [`<h1>${escapeXml(title)}</h1>`] : []
+  const entries = page === DEFAULT_HOME ? [] : pageEntries(name, page.title || title, markdown)
+  return {
+    ...sitePage(course, { name, title, main: [...heading, body, ...(isHome ? courseMapHtml(course) : [])] }),
+    sections: linkSections(encodeURIComponent(name), entries, writer.anchors),
   }
-  return sitePage('Course map', [
-    `<h1>${escapeXml(title)}</h1>`,
-    `<p>${count(lessons.length, 'lesson')}, which take about ${count(Math.max(1, Math.round(minutes / 60)), 'hour')}.</p>`,
-    ...units.flatMap(({ name, items }) => [
-      `<h2>${escapeXml(name)}</h2>`,
-      '<ul class="map">',
-      ...items.map(item),
-      '</ul>',
-    ]),
-  ])
 }
 
-function exercisePage({ id }: SiteExercise): string {
-  return `exercise-${id}.html`
-}
-
-function exerciseLink(exercise: SiteExercise): string {
-  return `<a href="${exercisePage(exercise)}">${escapeXml(exercise.title)}</a>`
-}
-
-/** Renders an exercise's task description, without the checks, hints or solution. */
-function taskPage(exercise: SiteExercise, { lessons }: SiteCourse): LessonPage {
+function taskPage(exercise: SiteExercise, course: SiteCourse): IndexedPage {
   const { id, title, task } = exercise
   const name = exercisePage(exercise)
-  const lesson = lessons.find((one) => one.id === exercise.lesson)
-  const body = htmlWriter().prose(task)
-  const where =
-    lesson === undefined ? '' : `Lesson: <a href="${pageOf(lesson)}">${escapeXml(lesson.title)}</a> · `
+  const lesson = lessonOf(exercise, course.lessons)
+  const facts = [
+    ...(lesson === undefined ? [] : [`Lesson: ${linkToLesson(lesson)}`]),
+    ...assignmentsWith(id, course.assignments).map((one) => `Assignment: ${linkToAssignment(one)}`),
+    `Check your answer: <code>npx splitbrain check ${escapeXml(id)}</code>`,
+  ]
+  const main = [siteWriter(course).prose(task), `<p class="facts">${facts.join('<br>')}</p>`]
   return {
-    name,
-    text: sitePage(title, [
-      body,
-      `<p class="facts">${where}Check your answer: <code>npx splitbrain check ${escapeXml(id)}</code></p>`,
-    ]),
+    ...sitePage(course, { name, title, main }),
     sections: [{ entry: taskEntry(exercise), link: name }],
   }
 }
 
-function termId(term: string): string {
-  return `term-${encodeURIComponent(term.toLowerCase().replace(/\s+/g, '-'))}`
+function listPage(name: string, title: string, course: SiteCourse): SiteFile {
+  if (name === LIST_PAGES.cheatSheet)
+    return sitePage(course, {
+      name,
+      title,
+      main: cheatSheetHtml(course.cheatSheet!, siteWriter(course), 'folded'),
+    })
+  const head = name === LIST_PAGES.search ? SEARCH_SCRIPTS : []
+  return sitePage(course, { name, title, head, main: [`<h1>${title}</h1>`, ...LISTS[name]!(course)] })
 }
 
-function glossaryPage({ terms, lessons }: SiteCourse): string {
-  const writer = htmlWriter()
-  const entries = terms.flatMap(({ term, aliases = [], says, lessons: ids }) => {
-    const links = lessons
-      .filter(({ id }) => ids.includes(id))
-      .map((lesson) => `<a href="${pageOf(lesson)}">${escapeXml(lesson.title)}</a>`)
-    const also =
-      aliases.length === 0 ? '' : `<span class="facts">Also: ${escapeXml(aliases.join(', '))}</span>`
-    return [
-      `<dt id="${termId(term)}">${escapeXml(term)}</dt>`,
-      `<dd>${writer.inline(says)} ${also}<span class="facts">${links.join(', ')}</span></dd>`,
-    ]
-  })
-  return sitePage('Glossary', ['<h1>Glossary</h1>', '<dl>', ...entries, '</dl>'])
-}
+const SEARCH_SCRIPTS = [
+  '<script defer src="search-index.js"></script>',
+  '<script defer src="search.js"></script>',
+]
 
-function searchPage(): string {
-  return sitePage(
-    'Search',
-    [
-      '<h1>Search</h1>',
-      '<noscript><p>The search needs JavaScript. Without it, the <a href="glossary.html">glossary</a> says which lessons explain a word.</p></noscript>',
-      '<form role="search" action="search.html">',
-      '<label for="words">A term, an abbreviation or a question</label>',
-      '<input id="words" name="words" type="search" autocomplete="off">',
-      '<button>Search</button>',
-      '</form>',
-      '<p id="count" role="status"></p>',
-      '<ol id="found"></ol>',
-    ],
-    ['<script defer src="search-index.js"></script>', '<script defer src="search.js"></script>'],
-  )
+const SEARCH_FORM = [
+  `<noscript><p>The search needs JavaScript. Without it, the <a href="${LIST_PAGES.glossary}">glossary</a> says which lessons explain a term.</p></noscript>`,
+  `<form role="search" action="${LIST_PAGES.search}">`,
+  '<label for="words">A term, an abbreviation or a question</label>',
+  '<input id="words" name="words" type="search" autocomplete="off">',
+  '<button>Search</button>',
+  '</form>',
+  '<p id="count" role="status"></p>',
+  '<ol id="found"></ol>',
+]
+
+const LISTS: { readonly [name: string]: (course: SiteCourse) => readonly string[] } = {
+  [LIST_PAGES.assignments]: assignmentsHtml,
+  [LIST_PAGES.exercises]: exercisesHtml,
+  [LIST_PAGES.paths]: pathsHtml,
+  [LIST_PAGES.glossary]: glossaryHtml,
+  [LIST_PAGES.search]: () => SEARCH_FORM,
 }

@@ -2,9 +2,8 @@
 import { Marked, type Tokens } from 'marked'
 import type { Line } from '../../base/view.ts'
 import { highlight } from '../../draw/highlight.ts'
-import { lessonLink } from '../../draw/lessonLinks.ts'
 import { escapeXml } from '../../draw/svgParts.ts'
-import { FORMER_HEADING, plainHeading } from '../../lesson/headings.ts'
+import { FORMER_HEADING, headingIds, plainHeading } from '../../lesson/headings.ts'
 
 export interface Heading {
   /** The URL fragment, without the `#`. */
@@ -20,7 +19,7 @@ export interface HtmlWriter {
   inline(markdown: string): string
   /** The level-2 headings rendered so far. */
   readonly headings: readonly Heading[]
-  /** The URL fragment and plain text of the headings of all levels rendered so far. */
+  /** The URL fragment and plain text of the headings and folds rendered so far. */
   readonly anchors: readonly { readonly id: string; readonly title: string }[]
 }
 
@@ -28,34 +27,33 @@ export interface HtmlWriter {
 export const ALLOWED_TAGS = 'details|summary|br|sub|sup|kbd'
 const ALLOWED = new RegExp(`^</?(${ALLOWED_TAGS})>$`, 'i')
 
-/**
- * Creates a writer. `pageOf` maps a lesson id to its page. A link to a lesson that has no page is
- * rendered as plain text.
- */
-export function htmlWriter(pageOf: (id: string) => string | null = () => null): HtmlWriter {
+/** Maps the target of a link or image to its address on the page, or to null to render only its text. */
+export type Resolve = (href: string, kind: 'link' | 'image') => string | null
+
+/** Keeps links to the web and within the page, which is all that a self-contained page can have. */
+export const webLink: Resolve = (href, kind) => (kind === 'link' && /^(https?:|#)/i.test(href) ? href : null)
+
+export function htmlWriter(resolve: Resolve = webLink): HtmlWriter {
   const headings: Heading[] = []
   const anchors: { id: string; title: string }[] = []
-  const ids = new Set<string>()
-  const newId = (text: string): string => {
-    const name =
-      text
-        .toLowerCase()
-        .match(/[a-z0-9]+/g)
-        ?.join('-') ?? 'part'
-    let id = name
-    for (let n = 2; ids.has(id); n++) id = `${name}-${n}`
-    ids.add(id)
-    return id
+  const newId = headingIds()
+  // The anchor is inside the fold, because a browser opens the folds around the target of a link.
+  const foldAnchor = (summary: string): string => {
+    const title = plainHeading(summary)
+    const id = newId(`fold ${title}`)
+    anchors.push({ id, title })
+    return `<span id="${id}"></span>`
   }
   const marked = new Marked({
     gfm: true,
     renderer: {
       html: ({ raw }: Tokens.HTML | Tokens.Tag) =>
-        raw.replace(/<!--[\s\S]*?-->|<[^>]*>|[^<]+|</g, (piece) => {
+        raw.replace(/<!--[\s\S]*?-->|<[^>]*>|[^<]+|</g, (piece, at: number) => {
           if (piece.startsWith('<!--'))
             return [...piece.matchAll(FORMER_HEADING)]
               .map(([, name]) => `<span id="${newId(name!)}"></span>`)
               .join('')
+          if (piece === '</summary>') return piece + foldAnchor(raw.slice(0, at).split('<summary>').at(-1)!)
           return ALLOWED.test(piece.trim()) ? piece : escapeXml(piece)
         }),
       code: ({ text, lang }: Tokens.Code) =>
@@ -69,11 +67,13 @@ export function htmlWriter(pageOf: (id: string) => string | null = () => null): 
       },
       link({ href, tokens }: Tokens.Link) {
         const words = this.parser.parseInline(tokens)
-        const lesson = lessonLink(href)
-        const target = lesson === null ? (/^(https?:|#)/i.test(href) ? href : null) : pageOf(lesson.id)
+        const target = resolve(href, 'link')
         return target === null ? words : `<a href="${escapeXml(target)}">${words}</a>`
       },
-      image: ({ text }: Tokens.Image) => escapeXml(text),
+      image({ href, text }: Tokens.Image) {
+        const source = resolve(href, 'image')
+        return source === null ? escapeXml(text) : `<img src="${escapeXml(source)}" alt="${escapeXml(text)}">`
+      },
     },
   })
   return {

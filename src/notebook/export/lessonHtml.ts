@@ -1,10 +1,7 @@
 /** Renders the prose and cells of a lesson as HTML. */
 
-import type { View } from '../../base/view.ts'
 import { highlight } from '../../draw/highlight.ts'
-import { isPicture, svgElement } from '../../draw/svg.ts'
 import { escapeXml } from '../../draw/svgParts.ts'
-import { renderView, viewText } from '../../draw/text.ts'
 import { currentCourse, lessonNumber } from '../../lesson/currentCourse.ts'
 import {
   type Cell,
@@ -30,17 +27,30 @@ import {
   TRY_IT,
   VERDICT_CHOICES,
 } from './exportInput.ts'
+import { foldAnswers } from './foldAnswers.ts'
 import { type HtmlWriter, linesHtml } from './htmlWriter.ts'
+import { viewHtml } from './viewHtml.ts'
 
-/**
- * Renders a lesson's title, parts and sources. The `exercise` callback renders a reference to an exercise.
- */
+interface LessonOptions {
+  /** Renders a reference to an exercise. */
+  readonly exercise?: (id: string) => string
+  /** Whether the verdicts of claims, and the runs and prose that follow a prediction, are folded. */
+  readonly answers?: 'open' | 'folded'
+}
+
+/** Renders a lesson's title, parts and sources. */
 export function lessonHtml(
   input: ExportInput,
   writer: HtmlWriter,
-  exercise = (id: string): string => `<code>${escapeXml(id)}</code>`,
+  { exercise = (id) => `<code>${escapeXml(id)}</code>`, answers = 'open' }: LessonOptions = {},
 ): readonly string[] {
   const { lesson } = input
+  const isFolded = answers === 'folded' && input.isTaskSheet !== true
+  const parts = lesson.parts.map((part) =>
+    part.kind === 'prose'
+      ? { kind: part.kind, html: writer.prose(part.markdown) }
+      : { kind: part.cell.kind, html: cellHtml(part.cell, input, writer, isFolded) },
+  )
   const needs = prerequisitesText(lesson)
   const sources = lesson.sources.map((source) => `<li>${writer.inline(source)}</li>`).join('\n')
   return [
@@ -48,9 +58,7 @@ export function lessonHtml(
     `<h1>${escapeXml(lesson.title)}</h1>`,
     `<p class="facts">${escapeXml(currentCourse().title)} ${lessonNumber(lesson)} · ${escapeXml(lesson.unit)} · ${lesson.minutes} minutes${needs === null ? '' : `<br>${escapeXml(needs)}`}</p>`,
     '</header>',
-    ...lesson.parts.map((part) =>
-      part.kind === 'prose' ? writer.prose(part.markdown) : cellHtml(part.cell, input, writer),
-    ),
+    ...(isFolded ? foldAnswers(parts) : parts.map(({ html }) => html)),
     ...(lesson.exercises.length === 0
       ? []
       : [`<p class="facts">Exercise: ${lesson.exercises.map(exercise).join(', ')}</p>`]),
@@ -60,7 +68,7 @@ export function lessonHtml(
   ]
 }
 
-function cellHtml(cell: Cell, input: ExportInput, writer: HtmlWriter): string {
+function cellHtml(cell: Cell, input: ExportInput, writer: HtmlWriter, isFolded: boolean): string {
   switch (cell.kind) {
     case 'scenario':
     case 'ts':
@@ -68,7 +76,7 @@ function cellHtml(cell: Cell, input: ExportInput, writer: HtmlWriter): string {
     case 'predict':
       return predictHtml(cell, input, writer)
     case 'claim':
-      return claimHtml(cell, input, writer)
+      return claimHtml(cell, input, writer, isFolded)
     case 'challenge':
       return challengeHtml(cell, input, writer)
     case 'question':
@@ -101,19 +109,6 @@ function labHtml(cell: LabCell, input: ExportInput): string {
   return `<figure class="run" id="run-${escapeXml(cell.id)}">${[caption, commands(cell.commands), ...parts].join('\n')}</figure>`
 }
 
-/** Renders a view. A diagram is accompanied by a text version for screen readers and for copying. */
-function viewHtml(view: View, title: string): string {
-  if (!isPicture(view))
-    return `<pre class="output" tabindex="0">${linesHtml(renderView(view, { width: 80 }))}</pre>`
-  const text = escapeXml(viewText(view, { width: 100 }))
-  const sentences = escapeXml(viewText(view, { width: 10_000, sentences: true }))
-  return [
-    `<div class="picture" tabindex="0">${svgElement(view, title)}</div>`,
-    `<details class="text"><summary>as text</summary>\n<pre class="output" aria-hidden="true">${text}</pre>`,
-    `<p class="aloud">${sentences.replace(/\n/g, '<br>')}</p></details>`,
-  ].join('\n')
-}
-
 function predictHtml(cell: PredictCell, { isTaskSheet }: ExportInput, { prose, inline }: HtmlWriter): string {
   const answers = cell.answers.map(({ text, right, reason }) => {
     if (isTaskSheet === true) return `<li>${inline(text)}</li>`
@@ -141,11 +136,12 @@ function questionHtml(cell: QuestionCell, input: ExportInput, { prose }: HtmlWri
   ].join('\n')
 }
 
-function claimHtml(cell: ClaimCell, input: ExportInput, { prose }: HtmlWriter): string {
+function claimHtml(cell: ClaimCell, input: ExportInput, { prose }: HtmlWriter, isFolded: boolean): string {
+  const verdict = input.isTaskSheet === true ? `<p>${VERDICT_CHOICES}</p>` : verdictHtml(cell, input, prose)
   return [
     `<section class="claim" id="claim-${escapeXml(cell.id)}"><p class="kind">Is this true?</p>`,
     `<blockquote>${prose(cell.statement)}</blockquote>`,
-    `${input.isTaskSheet === true ? `<p>${VERDICT_CHOICES}</p>` : verdictHtml(cell, input, prose)}</section>`,
+    `${isFolded ? `<details><summary>Verdict</summary>${verdict}</details>` : verdict}</section>`,
   ].join('\n')
 }
 

@@ -31,7 +31,7 @@ export function indexScript(linked: readonly LinkedEntry[], terms: readonly Term
   return `var SEARCH = ${JSON.stringify(site)}\n`
 }
 
-/** Links each section of a lesson to its heading. A fold has no anchor, so it gets the heading above it. */
+/** Links each section to its heading or fold, or else to the one above it. */
 export function linkSections(
   page: string,
   entries: readonly Entry[],

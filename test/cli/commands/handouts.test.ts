@@ -36,7 +36,10 @@ test('class prints a table, writes an anonymous page, and reports a corrupt file
   expect(page).toContain('<th scope="row">votes yes when it can</th><td>0</td><td>1</td><td>1</td><td>1</td>')
   expect(page).not.toMatch(/jane|bob/)
 
-  const { exercises, problems } = JSON.parse(splitbrain('class', 'hw', '--json').out)
+  const { exercises, problems } = JSON.parse(splitbrain('class', 'hw', '--json', '-o', 'report.json').out)
+  const report = readFileSync(join(folder, 'report.json'), 'utf8')
+  expect(JSON.parse(report)).toMatchObject({ exercises })
+  expect(report).not.toMatch(/jane|bob/)
   expect(exercises).toMatchObject([{ id: 'two-phase-commit', tried: 1, stuck: 1, gaveUp: 1, hints: 1 }])
   expect(problems).toEqual([{ student: 'bob', file: 'bob.json', why: 'it is damaged, or it is no progress' }])
 })
@@ -46,6 +49,8 @@ test.each([
   [['export'], 'npx splitbrain export --all'],
   [['export', '01', '--all'], 'leave out the name of the lesson'],
   [['export', '--all', '--to', 'md'], 'leave out --to, or name one lesson'],
+  [['export', '01', '-o', 'one.svg'], 'export 01 --to svg -o FOLDER'],
+  [['class', 'hw', '-o', 'report.md'], 'end the name with .html or .json'],
   [['learn', '01', '--present'], 'npx splitbrain learn first-faults --plain'],
 ])('%j is a usage error that suggests a fix', (words, says) => {
   const { code, out, err } = splitbrain(...words)
@@ -53,8 +58,17 @@ test.each([
   expect(err).toContain(says)
 })
 
+test('--to overrides the extension, and an unknown extension gets HTML', () => {
+  const exported = (file: string, ...words: readonly string[]): string => {
+    splitbrain('export', '01', '--without-answers', '-o', file, ...words)
+    return readFileSync(join(folder, file), 'utf8')
+  }
+  expect(exported('sheet.ipynb', '--to', 'md')).toMatch(/^# /)
+  expect(exported('sheet.txt')).toMatch(/^<!doctype html>/)
+})
+
 test('exports a lesson as a Jupyter notebook and as a worksheet', () => {
-  expect(splitbrain('export', '01', '--to', 'ipynb', '--output', '01.ipynb').code).toBe(0)
+  expect(splitbrain('export', '01', '--output', '01.ipynb').code).toBe(0)
   expect(JSON.parse(readFileSync(join(folder, '01.ipynb'), 'utf8'))).toMatchObject({ nbformat: 4 })
   const { code, out } = splitbrain('export', '01', '--to', 'md', '--without-answers')
   expect(code).toBe(0)

@@ -2,11 +2,8 @@
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { parseLesson } from '../../../src/lesson/parseLesson.ts'
-import {
-  exportLessonPage,
-  exportSiteFrame,
-  type SiteCourse,
-} from '../../../src/notebook/export/exportSite.ts'
+import { exportLessonPage, exportSiteFrame } from '../../../src/notebook/export/exportSite.ts'
+import type { SiteCourse } from '../../../src/notebook/export/siteCourse.ts'
 import { Notebook } from '../../../src/notebook/notebook.ts'
 import { alternatives, protocols } from '../../../src/protocols/index.ts'
 import { commands } from '../../../src/scenario/commands/index.ts'
@@ -35,7 +32,28 @@ const course: SiteCourse = {
   title: 'A & B',
   dateOf: ({ id }) => (id === 'locks' ? '2027-02-15' : null),
   lessons,
-  exercises: [{ id: 'ring', title: 'Hash ring', lesson: 'locks', task: '# Hash ring\n\nWrite a node.\n' }],
+  exercises: [
+    {
+      id: 'ring',
+      number: '02',
+      title: 'Hash ring',
+      lesson: 'locks',
+      task: '# Hash ring\n\nWrite a node.\n',
+      points: 7,
+    },
+  ],
+  assignments: [
+    {
+      id: 'hw1',
+      title: 'Homework',
+      due: null,
+      showsSolution: true,
+      exercises: [{ id: 'ring', weight: null, line: 1 }],
+    },
+  ],
+  paths: [{ id: 'short', title: 'Short', goal: 'Only locks.', lessons: lessons.slice(1) }],
+  cheatSheet: null,
+  pages: [{ name: 'getting-started.html', title: 'Start', markdown: '# Start\n\n## Main', links: new Map() }],
   terms: [{ term: 'lost update', chinese: '', says: 'A write that nobody sees.', lessons: ['locks'] }],
 }
 const pages = lessons.map((one) => {

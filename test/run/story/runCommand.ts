@@ -25,7 +25,7 @@ export async function runCommand(
     read: () => '',
     readFile: (file) => (files[file] === undefined ? { problem: `no ${file}` } : { text: files[file] }),
     writeFile(file, text) {
-      files[file] = text
+      files[file] = String(text)
     },
     requireWritable() {},
     onInterrupt() {},

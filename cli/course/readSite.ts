@@ -1,0 +1,62 @@
+/** Collects what the website of the current course shows, without running a lesson. */
+import type { Exercise } from '../../src/exercise/exercise.ts'
+import { pointsIn, withPrivateChecks } from '../../src/exercise/privateChecks.ts'
+import { assignmentIssues } from '../../src/lesson/assignmentRules.ts'
+import { type CoursePage, type CoursePages, readCoursePages } from '../../src/lesson/coursePages.ts'
+import { currentCourse, dateOf } from '../../src/lesson/currentCourse.ts'
+import { gettingStarted } from '../../src/lesson/gettingStarted.ts'
+import { glossaryOf } from '../../src/lesson/glossary.ts'
+import type { Lesson } from '../../src/lesson/lesson.ts'
+import { EVERYTHING } from '../../src/lesson/parsePaths.ts'
+import { pathsOf } from '../../src/lesson/paths.ts'
+import { START_PAGE } from '../../src/lesson/siteNames.ts'
+import { cheatSheetOf } from '../../src/notebook/export/cheatSheet.ts'
+import { listsOf, type SiteCourse } from '../../src/notebook/export/siteCourse.ts'
+
+/** The site can be rendered only if there are no `issues`. */
+export function readSite(
+  lessons: readonly Lesson[],
+  exercises: readonly Exercise[],
+  hidesAnswers: boolean,
+): Omit<CoursePages, 'pages'> & { readonly course: SiteCourse } {
+  const { id, title, folder, assignments = [] } = currentCourse()
+  const sheet = cheatSheetOf(title, lessons)
+  const generated: Omit<SiteCourse, 'pages'> = {
+    title: id === null ? 'Splitbrain: a course in distributed consistency' : title,
+    lessons,
+    exercises: exercises.map((exercise) => {
+      const { id, number, title, lesson, task } = exercise
+      return { id, number, title, lesson, task, points: pointsIn(withPrivateChecks(exercise).checks) }
+    }),
+    assignments,
+    paths: pathsOf(lessons).filter((path) => path.id !== EVERYTHING),
+    terms: glossaryOf(lessons),
+    cheatSheet: hidesAnswers || sheet.sections.length === 0 ? null : sheet,
+    dateOf,
+  }
+  const lists = listsOf(generated).map(({ name }) => name)
+  const { pages, files, issues } = readCoursePages({ folder, lessons, exercises, lists })
+  const start: CoursePage = {
+    name: START_PAGE,
+    title: 'Getting started',
+    markdown: gettingStarted({
+      course: id === null ? null : title,
+      lesson: lessons[0]?.id,
+      exercise: assignments[0]?.exercises[0]?.id ?? exercises[0]?.id,
+      assignment: assignments[0]?.id,
+    }),
+    links: new Map(),
+  }
+  const unknown = assignmentIssues(
+    assignments,
+    exercises.map((one) => one.id),
+  )
+  return {
+    course: {
+      ...generated,
+      pages: pages.some(({ name }) => name === START_PAGE) ? pages : [...pages, start],
+    },
+    files,
+    issues: [...unknown, ...issues],
+  }
+}

@@ -1,0 +1,25 @@
+/** Names the pages that the course website generates. */
+import type { Lesson } from './lesson.ts'
+
+/** An instructor's page with the name of one of these supplies its text. */
+export const HOME_PAGE = 'index.html'
+export const START_PAGE = 'getting-started.html'
+
+/** A site omits those that would be empty, but their names stay reserved so that they can appear later. */
+export const LIST_PAGES = {
+  assignments: 'assignments.html',
+  exercises: 'exercises.html',
+  paths: 'paths.html',
+  cheatSheet: 'cheat-sheet.html',
+  glossary: 'glossary.html',
+  search: 'search.html',
+} as const
+
+/** Returns a name such as `09-two-phase-commit.html`, which doesn't change when the course is reordered. */
+export function lessonPage({ number, id }: Pick<Lesson, 'id' | 'number'>): string {
+  return `${number}-${id}.html`
+}
+
+export function exercisePage({ id }: { readonly id: string }): string {
+  return `exercise-${id}.html`
+}
