@@ -60,8 +60,8 @@ export class Results {
       (check) => this.byName.get(check.name) ?? (all ? missingResult(check) : skippedResult(check)),
     )
     // An answer that does nothing violates no safety property, so award points only if the first check
-    // passed.
-    const hasBegun = !all || checks[0]?.verdict === 'passed'
+    // passed or was not requested.
+    const hasBegun = checks[0]?.verdict === 'passed' || checks[0]?.verdict === 'skipped'
     return {
       verdict: verdictOf(checks),
       checks: hasBegun ? checks : checks.map((check) => ({ ...check, earned: 0 })),
