@@ -29,6 +29,11 @@ export function inheritedFiles({ folder }: Pick<Exercise, 'folder'>): readonly A
   )
 }
 
+/** Returns false for an exercise in a handout, which omits the solution. */
+export function hasSolution(exercise: Pick<Exercise, 'folder'>): boolean {
+  return solutionFiles(exercise).some(({ path }) => existsSync(path))
+}
+
 export function readSolution(exercise: Pick<Exercise, 'folder'>): readonly SourceFile[] {
   return solutionFiles(exercise).map(({ name, path }) => ({ name, text: decodeText(readCourseFile(path)) }))
 }

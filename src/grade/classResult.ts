@@ -1,9 +1,12 @@
 /** A class's grading results, from which all tables and pages are generated. */
+
 import type { CheckResult, Exercise } from '../exercise/exercise.ts'
+import type { Assignment } from '../lesson/assignments.ts'
 import type { Answer } from './findAnswers.ts'
 import type { Grade } from './gradeOf.ts'
 import { keyOf, type Student } from './student.ts'
 import { SYSTEM_REFUSAL } from './submittedFile.ts'
+import { rounded, weighted, worthOf } from './weights.ts'
 
 export interface GradedAnswer extends Pick<Answer, 'student' | 'problem' | 'notes'> {
   /** The exercise, or null if it could not be determined from the submission. */
@@ -11,6 +14,8 @@ export interface GradedAnswer extends Pick<Answer, 'student' | 'problem' | 'note
   readonly grade: Grade
   /** Students who submitted nearly identical answers, most similar first. */
   readonly similar: readonly { readonly student: Student; readonly share: number }[]
+  /** The share of code in common with the reference solution, if the answer is a near copy of it. */
+  readonly reference?: number | null
 }
 
 export interface Points {
@@ -63,11 +68,8 @@ export interface StudentResult {
   readonly skipped: readonly Exercise[]
   /** The total over all assigned exercises, or null if any of this student's answers is ungraded. */
   readonly points: Points | null
-}
-
-/** Returns the exercises' total points. */
-export function worthOf(exercises: readonly Exercise[]): number {
-  return exercises.flatMap(({ checks }) => checks).reduce((sum, { points }) => sum + points, 0)
+  /** The assignment whose weights apply to `points`, if one was graded. */
+  readonly assignment?: Assignment
 }
 
 /**
@@ -77,8 +79,9 @@ export function worthOf(exercises: readonly Exercise[]): number {
 export function studentsOf(
   answers: readonly GradedAnswer[],
   assigned: readonly Exercise[] = [...new Set(answers.flatMap(({ exercise }) => exercise ?? []))],
+  assignment?: Assignment,
 ): readonly StudentResult[] {
-  const most = worthOf(assigned)
+  const most = worthOf(assigned, assignment)
   const students = new Map<string, GradedAnswer[]>()
   for (const answer of answers) {
     const key = keyOf(answer.student)
@@ -86,15 +89,18 @@ export function studentsOf(
   }
   return [...students.values()].map((own) => {
     const points = own.map(pointsOf)
+    const earned = own.reduce(
+      (sum, { exercise }, i) => sum + weighted(points[i]?.earned ?? 0, exercise, assignment),
+      0,
+    )
     return {
       student: own[0]!.student,
       answers: own,
       skipped: assigned.filter(
         ({ id }) => !own.some(({ exercise }) => exercise === null || exercise.id === id),
       ),
-      points: points.includes(null)
-        ? null
-        : { earned: points.reduce((sum, one) => sum + one!.earned, 0), most },
+      points: points.includes(null) ? null : { earned: rounded(earned), most },
+      ...(assignment && { assignment }),
     }
   })
 }
@@ -103,11 +109,15 @@ export function studentsOf(
  * Returns what the student must fix if the submission cannot be graded because of how it was submitted.
  * Returns null if it was graded, or if the cause lies with the machine.
  */
-export function submissionMistake({ answers }: StudentResult): string | null {
+export function submissionMistake({ answers, assignment }: StudentResult): string | null {
   const ungraded = answers.filter(({ grade }) => grade.kind === 'notGraded')
   const isOwnFault = ({ problem }: GradedAnswer): boolean =>
     problem !== null && !problem.includes(SYSTEM_REFUSAL)
   if (ungraded.length === 0 || !ungraded.every(isOwnFault)) return null
   const reasons = [...new Set(ungraded.map(({ problem }) => problem))].join('; ')
-  return `Your submission could not be graded: ${reasons}. Submit start.ts and the files that it imports. If the assignment has several exercises, put each answer in a folder named after its exercise.`
+  const advice =
+    assignment === undefined
+      ? 'Submit start.ts and the files that it imports. If the assignment has several exercises, put each answer in a folder named after its exercise.'
+      : `Run "splitbrain submit ${assignment.id}", and upload the file that it writes.`
+  return `Your submission could not be graded: ${reasons}. ${advice}`
 }

@@ -1,5 +1,8 @@
 /** Generates the `result.json` that Classroom 50 reads after running its autograder on a repository. */
-import { type StudentResult, worthOf } from './classResult.ts'
+import type { CheckResult } from '../exercise/exercise.ts'
+import type { StudentResult } from './classResult.ts'
+import { scoreIn, studentView } from './studentView.ts'
+import { weighted, worthOf } from './weights.ts'
 
 /** The environment variables through which the Classroom 50 runner describes the submission. */
 interface Classroom50Environment {
@@ -11,29 +14,35 @@ export const CLASSROOM50_NEEDS = ['CLASSROOM', 'ASSIGNMENT', 'SUBMISSION_TAG', '
 
 /**
  * Returns the contents of `result.json`, or null if any answer is ungraded. `now` is used only if the
- * submission tag has no timestamp.
+ * submission tag has no timestamp. Weighted points are rounded to whole numbers, and an exercise's private
+ * checks form one test.
  */
 export function classroom50Result(
-  { answers, points, skipped }: StudentResult,
+  { answers, points, skipped, assignment }: StudentResult,
   env: Classroom50Environment,
   now: Date,
 ): string | null {
   if (points === null) return null
-  const tests = answers.flatMap(({ exercise, grade }) =>
-    grade.kind === 'notGraded'
-      ? []
-      : grade.report.checks.map((check) => ({
-          'test-name': answers.length + skipped.length === 1 ? check.name : `${exercise?.id}: ${check.name}`,
-          passed: check.verdict === 'passed',
-          score: check.earned,
-          'max-score': check.points,
-        })),
-  )
+  const tests = answers.flatMap((answer) => {
+    const { exercise, grade } = answer
+    if (grade.kind === 'notGraded') return []
+    const testOf = (name: string, checks: readonly CheckResult[]) => ({
+      'test-name': answers.length + skipped.length === 1 ? name : `${exercise?.id}: ${name}`,
+      passed: checks.every(({ verdict }) => verdict === 'passed'),
+      score: Math.round(weighted(scoreIn(checks).earned, exercise, assignment)),
+      'max-score': Math.round(weighted(scoreIn(checks).most, exercise, assignment)),
+    })
+    const { withheld } = studentView(answer)
+    return [
+      ...grade.report.checks.filter((one) => !withheld.includes(one)).map((one) => testOf(one.name, [one])),
+      ...(withheld.length === 0 ? [] : [testOf('Private checks', withheld)]),
+    ]
+  })
   const missing = skipped.map((exercise) => ({
     'test-name': `${exercise.id}: no answer`,
     passed: false,
     score: 0,
-    'max-score': worthOf([exercise]),
+    'max-score': Math.round(worthOf([exercise], assignment)),
   }))
   const result = {
     schema: 'classroom50/result/v1',
@@ -46,8 +55,8 @@ export function classroom50Result(
     release: env['RELEASE_URL'],
     review: env['REVIEW_URL'] || env['COMMIT_URL'],
     datetime: timeOf(env['SUBMISSION_TAG'] ?? '') ?? `${now.toISOString().slice(0, 19)}Z`,
-    score: points.earned,
-    'max-score': points.most,
+    score: Math.round(points.earned),
+    'max-score': Math.round(points.most),
     tests: [...tests, ...missing],
   }
   return `${JSON.stringify(result, null, 2)}\n`

@@ -17,6 +17,7 @@ const KGRAM_LENGTH = 16
 /** Answers with fewer k-grams beyond the starter code can match by chance, so they are not compared. */
 const MIN_KGRAMS = 60
 const MIN_SIMILARITY = 0.8
+const MIN_SHORT_SIMILARITY = 0.95
 
 /**
  * Compares the answers to one exercise, ignoring the `starter` code. Returns the most similar pairs first.
@@ -25,11 +26,7 @@ export function findCopies(
   answers: readonly (readonly SourceFile[])[],
   starter: readonly SourceFile[],
 ): readonly Copy[] {
-  const ids = new Map<string, number>()
-  const known = kgramsOf(starter, ids)
-  const kgrams = answers.map(
-    (files) => new Set([...kgramsOf(files, ids)].filter((kgram) => !known.has(kgram))),
-  )
+  const kgrams = newKgrams(answers, starter)
   return kgrams
     .flatMap((a, first) =>
       kgrams.slice(first + 1).flatMap((b, i): Copy[] => {
@@ -40,6 +37,34 @@ export function findCopies(
       }),
     )
     .sort((a, b) => b.share - a.share || a.first - b.first || a.second - b.second)
+}
+
+/**
+ * For each answer, returns its similarity to `original`, or null if it is not a near copy. An original that is
+ * too short for the usual comparison must be contained almost entirely.
+ */
+export function findCopiesOf(
+  original: readonly SourceFile[],
+  answers: readonly (readonly SourceFile[])[],
+  starter: readonly SourceFile[],
+): readonly (number | null)[] {
+  const [source, ...others] = newKgrams([original, ...answers], starter) as [Set<number>, ...Set<number>[]]
+  return others.map((answer) => {
+    const smaller = Math.min(source.size, answer.size)
+    const isShort = smaller < MIN_KGRAMS
+    const share = countCommon(source, answer) / (isShort ? source.size : smaller)
+    return share >= (isShort ? MIN_SHORT_SIMILARITY : MIN_SIMILARITY) ? share : null
+  })
+}
+
+/** Returns each answer's k-grams that don't occur in the starter. */
+function newKgrams(
+  answers: readonly (readonly SourceFile[])[],
+  starter: readonly SourceFile[],
+): readonly Set<number>[] {
+  const ids = new Map<string, number>()
+  const known = kgramsOf(starter, ids)
+  return answers.map((files) => new Set([...kgramsOf(files, ids)].filter((kgram) => !known.has(kgram))))
 }
 
 function countCommon(a: ReadonlySet<number>, b: ReadonlySet<number>): number {

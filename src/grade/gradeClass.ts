@@ -1,6 +1,5 @@
-/** Grades a class's answers and flags near-duplicates. */
-import { readFileSync } from 'node:fs'
-import { startFiles } from '../exercise/answerFiles.ts'
+/** Grades a class's answers and flags near copies of each other and of the reference solution. */
+
 import type { Exercise } from '../exercise/exercise.ts'
 import type { Limits } from '../sandbox/limits.ts'
 import { type GradedAnswer, withholdZero } from './classResult.ts'
@@ -9,6 +8,7 @@ import { findCopies } from './findCopies.ts'
 import { folderField } from './folderField.ts'
 import { type GradeOptions, gradeJobs } from './gradeJobs.ts'
 import type { Grade } from './gradeOf.ts'
+import { readStarter, referenceShares } from './referenceCode.ts'
 import type { Student } from './student.ts'
 
 interface ClassOptions extends Omit<GradeOptions, 'onGrade'> {
@@ -41,6 +41,7 @@ export async function gradeClass(
   })
   if (grades.includes(null)) return null
   const similar = similarStudents(gradable, exercises)
+  const copied = referenceMatches(gradable, exercises)
   return answers.map((answer) =>
     withholdZero(
       {
@@ -50,6 +51,7 @@ export async function gradeClass(
         exercise: known.get(answer.exercise ?? '') ?? null,
         grade: grades[gradable.indexOf(answer)] ?? { kind: 'notGraded', why: whyUngradable(answer)! },
         similar: similar.get(answer) ?? [],
+        reference: copied.get(answer) ?? null,
       },
       answer.unused,
     ),
@@ -73,10 +75,9 @@ function similarStudents(
   for (const exercise of exercises) {
     const all = answers.filter((answer) => answer.exercise === exercise.id)
     if (all.length < 2) continue
-    const starter = startFiles(exercise).map(({ name, path }) => ({ name, text: readFileSync(path, 'utf8') }))
     const copies = findCopies(
       all.map(({ files }) => files),
-      starter,
+      readStarter(exercise),
     )
     for (const { first, second, share } of copies) {
       add(all[first]!, all[second]!, share)
@@ -84,4 +85,21 @@ function similarStudents(
     }
   }
   return similar
+}
+
+function referenceMatches(
+  answers: readonly Answer[],
+  exercises: readonly Exercise[],
+): ReadonlyMap<Answer, number | null> {
+  return new Map(
+    exercises.flatMap((exercise) => {
+      const all = answers.filter((answer) => answer.exercise === exercise.id)
+      if (all.length === 0) return []
+      const shares = referenceShares(
+        all.map(({ files }) => files),
+        exercise,
+      )
+      return all.map((answer, i) => [answer, shares[i] ?? null] as const)
+    }),
+  )
 }

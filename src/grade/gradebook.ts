@@ -56,6 +56,8 @@ export interface Filling {
   /** Graded submissions whose mark reached no row, or not every row of the team. */
   readonly missing: readonly (StudentResult & { readonly why: string })[]
   readonly rows: readonly RowOutcome[]
+  /** The submission whose mark each filled-in row received, by row number. */
+  readonly owners: ReadonlyMap<number, StudentResult>
   /** The submissions that the table lists as late. */
   readonly late?: readonly StudentResult[]
   /** A note for the instructor about the table as a whole. */
@@ -81,18 +83,23 @@ export function readTable(text: string): Table {
 }
 
 /** Returns the index of the column with this heading, which may omit Canvas's id: `Ring` for `Ring (7)`. */
-export function columnNamed(head: Cells, name: string | undefined, choices = head): number {
+export function columnNamed(
+  head: Cells,
+  name: string | undefined,
+  choices = head,
+  flag = '--column',
+): number {
   const exact = choices.filter((one) => one === name)
   const found = exact.length > 0 ? exact : choices.filter((one) => one.replace(/ \(\d+\)$/, '') === name)
   if (found.length === 1) return head.indexOf(found[0]!)
   if (found.length > 1)
     throw new TableProblem(
       `the table has ${found.length} columns called "${name}"`,
-      `name one with --column: ${found.join(', ')}`,
+      `name one with ${flag}: ${found.join(', ')}`,
     )
   throw new TableProblem(
     name === undefined ? 'nothing says which column is for the points' : `the table has no column "${name}"`,
-    `name it with --column: ${choices.join(', ')}`,
+    `name it with ${flag}: ${choices.join(', ')}`,
   )
 }
 
@@ -124,6 +131,7 @@ export function fillRows(
   const lost = new Map(
     matches.flatMap(({ result, match }) => ('why' in match ? [[result, match.why] as const] : [])),
   )
+  const owners = new Map<number, StudentResult>()
   const outcomes = rows.map((one): RowOutcome => {
     const { row, name, id, hold, maximum } = one
     const claims = matches.flatMap(({ result, match }) =>
@@ -146,6 +154,7 @@ export function fillRows(
       lost.set(claim.result, hold.why)
       return { ...base, status: 'locked', note: hold.why }
     }
+    owners.set(row, claim.result)
     const mark = scaled(points, maximum)
     const replaced =
       previous === '' || numberIn(previous) === mark ? [] : [`${mark} replaces the existing mark ${previous}`]
@@ -158,6 +167,7 @@ export function fillRows(
       one.points !== null && lost.has(one) ? [{ ...one, why: lost.get(one)! }] : [],
     ),
     rows: outcomes,
+    owners,
   }
 }
 

@@ -15,12 +15,13 @@ const COLUMNS = [
   'reason',
   'token',
   'similar',
+  'reference',
 ]
 
 /** Returns the CSV text. It starts with a byte order mark, without which Excel does not detect UTF-8. */
 export function gradesTable(answers: readonly GradedAnswer[], separator: string): string {
   const rows = answers.map((answer) => {
-    const { student, exercise, grade, similar } = answer
+    const { student, exercise, grade, similar, reference = null } = answer
     const points = pointsOf(answer)
     const texts = {
       student: student.name,
@@ -31,6 +32,7 @@ export function gradesTable(answers: readonly GradedAnswer[], separator: string)
       reason: reasonOf(answer) ?? '',
       token: firstFailure(answer)?.trace?.token ?? '',
       similar: similar.map((one) => `${one.student.name} ${Math.round(one.share * 100)} %`).join(', '),
+      reference: reference === null ? '' : `${Math.round(reference * 100)} %`,
     }
     const numbers = { points: String(points?.earned ?? ''), most: String(points?.most ?? '') }
     const cells: { readonly [column: string]: string } = {

@@ -18,6 +18,7 @@ function checkJson(check: CheckResult): { readonly [name: string]: unknown } {
   return {
     name: check.name,
     rung: check.rung,
+    ...(check.isPrivate && { private: true }),
     verdict: check.verdict,
     points: check.earned,
     maxPoints: check.points,

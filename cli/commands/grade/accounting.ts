@@ -4,19 +4,23 @@ import { count } from '../../../src/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { safeLine, wrapSpans } from '../../../src/draw/wrap.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
-import { reasonOf, type StudentResult, worthOf } from '../../../src/grade/classResult.ts'
+import { reasonOf, type StudentResult } from '../../../src/grade/classResult.ts'
 import type { Filling, RowOutcome } from '../../../src/grade/gradebook.ts'
 import { keyOf, type Student } from '../../../src/grade/student.ts'
 import type { IgnoredFile } from '../../../src/grade/submissions.ts'
+import { worthOf } from '../../../src/grade/weights.ts'
+import type { Assignment } from '../../../src/lesson/assignments.ts'
 
 export interface FilledGradebook extends Filling {
   readonly platform: 'moodle' | 'canvas'
   /** The path of the filled-in table. */
   readonly file: string
+  readonly hasComments?: boolean
 }
 
 export interface Accounts {
   readonly assigned: readonly Exercise[]
+  readonly assignment?: Assignment | undefined
   readonly students: readonly StudentResult[]
   readonly ignored: readonly IgnoredFile[]
   readonly gradebooks: readonly FilledGradebook[]
@@ -43,12 +47,13 @@ export function isComplete({ students, gradebooks }: Accounts): boolean {
 }
 
 /** Returns the `--json` fields. Their names are a public interface and must not change. */
-export function accountsJson({ assigned, students, ignored, gradebooks }: Accounts): {
+export function accountsJson({ assigned, assignment, students, ignored, gradebooks }: Accounts): {
   readonly [name: string]: unknown
 } {
   return {
     exercises: assigned.map(({ id }) => id),
-    maxPoints: worthOf(assigned),
+    ...(assignment && { assignment: assignment.id }),
+    maxPoints: worthOf(assigned, assignment),
     submissions: students.map((one) => ({
       student: one.student.name,
       number: one.student.number,
@@ -62,21 +67,24 @@ export function accountsJson({ assigned, students, ignored, gradebooks }: Accoun
 
 /** Returns the totals, each followed by the cases that the instructor should look at. */
 export function accountsLines(
-  { assigned, students, ignored, gradebooks }: Accounts,
+  { assigned, assignment, students, ignored, gradebooks }: Accounts,
   width: number,
 ): readonly Line[] {
   const heading = (text: string): readonly Line[] => wrapSpans(toned('strong', safeLine(text)), width)
   const item = (text: string, tone: 'plain' | 'warn' = 'plain'): readonly Line[] =>
     wrapSpans(toned(tone, safeLine(text)), width, { first: plain('  '), rest: plain('    ') })
   const outcomes = students.map((one) => ({ ...one, ...outcomeOf(one, gradebooks) }))
+  const nameOf = (exercise: Exercise): string =>
+    assignment === undefined ? exercise.id : `${exercise.id} (${worthOf([exercise], assignment)})`
+  const hasTotals = assigned.length > 1 || assignment !== undefined
   const words = { graded: 'graded', notGraded: 'not graded', unmatched: 'unmatched' }
   return [
     ...heading(
-      `Marks are out of ${count(worthOf(assigned), 'point')}: ${assigned.map(({ id }) => id).join(', ')}.`,
+      `Marks are out of ${count(worthOf(assigned, assignment), 'point')}: ${assigned.map(nameOf).join(', ')}.`,
     ),
     ...heading(`${count(students.length, 'submission')}: ${tally(outcomes, words)}.`),
     ...outcomes.flatMap(({ student, points, status, reason, notes }) => {
-      const total = points !== null && assigned.length > 1 ? [`${points.earned} of ${points.most}`] : []
+      const total = points !== null && hasTotals ? [`${points.earned} of ${points.most}`] : []
       const parts = [...(reason === null ? [] : [`${words[status]}, ${reason}`]), ...total, ...notes]
       return parts.length === 0
         ? []

@@ -1,12 +1,12 @@
 /** Finds a class's answers and determines which exercises count toward the grade. */
 
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
-import { startFiles } from '../../../src/exercise/answerFiles.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
 import type { SourceFile } from '../../../src/exercise/solution.ts'
 import { assignedExercises } from '../../../src/grade/assignedExercises.ts'
 import { type AnswerOptions, type FoundAnswers, surveySubmissions } from '../../../src/grade/findAnswers.ts'
+import { readStarter } from '../../../src/grade/referenceCode.ts'
 import { keyOf } from '../../../src/grade/student.ts'
 import { currentCourse } from '../../../src/lesson/currentCourse.ts'
 import { programName } from '../../../src/workspace/programName.ts'
@@ -22,15 +22,14 @@ export interface FoundClass extends FoundAnswers {
   readonly assigned: readonly Exercise[]
 }
 
-/** `list` is the comma-separated value of `--exercise`. Throws `UsageProblem` rather than guessing. */
+/** `only` lists the assigned exercises, if they were named. Throws `UsageProblem` rather than guessing. */
 export function findClass(
   io: Io,
   folder: string,
   exercises: readonly Exercise[],
-  list: string | undefined,
+  only: readonly string[] | null,
   platform: PlatformFiles,
 ): FoundClass {
-  const only = list === undefined ? null : exerciseIds(list, exercises)
   const starters = new Map<string, readonly SourceFile[]>()
   const options: AnswerOptions = {
     exercises: exercises.map(({ id }) => id),
@@ -70,7 +69,8 @@ export function findClass(
   return { ...found, answers: withLateness(io, found.answers, platform), assigned }
 }
 
-function exerciseIds(list: string, exercises: readonly Exercise[]): readonly string[] {
+/** Resolves the comma-separated value of `--exercise`. */
+export function exerciseIds(list: string, exercises: readonly Exercise[]): readonly string[] {
   const names = list.split(',').map((name) => name.trim())
   if (names.includes(''))
     throw new UsageProblem(
@@ -78,10 +78,6 @@ function exerciseIds(list: string, exercises: readonly Exercise[]): readonly str
       'separate the names with commas: --exercise paxos,raft-log',
     )
   return [...new Set(names.map((name) => findByName(exercises, name, 'exercise').id))]
-}
-
-function readStarter(exercise: Exercise): readonly SourceFile[] {
-  return startFiles(exercise).map(({ name, path }) => ({ name, text: readFileSync(path, 'utf8') }))
 }
 
 /**

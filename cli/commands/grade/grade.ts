@@ -5,6 +5,8 @@ import { count } from '../../../src/base/verdict.ts'
 import { plain, toned } from '../../../src/base/view.ts'
 import { safeLine } from '../../../src/draw/wrap.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
+import { privatePartOf } from '../../../src/exercise/handoutRecord.ts'
+import { withPrivateChecks } from '../../../src/exercise/privateChecks.ts'
 import { type GradedAnswer, pointsOf, reasonOf, studentsOf } from '../../../src/grade/classResult.ts'
 import type { Answer } from '../../../src/grade/findAnswers.ts'
 import { gradeClass } from '../../../src/grade/gradeClass.ts'
@@ -13,9 +15,13 @@ import { VISIBILITIES, type Visibility } from '../../../src/grade/gradescope.ts'
 import { maxJudges } from '../../../src/grade/maxJudges.ts'
 import { ResultCache } from '../../../src/grade/resultCache.ts'
 import { keyOf } from '../../../src/grade/student.ts'
+import type { Assignment } from '../../../src/lesson/assignments.ts'
+import { assignmentsWith } from '../../../src/lesson/assignments.ts'
+import { currentCourse } from '../../../src/lesson/currentCourse.ts'
 import { WorkQueue } from '../../../src/queue/workQueue.ts'
 import { DEFAULT_LIMITS, type Limits } from '../../../src/sandbox/limits.ts'
 import { programName } from '../../../src/workspace/programName.ts'
+import { exercisesOfAssignment, findAssignment } from '../../course/findAssignment.ts'
 import { readExercises } from '../../course/readExercises.ts'
 import { UsageProblem } from '../../errors.ts'
 import { type CliCommand, EXIT, type Io, type Options, print, printJson } from '../command.ts'
@@ -23,7 +29,7 @@ import { reportToJson } from '../exercise/reportToJson.ts'
 import { numberOf } from '../options/numberOption.ts'
 import { queueOf } from '../options/queueOption.ts'
 import { accountsJson, accountsLines, isComplete } from './accounting.ts'
-import { findClass } from './findClass.ts'
+import { exerciseIds, findClass } from './findClass.ts'
 import { gradeLines } from './gradeLines.ts'
 import { checkPlatformFiles, type PlatformFiles, writeGrades } from './writeGrades.ts'
 
@@ -32,7 +38,11 @@ export const grade: CliCommand = {
   says: `for instructors: grade the answers of a class. Give a folder, or a zip archive from Moodle, Canvas or Gradescope, with a file, folder or git checkout for each student. Results are cached, so an interrupted run resumes. Answers run with your permissions, so grade untrusted code in a container: see SECURITY.md`,
   summary: 'for instructors: grade a class',
   options: [
-    ['--exercise <name>', 'the assigned exercises: separate several with commas, or repeat the flag'],
+    ['--assignment <name>', 'grade this assignment of course.yaml with its weights, and write feedback'],
+    [
+      '--exercise <name>',
+      'without an assignment, the exercises: separate several with commas, or repeat the flag',
+    ],
     ['-o, --output <folder>', 'where the results go (default: beside the answers, FOLDER-grades)'],
     ['--judges <n>', 'how many answers are graded at the same time'],
     ['--queue <url>', 'distribute the grading through this Redis server; see worker'],
@@ -44,6 +54,8 @@ export const grade: CliCommand = {
     ['--moodle <file>', "fill in Moodle's grading worksheet"],
     ['--canvas <file>', 'fill in a gradebook that Canvas has exported'],
     ['--column <heading>', 'the column for the points in these tables'],
+    ['--feedback-column <heading>', "the worksheet's column for comments (default: Feedback comments)"],
+    ['--reveal-private', 'show students the names and failures of private checks in their feedback'],
     ['--gradescope <file>', 'in a Gradescope autograder: write its results.json'],
     [
       '--visibility <when>',
@@ -54,17 +66,17 @@ export const grade: CliCommand = {
   ],
   listOptions: ['--exercise'],
   async run(io, [folder], options) {
-    const exercises = readExercises()
+    const exercises = readExercises().map(withPrivateChecks)
+    const assignment = assignmentOf(options)
     const output = textOf(options['output']) ?? `${resolve(folder!).replace(/\.zip$/i, '')}-grades`
     const platform = platformFiles(options)
     const settings = settingsOf(options)
-    const { answers, ignored, assigned } = findClass(
-      io,
-      folder!,
-      exercises,
-      textOf(options['exercise']),
-      platform,
-    )
+    const list = textOf(options['exercise'])
+    const listed = list === undefined ? null : exerciseIds(list, exercises)
+    const only = assignment ? exercisesOfAssignment(assignment, exercises).map(({ id }) => id) : listed
+    const { answers, ignored, assigned } = findClass(io, folder!, exercises, only, platform)
+    requirePrivateChecks(assigned)
+    if (only === null) suggestAssignment(io, assigned)
     const students = new Set(answers.map(({ student }) => keyOf(student)))
     checkPlatformFiles(io, platform, students.size)
     const queue = await openQueue(io, options)
@@ -73,15 +85,15 @@ export const grade: CliCommand = {
       queue?.close(),
     )
     if (graded === null) return EXIT.interrupted
-    const results = studentsOf(graded, assigned)
+    const results = studentsOf(graded, assigned, assignment)
     const { messages, gradebooks, isReported } = writeGrades(
       io,
       output,
-      results,
+      { students: results, assigned },
       settings.separator,
       platform,
     )
-    const accounts = { assigned, students: results, ignored, gradebooks }
+    const accounts = { assigned, assignment, students: results, ignored, gradebooks }
     if (options['json'] === true) {
       printJson(io, { answers: graded.map(jsonOf), ...accountsJson(accounts) })
       io.err(messages.map((line) => `${line}\n`).join(''))
@@ -95,6 +107,34 @@ export const grade: CliCommand = {
       ])
     return isComplete(accounts) || isReported ? EXIT.good : EXIT.gaveUp
   },
+}
+
+function assignmentOf(options: Options): Assignment | undefined {
+  const word = textOf(options['assignment'])
+  if (word !== undefined && options['exercise'] !== undefined)
+    throw new UsageProblem(
+      'an assignment already lists its exercises',
+      'leave out --exercise or --assignment',
+    )
+  if (options['feedbackColumn'] !== undefined && (word === undefined || options['moodle'] === undefined))
+    throw new UsageProblem('--feedback-column needs --assignment and --moodle', 'add them, or leave it out')
+  return word === undefined ? undefined : findAssignment(word)
+}
+
+/** Refuses to grade with the students' copy of a course if that would leave out checks. */
+function requirePrivateChecks(assigned: readonly Exercise[]): void {
+  const partial = assigned.find((one) => one.privateChecks === undefined && privatePartOf(one) !== null)
+  if (partial !== undefined)
+    throw new UsageProblem(
+      `this is the students' copy of the course, which lacks the private checks of ${partial.id}`,
+      'give the original course: --course FOLDER',
+    )
+}
+
+function suggestAssignment(io: Io, assigned: readonly Exercise[]): void {
+  const [found] = assigned.flatMap(({ id }) => assignmentsWith(id, currentCourse().assignments))
+  if (found !== undefined)
+    io.err(`Grading without weights or feedback. To grade an assignment, add --assignment ${found.id}.\n`)
 }
 
 /** Grades the answers, printing a progress line for each. Returns null if interrupted. */
@@ -185,6 +225,8 @@ function platformFiles(options: Options): PlatformFiles {
     moodle: textOf(options['moodle']) ?? null,
     canvas: textOf(options['canvas']) ?? null,
     column: textOf(options['column']),
+    feedbackColumn: textOf(options['feedbackColumn']),
+    revealsPrivate: options['revealPrivate'] === true,
     gradescope: textOf(options['gradescope']) ?? null,
     visibility: visibilityOf(options),
     classroom50: textOf(options['classroom50']) ?? null,
@@ -229,6 +271,7 @@ function jsonOf(answer: GradedAnswer): { readonly [name: string]: unknown } {
       number: one.student.number,
       share: one.share,
     })),
+    reference: answer.reference ?? null,
     report: found.kind === 'graded' ? reportToJson(found.report) : null,
   }
 }

@@ -3,7 +3,7 @@
 import { count } from '../../../src/base/verdict.ts'
 import { type Line, lineText, plain, toned } from '../../../src/base/view.ts'
 import { cutLine, safeLine, wrapSpans } from '../../../src/draw/wrap.ts'
-import { type GradedAnswer, pointsOf, reasonOf } from '../../../src/grade/classResult.ts'
+import { firstFailure, type GradedAnswer, pointsOf, reasonOf } from '../../../src/grade/classResult.ts'
 import { alignColumns } from '../command.ts'
 
 const NAME_WIDTH = 30
@@ -17,13 +17,14 @@ export function gradeLines(answers: readonly GradedAnswer[], width: number): rea
       `${lineText(cutLine(plain(safeLine(student.name)), NAME_WIDTH))}${student.late ? ' (late)' : ''}`,
       exercise?.id ?? '?',
       points === null ? 'not graded' : `${points.earned} of ${points.most}`,
-      safeLine(reasonOf(answer) ?? ''),
+      `${firstFailure(answer)?.isPrivate ? '(private) ' : ''}${safeLine(reasonOf(answer) ?? '')}`,
     ]
   })
   const [head, ...table] = alignColumns([['student', 'exercise', 'points', 'first reason'], ...rows])
   return [
     cutLine(toned('dim', head!), width),
     ...table.map((row, i) => cutLine(toned(pointsOf(answers[i]!) === null ? 'warn' : 'plain', row), width)),
+    ...referenceLines(answers, width),
     ...similarLines(answers, width),
     plain(''),
     ...wrapSpans(plain(summaryOf(answers)), width),
@@ -35,6 +36,21 @@ function summaryOf(answers: readonly GradedAnswer[]): string {
   const full = answers.filter(({ grade }) => grade.kind === 'graded' && grade.report.verdict === 'passed')
   const all = `${count(answers.length, 'answer')}. All checks held for ${full.length}.`
   return open === 0 ? all : `${all} ${open} not graded, which is not the same as 0 points.`
+}
+
+function referenceLines(answers: readonly GradedAnswer[], width: number): readonly Line[] {
+  const copies = answers.flatMap(({ student, exercise, reference = null }) => {
+    if (reference === null) return []
+    const name = safeLine(`${student.name} ${student.number ?? ''}`.trim())
+    const text = `${exercise?.id}: ${name}, ${Math.round(reference * 100)} % the same`
+    return wrapSpans(toned('warn', text), width, { first: plain('  '), rest: plain('    ') })
+  })
+  if (copies.length === 0) return []
+  return [
+    plain(''),
+    toned('strong', 'Matches the reference solution (the marks are not affected)'),
+    ...copies,
+  ]
 }
 
 /** Lists each pair of similar answers once, most similar first. */

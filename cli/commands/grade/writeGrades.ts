@@ -2,16 +2,20 @@
 
 import { join } from 'node:path'
 import { count } from '../../../src/base/verdict.ts'
+import type { Exercise } from '../../../src/exercise/exercise.ts'
 import type { StudentResult } from '../../../src/grade/classResult.ts'
 import { CLASSROOM50_NEEDS, classroom50Result } from '../../../src/grade/classroom50.ts'
+import { feedbackComment } from '../../../src/grade/feedbackComment.ts'
 import { fillCanvas, fillMoodle } from '../../../src/grade/fillTable.ts'
 import type { Answer } from '../../../src/grade/findAnswers.ts'
 import { TableProblem } from '../../../src/grade/gradebook.ts'
 import { gradescopeResults, type Visibility } from '../../../src/grade/gradescope.ts'
 import { gradesTable } from '../../../src/grade/gradesTable.ts'
 import { junitXml } from '../../../src/grade/junit.ts'
+import { feedbackArchive, withComments } from '../../../src/grade/moodleFeedback.ts'
 import { printable } from '../../../src/grade/printable.ts'
 import { keyOf } from '../../../src/grade/student.ts'
+import { totalsTable } from '../../../src/grade/totalsTable.ts'
 import { UsageProblem } from '../../errors.ts'
 import { studentPage } from '../../lines/class/studentPage.ts'
 import type { Io } from '../command.ts'
@@ -24,6 +28,10 @@ export interface PlatformFiles {
   readonly canvas: string | null
   /** The heading of the gradebook column that receives the points. */
   readonly column: string | undefined
+  /** The heading of the Moodle column that receives the comments. */
+  readonly feedbackColumn: string | undefined
+  /** Whether students see the details of private checks. */
+  readonly revealsPrivate: boolean
   /** Paths where the Gradescope and Classroom 50 autograders expect a single student's results. */
   readonly gradescope: string | null
   readonly classroom50: string | null
@@ -38,33 +46,58 @@ interface Written {
   readonly isReported: boolean
 }
 
+const NO_COMMENTS =
+  'The worksheet has no column "Feedback comments", so it holds only marks. Turn on that feedback type in Moodle, or name the column with --feedback-column.'
+
 /** Writes all result files. */
 export function writeGrades(
   io: Io,
   folder: string,
-  students: readonly StudentResult[],
+  {
+    students,
+    assigned,
+  }: { readonly students: readonly StudentResult[]; readonly assigned: readonly Exercise[] },
   separator: string,
   platform: PlatformFiles,
 ): Written {
   const answers = students.flatMap((student) => student.answers)
   io.writeFile(join(folder, 'grades.csv'), gradesTable(answers, separator))
   io.writeFile(join(folder, 'junit.xml'), junitXml(answers))
+  const { column, gradescope, classroom50, visibility, revealsPrivate } = platform
+  const isAssignment = students.some(({ assignment }) => assignment !== undefined)
+  if (isAssignment) io.writeFile(join(folder, 'totals.csv'), totalsTable(students, assigned, separator))
+  const pageFor = (student: StudentResult): string => studentPage(student, revealsPrivate)
   const names = pageNames(students)
-  students.forEach((student, i) => io.writeFile(join(folder, 'students', names[i]!), studentPage(student)))
-  const { column, gradescope, classroom50, visibility } = platform
+  students.forEach((student, i) => io.writeFile(join(folder, 'students', names[i]!), pageFor(student)))
+  const feedback: string[] = []
   const gradebooks = (['moodle', 'canvas'] as const).flatMap((name): FilledGradebook[] => {
     const table = platform[name]
     if (table === null) return []
     const fill = name === 'moodle' ? fillMoodle : fillCanvas
-    const { text, ...filling } = fillFrom(io, table, (read) => fill(read, students, column))
+    const filled = fillFrom(io, table, (read) => fill(read, students, column))
+    const { text, ...filling } = filled
     const file = join(folder, `${name}.csv`)
-    io.writeFile(file, text)
-    return [{ platform: name, file, ...filling }]
+    let commented: string | null = null
+    if (name === 'moodle' && isAssignment) {
+      commented = withComments(filled, (one) => feedbackComment(one, revealsPrivate), platform.feedbackColumn)
+      const archive = join(folder, 'moodle-feedback.zip')
+      io.writeFile(archive, feedbackArchive(filling, pageFor))
+      feedback.push(
+        `${archive}: their pages, to upload as feedback files`,
+        ...(commented === null ? [NO_COMMENTS] : []),
+      )
+    }
+    io.writeFile(file, commented ?? text)
+    return [{ platform: name, file, ...filling, hasComments: commented !== null }]
   })
-  const result = gradescope === null ? null : gradescopeResults(students[0]!, visibility)
+  const result = gradescope === null ? null : gradescopeResults(students[0]!, visibility, revealsPrivate)
   const messages = [
-    `${folder}: grades.csv, junit.xml, and ${count(students.length, 'page')} in students`,
-    ...gradebooks.map(({ file, filled }) => `${file}: the points of ${count(filled, 'student')}`),
+    `${folder}: ${isAssignment ? 'totals.csv, ' : ''}grades.csv, junit.xml, and ${count(students.length, 'page')} in students`,
+    ...gradebooks.map(
+      ({ file, filled, hasComments }) =>
+        `${file}: the points ${hasComments ? 'and comments ' : ''}of ${count(filled, 'student')}`,
+    ),
+    ...feedback,
     ...(gradescope === null ? [] : writeResult(io, gradescope, result)),
     ...(result !== null && students[0]!.points === null
       ? ['It gives no points for the ungraded answer, and tells the student what to submit.']
@@ -93,7 +126,10 @@ export function checkPlatformFiles(io: Io, platform: PlatformFiles, students: nu
       'give the folder of one student, as the autograder of the platform has it',
     )
   for (const result of [gradescope, classroom50]) if (result !== null) io.requireWritable(result)
-  if (moodle !== null) fillFrom(io, moodle, (text) => fillMoodle(text, [], column))
+  if (moodle !== null)
+    fillFrom(io, moodle, (text) =>
+      withComments(fillMoodle(text, [], column), () => '', platform.feedbackColumn),
+    )
   if (canvas !== null) fillFrom(io, canvas, (text) => fillCanvas(text, [], column))
   const missing = classroom50 === null ? [] : CLASSROOM50_NEEDS.filter((name) => !process.env[name])
   if (missing.length > 0)

@@ -3,13 +3,24 @@
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { escapeXml } from '../../../src/draw/svgParts.ts'
 import { wrapSpans } from '../../../src/draw/wrap.ts'
-import { firstFailure, type GradedAnswer, type StudentResult } from '../../../src/grade/classResult.ts'
+import {
+  firstFailure,
+  type GradedAnswer,
+  pointsOf,
+  type StudentResult,
+} from '../../../src/grade/classResult.ts'
+import { privateSummary, scoreIn, studentView } from '../../../src/grade/studentView.ts'
+import { rounded, weighted, worthOf } from '../../../src/grade/weights.ts'
 import { PAGE_STYLE } from '../../../src/notebook/export/pageStyle.ts'
 import { reportLines } from '../exercise/report.ts'
 import { SHARE_WIDTH, SHARED } from '../exercise/share.ts'
 
-/** Returns a self-contained page. It reveals nothing about other students, secret seeds or grader errors. */
-export function studentPage({ student, answers, points }: StudentResult): string {
+/**
+ * Returns a self-contained page. It reveals nothing about other students, secret seeds or grader errors, and
+ * only the score of the private checks unless `revealsPrivate` is set.
+ */
+export function studentPage(result: StudentResult, revealsPrivate = false): string {
+  const { student, answers, skipped, points, assignment } = result
   const name = escapeXml(student.name)
   const sum = points === null ? 'Not everything is graded yet.' : `${points.earned} of ${points.most} points`
   return `${[
@@ -24,15 +35,43 @@ export function studentPage({ student, answers, points }: StudentResult): string
     '<body>',
     '<main>',
     `<h1>${name}</h1>`,
-    `<p class="facts">${sum}</p>`,
-    ...answers.map(
-      (answer) =>
-        `<h2>${escapeXml(answer.exercise?.title ?? 'Another file')}</h2>\n<pre>${answerLines(answer).map(lineHtml).join('\n')}</pre>`,
+    `<p class="facts">${assignment === undefined ? '' : `${escapeXml(assignment.title)}: `}${sum}</p>`,
+    ...answers.flatMap((answer) => answerHtml(answer, result, revealsPrivate)),
+    ...skipped.map(
+      (exercise) =>
+        `<h2>${escapeXml(exercise.title)}</h2>\n<p>0 of ${worthOf([exercise], assignment)} points: you submitted no answer.</p>`,
     ),
     '</main>',
     '</body>',
     '</html>',
   ].join('\n')}\n`
+}
+
+function answerHtml(
+  answer: GradedAnswer,
+  { assignment }: StudentResult,
+  revealsPrivate: boolean,
+): readonly string[] {
+  const { exercise } = answer
+  const { shown, withheld } = studentView(answer, revealsPrivate)
+  const points = pointsOf(answer)
+  const hidden = scoreIn(withheld)
+  const weighting =
+    assignment === undefined || exercise === null || points === null
+      ? []
+      : [
+          `<p>You earned ${points.earned} of the ${points.most} points in its checks, which count as ${rounded(weighted(points.earned, exercise, assignment))} of ${worthOf([exercise], assignment)} in this assignment.</p>`,
+        ]
+  return [
+    `<h2>${escapeXml(exercise?.title ?? 'Another file')}</h2>`,
+    ...weighting,
+    ...(withheld.length === 0
+      ? []
+      : [
+          `<p>${privateSummary(withheld)}, for ${hidden.earned} of ${hidden.most} points. The public checks follow.</p>`,
+        ]),
+    `<pre>${answerLines(shown).map(lineHtml).join('\n')}</pre>`,
+  ]
 }
 
 function answerLines(answer: GradedAnswer): readonly Line[] {
@@ -52,7 +91,7 @@ function storyLines(answer: GradedAnswer): readonly Line[] {
   const failed = firstFailure(answer)
   const { grade } = answer
   if (grade.kind === 'notGraded' || failed === null || failed.trace === null) return []
-  if (grade.secret.includes(failed.name))
+  if (grade.secret.includes(failed.name) || failed.isPrivate)
     return [toned('dim', 'This happened in a run that `check` does not include.')]
   return [
     toned('dim', 'Step through the same trace with your own answer:'),

@@ -1,0 +1,67 @@
+/** Summarizes a student's result as a short HTML comment for a learning platform. */
+import { escapeXml } from '../draw/svgParts.ts'
+import { safeText } from '../draw/wrap.ts'
+import type { CheckResult } from '../exercise/exercise.ts'
+import { type GradedAnswer, reasonOf, type StudentResult } from './classResult.ts'
+import { privateSummary, scoreIn, studentView } from './studentView.ts'
+import { rounded, weighted, worthOf } from './weights.ts'
+
+const OPENING = 'Automatic feedback'
+const CLOSING = 'End of the automatic feedback.'
+/** Matches an earlier comment, even if the platform has stripped its tags or changed their case. */
+const EARLIER = new RegExp(`(?:<p>)?${OPENING} on .*${CLOSING}(?:</p>)?`, 'is')
+
+/** Returns the comment for a graded student. It reveals nothing about other students or the reference. */
+export function feedbackComment(student: StudentResult, revealsPrivate: boolean): string {
+  const { answers, skipped, points, assignment } = student
+  const title = assignment?.title ?? 'your submission'
+  return [
+    element('p', `${OPENING} on ${title}: ${points?.earned} of ${points?.most} points.`),
+    ...answers.map((answer) => answerHtml(answer, student, revealsPrivate)),
+    ...skipped.map((exercise) =>
+      element(
+        'p',
+        `${exercise.title}: 0 of ${worthOf([exercise], assignment)} points. You submitted no answer.`,
+      ),
+    ),
+    element('p', CLOSING),
+  ].join(' ')
+}
+
+/** Adds the comment to what a grader has written, replacing the comment of an earlier run. */
+export function mergeComment(existing: string, comment: string): string {
+  if (EARLIER.test(existing)) return existing.replace(EARLIER, () => comment)
+  return `${existing} ${comment}`.trim()
+}
+
+function answerHtml(answer: GradedAnswer, { assignment }: StudentResult, revealsPrivate: boolean): string {
+  const { grade, exercise } = answer
+  if (grade.kind === 'notGraded' || exercise === null) return ''
+  const score = (checks: readonly CheckResult[]): string => {
+    const { earned, most } = scoreIn(checks)
+    return `${[earned, most].map((one) => rounded(weighted(one, exercise, assignment))).join(' of ')} points`
+  }
+  const { checks, problem, verdict } = grade.report
+  const heading = `${exercise.title}: ${score(checks)}.`
+  if (verdict === 'passed') return element('p', `${heading} All checks passed.`)
+  if (problem !== null) return element('p', `${heading} Your answer doesn't run: ${reasonOf(answer)}`)
+  const { withheld } = studentView(answer, revealsPrivate)
+  const shown = checks.filter((check) => !withheld.includes(check))
+  const failed = shown.filter((check) => check.verdict !== 'passed' && check.verdict !== 'skipped')
+  const unreached = shown.filter((check) => check.verdict === 'skipped')
+  const items = [
+    ...(failed.length + unreached.length === 0 ? [`All public checks passed (${score(shown)}).`] : []),
+    ...failed.map(
+      (check) =>
+        `Failed "${check.name}" (${score([check])}): ${check.happened ?? 'it has no verdict'}.${check.why === null ? '' : ` Why: ${check.why}.`}`,
+    ),
+    ...(unreached.length === 0 ? [] : [`The later checks were not reached (${score(unreached)}).`]),
+    ...(withheld.length === 0 ? [] : [`${privateSummary(withheld)} (${score(withheld)}).`]),
+    ...(failed[0] === checks[0] ? ['An answer earns points only if it passes the first check.'] : []),
+  ]
+  return `${element('p', heading)} <ul>${items.map((item) => element('li', item)).join(' ')}</ul>`
+}
+
+function element(tag: string, text: string): string {
+  return `<${tag}>${escapeXml(safeText(text))}</${tag}>`
+}
