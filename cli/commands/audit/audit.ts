@@ -15,14 +15,13 @@ import type { Exercise } from '../../../src/exercise/exercise.ts'
 import { loadExercise } from '../../../src/exercise/loadExercise.ts'
 import { withPrivateChecks } from '../../../src/exercise/privateChecks.ts'
 import { currentCourse } from '../../../src/lesson/currentCourse.ts'
-import { linkableHeadings } from '../../../src/lesson/headings.ts'
 import type { Lesson } from '../../../src/lesson/lesson.ts'
 import { nearest } from '../../../src/scenario/words.ts'
 import type { Mutant } from '../../../src/source/mutant.ts'
 import { programName } from '../../../src/workspace/programName.ts'
 import { findByName } from '../../course/findByName.ts'
 import { listExercises } from '../../course/listExercises.ts'
-import { findLesson, readLessons } from '../../course/readLessons.ts'
+import { findLesson } from '../../course/readLessons.ts'
 import { UsageProblem } from '../../errors.ts'
 import { mutationLines } from '../../lines/exercise/mutation.ts'
 import { alignColumns, type CliCommand, EXIT, type Io, print, printJson } from '../command.ts'
@@ -36,6 +35,7 @@ import {
   readIssues,
   runLessons,
 } from './auditLessons.ts'
+import { linkedLessons } from './linkedLessons.ts'
 
 /**
  * The worker pool. Most of the time is spent starting processes, so adding more than two workers only slows
@@ -159,8 +159,7 @@ async function writeAnswer(chosen: readonly Exercise[], name: string, io: Io): P
  * instead.
  */
 async function auditAll(exercises: readonly Exercise[], io: Io): Promise<readonly Audit[]> {
-  const { lessons } = readLessons()
-  const linked = lessons.map((lesson) => ({ ...lesson, headings: linkableHeadings(lesson) }))
+  const linked = linkedLessons(exercises)
   const workers = exercises.length === 1 ? WORKERS.length : 1
   let done = 0
   return mapConcurrently(exercises, WORKERS, async (exercise) => {

@@ -14,12 +14,13 @@ import type { CliCommand, Io } from '../command.ts'
 import { newCourse, newProtocol } from './newCourse.ts'
 import { exerciseFromProtocol } from './newFromProtocol.ts'
 import { newLesson } from './newLesson.ts'
+import { newVariant } from './newVariant.ts'
 import { exerciseFiles, type Subject } from './templates/exercise.ts'
 import { linkExercise, printSteps, writeNew } from './writeNew.ts'
 
 export const newFiles: CliCommand = {
   usage: 'new <kind> <name>',
-  says: 'for authors: create an exercise or a lesson, such as: new exercise 14-leases. "new course FOLDER" creates a course of your own, and "new protocol NAME" a protocol in it',
+  says: 'for authors: create an exercise or a lesson, such as: new exercise 14-leases. "new course FOLDER" creates a course of your own, "new protocol NAME" a protocol in it, and "new variant EXERCISE" a copy of a built-in exercise to change for grading',
   summary: 'for authors: create a lesson, an exercise or a course',
   options: [
     [
@@ -30,6 +31,7 @@ export const newFiles: CliCommand = {
   choosesCourse: ([kind]) => kind === 'course',
   run(io, [kind, word], options) {
     if (kind === 'course') return newCourse(io, word!)
+    if (kind === 'variant') return newVariant(io, word!)
     if (kind === 'protocol') return newProtocol(io, word!)
     const subject = parseName(withNumber(word!))
     const protocol = typeof options['protocol'] === 'string' ? protocolByName(options['protocol']) : null

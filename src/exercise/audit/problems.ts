@@ -2,8 +2,9 @@
 import { isOvertime } from '../check/explainEnding.ts'
 import { collectChecks } from '../collectChecks.ts'
 import type { CheckReport, CheckResult, Exercise, ScenarioResult } from '../exercise.ts'
-import { checksFile } from '../exerciseFolders.ts'
+import { checksFile, exerciseFolders } from '../exerciseFolders.ts'
 import type { NondeterministicCall } from '../kit/checkMessages.ts'
+import { loadExercise } from '../loadExercise.ts'
 import { firstNotPassed, type Outcome } from './runAnswers.ts'
 
 /** The parts of a lesson that an exercise can link to. */
@@ -131,9 +132,13 @@ export function repeatProblems(name: string, { report, again }: Outcome): string
   return []
 }
 
+/** A variant of a built-in exercise needs wrong answers only for the checks that it adds. */
 export function untestedChecks(exercise: Exercise, named: readonly string[]): string[] {
+  const inherited = exerciseFolders()
+    .filter(({ id, folder }) => id === exercise.id && folder !== exercise.folder)
+    .flatMap(({ folder }) => loadExercise(folder).checks.map(({ name }) => name))
   return exercise.checks.flatMap(({ name, hints }) => [
-    ...(named.includes(name)
+    ...(named.includes(name) || inherited.includes(name)
       ? []
       : [`no wrong answer shows that "${name}" can fail: write one that fails this check first`]),
     ...(hints.length > 0 ? [] : [`"${name}" has no hint`]),

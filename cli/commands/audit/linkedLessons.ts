@@ -1,0 +1,29 @@
+/** Lists the lessons that the audited exercises may belong to. */
+
+import { join } from 'node:path'
+import type { LinkedLesson } from '../../../src/exercise/audit/problems.ts'
+import type { Exercise } from '../../../src/exercise/exercise.ts'
+import { loadCourse } from '../../../src/lesson/course.ts'
+import { ownLessons } from '../../../src/lesson/courseRules.ts'
+import { currentCourse } from '../../../src/lesson/currentCourse.ts'
+import { linkableHeadings } from '../../../src/lesson/headings.ts'
+import { packageRoot } from '../../../src/packageRoot.ts'
+import { readLessons } from '../../course/readLessons.ts'
+
+/**
+ * An instructor can't edit a built-in lesson, so it counts as listing every exercise that names it. The variant
+ * of a built-in exercise also keeps its lesson if the course leaves that lesson out.
+ */
+export function linkedLessons(exercises: readonly Exercise[]): readonly LinkedLesson[] {
+  const { lessons } = readLessons()
+  const own = ownLessons(currentCourse(), lessons)
+  const outside = loadCourse(join(packageRoot(), 'lessons')).lessons.filter(
+    (one) =>
+      !lessons.some(({ id }) => id === one.id) && exercises.some(({ id }) => one.exercises.includes(id)),
+  )
+  return [...lessons, ...outside].map((lesson) => ({
+    id: lesson.id,
+    headings: linkableHeadings(lesson),
+    exercises: own.includes(lesson) ? lesson.exercises : exercises.map(({ id }) => id),
+  }))
+}
