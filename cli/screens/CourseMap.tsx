@@ -14,6 +14,7 @@ import { type Place, useNavigation } from '../hooks/navigation.ts'
 import { useNotice } from '../hooks/notice.ts'
 import { useProgress } from '../hooks/progress.ts'
 import { useRoom } from '../hooks/room.ts'
+import { assignmentRows } from '../lines/exercise/assignmentLines.ts'
 import { itemDetail } from '../lines/map/itemDetail.ts'
 import {
   isDone,
@@ -108,13 +109,17 @@ export function CourseMap({ course, start }: CourseMapProps) {
   const listWidth = hasUnits ? Math.min(width - UNITS_WIDTH, Math.max(LIST_WIDTH, 50)) : width
   const detailWidth = width - UNITS_WIDTH - listWidth
   const isWide = detailWidth >= 30
-  const units = unitsOf(all)
+  const due = assignmentRows(currentCourse().assignments ?? [], progress, UNITS_WIDTH - 3)
+  const overview = [
+    ...unitsOf(all).map((unit) => unitLine(unit, marked)),
+    ...(due.length === 0 ? [] : [[], ...due.map(indented)]),
+  ]
   const detail =
     marked === undefined
       ? []
       : isWide
         ? itemDetail(marked, detailWidth - 3, height)
-        : itemDetail(marked, UNITS_WIDTH - 3, height - units.length - 1)
+        : itemDetail(marked, UNITS_WIDTH - 3, height - overview.length - 1)
   const label = marked === undefined ? 'open' : openLabel(marked, width)
   return (
     <Frame
@@ -128,7 +133,7 @@ export function CourseMap({ course, start }: CourseMapProps) {
       <Box height={height}>
         {hasUnits && (
           <Box flexDirection="column" width={UNITS_WIDTH} height={height}>
-            <Lines lines={units.map((unit) => unitLine(unit, marked))} />
+            <Lines lines={overview} />
             {!isWide && <Lines lines={[[], ...detail.map(indented)]} />}
           </Box>
         )}

@@ -8,6 +8,8 @@ export interface ChecksBundle {
   readonly map: string
   /** The external modules that `code` requires, including `splitbrain` and `splitbrain/checks`. */
   readonly requires: readonly string[]
+  /** The bundled files, relative to the folder of the checks file. */
+  readonly inputs: readonly string[]
 }
 
 export function bundleChecks(file: string): ChecksBundle {
@@ -33,5 +35,5 @@ export function bundleChecks(file: string): ChecksBundle {
   })
   const output = (ending: string) => outputFiles.find(({ path }) => path.endsWith(ending))!.text
   const requires = Object.values(metafile.outputs).flatMap(({ imports }) => imports.map(({ path }) => path))
-  return { code: output('.cjs'), map: output('.map'), requires }
+  return { code: output('.cjs'), map: output('.map'), requires, inputs: Object.keys(metafile.inputs) }
 }

@@ -3,12 +3,15 @@
 import { type Line, toned } from '../../../src/base/view.ts'
 import { type CheckOptions, checkExercise } from '../../../src/exercise/check/checker.ts'
 import type { CheckReport, Exercise } from '../../../src/exercise/exercise.ts'
+import { assignmentsWith } from '../../../src/lesson/assignments.ts'
+import { currentCourse } from '../../../src/lesson/currentCourse.ts'
 import { programName } from '../../../src/workspace/programName.ts'
 import { ProgressFile } from '../../../src/workspace/progressFile.ts'
 import { recordCheck } from '../../../src/workspace/recordCheck.ts'
 import { shellWord } from '../../../src/workspace/shellWord.ts'
 import { openAnswer, openWorkspace, workspaceFolder } from '../../../src/workspace/workspace.ts'
 import { readLessons } from '../../course/readLessons.ts'
+import { whyNoSolution } from '../../course/whyNoSolution.ts'
 import { UsageProblem } from '../../errors.ts'
 import { reportLines } from '../../lines/exercise/report.ts'
 import { shareText } from '../../lines/exercise/share.ts'
@@ -120,9 +123,12 @@ function nextSteps(
   if (report.verdict === 'passed') {
     const { progress } = new ProgressFile(workspace)
     return [
-      ...(given === undefined
+      ...(given === undefined && whyNoSolution(exercise) === null
         ? [toned('dim', `the reference solution   ${programName()} solution ${exercise.id}`)]
         : []),
+      ...assignmentsWith(exercise.id, given === undefined ? currentCourse().assignments : []).map(({ id }) =>
+        toned('dim', `hand it in               ${programName()} submit ${id}`),
+      ),
       toned('dim', `what comes next          ${nextCommand(exercise, progress)}`),
     ]
   }

@@ -4,6 +4,7 @@ import { solutionText } from '../../../src/exercise/solution.ts'
 import { programName } from '../../../src/workspace/programName.ts'
 import { withExercise } from '../../../src/workspace/progress.ts'
 import { ProgressFile } from '../../../src/workspace/progressFile.ts'
+import { whyNoSolution } from '../../course/whyNoSolution.ts'
 import { UsageProblem } from '../../errors.ts'
 import { type CliCommand, EXIT } from '../command.ts'
 import { findExercise } from '../findExercise.ts'
@@ -14,6 +15,8 @@ export const solution: CliCommand = {
   options: [['--give-up', 'print it before you have passed; your progress will say so']],
   async run(io, [id], options) {
     const exercise = await findExercise(id!)
+    const reason = whyNoSolution(exercise)
+    if (reason !== null) throw new UsageProblem(reason, `for a hint: ${programName()} hint ${exercise.id}`)
     const progressFile = new ProgressFile(io.workspace)
     const result = progressFile.progress.exercises[exercise.id]
     const passed = result?.passed === true

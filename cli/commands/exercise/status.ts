@@ -1,22 +1,29 @@
-/** The `status` command, which lists the exercises with the learner's results. */
+/** The `status` command, which lists the exercises and assignments with the learner's results. */
 
-import { plain, toned } from '../../../src/base/view.ts'
+import { count } from '../../../src/base/verdict.ts'
+import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { cutLine } from '../../../src/draw/wrap.ts'
 import { checksVersion } from '../../../src/exercise/checksVersion.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
+import { privatePartOf } from '../../../src/exercise/handoutRecord.ts'
+import { pointsIn } from '../../../src/exercise/privateChecks.ts'
+import type { Assignment } from '../../../src/lesson/assignments.ts'
+import { currentCourse } from '../../../src/lesson/currentCourse.ts'
 import { exerciseNumber } from '../../../src/lesson/exerciseOrder.ts'
 import { displayPath } from '../../../src/workspace/displayPath.ts'
 import { programName } from '../../../src/workspace/programName.ts'
 import { exerciseStatusOf, NOT_TRIED, type Standing } from '../../../src/workspace/progress.ts'
 import { ProgressFile } from '../../../src/workspace/progressFile.ts'
 import { answerFile, hasAnswer, workspaceFolder } from '../../../src/workspace/workspace.ts'
+import { exercisesOfAssignment } from '../../course/findAssignment.ts'
 import { readExercises } from '../../course/readExercises.ts'
+import { assignmentHeading } from '../../lines/exercise/assignmentLines.ts'
 import { alignColumns, type CliCommand, EXIT, print, printJson } from '../command.ts'
 import { resumeCommand } from './nextCommand.ts'
 
 export const status: CliCommand = {
   usage: 'status',
-  says: 'list the exercises with your results',
+  says: 'list exercises and assignments with your results',
   options: [['--json', 'print JSON']],
   run(io, _, options) {
     const folder = workspaceFolder(io.workspace)
@@ -24,8 +31,18 @@ export const status: CliCommand = {
     if (progressFile.warning !== null) io.err(`${progressFile.warning}\n`)
     const exercises = readExercises()
     const all = exercises.map((exercise) => entryOf(exercise, progressFile, folder))
+    const assignments = (currentCourse().assignments ?? []).map((one) => ({
+      assignment: one,
+      parts: partsOf(one, exercises, all),
+    }))
     if (options['json'] === true) {
-      printJson(io, { workspace: folder, exercises: all })
+      const listed = assignments.map(({ assignment: { id, title, due }, parts }) => ({
+        id,
+        title,
+        due,
+        exercises: parts.map(({ id, weight, privateChecks }) => ({ id, weight, privateChecks })),
+      }))
+      printJson(io, { workspace: folder, exercises: all, ...(listed.length > 0 && { assignments: listed }) })
       return EXIT.good
     }
     print(io, [toned('dim', `workspace  ${displayPath(folder)}`), plain('')])
@@ -34,6 +51,11 @@ export const status: CliCommand = {
       io,
       alignColumns(rows).map((row) => cutLine(plain(row), io.columns)),
     )
+    for (const { assignment, parts } of assignments)
+      print(
+        io,
+        assignmentLines(assignment, parts).map((line) => cutLine(line, io.columns)),
+      )
     const stale = all.find((one) => one.standing === 'stale')
     const next =
       resumeCommand(progressFile.progress) ??
@@ -59,6 +81,44 @@ function entryOf(exercise: Exercise, progressFile: ProgressFile, folder: string)
     gaveUp,
     answer: answerFile({ folder }, exercise),
   }
+}
+
+type Entry = ReturnType<typeof entryOf>
+
+/** An exercise of an assignment. */
+interface Part extends Entry {
+  readonly weight: number
+  readonly privateChecks: number
+}
+
+function partsOf(
+  assignment: Assignment,
+  exercises: readonly Exercise[],
+  entries: readonly Entry[],
+): readonly Part[] {
+  return exercisesOfAssignment(assignment, exercises).map((exercise, i) => {
+    const { checks = 0, points = 0 } = privatePartOf(exercise) ?? {}
+    return {
+      ...entries[exercises.indexOf(exercise)]!,
+      weight: assignment.exercises[i]!.weight ?? pointsIn(exercise.checks) + points,
+      privateChecks: checks,
+    }
+  })
+}
+
+function assignmentLines(assignment: Assignment, parts: readonly Part[]): readonly Line[] {
+  const rows = parts.map((part) => [
+    part.id,
+    `worth ${part.weight}`,
+    statusText(part.standing, part),
+    part.privateChecks === 0 ? '' : `(${count(part.privateChecks, 'private check')} not run)`,
+  ])
+  return [
+    plain(''),
+    toned('strong', assignmentHeading(assignment)),
+    ...alignColumns(rows).map((row) => plain(`  ${row}`)),
+    toned('dim', `  hand it in: ${programName()} submit ${assignment.id}`),
+  ]
 }
 
 function statusText(

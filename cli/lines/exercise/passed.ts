@@ -3,6 +3,7 @@
 import { count } from '../../../src/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import type { CheckReport, Cost } from '../../../src/exercise/exercise.ts'
+import { privatePartOf } from '../../../src/exercise/handoutRecord.ts'
 import { checkLines, labelled, mark, type ReportOptions } from './reportOptions.ts'
 
 /**
@@ -13,12 +14,20 @@ export function passedLines(report: CheckReport, options: ReportOptions): Line[]
   const points = report.checks.reduce((sum, check) => sum + check.points, 0)
   const earned = report.checks.reduce((sum, check) => sum + check.earned, 0)
   const score = points === 0 ? '' : ` ${earned} of ${count(points, 'point')}.`
+  const unseen = options.exercise && privatePartOf(options.exercise)
   return [
     [
       ...toned('good', `${mark('✓', options)} `),
       ...toned('strong', `All ${report.checks.length} checks held.${score}`),
     ],
     plain(''),
+    ...listed(
+      'Grading',
+      unseen === null
+        ? []
+        : [`adds ${count(unseen.checks, 'private check')}, worth ${count(unseen.points, 'point')}`],
+      options,
+    ),
     ...listed('Shown', shownIn(report), options),
     ...listed('Not shown', options.exercise?.notShown ?? [], options),
     ...listed('Reference', costsOf(report), options),

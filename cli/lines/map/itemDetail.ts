@@ -3,15 +3,19 @@
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { wrapSpans } from '../../../src/draw/wrap.ts'
 import { exerciseMinutes } from '../../../src/exercise/exerciseMinutes.ts'
-import { dateOf } from '../../../src/lesson/currentCourse.ts'
+import { assignmentsWith } from '../../../src/lesson/assignments.ts'
+import { currentCourse, dateOf } from '../../../src/lesson/currentCourse.ts'
 import { prerequisitesText } from '../../../src/lesson/prerequisites.ts'
+import { assignmentHeading } from '../exercise/assignmentLines.ts'
 import { cellsDone, isInProgress, type MapItem, numberOf, titleOf } from './mapItems.ts'
 
 /** Renders the preview in at most `height` lines, dropping whole sentences that don't fit. */
 export function itemDetail(item: MapItem, width: number, height: number): Line[] {
   const needs = item.kind === 'lesson' ? prerequisitesText(item.lesson) : null
+  const assignments = item.kind === 'exercise' ? assignmentsWith(item.id, currentCourse().assignments) : []
   const head = [
     toned('strong', item.kind === 'lesson' ? `${numberOf(item)} ${titleOf(item)}` : titleOf(item)),
+    ...assignments.flatMap((one) => wrapSpans(toned('accent', assignmentHeading(one)), width)),
     ...wrapSpans(toned('dim', factsOf(item)), width),
     ...(needs === null ? [] : wrapSpans(toned('dim', needs), width)),
   ].slice(0, Math.max(0, height))

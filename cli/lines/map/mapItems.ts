@@ -4,7 +4,8 @@ import { type Line, plain, type Tone, toned } from '../../../src/base/view.ts'
 import { justify, textWidth } from '../../../src/draw/wrap.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
 import { exerciseMinutes } from '../../../src/exercise/exerciseMinutes.ts'
-import { lessonNumber } from '../../../src/lesson/currentCourse.ts'
+import { assignmentsWith } from '../../../src/lesson/assignments.ts'
+import { currentCourse, lessonNumber } from '../../../src/lesson/currentCourse.ts'
 import { exerciseNumber, exercisesOf, lessonOf } from '../../../src/lesson/exerciseOrder.ts'
 import { type Lesson, runsOfUnits } from '../../../src/lesson/lesson.ts'
 import { EVERYTHING } from '../../../src/lesson/parsePaths.ts'
@@ -133,7 +134,9 @@ export function itemLine(item: MapItem, isMarked: boolean, width: number): Line 
     ...(item.kind === 'lesson' ? [...toned('dim', `${numberOf(item)} `), ...plain(titleOf(item))] : []),
     ...(item.kind === 'exercise' ? [...toned('dim', ' └ '), ...plain(exerciseName(item))] : []),
   ]
-  return justify(left, toned('dim', progressLabel(item)), width)
+  const assignments = item.kind === 'exercise' ? assignmentsWith(item.id, currentCourse().assignments) : []
+  const tags = assignments.flatMap(({ id }) => toned('accent', `${id}  `))
+  return justify(left, [...tags, ...toned('dim', progressLabel(item))], width)
 }
 
 function signOf(item: MapItem): readonly [string, Tone] {

@@ -1,0 +1,166 @@
+/** The `submit` command, which checks the answers to an assignment and packs them into the file to upload. */
+
+import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { count } from '../../../src/base/verdict.ts'
+import { type Line, plain, toned } from '../../../src/base/view.ts'
+import { safeLine, wrapSpans } from '../../../src/draw/wrap.ts'
+import { checkExercise } from '../../../src/exercise/check/checker.ts'
+import type { CheckReport, Exercise } from '../../../src/exercise/exercise.ts'
+import { privatePartOf } from '../../../src/exercise/handoutRecord.ts'
+import type { SourceFile } from '../../../src/exercise/solution.ts'
+import { assembleAnswer } from '../../../src/grade/assembleAnswer.ts'
+import { readZip, ZipProblem } from '../../../src/grade/readZip.ts'
+import { scoreIn } from '../../../src/grade/studentView.ts'
+import { readSubmittedFiles } from '../../../src/grade/submittedFiles.ts'
+import { writeZip } from '../../../src/grade/writeZip.ts'
+import { type Assignment, isOverdue } from '../../../src/lesson/assignments.ts'
+import { displayPath } from '../../../src/workspace/displayPath.ts'
+import { explainFileErrors } from '../../../src/workspace/fileErrors.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { recordCheck } from '../../../src/workspace/recordCheck.ts'
+import { temporaryFolder } from '../../../src/workspace/temporaryFolder.ts'
+import { hasAnswer, openAnswer, workspaceFolder } from '../../../src/workspace/workspace.ts'
+import { exercisesOfAssignment, findAssignment } from '../../course/findAssignment.ts'
+import { readExercises } from '../../course/readExercises.ts'
+import { UsageProblem } from '../../errors.ts'
+import { assignmentHeading } from '../../lines/exercise/assignmentLines.ts'
+import { firstFailure } from '../../lines/exercise/report.ts'
+import { type CliCommand, EXIT, type Io, print, printJson } from '../command.ts'
+import { reportToJson } from './reportToJson.ts'
+
+export const submit: CliCommand = {
+  usage: 'submit [assignment]',
+  says: 'check your answers to an assignment, and write the file to upload. It sends nothing, and writes the file even if checks fail',
+  summary: 'write the file to hand in for an assignment',
+  options: [
+    ['-o, --output <file>', 'the zip archive to write (default: ASSIGNMENT.zip)'],
+    ['--json', 'print JSON'],
+  ],
+  async run(io, [word], options) {
+    const assignment = findAssignment(word)
+    const exercises = exercisesOfAssignment(assignment, readExercises())
+    const file = resolve(typeof options['output'] === 'string' ? options['output'] : `${assignment.id}.zip`)
+    requireTarget(io, file, exercises)
+    const answers = exercises.map((exercise) => ({ exercise, files: readAnswer(io, exercise) }))
+    if (answers.every(({ files }) => files.length === 0))
+      throw new UsageProblem(
+        `there is nothing to submit: you haven't changed the starter code of ${assignment.id} in ${displayPath(join(workspaceFolder(io.workspace), 'answers'))}`,
+        `start with: ${programName()} check ${exercises[0]!.id} --watch`,
+      )
+    const say = (lines: readonly Line[]): void => print(io, options['json'] === true ? [] : lines)
+    say([...wrapSpans(toned('strong', assignmentHeading(assignment)), io.columns), plain('')])
+    const reports: (CheckReport | null)[] = []
+    for (const { exercise, files } of answers) {
+      reports.push(files.length === 0 ? null : await checkCopy(io, exercise, files))
+      say(resultLines(exercise, reports.at(-1)!, io.columns))
+    }
+    const entries = answers.flatMap(({ exercise, files }) =>
+      files.map(({ name, text }) => [`${exercise.id}/${name}`, text] as const),
+    )
+    io.writeFile(file, writeZip(Object.fromEntries(entries)))
+    const paths = entries.map(([path]) => path)
+    say(closingLines(assignment, file, paths, io.columns))
+    if (options['json'] === true)
+      printJson(io, {
+        assignment: assignment.id,
+        file,
+        files: paths,
+        exercises: exercises.map(({ id }, i) => ({ id, report: reports[i] && reportToJson(reports[i]) })),
+      })
+    return reports.every((report) => report?.verdict === 'passed') ? EXIT.good : EXIT.failed
+  },
+}
+
+/** Throws `UsageProblem` unless `file` is a new zip archive or an earlier submission of these exercises. */
+function requireTarget(io: Io, file: string, exercises: readonly Exercise[]): void {
+  if (!/\.zip$/i.test(file))
+    throw new UsageProblem(`${displayPath(file)} doesn't end in .zip`, 'name a file such as -o hw1.zip')
+  io.requireWritable(file)
+  if (!existsSync(file)) return
+  try {
+    const paths = readZip(explainFileErrors(file, () => readFileSync(file))).map(({ path }) => path)
+    if (paths.every((path) => exercises.some(({ id }) => path.startsWith(`${id}/`)))) return
+  } catch (error) {
+    if (!(error instanceof ZipProblem)) throw error
+  }
+  throw new UsageProblem(
+    `${displayPath(file)} exists, and isn't an earlier submission of this assignment`,
+    'move it, or choose another name with -o FILE',
+  )
+}
+
+/** Returns `start.ts` and the files that it imports, or nothing if the starter code is unchanged. */
+function readAnswer(io: Io, exercise: Exercise): readonly SourceFile[] {
+  const workspace = { folder: workspaceFolder(io.workspace) }
+  if (!hasAnswer(workspace, exercise)) return []
+  const folder = dirname(openAnswer(workspace, exercise))
+  const code = explainFileErrors(folder, () => readSubmittedFiles(folder)).files.filter(
+    ({ text, problem }) => (text ?? problem) !== null,
+  )
+  const entry = code.find(({ path }) => path === 'start.ts')!
+  const { used } = assembleAnswer(entry, code)
+  // A link or an oversized file matters only if the answer needs it, and the check then reports the import.
+  if (entry.problem !== null)
+    throw new UsageProblem(
+      `${displayPath(join(folder, entry.path))} cannot be submitted: ${entry.problem}`,
+      'replace it with an ordinary file of at most 1 MB',
+    )
+  return used.map(({ path, text }) => ({ name: path, text: text! }))
+}
+
+/** Checks a copy of exactly the files to be submitted, so that the student sees what the grader will see. */
+async function checkCopy(io: Io, exercise: Exercise, files: readonly SourceFile[]): Promise<CheckReport> {
+  const folder = temporaryFolder()
+  try {
+    for (const { name, text } of files) io.writeFile(join(folder, name), text)
+    const report = await checkExercise(exercise, join(folder, 'start.ts'), { types: false })
+    const warning = recordCheck(io.workspace, exercise, report)
+    if (warning !== null) io.err(`${warning}\n`)
+    return report
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+function resultLines(exercise: Exercise, report: CheckReport | null, width: number): readonly Line[] {
+  const lines = (isPassed: boolean, result: string, details: readonly string[]): readonly Line[] => [
+    ...wrapSpans(
+      toned(isPassed ? 'good' : 'bad', `${isPassed ? '✓' : '✗'} ${exercise.id}: ${result}`),
+      width,
+    ),
+    ...details.flatMap((text) =>
+      wrapSpans(plain(safeLine(text)), width, { first: plain('  '), rest: plain('  ') }),
+    ),
+  ]
+  if (report === null) return lines(false, 'not started', ["It isn't in the file, and will earn no points."])
+  const { problem, checks, verdict } = report
+  if (problem !== null)
+    return lines(false, "doesn't run, and will earn no points", [
+      `${problem.place === null ? '' : `${problem.place}: `}${problem.message}`,
+    ])
+  const { earned, most } = scoreIn(checks)
+  const failed = firstFailure(report)
+  const unseen = privatePartOf(exercise)
+  return lines(verdict === 'passed', `${earned} of ${most} points${unseen ? ' in the public checks' : ''}`, [
+    ...(failed === null
+      ? []
+      : [`It fails "${failed.name}". For details: ${programName()} check ${exercise.id}`]),
+    ...(unseen === null
+      ? []
+      : [`Grading adds ${count(unseen.checks, 'private check')}, worth ${count(unseen.points, 'point')}.`]),
+  ])
+}
+
+function closingLines(assignment: Assignment, file: string, paths: readonly string[], width: number): Line[] {
+  return [
+    plain(''),
+    [...plain('Wrote '), ...toned('code', displayPath(file))],
+    ...wrapSpans(toned('dim', `It contains ${safeLine(paths.join(', '))}.`), width),
+    ...wrapSpans(
+      plain('Nothing has been sent. Upload this file to your course, without unpacking it.'),
+      width,
+    ),
+    ...(isOverdue(assignment, new Date()) ? [toned('warn', `It was due on ${assignment.due}.`)] : []),
+  ]
+}

@@ -1,0 +1,37 @@
+/** Finds the solutions of assigned exercises that students can read despite the handout. */
+
+import { decodeText } from '../../../src/base/decodeText.ts'
+import type { Exercise } from '../../../src/exercise/exercise.ts'
+import { exerciseFolders } from '../../../src/exercise/exerciseFolders.ts'
+import { readSolution } from '../../../src/exercise/solution.ts'
+import { findCopiesOf } from '../../../src/grade/findCopies.ts'
+import { readStarter } from '../../../src/grade/referenceCode.ts'
+import type { HandoutFiles } from './selectFiles.ts'
+
+/** Returns one sentence per leak. `own` are the exercises that the course itself defines. */
+export function findLeaks(
+  files: HandoutFiles,
+  assigned: readonly Exercise[],
+  own: readonly Exercise[],
+): readonly string[] {
+  const texts = [...files]
+    .filter(([name]) => /\.(?:[cm]?[jt]s|md|txt)$/.test(name))
+    .map(([name, bytes]) => [{ name, text: decodeText(bytes) }])
+  return assigned.flatMap((exercise) => {
+    const { id } = exercise
+    if (!own.includes(exercise))
+      return `${id} is a built-in exercise, so its solution comes with Splitbrain. To change its rules: new variant ${id}`
+    const builtIn = exerciseFolders().filter((one) => one.id === id)
+    const solution = readSolution(exercise)
+    const isUnchanged = builtIn.some((one) => JSON.stringify(readSolution(one)) === JSON.stringify(solution))
+    const shares = findCopiesOf(solution, texts, readStarter(exercise))
+    return [
+      ...(isUnchanged ? [`${id} still has the solution of the built-in exercise, which is public`] : []),
+      ...texts
+        .filter((_, i) => shares[i] !== null)
+        .map(
+          ([file]) => `${file!.name} is handed out, and shares most of its code with the solution of ${id}`,
+        ),
+    ]
+  })
+}

@@ -1,0 +1,85 @@
+/** The `handout` command, which writes and verifies the students' copy of a course. */
+
+import { rmSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { count } from '../../../src/base/verdict.ts'
+import { type Line, plain, type Tone, toned } from '../../../src/base/view.ts'
+import { safeLine, wrapSpans } from '../../../src/draw/wrap.ts'
+import { readHandoutRecord } from '../../../src/exercise/handoutRecord.ts'
+import { currentCourse } from '../../../src/lesson/currentCourse.ts'
+import { displayPath } from '../../../src/workspace/displayPath.ts'
+import { programName } from '../../../src/workspace/programName.ts'
+import { temporaryFolder } from '../../../src/workspace/temporaryFolder.ts'
+import { exercisesOfAssignment } from '../../course/findAssignment.ts'
+import { readExercises } from '../../course/readExercises.ts'
+import { UsageProblem } from '../../errors.ts'
+import { type CliCommand, EXIT, print, printJson } from '../command.ts'
+import { findLeaks } from './findLeaks.ts'
+import { selectFiles } from './selectFiles.ts'
+import { verifyHandout } from './verifyHandout.ts'
+import { requireReplaceable, writeHandout } from './writeHandout.ts'
+
+export const handout: CliCommand = {
+  usage: 'handout <folder>',
+  says: "for instructors: write the students' copy of your course to this folder, without its solutions, known answers and private checks, and verify that the copy works. Run it again to update the copy",
+  summary: "for instructors: write the students' copy",
+  options: [['--json', 'print JSON']],
+  async run(io, [word], options) {
+    const course = currentCourse()
+    if (course.id === null || readHandoutRecord(course.folder) !== null)
+      throw new UsageProblem(
+        course.id === null
+          ? 'handout copies a course of your own, but the built-in course is selected'
+          : `the selected course, ${displayPath(course.folder)}, is itself a handout`,
+        'name your course with --course COURSE; the other folder is where the copy goes',
+      )
+    const target = resolve(word!)
+    const all = readExercises()
+    const assigned = new Set((course.assignments ?? []).flatMap((one) => exercisesOfAssignment(one, all)))
+    const own = all.filter(({ folder }) => dirname(folder) === join(course.folder, 'exercises'))
+    const { files, omitted } = selectFiles(course, own, all, target)
+    requireReplaceable(io, target, course.folder, files)
+    const staging = temporaryFolder()
+    let problems: readonly string[]
+    try {
+      const copy = join(staging, basename(course.folder))
+      writeHandout(io, copy, files, own)
+      problems = await verifyHandout(copy, own, (step) => io.err(`checking ${step}\n`))
+    } finally {
+      rmSync(staging, { recursive: true, force: true })
+    }
+    const isGood = problems.length === 0
+    if (isGood) writeHandout(io, target, files, own)
+    const warnings = findLeaks(files, [...assigned], own)
+    const list = (heading: string, items: readonly string[], tone: Tone): readonly Line[] =>
+      items.length === 0
+        ? []
+        : [
+            toned('strong', heading),
+            ...items.flatMap((item) =>
+              wrapSpans(toned(tone, safeLine(item)), io.columns, { first: plain('  '), rest: plain('    ') }),
+            ),
+            plain(''),
+          ]
+    if (options['json'] === true)
+      printJson(io, { folder: target, ok: isGood, files: [...files.keys()], omitted, warnings, problems })
+    else if (isGood)
+      print(io, [
+        ...list('Left out', omitted, 'plain'),
+        ...list('Students can still find these solutions', warnings, 'warn'),
+        toned('good', `Wrote ${count(files.size, 'file')} to ${displayPath(target)}`),
+        ...wrapSpans(
+          plain(
+            'In the copy, your lessons run, your solutions pass and your starters fail. Share this folder; its README.md tells students how to begin. Keep the original for grading.',
+          ),
+          io.columns,
+        ),
+      ])
+    else
+      print(io, [
+        ...list("The students' copy doesn't work, so nothing was written", problems, 'bad'),
+        plain(`Check the original first: ${programName()} audit`),
+      ])
+    return isGood ? EXIT.good : EXIT.failed
+  },
+}

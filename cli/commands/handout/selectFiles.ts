@@ -1,0 +1,148 @@
+/**
+ * Selects the files of a course that students receive. A file is withheld unless a rule includes it, so that
+ * stray copies of a solution, notes and grades stay with the instructor.
+ */
+
+import { existsSync, realpathSync, statSync } from 'node:fs'
+import { basename, dirname, join, relative, resolve, sep } from 'node:path'
+import { parseDocument } from 'yaml'
+import { decodeText } from '../../../src/base/decodeText.ts'
+import { courseProtocols } from '../../../src/course/courseProtocols.ts'
+import { courseFileNames, readCourseFile } from '../../../src/courseFiles.ts'
+import { startFiles } from '../../../src/exercise/answerFiles.ts'
+import { bundleChecks } from '../../../src/exercise/bundleChecks.ts'
+import type { Exercise } from '../../../src/exercise/exercise.ts'
+import { checksFile, ExerciseProblem } from '../../../src/exercise/exerciseFolders.ts'
+import { PRIVATE_CHECKS } from '../../../src/exercise/privateChecks.ts'
+import { referenceShares } from '../../../src/grade/referenceCode.ts'
+import { COURSE_FILE, type CourseFolder, unlistedLessons } from '../../../src/lesson/courseFolder.ts'
+import { gettingStarted } from '../../../src/lesson/gettingStarted.ts'
+import { readLessons } from '../../course/readLessons.ts'
+
+/** File contents by their path in the course. */
+export type HandoutFiles = ReadonlyMap<string, Uint8Array>
+
+interface Selection {
+  readonly files: HandoutFiles
+  /** The course's files that the copy lacks. A folder from which nothing is copied is listed as one path. */
+  readonly omitted: readonly string[]
+}
+
+/** The folders that are copied whole, apart from drafts and guides for the author. */
+export const PUBLIC_FOLDERS = ['lessons', 'protocols', 'pages']
+const PUBLIC_FILES = /^(?:package\.json|(?:LICEN[CS]E|COPYING)(?:\.\w+)?)$/
+const SECRET = new RegExp(`/hidden/(?:(?:solution|wrong|right|equivalent)(?:\\.\\w+$|/)|${PRIVATE_CHECKS}$)`)
+
+/** `own` are the course's own exercises among `all`. Throws `ExerciseProblem` if a public check needs a secret. */
+export function selectFiles(
+  course: CourseFolder,
+  own: readonly Exercise[],
+  all: readonly Exercise[],
+  target: string,
+): Selection {
+  const root = course.folder
+  const drafts = unlistedLessons(course).map((file) => join(root, 'lessons', file))
+  const isForAuthor = (path: string): boolean =>
+    drafts.includes(path) ||
+    /^(?:lessons|protocols)\/(?:README\.md$|.*\.test\.ts$)/.test(relative(root, path))
+  const general = [
+    ...courseFileNames(root).flatMap((name) => (PUBLIC_FILES.test(name) ? join(root, name) : [])),
+    ...PUBLIC_FOLDERS.flatMap((name) => filesBelow(join(root, name))).filter((path) => !isForAuthor(path)),
+  ]
+  const needed = own.flatMap((exercise) => publicFiles(exercise, root))
+  const paths = [...general.filter((path) => !isUnusedSolution(path, general, own, root)), ...needed]
+  const files = new Map<string, Uint8Array>(paths.map((path) => [relative(root, path), readCourseFile(path)]))
+  files.set(COURSE_FILE, Buffer.from(courseFileWithId(course)))
+  const omitted = omittedBelow(root, '', [...files.keys()]).filter((path) => resolve(root, path) !== target)
+  files.set('README.md', Buffer.from(readme(course, all)))
+  return { files: new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1))), omitted }
+}
+
+/** Returns the task, the starter, the scenarios, the public checks, and the files that these refer to. */
+function publicFiles(exercise: Exercise, root: string): readonly string[] {
+  const { folder, scenarios } = exercise
+  const checks = checksFile(exercise)
+  const imported = bundleChecks(checks).inputs.map((path) => resolve(dirname(checks), path))
+  const secret = imported.find(
+    (path) => SECRET.test(`/${relative(root, path)}`) || !path.startsWith(root + sep),
+  )
+  if (secret !== undefined)
+    throw new ExerciseProblem(
+      folder,
+      `the public checks import ${relative(folder, secret)}, which students don't receive`,
+      `move what they need into another file in hidden/, or move those checks to hidden/${PRIVATE_CHECKS}`,
+    )
+  const texts = [exercise.task, ...imported.map((path) => decodeText(readCourseFile(path)))]
+  const isAttachment = (path: string): boolean =>
+    !/\.[cm]?[jt]s$|\.md$/.test(path) &&
+    !SECRET.test(`/${relative(root, path)}`) &&
+    texts.some((text) => text.includes(basename(path)))
+  return [
+    ...['task.md', ...scenarios].map((name) => join(folder, name)),
+    ...startFiles(exercise).map(({ path }) => path),
+    ...imported,
+    ...[join(dirname(checks), '__snapshots__', `${basename(checks)}.snap`)].filter(existsSync),
+    ...filesBelow(folder).filter(isAttachment),
+  ]
+}
+
+/** Returns true for a protocol that gives away a solution and that no lesson or other protocol refers to. */
+function isUnusedSolution(
+  path: string,
+  general: readonly string[],
+  own: readonly Exercise[],
+  root: string,
+): boolean {
+  if (dirname(path) !== join(root, 'protocols')) return false
+  const code = [{ name: basename(path), text: decodeText(readCourseFile(path)) }]
+  if (own.every((exercise) => referenceShares([code], exercise)[0] === null)) return false
+  const names = courseProtocols()
+    .filter(({ file }) => basename(file) === basename(path))
+    .map(({ protocol }) => `cluster ${protocol.name}`)
+  const mentions = [...names, `/${basename(path, '.ts')}`]
+  return !general.some((other) => {
+    const text = other === path || !/\.(?:md|ts)$/.test(other) ? '' : decodeText(readCourseFile(other))
+    return mentions.some((words) => text.includes(words))
+  })
+}
+
+/** Adds the id if it is missing, because it would otherwise follow the name of each student's folder. */
+function courseFileWithId({ folder, id, title }: CourseFolder): string {
+  const file = join(folder, COURSE_FILE)
+  const text = existsSync(file) ? decodeText(readCourseFile(file)) : `title: ${JSON.stringify(title)}\n`
+  const document = parseDocument(text)
+  if (document.has('id')) return text
+  document.set('id', id)
+  return document.toString({ lineWidth: 0 })
+}
+
+function readme({ folder, title, assignments }: CourseFolder, exercises: readonly Exercise[]): string {
+  const own = filesBelow(join(folder, 'pages')).find((path) => /\/(?:\d+-)?getting-started\.md$/.test(path))
+  if (own !== undefined) return decodeText(readCourseFile(own))
+  const [assignment] = assignments ?? []
+  return gettingStarted({
+    course: title,
+    lesson: readLessons().lessons[0]?.id,
+    exercise: assignment?.exercises[0]?.id ?? exercises[0]?.id,
+    assignment: assignment?.id,
+  })
+}
+
+/** Lists the files at or below `path`, following links but skipping dotfiles and installed packages. */
+function filesBelow(path: string, ancestors: readonly string[] = []): readonly string[] {
+  const stats = statSync(path, { throwIfNoEntry: false })
+  if (stats?.isFile()) return [path]
+  if (!stats?.isDirectory() || basename(path) === 'node_modules') return []
+  const real = realpathSync(path)
+  if (ancestors.includes(real)) return []
+  return courseFileNames(path).flatMap((name) => filesBelow(join(path, name), [...ancestors, real]))
+}
+
+function omittedBelow(root: string, folder: string, included: readonly string[]): readonly string[] {
+  return courseFileNames(join(root, folder)).flatMap((name) => {
+    const path = join(folder, name)
+    if (included.includes(path) || name === 'node_modules') return []
+    if (included.some((one) => one.startsWith(path + sep))) return omittedBelow(root, path, included)
+    return statSync(join(root, path), { throwIfNoEntry: false })?.isDirectory() ? path + sep : path
+  })
+}

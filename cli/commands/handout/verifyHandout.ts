@@ -1,0 +1,54 @@
+/** Verifies the students' copy of a course by using it as a student would. */
+
+import { spawnSync } from 'node:child_process'
+import { basename, dirname, join } from 'node:path'
+import process from 'node:process'
+import { startFiles } from '../../../src/exercise/answerFiles.ts'
+import { rightProblems, startProblems } from '../../../src/exercise/audit/problems.ts'
+import { Checker } from '../../../src/exercise/check/checker.ts'
+import type { Exercise } from '../../../src/exercise/exercise.ts'
+import { loadExercise } from '../../../src/exercise/loadExercise.ts'
+import { hasSolution, solutionFiles } from '../../../src/exercise/solution.ts'
+import { packageRoot } from '../../../src/packageRoot.ts'
+
+/** Returns the problems of the copy in `folder`. `originals` are the instructor's exercises, with solutions. */
+export async function verifyHandout(
+  folder: string,
+  originals: readonly Exercise[],
+  onStep: (name: string) => void,
+): Promise<readonly string[]> {
+  onStep('the lessons')
+  const problems = [...lessonProblems(folder)]
+  for (const original of originals) {
+    onStep(original.id)
+    const found = await exerciseProblems(join(folder, 'exercises', basename(original.folder)), original)
+    problems.push(...found.map((problem) => `${original.id}: ${problem}`))
+  }
+  return problems
+}
+
+/** Audits the lessons in another process, because this one has already loaded the original's protocols. */
+function lessonProblems(folder: string): readonly string[] {
+  const program = join(packageRoot(), 'cli', 'splitbrain.cjs')
+  const flags = ['--course', folder, '--workspace', dirname(folder)]
+  const { status, stdout, stderr } = spawnSync(process.execPath, [program, ...flags, 'audit', '--lessons'], {
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
+  if (status === 0) return []
+  const report = (stdout.trim() || stderr.trim() || 'the audit was stopped').replaceAll(`${folder}/`, '')
+  return report.split('\n').filter((line) => line.trim() !== '')
+}
+
+async function exerciseProblems(folder: string, original: Exercise): Promise<readonly string[]> {
+  if (!hasSolution(original)) return ['it has no hidden/solution.ts to verify the copy with']
+  const copy = loadExercise(folder)
+  const checker = new Checker(copy)
+  try {
+    const start = await checker.check(startFiles(copy)[0]!.path, { types: false, stopAtFirst: true })
+    const solution = await checker.check(solutionFiles(original)[0]!.path, { types: false })
+    return [...startProblems(start), ...rightProblems('solution.ts', solution)]
+  } finally {
+    await checker.close()
+  }
+}

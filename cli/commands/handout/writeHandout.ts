@@ -1,0 +1,83 @@
+/** Writes or updates a handout folder, without ever discarding a file that someone added or edited there. */
+
+import { createHash } from 'node:crypto'
+import { existsSync, readdirSync, rmdirSync, rmSync, statSync } from 'node:fs'
+import { dirname, join, relative, resolve, sep } from 'node:path'
+import { courseFileNames, readCourseFile } from '../../../src/courseFiles.ts'
+import type { Exercise } from '../../../src/exercise/exercise.ts'
+import {
+  HANDOUT_FILE,
+  type HandoutRecord,
+  privatePartOf,
+  readHandoutRecord,
+} from '../../../src/exercise/handoutRecord.ts'
+import { displayPath } from '../../../src/workspace/displayPath.ts'
+import { followLinks } from '../../../src/workspace/writeAtomically.ts'
+import { UsageProblem } from '../../errors.ts'
+import type { Io } from '../command.ts'
+import { type HandoutFiles, PUBLIC_FOLDERS } from './selectFiles.ts'
+
+/** Throws `UsageProblem` unless `target` is new, empty, or an earlier handout whose files are unedited. */
+export function requireReplaceable(io: Io, target: string, course: string, files: HandoutFiles): void {
+  io.requireWritable(join(target, HANDOUT_FILE))
+  const [first] = relative(followLinks(course), followLinks(target)).split(sep)
+  if (['', 'exercises', ...PUBLIC_FOLDERS].includes(first!))
+    throw new UsageProblem(
+      `${displayPath(target)} is part of the course itself`,
+      "name a new folder for the students' copy, such as ../handout",
+    )
+  const earlier = readHandoutRecord(target)
+  if (earlier === null && courseFileNames(target).length > 0)
+    throw new UsageProblem(
+      `${displayPath(target)} has files in it, and is not an earlier handout`,
+      'name a new or empty folder',
+    )
+  const edited = [...new Set([...files.keys(), ...writtenFiles(target)])].find((path) => {
+    const stats = statSync(join(target, path), { throwIfNoEntry: false })
+    if (!stats?.isFile()) return stats !== undefined
+    const found = hashOf(readCourseFile(join(target, path)))
+    return found !== earlier?.files[path] && !(files.has(path) && found === hashOf(files.get(path)!))
+  })
+  if (edited !== undefined)
+    throw new UsageProblem(
+      `${displayPath(join(target, edited))} was changed in the handout, and updating the handout would discard that`,
+      'make the change in the original course, then delete this file',
+    )
+}
+
+/** Writes the files and the record, and removes the files of an earlier handout that are no longer included. */
+export function writeHandout(io: Io, target: string, files: HandoutFiles, own: readonly Exercise[]): void {
+  for (const path of writtenFiles(target)) if (!files.has(path)) remove(join(target, path), target)
+  const record: HandoutRecord = {
+    schemaVersion: 1,
+    withheld: Object.fromEntries(
+      own.flatMap((exercise) => {
+        const part = privatePartOf(exercise)
+        return part === null ? [] : [[exercise.id, part]]
+      }),
+    ),
+    files: Object.fromEntries([...files].map(([path, bytes]) => [path, hashOf(bytes)])),
+  }
+  for (const [path, bytes] of files) io.writeFile(join(target, path), bytes)
+  io.writeFile(join(target, HANDOUT_FILE), `${JSON.stringify(record, null, 2)}\n`)
+}
+
+function writtenFiles(target: string): readonly string[] {
+  const paths = Object.keys(readHandoutRecord(target)?.files ?? {})
+  return paths.filter((path) => resolve(target, path).startsWith(target + sep))
+}
+
+/** Also removes the folders that become empty, because an empty exercise folder makes a course invalid. */
+function remove(file: string, root: string): void {
+  rmSync(file, { force: true })
+  for (
+    let at = dirname(file);
+    at !== root && existsSync(at) && readdirSync(at).length === 0;
+    at = dirname(at)
+  )
+    rmdirSync(at)
+}
+
+function hashOf(bytes: Uint8Array): string {
+  return createHash('sha256').update(bytes).digest('hex').slice(0, 16)
+}

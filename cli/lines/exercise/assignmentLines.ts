@@ -1,0 +1,34 @@
+/** Formats assignments for the course map and for commands. */
+import { type Line, toned } from '../../../src/base/view.ts'
+import { justify } from '../../../src/draw/wrap.ts'
+import type { Assignment } from '../../../src/lesson/assignments.ts'
+import type { Progress } from '../../../src/workspace/progress.ts'
+
+/** Returns a heading such as `hw1: Clocks, due 2027-03-01`. */
+export function assignmentHeading({ id, title, due }: Assignment): string {
+  return `${id}${title === id ? '' : `: ${title}`}${due === null ? '' : `, due ${due}`}`
+}
+
+const MAX_ROWS = 3
+
+/** Renders rows such as `hw1 due 2027-03-01   1 of 2`, starting near the first unfinished assignment. */
+export function assignmentRows(
+  assignments: readonly Assignment[],
+  progress: Progress,
+  width: number,
+): Line[] {
+  const passedIn = ({ exercises }: Assignment): number =>
+    exercises.filter(({ id }) => progress.exercises[id]?.passed === true).length
+  const open = assignments.findIndex((one) => passedIn(one) < one.exercises.length)
+  const last = Math.max(0, assignments.length - MAX_ROWS)
+  return assignments
+    .slice(open < 0 ? last : Math.min(open, last))
+    .slice(0, MAX_ROWS)
+    .map((one) =>
+      justify(
+        toned('accent', `${one.id}${one.due === null ? '' : ` due ${one.due}`}`),
+        toned('dim', `${passedIn(one)} of ${one.exercises.length}`),
+        width,
+      ),
+    )
+}
