@@ -1,0 +1,268 @@
+/** Follows exercises/ASSIGNMENTS.md with its own examples, from a graded variant to marks and feedback. */
+import { spawnSync } from 'node:child_process'
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+} from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { afterAll, describe, expect, test } from 'vitest'
+import { parseCsv } from '../../../src/grade/csv.ts'
+import { readZip } from '../../../src/grade/readZip.ts'
+import { AnswerFolder } from '../../exercise/answers.ts'
+import { Program } from '../../queue/program.ts'
+import { startRedis } from '../../queue/startRedis.ts'
+
+const ROOT = fileURLToPath(new URL('../../../', import.meta.url))
+const GUIDE = readFileSync(join(ROOT, 'exercises/ASSIGNMENTS.md'), 'utf8')
+const PRIVATE = 'reports the tokens that are left'
+const EXERCISE = 'course/exercises/07-token-bucket'
+const folder = new AnswerFolder()
+afterAll(() => folder.remove())
+
+const at = (path: string) => join(folder.folder, path)
+const read = (path: string) => readFileSync(at(path), 'utf8')
+const builtIn = (path: string) => readFileSync(join(ROOT, 'exercises', path), 'utf8')
+const filesIn = (path: string) =>
+  (readdirSync(at(path), { recursive: true }) as string[])
+    .filter((one) => statSync(at(`${path}/${one}`)).isFile())
+    .sort()
+
+function example(name: string): string {
+  const [, , text] = new RegExp(`<!-- example: ${name} -->\\n(\`{3,})\\w*\\n([^]*?)^\\1$`, 'm').exec(GUIDE)!
+  return text!
+}
+
+function run(who: string, ...words: string[]) {
+  const flags = ['--course', who === 'teacher' ? 'course' : 'handout', '--workspace', `homes/${who}`]
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [join(ROOT, 'cli/splitbrain.cjs'), ...flags, ...words],
+    {
+      encoding: 'utf8',
+      cwd: folder.folder,
+    },
+  )
+  return { code: status, out: stdout, all: (stdout + stderr).replace(/\s+/g, ' ') }
+}
+
+const moodle = (name: string) => `class/${name}_assignsubmission_file`
+const answer = (who: string, path: string, text: string) =>
+  folder.write(`homes/${who}/courses/ds/answers/${path}`, text)
+const GRADE = ['grade', at('class'), '--assignment', 'hw1', '--moodle', at('worksheet.csv')]
+
+describe('an assignment with a private check', { timeout: 300_000 }, () => {
+  test('a variant of a built-in exercise passes its audit', () => {
+    folder.write(
+      'course/course.yaml',
+      `title: Systems\nid: ds\nlessons: [first-faults]\n${example('course.yaml')}`,
+    )
+    expect(run('teacher', 'new', 'variant', 'token-bucket').code).toBe(0)
+    const [before, after] = example('hidden/solution.ts')
+      .split('\n')
+      .map((line) => line.slice(2))
+    folder.write(
+      `${EXERCISE}/hidden/solution.ts`,
+      read(`${EXERCISE}/hidden/solution.ts`).replace(before!, after!),
+    )
+    folder.write(
+      `${EXERCISE}/task.md`,
+      read(`${EXERCISE}/task.md`).replace('## Rules\n\n', `$&${example('task.md')}`),
+    )
+    for (const name of ['hidden/private.test.ts', 'hidden/wrong.md'])
+      folder.write(`${EXERCISE}/${name}`, example(name))
+    const audit = run('teacher', 'audit', 'token-bucket')
+    expect(audit.all).toContain(`✓ built-in ${PRIVATE}`)
+    expect(audit.code).toBe(0)
+  })
+
+  test('check runs no private check, even in the original course', () => {
+    const { code, out } = run(
+      'teacher',
+      'check',
+      'token-bucket',
+      join(ROOT, 'exercises/07-token-bucket/hidden/solution.ts'),
+    )
+    expect(out).not.toContain(PRIVATE)
+    expect(out).toContain('adds 1 private check, worth 8 points')
+    expect(code).toBe(0)
+  })
+
+  test('the handout has the public files and nothing else', () => {
+    for (const stray of [
+      'notes.md',
+      'exercises/07-token-bucket/hidden/draft.ts',
+      'exercises/07-token-bucket/solution-old.ts',
+    ])
+      folder.write(`course/${stray}`, read(`${EXERCISE}/hidden/solution.ts`))
+    const { code, all } = run('teacher', 'handout', 'handout')
+    expect(all).toContain('vector-clock is a built-in exercise, so its solution comes with Splitbrain')
+    expect(all).toContain('hidden/private.test.ts')
+    expect(code).toBe(0)
+    const own = [
+      'first.scenario',
+      'hidden/checks.test.ts',
+      'hidden/cluster.ts',
+      'hidden/specification.ts',
+      'start.ts',
+      'task.md',
+    ]
+    expect(filesIn('handout').filter((path) => !path.startsWith('exercises/shared/'))).toEqual([
+      'README.md',
+      'course.yaml',
+      ...own.map((name) => `exercises/07-token-bucket/${name}`),
+      'handout.json',
+    ])
+    for (const path of filesIn('handout')) expect(read(`handout/${path}`)).not.toContain(PRIVATE)
+  })
+
+  test('handout refuses to discard files or to hand out a secret', () => {
+    expect(run('teacher', 'handout', 'course').all).toContain('is part of the course itself')
+    folder.write('other/thesis.txt', 'mine')
+    expect(run('teacher', 'handout', 'other').all).toContain('is not an earlier handout')
+    cpSync(at('handout'), at('edited'), { recursive: true })
+    appendFileSync(at('edited/README.md'), 'Office hours')
+    expect(run('teacher', 'handout', 'edited').all).toContain('README.md was changed in the handout')
+    const checks = read(`${EXERCISE}/hidden/checks.test.ts`)
+    folder.write(`${EXERCISE}/hidden/checks.test.ts`, `import './solution.ts'\n${checks}`)
+    expect(run('teacher', 'handout', 'second').all).toContain('the public checks import hidden/solution.ts')
+    folder.write(`${EXERCISE}/hidden/checks.test.ts`, checks.replace('rung: 1,', 'rung: 1, private: true,'))
+    expect(run('teacher', 'handout', 'second').all).toContain('to hidden/private.test.ts to make it private')
+    folder.write(
+      `${EXERCISE}/hidden/checks.test.ts`,
+      checks.replace('start({ burst }), 10, burst', 'start({ burst }), 10, 0'),
+    )
+    expect(run('teacher', 'handout', 'second')).toMatchObject({
+      code: 1,
+      all: expect.stringContaining('solution.ts must pass'),
+    })
+    expect(existsSync(at('second'))).toBe(false)
+    folder.write(`${EXERCISE}/hidden/checks.test.ts`, checks)
+  })
+
+  test('a student sees the assignment, but no solution', () => {
+    const { all } = run('ann', 'status')
+    expect(all).toContain('hw1: Limits and clocks, due 2027-03-01 17:00')
+    expect(all).toContain('token-bucket worth 60 not started (1 private check not run)')
+    for (const id of ['token-bucket', 'vector-clock'])
+      expect(run('ann', 'solution', id, '--give-up')).toMatchObject({ code: 2, out: '' })
+    expect(run('ann', 'submit', 'hw1').all).toContain('there is nothing to submit')
+    expect(run('ann', 'submit', 'hw2').all).toContain('choose one of: hw1')
+  })
+
+  test('submit packs each answer with its imports, even if work is missing', () => {
+    const own = builtIn('07-token-bucket/hidden/right/next-free.ts')
+    answer('ann', 'token-bucket/start.ts', "export { limiter } from './lib/limiter.ts'\n")
+    answer('ann', 'token-bucket/lib/limiter.ts', own)
+    answer('ann', 'token-bucket/scratch.ts', 'const unused = 1\n')
+    answer('ann', 'vector-clock/start.ts', builtIn('02-vector-clock/hidden/right/history.ts'))
+    answer(
+      'bob',
+      'token-bucket/start.ts',
+      read(`${EXERCISE}/hidden/solution.ts`).replaceAll('missing', 'spent'),
+    )
+    answer('cy', 'token-bucket/start.ts', builtIn('07-token-bucket/hidden/wrong/no-top.ts'))
+    const submit = (who: string, name: string) => run(who, 'submit', 'hw1', '-o', `${moodle(name)}/hw1.zip`)
+    expect(submit('ann', 'Ann Lee_101').code).toBe(0)
+    expect(submit('bob', 'Bob Roe_102')).toMatchObject({
+      code: 1,
+      all: expect.stringContaining('vector-clock: not started'),
+    })
+    expect(submit('cy', 'Cy Poe_103').all).toContain('It fails "holds no more than burst"')
+    expect(readZip(readFileSync(at(`${moodle('Ann Lee_101')}/hw1.zip`))).map(({ path }) => path)).toEqual([
+      'token-bucket/start.ts',
+      'token-bucket/lib/limiter.ts',
+      'vector-clock/start.ts',
+    ])
+    folder.write('photos.zip', 'not a submission')
+    expect(run('ann', 'submit', 'hw1', '-o', 'photos.zip').code).toBe(2)
+    expect(read('photos.zip')).toBe('not a submission')
+  })
+
+  test('Moodle gets weighted marks and feedback, and only the instructor learns of the copy', () => {
+    const row = (id: number, name: string, comment = '') =>
+      `Participant ${id},${name},Submitted for grading,,10.00,Yes,-,${comment}\n`
+    folder.write(
+      'worksheet.csv',
+      example('worksheet.csv') + row(102, 'Bob Roe', 'See me.') + row(103, 'Cy Poe'),
+    )
+    expect(run('ann', ...GRADE).all).toContain("this is the students' copy of the course")
+    const { code, all } = run('teacher', ...GRADE)
+    expect(all).toMatch(
+      /Matches the reference solution \([^)]*\) token-bucket: Bob Roe 102, 100 % the same (?!\S+: )/,
+    )
+    expect(code).toBe(0)
+    // The public checks of token-bucket are worth 17 points, and the private one 8.
+    expect(parseCsv(read('class-grades/totals.csv'), ',').slice(1, 3)).toEqual([
+      ['Ann Lee', '101', '', '40.8', '40', '80.8', '100'],
+      ['Bob Roe', '102', '', '60', '0', '60', '100'],
+    ])
+    const [, ann, bob, cy] = parseCsv(read('class-grades/moodle.csv'), ',')
+    expect([ann![3], bob![3]]).toEqual(['8.08', '6'])
+    expect(ann![7]).toContain('0 of 1 private check passed (0 of 19.2 points)')
+    expect(bob![7]).toMatch(/^See me\. <p>Automatic feedback .*You submitted no answer/)
+    expect(cy![7]).toContain('Failed &quot;holds no more than burst&quot; (0 of 2.4 points)')
+    const pages = readZip(readFileSync(at('class-grades/moodle-feedback.zip')))
+    expect(pages[0]!.path).toBe('Ann Lee_101_assignsubmission_file_/feedback.html')
+    expect(pages).toHaveLength(3)
+    for (const text of [read('class-grades/moodle.csv'), ...pages.map((page) => String(page.read()))])
+      expect(text).not.toMatch(new RegExp(`${PRIVATE}|left=|reference solution`))
+    expect(read('class-grades/grades.csv')).toContain(PRIVATE)
+  })
+
+  test('grading again replaces only the automatic comment, and can reveal the private checks', () => {
+    cpSync(at('class-grades'), at('again'), { recursive: true })
+    run('teacher', ...GRADE.with(-1, 'class-grades/moodle.csv'), '-o', 'again', '--reveal-private')
+    const [, ann, bob] = parseCsv(read('again/moodle.csv'), ',')
+    expect(ann![7]).toContain(PRIVATE)
+    expect(ann![7]).not.toContain('private check passed')
+    expect(bob![7]).toBe(parseCsv(read('class-grades/moodle.csv'), ',')[2]![7])
+  })
+
+  test.each([
+    ['Ann Lee_101', 'unpacked', 80.8, [PRIVATE]],
+    ['Bob Roe_102', 'as it is', 60, [PRIVATE, 'Matches the reference solution']],
+  ])('Gradescope grades the file of %s, %s, and hides the private check', (name, form, score, hidden) => {
+    rmSync(at('submission'), { recursive: true, force: true })
+    mkdirSync(at('submission'))
+    const zip = at(`${moodle(name)}/hw1.zip`)
+    if (form === 'as it is') cpSync(zip, at('submission/hw1.zip'))
+    else
+      for (const file of readZip(readFileSync(zip)))
+        folder.write(`submission/${file.path}`, String(file.read()))
+    const flags = ['--assignment', 'hw1', '-o', 'again', '--gradescope', 'results.json']
+    expect(run('teacher', 'grade', 'submission', ...flags).code).toBe(0)
+    const results = JSON.parse(read('results.json'))
+    const tests: { name: string; visibility: string; score?: number; max_score?: number }[] = results.tests
+    const named = (visibility: string) =>
+      tests
+        .filter((one) => one.visibility === visibility)
+        .map((one) => one.name.replace('token-bucket: ', ''))
+    expect(results.score).toBe(score)
+    expect(results.output).not.toContain(String(score))
+    expect(tests.reduce((sum, one) => sum + (one.max_score ?? 0), 0)).toBeCloseTo(100, 0)
+    expect(named('hidden')).toEqual(hidden)
+    expect(named('after_published')).toEqual(['Private checks'])
+  })
+
+  test('the queue gives the same files', async () => {
+    const redis = await startRedis()
+    try {
+      const common = ['--course', at('course'), '--workspace', at('homes/teacher'), '--queue', redis.url]
+      new Program(redis, ['worker', ...common])
+      expect(await new Program(redis, [...GRADE, '-o', at('queued'), ...common]).code).toBe(0)
+      expect(filesIn('queued')).toEqual(filesIn('class-grades'))
+      for (const path of filesIn('queued'))
+        expect(read(`queued/${path}`), path).toBe(read(`class-grades/${path}`))
+    } finally {
+      await Program.endAll()
+      await redis.stop()
+    }
+  })
+})
