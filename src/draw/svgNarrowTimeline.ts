@@ -8,8 +8,10 @@ const LINE = 16
 /** The distance from a lane to the text beside it. */
 const INDENT = 12
 const MAX_GAP = 200
-/** The smallest distance between lanes that is accepted in return for keeping every text on one line. */
-const MIN_UNWRAPPED_GAP = 80
+/** The smallest distance between lanes that is accepted in return for keeping texts to their right. */
+const MIN_ROOMY_GAP = 80
+/** The room in which a text still reads well when it is wrapped. */
+const WRAPPED_TEXT = 180
 
 interface Layout {
   /** The edges of the area for texts, which begins after the column of step numbers or times. */
@@ -61,11 +63,14 @@ function layoutOf({ lanes, rows }: TimelineView, left: number, right: number): L
   /** Returns the largest gap that leaves each lane this much room on its right. */
   const gapFor = (room: (lane: string) => number): number =>
     Math.min(MAX_GAP, ...lanes.slice(1).map((lane, i) => (right - first - room(lane)) / (i + 1)))
-  const unwrapped = gapFor((lane) => Math.max(needed(lane), overhang(lane)))
-  const gap = unwrapped >= MIN_UNWRAPPED_GAP ? unwrapped : Math.max(1, gapFor(overhang))
+  const gaps = [Number.POSITIVE_INFINITY, WRAPPED_TEXT].map((most) =>
+    gapFor((lane) => Math.max(Math.min(needed(lane), most), overhang(lane))),
+  )
+  const gap = gaps.find((one) => one >= MIN_ROOMY_GAP) ?? Math.max(1, gapFor(overhang))
   const x = (lane: string): number => round(first + Math.max(0, lanes.indexOf(lane)) * gap)
   const flipped = lanes.filter(
-    (lane) => x(lane) + needed(lane) > right + 0.1 && x(lane) - left > right - x(lane),
+    (lane) =>
+      x(lane) + Math.min(needed(lane), WRAPPED_TEXT) > right + 0.1 && x(lane) - left > right - x(lane),
   )
   return { left, right, gap, x, isFlipped: (lane) => flipped.includes(lane) }
 }
