@@ -112,7 +112,7 @@ function labHtml(cell: LabCell, input: ExportInput): string {
 function predictHtml(cell: PredictCell, { isTaskSheet }: ExportInput, { prose, inline }: HtmlWriter): string {
   const answers = cell.answers.map(({ text, right, reason }) => {
     if (isTaskSheet === true) return `<li>${inline(text)}</li>`
-    const verdict = right ? '<b class="good">Yes.</b>' : '<b class="bad">No.</b>'
+    const verdict = right ? '<b class="good">Correct.</b>' : '<b class="bad">Incorrect.</b>'
     return `<li><details><summary>${inline(text)}</summary><p>${verdict} ${inline(reason)}</p></details></li>`
   })
   return `<section class="predict"><p class="kind">What do you expect?</p>\n${prose(cell.question)}\n<ol>\n${answers.join('\n')}\n</ol></section>`

@@ -74,7 +74,7 @@ describe('HTML export', () => {
     )
     expect(html).toContain('<details><summary>Also said</summary>')
     expect(html).toContain(
-      '<details><summary>this</summary><p><b class="good">Yes.</b> because</p></details>',
+      '<details><summary>this</summary><p><b class="good">Correct.</b> because</p></details>',
     )
   })
 })
