@@ -1,6 +1,7 @@
 /** Collects what the website of the current course shows, without running a lesson. */
 import type { Exercise } from '../../src/exercise/exercise.ts'
-import { pointsIn, withPrivateChecks } from '../../src/exercise/privateChecks.ts'
+import { privatePartOf } from '../../src/exercise/handoutRecord.ts'
+import { pointsIn } from '../../src/exercise/privateChecks.ts'
 import { assignmentIssues } from '../../src/lesson/assignmentRules.ts'
 import { type CoursePage, type CoursePages, readCoursePages } from '../../src/lesson/coursePages.ts'
 import { currentCourse, dateOf } from '../../src/lesson/currentCourse.ts'
@@ -26,7 +27,8 @@ export function readSite(
     lessons,
     exercises: exercises.map((exercise) => {
       const { id, number, title, lesson, task } = exercise
-      return { id, number, title, lesson, task, points: pointsIn(withPrivateChecks(exercise).checks) }
+      const points = pointsIn(exercise.checks) + (privatePartOf(exercise)?.points ?? 0)
+      return { id, number, title, lesson, task, points }
     }),
     assignments,
     paths: pathsOf(lessons).filter((path) => path.id !== EVERYTHING),
