@@ -85,7 +85,10 @@ function buildParser(
     .version(program.version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print this help')
     .helpCommand('help [command]', 'print help for a command')
-    .option('--workspace <folder>', 'where your answers and progress are (default: ~/splitbrain)')
+    .option(
+      '--workspace <folder>',
+      'the folder for your answers and progress (default: the one set by init, or ~/splitbrain)',
+    )
     .option(
       '--course <folder>',
       'a custom course, as a folder or a package (default: the course set in your workspace)',
@@ -145,7 +148,7 @@ function requireNames(given: readonly (readonly [usage: string, value: unknown])
     ([usage, value]) => value === '' && /[<[](?:folder|file|path|name)[>\]]/.test(usage),
   )
   if (empty !== undefined)
-    throw new UsageProblem(`${empty[0]} is empty`, 'if it comes from a shell variable, set that first')
+    throw new UsageProblem(`${empty[0]} is empty`, 'if you used a shell variable, check that it is set')
 }
 
 /** Prints the error with a suggested next step and returns the matching exit code. */
@@ -183,7 +186,7 @@ export async function exitFor(error: unknown, program: Program, words: readonly 
   const says = error instanceof Error ? error.message : String(error)
   const missingPackage = /Cannot find (?:module|package) '(esbuild|vitest)/.exec(says)?.[1]
   if (missingPackage !== undefined) {
-    const next = 'install all of it: npm install --include=optional'
+    const next = 'install the optional dependencies: npm install --include=optional'
     say(`this command needs ${missingPackage}, which was left out when splitbrain was installed`, next)
     return EXIT.usage
   }
@@ -193,7 +196,7 @@ export async function exitFor(error: unknown, program: Program, words: readonly 
       ? error instanceof Error
         ? (error.stack ?? '')
         : ''
-      : 'Please report it with what you did; SPLITBRAIN_DEBUG=1 shows where it happened.',
+      : 'Please report it, with the steps that led to it. Set SPLITBRAIN_DEBUG=1 for a stack trace.',
   )
   return EXIT.bug
 }

@@ -43,18 +43,15 @@ function withReadErrors<T>(place: string, read: () => T): T {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     if (code === undefined) throw error
-    const [reason, next] = REASONS[code] ?? [
-      `it cannot be read: the system reports ${code}`,
-      'put a readable copy in its place',
-    ]
+    const [reason, next] = REASONS[code] ?? [`it cannot be read (${code})`, 'replace it with a readable copy']
     throw new CourseFileProblem(place, reason, next, code === 'ENOENT')
   }
 }
 
 const REASONS: { readonly [code: string]: readonly [reason: string, next: string] } = {
-  ENOENT: ['there is no such file', 'write it, or take it from a copy of the course'],
-  EISDIR: ['this is a folder, and the course needs a file here', 'give the folder another name'],
-  ENOTDIR: ['this is a file, and the course needs a folder here', 'give the file another name'],
-  EACCES: ['you may not read it', 'ask its owner for the right to read it'],
-  EPERM: ['you may not read it', 'ask its owner for the right to read it'],
+  ENOENT: ['there is no such file', 'create it, or restore it from another copy of the course'],
+  EISDIR: ['this is a folder, but the course needs a file here', 'rename or move the folder'],
+  ENOTDIR: ['this is a file, but the course needs a folder here', 'rename or move the file'],
+  EACCES: ['permission denied', 'ask its owner for read access'],
+  EPERM: ['permission denied', 'ask its owner for read access'],
 }

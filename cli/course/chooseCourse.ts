@@ -49,7 +49,7 @@ function findCourse(word: string): CourseFolder {
   if (found === null)
     throw new UsageProblem(
       `there is no course ${word}: it is neither a folder nor an installed package`,
-      `give the folder with its ${COURSE_FILE}, or create one: ${programName()} new course FOLDER`,
+      `name the folder that contains ${COURSE_FILE}, or create a course: ${programName()} new course FOLDER`,
     )
   return readCourseFolder(found)
 }
@@ -65,7 +65,7 @@ function courseOfWorkspace(setting: string): CourseFolder {
       throw error
     throw new UsageProblem(
       `your workspace refers to a course that no longer exists: ${displayPath(setting)}`,
-      `specify its new location: ${programName()} init --course FOLDER. For the course that comes with splitbrain: ${programName()} init --course ${BUILT_IN_COURSE}`,
+      `specify its new location: ${programName()} init --course FOLDER. To use the built-in course: ${programName()} init --course ${BUILT_IN_COURSE}`,
     )
   }
 }

@@ -56,7 +56,7 @@ export function editText(text: string, extension: string): EditedText {
     if (code === undefined && !(error instanceof MachineProblem)) throw error
     return {
       kind: 'problem',
-      says: `The text cannot be edited in a file: ${message}. Press c to edit the cell here.`,
+      says: `The cell cannot be opened in your editor: ${message}. Press c to edit it here.`,
     }
   } finally {
     if (folder !== '') rmSync(folder, { recursive: true, force: true })

@@ -19,7 +19,7 @@ export function findAssignment(word: string | undefined): Assignment {
       id === null ? 'the built-in course has no assignments' : `the course "${title}" has no assignments`,
       id === null
         ? `add --course FOLDER, or switch to your class's course: ${programName()} init --course FOLDER`
-        : `its instructor defines them under "assignments:" in ${COURSE_FILE}`,
+        : `an instructor can define them under "assignments:" in ${COURSE_FILE}`,
     )
   throw new UsageProblem(
     word === undefined ? 'which assignment?' : `the course "${title}" has no assignment called "${word}"`,

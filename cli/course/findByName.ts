@@ -25,14 +25,15 @@ export function findByName<T extends Named>(list: readonly T[], word: string, wh
   if (found !== undefined && (exact.length > 0 || byNumber.length === 1)) return found
   if (byNumber.length > 1)
     throw new UsageProblem(
-      `${what} ${word} can be ${byNumber.map((one) => one.id).join(' or ')}`,
-      `say which: ${byNumber[0]!.id}`,
+      `${what} ${word} is ambiguous: it could be ${byNumber.map((one) => one.id).join(' or ')}`,
+      `use a name instead, such as ${byNumber[0]!.id}`,
     )
   const near = nearest(
     wanted.replace(/^\d+-/, ''),
     list.map((one) => one.id),
   )
-  const all = list.length === 0 ? `there is no ${what} yet` : `${programName()} ${what}s lists them all`
+  const all =
+    list.length === 0 ? `the course has no ${what}s yet` : `${programName()} ${what}s lists them all`
   const { id, title } = currentCourse()
   throw new UsageProblem(
     id === null

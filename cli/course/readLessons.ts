@@ -109,6 +109,6 @@ function otherCourseProblem(word: string, message: string): UsageProblem | null 
   if (found === undefined) return null
   return new UsageProblem(
     message,
-    `it comes with splitbrain: add it to "lessons" in ${COURSE_FILE}, or write --course splitbrain`,
+    `it is a built-in lesson: add it to "lessons" in ${COURSE_FILE}, or pass --course splitbrain`,
   )
 }

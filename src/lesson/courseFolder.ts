@@ -70,8 +70,8 @@ export function readCourseFolder(folder: string): CourseFolder {
   if (!existsSync(join(folder, 'lessons')))
     throw new CourseProblem(
       folder,
-      `this is no course: it has no ${COURSE_FILE} and no folder lessons/`,
-      'give the folder in which they are, or create a course with: new course FOLDER',
+      `this folder is not a course: it contains neither ${COURSE_FILE} nor lessons/`,
+      'name the folder that contains them, or create a course with: new course FOLDER',
     )
   return { id: idOf(basename(folder)), title: basename(folder), folder, plan: null }
 }
@@ -103,12 +103,12 @@ function parseCourse(folder: string, text: string): CourseFolder {
   if (error !== undefined)
     throw problem(
       counter.linePos(error.pos[0]).line,
-      `this is not YAML: ${yamlProblem(error)}`,
+      `invalid YAML: ${yamlProblem(error)}`,
       'correct this line',
     )
   const { contents } = document
   if (!isMap(contents))
-    throw problem(1, 'the file has no fields', 'begin it with a line such as title: Distributed systems')
+    throw problem(1, 'the file has no fields', 'start it with a line such as title: Distributed systems')
   const fields = new Map(contents.items.map(({ key, value }) => [String(key), { key, value }]))
   for (const [name, { key }] of fields)
     if (!FIELDS.includes(name)) {
@@ -116,7 +116,7 @@ function parseCourse(folder: string, text: string): CourseFolder {
       throw problem(
         lineOf(key),
         `"${name}" is not a field`,
-        near === null ? `the file may have ${FIELDS.join(', ')}` : `write ${near}:`,
+        near === null ? `the valid fields are ${FIELDS.join(', ')}` : `write ${near}:`,
       )
     }
   const stringField = (name: string): string | null => {
@@ -124,7 +124,11 @@ function parseCourse(folder: string, text: string): CourseFolder {
     if (field === undefined) return null
     const value = isScalar(field.value) ? field.value.value : null
     if (typeof value === 'string' || typeof value === 'number') return String(value)
-    throw problem(lineOf(field.key), `"${name}" has no text`, `write it on the same line, as in ${name}: ...`)
+    throw problem(
+      lineOf(field.key),
+      `"${name}" needs a text value`,
+      `write it on the same line, as in ${name}: ...`,
+    )
   }
   const title = stringField('title')
   if (title === null)
@@ -144,7 +148,7 @@ function parseCourse(folder: string, text: string): CourseFolder {
     throw problem(
       lineOf(list.key),
       '"lessons" is not a list',
-      'write each lesson on a line of its own after a dash, or leave the field out for all lessons of the folder',
+      'write each lesson on its own line after a dash, or omit the field to include every lesson in the folder',
     )
   const plan = list.value.items.map((item): PlannedLesson => {
     const line = lineOf(isMap(item) ? item.items[0]?.key : item)
@@ -152,7 +156,11 @@ function parseCourse(folder: string, text: string): CourseFolder {
     const [pair, ...more] = isMap(item) ? item.items : []
     const date = isScalar(pair?.value) ? String(pair.value.value) : ''
     if (pair === undefined || more.length > 0)
-      throw problem(line, 'this is not a lesson', 'write "- LESSON", or "- LESSON: 2027-02-15" with its date')
+      throw problem(
+        line,
+        'this entry must name exactly one lesson',
+        'write "- LESSON", or "- LESSON: 2027-02-15" to add a date',
+      )
     if (!isDate(date))
       throw problem(line, `"${date}" is not a date`, `write it as year-month-day: - ${pair.key}: 2027-02-15`)
     return { lesson: String(pair.key), date, line }

@@ -84,10 +84,10 @@ test.each([
   ['title: A\nlessons: cap', 2, '"lessons" is not a list', 'after a dash'],
   ['title: A\nlessons:\n  - cap: 2027-02-30', 3, '"2027-02-30" is not a date', '- cap: 2027-02-15'],
   ['title: A\nid: My course', 2, 'the id "My course" names a folder', 'write id: my-course'],
-  ['title: "A', 1, 'this is not YAML', 'correct this line'],
-  ['title: A: b', 1, 'this is not YAML: a value that contains a colon needs quotes', 'correct this line'],
-  ['title: A\nlessons:\n  - cap\n - order', 4, 'this is not YAML: this line is not aligned with', 'correct'],
-  ['title: A\nlessons:\n  - cap\n- order', 4, 'this is not YAML: this line is not aligned with', 'correct'],
+  ['title: "A', 1, 'invalid YAML', 'correct this line'],
+  ['title: A: b', 1, 'invalid YAML: a value that contains a colon needs quotes', 'correct this line'],
+  ['title: A\nlessons:\n  - cap\n - order', 4, 'invalid YAML: this line is not aligned with', 'correct'],
+  ['title: A\nlessons:\n  - cap\n- order', 4, 'invalid YAML: this line is not aligned with', 'correct'],
   ['', 1, 'the file has no fields', 'title: '],
 ])('rejects %j', (text, line, message, next) => {
   const home = course({ 'course.yaml': text })

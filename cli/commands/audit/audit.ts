@@ -48,8 +48,8 @@ export const audit: CliCommand = {
   says: 'for authors: find mistakes in lessons, and test the hidden checks of exercises against their known right and wrong answers. With no name, it tests everything in the course folder',
   summary: 'for authors: test lessons and exercises',
   options: [
-    ['--lessons', 'only lessons'],
-    ['--labs', 'only labs, which it plays on real servers; with --update, record their output'],
+    ['--lessons', 'audit only lessons'],
+    ['--labs', 'audit only labs, by running them on real servers; with --update, record their output'],
     ['--update', 'record the output of each cell in the lesson file; review the diff afterward'],
     ['--mutate', 'mutate the solution, and list the mutants that no check detects'],
     ['--write <name>', 'print this wrong or right answer as a complete file, which check can run'],
@@ -170,11 +170,11 @@ async function auditAll(exercises: readonly Exercise[], io: Io): Promise<readonl
   })
 }
 
-/** Runs mutation testing on one exercise at a time, with several mutants in parallel. */
 function withoutSource({ text: _text, edit: _edit, ...mutant }: Mutant): object {
   return mutant
 }
 
+/** Runs mutation testing on one exercise at a time, with several mutants in parallel. */
 async function mutateAll(exercises: readonly Exercise[], io: Io, json: boolean): Promise<number> {
   const found: Mutation[] = []
   for (const exercise of exercises)

@@ -25,14 +25,15 @@ const MAX_TOKEN = 800
 
 export const check: CliCommand = {
   usage: 'check [exercise] [file]',
-  says: 'check your answer, or another file',
+  says: 'run the checks of an exercise on your answer, or on another file',
+  summary: 'check your answer, or another file',
   options: [
     ['--watch', 'check again after every save'],
     ['--all', 'check every exercise that has an answer'],
-    ['--deep', 'thousands of random runs and larger searches; takes minutes'],
-    ['--seed <n>', 'the seed of the random runs'],
-    ['--hints', 'show all hints of the check that failed'],
-    ['--share', 'print a report to post: no color, 72 columns, no code, none of your scenarios'],
+    ['--deep', 'use thousands of random runs and larger searches; takes minutes'],
+    ['--seed <n>', 'the seed for the random runs; default: 1'],
+    ['--hints', 'show all hints for the failed check'],
+    ['--share', 'print a plain 72-column report that you can post, without your code or scenarios'],
     ['--json', 'print JSON'],
   ],
   async run(io, [id, given], options) {
@@ -154,7 +155,7 @@ function validateFlags(options: Options, id: string | undefined): void {
   const all = options['all'] === true
   if (id === undefined && !all)
     throw new UsageProblem(
-      'check what?',
+      'check needs an exercise',
       `${programName()} check EXERCISE, or --all; ${programName()} status lists them`,
     )
   if (id !== undefined && all)

@@ -11,7 +11,7 @@ import { findExercise } from '../findExercise.ts'
 
 export const hint: CliCommand = {
   usage: 'hint <exercise> [n]',
-  says: 'show the next hint for the check that failed first, or the one with this number',
+  says: 'show the next hint for the first failed check, or hint number n',
   summary: 'show the next hint for a failed check',
   async run(io, [id, word]) {
     const exercise = await findExercise(id!)

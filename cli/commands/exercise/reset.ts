@@ -6,7 +6,8 @@ import { findExercise } from '../findExercise.ts'
 
 export const reset: CliCommand = {
   usage: 'reset <exercise>',
-  says: 'start an exercise over; your answer is kept as a dated copy',
+  says: 'restore the starter code of an exercise, keeping a dated backup of your answer',
+  summary: 'start an exercise over, keeping a backup',
   async run(io, [id]) {
     const exercise = await findExercise(id!)
     const workspace = openWorkspace(workspaceFolder(io.workspace))

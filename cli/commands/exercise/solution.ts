@@ -12,7 +12,8 @@ import { findExercise } from '../findExercise.ts'
 export const solution: CliCommand = {
   usage: 'solution <exercise>',
   says: 'print the reference solution after you have passed, or with --give-up',
-  options: [['--give-up', 'print it before you have passed; your progress will say so']],
+  summary: 'print the reference solution',
+  options: [['--give-up', 'print it before you have passed; this is recorded in your progress']],
   async run(io, [id], options) {
     const exercise = await findExercise(id!)
     const reason = whyNoSolution(exercise)

@@ -24,6 +24,7 @@ import { resumeCommand } from './nextCommand.ts'
 export const status: CliCommand = {
   usage: 'status',
   says: 'list exercises and assignments with your results',
+  summary: 'show your results and assignments',
   options: [['--json', 'print JSON']],
   run(io, _, options) {
     const folder = workspaceFolder(io.workspace)

@@ -22,7 +22,7 @@ const MAX_WIDTH = 100
 
 export const cheatsheet: CliCommand = {
   usage: 'cheatsheet [path|lesson]',
-  says: 'print the takeaways, comparison tables and interview questions of a path or a lesson; by default, of the path that you chose',
+  says: 'print the takeaways, comparison tables and interview questions of a path or a lesson; default: your current path',
   summary: 'print takeaways and interview questions',
   options: [
     ['--to <format>', 'md or html, for a printable copy'],

@@ -50,10 +50,10 @@ const THREADS = 2
 
 export const claims: CliCommand = {
   usage: 'claims [lesson]',
-  says: 'list the claims with their verdicts, and run the proof of each, with and without a flaw',
-  summary: 'list the claims, and prove each',
+  says: 'list the claims with their verdicts, and verify each proof against the correct protocol and its faulty variants',
+  summary: 'list the claims and verify their proofs',
   options: [
-    ['--mutate', 'put generated bugs into the protocols, and report those that no cell notices'],
+    ['--mutate', 'inject generated bugs into the protocols, and report those that no cell detects'],
     [
       '--bug <text>',
       'with --mutate, test only the bugs whose id or file contains this text; repeat it for several',

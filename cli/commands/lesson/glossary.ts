@@ -10,8 +10,8 @@ import { type CliCommand, EXIT, print, printJson } from '../command.ts'
 
 export const glossary: CliCommand = {
   usage: 'glossary [term...]',
-  says: 'explain the terms of the course; with a word, only the terms that have it in a name or alias',
-  summary: 'explain the terms of the course',
+  says: 'define the terms used in the course, or look one up by its name, an alias or part of either',
+  summary: 'define the terms used in the course',
   options: [['--json', 'print JSON']],
   run(io, words, options) {
     const word = words.join(' ')

@@ -18,7 +18,7 @@ export const learn: CliCommand = {
   usage: 'learn <lesson>',
   says: 'open a lesson',
   options: [
-    ['--plain', 'the whole lesson as text'],
+    ['--plain', 'print the whole lesson as text'],
     ['--section <heading>', 'open the lesson at this section; with --plain, print only that section'],
     ['--present', 'present one heading or cell at a time, in large letters; your progress is not affected'],
   ],

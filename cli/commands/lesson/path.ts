@@ -16,7 +16,7 @@ import { alignColumns, type CliCommand, EXIT, type Io, print, printJson } from '
 
 export const path: CliCommand = {
   usage: 'path [name]',
-  says: 'list the paths through the course, or follow one; the name of a lesson gives the shortest route to it',
+  says: 'list the paths through the course, or follow one. Name a lesson to follow the shortest route to it',
   summary: 'list or choose a path, such as interview',
   options: [['--json', 'print JSON']],
   run(io, [name], options) {

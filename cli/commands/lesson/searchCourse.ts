@@ -22,8 +22,8 @@ export const searchCourse: CliCommand = {
   says: 'search the lessons, exercises and glossary for a term, an abbreviation or a question',
   summary: 'search the whole course',
   options: [
-    ['--all', `list every result, not only the best ${SHOWN_BY_DEFAULT}`],
-    ['--json', 'print JSON, with every result'],
+    ['--all', `list up to 40 results instead of the best ${SHOWN_BY_DEFAULT}`],
+    ['--json', 'print JSON, with the same results as --all'],
   ],
   run(io, words, options) {
     const { lessons, problems } = readLessons()

@@ -10,7 +10,8 @@ import { useCourse } from '../useCourse.ts'
 export const start: CliCommand = {
   usage: 'start',
   says: 'open the course; without a terminal, print the first lesson',
-  options: [['--plain', 'the first lesson as text']],
+  summary: 'open the course (the default command)',
+  options: [['--plain', 'print the first lesson as text']],
   async run(io, _, options) {
     if (options['plain'] === true || !io.interactive) {
       const { lessons, problems } = readLessons()

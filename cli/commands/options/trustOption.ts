@@ -2,5 +2,5 @@
 
 export const TRUST_OPTION = [
   '--trust',
-  "allow an outside course's labs and kinds of server, which run with your rights",
+  "allow a custom course's labs and server definitions, which run with your permissions",
 ] as const

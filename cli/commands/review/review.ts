@@ -9,11 +9,11 @@ import { useCourse } from '../useCourse.ts'
 
 export const review: CliCommand = {
   usage: 'review [path|lesson]',
-  says: 'ask the predictions, claims and interview questions that are due, from the lessons that you have taken',
+  says: 'review the predictions, claims and interview questions that are due from the lessons you have taken',
   summary: 'review what is due, or take a mock interview',
   options: [
     ['--interview', 'ask ten questions across the topics of a path, and list the lessons to revisit'],
-    ['--export <file>', "write every card of a path in Anki's text format; - for standard output"],
+    ['--export <file>', "write every card of a path in Anki's text format; use - for standard output"],
   ],
   async run(io, [word], { interview, export: file }) {
     if (interview === true && file !== undefined)

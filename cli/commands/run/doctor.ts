@@ -30,7 +30,7 @@ const TONES = { found: 'good', missing: 'warn', failed: 'bad', skipped: 'dim' } 
 
 export const doctor: CliCommand = {
   usage: 'doctor',
-  says: 'start each kind of server that labs use once, and show how to install the missing ones. It installs nothing, and the course needs none of them',
+  says: 'test each kind of server that labs use, and show how to install the missing ones. The servers are optional, and this command installs nothing',
   summary: 'check which real servers labs can use',
   options: [TRUST_OPTION, ['--json', 'print JSON']],
   run(io, _, options) {

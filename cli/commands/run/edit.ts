@@ -20,7 +20,7 @@ export const edit: CliCommand = {
   says: 'copy a protocol into your workspace, and rerun its lesson on your version after every save',
   summary: 'change a protocol and see which verdicts change',
   options: [
-    ['--lesson <id>', 'the lesson to rerun; by default, the one that uses the protocol most'],
+    ['--lesson <id>', 'the lesson to rerun; default: the one that uses the protocol most'],
     ['--plain', 'compare once and print the result; exits with 1 if a verdict changes or a cell fails'],
     ['--reset', 'start over, keeping a dated backup of your version'],
   ],

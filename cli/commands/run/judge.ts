@@ -24,10 +24,10 @@ const OBJECT_LEVEL_NAMES = Object.keys(OBJECT_LEVELS)
 
 export const judge: CliCommand = {
   usage: 'judge <file>',
-  says: 'check a recorded history: is it linearizable, or do its transactions keep an isolation level? It reads Jepsen operations, log lines, history.txt or a store folder, JSON and CSV; gzip too; - is standard input',
-  summary: 'check a history that another system recorded',
+  says: 'check a recorded history for linearizability, another consistency level or an isolation level. It reads Jepsen histories, logs and store folders, JSON and CSV, also gzipped. Use - for standard input',
+  summary: 'check a history from a real system',
   options: [
-    ['--model <name>', `what the operations are: ${NAMES.join(', ')}`],
+    ['--model <name>', `the data type that the history operates on: ${NAMES.join(', ')}`],
     [
       '--level <name>',
       `for single operations: ${OBJECT_LEVEL_NAMES.join(', ')}; default: linearizable. For transactions: ${LEVEL_NAMES.join(', ')}; default: serializable`,
@@ -38,7 +38,7 @@ export const judge: CliCommand = {
     ['--format <name>', 'jepsen, jsonl or csv; default: detected from the file'],
     [
       '--memory <MB>',
-      'give up if the search needs more than this, not counting the history itself; default: 256',
+      'give up if the search needs more memory than this, not counting the history itself; default: 256',
     ],
     ['--json', 'print JSON'],
   ],

@@ -24,7 +24,7 @@ import { LineRunner } from './lineRunner.ts'
 
 export const repl: CliCommand = {
   usage: 'repl [protocol]',
-  says: 'open a prompt for scenario commands, with a cluster of your choice',
+  says: 'open a prompt for scenario commands. If you name a protocol, it starts a cluster; piped input is run as a scenario',
   summary: 'open a prompt for scenario commands',
   options: [TRUST_OPTION],
   async run(io, [protocol], options) {

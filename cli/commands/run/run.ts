@@ -23,8 +23,9 @@ import { withLabRunner } from './withLabRunner.ts'
 
 export const run: CliCommand = {
   usage: 'run <file>',
-  says: 'run a scenario file, or standard input for -',
-  options: [['--update', 'write the output into the file, below ----, as its expected output'], TRUST_OPTION],
+  says: 'run a scenario file; use - for standard input',
+  summary: 'run a scenario file',
+  options: [['--update', 'record the output in the file, below ----, as its expected output'], TRUST_OPTION],
   async run(io, [file], options) {
     const updates = options['update'] === true
     if (updates && file === '-')

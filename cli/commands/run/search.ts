@@ -26,13 +26,13 @@ export const explore: CliCommand = searchCommand({
   explicitRequestsOnly: true,
   options: [
     ['--crashes <n>', 'the maximum number of crashes'],
-    ['--drops <n>', 'how many messages may be lost; any means no limit'],
-    ['--dups <n>', 'how many messages may be duplicated'],
-    ['--timeouts <n>', 'how many timers may fire; any means no limit'],
-    ['--may-crash <nodes>', 'the nodes that may crash: n1,n2'],
-    ['--byzantine <n>', 'how many nodes may be Byzantine, or which nodes: n1,n2'],
+    ['--drops <n>', 'the maximum number of lost messages, or "any" for no limit'],
+    ['--dups <n>', 'the maximum number of duplicated messages'],
+    ['--timeouts <n>', 'the maximum number of timers that fire, or "any" for no limit'],
+    ['--may-crash <nodes>', 'the nodes that may crash, such as n1,n2'],
+    ['--byzantine <n>', 'the maximum number of Byzantine nodes, or their names, such as n1,n2'],
     ['--traitors <n>', 'the same as --byzantine'],
-    ['--lies <n>', 'how often they may lie'],
+    ['--lies <n>', 'the maximum number of lies by Byzantine nodes'],
     ['--depth <n>', 'search only traces with at most this many steps'],
     ['--states <n>', 'give up after this many states'],
     ['--worlds <n>', 'the same as --states'],
@@ -42,21 +42,21 @@ export const explore: CliCommand = searchCommand({
 export const fuzz: CliCommand = searchCommand({
   command: 'fuzz',
   says: 'run a protocol many times with random faults, and show a minimized counterexample',
-  summary: 'many random runs of a protocol',
+  summary: 'test a protocol with many random runs',
   unsupportedKinds: ['nonBlocking', 'sometimes'],
   takesQueue: true,
   options: [
-    ['--seeds <n>', 'how many runs'],
+    ['--seeds <n>', 'the number of runs'],
     ['--seed <n>', 'the seed of the first run'],
     ['--loss <chance>', 'the maximum probability that a message is lost'],
-    ['--crashes <n>', 'at most this many crashes in a run'],
-    ['--partitions <n>', 'at most this many partitions in a run'],
-    ['--may-crash <nodes>', 'the nodes that may crash: n1,n2'],
-    ['--byzantine <n>', 'at most this many Byzantine nodes, or which nodes: n1,n2'],
+    ['--crashes <n>', 'the maximum number of crashes per run'],
+    ['--partitions <n>', 'the maximum number of partitions per run'],
+    ['--may-crash <nodes>', 'the nodes that may crash, such as n1,n2'],
+    ['--byzantine <n>', 'the maximum number of Byzantine nodes, or their names, such as n1,n2'],
     ['--traitors <n>', 'the same as --byzantine'],
     ['--lies <chance>', 'the probability that a message from a Byzantine node is a lie; default: 1'],
     ['--strategy <name>', 'swarm, or rounds for bugs that need several leader changes; default: swarm'],
-    ['--workers <n>', 'how many threads run seeds at the same time; the result is the same; default: 1'],
+    ['--workers <n>', 'the number of threads, which does not affect the result; default: 1'],
   ],
 })
 
@@ -81,14 +81,16 @@ export function searchCommand(search: SearchDefinition): CliCommand {
     says: search.says,
     ...(search.summary !== undefined && { summary: search.summary }),
     options: [
-      ['--cluster <words>', 'the names of the nodes, rules and settings, as after cluster in a scenario'],
+      ['--cluster <words>', 'node names, rules and settings, as in the cluster command of a scenario'],
       [
         '--after <lines>',
-        'scenario lines to run first, separated by semicolons: "request client tm begin tx=t1"',
+        'scenario lines to run first, separated by semicolons, such as "request client tm begin tx=t1"',
       ],
       ...search.options,
       ...(search.takesQueue === true
-        ? ([['--queue <url>', 'distribute the runs through this Redis server; see worker']] as const)
+        ? ([
+            ['--queue <url>', 'distribute the runs through this Redis server; see the worker command'],
+          ] as const)
         : []),
       ['--json', 'print JSON'],
     ],

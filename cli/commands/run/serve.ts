@@ -21,18 +21,18 @@ import {
 
 export const serve: CliCommand = {
   usage: 'serve <what> [file]',
-  says: "run one node of a protocol, of your answer to an exercise, or of a file, as a process that speaks Maelstrom's protocol",
+  says: "run one node as a process that speaks Maelstrom's protocol. Name a protocol, an exercise (to run your answer) or a file that exports a node",
   summary: 'run one node as a real process',
   options: [
     [
       '--disk <folder>',
-      'a folder for the disks of the nodes; synced data survives a kill; default: $SPLITBRAIN_DISK, or no disk',
+      "the folder for the nodes' disks, where synced data survives a kill; default: $SPLITBRAIN_DISK, or no disk",
     ],
     [
       '--trace <file>',
-      'record every event in this file, for splitbrain replay; {node} becomes the name of the node',
+      'record every event in this file, for splitbrain replay; {node} is replaced with the node name',
     ],
-    ['--set <words>', 'rules and settings, as after cluster in a scenario: "electionMs=300"'],
+    ['--set <words>', 'rules and settings, as in the cluster command, such as "electionMs=300"'],
     ['--role <export>', 'the node to serve, if the file exports several'],
   ],
   async run(io, [what, file], options) {

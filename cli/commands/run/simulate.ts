@@ -8,10 +8,10 @@ import { EXEC_OPTIONS, MAELSTROM_OPTIONS, simulateExec } from './simulateExec.ts
 const simulateProtocol: CliCommand = searchCommand({
   command: 'simulate',
   checksAll: true,
-  says: 'run a protocol once at random in virtual time, and report any violation; the same seed gives the same run',
+  says: 'simulate one random run of a protocol in virtual time, and report any violation. The seed determines the run',
   options: [
     ['--seed <n>', 'the seed; default: 1'],
-    ['--until <time>', 'how long: 500ms, 2s; default: 2s. Faults happen in the first half'],
+    ['--until <time>', 'the simulated duration, such as 500ms; default: 2s. Faults occur in the first half'],
     ['--loss <chance>', 'the probability that a message is lost'],
     ['--dups <chance>', 'the probability that a message is duplicated'],
     ['--copies <chance>', 'the same as --dups'],
@@ -19,11 +19,11 @@ const simulateProtocol: CliCommand = searchCommand({
     ['--crashes <n>', 'the number of crashes'],
     ['--partitions <n>', 'the number of partitions'],
     ['--pauses <n>', 'the number of pauses'],
-    ['--byzantine <n>', 'the number of Byzantine nodes, or which nodes: n1,n2'],
+    ['--byzantine <n>', 'the number of Byzantine nodes, or their names, such as n1,n2'],
     ['--traitors <n>', 'the same as --byzantine'],
     ['--lies <chance>', 'the probability that a message from a Byzantine node is a lie; default: 1'],
-    ['--drift <chance>', 'how much clocks may run fast or slow: 0.01 is one percent'],
-    ['--may-crash <nodes>', 'the nodes that may crash: n1,n2'],
+    ['--drift <chance>', 'the maximum clock drift, such as 0.01 for one percent'],
+    ['--may-crash <nodes>', 'the nodes that may crash, such as n1,n2'],
   ],
 })
 
@@ -32,8 +32,8 @@ const PROTOCOL_OPTIONS = (simulateProtocol.options ?? []).filter(([flags]) => !/
 
 export const simulate: CliCommand = {
   usage: 'simulate [protocol]',
-  says: 'run a protocol once at random in virtual time, the same run for the same seed; with --exec, run programs in any language',
-  summary: 'one random run of a protocol or of programs',
+  says: 'simulate one random run of a protocol in virtual time; the seed determines the run. With --exec, test a cluster of real processes, written in any language',
+  summary: 'simulate one run, or test real processes',
   options: [...(simulateProtocol.options ?? []), ...EXEC_OPTIONS],
   foreignOptions: MAELSTROM_OPTIONS,
   async run(io, [protocol], options) {

@@ -13,21 +13,24 @@ import { execReportToJson, lastLine, printExecReport, writeExecFiles } from './s
 const NAMES = Object.keys(WORKLOADS)
 
 export const EXEC_OPTIONS: readonly (readonly [flags: string, says: string])[] = [
-  ['--exec <command>', "the command of one node, in any language: it speaks Maelstrom's protocol"],
+  ['--exec <command>', "the shell command that starts one node, which must speak Maelstrom's protocol"],
   ['--workload <name>', `with --exec, the client workload: ${NAMES.join(', ')}`],
-  ['--level <name>', `with --exec, for transactions: ${LEVEL_NAMES.join(', ')}; default: serializable`],
-  ['--nodes <n>', 'with --exec, how many processes; default: 5. They are called n1, n2, ...'],
-  ['--node-count <n>', "the same, called n0, n1, ... as Maelstrom's flag calls them"],
-  ['--faults <names>', `with --exec, the faults: ${FAULTS.join(',')}; default: none`],
+  [
+    '--level <name>',
+    `with --exec, the isolation level of transactions: ${LEVEL_NAMES.join(', ')}; default: serializable`,
+  ],
+  ['--nodes <n>', 'with --exec, the number of nodes, named n1, n2, ...; default: 5'],
+  ['--node-count <n>', 'like --nodes, but the names are n0, n1, ..., as in Maelstrom'],
+  ['--faults <names>', `with --exec, the faults to inject: ${FAULTS.join(',')}; default: none`],
   ['--seconds <n>', 'with --exec, how long clients send requests; default: 10'],
   ['--rate <n>', 'with --exec, requests per second; default: 50'],
   [
     '--latency <ms>',
-    'with --exec, how long a message between nodes takes on average; default: 5. With 0, messages arrive in order',
+    'with --exec, the mean latency of messages between nodes; default: 5. With 0, messages arrive in order',
   ],
   ['--patience <seconds>', 'with --exec, how long a node may take to start; default: 20'],
   ['--settle <seconds>', 'with --exec, how long the nodes may take to recover at the end; default: 10'],
-  ['--keep <folder>', 'with --exec, save the history, for splitbrain judge, and the log of each node'],
+  ['--keep <folder>', 'with --exec, save the history and the log of each node in this folder'],
 ]
 
 /** Advice for the `maelstrom test` flags that are named differently or unsupported here. */
@@ -37,7 +40,7 @@ export const MAELSTROM_OPTIONS: { readonly [flag: string]: string } = {
   '--time-limit': "Maelstrom's --time-limit is --seconds here",
   '--nemesis': "Maelstrom's --nemesis is --faults here",
   '--consistency-models': "Maelstrom's --consistency-models is --level here",
-  '--log-stderr': 'with --keep FOLDER the log of each node is saved',
+  '--log-stderr': 'use --keep FOLDER to save the log of each node',
   '--concurrency': 'leave it out: there are two clients for each node',
   '--availability': 'leave it out: the report says how many operations failed',
   '--topology': 'leave it out: the topology is a grid',

@@ -15,9 +15,9 @@ import { printStory } from './printStory.ts'
 
 export const replay: CliCommand = {
   usage: 'replay <trace> [file]',
-  says: 'replay and print a trace from a token, a .story file or serve; a trace from an exercise runs your current answer',
+  says: 'replay and print a token, a .story file or a trace recorded by serve. The trace of an exercise is replayed against your current answer, or against the given file',
   summary: 'replay a trace',
-  options: [['--exact', 'fail if the program no longer does what it did in the recorded trace']],
+  options: [['--exact', 'fail if the program no longer behaves as recorded']],
   async run(io, [word, file], options) {
     const exact = options['exact'] === true
     if (!/^sb\d/.test(word!)) {

@@ -11,7 +11,7 @@ import { type CliCommand, EXIT } from '../command.ts'
 
 export const trace: CliCommand = {
   usage: 'trace <export> <token>',
-  says: 'trace export TOKEN -o FILE writes a file that others can use to replay a failure',
+  says: 'export a trace to a file that others can replay: trace export TOKEN -o FILE',
   summary: 'export a trace to a file',
   options: [['-o, --output <file>', 'write to a file instead of standard output']],
   run(io, [verb, token], options) {
@@ -42,4 +42,4 @@ export const trace: CliCommand = {
 }
 
 /** The released name of `trace`. */
-export const story: CliCommand = { ...trace, usage: 'story <export> <token>', summary: 'the same as trace' }
+export const story: CliCommand = { ...trace, usage: 'story <export> <token>', summary: 'an alias for trace' }

@@ -22,8 +22,8 @@ import { type CliCommand, EXIT } from '../command.ts'
 
 export const init: CliCommand = {
   usage: 'init [folder]',
-  says: 'create your workspace, or print where it is; your files are never overwritten. With --course, it switches to that course',
-  summary: 'create your workspace, or print where it is',
+  says: 'create your workspace and make it the default, without overwriting your files. With --course, switch the workspace to that course',
+  summary: 'create your workspace, or print its location',
   choosesCourse: () => true,
   async run(io, [folder], options) {
     const root = folder === undefined ? workspaceFolder(io.workspaceRoot) : resolve(folder)

@@ -29,7 +29,7 @@ function findManifest(from: string): string {
     throw new MachineProblem(
       'setup',
       'this command needs vitest, which was left out when splitbrain was installed',
-      'install all of it: npm install --include=optional',
+      'install the optional dependencies: npm install --include=optional',
     )
   }
 }

@@ -170,9 +170,7 @@ test('an unknown lesson is reported with the course title, and a built-in one wi
   expect(splitbrain('learn nope').err).toContain(
     'no lesson of the course "Distributed systems" is called "nope"',
   )
-  expect(splitbrain('learn cap').err).toContain(
-    'it comes with splitbrain: add it to "lessons" in course.yaml',
-  )
+  expect(splitbrain('learn cap').err).toContain('it is a built-in lesson: add it to "lessons" in course.yaml')
   expect(splitbrain('lessons --course nowhere')).toMatchObject({
     code: 2,
     err: expect.stringContaining('there is no course nowhere'),
