@@ -30,8 +30,9 @@ export function feedbackComment(student: StudentResult, revealsPrivate: boolean)
 
 /** Adds the comment to what a grader has written, replacing the comment of an earlier run. */
 export function mergeComment(existing: string, comment: string): string {
-  if (EARLIER.test(existing)) return existing.replace(EARLIER, () => comment)
-  return `${existing} ${comment}`.trim()
+  // Moodle's download holds plain text. Only a worksheet that `grade` wrote holds HTML.
+  const html = existing.includes(`<p>${OPENING}`) ? existing : escapeXml(existing)
+  return EARLIER.test(html) ? html.replace(EARLIER, () => comment) : `${html} ${comment}`.trim()
 }
 
 function answerHtml(answer: GradedAnswer, { assignment }: StudentResult, revealsPrivate: boolean): string {

@@ -12,9 +12,8 @@ export type Visibility = (typeof VISIBILITIES)[number]
 
 interface Test {
   readonly name: string
-  readonly score?: number
-  readonly max_score?: number
-  readonly status?: 'passed' | 'failed'
+  readonly score: number
+  readonly max_score: number
   readonly output: string
   readonly visibility: Visibility
 }
@@ -47,8 +46,11 @@ export function gradescopeResults(
     ? 'Your total includes private checks, whose points are released later.'
     : `${points?.earned} of ${points?.most} points`
   const results = {
-    score: points?.earned ?? rounded(tests.reduce((sum, { score = 0 }) => sum + score, 0)),
+    score: points?.earned ?? rounded(tests.reduce((sum, { score }) => sum + score, 0)),
     output: points === null ? safeText(mistake ?? '') : summary,
+    // By default this text is rendered as HTML, and it can contain the names of submitted files.
+    output_format: 'text',
+    stdout_visibility: 'hidden',
     visibility: points === null ? 'visible' : visibility,
     tests: [...tests, ...missing],
   }
@@ -56,8 +58,8 @@ export function gradescopeResults(
 }
 
 /**
- * Gradescope withholds the total only while a test is waiting to be released, and ignores `hidden` tests in
- * that decision. So one delayed test carries the private checks' points, and hidden tests carry their details.
+ * Gradescope withholds the total while any test is invisible. So one delayed test carries the private checks'
+ * points, and nothing meant only for staff is a test: it would hide the total for good.
  */
 function testsOf(
   answer: GradedAnswer,
@@ -65,7 +67,7 @@ function testsOf(
   visibility: Visibility,
   revealsPrivate: boolean,
 ): readonly Test[] {
-  const { grade, exercise, reference = null } = answer
+  const { grade, exercise } = answer
   if (grade.kind === 'notGraded') return []
   const named = (name: string): string =>
     answers.length + skipped.length === 1 ? name : `${exercise?.id}: ${name}`
@@ -88,20 +90,6 @@ function testsOf(
       ...scored('Private checks', withheld),
       output: `${privateSummary(withheld)}.`,
       visibility: later,
-    })
-  for (const check of withheld)
-    tests.push({
-      name: named(check.name),
-      status: check.verdict === 'passed' ? 'passed' : 'failed',
-      output: outputOf(answer, check),
-      visibility: 'hidden',
-    })
-  if (reference !== null)
-    tests.push({
-      name: named('Matches the reference solution'),
-      status: 'failed',
-      output: `${Math.round(reference * 100)}% of the code is the same. The score is not affected.`,
-      visibility: 'hidden',
     })
   return tests
 }

@@ -10,6 +10,9 @@ const COMMENTS = 'Feedback comments'
 /**
  * Adds a comment to each row of a filled-in worksheet that received a mark. Returns null if the worksheet has
  * no column for comments. Throws `TableProblem` if `column` is given and doesn't exist.
+ *
+ * Moodle strips the formatting from comments in a download and stores whatever is uploaded. So a row that has a
+ * comment and received no mark is left out, which leaves it untouched in Moodle.
  */
 export function withComments(
   { text, owners }: Filling & { readonly text: string },
@@ -20,27 +23,29 @@ export function withComments(
   const at =
     column === undefined ? head.indexOf(COMMENTS) : columnNamed(head, column, head, '--feedback-column')
   if (at < 0) return null
-  const commented = rows.map((cells, i) => {
+  const commented = rows.flatMap((cells, i) => {
     const student = owners.get(i + 2)
-    return student === undefined ? cells : cells.with(at, mergeComment(cells[at]!, commentFor(student)))
+    if (student === undefined) return cells[at]!.trim() === '' ? [cells] : []
+    return [cells.with(at, mergeComment(cells[at]!, commentFor(student)))]
   })
   return csvText([head, ...commented], ',')
 }
 
 /**
- * Returns the archive for "Upload multiple feedback files in a zip". Moodle splits each folder's name at the
- * underscores and identifies the student by the participant id, so every member of a team gets a folder.
+ * Returns the archive of feedback files. Moodle splits each folder's name at the underscores and reads the id
+ * that it used in the download: the participant's or, for a team, the group's. The default team has no id.
  */
 export function feedbackArchive(
-  { rows, owners }: Filling,
+  { owners }: Filling,
   pageFor: (student: StudentResult) => string,
 ): Uint8Array {
-  const files = rows.flatMap(({ row, name, id }) => {
-    const student = owners.get(row)
-    if (student === undefined || id === null) return []
+  const files = [...new Set(owners.values())].flatMap((result) => {
+    const { name, number } = result.student
     const label =
       [...name.replace(/[^\p{L}\p{M}\p{N}]+/gu, ' ').trim()].slice(0, 50).join('') || 'Participant'
-    return [[`${label}_${id}_assignsubmission_file_/feedback.html`, pageFor(student)] as const]
+    return number === null
+      ? []
+      : [[`${label}_${number}_assignsubmission_file_/feedback.html`, pageFor(result)] as const]
   })
   return writeZip(Object.fromEntries(files))
 }

@@ -16,9 +16,9 @@ export function exportMoodle(cards: readonly Card[], courseTitle: string): strin
 }
 
 function categoryXml(courseTitle: string, { lesson }: Card): readonly string[] {
-  // A slash separates categories unless it is doubled.
+  // A slash separates categories unless it is doubled. A space keeps it apart from an adjacent separator.
   const names = [courseTitle, `${lessonNumber(lesson)} ${lesson.title}`].map((name) =>
-    name.replaceAll('/', '//'),
+    name.replaceAll('/', '//').replace(/^\//, ' /').replace(/\/$/, '/ '),
   )
   const path = ['$course$', 'top', ...names].join('/')
   return ['<question type="category">', `  <category>${textXml(path)}</category>`, '</question>']

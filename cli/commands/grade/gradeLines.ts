@@ -4,10 +4,12 @@ import { count } from '../../../src/base/verdict.ts'
 import { type Line, lineText, plain, toned } from '../../../src/base/view.ts'
 import { cutLine, safeLine, wrapSpans } from '../../../src/draw/wrap.ts'
 import { firstFailure, type GradedAnswer, pointsOf, reasonOf } from '../../../src/grade/classResult.ts'
+import { studentView } from '../../../src/grade/studentView.ts'
 import { alignColumns } from '../command.ts'
 
 const NAME_WIDTH = 30
 const MAX_PAIRS = 20
+const INDENT = { first: plain('  '), rest: plain('    ') }
 
 export function gradeLines(answers: readonly GradedAnswer[], width: number): readonly Line[] {
   const rows = answers.map((answer) => {
@@ -24,6 +26,9 @@ export function gradeLines(answers: readonly GradedAnswer[], width: number): rea
   return [
     cutLine(toned('dim', head!), width),
     ...table.map((row, i) => cutLine(toned(pointsOf(answers[i]!) === null ? 'warn' : 'plain', row), width)),
+    ...(answers.every(({ student }) => student.name === answers[0]!.student.name)
+      ? privateLines(answers, width)
+      : []),
     ...referenceLines(answers, width),
     ...similarLines(answers, width),
     plain(''),
@@ -38,12 +43,24 @@ function summaryOf(answers: readonly GradedAnswer[]): string {
   return open === 0 ? all : `${all} ${open} not graded, which is not the same as 0 points.`
 }
 
+/** Lists the failed private checks, which an autograder's staff can see nowhere else. */
+function privateLines(answers: readonly GradedAnswer[], width: number): readonly Line[] {
+  const failures = answers.flatMap((answer) =>
+    studentView(answer)
+      .withheld.filter(({ happened }) => happened !== null)
+      .flatMap(({ name, happened }) =>
+        wrapSpans(plain(safeLine(`${answer.exercise?.id}: ${name}: ${happened}`)), width, INDENT),
+      ),
+  )
+  return failures.length === 0 ? [] : [plain(''), toned('strong', 'Failed private checks'), ...failures]
+}
+
 function referenceLines(answers: readonly GradedAnswer[], width: number): readonly Line[] {
   const copies = answers.flatMap(({ student, exercise, reference = null }) => {
     if (reference === null) return []
     const name = safeLine(`${student.name} ${student.number ?? ''}`.trim())
     const text = `${exercise?.id}: ${name}, ${Math.round(reference * 100)} % the same`
-    return wrapSpans(toned('warn', text), width, { first: plain('  '), rest: plain('    ') })
+    return wrapSpans(toned('warn', text), width, INDENT)
   })
   if (copies.length === 0) return []
   return [
@@ -70,7 +87,7 @@ function similarLines(answers: readonly GradedAnswer[], width: number): readonly
     ...sorted
       .slice(0, MAX_PAIRS)
       .map(([pair, share]) => `${safeLine(pair)}, ${Math.round(share * 100)} % the same`)
-      .flatMap((text) => wrapSpans(plain(text), width, { first: plain('  '), rest: plain('    ') })),
+      .flatMap((text) => wrapSpans(plain(text), width, INDENT)),
     ...(more > 0 ? [plain(`  and ${more} more pairs, which are in grades.csv`)] : []),
   ]
 }

@@ -226,9 +226,9 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
   })
 
   test.each([
-    ['Ann Lee_101', 'unpacked', 80.8, [PRIVATE]],
-    ['Bob Roe_102', 'as it is', 60, [PRIVATE, 'Matches the reference solution']],
-  ])('Gradescope grades the file of %s, %s, and hides the private check', (name, form, score, hidden) => {
+    ['Ann Lee_101', 'unpacked', 80.8, `Failed private checks token-bucket: ${PRIVATE}`],
+    ['Bob Roe_102', 'as it is', 60, 'Matches the reference solution'],
+  ])('Gradescope grades the file of %s, %s, and hides the private check', (name, form, score, forStaff) => {
     rmSync(at('submission'), { recursive: true, force: true })
     mkdirSync(at('submission'))
     const zip = at(`${moodle(name)}/hw1.zip`)
@@ -237,7 +237,10 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
       for (const file of readZip(readFileSync(zip)))
         folder.write(`submission/${file.path}`, String(file.read()))
     const flags = ['--assignment', 'hw1', '-o', 'again', '--gradescope', 'results.json']
-    expect(run('teacher', 'grade', 'submission', ...flags).code).toBe(0)
+    expect(run('teacher', 'grade', 'submission', ...flags)).toMatchObject({
+      code: 0,
+      all: expect.stringContaining(forStaff),
+    })
     const results = JSON.parse(read('results.json'))
     const tests: { name: string; visibility: string; score?: number; max_score?: number }[] = results.tests
     const named = (visibility: string) =>
@@ -247,7 +250,8 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
     expect(results.score).toBe(score)
     expect(results.output).not.toContain(String(score))
     expect(tests.reduce((sum, one) => sum + (one.max_score ?? 0), 0)).toBeCloseTo(100, 0)
-    expect(named('hidden')).toEqual(hidden)
+    expect(named('hidden')).toEqual([])
+    expect(read('results.json')).not.toMatch(new RegExp(`${PRIVATE}|reference`))
     expect(named('after_published')).toEqual(['Private checks'])
   })
 
