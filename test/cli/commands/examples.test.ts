@@ -35,7 +35,7 @@ const examples = new Map(
   ]),
 )
 const example = (name: string) => examples.get(name) ?? expect.unreachable(`no example ${name}`)
-const LESSON = '14-tickets.md'
+const LESSON = '41-tickets.md'
 
 function write(folder: string, files: { readonly [path: string]: string }): void {
   for (const [path, text] of Object.entries(files)) {
@@ -56,17 +56,17 @@ test('the example lesson prints its recorded output, and its claim is proven', (
   const claims = notebook.cells.filter(({ cell }) => cell.kind === 'claim')
   expect(claims.map(({ unproven }) => unproven)).toEqual([[]])
   const broken = text.replace('fixed=careful', 'fixed=carful')
-  const [message] = /14-tickets\.md:\d+: claim [^`]+/.exec(page)!
+  const [message] = /41-tickets\.md:\d+: claim [^`]+/.exec(page)!
   expect(() => parseLesson(LESSON, broken)).toThrow(message.replace(/\s+/g, ' '))
 })
 
 test('the example exercise passes its audit with the added check and wrong answer', {
   timeout: 300_000,
 }, async () => {
-  const home = join(course, '14-tickets')
-  write(home, exerciseFiles({ name: '14-tickets', slug: 'tickets', title: 'Tickets' }))
+  const home = join(course, '41-tickets')
+  write(home, exerciseFiles({ name: '41-tickets', slug: 'tickets', title: 'Tickets' }))
   for (const [name, text] of examples) {
-    const [, file] = /^exercises\/14-tickets\/([^,]+)/.exec(name) ?? []
+    const [, file] = /^exercises\/41-tickets\/([^,]+)/.exec(name) ?? []
     if (file !== undefined) appendFileSync(join(home, file), text)
   }
   const { problems, advice, wrong, right, start, solution } = await audit(loadExercise(home), {
