@@ -95,6 +95,8 @@ export class WarmVitest {
           },
         },
         cache: false,
+        // Otherwise, Vitest writes node_modules/.vitest-cache into the exercise's folder.
+        fsModuleCache: false,
       },
       {
         server: { watch: null, hmr: false, ws: false },
