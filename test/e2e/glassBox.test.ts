@@ -120,15 +120,16 @@ test("an instructor's protocol has its picture, code and flaw, from inside the s
     'cluster seats rule.force=never',
     'request ann n1 take',
     'step',
+    'step',
     'show cluster',
     'show code take',
     'show flaw',
   ]
   const { stdout, stderr } = run(course, ['run', '-', '--course', course], lines.join('\n'))
   expect(stderr).toBe('')
-  expect(stdout).toMatch(/last ticket\n. n1 +1/)
+  expect(stdout).toMatch(/last ticket\n(?:.*\n)*. counter +1/)
   expect(stdout).toContain('take(state, message, ctx) {')
   expect(stdout).toContain(
-    '- force: (ctx: Context): void => ctx.disk.sync()\n+ force: () => {}\ncalled in server.on.take:',
+    '- force: (ctx: Context): void => ctx.disk.sync()\n+ force: () => {}\ncalled in counter.on.assign:',
   )
 })

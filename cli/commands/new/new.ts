@@ -25,7 +25,7 @@ export const newFiles: CliCommand = {
   options: [
     [
       '--protocol <name>',
-      'make the lesson or the exercise from this protocol: its roles are the answer, its properties the checks',
+      'generate the lesson or exercise from this protocol; learners implement its roles, and its properties become checks',
     ],
   ],
   choosesCourse: ([kind]) => kind === 'course',
@@ -43,7 +43,7 @@ export const newFiles: CliCommand = {
       default:
         throw new UsageProblem(
           `new creates a course, a protocol, a lesson or an exercise, not "${kind}"`,
-          `write: ${programName()} new exercise ${subject.name}, or: ${programName()} new lesson ${subject.name}`,
+          `try: ${programName()} new exercise ${subject.name}, or: ${programName()} new lesson ${subject.name}`,
         )
     }
   },
@@ -71,7 +71,7 @@ function parseName(name: string) {
   const [, slug] = /^\d\d-([a-z][a-z0-9]*(?:-[a-z0-9]+)*)$/.exec(name) ?? []
   if (slug === undefined)
     throw new UsageProblem(
-      `"${name}" is not a valid name: write two digits, a dash, and a slug of lowercase letters, digits and dashes`,
+      `"${name}" is not a valid name: use two digits, a dash, and a slug of lowercase letters, digits and dashes`,
       'such as 14-leases; an exercise has the number of its lesson',
     )
   const words = slug.replaceAll('-', ' ')
@@ -86,7 +86,7 @@ function protocolByName(word: string): Protocol {
     protocols.map(({ name }) => name),
   )
   throw new UsageProblem(
-    `no protocol is called "${word}"`,
+    `there is no protocol named "${word}"`,
     near === null ? `${programName()} repl, then: help cluster` : `did you mean ${near}?`,
   )
 }
@@ -97,7 +97,7 @@ async function newFromProtocol(io: Io, subject: Subject, protocol: Protocol): Pr
   return printSteps(
     io,
     writeFiles(io, folder, files),
-    `Made from ${protocol.name}. The checks expect what the protocol did in a few runs. `,
+    `Generated from ${protocol.name}. The checks expect the behavior that it showed in a few runs. `,
     [...steps, ...lastSteps(io, subject)],
   )
 }
@@ -106,10 +106,10 @@ function newExercise(io: Io, subject: Subject): number {
   const folder = join('exercises', subject.name)
   const files = writeFiles(io, folder, exerciseFiles(subject))
   return printSteps(io, files, 'This is a complete example exercise for you to adapt. ', [
-    `${folder}/task.md: say what the learner writes, and what the checks expect`,
+    `${folder}/task.md: describe what the learner implements and what the checks expect`,
     `${folder}/hidden/solution.ts: write the solution; ${folder}/start.ts: leave out what the learner should find`,
     `${folder}/hidden/checks.test.ts: write the checks, and a wrong answer for each in hidden/wrong.md`,
-    `${folder}/hidden/right.md: write a right answer that differs from the solution`,
+    `${folder}/hidden/right.md: write a correct answer that differs from the solution`,
     ...lastSteps(io, subject),
   ])
 }
@@ -120,7 +120,7 @@ function lastSteps(io: Io, exercise: Pick<Subject, 'name' | 'slug'>): string[] {
   return [
     ...(linkExercise(io, exercise)
       ? []
-      : [`lessons/: name ${slug} under "exercises" of its lesson, and the lesson in task.md`]),
+      : [`add ${slug} to "exercises" in its lesson, and set "lesson" in task.md`]),
     `run: ${programName()} audit ${slug}`,
     `run: ${programName()} audit ${slug} --mutate`,
   ]

@@ -1,5 +1,6 @@
 /** Scaffolds an instructor's course and new protocols within it. */
 
+import { existsSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { plain } from '../../../src/base/view.ts'
 import { idOf } from '../../../src/lesson/courseFolder.ts'
@@ -11,7 +12,7 @@ import { shellWord } from '../../../src/workspace/shellWord.ts'
 import { UsageProblem } from '../../errors.ts'
 import { type Io, print } from '../command.ts'
 import { courseTsconfig } from './courseTsconfig.ts'
-import { courseFiles } from './templates/course.ts'
+import { courseFiles, GITIGNORE } from './templates/course.ts'
 import { protocolText } from './templates/protocol.ts'
 import { printSteps, shortPath, writeInto, writeNew } from './writeNew.ts'
 
@@ -24,25 +25,34 @@ export function newCourse(io: Io, word: string): number {
     .toString(36)
     .padStart(4, '0')
   const files = Object.entries(courseFiles({ id: `${idOf(name)}-${suffix}`, title, program: programName() }))
+  const hasGitignore = existsSync(join(folder, '.gitignore'))
+  files.push(['tsconfig.json', courseTsconfig()])
+  if (!hasGitignore) files.push(['.gitignore', GITIGNORE])
   writeInto(
     io,
     folder,
-    [...files, ['tsconfig.json', courseTsconfig()] as const].map(([path, text]) => ({ path, text })),
+    files.map(([path, text]) => ({ path, text })),
   )
   const shown = shortPath(folder)
   print(io, [
-    plain(`Your course is ${displayPath(folder)}`),
-    plain('  course.yaml     its title, and the lessons in their order'),
+    plain(`Created a course in ${displayPath(folder)}`),
+    plain('  course.yaml     the title, the assignments and the order of the lessons'),
     plain('  lessons/  exercises/  protocols/'),
-    plain('  tsconfig.json   for your editor on this machine: completion and types'),
+    plain('  tsconfig.json   types and completion for your editor, on this machine only'),
+    ...(hasGitignore ? [] : [plain('  .gitignore      keeps tsconfig.json, caches and grades out of git')]),
     plain(''),
   ])
   return printSteps(io, [], '', [
-    `use it from now on: ${programName()} init --course ${shellWord(shown)}`,
-    `${join(shown, 'course.yaml')}: write the title, and the lessons that your class takes`,
-    `write about a protocol of your own: ${programName()} new protocol NAME`,
-    `write a lesson and an exercise: ${programName()} new lesson NAME --protocol PROTOCOL; ${programName()} new exercise NAME --protocol PROTOCOL`,
-    `find the mistakes: ${programName()} audit`,
+    ...(hasGitignore
+      ? [
+          `${join(shown, '.gitignore')} was left unchanged: add node_modules/, /tsconfig.json and *-grades/ to it`,
+        ]
+      : []),
+    `switch to the course: ${programName()} init --course ${shellWord(shown)}`,
+    `${join(shown, 'course.yaml')}: set the title and list the lessons`,
+    `create a protocol: ${programName()} new protocol NAME`,
+    `create a lesson and an exercise: ${programName()} new lesson NAME --protocol PROTOCOL; ${programName()} new exercise NAME --protocol PROTOCOL`,
+    `check the course: ${programName()} audit`,
   ])
 }
 
@@ -51,22 +61,22 @@ export function newProtocol(io: Io, word: string): number {
   const name = word.replace(/^\d\d-/, '')
   if (id === null)
     throw new UsageProblem(
-      'a protocol is created in a course of your own, and this is the course of splitbrain',
+      'new protocol needs a course of your own, but the built-in course is selected',
       `create one: ${programName()} new course FOLDER. To add a protocol to splitbrain itself, see "Adding things" in CONTRIBUTING.md`,
     )
   if (!/^[a-z][a-z0-9]*(?:-[a-z0-9]+)*$/.test(name))
     throw new UsageProblem(
       `"${word}" is not a valid name for a protocol`,
-      'write lowercase letters, digits and dashes, such as ticket-server',
+      'use lowercase letters, digits and dashes, such as ticket-server',
     )
   if (protocols.some((one) => one.name === name))
-    throw new UsageProblem(`there is a protocol "${name}" already`, 'choose another name')
+    throw new UsageProblem(`a protocol named "${name}" already exists`, 'choose another name')
   const path = join('protocols', `${name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase())}.ts`)
   const files = writeNew(io, [{ path, text: protocolText(name) }])
   return printSteps(io, files, 'This is a complete example protocol for you to adapt. ', [
     `try it: ${programName()} repl ${name}`,
-    `${path}: write the nodes, the requests, and the properties that must hold`,
-    `search it: ${programName()} explore ${name} --after "request ann n1 take" --crashes 1`,
-    `write a lesson about it: ${programName()} new lesson ${name} --protocol ${name}`,
+    `model-check it: ${programName()} explore ${name} --after "request ann n1 take; request bob n2 take" --crashes 1`,
+    `${path}: replace the nodes, requests and properties with your own`,
+    `create a lesson about it: ${programName()} new lesson ${name} --protocol ${name}`,
   ])
 }

@@ -4,23 +4,29 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { courseProtocols } from '../../../src/course/courseProtocols.ts'
 import { findWrongAnswers } from '../../../src/exercise/audit/findWrongAnswers.ts'
+import { findTypeErrorsOfAll } from '../../../src/exercise/check/findTypeErrors.ts'
+import { SharedChecker } from '../../../src/exercise/check/sharedChecker.ts'
+import type { Exercise } from '../../../src/exercise/exercise.ts'
 import { loadExercise } from '../../../src/exercise/loadExercise.ts'
 import { currentCourse } from '../../../src/lesson/currentCourse.ts'
 import { alternatives } from '../../../src/protocols/index.ts'
-import { MAX_SOURCE_BYTES } from '../../../src/sandbox/limits.ts'
 import { programName } from '../../../src/workspace/programName.ts'
 import { temporaryFolder } from '../../../src/workspace/temporaryFolder.ts'
 import type { Protocol } from '../../../src/world/model.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { Io } from '../command.ts'
-import { bundleProtocol } from './bundleProtocol.ts'
-import { type ProtocolBehavior, probeProtocol } from './probeProtocol.ts'
+import { probeProtocol } from './probeProtocol.ts'
 import type { Subject } from './templates/exercise.ts'
-import { type FromProtocol, filesFromProtocol, type WrongChange } from './templates/fromProtocol.ts'
+import { checkedProperties, type FromProtocol, filesFromProtocol } from './templates/fromProtocol.ts'
+import { listed } from './templates/literal.ts'
+import { checkName, plannedChecks, SPECIFICATION_CHECK } from './templates/plannedChecks.ts'
+import { DETAILS, type Detail } from './templates/specification.ts'
 
 /** The time limit for the search for wrong answers. */
 const SEARCH_MS = 90_000
+const TYPES_MS = 60_000
 const WORKERS = 2
+const SOLUTION = 'hidden/solution.ts'
 
 interface GeneratedExercise {
   readonly files: { readonly [path: string]: string }
@@ -37,80 +43,151 @@ export async function exerciseFromProtocol(
   const behavior = probeProtocol(protocol)
   if (behavior === null)
     throw new UsageProblem(
-      `no check can be made from ${protocol.name}: in a run without faults nobody sees what it does, or it refuses what happens to it`,
-      `write the checks yourself: ${programName()} new exercise ${subject.name}`,
+      `can't generate checks from ${protocol.name}: in a run without faults, it neither replies to a request nor emits an output`,
+      `declare its "requests", or write the checks yourself: ${programName()} new exercise ${subject.name}`,
     )
-  const solution = await bundleProtocol(protocol, MAX_SOURCE_BYTES)
+  // Imported lazily, because the parser pulls in all of Vite.
+  const { builtInFiles, copyNodes, courseFiles } = await import('./source/copyNodes.ts')
   const own = courseProtocols().find((one) => one.protocol.name === protocol.name) ?? null
-  const whole: FromProtocol = { ...subject, behavior, solution, own }
-  const wrong = solution === null ? null : await wrongAnswersOf(io, subject, whole)
-  const folder = join(currentCourse().folder, 'exercises', subject.name, 'hidden')
-  const relativeToChecks = own && { ...own, file: relative(folder, own.file).replaceAll('\\', '/') }
+  const nodes = copyNodes(protocol, own === null ? builtInFiles(protocol) : courseFiles(own))
+  let whole: FromProtocol = { ...subject, ...nodes, behavior, own, detail: 'requests', wrong: [], failed: [] }
+  const repairs =
+    nodes.solution === null
+      ? [`${SOLUTION}: write the solution. The protocol's nodes weren't copied, because ${nodes.because}`]
+      : await withDraft(subject, whole, typeErrorsOf)
+  if (nodes.solution !== null) {
+    whole = { ...whole, detail: await passingDetail(subject, whole) }
+    const { solution } = nodes
+    const found = await withDraft(subject, whole, (draft) => wrongAnswersOf(io, draft, solution))
+    whole = { ...whole, ...found }
+  }
+  const folder = join('exercises', subject.name)
+  const hidden = join(currentCourse().folder, folder, 'hidden')
+  const relativeToChecks = own && { ...own, file: relative(hidden, own.file).replaceAll('\\', '/') }
   return {
-    files: filesFromProtocol({ ...whole, own: relativeToChecks, wrong }),
-    steps: stepsFor(subject, behavior, solution !== null, wrong),
+    files: filesFromProtocol({ ...whole, own: relativeToChecks }),
+    steps: [...repairs, ...stepsFor(whole)].map((step) => `${folder}/${step}`),
   }
 }
 
-/**
- * Writes a draft of the exercise to a temporary folder, then mutates its solution until every check has
- * caught a mutant or time runs out.
- */
-async function wrongAnswersOf(
-  io: Io,
+/** Writes the exercise to a temporary folder for the duration of `use`. */
+async function withDraft<Result>(
   { name }: Subject,
   whole: FromProtocol,
-): Promise<readonly WrongChange[]> {
+  use: (draft: Exercise) => Promise<Result>,
+): Promise<Result> {
   const folder = temporaryFolder()
-  const draft = join(folder, name)
   try {
     for (const [path, text] of Object.entries(filesFromProtocol(whole))) {
-      mkdirSync(dirname(join(draft, path)), { recursive: true })
-      writeFileSync(join(draft, path), text)
+      mkdirSync(dirname(join(folder, name, path)), { recursive: true })
+      writeFileSync(join(folder, name, path), text)
     }
-    const exercise = loadExercise(draft)
-    const { wrong } = await findWrongAnswers(exercise, {
-      workers: WORKERS,
-      limitMs: SEARCH_MS,
-      onChange(done, all, found) {
-        if (done % 20 === 0)
-          io.err(
-            `tried ${done} of ${all} changes of the solution: ${found} of ${exercise.checks.length} checks have failed\n`,
-          )
-      },
-    })
-    return wrong.map(({ check, change }) => ({
-      check,
-      says: `The solution with one change: ${change.change}.`,
-      diff: change.diff,
-    }))
+    return await use(loadExercise(join(folder, name)))
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
 }
 
-function stepsFor(
-  { name }: Subject,
-  { protocol, properties }: ProtocolBehavior,
-  hasSolution: boolean,
-  wrong: readonly WrongChange[] | null,
-): readonly string[] {
-  const folder = join('exercises', name)
-  const flaws = alternatives.filter((one) => one.protocol === protocol)
-  const checked = (wrong ?? []).map(({ check }) => check).join(' ')
-  const unchecked = properties.map((one) => one.name).filter((one) => !checked.includes(one))
-  const mistakes = flaws.map((one) => `rule.${one.rule}=${one.name}`).join(', ')
+/** Reports the first type error of the starter and of the solution, which the protocol may have had too. */
+async function typeErrorsOf({ folder }: Exercise): Promise<readonly string[]> {
+  const files = ['start.ts', SOLUTION]
+  const errors = await findTypeErrorsOfAll(
+    files.map((file) => join(folder, file)),
+    TYPES_MS,
+  )
+  return files.flatMap((file, i) =>
+    errors[i]!.filter(({ place }) => !place.startsWith('hidden'))
+      .slice(0, 1)
+      .map(({ place, message }) => `${file}: fix the type error at ${place}: ${message}`),
+  )
+}
+
+/** Returns the most detailed specification that the solution passes at the budget of an audit, if any. */
+async function passingDetail(subject: Subject, whole: FromProtocol): Promise<Detail | null> {
+  const passes = async (draft: Exercise): Promise<boolean> => {
+    const checker = new SharedChecker(draft, true)
+    try {
+      const { checks } = await checker.check(join(draft.folder, SOLUTION), {
+        types: false,
+        only: SPECIFICATION_CHECK,
+      })
+      return checks.some(({ name, verdict }) => name === SPECIFICATION_CHECK && verdict === 'passed')
+    } finally {
+      await checker.close()
+    }
+  }
+  for (const detail of DETAILS) if (await withDraft(subject, { ...whole, detail }, passes)) return detail
+  return null
+}
+
+/** Mutates the solution until every check has caught a mutant or time runs out. */
+async function wrongAnswersOf(
+  io: Io,
+  draft: Exercise,
+  solution: string,
+): Promise<Pick<FromProtocol, 'wrong' | 'failed'>> {
+  const { malformedFields } = await import('./source/malformedFields.ts')
+  const { wrong, passed } = await findWrongAnswers(draft, {
+    workers: WORKERS,
+    limitMs: SEARCH_MS,
+    extra: malformedFields(solution).map((mutant) => ({ ...mutant, file: SOLUTION })),
+    onChange(done, all, found) {
+      if (done % 20 === 0)
+        io.err(`tried ${done} of ${all} mutants: ${found} of ${draft.checks.length} checks have caught one\n`)
+    },
+  })
+  const failed = draft.checks.map(({ name }) => name).filter((name) => !passed.includes(name))
+  const entries = wrong.map(({ check, change: { change, place, diff } }) => ({
+    check,
+    says: `A generated mutation${place === '' ? '' : ` of \`${place}\``}: ${change}.`,
+    diff,
+  }))
+  return { wrong: entries, failed }
+}
+
+function stepsFor({ behavior, detail, wrong, failed }: FromProtocol): readonly string[] {
+  const checked = checkedProperties(behavior)
+  const properties = behavior.properties.map(({ name }) => name).filter((name) => !checked.includes(name))
+  const requests = behavior.requests
+    .filter(({ immediately, eventually }) => immediately.length + eventually.length === 0)
+    .map(({ type }) => type)
+  const flaws = alternatives
+    .filter(({ protocol }) => protocol === behavior.protocol)
+    .map(({ rule, name }) => `rule.${rule}=${name}`)
+  const merged = plannedChecks(behavior, detail !== null)
+    .map(checkName)
+    .filter(
+      (name) => wrong.length > 0 && !failed.includes(name) && !wrong.some(({ check }) => check === name),
+    )
+  const ideas = flaws.length === 0 ? '' : `, such as ${listed(flaws)}`
   return [
-    `${folder}/hidden/solution.ts: ${hasSolution ? 'it has the nodes of the protocol, bundled and without types; rewrite them so that others can read them' : 'write the reference solution: the sources of the protocols are only in a clone'}`,
-    `${folder}/start.ts: add the types of the messages, and say in each handler what it has to do`,
-    `${folder}/task.md: say what the learner writes, and what is not judged`,
-    `${folder}/hidden/checks.test.ts: write your own sentences and hints, and add checks that script a trace`,
-    ...(unchecked.length === 0
+    ...(failed.length === 0
       ? []
       : [
-          `${folder}/hidden/checks.test.ts: nothing checks ${unchecked.join(', ')}: no search of the solution held, or no wrong answer was found that breaks ${unchecked.length === 1 ? 'it' : 'them'}`,
+          `${SOLUTION}: the copy of the protocol fails ${listed(failed.map((name) => `"${name}"`))}. ${wrong.length === 0 ? 'The audit shows why' : 'Those checks were left out'}`,
         ]),
-    `${folder}/hidden/wrong.md: say what each wrong answer does wrong${mistakes === '' ? '' : `, and add those that people write; these rules have known mistakes: ${mistakes}`}`,
-    `${folder}/hidden/right.md: write a right answer that differs from the solution`,
+    'task.md: explain the problem and complete the rules. The messages listed there were seen in a few runs, so rare ones may be missing',
+    'start.ts: say what each handler has to do, and remove any comment that gives the solution away',
+    detail === null
+      ? 'hidden/specification.ts: no check runs it yet, because the solution fails it. Correct its moves and field types, and then add a check that calls conforming'
+      : 'hidden/specification.ts: this is only a skeleton. Add your rules and make the moves realistic, as its first comment explains',
+    'hidden/checks.test.ts: reword the explanations and hints, and add checks for specific traces',
+    ...(merged.length === 0
+      ? []
+      : [
+          `hidden/checks.test.ts: these checks were merged into their neighbors, because no mutant failed them first: ${merged.join('; ')}. To separate one, give it a wrong answer`,
+        ]),
+    ...(properties.length === 0
+      ? []
+      : [
+          `hidden/checks.test.ts: nothing checks ${listed(properties)}. A check is generated only for a property that holds in random runs or in a small search of the protocol`,
+        ]),
+    ...(requests.length === 0
+      ? []
+      : [
+          `hidden/checks.test.ts: nothing checks ${listed(requests)}, which had no visible effect in a new cluster`,
+        ]),
+    `hidden/wrong.md: ${wrong.length === 0 ? 'write a wrong answer for each check, with' : 'describe each wrong answer, and add'} mistakes that learners make${ideas}`,
+    'hidden/right.md: write a correct answer that differs from the solution',
   ]
 }

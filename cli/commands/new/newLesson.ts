@@ -34,9 +34,9 @@ export function newLesson(io: Io, { name, slug, title }: Subject, protocol: Prot
   const listed = listLesson({ name, slug })
   return printSteps(io, files, listed, [
     `${path}: fill in unit, needs and sources at the top`,
-    'write the situation, the prediction with a reason for each answer, and the runs',
-    'write a claim for each statement that the runs prove',
+    'write the opening, a prediction with a reason for each option, and the scenarios',
+    'write a claim for each statement that the scenarios prove',
     `run: ${programName()} audit ${slug} --update`,
-    'review the output of the runs',
+    'review the recorded output',
   ])
 }

@@ -26,14 +26,14 @@ export function writeNew(io: Io, files: readonly NewFile[]): readonly string[] {
   const { id, folder } = currentCourse()
   if (id === null && 'problem' in io.readFile(join(folder, 'src/README.md')))
     throw new UsageProblem(
-      'lessons and exercises are written in a clone of the course, and this is the installed package',
-      `clone the repository, run npm ci there, and then this command; or make a course of your own: ${programName()} new course FOLDER`,
+      'this is the installed package, and built-in lessons and exercises can be added only in a clone of the course',
+      `clone the repository and run npm ci there first, or create a course of your own: ${programName()} new course FOLDER`,
     )
   // Resolve symlinks first, because a folder linked with `npm link` survives a reinstall.
   if (id !== null && realpathSync(folder).split(sep).includes('node_modules'))
     throw new UsageProblem(
-      'this course is an installed package, and the next installation would delete what is new in it',
-      'name the folder in which its author writes it: --course FOLDER',
+      'this course is an installed package, and the next installation would delete any new files',
+      "select the course's source folder instead: --course FOLDER",
     )
   return writeInto(io, folder, files)
 }
@@ -42,7 +42,7 @@ export function writeNew(io: Io, files: readonly NewFile[]): readonly string[] {
 export function writeInto(io: Io, folder: string, files: readonly NewFile[]): readonly string[] {
   const existing = files.find(({ path }) => 'text' in io.readFile(join(folder, path)))
   if (existing !== undefined)
-    throw new UsageProblem(`${existing.path} exists already`, 'nothing was written; choose another name')
+    throw new UsageProblem(`${existing.path} already exists`, 'nothing was written; choose another name')
   for (const { path, text } of files) io.writeFile(join(folder, path), text)
   return files.map(({ path }) => path)
 }
@@ -85,7 +85,7 @@ export function listLesson({ name, slug }: { readonly name: string; readonly slu
     return text?.includes('\r\n') ? added.replaceAll('\n', '\r\n') : added
   }
   updateFile({ folder }, COURSE_FILE, add, new Date())
-  return `It is the last lesson in ${COURSE_FILE}: move it to where it belongs. `
+  return `It was added to the end of the lessons in ${COURSE_FILE}; reorder them as you like. `
 }
 
 /**

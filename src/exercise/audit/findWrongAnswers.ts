@@ -13,6 +13,8 @@ import { copySolution } from '../solution.ts'
 import { type Change, changesOf } from './mutate.ts'
 import { firstNotPassed } from './runAnswers.ts'
 
+const MAX_DIFF_LINES = 12
+
 interface FoundAnswers {
   /** The checks that the solution passes. */
   readonly passed: readonly string[]
@@ -27,13 +29,15 @@ interface FindOptions {
   readonly workers: number
   /** The time limit, after which no further mutants are tried. */
   readonly limitMs: number
+  /** Mutants to try in addition to those of `audit --mutate`. */
+  readonly extra?: readonly Change[]
   /** Called after each mutant. */
   onChange?(done: number, all: number, found: number): void
 }
 
 export async function findWrongAnswers(
   exercise: Exercise,
-  { workers, limitMs, onChange = () => {} }: FindOptions,
+  { workers, limitMs, extra = [], onChange = () => {} }: FindOptions,
 ): Promise<FoundAnswers> {
   const end = performance.now() + limitMs
   const checkers = Array.from({ length: workers }, () => ({
@@ -54,7 +58,7 @@ export async function findWrongAnswers(
   try {
     const solution = await report(checkers[0]!, null)
     const passed = solution.checks.filter(({ verdict }) => verdict === 'passed').map(({ name }) => name)
-    const changes = dropsFirst(await changesOf(exercise))
+    const changes = dropsFirst([...(await changesOf(exercise)), ...extra].filter(isSmall))
     let done = 0
     await mapConcurrently(changes, checkers, async (change, checker) => {
       if (found.size === passed.length || performance.now() > end) return
@@ -71,6 +75,11 @@ export async function findWrongAnswers(
     await Promise.all(checkers.map(({ checker }) => checker.close()))
     for (const { folder } of checkers) rmSync(folder, { recursive: true, force: true })
   }
+}
+
+/** A mutant that removes a whole function or node is no mistake that a learner would make. */
+function isSmall({ diff }: Change): boolean {
+  return diff.split('\n').length <= MAX_DIFF_LINES
 }
 
 /** Moves mutants that drop a line to the front, because they are realistic bugs and easy to read. */

@@ -1,17 +1,14 @@
 /**
  * Tests that the worked examples in lessons/README.md and exercises/README.md behave as documented.
  *
- * Also tests that an exercise generated from a protocol passes its audit.
+ * Also tests which checks are generated from a protocol.
  */
 import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import type { Io } from '../../../cli/commands/command.ts'
-import { bundleProtocol } from '../../../cli/commands/new/bundleProtocol.ts'
-import { exerciseFromProtocol } from '../../../cli/commands/new/newFromProtocol.ts'
 import { probeProtocol } from '../../../cli/commands/new/probeProtocol.ts'
 import { exerciseFiles } from '../../../cli/commands/new/templates/exercise.ts'
-import { filesFromProtocol } from '../../../cli/commands/new/templates/fromProtocol.ts'
+import { checkName, mergedChecks, plannedChecks } from '../../../cli/commands/new/templates/plannedChecks.ts'
 import { newNotebook } from '../../../cli/course/newSession.ts'
 import { audit } from '../../../src/exercise/audit/audit.ts'
 import { loadExercise } from '../../../src/exercise/loadExercise.ts'
@@ -82,34 +79,22 @@ test('the example exercise passes its audit with the added check and wrong answe
   )
 })
 
-test('an exercise generated from a protocol passes its audit', { timeout: 600_000 }, async () => {
-  const protocol = protocols.find(({ name }) => name === 'two-generals')!
-  const subject = { name: '15-tickets', slug: 'tickets', title: 'Tickets' }
-  const { files } = await exerciseFromProtocol({ err: () => {} } as unknown as Io, subject, protocol)
-  const home = join(course, subject.name)
-  write(home, files)
-  const exercise = loadExercise(home)
-  const { problems, advice, start, solution, wrong } = await audit(exercise, { lessons, workers: 2 })
-  expect({ problems, advice, start, solution }).toEqual({
-    problems: [],
-    advice: [],
-    start: 'failed',
-    solution: 'passed',
-  })
-  expect(wrong.map(({ expected }) => expected).sort()).toEqual(exercise.checks.map(({ name }) => name).sort())
+test('a protocol without outputs gets checks for every request and property, even with few wrong answers', () => {
+  const checks = plannedChecks(
+    probeProtocol(protocols.find(({ name }) => name === 'replicated-register')!)!,
+    true,
+  )
+  const merged = [...mergedChecks(checks, ['completes put', 'follows the specification']).values()]
+  expect(merged.map(checkName)).toEqual(['completes put and get', 'follows the specification'])
+  const bodies = merged.map(({ body }) => body).join('')
+  for (const { body } of checks) expect(bodies).toContain(body)
+  expect(bodies).toMatch(/simulated\(.*explored\(/s)
 })
 
-test('a solution bundled from a protocol contains no file paths', async () => {
-  const solution = await bundleProtocol(protocols.find(({ name }) => name === 'two-generals')!, 65_536)
-  expect(solution).toContain('defineNode(')
-  expect(solution).not.toMatch(/^\/\/ .*(?:\.ts|stubs)$/m)
-})
-
-test.each([
-  ['that emits no outputs', 'replicated-register'],
-  ['that starts on its own', 'commit-recovery'],
-])('checks can be generated from a protocol %s', (_, name) => {
-  const behavior = probeProtocol(protocols.find((one) => one.name === name)!)!
-  const files = filesFromProtocol({ slug: 'tickets', title: 'Tickets', behavior, solution: null })
-  expect(files['hidden/checks.test.ts']).toContain("test('")
+test('a protocol that starts on its own gets checks too', () => {
+  const checks = plannedChecks(
+    probeProtocol(protocols.find(({ name }) => name === 'commit-recovery')!)!,
+    false,
+  )
+  expect(checks.map(checkName)).toContain('starts without a request')
 })

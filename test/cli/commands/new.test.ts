@@ -42,5 +42,5 @@ test('refuses to write into the installed package', () => {
 
 test('refuses to overwrite existing files', () => {
   const io = { readFile: () => ({ text: '' }), writeFile: () => expect.unreachable('written over') }
-  expect(() => newFiles.run(io as never, ['exercise', '14-leases'], {})).toThrow('exists already')
+  expect(() => newFiles.run(io as never, ['exercise', '14-leases'], {})).toThrow('already exists')
 })

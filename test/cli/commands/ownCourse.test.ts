@@ -1,6 +1,6 @@
 /** Tests an instructor's course through the CLI, from an empty folder to a clean audit. */
 import { spawn, spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -29,10 +29,10 @@ beforeAll(() => {
     'init --course distributed-systems',
     'new protocol ticket-server',
     'new lesson tickets --protocol ticket-server',
-    'new exercise tickets',
+    'new exercise tickets --protocol ticket-server',
   ])
-    expect(splitbrain(line)).toMatchObject({ code: 0, err: '' })
-}, 120_000)
+    expect(splitbrain(line)).toMatchObject({ code: 0, err: expect.stringMatching(/^(?:tried .*\n)*$/) })
+}, 300_000)
 
 test('the new lesson is listed with its exercise and generated claim', () => {
   const { lessons } = JSON.parse(splitbrain('lessons --json').out) as { lessons: readonly object[] }
@@ -68,8 +68,33 @@ test('a path is selected and stored, and a new lesson gets a number that no othe
   expect(splitbrain('new lesson caching --course routes').out).toContain('61-caching.md')
 })
 
-test('audit passes the new lesson, and reports each error introduced later', { timeout: 120_000 }, () => {
-  expect(splitbrain('audit --lessons').code).toBe(0)
+test('the generated course passes its audit without advice, and leaves no cache', {
+  timeout: 300_000,
+}, () => {
+  const { code, out } = splitbrain('audit')
+  expect(out).toMatch(/tickets +failed +passed +(\d) of \1/)
+  expect(out).not.toMatch(/^ +- /m)
+  expect(code).toBe(0)
+  const files = readdirSync(course, { recursive: true, encoding: 'utf8' })
+  expect(files.filter((file) => file.includes('node_modules'))).toEqual([])
+  const wrong = readFileSync(join(course, files.find((file) => file.endsWith('wrong.md'))!), 'utf8')
+  expect(wrong).toMatch(/Fails: completes take.*Fails: Unique holds.*Fails: follows the specification/s)
+})
+
+test('a new course gets a .gitignore, unless it has one', () => {
+  expect(readFileSync(join(course, '.gitignore'), 'utf8')).toMatch(
+    /^node_modules\/$.*^\/tsconfig.json$.*^\*-grades\/$/ms,
+  )
+  mkdirSync(join(home, 'cloned'))
+  writeFileSync(join(home, 'cloned', '.gitignore'), 'mine\n')
+  expect(splitbrain('new course cloned')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('left unchanged'),
+  })
+  expect(readFileSync(join(home, 'cloned', '.gitignore'), 'utf8')).toBe('mine\n')
+})
+
+test('audit reports each error introduced into the new lesson', { timeout: 120_000 }, () => {
   const [name] = readdirSync(join(course, 'lessons')).filter((file) => file.endsWith('-tickets.md'))
   const file = join(course, 'lessons', name!)
   const text = readFileSync(file, 'utf8')
@@ -104,7 +129,7 @@ test('a course protocol runs on worker threads, stays in the sandbox and is vali
   expect(splitbrain(`${search.join(' ')} request`).code).toBe(2)
   const story =
     'cluster ticket-server rule.force=never\nrequest ann n1 take\nrequest bob n1 take\nexplore Unique crashes=1\n'
-  expect(splitbrain('repl', story).out).toContain('Unique  violated: counterexample in 3 steps')
+  expect(splitbrain('repl', story).out).toContain('Unique  violated: counterexample in 8 steps')
   const evil = join(course, 'protocols', 'evil.ts')
   writeFileSync(
     evil,
@@ -116,7 +141,7 @@ test('a course protocol runs on worker threads, stays in the sandbox and is vali
   const own = readFileSync(join(course, 'protocols', 'ticketServer.ts'), 'utf8')
   writeFileSync(evil, own.replace("'ticket-server'", "'other'").replace("to: 'server'", "to: 'sever'"))
   expect(splitbrain('lessons').err).toContain(
-    'protocols/evil.ts: the request take of other goes to "sever", which is no role; there are server',
+    'protocols/evil.ts: the request take of other goes to "sever", which is no role; there are server, counter',
   )
   writeFileSync(evil, own.replace("'ticket-server'", "'other'").replace("name: 'Unique',", ''))
   expect(splitbrain('lessons').err).toContain('protocols/evil.ts: a property of other has no name')
@@ -135,11 +160,9 @@ test('exceptions from nodes and properties are reported with their line', () => 
     const { out, err } = splitbrain('simulate faulty')
     return (out + err).replace(/\s+/g, ' ')
   }
-  const [start, see] = ["ctx.disk.read<number>('given')", 'fold.given.includes(number)']
-  expect(outputWith(start, "ctx.disc.read<number>('given')")).toContain(
-    `(protocols/faulty.ts:${lineOf(start)})`,
-  )
-  expect(outputWith(see, 'fold.gven.includes(number)')).toContain(`(protocols/faulty.ts:${lineOf(see)})`)
+  const [start, see] = ['ctx.disk.keys()', 'fold.owners[number]']
+  expect(outputWith(start, 'ctx.disc.keys()')).toContain(`(protocols/faulty.ts:${lineOf(start)})`)
+  expect(outputWith(see, 'fold.owers[number]')).toContain(`(protocols/faulty.ts:${lineOf(see)})`)
   rmSync(file)
 })
 
@@ -177,7 +200,7 @@ test('an unknown lesson is reported with the course title, and a built-in one wi
   })
 })
 
-test('the generated protocol has no type errors', () => {
+test('the generated protocol and exercise have no type errors', () => {
   expect(typeCheck(course, join(course, 'protocols', 'ticketServer.ts')).errors).toEqual([])
 })
 

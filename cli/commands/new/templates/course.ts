@@ -7,30 +7,52 @@ export interface NewCourse {
   readonly program: string
 }
 
+export const GITIGNORE = `# Installed packages and caches
+node_modules/
+.cache/
+
+# Editor settings that contain paths on this machine
+/tsconfig.json
+
+# The results of the grade command, which contain students' names and marks
+*-grades/
+`
+
 /** Returns the contents of each file, keyed by its path relative to the course folder. */
 export function courseFiles({ id, title, program }: NewCourse): { readonly [path: string]: string } {
   return {
     'course.yaml': `title: ${JSON.stringify(title)}
 
-# The name of this course in the workspaces of learners. A course with another id does not see their answers.
+# Names the folder that holds a learner's answers and progress. Don't change it during the term.
 id: ${id}
 
-# The lessons in their order: your own, and those that come with splitbrain ("${program} lessons --course splitbrain"
-# lists them). With a date: "- first-faults: 2027-02-15".
+# Homework. Each assignment has a due date and lists exercises with their weights:
+# assignments:
+#   hw1:
+#     title: Clocks
+#     due: 2027-03-01
+#     exercises:
+#       - vector-clock: 60
+#       - token-bucket: 40
+
+# Markdown files in a folder pages/, such as pages/syllabus.md, become pages of the course website.
+
+# The lessons in teaching order, both your own and built-in ones. To add a date: "- first-faults: 2027-02-15".
+# To list the built-in lessons: ${program} lessons --course splitbrain
 lessons:
   - first-faults
 `,
     'lessons/README.md': `# Lessons
 
-Each lesson is a file \`NN-name.md\`. \`${program} new lesson NAME\` writes one.
+Each lesson is a file named \`NN-name.md\`. Create one with \`${program} new lesson NAME\`.
 `,
     'exercises/README.md': `# Exercises
 
-Each exercise is a folder \`NN-name\`. \`${program} new exercise NAME\` writes one.
+Each exercise is a folder named \`NN-name\`. Create one with \`${program} new exercise NAME\`.
 `,
     'protocols/README.md': `# Protocols
 
-Each file defines a protocol, which lessons name in a \`cluster\` line. \`${program} new protocol NAME\` writes one.
+Each file defines a protocol, which a lesson selects with a \`cluster\` line. Create one with \`${program} new protocol NAME\`.
 `,
   }
 }

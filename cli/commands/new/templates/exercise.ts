@@ -1,7 +1,6 @@
 /**
  * The file templates for a new exercise. They form a working ticket server example for the author to adapt.
  */
-import { UNIQUE } from './protocol.ts'
 
 export interface Subject {
   /** The full name, in the form `NN-slug`. */
@@ -21,35 +20,35 @@ lesson: ${slug}
 
 # ${title}
 
-Write a **server** that gives out tickets with numbers. It never gives a number twice, not even after a crash.
+Implement a **server** that issues numbered tickets. It must never issue a number twice, even after a crash.
 
-A client sends \`take\`. The server picks a number, announces it with \`ctx.output({ type: 'ticket', number })\`,
-and answers with \`ctx.reply(message, { type: 'take_ok', number })\`.
+A client sends \`take\`. The server picks a number, emits it with \`ctx.output({ type: 'ticket', number })\`,
+and replies with \`ctx.reply(message, { type: 'take_ok', number })\`.
 
 ## Limits
 
-- A node can lose power at any moment. A write is safe only after \`ctx.disk.sync()\`.
+- A node can lose power at any moment. A write is durable only after \`ctx.disk.sync()\`.
 
-## What is not judged
+## What is not checked
 
-Your state, your files on the disk, and gaps between the numbers.
+How you organize your state, in memory and on disk, and whether there are gaps between the numbers.
 `,
     'start.ts': `/** ${title}: your answer. The task is in task.md. */
 import { defineNode } from 'splitbrain'
 
 export const server = defineNode<{ given: number }, ${MESSAGES}>({
-  /** Runs at the first boot and after every restart. What is still on the disk? */
+  /** Runs at the first boot and after every restart. Recover durable state from ctx.disk here. */
   start: () => ({ given: 0 }),
 
   on: {
     take(_state, _message, _ctx) {
-      // Choose a number, announce it, and reply. The fields of a request are in message.body.
+      // Choose a number, emit it, and reply. The fields of a request are in message.body.
     },
   },
 })
 `,
-    'first.scenario': `# A scenario of your own. Each check runs it on your answer, for no points.
-# Change it, or write more: every file here that ends in .scenario runs.
+    'first.scenario': `# Your own scenario. The check command runs it on your answer, but it earns no points.
+# Edit it or add more: every .scenario file in this folder is run.
 cluster ${slug} n1
 request ann n1 take
 request bob n1 take
@@ -65,7 +64,7 @@ expect Unique
   }
 }
 
-const SOLUTION = `/** The server writes a number to disk, announces it, and answers. */
+const SOLUTION = `/** The server writes a number to disk, emits it, and replies. */
 import { defineNode } from 'splitbrain'
 
 export const server = defineNode<{ given: number }, ${MESSAGES}>({
@@ -99,7 +98,7 @@ const WRONG = `# Wrong answers
 
 ### silent
 
-Does not answer.
+Doesn't reply.
 
 Fails: gives a ticket
 
@@ -109,7 +108,7 @@ Fails: gives a ticket
 
 ### always-one
 
-Gives everybody number 1.
+Gives every client the number 1.
 
 Fails: gives the next client another number
 
@@ -130,7 +129,7 @@ Fails: gives no number twice after crashes
 
 ### announced-first
 
-Announces a number before it is on disk.
+Emits a number before it is on disk.
 
 Fails: gives no number twice in any schedule
 
@@ -143,7 +142,7 @@ Fails: gives no number twice in any schedule
 `
 
 function checks(slug: string, title: string): string {
-  return `/** The hidden checks of ${title.toLowerCase()}, in the order of the ladder. */
+  return `/** The hidden checks of ${title.toLowerCase()}, from the simplest to the hardest. */
 import {
   answer,
   byHand,
@@ -158,8 +157,18 @@ import { describe, expect, test } from 'vitest'
 
 scenariosOn(() => [protocol()])
 
-/** Judges what the server announces, never its state. */
-${UNIQUE}
+/** A property sees the server's outputs, never its state. */
+const unique = property<{ readonly given: readonly number[]; readonly twice: number | null }>({
+  name: 'Unique',
+  says: 'no number is given twice',
+  first: { given: [], twice: null },
+  see(fold, seen) {
+    if (seen.kind !== 'output' || seen.body.type !== 'ticket') return fold
+    const number = Number(seen.body['number'])
+    return fold.given.includes(number) ? { ...fold, twice: number } : { ...fold, given: [...fold.given, number] }
+  },
+  judge: { kind: 'always', broken: ({ twice }) => (twice === null ? null : \`\${twice} was given twice\`) },
+})
 
 /** One server, which runs the answer. */
 function protocol() {
@@ -182,8 +191,8 @@ describe('one message', () => {
     meta: {
       rung: 1,
       points: 1,
-      expected: 'when a client sends take, n1 announces a ticket and answers take_ok',
-      why: 'the client waits for the answer, and the checks see only what is announced',
+      expected: 'when a client sends take, n1 emits a ticket and replies with take_ok',
+      why: 'the client waits for the reply, and properties see only outputs',
       hints: ['What are the two ways in which a number leaves the server?'],
     },
   }, () => {
@@ -214,9 +223,9 @@ describe('chaos', () => {
     meta: {
       rung: 3,
       points: 2,
-      expected: 'in 30 random runs with crashes and lost writes no number is given twice',
-      why: 'a crash clears the memory and every write that was not synced',
-      hints: ['What is on the disk when the server sends its answer?'],
+      expected: 'in 30 random runs with crashes and lost writes, no number is given twice',
+      why: 'a crash loses the memory and every write that was not synced',
+      hints: ['What is on disk when the server replies?'],
     },
   }, () => {
     const requests = [1, 2, 3, 4].map((n) => ({ atMs: n * 200, client: \`c\${n}\`, to: 'n1', body: { type: 'take' } }))
@@ -237,8 +246,8 @@ describe('every schedule', () => {
     meta: {
       rung: 4,
       points: 3,
-      expected: 'with a crash at any point, also between two lines of the handler, no number is given twice',
-      why: 'a rare schedule happens too, if the server runs for long enough',
+      expected: 'with a crash at any point, even between two lines of the handler, no number is given twice',
+      why: 'even a rare schedule will occur if the server runs long enough',
       hints: ['Which two lines of your handler must stay in this order?'],
     },
   }, () => {

@@ -10,12 +10,12 @@ sources:
   - Gray, Notes on Data Base Operating Systems, 1978, section 5.8.3
 ---
 
-Begin with a situation from somebody's work.
+Open with a real incident or a practical problem.
 
 \`\`\`predict id=prediction
 What will happen?
-- [ ] What most people expect :: Say why it is not so.
-- [x] What happens :: Say why.
+- [ ] What most people expect :: Explain why this is wrong.
+- [x] What happens :: Explain why.
 \`\`\`
 
 \`\`\`scenario id=run
@@ -26,6 +26,6 @@ check AC1
 ----
 \`\`\`
 
-Say in one sentence what the picture means, and ask the next question.
+Explain the diagram in one sentence, and then ask the next question.
 `
 }

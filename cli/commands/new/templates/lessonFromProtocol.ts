@@ -1,7 +1,9 @@
 /** The template for a lesson about a protocol, with a sample run and, if possible, a proven claim. */
+import { simulate } from '../../../../src/run/simulate/simulate.ts'
 import { ScenarioProblem } from '../../../../src/scenario/problem.ts'
 import type { Session } from '../../../../src/scenario/session.ts'
 import type { Protocol, RuleOverride } from '../../../../src/world/model.ts'
+import { makeModel, requestBody } from '../../../../src/world/protocol.ts'
 
 export interface LessonSubject {
   readonly title: string
@@ -14,8 +16,8 @@ export interface LessonSubject {
 /** The fault budgets to try, in order of preference, each with its description. */
 const FAULTS: { readonly [words: string]: string } = {
   'crashes=1': ', with a crash at any point',
-  'dups=1': ', with one message that arrives twice',
-  'drops=1': ', with one message that is lost',
+  'dups=1': ', with one duplicate message',
+  'drops=1': ', with one lost message',
   '': '',
 }
 const MAX_WORLDS = 20_000
@@ -28,14 +30,16 @@ export function lessonFromProtocol(subject: LessonSubject): string {
   const judged = protocol.properties.filter(({ byName }) => !byName).map(({ name }) => name)
   const proof = findProof(subject, opening)
   const cells = [
-    'Without a fault:',
+    'First, a run without faults:',
     cell('run', [
       ...opening,
       'run 500ms',
       ...judged.slice(0, 3).map((name) => `check ${name}`),
       'show timeline',
     ]),
-    ...(proof === null ? [] : proofCells(proof, opening, `${title.toUpperCase().replaceAll(' ', '-')}-1`)),
+    ...(proof === null
+      ? []
+      : proofCells(proof, opening, firstEvent(protocol), `${title.toUpperCase().replaceAll(' ', '-')}-1`)),
   ]
   return `---
 title: ${title}
@@ -44,13 +48,13 @@ exercises: [${exercises.join(', ')}]
 sources:${protocol.source ? `\n  - ${JSON.stringify(protocol.source)}` : ' []'}
 ---
 
-Begin with a situation from somebody's work.
-Here ${protocol.says || `the nodes run ${protocol.name}`}.
+Open with a real incident or a practical problem.
+In this lesson, ${protocol.says || `the nodes run ${protocol.name}`}.
 
 \`\`\`predict id=prediction
 What will happen?
-- [ ] What most people expect :: Say why it is not so.
-- [x] What happens :: Say why.
+- [ ] What most people expect :: Explain why this is wrong.
+- [x] What happens :: Explain why.
 \`\`\`
 
 ${cells.join('\n\n')}
@@ -115,6 +119,27 @@ function requestLines(subject: LessonSubject): readonly string[] {
   return []
 }
 
+/** Returns the type of an output or reply that the protocol produces without faults, for a cell's `occurs`. */
+function firstEvent(protocol: Protocol): string | null {
+  const model = makeModel(protocol, { properties: [] })
+  const { names, roleOf } = model.cluster
+  const requests = Object.entries(protocol.requests ?? {}).flatMap(([type, { to: role }]) => {
+    const to = names.find((name) => roleOf[name] === role)
+    return to === undefined ? [] : [{ atMs: 0, client: 'ann', to, body: requestBody(protocol, type, {}) }]
+  })
+  const { moments } = simulate(model, {
+    untilMs: 500,
+    maxSteps: 500,
+    requests: requests.slice(0, 1),
+    seed: 1,
+  })
+  const events = moments.flatMap(({ outputs, sent }) => [
+    ...outputs,
+    ...sent.filter(({ to }) => to === 'ann'),
+  ])
+  return events[0]?.body.type ?? null
+}
+
 function cell(id: string, lines: readonly string[]): string {
   return `\`\`\`scenario id=${id}\n${lines.join('\n')}\n----\n\`\`\``
 }
@@ -122,14 +147,15 @@ function cell(id: string, lines: readonly string[]): string {
 function proofCells(
   { property, says, faults, flaw }: Proof,
   opening: readonly string[],
+  event: string | null,
   id: string,
 ): readonly string[] {
   const [cluster = '', ...rest] = opening
   const search = `explore ${property} ${faults}`.trimEnd()
   return [
-    `In every schedule${FAULTS[faults]}:`,
-    cell('right', [...opening, search]),
-    `And if ${flaw.says}:`,
+    `Next, a search of every schedule${FAULTS[faults]}:`,
+    cell(event === null ? 'right' : `right occurs=${event}`, [...opening, search]),
+    `The same search finds a counterexample ${flaw.says === '' ? 'in a faulty variant' : `if ${flaw.says}`}:`,
     cell('wrong', [`${cluster} rule.${flaw.rule}=${flaw.name}`, ...rest, search]),
     `\`\`\`claim id=${id} verdict=true holds=right:${property} mutant=wrong:${property}\n${sentence(says || `${property} holds`)}\n\`\`\``,
   ]

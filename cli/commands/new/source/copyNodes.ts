@@ -1,0 +1,159 @@
+/** Copies the nodes of a protocol out of its source, to be the solution and the types of an exercise. */
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import { decodeText } from '../../../../src/base/decodeText.ts'
+import { builtInSources } from '../../../../src/code/protocolSource.ts'
+import { MAX_SOURCE_BYTES } from '../../../../src/sandbox/limits.ts'
+import { type Syntax, walk } from '../../../../src/source/scopes.ts'
+import { parseSource } from '../../../../src/source/syntax.ts'
+import type { Protocol } from '../../../../src/world/model.ts'
+import { NotCopyable, type Root, renamed, SourceFiles, variableFor } from './flatten.ts'
+import { fieldsOf, freeNames, nameOf, nodesIn } from './freeNames.ts'
+import { SourceModule } from './sourceModule.ts'
+import { type StarterRole, typedStarter, untypedStarter } from './starter.ts'
+
+/** Where a protocol is defined. */
+export interface ProtocolFiles {
+  readonly file: string
+  readonly exportName: string
+  /** Returns the text of a file, given its path within the protocols' folder, or null if there is none. */
+  read(file: string): string | null
+}
+
+export type CopiedNodes = { readonly starter: string } & (
+  | { readonly solution: string }
+  /** `because` explains why the nodes couldn't be copied. */
+  | { readonly solution: null; readonly because: string }
+)
+
+/** Locates a course's protocol, given the absolute path of its file. */
+export function courseFiles({ file, exportName }: Omit<ProtocolFiles, 'read'>): ProtocolFiles {
+  const read = (name: string): string | null => {
+    const path = join(dirname(file), name)
+    if (!existsSync(path) || !statSync(path).isFile()) return null
+    return decodeText(readFileSync(path)).replaceAll('\r\n', '\n')
+  }
+  return { file: basename(file), exportName, read }
+}
+
+/** Locates a built-in protocol. Returns null if a function creates it under a name that it computes. */
+export function builtInFiles({ name }: Protocol): ProtocolFiles | null {
+  const sources = builtInSources()
+  const declaration = new RegExp(
+    `export const (\\w+)[^=\\n]*= \\w+(?:<.*>)?\\(\\s*(?:\\{[^{}]*?name: )?'${name}',`,
+  )
+  for (const [file, text] of Object.entries(sources)) {
+    const exportName = declaration.exec(text)?.[1]
+    if (exportName !== undefined) return { file, exportName, read: (one) => sources[one] ?? null }
+  }
+  return null
+}
+
+/** Returns a solution that exports one node for each role, and a starter that has their types but no logic. */
+export function copyNodes(protocol: Protocol, where: ProtocolFiles | null): CopiedNodes {
+  const roles = Object.entries(protocol.roles(protocol.rules)).map(([role, { on }]) => ({
+    role,
+    handlers: Object.keys(on),
+  }))
+  try {
+    if (where === null) throw new NotCopyable('its definition was not found in the source')
+    const { text, roots } = withRoleConstants(where, roles)
+    const read = (file: string): string | null => (file === where.file ? text : where.read(file))
+    const files = new SourceFiles((file) => withoutExtras(read(file)))
+    const entry = files.module(where.file)!
+    const header = entry.header || `/** The nodes of ${protocol.name}. */`
+    const solution = `${header}\n${files.flatten(entry, roots)}`
+    if (Buffer.byteLength(solution) > MAX_SOURCE_BYTES)
+      throw new NotCopyable(`its nodes exceed the ${MAX_SOURCE_BYTES} bytes that an answer may have`)
+    return { solution, starter: typedStarter(files, entry, roles, roots) }
+  } catch (error) {
+    if (!(error instanceof NotCopyable)) throw error
+    return { solution: null, because: error.message, starter: untypedStarter(roles) }
+  }
+}
+
+/**
+ * Appends a constant for each role to the protocol's file, so that the nodes no longer depend on the protocol's
+ * other fields. The new names start with `$`, which the copy drops.
+ */
+function withRoleConstants(
+  { file, exportName, read }: ProtocolFiles,
+  roles: readonly StarterRole[],
+): { readonly text: string; readonly roots: readonly Root[] } {
+  const module = new SourceModule(file, read(file)!)
+  const source = (node: Syntax): string => module.text.slice(node.start, node.end).replaceAll('\n  ', '\n')
+  const exported = module.exports.get(exportName)
+  if (exported?.from !== null || exported.name === '')
+    throw new NotCopyable(`${file} doesn't declare it as a named constant`)
+  const [call] = module
+    .declarationsOf(exported.name)
+    .flatMap(({ node }) => nodesIn(node['declarations']))
+    .flatMap((one) => (nameOf(one['id']) === exported.name ? nodesIn(one['init']) : []))
+  const fields =
+    nameOf(call?.['callee']) === 'defineProtocol' ? finalFields(nodesIn(call!['arguments'])[0]) : null
+  const [rules, factory] = [fields?.get('rules'), fields?.get('roles')]
+  const [parameter] = nodesIn(factory?.['params'])
+  const nodes = factory?.type === 'ArrowFunctionExpression' ? fieldsOf(nodesIn(factory['body'])[0]) : null
+  const rulesName = rules?.type === 'Identifier' ? nameOf(rules) : '$rules'
+  const lines = rulesName === '$rules' ? [`const $rules = ${rules === undefined ? '{}' : source(rules)}`] : []
+  const isDirect = nodes !== null && (parameter?.type ?? 'Identifier') === 'Identifier'
+  if (factory === undefined) lines.push(`const $nodes = ${exported.name}.roles(${exported.name}.rules)`)
+  else if (!isDirect) {
+    const at = parameter === undefined || parameter['typeAnnotation'] ? factory.end : parameter.end
+    const typed = `${source({ ...factory, end: at })}${at < factory.end ? `: typeof ${rulesName}` : ''}`
+    const whole = `${typed}${source({ ...factory, start: at })}`.replace(/^(\w+: typeof \S+) =>/, '($1) =>')
+    const isMethod = factory.type === 'FunctionExpression' && whole.startsWith('(')
+    const takesRules = parameter !== undefined || factory.type === 'Identifier'
+    lines.push(`const $roles = ${isMethod ? 'function ' : ''}${whole}`)
+    lines.push(`const $nodes = $roles(${takesRules ? rulesName : ''})`)
+  }
+  const values = roles.map(({ role }) => (isDirect ? nodes.get(role) : undefined))
+  const roots = roles.map(({ role }, i): Root => {
+    const value = values[i]
+    const isOwn =
+      value?.type === 'Identifier' && values.filter((one) => nameOf(one) === nameOf(value)).length === 1
+    if (isOwn) return { name: nameOf(value), as: role, isExported: true }
+    const uses = value === undefined ? [] : freeNames(value).filter(({ name }) => name === nameOf(parameter))
+    const edits = uses.map((use) => ({ ...use, by: rulesName }))
+    const member = variableFor(role) === role ? `.${role}` : `['${role}']`
+    lines.push(
+      `const $role${i} = ${value === undefined ? `$nodes${member}` : renamed(module.text, value, edits)}`,
+    )
+    return { name: `$role${i}`, as: role, isExported: true }
+  })
+  return { text: `${module.text}\n\n${lines.join('\n\n')}\n`, roots }
+}
+
+/** Returns the fields of a protocol, or null if its `rules` or `roles` may come from an object that it spreads. */
+function finalFields(definition: Syntax | undefined): ReadonlyMap<string, Syntax> | null {
+  const properties = nodesIn(definition?.['properties'])
+  const own = properties.filter(({ type }) => type !== 'SpreadElement')
+  const fields = fieldsOf(definition && { ...definition, properties: own })
+  return own.length === properties.length || (fields?.has('rules') && fields.has('roles')) ? fields : null
+}
+
+/** Removes the fields that only checks and diagrams use, so that the code behind them isn't copied. */
+function withoutExtras(text: string | null): string | null {
+  if (text === null) return null
+  const cuts: { readonly start: number; readonly end: number }[] = []
+  const afterComma = (at: number): number => at + /^(?:\s*,)?(?: *\/\/.*)?/.exec(text.slice(at))![0].length
+  walk(parseSource(text), [], '', (node) => {
+    const callee = node.type === 'CallExpression' ? nameOf(node['callee']) : ''
+    const [argument] = nodesIn(node['arguments'])
+    if (!['defineNode', 'defineProtocol'].includes(callee) || argument?.type !== 'ObjectExpression') return
+    if (cuts.some(({ start, end }) => start <= node.start && node.end <= end)) return
+    const properties = nodesIn(argument['properties'])
+    for (const [i, one] of properties.entries()) {
+      const isExtra =
+        callee === 'defineNode'
+          ? ['view', 'picture'].includes(nameOf(one['key']))
+          : (one.type === 'Property' || finalFields(argument) !== null) &&
+            !['rules', 'roles', 'requests'].includes(nameOf(one['key']))
+      const start = i === 0 ? argument.start + 1 : afterComma(properties[i - 1]!.end)
+      if (isExtra) cuts.push({ start, end: afterComma(one.end) })
+    }
+  })
+  return cuts
+    .sort((a, b) => b.start - a.start)
+    .reduce((rest, { start, end }) => rest.slice(0, start) + rest.slice(end), text)
+}
