@@ -240,6 +240,20 @@ test('lessons created concurrently are all listed, even with a stale lock file',
   expect(existsSync(lock)).toBe(false)
 })
 
+test('the counterexample of a generated search can be replayed', { timeout: 120_000 }, () => {
+  const [exercise] = readdirSync(join(course, 'exercises')).filter((name) => name.endsWith('-tickets'))
+  const solution = readFileSync(join(course, 'exercises', exercise!, 'hidden/solution.ts'), 'utf8')
+  const [own] = readdirSync(join(workspace, 'courses')).filter((name) => name.startsWith('distributed'))
+  const answer = join(workspace, 'courses', own!, 'answers/tickets/start.ts')
+  const starter = readFileSync(answer, 'utf8')
+  writeFileSync(answer, solution.replace('if (number === null)', 'if (true)'))
+  const { out } = splitbrain('check tickets')
+  const replayed = splitbrain(`replay ${/sb1\.\S+/.exec(out)![0]}`).out
+  writeFileSync(answer, starter)
+  expect(out).toContain('✗ Unique holds in every schedule')
+  expect(replayed).toContain('was given twice')
+})
+
 test('suggested commands repeat --workspace and --course', () => {
   const places = '--workspace elsewhere --course distributed-systems'
   const next = new RegExp(`splitbrain ${places} (hint tickets)`)

@@ -174,7 +174,9 @@ scenariosOn(() => [protocol()])
 /** A cluster that checks only the named properties. */
 function cluster(names: readonly string[] = [], input: Parameters<typeof makeModel>[1] = {}): Model {
   const properties = reference.properties.filter(({ name }) => names.includes(name))
-  return makeModel(protocol(), { ...input, properties })
+  const model = makeModel(protocol(), { ...input, properties })
+  // A trace is replayed on the first model of its check that has the same params, so they must tell models apart.
+  return { ...model, params: { ...model.params, checked: [...names, ...Object.keys(model.clients)] } }
 }
 `,
     first === undefined
