@@ -342,9 +342,9 @@ function explainMissingAnswer(
   entries: number,
   exercise: string | null,
 ): string {
-  if (code.length === 0) return 'there is no file of code'
+  if (code.length === 0) return 'it contains no source file'
   const unread = code.find(({ problem }) => problem !== null)
   if (unread !== undefined) return cannotRead(unread)
   if (entries > 0) return `there is no answer to ${exercise ?? 'any exercise of this course'}`
-  return `none of the ${code.length} files of code is called start.ts`
+  return `none of the ${code.length} source files is called start.ts`
 }

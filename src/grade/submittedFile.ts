@@ -21,4 +21,4 @@ export interface SubmittedFiles {
 export const LINK = 'it is a symbolic link'
 
 /** The prefix of `problem` when the operating system refused to read a file. That is not the student's fault. */
-export const SYSTEM_REFUSAL = 'you may not read it'
+export const SYSTEM_REFUSAL = 'you lack permission to read it'

@@ -296,7 +296,7 @@ class ForeignRun {
   }
 
   private rejectReply(node: string, unknown: HistoryOperation, why: string): HistoryOperation {
-    this.network.reportViolation(node, `gave an answer that is none: ${why}`)
+    this.network.reportViolation(node, `sent an invalid response: ${why}`)
     return unknown
   }
 }

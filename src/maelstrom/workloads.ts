@@ -23,7 +23,7 @@ const counter = {
     return field(request, answer, 'value', (result) =>
       typeof result === 'number' || result === null
         ? { f: 'read', key: null, value: null, result }
-        : `its "value" is no number: ${shown(result)}`,
+        : `its "value" is not a number: ${shown(result)}`,
     )
   },
   settles: true,

@@ -55,7 +55,7 @@ function readIfExists(file: string): string | null {
     return decodeText(readFileSync(file))
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EACCES') throw error
-    const reason = `you may not read ${displayPath(file)}`
+    const reason = `you lack permission to read ${displayPath(file)}`
     throw new WorkspaceProblem(
       file,
       `the workspace cannot be used: ${reason}`,

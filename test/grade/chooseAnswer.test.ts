@@ -157,12 +157,12 @@ describe('every student is found', () => {
     ['. Two_2_assignsubmission_file/start.ts', '. Two: b'],
     ['. Two_2_assignsubmission_file_start.ts', '. Two: b'],
     ['Default group_assignsubmission_file/start.ts', 'Default group: b'],
-    ['Two_2_assignsubmission_file/.git/config', 'Two: there is no file of code'],
+    ['Two_2_assignsubmission_file/.git/config', 'Two: it contains no source file'],
     ['.two/start.ts', '.two: b'],
     ['.two.ts', '.two: b'],
     ['./two/start.ts', 'two: b'],
-    ['two.rar', 'two.rar: there is no file of code'],
-    ['two_2_9_start', 'two: there is no file of code'],
+    ['two.rar', 'two.rar: it contains no source file'],
+    ['two_2_9_start', 'two: it contains no source file'],
   ])('%s', (path, expected) => {
     expect(graded({ 'ann/start.ts': 'a', [path]: 'b' }).toSorted()).toEqual(['ann: a', expected].sort())
   })
@@ -183,7 +183,7 @@ describe('every student is found', () => {
     expect(graded({ ...files, 'submission_metadata.yml': entry(1) + entry(2) + entry(3) })).toEqual([
       'Li Wei: a',
       'Li Wei (submission_2): b',
-      'Li Wei (submission_3): there is no file of code',
+      'Li Wei (submission_3): it contains no source file',
     ])
   })
 
@@ -211,7 +211,7 @@ describe('size limits', { tags: 'full' }, () => {
       'ann: a',
       'bob: 0.ts cannot be read: the submission is larger than 32 MB',
       'eve: 0.ts cannot be read: the submission is larger than 32 MB',
-      'zoe: there is no file of code',
+      'zoe: it contains no source file',
     ])
   })
 

@@ -78,7 +78,7 @@ test.each([
     [
       'Jane Doe 123: null: start.ts',
       'Jane Doe 124: null: start.ts',
-      'Max 125: null: there is no file of code',
+      'Max 125: null: it contains no source file',
     ],
   ],
   [
@@ -143,5 +143,5 @@ test('prefers start.ts to a backup next to it', () => {
   const [answer] = found(['alice/start-1.ts', 'alice/start.ts', 'alice/start.js'])
   expect(answer!.files.find(({ name }) => name === 'start.ts')!.text).toBe('// alice/start.ts')
   const [none] = found(['alice/a.ts', 'alice/b.ts', 'bob/start.ts'])
-  expect(none!.problem).toBe('none of the 2 files of code is called start.ts')
+  expect(none!.problem).toBe('none of the 2 source files is called start.ts')
 })

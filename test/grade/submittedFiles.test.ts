@@ -70,7 +70,7 @@ test('an unreadable folder affects only its own student', () => {
   try {
     expect(textsOf(join(folder, 'rights'))).toEqual([
       ['alice/start.ts', 'a'],
-      ['bob', 'you may not read it'],
+      ['bob', 'you lack permission to read it'],
     ])
   } finally {
     fs.readdirSync = readdirSync

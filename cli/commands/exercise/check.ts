@@ -46,7 +46,7 @@ export const check: CliCommand = {
     validateFlags(options, id)
     if (options['all'] === true) {
       const { checkAll } = await import('./checkAll.ts')
-      return checkAll(io, checkOptions, options['json'] === true)
+      return checkAll(io, checkOptions, options['json'] === true, hintsOf(options))
     }
     const exercise = await findExercise(id!)
     // The report suggests a next step, so it needs the workspace even when the file being checked is outside
@@ -91,7 +91,7 @@ function printReport(
       width: io.columns,
       ascii: io.ascii,
       aloud: io.aloud,
-      hints: options['hints'] === true ? Number.MAX_SAFE_INTEGER : 0,
+      hints: hintsOf(options),
       brief: false,
       keys: false,
       exercise,
@@ -99,6 +99,10 @@ function printReport(
       next: nextSteps(report, exercise, file, given, workspace, options['deep'] === true),
     }),
   )
+}
+
+function hintsOf(options: Options): number {
+  return options['hints'] === true ? Number.MAX_SAFE_INTEGER : 0
 }
 
 function exitOf(report: CheckReport): number {

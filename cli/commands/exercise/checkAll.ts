@@ -17,7 +17,7 @@ import { EXIT, type Io, print, printJson } from '../command.ts'
 import { nextCommand } from './nextCommand.ts'
 import { reportToJson } from './reportToJson.ts'
 
-export async function checkAll(io: Io, options: CheckOptions, json: boolean): Promise<number> {
+export async function checkAll(io: Io, options: CheckOptions, json: boolean, hints: number): Promise<number> {
   const folder = workspaceFolder(io.workspace)
   const answered = readExercises().filter((exercise) => hasAnswer({ folder }, exercise))
   const found: { readonly exercise: Exercise; readonly report: CheckReport }[] = []
@@ -48,7 +48,7 @@ export async function checkAll(io: Io, options: CheckOptions, json: boolean): Pr
         width: io.columns,
         ascii: io.ascii,
         aloud: io.aloud,
-        hints: 0,
+        hints,
         brief: true,
         keys: false,
         exercise,

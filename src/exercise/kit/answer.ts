@@ -24,7 +24,7 @@ function moduleOf(run: CheckRun): GuestModule {
     const message = error instanceof Error ? error.message : String(error)
     return fail(run, `the file could not be loaded: ${message}`, [], error)
   }
-  if (module === null) throw new Error('answer() works only while a check runs: call it inside a test')
+  if (module === null) throw new Error('answer() works only inside a test that splitbrain check, audit or grade runs')
   return module
 }
 
