@@ -159,9 +159,7 @@ function answersOf(
     ...unused.filter((file) => !chosen.some(({ choice }) => choice.others.includes(file))).map(whyIgnored),
     ...attempts.map(({ path }) => `ignored ${path}, which cannot be graded`),
     ...own.flatMap(({ notes }) => notes),
-    ...unread
-      .filter((file) => !attempts.includes(file))
-      .map(({ path }) => `ignored ${path}, which is not code`),
+    ...notCodeNotes(unread.filter((file) => !attempts.includes(file))),
   ]
   if (ignored.length > MAX_NOTES + 1)
     ignored.splice(MAX_NOTES, Infinity, `ignored ${ignored.length - MAX_NOTES} more files`)
@@ -216,6 +214,16 @@ function answersOf(
     return stray === undefined ? [] : missing(id, `there is no answer to ${id}, unless it is ${stray.path}`)
   })
   return [...answers, ...doubtful]
+}
+
+/** Names the files that aren't code, except that the tasks and scenarios of a workspace are only counted. */
+function notCodeNotes(files: readonly SubmittedFile[]): readonly string[] {
+  const given = files.filter((file) => isInWorkspace(file) && /\/task\.md$|\.scenario$/.test(file.path))
+  const named = given.length > 2 ? files.filter((file) => !given.includes(file)) : files
+  return [
+    ...named.map(({ path }) => `ignored ${path}, which is not code`),
+    ...(named.length < files.length ? [`ignored the workspace's ${given.length} tasks and scenarios`] : []),
+  ]
 }
 
 /** Groups the possible entry points by assigned exercise. `entries` also has those of other exercises. */

@@ -73,7 +73,8 @@ function testsOf(
     answers.length + skipped.length === 1 ? name : `${exercise?.id}: ${name}`
   const scored = (name: string, checks: readonly CheckResult[]): Omit<Test, 'output' | 'visibility'> => {
     const { earned, most } = scoreIn(checks)
-    const scaled = (points: number): number => rounded(weighted(points, exercise, assignment))
+    // With only two decimals, the tests would not add up to the total.
+    const scaled = (points: number): number => Number(weighted(points, exercise, assignment).toFixed(4))
     return { name: named(name), score: scaled(earned), max_score: scaled(most) }
   }
   const later = visibility === 'visible' ? 'after_published' : visibility

@@ -11,7 +11,7 @@ import { makeFolder, writeOwnFile } from './writeAtomically.ts'
 
 const FILE = (): string => join(envPaths('splitbrain', { suffix: '' }).config, 'preferences.json')
 
-interface Preferences {
+export interface Preferences {
   readonly schemaVersion: 1
   readonly workspace: string | null
 }
@@ -42,7 +42,7 @@ export function rememberWorkspace(folder: string): boolean {
   }
 }
 
-function readPreferences(): Preferences {
+export function readPreferences(): Preferences {
   try {
     const { workspace } = JSON.parse(decodeText(readFileSync(FILE()))) as Partial<Preferences>
     return { schemaVersion: 1, workspace: typeof workspace === 'string' ? workspace : null }

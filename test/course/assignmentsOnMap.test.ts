@@ -21,6 +21,7 @@ test('an assigned exercise shows its assignment and due date', () => {
   setCurrentCourse({ ...builtInCourse(), assignments })
   const [item] = mapItems({ lessons: [], exercises: [EXERCISE], progress: NO_PROGRESS })
   expect(lineText(itemLine(item!, false, 44))).toMatch(/hw1 +\d+ min$/)
+  expect(lineText(itemLine(item!, false, 30))).toMatch(/… hw1 +\d+ min$/)
   expect(itemDetail(item!, 32, 10).map(lineText)).toContain('hw1: Clocks, due 2027-03-01')
 })
 

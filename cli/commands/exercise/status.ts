@@ -111,7 +111,7 @@ function assignmentLines(assignment: Assignment, parts: readonly Part[]): readon
   const rows = parts.map((part) => [
     part.id,
     `worth ${part.weight}`,
-    statusText(part.standing, part),
+    part.standing === 'stale' ? 'stale: check it again' : statusText(part.standing, part),
     part.privateChecks === 0 ? '' : `(${count(part.privateChecks, 'private check')} not run)`,
   ])
   return [
@@ -135,6 +135,6 @@ function statusText(
     case 'passed':
       return `passed${shown}`
     case 'stale':
-      return `stale: passed, but its checks have changed since; check it again${shown}`
+      return `stale: its checks have changed; check it again${shown}`
   }
 }

@@ -13,6 +13,7 @@ import { assembleAnswer } from '../../../src/grade/assembleAnswer.ts'
 import { readZip, ZipProblem } from '../../../src/grade/readZip.ts'
 import { scoreIn } from '../../../src/grade/studentView.ts'
 import { readSubmittedFiles } from '../../../src/grade/submittedFiles.ts'
+import { rounded } from '../../../src/grade/weights.ts'
 import { writeZip } from '../../../src/grade/writeZip.ts'
 import { type Assignment, isOverdue } from '../../../src/lesson/assignments.ts'
 import { displayPath } from '../../../src/workspace/displayPath.ts'
@@ -53,7 +54,7 @@ export const submit: CliCommand = {
     const reports: (CheckReport | null)[] = []
     for (const { exercise, files } of answers) {
       reports.push(files.length === 0 ? null : await checkCopy(io, exercise, files))
-      say(resultLines(exercise, reports.at(-1)!, io.columns))
+      say(resultLines(exercise, assignment, reports.at(-1)!, io.columns))
     }
     const entries = answers.flatMap(({ exercise, files }) =>
       files.map(({ name, text }) => [`${exercise.id}/${name}`, text] as const),
@@ -123,7 +124,12 @@ async function checkCopy(io: Io, exercise: Exercise, files: readonly SourceFile[
   }
 }
 
-function resultLines(exercise: Exercise, report: CheckReport | null, width: number): readonly Line[] {
+function resultLines(
+  exercise: Exercise,
+  assignment: Assignment,
+  report: CheckReport | null,
+  width: number,
+): readonly Line[] {
   const lines = (isPassed: boolean, result: string, details: readonly string[]): readonly Line[] => [
     ...wrapSpans(
       toned(isPassed ? 'good' : 'bad', `${isPassed ? '✓' : '✗'} ${exercise.id}: ${result}`),
@@ -142,13 +148,20 @@ function resultLines(exercise: Exercise, report: CheckReport | null, width: numb
   const { earned, most } = scoreIn(checks)
   const failed = firstFailure(report)
   const unseen = privatePartOf(exercise)
-  return lines(verdict === 'passed', `${earned} of ${most} points${unseen ? ' in the public checks' : ''}`, [
+  const total = most + (unseen?.points ?? 0)
+  const weight = assignment.exercises.find(({ id }) => id === exercise.id)?.weight ?? total
+  const scaled = (points: number): number => rounded((points * weight) / total)
+  const passed = checks.filter((check) => check.verdict === 'passed').length
+  const summary = `${passed} of ${count(checks.length, unseen ? 'public check' : 'check')} passed`
+  return lines(verdict === 'passed', `${summary}, for ${scaled(earned)} of ${weight} points`, [
     ...(failed === null
       ? []
       : [`It fails "${failed.name}". For details: ${programName()} check ${exercise.id}`]),
     ...(unseen === null
       ? []
-      : [`Grading adds ${count(unseen.checks, 'private check')}, worth ${count(unseen.points, 'point')}.`]),
+      : [
+          `${scaled(unseen.points)} of those points depend on ${count(unseen.checks, 'private check')}, run during grading.`,
+        ]),
   ])
 }
 

@@ -7,6 +7,7 @@ import { safeLine } from '../../../src/draw/wrap.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
 import { privatePartOf } from '../../../src/exercise/handoutRecord.ts'
 import { withPrivateChecks } from '../../../src/exercise/privateChecks.ts'
+import { refuseStrayChecks, strayCheckAdvice } from '../../../src/exercise/strayChecks.ts'
 import { type GradedAnswer, pointsOf, reasonOf, studentsOf } from '../../../src/grade/classResult.ts'
 import type { Answer } from '../../../src/grade/findAnswers.ts'
 import { gradeClass } from '../../../src/grade/gradeClass.ts'
@@ -76,6 +77,9 @@ export const grade: CliCommand = {
     const only = assignment ? exercisesOfAssignment(assignment, exercises).map(({ id }) => id) : listed
     const { answers, ignored, assigned } = findClass(io, folder!, exercises, only, platform)
     requirePrivateChecks(assigned)
+    if (assignment !== undefined) assigned.forEach(refuseStrayChecks)
+    else
+      for (const one of assigned) for (const advice of strayCheckAdvice(one)) io.err(`${one.id}: ${advice}\n`)
     if (only === null) suggestAssignment(io, assigned)
     const students = new Set(answers.map(({ student }) => keyOf(student)))
     checkPlatformFiles(io, platform, students.size)

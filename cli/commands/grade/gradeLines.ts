@@ -29,6 +29,7 @@ export function gradeLines(answers: readonly GradedAnswer[], width: number): rea
     ...(answers.every(({ student }) => student.name === answers[0]!.student.name)
       ? privateLines(answers, width)
       : []),
+    ...unpassedLines(answers, width),
     ...referenceLines(answers, width),
     ...similarLines(answers, width),
     plain(''),
@@ -53,6 +54,21 @@ function privateLines(answers: readonly GradedAnswer[], width: number): readonly
       ),
   )
   return failures.length === 0 ? [] : [plain(''), toned('strong', 'Failed private checks'), ...failures]
+}
+
+/** Warns of private checks that a whole class fails, because students had no chance to report a faulty one. */
+function unpassedLines(answers: readonly GradedAnswer[], width: number): readonly Line[] {
+  return [...new Set(answers.flatMap(({ exercise }) => exercise ?? []))].flatMap((exercise) => {
+    const results = answers
+      .filter((one) => one.exercise === exercise)
+      .flatMap((one) => studentView(one).withheld)
+    return (exercise.privateChecks ?? []).flatMap(({ name }) => {
+      const ran = results.filter((one) => one.name === name && one.verdict !== 'skipped')
+      if (ran.length < 2 || ran.some(({ verdict }) => verdict === 'passed')) return []
+      const text = `No answer passes the private check "${name}". To test it against your solution: audit ${exercise.id}`
+      return [plain(''), ...wrapSpans(toned('warn', text), width)]
+    })
+  })
 }
 
 function referenceLines(answers: readonly GradedAnswer[], width: number): readonly Line[] {

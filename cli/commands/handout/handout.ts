@@ -6,18 +6,21 @@ import { count } from '../../../src/base/verdict.ts'
 import { type Line, plain, type Tone, toned } from '../../../src/base/view.ts'
 import { safeLine, wrapSpans } from '../../../src/draw/wrap.ts'
 import { readHandoutRecord } from '../../../src/exercise/handoutRecord.ts'
+import { refuseStrayChecks } from '../../../src/exercise/strayChecks.ts'
 import { currentCourse } from '../../../src/lesson/currentCourse.ts'
+import { lessonOf } from '../../../src/lesson/exerciseOrder.ts'
 import { displayPath } from '../../../src/workspace/displayPath.ts'
 import { programName } from '../../../src/workspace/programName.ts'
 import { temporaryFolder } from '../../../src/workspace/temporaryFolder.ts'
 import { exercisesOfAssignment } from '../../course/findAssignment.ts'
 import { readExercises } from '../../course/readExercises.ts'
+import { readLessons } from '../../course/readLessons.ts'
 import { UsageProblem } from '../../errors.ts'
 import { type CliCommand, EXIT, print, printJson } from '../command.ts'
 import { findLeaks } from './findLeaks.ts'
 import { selectFiles } from './selectFiles.ts'
 import { verifyHandout } from './verifyHandout.ts'
-import { requireReplaceable, writeHandout } from './writeHandout.ts'
+import { changedStarters, requireReplaceable, writeHandout } from './writeHandout.ts'
 
 export const handout: CliCommand = {
   usage: 'handout <folder>',
@@ -34,11 +37,18 @@ export const handout: CliCommand = {
         'name your course with --course COURSE; the other folder is where the copy goes',
       )
     const target = resolve(word!)
-    const all = readExercises()
-    const assigned = new Set((course.assignments ?? []).flatMap((one) => exercisesOfAssignment(one, all)))
+    const exercises = readExercises()
+    const assigned = new Set(
+      (course.assignments ?? []).flatMap((one) => exercisesOfAssignment(one, exercises)),
+    )
+    // An exercise that belongs to no lesson and no assignment is a draft.
+    const { lessons } = readLessons()
+    const all = exercises.filter((one) => assigned.has(one) || lessonOf(one, lessons) !== undefined)
     const own = all.filter(({ folder }) => dirname(folder) === join(course.folder, 'exercises'))
+    own.forEach(refuseStrayChecks)
     const { files, omitted } = selectFiles(course, own, all, target)
     requireReplaceable(io, target, course.folder, files)
+    const restarted = changedStarters(target, course.folder, files, own)
     const staging = temporaryFolder()
     let problems: readonly string[]
     try {
@@ -67,6 +77,14 @@ export const handout: CliCommand = {
       print(io, [
         ...list('Left out', omitted, 'plain'),
         ...list('Students can still find these solutions', warnings, 'warn'),
+        ...list(
+          'Changed starter code',
+          restarted.map(
+            ({ id }) =>
+              `Students keep their copy of ${id}. To get the new one, they run "reset ${id}", which backs up their work.`,
+          ),
+          'warn',
+        ),
         toned('good', `Wrote ${count(files.size, 'file')} to ${displayPath(target)}`),
         ...wrapSpans(
           plain(

@@ -5,9 +5,10 @@ import { basename, dirname, join } from 'node:path'
 import process from 'node:process'
 import { startFiles } from '../../../src/exercise/answerFiles.ts'
 import { rightProblems, startProblems } from '../../../src/exercise/audit/problems.ts'
-import { Checker } from '../../../src/exercise/check/checker.ts'
+import { Checker, checkExercise } from '../../../src/exercise/check/checker.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
 import { loadExercise } from '../../../src/exercise/loadExercise.ts'
+import { withPrivateChecks } from '../../../src/exercise/privateChecks.ts'
 import { hasSolution, solutionFiles } from '../../../src/exercise/solution.ts'
 import { packageRoot } from '../../../src/packageRoot.ts'
 
@@ -22,7 +23,8 @@ export async function verifyHandout(
   for (const original of originals) {
     onStep(original.id)
     const found = await exerciseProblems(join(folder, 'exercises', basename(original.folder)), original)
-    problems.push(...found.map((problem) => `${original.id}: ${problem}`))
+    const all = found.length > 0 ? found : await privateProblems(original)
+    problems.push(...all.map((problem) => `${original.id}: ${problem}`))
   }
   return problems
 }
@@ -51,4 +53,14 @@ async function exerciseProblems(folder: string, original: Exercise): Promise<rea
   } finally {
     await checker.close()
   }
+}
+
+/** A private check that rejects the solution would cost every student points, and none of them could notice. */
+async function privateProblems(original: Exercise): Promise<readonly string[]> {
+  if (original.privateChecks === undefined) return []
+  const solution = solutionFiles(original)[0]!.path
+  return rightProblems(
+    'solution.ts',
+    await checkExercise(withPrivateChecks(original), solution, { types: false }),
+  )
 }

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, rmdirSync, rmSync, statSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { courseFileNames, readCourseFile } from '../../../src/courseFiles.ts'
+import { startFiles } from '../../../src/exercise/answerFiles.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
 import {
   HANDOUT_FILE,
@@ -41,8 +42,25 @@ export function requireReplaceable(io: Io, target: string, course: string, files
   if (edited !== undefined)
     throw new UsageProblem(
       `${displayPath(join(target, edited))} was changed in the handout, and updating the handout would discard that`,
-      'make the change in the original course, then delete this file',
+      `move your change to ${edited === 'README.md' ? 'pages/getting-started.md in ' : ''}the original course, then delete this file`,
     )
+}
+
+/** Returns the exercises whose starter code differs from that of the earlier handout in `target`. */
+export function changedStarters(
+  target: string,
+  course: string,
+  files: HandoutFiles,
+  own: readonly Exercise[],
+): readonly Exercise[] {
+  const earlier = readHandoutRecord(target)?.files ?? {}
+  return own.filter((exercise) => {
+    const paths = startFiles(exercise).map(({ path }) => relative(course, path))
+    return (
+      paths.some((path) => path in earlier) &&
+      paths.some((path) => earlier[path] !== hashOf(files.get(path)!))
+    )
+  })
 }
 
 /** Writes the files and the record, and removes the files of an earlier handout that are no longer included. */

@@ -42,7 +42,7 @@ export const newFiles: CliCommand = {
         return newLesson(io, subject, protocol)
       default:
         throw new UsageProblem(
-          `new creates a course, a protocol, a lesson or an exercise, not "${kind}"`,
+          `new creates a course, a protocol, a lesson, an exercise or a variant, not "${kind}"`,
           `try: ${programName()} new exercise ${subject.name}, or: ${programName()} new lesson ${subject.name}`,
         )
     }

@@ -8,8 +8,9 @@ import {
   writeCourseSetting,
 } from '../../../src/workspace/courseSetting.ts'
 import { displayPath } from '../../../src/workspace/displayPath.ts'
-import { rememberWorkspace } from '../../../src/workspace/preferences.ts'
+import { readPreferences, rememberWorkspace } from '../../../src/workspace/preferences.ts'
 import { programName } from '../../../src/workspace/programName.ts'
+import { shellWord } from '../../../src/workspace/shellWord.ts'
 import {
   openAnswer,
   openScenarios,
@@ -36,6 +37,7 @@ export const init: CliCommand = {
       openScenarios(workspace, exercise)
     }
     if (options['course'] !== undefined) writeCourseSetting(root, id === null ? BUILT_IN_COURSE : course)
+    const previous = readPreferences().workspace ?? root
     const remembered = rememberWorkspace(root)
     if (id !== null) io.out(`Your course is ${title}\n`)
     io.out(`Your workspace is ${displayPath(workspace.folder)}\n`)
@@ -45,6 +47,10 @@ export const init: CliCommand = {
     if (!remembered)
       io.out(
         'This machine cannot remember the folder. Name it each time, with --workspace or SPLITBRAIN_WORKSPACE.\n',
+      )
+    else if (previous !== root)
+      io.out(
+        `This is now your default workspace. To switch back: ${programName()} init ${shellWord(displayPath(previous))}\n`,
       )
     const first = exercises[0]
     if (first !== undefined) io.out(`Next: ${programName()} check ${first.id} --watch\n`)

@@ -1,7 +1,7 @@
 /** Sorts a course's lessons and exercises and formats their entries on the course map. */
 
 import { type Line, plain, type Tone, toned } from '../../../src/base/view.ts'
-import { justify, textWidth } from '../../../src/draw/wrap.ts'
+import { cutLine, justify, lineWidth, textWidth } from '../../../src/draw/wrap.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
 import { exerciseMinutes } from '../../../src/exercise/exerciseMinutes.ts'
 import { assignmentsWith } from '../../../src/lesson/assignments.ts'
@@ -136,7 +136,12 @@ export function itemLine(item: MapItem, isMarked: boolean, width: number): Line 
   ]
   const assignments = item.kind === 'exercise' ? assignmentsWith(item.id, currentCourse().assignments) : []
   const tags = assignments.flatMap(({ id }) => toned('accent', `${id}  `))
-  return justify(left, [...tags, ...toned('dim', progressLabel(item))], width)
+  const right = [...tags, ...toned('dim', progressLabel(item))]
+  return justify(
+    tags.length === 0 ? left : cutLine(left, Math.max(12, width - lineWidth(right) - 1)),
+    right,
+    width,
+  )
 }
 
 function signOf(item: MapItem): readonly [string, Tone] {

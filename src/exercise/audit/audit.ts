@@ -1,4 +1,5 @@
 /** Audits an exercise's checks by running them on its starter, solution and known answers. */
+
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { temporaryFolder } from '../../workspace/temporaryFolder.ts'
@@ -7,6 +8,7 @@ import { findTypeErrorsOfAll } from '../check/findTypeErrors.ts'
 import type { CheckReport, Exercise } from '../exercise.ts'
 import { scenariosIn } from '../scenarioFiles.ts'
 import { copySolution, inheritedFiles, solutionFiles } from '../solution.ts'
+import { strayCheckAdvice } from '../strayChecks.ts'
 import { type KnownAnswer, knownAnswers, type WrongAnswer } from './knownAnswers.ts'
 import {
   accusationProblems,
@@ -186,7 +188,11 @@ export async function audit(
         ...startScenarioProblems(start.report),
         ...linkProblems(exercise, lessons),
       ],
-      advice: [...startAdvice(start.report), ...coverageAdvice(exercise, solution.report)],
+      advice: [
+        ...strayCheckAdvice(exercise),
+        ...startAdvice(start.report),
+        ...coverageAdvice(exercise, solution.report),
+      ],
       ms: Math.round(performance.now() - began),
     }
   } finally {

@@ -146,6 +146,32 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
     folder.write(`${EXERCISE}/hidden/checks.test.ts`, checks)
   })
 
+  test('a misnamed or faulty private check stops the handout', () => {
+    const file = `${EXERCISE}/hidden/private.test.ts`
+    const stray = folder.write(file.replace('test', 'tests'), read(file))
+    expect(run('teacher', 'handout', 'second').all).toContain(
+      'private.tests.ts declares checks that never run',
+    )
+    rmSync(stray)
+    folder.write(file, read(file).replace('[2, 1, 0]', '[3]'))
+    expect(run('teacher', 'handout', 'second').all).toContain(`solution.ts must pass, but "${PRIVATE}"`)
+    folder.write(file, example('hidden/private.test.ts'))
+  })
+
+  test('an update removes what is no longer handed out, and points out a changed starter', () => {
+    const start = read(`${EXERCISE}/start.ts`)
+    folder.write('course/pages/old.md', '# Old\n')
+    expect(run('teacher', 'new', 'variant', 'key-slot').code).toBe(0)
+    cpSync(at('handout'), at('updated'), { recursive: true })
+    folder.write(`${EXERCISE}/start.ts`, `${start}// New\n`)
+    expect(run('teacher', 'handout', 'updated').all).toContain('they run "reset token-bucket"')
+    expect(filesIn('updated').filter((path) => /old|key-slot/.test(path))).toEqual(['pages/old.md'])
+    folder.write(`${EXERCISE}/start.ts`, start)
+    for (const path of ['pages', 'exercises/19-key-slot']) rmSync(at(`course/${path}`), { recursive: true })
+    run('teacher', 'handout', 'updated')
+    expect(readdirSync(at('updated'))).toEqual(readdirSync(at('handout')))
+  })
+
   test('a student sees the assignment, but no solution', () => {
     const { all } = run('ann', 'status')
     expect(all).toContain('hw1: Limits and clocks, due 2027-03-01 17:00')
@@ -169,7 +195,10 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
     )
     answer('cy', 'token-bucket/start.ts', builtIn('07-token-bucket/hidden/wrong/no-top.ts'))
     const submit = (who: string, name: string) => run(who, 'submit', 'hw1', '-o', `${moodle(name)}/hw1.zip`)
-    expect(submit('ann', 'Ann Lee_101').code).toBe(0)
+    expect(submit('ann', 'Ann Lee_101')).toMatchObject({
+      code: 0,
+      all: expect.stringContaining('for 40.8 of 60 points 19.2 of those'),
+    })
     expect(submit('bob', 'Bob Roe_102')).toMatchObject({
       code: 1,
       all: expect.stringContaining('vector-clock: not started'),
@@ -249,7 +278,7 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
         .map((one) => one.name.replace('token-bucket: ', ''))
     expect(results.score).toBe(score)
     expect(results.output).not.toContain(String(score))
-    expect(tests.reduce((sum, one) => sum + (one.max_score ?? 0), 0)).toBeCloseTo(100, 0)
+    expect(tests.reduce((sum, one) => sum + (one.max_score ?? 0), 0)).toBeCloseTo(100, 2)
     expect(named('hidden')).toEqual([])
     expect(read('results.json')).not.toMatch(new RegExp(`${PRIVATE}|reference`))
     expect(named('after_published')).toEqual(['Private checks'])
