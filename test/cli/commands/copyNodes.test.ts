@@ -1,9 +1,13 @@
 /** Tests how `new exercise --protocol` copies a protocol's nodes into a solution and a starter. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { stripTypeScriptTypes } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { builtInFiles, type CopiedNodes, copyNodes } from '../../../cli/commands/new/source/copyNodes.ts'
+import { STAND_INS } from '../../../cli/commands/new/source/standIns.ts'
+import { withoutComments } from '../../../cli/commands/new/source/trim.ts'
+import * as random from '../../../src/base/random.ts'
 import { findTypeErrorsOfAll } from '../../../src/exercise/check/findTypeErrors.ts'
 import { protocols } from '../../../src/protocols/index.ts'
 import type { Protocol } from '../../../src/world/model.ts'
@@ -91,22 +95,46 @@ test('nodes that need more than an answer may import are reported', () => {
   })
 })
 
-test('the copies have no type errors, however the roles are written', async () => {
-  const builtIn = protocols.filter(({ name }) => ['two-phase-commit', 'raft-kv'].includes(name))
-  const texts = [
-    copy(DIRECT),
-    copy("rules, roles(rule) { return { gate: gate(rule), 'the-store': store } }"),
-    copy("...{ rules }, roles: (rule) => ({ gate: gate(rule), 'the-store': store })"),
-    ...builtIn.map((protocol) => copyNodes(protocol, builtInFiles(protocol))),
-  ].flatMap(({ starter, solution }) => [starter, solution!])
+test('dropping comments leaves code and the text of templates alone', () => {
+  const code = 'const text = `\n// text\n`\n/* first */ run()\n'
+  expect(withoutComments(`/**\n * Above.\n */\n${code}  // below\n/* last */\n`)).toBe(code)
+})
+
+test('the stand-ins compute what the originals do', async () => {
+  const code = stripTypeScriptTypes(STAND_INS)
+  const standIns: typeof random & typeof globalThis = await import(
+    `data:text/javascript;base64,${Buffer.from(code).toString('base64')}`
+  )
+  const text = 'a%20 {é}\n€😀'
+  const results = ({ hashText, randomStream }: typeof random): readonly unknown[] => {
+    const stream = randomStream(7, text)
+    return [hashText(text), stream.integer(1, 1e9), stream.chance(0.5), stream.choose([...text])]
+  }
+  expect(results(standIns)).toEqual(results(random))
+  expect(new standIns.TextEncoder().encode(text)).toEqual([...new TextEncoder().encode(text)])
+})
+
+test('every built-in protocol is copied, and no copy has a type error', { timeout: 120_000 }, async () => {
+  const builtIn = protocols.map((one) => ({ name: one.name, ...copyNodes(one, builtInFiles(one)) }))
+  expect(builtIn.flatMap((one) => (one.solution === null ? [`${one.name}: ${one.because}`] : []))).toEqual([])
+  const own = [
+    DIRECT,
+    "rules, roles(rule) { return { gate: gate(rule), 'the-store': store } }",
+    "...{ rules }, roles: (rule) => ({ gate: gate(rule), 'the-store': store })",
+  ].map((fields, i) => ({ name: `own${i}`, ...copy(fields) }))
+  const control = { name: 'control', starter: '', solution: 'export const wrong: number = null' }
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-copies-'))
+  const write = (file: string, text: string): string => {
+    writeFileSync(join(folder, file), text)
+    return join(folder, file)
+  }
   try {
-    const files = [...texts, 'export const wrong: number = null'].map((text, i) => {
-      writeFileSync(join(folder, `${i}.ts`), text)
-      return join(folder, `${i}.ts`)
-    })
+    const files = [...builtIn, ...own, control].flatMap(({ name, starter, solution }) => [
+      write(`${name}.start.ts`, starter),
+      write(`${name}.ts`, solution!),
+    ])
     const errors = await findTypeErrorsOfAll(files, 60_000)
-    expect(errors.flat().map(({ place }) => place)).toEqual(['10.ts:1'])
+    expect(errors.flat()).toEqual([{ place: 'control.ts:1', message: expect.any(String) }])
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }

@@ -4,13 +4,16 @@ import { basename, dirname, join } from 'node:path'
 import { decodeText } from '../../../../src/base/decodeText.ts'
 import { builtInSources } from '../../../../src/code/protocolSource.ts'
 import { MAX_SOURCE_BYTES } from '../../../../src/sandbox/limits.ts'
-import { type Syntax, walk } from '../../../../src/source/scopes.ts'
-import { parseSource } from '../../../../src/source/syntax.ts'
+import type { Syntax } from '../../../../src/source/scopes.ts'
 import type { Protocol } from '../../../../src/world/model.ts'
 import { NotCopyable, type Root, renamed, SourceFiles, variableFor } from './flatten.ts'
 import { fieldsOf, freeNames, nameOf, nodesIn } from './freeNames.ts'
 import { SourceModule } from './sourceModule.ts'
 import { type StarterRole, typedStarter, untypedStarter } from './starter.ts'
+import { finalFields, withEmptyLists, withoutComments, withoutExtras } from './trim.ts'
+
+/** Leaves room for the edits that turn the solution into wrong answers. */
+const MAX_SOLUTION_BYTES = MAX_SOURCE_BYTES - 1024
 
 /** Where a protocol is defined. */
 export interface ProtocolFiles {
@@ -58,18 +61,30 @@ export function copyNodes(protocol: Protocol, where: ProtocolFiles | null): Copi
   try {
     if (where === null) throw new NotCopyable('its definition was not found in the source')
     const { text, roots } = withRoleConstants(where, roles)
-    const read = (file: string): string | null => (file === where.file ? text : where.read(file))
-    const files = new SourceFiles((file) => withoutExtras(read(file)))
+    const files = new SourceFiles((file) => {
+      const whole = file === where.file ? text : where.read(file)
+      return whole === null ? null : withoutExtras(whole)
+    })
     const entry = files.module(where.file)!
     const header = entry.header || `/** The nodes of ${protocol.name}. */`
-    const solution = `${header}\n${files.flatten(entry, roots)}`
-    if (Buffer.byteLength(solution) > MAX_SOURCE_BYTES)
-      throw new NotCopyable(`its nodes exceed the ${MAX_SOURCE_BYTES} bytes that an answer may have`)
+    const solution = fitted(header, files.flatten(entry, roots))
     return { solution, starter: typedStarter(files, entry, roles, roots) }
   } catch (error) {
     if (!(error instanceof NotCopyable)) throw error
     return { solution: null, because: error.message, starter: untypedStarter(roles) }
   }
+}
+
+/** Joins the parts of a solution, dropping its comments if it would be too large for an answer. */
+function fitted(header: string, code: string): string {
+  const fits = (text: string): boolean => Buffer.byteLength(text) <= MAX_SOLUTION_BYTES
+  if (fits(`${header}\n${code}`)) return `${header}\n${code}`
+  const note = "// The protocol's comments were left out to fit the size limit of an answer."
+  const bare = `${header}\n${note}\n${withoutComments(code)}`
+  if (fits(bare)) return bare
+  throw new NotCopyable(
+    `its nodes are too large for an answer file, which is limited to ${MAX_SOURCE_BYTES} bytes`,
+  )
 }
 
 /**
@@ -121,39 +136,5 @@ function withRoleConstants(
     )
     return { name: `$role${i}`, as: role, isExported: true }
   })
-  return { text: `${module.text}\n\n${lines.join('\n\n')}\n`, roots }
-}
-
-/** Returns the fields of a protocol, or null if its `rules` or `roles` may come from an object that it spreads. */
-function finalFields(definition: Syntax | undefined): ReadonlyMap<string, Syntax> | null {
-  const properties = nodesIn(definition?.['properties'])
-  const own = properties.filter(({ type }) => type !== 'SpreadElement')
-  const fields = fieldsOf(definition && { ...definition, properties: own })
-  return own.length === properties.length || (fields?.has('rules') && fields.has('roles')) ? fields : null
-}
-
-/** Removes the fields that only checks and diagrams use, so that the code behind them isn't copied. */
-function withoutExtras(text: string | null): string | null {
-  if (text === null) return null
-  const cuts: { readonly start: number; readonly end: number }[] = []
-  const afterComma = (at: number): number => at + /^(?:\s*,)?(?: *\/\/.*)?/.exec(text.slice(at))![0].length
-  walk(parseSource(text), [], '', (node) => {
-    const callee = node.type === 'CallExpression' ? nameOf(node['callee']) : ''
-    const [argument] = nodesIn(node['arguments'])
-    if (!['defineNode', 'defineProtocol'].includes(callee) || argument?.type !== 'ObjectExpression') return
-    if (cuts.some(({ start, end }) => start <= node.start && node.end <= end)) return
-    const properties = nodesIn(argument['properties'])
-    for (const [i, one] of properties.entries()) {
-      const isExtra =
-        callee === 'defineNode'
-          ? ['view', 'picture'].includes(nameOf(one['key']))
-          : (one.type === 'Property' || finalFields(argument) !== null) &&
-            !['rules', 'roles', 'requests'].includes(nameOf(one['key']))
-      const start = i === 0 ? argument.start + 1 : afterComma(properties[i - 1]!.end)
-      if (isExtra) cuts.push({ start, end: afterComma(one.end) })
-    }
-  })
-  return cuts
-    .sort((a, b) => b.start - a.start)
-    .reduce((rest, { start, end }) => rest.slice(0, start) + rest.slice(end), text)
+  return { text: `${withEmptyLists(module.text, call)}\n\n${lines.join('\n\n')}\n`, roots }
 }

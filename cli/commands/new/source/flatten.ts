@@ -89,7 +89,7 @@ export class SourceFiles {
     const statements = this.neededBy(roots.flatMap(({ name }) => this.declarationsOf(entry, name)))
     const uses = statements.flatMap((one) => this.usesOf(one))
     const globals = statements.flatMap(({ module, uses: all }) =>
-      all.filter(({ name }) => !module.imports.has(name) && module.declarationsOf(name).length === 0),
+      all.filter(({ name }) => !module.imports.has(name) && this.local(module, name) === null),
     )
     const taken = new Set(globals.map(({ name }) => name))
     const bindings = [...new Set(uses.map(({ binding }) => binding))]
@@ -145,11 +145,12 @@ export class SourceFiles {
     })
   }
 
-  /** Returns what a name means at the top level of a module, or null for a global. */
+  /** Returns what a name means at the top level of a module, or null for a global that has no stand-in. */
   private local(module: SourceModule, name: string): Binding | null {
     const link = module.imports.get(name)
     if (link !== undefined) return this.follow(module, link)
-    return module.declarationsOf(name).length === 0 ? null : this.binding(module, name)
+    const owner = [module, this.standIns].find((one) => one.declarationsOf(name).length > 0)
+    return owner === undefined ? null : this.binding(owner, name)
   }
 
   private follow(module: SourceModule, link: Link): Binding {

@@ -1,4 +1,4 @@
-/** Replacements for the parts of the library that a protocol's nodes may use but an answer can't import. */
+/** Replacements for the library functions and globals that a protocol's nodes may use but an answer may not. */
 import { EMPTY_TEXT } from '../../../../src/base/emptyText.ts'
 
 /** The source of a module. A declaration is copied into a solution only if the nodes need it. */
@@ -50,5 +50,45 @@ export const sameCanonical = (a: unknown, b: unknown): boolean => canonicalText(
 /** Returns the record's own property \`name\`, or undefined if it is missing or inherited. */
 export function ownValue<T>(record: { readonly [name: string]: T }, name: string): T | undefined {
   return Object.hasOwn(record, name) ? record[name] : undefined
+}
+
+/** Mixes every input bit into all 32 output bits, using the MurmurHash3 finalizer. */
+export function avalanche(value: number): number {
+  let hash = Math.imul(value ^ (value >>> 16), 0x85ebca6b)
+  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35)
+  return (hash ^ (hash >>> 16)) >>> 0
+}
+
+/** Returns the 32-bit FNV-1a hash of a string's UTF-16 code units, with a final avalanche step. */
+export function hashText(text: string): number {
+  let hash = 0x811c9dc5
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193)
+  return avalanche(hash)
+}
+
+export type RandomStream = ReturnType<typeof randomStream>
+
+/** Creates a Mulberry32 random number generator whose output depends only on its seed and name. */
+export function randomStream(seed: number, name: string) {
+  let state = hashText(seed + '/' + name)
+  const next = (): number => {
+    state = (state + 0x6d2b79f5) | 0
+    let bits = Math.imul(state ^ (state >>> 15), 1 | state)
+    bits = (bits + Math.imul(bits ^ (bits >>> 7), 61 | bits)) ^ bits
+    return ((bits ^ (bits >>> 14)) >>> 0) / 2 ** 32
+  }
+  return {
+    integer: (min: number, max: number): number => min + Math.floor(next() * (max - min + 1)),
+    chance: (probability: number): boolean => next() < probability,
+    choose: <T>(list: readonly T[]): T => list[Math.floor(next() * list.length)]!,
+  }
+}
+
+/** Encodes well-formed text as UTF-8. The global of this name isn't available to an answer. */
+export class TextEncoder {
+  encode(text: string): number[] {
+    const bytes = encodeURIComponent(text).match(/%..|./g) ?? []
+    return bytes.map((byte) => (byte.length === 1 ? byte.charCodeAt(0) : parseInt(byte.slice(1), 16)))
+  }
 }
 `

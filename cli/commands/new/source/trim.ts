@@ -1,0 +1,75 @@
+/** Removes the parts of a protocol's source that a solution doesn't need. */
+import { type Syntax, walk } from '../../../../src/source/scopes.ts'
+import { parseSource } from '../../../../src/source/syntax.ts'
+import { fieldsOf, nameOf, nodesIn } from './freeNames.ts'
+
+type Range = Pick<Syntax, 'start' | 'end'>
+
+/** Returns the fields of a protocol, or null if its `rules` or `roles` may come from an object that it spreads. */
+export function finalFields(definition: Syntax | undefined): ReadonlyMap<string, Syntax> | null {
+  const properties = nodesIn(definition?.['properties'])
+  const own = properties.filter(({ type }) => type !== 'SpreadElement')
+  const fields = fieldsOf(definition && { ...definition, properties: own })
+  return own.length === properties.length || (fields?.has('rules') && fields.has('roles')) ? fields : null
+}
+
+/**
+ * Removes the fields that only checks and diagrams use, so that the code behind them isn't copied. What remains
+ * of a protocol no longer has the type `Protocol`, so those annotations are removed too.
+ */
+export function withoutExtras(text: string): string {
+  const cuts: Range[] = []
+  const afterComma = (at: number): number => at + /^(?:\s*,)?(?: *\/\/.*)?/.exec(text.slice(at))![0].length
+  walk(parseSource(text), [], '', (node) => {
+    if (cuts.some(({ start, end }) => start <= node.start && node.end <= end)) return
+    for (const type of nodesIn(node['returnType'] ?? nodesIn(node['id'])[0]?.['typeAnnotation']))
+      if (/^: Protocol(?:<.*>)?$/.test(text.slice(type.start, type.end))) cuts.push(type)
+    const callee = node.type === 'CallExpression' ? nameOf(node['callee']) : ''
+    const [argument] = nodesIn(node['arguments'])
+    if (!['defineNode', 'defineProtocol'].includes(callee) || argument?.type !== 'ObjectExpression') return
+    const properties = nodesIn(argument['properties'])
+    for (const [i, one] of properties.entries()) {
+      const isExtra =
+        callee === 'defineNode'
+          ? ['view', 'picture'].includes(nameOf(one['key']))
+          : (one.type === 'Property' || finalFields(argument) !== null) &&
+            !['rules', 'roles', 'requests'].includes(nameOf(one['key']))
+      const start = i === 0 ? argument.start + 1 : afterComma(properties[i - 1]!.end)
+      if (isExtra) cuts.push({ start, end: afterComma(one.end) })
+    }
+  })
+  return replaced(text, cuts, () => '')
+}
+
+/**
+ * Empties the `properties` and `tolerates` in the call of a function that creates a protocol. They can't be
+ * removed, because the function may require them.
+ */
+export function withEmptyLists(text: string, call: Syntax | undefined): string {
+  const lists = nodesIn(call?.['arguments'])
+    .flatMap((argument) => nodesIn(argument['properties']))
+    .filter(({ key }) => ['properties', 'tolerates'].includes(nameOf(key)))
+  return replaced(text, lists, ({ key }) => `${nameOf(key)}: []`)
+}
+
+/** Removes the comments that have lines of their own. */
+export function withoutComments(text: string): string {
+  const templates: Range[] = []
+  walk(parseSource(text), [], '', (node) => {
+    if (node.type === 'TemplateLiteral') templates.push(node)
+  })
+  return text.replace(/^[ \t]*(?:\/\/.*|\/\*(?:(?!\*\/)[\s\S])*\*\/)\n/gm, (comment, at: number) =>
+    templates.some(({ start, end }) => start < at && at < end) ? comment : '',
+  )
+}
+
+/** The ranges must not overlap. */
+function replaced<Part extends Range>(
+  text: string,
+  parts: readonly Part[],
+  by: (part: Part) => string,
+): string {
+  return parts
+    .toSorted((a, b) => b.start - a.start)
+    .reduce((rest, part) => rest.slice(0, part.start) + by(part) + rest.slice(part.end), text)
+}
