@@ -1,10 +1,7 @@
 /** The `new` command, which scaffolds a course, lesson, exercise or protocol without overwriting files. */
 
 import { join } from 'node:path'
-import { exerciseFolders } from '../../../src/exercise/exerciseFolders.ts'
 import { currentCourse } from '../../../src/lesson/currentCourse.ts'
-import { lessonNames } from '../../../src/lesson/lessonNames.ts'
-import { packageRoot } from '../../../src/packageRoot.ts'
 import { protocols } from '../../../src/protocols/index.ts'
 import { nearest } from '../../../src/scenario/words.ts'
 import { programName } from '../../../src/workspace/programName.ts'
@@ -15,12 +12,13 @@ import { newCourse, newProtocol } from './newCourse.ts'
 import { exerciseFromProtocol } from './newFromProtocol.ts'
 import { newLesson } from './newLesson.ts'
 import { newVariant } from './newVariant.ts'
+import { nextFreeNumber, numberFor } from './numberFor.ts'
 import { exerciseFiles, type Subject } from './templates/exercise.ts'
-import { linkExercise, printSteps, writeNew } from './writeNew.ts'
+import { linkExercise, printSteps, requireNew, writeNew } from './writeNew.ts'
 
 export const newFiles: CliCommand = {
   usage: 'new <kind> <name>',
-  says: 'for authors: create an exercise or a lesson, such as: new exercise 14-leases. "new course FOLDER" creates a course of your own, "new protocol NAME" a protocol in it, and "new variant EXERCISE" a copy of a built-in exercise to change for grading',
+  says: 'for authors: create an exercise or a lesson, such as: new exercise 41-tickets. "new course FOLDER" creates a course of your own, "new protocol NAME" a protocol in it, and "new variant EXERCISE" a copy of a built-in exercise to change for grading',
   summary: 'for authors: create a lesson, an exercise or a course',
   options: [
     [
@@ -49,30 +47,17 @@ export const newFiles: CliCommand = {
   },
 }
 
-/**
- * Adds a number prefix to a name that lacks one. The prefix is optional only in an instructor's course. A
- * lesson and an exercise with the same name share a number. Any other name gets the next number after the
- * highest one in use, counting the built-in lessons.
- */
+/** Adds a number to a name that lacks one. The number is optional only in an instructor's course. */
 function withNumber(word: string): string {
-  const course = currentCourse()
-  if (course.id === null || !/^[a-z][a-z0-9-]*$/.test(word)) return word
-  const own = [
-    ...lessonNames(join(course.folder, 'lessons')),
-    ...exerciseFolders(join(course.folder, 'exercises')),
-  ]
-  const same = own.find(({ id }) => id === word)
-  const numbers = [...own, ...lessonNames(join(packageRoot(), 'lessons'))].map(({ number }) => Number(number))
-  const number = same?.number ?? String(Math.max(...numbers) + 1).padStart(2, '0')
-  return `${number}-${word}`
+  return currentCourse().id === null || !/^[a-z][a-z0-9-]*$/.test(word) ? word : `${numberFor(word)}-${word}`
 }
 
-function parseName(name: string) {
+function parseName(name: string): Subject {
   const [, slug] = /^\d\d-([a-z][a-z0-9]*(?:-[a-z0-9]+)*)$/.exec(name) ?? []
   if (slug === undefined)
     throw new UsageProblem(
       `"${name}" is not a valid name: use two digits, a dash, and a slug of lowercase letters, digits and dashes`,
-      'such as 14-leases; an exercise has the number of its lesson',
+      `such as ${nextFreeNumber()}-tickets; an exercise has the number of its lesson`,
     )
   const words = slug.replaceAll('-', ' ')
   return { name, slug, title: words[0]!.toUpperCase() + words.slice(1) }
@@ -93,6 +78,8 @@ function protocolByName(word: string): Protocol {
 
 async function newFromProtocol(io: Io, subject: Subject, protocol: Protocol): Promise<number> {
   const folder = join('exercises', subject.name)
+  // Generating takes minutes, so find out first whether the result can be written.
+  requireNew(io, [join(folder, 'task.md')])
   const { files, steps } = await exerciseFromProtocol(io, subject, protocol)
   return printSteps(
     io,

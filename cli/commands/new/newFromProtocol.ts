@@ -96,9 +96,7 @@ async function typeErrorsOf({ folder }: Exercise): Promise<readonly string[]> {
     TYPES_MS,
   )
   return files.flatMap((file, i) =>
-    errors[i]!.filter(({ place }) => !place.startsWith('hidden'))
-      .slice(0, 1)
-      .map(({ place, message }) => `${file}: fix the type error at ${place}: ${message}`),
+    errors[i]!.slice(0, 1).map(({ place, message }) => `${file}: fix the type error at ${place}: ${message}`),
   )
 }
 

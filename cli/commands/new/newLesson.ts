@@ -2,21 +2,27 @@
 
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { COURSE_FILE } from '../../../src/lesson/courseFolder.ts'
 import { currentCourse } from '../../../src/lesson/currentCourse.ts'
+import { lessonNames } from '../../../src/lesson/lessonNames.ts'
 import { parseLesson } from '../../../src/lesson/parseLesson.ts'
 import { rewrite } from '../../../src/notebook/rewrite.ts'
 import { alternatives } from '../../../src/protocols/index.ts'
 import { programName } from '../../../src/workspace/programName.ts'
 import type { Protocol } from '../../../src/world/model.ts'
 import { newNotebook, newSession } from '../../course/newSession.ts'
+import { UsageProblem } from '../../errors.ts'
 import type { Io } from '../command.ts'
+import { nextFreeNumber } from './numberFor.ts'
 import type { Subject } from './templates/exercise.ts'
 import { lessonText } from './templates/lesson.ts'
 import { lessonFromProtocol } from './templates/lessonFromProtocol.ts'
-import { listLesson, printSteps, writeNew } from './writeNew.ts'
+import { listLesson, printSteps, requireNew, writeNew } from './writeNew.ts'
 
 export function newLesson(io: Io, { name, slug, title }: Subject, protocol: Protocol | null): number {
   const path = join('lessons', `${name}.md`)
+  requireNew(io, [path])
+  const renaming = resolveClash({ name, slug, title })
   const exercises = existsSync(join(currentCourse().folder, 'exercises', name)) ? [slug] : []
   const text =
     protocol === null
@@ -33,10 +39,31 @@ export function newLesson(io: Io, { name, slug, title }: Subject, protocol: Prot
   const files = writeNew(io, [{ path, text: rewrite(text, notebook) }])
   const listed = listLesson({ name, slug })
   return printSteps(io, files, listed, [
+    ...renaming.map((step) => `${path}: ${step}`),
     `${path}: fill in unit, needs and sources at the top`,
     'write the opening, a prediction with a reason for each option, and the scenarios',
     'write a claim for each statement that the scenarios prove',
     `run: ${programName()} audit ${slug} --update`,
     'review the recorded output',
   ])
+}
+
+/**
+ * Handles a number or slug that another lesson in the folder has, which `audit` rejects. In a clone, this is an
+ * error. An instructor's course need not list both lessons, so its author gets a to-do item instead.
+ */
+function resolveClash({ name, slug }: Subject): readonly string[] {
+  const course = currentCourse()
+  const lessons = lessonNames(join(course.folder, 'lessons'))
+  const other = lessons.find(({ id }) => id === slug) ?? lessons.find(({ number }) => name.startsWith(number))
+  if (other === undefined) return []
+  const isSlug = other.id === slug
+  const problem = `lessons/${other.number}-${other.id}.md already has the ${isSlug ? `name "${slug}"` : `number ${other.number}`}`
+  const free = nextFreeNumber()
+  const fix = isSlug ? 'choose another name' : `the next free number is ${free}`
+  if (course.id !== null) return [`rename it, here and in ${COURSE_FILE}, because ${problem}; ${fix}`]
+  throw new UsageProblem(
+    problem,
+    `nothing was written; ${fix}${isSlug ? '' : `: ${programName()} new lesson ${free}-${slug}`}`,
+  )
 }

@@ -23,6 +23,12 @@ interface NewFile {
 
 /** Writes the files into the course and returns their paths. Writes nothing if any of them exists. */
 export function writeNew(io: Io, files: readonly NewFile[]): readonly string[] {
+  requireNew(io, [])
+  return writeInto(io, currentCourse().folder, files)
+}
+
+/** Throws `UsageProblem` if files can't be added to the course, or if one of the paths exists in it. */
+export function requireNew(io: Io, paths: readonly string[]): void {
   const { id, folder } = currentCourse()
   if (id === null && 'problem' in io.readFile(join(folder, 'src/README.md')))
     throw new UsageProblem(
@@ -35,16 +41,21 @@ export function writeNew(io: Io, files: readonly NewFile[]): readonly string[] {
       'this course is an installed package, and the next installation would delete any new files',
       "select the course's source folder instead: --course FOLDER",
     )
-  return writeInto(io, folder, files)
+  requireAbsent(io, folder, paths)
+}
+
+function requireAbsent(io: Io, folder: string, paths: readonly string[]): void {
+  const existing = paths.find((path) => 'text' in io.readFile(join(folder, path)))
+  if (existing !== undefined)
+    throw new UsageProblem(`${existing} already exists`, 'nothing was written; choose another name')
 }
 
 /** Like `writeNew`, but writes into any folder. */
 export function writeInto(io: Io, folder: string, files: readonly NewFile[]): readonly string[] {
-  const existing = files.find(({ path }) => 'text' in io.readFile(join(folder, path)))
-  if (existing !== undefined)
-    throw new UsageProblem(`${existing.path} already exists`, 'nothing was written; choose another name')
+  const paths = files.map(({ path }) => path)
+  requireAbsent(io, folder, paths)
   for (const { path, text } of files) io.writeFile(join(folder, path), text)
-  return files.map(({ path }) => path)
+  return paths
 }
 
 export function printSteps(io: Io, files: readonly string[], what: string, steps: readonly string[]): number {

@@ -6,7 +6,9 @@ import { exerciseFiles } from '../../../cli/commands/new/templates/exercise.ts'
 import { lessonText } from '../../../cli/commands/new/templates/lesson.ts'
 import { knownAnswers } from '../../../src/exercise/audit/knownAnswers.ts'
 import { loadExercise } from '../../../src/exercise/loadExercise.ts'
+import { lessonNames } from '../../../src/lesson/lessonNames.ts'
 import { parseLesson } from '../../../src/lesson/parseLesson.ts'
+import { packageRoot } from '../../../src/packageRoot.ts'
 import { AnswerFolder } from '../../exercise/answers.ts'
 
 const course = new AnswerFolder()
@@ -43,4 +45,21 @@ test('refuses to write into the installed package', () => {
 test('refuses to overwrite existing files', () => {
   const io = { readFile: () => ({ text: '' }), writeFile: () => expect.unreachable('written over') }
   expect(() => newFiles.run(io as never, ['exercise', '14-leases'], {})).toThrow('already exists')
+})
+
+test('refuses a lesson whose number or name is taken, and names the next free number', () => {
+  const io = {
+    readFile: (path: string) => (path.endsWith('README.md') ? { text: '' } : { problem: 'gone' }),
+    writeFile: () => expect.unreachable('written'),
+  }
+  const free = Number(lessonNames(join(packageRoot(), 'lessons')).at(-1)!.number) + 1
+  expect(() => newFiles.run(io as never, ['lesson', '14-tickets'], {})).toThrow(
+    expect.objectContaining({
+      message: 'lessons/14-tcc.md already has the number 14',
+      next: expect.stringContaining(`new lesson ${free}-tickets`),
+    }),
+  )
+  expect(() => newFiles.run(io as never, ['lesson', `${free}-leases`], {})).toThrow(
+    'lessons/16-leases.md already has the name "leases"',
+  )
 })

@@ -66,6 +66,10 @@ test('a path is selected and stored, and a new lesson gets a number that no othe
   })
   splitbrain('new lesson 60-mine --course routes')
   expect(splitbrain('new lesson caching --course routes').out).toContain('61-caching.md')
+  expect(splitbrain('new lesson 60-yours --course routes')).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/60-mine\.md\s+already\s+has.*next\s+free\s+number\s+is\s+62/s),
+  })
 })
 
 test('the generated course passes its audit without advice, and leaves no cache', {

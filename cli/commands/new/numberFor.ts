@@ -1,0 +1,26 @@
+/** Chooses the number of a new lesson or exercise. */
+import { join } from 'node:path'
+import { exerciseFolders } from '../../../src/exercise/exerciseFolders.ts'
+import { currentCourse } from '../../../src/lesson/currentCourse.ts'
+import { lessonNames } from '../../../src/lesson/lessonNames.ts'
+import { packageRoot } from '../../../src/packageRoot.ts'
+
+/** A lesson and an exercise with the same slug share a number. Any other slug gets the next free one. */
+export function numberFor(slug: string): string {
+  return ownNames().find(({ id }) => id === slug)?.number ?? nextFreeNumber()
+}
+
+/** Returns the number after the highest one in use, counting the built-in lessons. After 99, it fills a gap. */
+export function nextFreeNumber(): string {
+  const used = [...ownNames(), ...lessonNames(join(packageRoot(), 'lessons'))].map(({ number }) =>
+    Number(number),
+  )
+  let next = Math.max(...used) + 1
+  if (next > 99) for (next = 1; used.includes(next); ) next++
+  return String(next).padStart(2, '0')
+}
+
+function ownNames(): readonly { readonly id: string; readonly number: string }[] {
+  const { folder } = currentCourse()
+  return [...lessonNames(join(folder, 'lessons')), ...exerciseFolders(join(folder, 'exercises'))]
+}
