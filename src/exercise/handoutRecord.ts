@@ -1,9 +1,11 @@
 /** Reads the record that `handout` leaves in the students' copy of a course. */
+import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join, relative, resolve } from 'node:path'
 import * as v from 'valibot'
 import { decodeText } from '../base/decodeText.ts'
 import { CourseFileProblem, readCourseFile } from '../courseFiles.ts'
+import { startFiles } from './answerFiles.ts'
 import type { Exercise } from './exercise.ts'
 import { pointsIn } from './privateChecks.ts'
 
@@ -46,4 +48,22 @@ export function privatePartOf({ id, folder, privateChecks = [] }: Exercise): Pri
   if (privateChecks.length > 0) return { checks: privateChecks.length, points: pointsIn(privateChecks) }
   const { withheld = {} } = readHandoutRecord(resolve(folder, '../..')) ?? {}
   return Object.hasOwn(withheld, id) ? withheld[id]! : null
+}
+
+/** Returns a starter file that was edited in the handout rather than in the workspace, if there is one. */
+export function editedStarter(exercise: Exercise): string | undefined {
+  const course = resolve(exercise.folder, '../..')
+  const { files = {} } = readHandoutRecord(course) ?? {}
+  return startFiles(exercise).find(({ path }) => {
+    const written = files[relative(course, path)]
+    return written !== undefined && written !== fileHash(readCourseFile(path))
+  })?.path
+}
+
+/** Hashes a file for the record. Carriage returns are ignored, because git may add them on checkout. */
+export function fileHash(bytes: Uint8Array): string {
+  return createHash('sha256')
+    .update(bytes.filter((byte) => byte !== 13))
+    .digest('hex')
+    .slice(0, 16)
 }

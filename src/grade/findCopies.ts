@@ -17,7 +17,8 @@ const KGRAM_LENGTH = 16
 /** Answers with fewer k-grams beyond the starter code can match by chance, so they are not compared. */
 const MIN_KGRAMS = 60
 const MIN_SIMILARITY = 0.8
-const MIN_SHORT_SIMILARITY = 0.95
+/** The size from which an answer that copies only part of a solution is reported. */
+const MIN_PARTIAL_TOKENS = 200
 
 /**
  * Compares the answers to one exercise, ignoring the `starter` code. Returns the most similar pairs first.
@@ -26,7 +27,11 @@ export function findCopies(
   answers: readonly (readonly SourceFile[])[],
   starter: readonly SourceFile[],
 ): readonly Copy[] {
-  const kgrams = newKgrams(answers, starter)
+  const ids = new Map<string, number>()
+  const known = kgramsOf(starter, ids)
+  const kgrams = answers.map(
+    (files) => new Set([...kgramsOf(files, ids)].filter((kgram) => !known.has(kgram))),
+  )
   return kgrams
     .flatMap((a, first) =>
       kgrams.slice(first + 1).flatMap((b, i): Copy[] => {
@@ -40,31 +45,52 @@ export function findCopies(
 }
 
 /**
- * For each answer, returns its similarity to `original`, or null if it is not a near copy. An original that is
- * too short for the usual comparison must be contained almost entirely.
+ * For each answer, returns its similarity to `original`, or null if it is not a near copy. The similarity is
+ * the share of tokens, beyond the starter's, that lie in a passage which both have in common. Unlike a count of
+ * k-grams, it loses only one token per edit, which matters for short solutions.
  */
 export function findCopiesOf(
   original: readonly SourceFile[],
   answers: readonly (readonly SourceFile[])[],
   starter: readonly SourceFile[],
 ): readonly (number | null)[] {
-  const [source, ...others] = newKgrams([original, ...answers], starter) as [Set<number>, ...Set<number>[]]
-  return others.map((answer) => {
-    const smaller = Math.min(source.size, answer.size)
-    const isShort = smaller < MIN_KGRAMS
-    const share = countCommon(source, answer) / (isShort ? source.size : smaller)
-    return share >= (isShort ? MIN_SHORT_SIMILARITY : MIN_SIMILARITY) ? share : null
+  const given = passagesOf(starter)
+  const source = passagesOf(original)
+  return answers.map((files) => {
+    const answer = passagesOf(files)
+    const copied = sharedTokens(source, answer, given)
+    const taken = sharedTokens(answer, source, given)
+    // An answer that consists of a large part of the original is a copy too.
+    const share = Math.max(copied.share, taken.tokens < MIN_PARTIAL_TOKENS ? 0 : taken.share)
+    return share >= MIN_SIMILARITY ? share : null
   })
 }
 
-/** Returns each answer's k-grams that don't occur in the starter. */
-function newKgrams(
-  answers: readonly (readonly SourceFile[])[],
-  starter: readonly SourceFile[],
-): readonly Set<number>[] {
-  const ids = new Map<string, number>()
-  const known = kgramsOf(starter, ids)
-  return answers.map((files) => new Set([...kgramsOf(files, ids)].filter((kgram) => !known.has(kgram))))
+/** The sequence of `KGRAM_LENGTH` tokens that starts at each position. Strings and declarations are uniform. */
+function passagesOf(files: readonly SourceFile[]): readonly string[] {
+  const tokens = files
+    .flatMap(({ text }) => tokenize(text))
+    .map((token) => (token.startsWith("'") ? 'text' : token.replace(/^(?:let|var)$/, 'const')))
+  return tokens.map((_, i) => tokens.slice(i, i + KGRAM_LENGTH).join(' '))
+}
+
+/** Counts the tokens of `code` that are not `given`, and the share of them that `other` has too. */
+function sharedTokens(
+  code: readonly string[],
+  other: readonly string[],
+  given: readonly string[],
+): { readonly tokens: number; readonly share: number } {
+  const coveredBy = (passages: readonly string[]): readonly boolean[] => {
+    const known = new Set(passages)
+    let until = 0
+    return code.map((passage, i) => {
+      if (known.has(passage) && i + KGRAM_LENGTH <= code.length) until = i + KGRAM_LENGTH
+      return i < until
+    })
+  }
+  const isGiven = coveredBy(given)
+  const own = coveredBy(other).filter((_, i) => !isGiven[i])
+  return { tokens: own.length, share: own.filter(Boolean).length / Math.max(1, own.length) }
 }
 
 function countCommon(a: ReadonlySet<number>, b: ReadonlySet<number>): number {

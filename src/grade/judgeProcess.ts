@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, resolve, sep } from 'node:path'
 import process from 'node:process'
 import { Checker } from '../exercise/check/checker.ts'
+import { verdictOf } from '../exercise/check/results.ts'
 import type { Exercise } from '../exercise/exercise.ts'
 import { exerciseFolders } from '../exercise/exerciseFolders.ts'
 import { loadExercise } from '../exercise/loadExercise.ts'
@@ -45,18 +46,40 @@ async function judge(job: JudgeJob): Promise<readonly JudgeRun[]> {
     const checker = await checkerFor(findExercise(job), job.limits)
     const runs: JudgeRun[] = []
     for (const seed of job.seeds) {
-      let stoppedBy: JudgeRun['stoppedBy'] = null
-      const onEnding = (ending: Ending): void => {
-        stoppedBy = causeOf(ending, job.limits)
-      }
-      const report = await checker.check(join(folder, 'start.ts'), { seed, types: false, onEnding })
-      runs.push({ report: { ...report, ms: 0 }, stoppedBy })
+      const run = await runChecks(checker, join(folder, 'start.ts'), seed, job.limits)
+      const { report } = run
+      runs.push(run)
       // Further seeds can only lower the score, so stop at zero.
       if (report.checks.every(({ earned }) => earned === 0)) break
     }
     return runs
   } finally {
     rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+/**
+ * An endless loop ends a run early. A student sees which public checks that costs, but not which private ones, so
+ * each private check that was not reached gets a run of its own.
+ */
+async function runChecks(checker: Checker, file: string, seed: number, limits: Limits): Promise<JudgeRun> {
+  const causes: JudgeRun['stoppedBy'][] = []
+  const options = { seed, types: false, onEnding: (ending: Ending) => causes.push(causeOf(ending, limits)) }
+  const report = await checker.check(file, options)
+  const checks = [...report.checks]
+  for (const [i, { name, isPrivate, verdict }] of report.checks.entries()) {
+    if (!isPrivate || verdict !== 'skipped' || checks[0]!.verdict !== 'passed' || causes.includes('outside'))
+      continue
+    checks[i] = (await checker.check(file, { ...options, only: name })).checks[i]!
+  }
+  return {
+    report: {
+      ...report,
+      checks,
+      verdict: report.problem === null ? verdictOf(checks) : report.verdict,
+      ms: 0,
+    },
+    stoppedBy: causes.includes('outside') ? 'outside' : (causes.find((cause) => cause !== null) ?? null),
   }
 }
 

@@ -109,7 +109,7 @@ function fileLink(folder: string, path: string, written: string, hash: string): 
   // The checks use the real path, so that a symbolic link can't publish more than a direct link could.
   const real = relative(realpathSync(folder), from).replaceAll(sep, '/')
   if (isOutside(real)) return outside
-  if (/^exercises\/[^/]+\/hidden\//i.test(real))
+  if (/^exercises\/[^/]+\/(?:hidden\/|(?!start(?:\/|\.ts$)).*\.[cm]?[jt]s$)/i.test(real))
     return {
       problem: `${written} is among an exercise's checks and solutions, which the website never publishes`,
       remedy: `to publish it anyway, copy it into ${PAGES}/`,

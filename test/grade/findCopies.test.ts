@@ -38,9 +38,13 @@ test('flags the reference solution, but not an independent answer or the starter
   expect(referenceShares(answers, exercise)).toEqual([1, null, null])
 })
 
-test('a short solution is matched only if an answer contains nearly all of it', () => {
-  const code = (body: string) => [{ name: 'start.ts', text: `function take(state, ctx) { ${body} }` }]
-  const body = "state.given += 1; ctx.disk.sync(); ctx.reply({ type: 'take_ok', number: state.given })"
-  const answers = [code(body.replaceAll('given', 'n')), code(body.replace('+= 1', '= state.given + 1'))]
-  expect(findCopiesOf(code(body), answers, code(''))).toEqual([1, null])
+test('a short solution is recognized despite other strings, declarations and an added line', () => {
+  const solution = readFileSync(join(packageRoot(), 'exercises/07-token-bucket/hidden/solution.ts'), 'utf8')
+  const disguised = solution
+    .replaceAll('const ', 'let ')
+    .replaceAll("'refill'", "'tick'")
+    .replace('used.set(customer, missing + 1)', "console.log('x'); $&")
+  const code = (text: string) => [{ name: 'start.ts', text }]
+  const [share] = findCopiesOf(code(solution), [code(disguised)], [])
+  expect(share).toBeGreaterThan(0.95)
 })

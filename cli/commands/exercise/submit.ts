@@ -7,7 +7,7 @@ import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { safeLine, wrapSpans } from '../../../src/draw/wrap.ts'
 import { checkExercise } from '../../../src/exercise/check/checker.ts'
 import type { CheckReport, Exercise } from '../../../src/exercise/exercise.ts'
-import { privatePartOf } from '../../../src/exercise/handoutRecord.ts'
+import { editedStarter, privatePartOf } from '../../../src/exercise/handoutRecord.ts'
 import type { SourceFile } from '../../../src/exercise/solution.ts'
 import { assembleAnswer } from '../../../src/grade/assembleAnswer.ts'
 import { readZip, ZipProblem } from '../../../src/grade/readZip.ts'
@@ -21,7 +21,7 @@ import { explainFileErrors } from '../../../src/workspace/fileErrors.ts'
 import { programName } from '../../../src/workspace/programName.ts'
 import { recordCheck } from '../../../src/workspace/recordCheck.ts'
 import { temporaryFolder } from '../../../src/workspace/temporaryFolder.ts'
-import { hasAnswer, openAnswer, workspaceFolder } from '../../../src/workspace/workspace.ts'
+import { answerFile, hasAnswer, openAnswer, workspaceFolder } from '../../../src/workspace/workspace.ts'
 import { exercisesOfAssignment, findAssignment } from '../../course/findAssignment.ts'
 import { readExercises } from '../../course/readExercises.ts'
 import { UsageProblem } from '../../errors.ts'
@@ -94,7 +94,12 @@ function requireTarget(io: Io, file: string, exercises: readonly Exercise[]): vo
 /** Returns `start.ts` and the files that it imports, or nothing if the starter code is unchanged. */
 function readAnswer(io: Io, exercise: Exercise): readonly SourceFile[] {
   const workspace = { folder: workspaceFolder(io.workspace) }
-  if (!hasAnswer(workspace, exercise)) return []
+  const edited = editedStarter(exercise)
+  if (edited !== undefined)
+    io.err(
+      `You changed ${displayPath(edited)}, which belongs to the course. Only ${displayPath(answerFile(workspace, exercise))} is submitted, so make sure that your work is there.\n`,
+    )
+  else if (!hasAnswer(workspace, exercise)) return []
   const folder = dirname(openAnswer(workspace, exercise))
   const code = explainFileErrors(folder, () => readSubmittedFiles(folder)).files.filter(
     ({ text, problem }) => (text ?? problem) !== null,

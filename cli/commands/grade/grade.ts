@@ -80,7 +80,7 @@ export const grade: CliCommand = {
     if (assignment !== undefined) assigned.forEach(refuseStrayChecks)
     else
       for (const one of assigned) for (const advice of strayCheckAdvice(one)) io.err(`${one.id}: ${advice}\n`)
-    if (only === null) suggestAssignment(io, assigned)
+    if (only === null) refuseToGuess(assigned)
     const students = new Set(answers.map(({ student }) => keyOf(student)))
     checkPlatformFiles(io, platform, students.size)
     const queue = await openQueue(io, options)
@@ -135,10 +135,14 @@ function requirePrivateChecks(assigned: readonly Exercise[]): void {
     )
 }
 
-function suggestAssignment(io: Io, assigned: readonly Exercise[]): void {
+/** Without its weights and its list of exercises, an assignment would get the wrong marks. */
+function refuseToGuess(assigned: readonly Exercise[]): void {
   const [found] = assigned.flatMap(({ id }) => assignmentsWith(id, currentCourse().assignments))
   if (found !== undefined)
-    io.err(`Grading without weights or feedback. To grade an assignment, add --assignment ${found.id}.\n`)
+    throw new UsageProblem(
+      `these submissions include an exercise of the assignment ${found.id}`,
+      `add --assignment ${found.id}, or name the exercises with --exercise to grade them without weights`,
+    )
 }
 
 /** Grades the answers, printing a progress line for each. Returns null if interrupted. */

@@ -1,4 +1,4 @@
-/** Finds the solutions of assigned exercises that students can read despite the handout. */
+/** Finds the solutions and private checks of assigned exercises that students can read despite the handout. */
 
 import { decodeText } from '../../../src/base/decodeText.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
@@ -25,7 +25,14 @@ export function findLeaks(
     const solution = readSolution(exercise)
     const isUnchanged = builtIn.some((one) => JSON.stringify(readSolution(one)) === JSON.stringify(solution))
     const shares = findCopiesOf(solution, texts, readStarter(exercise))
+    const names = exercise.privateChecks?.map(({ name }) => name) ?? []
+    const tests = texts.filter(
+      ([file]) => /\brung\b/.test(file!.text) && names.some((name) => file!.text.includes(name)),
+    )
     return [
+      ...tests
+        .filter(([file]) => !file!.name.endsWith('/hidden/checks.test.ts'))
+        .map(([file]) => `${file!.name} is handed out, and contains a private check of ${id}`),
       ...(isUnchanged ? [`${id} still has the solution of the built-in exercise, which is public`] : []),
       ...texts
         .filter((_, i) => shares[i] !== null)

@@ -76,7 +76,7 @@ export const handout: CliCommand = {
     else if (isGood)
       print(io, [
         ...list('Left out', omitted, 'plain'),
-        ...list('Students can still find these solutions', warnings, 'warn'),
+        ...list('Students can still find these', warnings, 'warn'),
         ...list(
           'Changed starter code',
           restarted.map(

@@ -1,12 +1,12 @@
 /** Writes or updates a handout folder, without ever discarding a file that someone added or edited there. */
 
-import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, rmdirSync, rmSync, statSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { courseFileNames, readCourseFile } from '../../../src/courseFiles.ts'
 import { startFiles } from '../../../src/exercise/answerFiles.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
 import {
+  fileHash,
   HANDOUT_FILE,
   type HandoutRecord,
   privatePartOf,
@@ -36,8 +36,8 @@ export function requireReplaceable(io: Io, target: string, course: string, files
   const edited = [...new Set([...files.keys(), ...writtenFiles(target)])].find((path) => {
     const stats = statSync(join(target, path), { throwIfNoEntry: false })
     if (!stats?.isFile()) return stats !== undefined
-    const found = hashOf(readCourseFile(join(target, path)))
-    return found !== earlier?.files[path] && !(files.has(path) && found === hashOf(files.get(path)!))
+    const found = fileHash(readCourseFile(join(target, path)))
+    return found !== earlier?.files[path] && !(files.has(path) && found === fileHash(files.get(path)!))
   })
   if (edited !== undefined)
     throw new UsageProblem(
@@ -58,7 +58,7 @@ export function changedStarters(
     const paths = startFiles(exercise).map(({ path }) => relative(course, path))
     return (
       paths.some((path) => path in earlier) &&
-      paths.some((path) => earlier[path] !== hashOf(files.get(path)!))
+      paths.some((path) => earlier[path] !== fileHash(files.get(path)!))
     )
   })
 }
@@ -74,7 +74,7 @@ export function writeHandout(io: Io, target: string, files: HandoutFiles, own: r
         return part === null ? [] : [[exercise.id, part]]
       }),
     ),
-    files: Object.fromEntries([...files].map(([path, bytes]) => [path, hashOf(bytes)])),
+    files: Object.fromEntries([...files].map(([path, bytes]) => [path, fileHash(bytes)])),
   }
   for (const [path, bytes] of files) io.writeFile(join(target, path), bytes)
   io.writeFile(join(target, HANDOUT_FILE), `${JSON.stringify(record, null, 2)}\n`)
@@ -94,8 +94,4 @@ function remove(file: string, root: string): void {
     at = dirname(at)
   )
     rmdirSync(at)
-}
-
-function hashOf(bytes: Uint8Array): string {
-  return createHash('sha256').update(bytes).digest('hex').slice(0, 16)
 }

@@ -35,6 +35,8 @@ export interface CheckOptions {
   readonly deep?: boolean
   /** Whether to stop at the first check that doesn't pass and mark the rest as skipped. */
   readonly stopAtFirst?: boolean
+  /** The name of the only check to run. The others are marked as skipped. Default: all checks. */
+  readonly only?: string
   /** Whether to also look for type errors. Default: true. */
   readonly types?: boolean
   /** Whether to run the scenarios in the answer's folder after the checks. Default: false. */
@@ -271,10 +273,11 @@ export class Checker {
         },
         limits,
       )
-    const ending = await run({ scenarios })
+    const ending = await run({ scenarios, only: options.only ?? null })
     options.onEnding?.(ending)
     const isStopped = (): boolean => options.signal?.aborted === true
-    const all = ending.kind === 'dismissed' && !isStopped() && !(options.stopAtFirst && results.hasFailure)
+    const isPartial = options.only !== undefined || (options.stopAtFirst && results.hasFailure)
+    const all = ending.kind === 'dismissed' && !isStopped() && !isPartial
     const found = results.finish(ending, all, limits.totalMs)
     // If a check or scenario terminated the fork, run the remaining scenarios in a new one.
     let left = results.unplayedScenarios(scenarios, ending)

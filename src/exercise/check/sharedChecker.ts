@@ -13,9 +13,7 @@ import { Results } from './results.ts'
 import { type CheckFork, type CheckForkSupply, checkForks, WarmVitest } from './warmVitest.ts'
 import { withInheritedFiles } from './withInheritedFiles.ts'
 
-interface SharedOptions extends Pick<CheckOptions, 'types' | 'stopAtFirst'> {
-  /** The name of the only check to run. The others are marked as skipped. Default: all checks. */
-  readonly only?: string
+interface SharedOptions extends Pick<CheckOptions, 'types' | 'stopAtFirst' | 'only'> {
   /** See `RunRequest.expected`. */
   readonly expected?: string | null
   /** Scenarios to run after the checks. They are skipped for an answer that kills its fork. */

@@ -209,6 +209,13 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
       'token-bucket/lib/limiter.ts',
       'vector-clock/start.ts',
     ])
+    const starter = 'handout/exercises/07-token-bucket/start.ts'
+    const original = read(starter)
+    folder.write(starter, own)
+    expect(run('dan', 'submit', 'hw1', '-o', 'dan.zip').all).toMatch(
+      /token-bucket: 11 of 11 .*which belongs to the course/,
+    )
+    folder.write(starter, original)
     folder.write('photos.zip', 'not a submission')
     expect(run('ann', 'submit', 'hw1', '-o', 'photos.zip').code).toBe(2)
     expect(read('photos.zip')).toBe('not a submission')
@@ -222,6 +229,7 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
       example('worksheet.csv') + row(102, 'Bob Roe', 'See me.') + row(103, 'Cy Poe'),
     )
     expect(run('ann', ...GRADE).all).toContain("this is the students' copy of the course")
+    expect(run('teacher', 'grade', 'class').all).toContain('add --assignment hw1')
     const { code, all } = run('teacher', ...GRADE)
     expect(all).toMatch(
       /Matches the reference solution \([^)]*\) token-bucket: Bob Roe 102, 100 % the same (?!\S+: )/,
@@ -282,6 +290,17 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
     expect(named('hidden')).toEqual([])
     expect(read('results.json')).not.toMatch(new RegExp(`${PRIVATE}|reference`))
     expect(named('after_published')).toEqual(['Private checks'])
+  })
+
+  test('an endless loop in a public check does not cost the private one', () => {
+    const loop = "if (message.from !== 'ann') for (;;);\n const customer"
+    folder.write(
+      'loop/token-bucket/start.ts',
+      read(`${EXERCISE}/hidden/solution.ts`).replace('const customer', loop),
+    )
+    const { checks } = JSON.parse(run('teacher', 'grade', 'loop', '--assignment', 'hw1', '--json').out)
+      .answers[0].report
+    expect(checks.slice(-2)).toMatchObject([{ verdict: 'skipped' }, { private: true, points: 8 }])
   })
 
   test('the queue gives the same files', async () => {
