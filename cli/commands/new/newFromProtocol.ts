@@ -48,9 +48,20 @@ export async function exerciseFromProtocol(
     )
   // Imported lazily, because the parser pulls in all of Vite.
   const { builtInFiles, copyNodes, courseFiles } = await import('./source/copyNodes.ts')
+  const { copyDefinition } = await import('./source/copyDefinition.ts')
   const own = courseProtocols().find((one) => one.protocol.name === protocol.name) ?? null
   const nodes = copyNodes(protocol, own === null ? builtInFiles(protocol) : courseFiles(own))
-  let whole: FromProtocol = { ...subject, ...nodes, behavior, own, detail: 'requests', wrong: [], failed: [] }
+  const definition = own && copyDefinition(courseFiles(own), behavior.roles)
+  let whole: FromProtocol = {
+    ...subject,
+    ...nodes,
+    behavior,
+    own,
+    definition,
+    detail: 'requests',
+    wrong: [],
+    failed: [],
+  }
   const repairs =
     nodes.solution === null
       ? [`${SOLUTION}: write the solution. The protocol's nodes weren't copied, because ${nodes.because}`]

@@ -204,6 +204,14 @@ test('an unknown lesson is reported with the course title, and a built-in one wi
   })
 })
 
+test('the generated checks use a copy of the protocol that lacks its nodes', () => {
+  const [exercise] = readdirSync(join(course, 'exercises')).filter((name) => name.endsWith('-tickets'))
+  const hidden = (file: string) => readFileSync(join(course, 'exercises', exercise!, 'hidden', file), 'utf8')
+  expect(hidden('checks.test.ts')).not.toContain('/protocols/')
+  expect(hidden('protocol.ts')).toContain("name: 'Unique'")
+  expect(hidden('protocol.ts')).not.toMatch(/defineNode|ctx\.disk/)
+})
+
 test('the generated protocol and exercise have no type errors', () => {
   expect(typeCheck(course, join(course, 'protocols', 'ticketServer.ts')).errors).toEqual([])
 })

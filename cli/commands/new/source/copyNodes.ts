@@ -100,10 +100,7 @@ function withRoleConstants(
   const exported = module.exports.get(exportName)
   if (exported?.from !== null || exported.name === '')
     throw new NotCopyable(`${file} doesn't declare it as a named constant`)
-  const [call] = module
-    .declarationsOf(exported.name)
-    .flatMap(({ node }) => nodesIn(node['declarations']))
-    .flatMap((one) => (nameOf(one['id']) === exported.name ? nodesIn(one['init']) : []))
+  const call = module.initializerOf(exported.name)
   const fields =
     nameOf(call?.['callee']) === 'defineProtocol' ? finalFields(nodesIn(call!['arguments'])[0]) : null
   const [rules, factory] = [fields?.get('rules'), fields?.get('roles')]

@@ -8,7 +8,7 @@ import { STAND_INS } from './standIns.ts'
 /** Thrown if the code can't be turned into an answer. The message completes "because ...". */
 export class NotCopyable extends Error {}
 
-/** A top-level name. `module` is null for a name that an answer imports from `splitbrain`. */
+/** A top-level name. `module` is null for a name that the copy imports. */
 interface Binding {
   readonly module: SourceModule | null
   readonly name: string
@@ -31,8 +31,17 @@ export class SourceFiles {
   private readonly bindings = new Map<string, Binding>()
   private readonly standIns = new SourceModule('', STAND_INS)
 
-  /** `read` returns the text of a file, given its path within the protocols' folder, or null if there is none. */
-  constructor(private readonly read: (file: string) => string | null) {}
+  /** Where the copy gets each name that it imports. */
+  private readonly imports = new Map<Binding, Link>()
+
+  /**
+   * `read` returns the text of a file, given its path within the protocols' folder, or null if there is none. A
+   * copy for `checks` may import the whole library, whereas an `answer` has only `defineNode` and types.
+   */
+  constructor(
+    private readonly read: (file: string) => string | null,
+    private readonly purpose: 'answer' | 'checks' = 'answer',
+  ) {}
 
   module(file: string): SourceModule | null {
     if (!this.modules.has(file)) {
@@ -83,7 +92,7 @@ export class SourceFiles {
     )
   }
 
-  /** Returns a file that has the given names of `entry`, and imports only from `splitbrain`. */
+  /** Returns a file that has the given names of `entry`, and imports only from the library. */
   flatten(entry: SourceModule, roots: readonly Root[]): string {
     const wanted = new Map(roots.map((root) => [this.local(entry, root.name)!, root]))
     const statements = this.neededBy(roots.flatMap(({ name }) => this.declarationsOf(entry, name)))
@@ -125,11 +134,16 @@ export class SourceFiles {
     const aliases = exported
       .filter(([binding]) => !inlined.includes(binding))
       .map(([binding, { as }]) => `\nexport { ${names.get(binding)} as ${isWord(as) ? as : `'${as}'`} }\n`)
-    const imports = imported
-      .map(({ name }) => name)
-      .sort((a, b) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1))
-      .map((name) => (name === 'defineNode' ? name : `type ${name}`))
-    return [`import { ${imports.join(', ')} } from 'splitbrain'\n`, ...parts, ...aliases].join('')
+    const links = imported
+      .map((binding) => this.imports.get(binding)!)
+      .sort((a, b) => (a.name.toLowerCase() < b.name.toLowerCase() ? -1 : 1))
+    const imports = [...new Set(links.map(({ from }) => from))].sort().map((source) => {
+      const list = links
+        .filter(({ from }) => from === source)
+        .map(({ name, isType }) => (isType ? `type ${name}` : name))
+      return `import { ${list.join(', ')} } from '${source}'\n`
+    })
+    return [...imports, ...parts, ...aliases].join('')
   }
 
   /** Resolves the free names of a statement, leaving out globals. */
@@ -164,13 +178,20 @@ export class SourceFiles {
     const paths = from.startsWith('.') ? importCandidates(posix.join(posix.dirname(module.file), from)) : []
     const [target] = paths.flatMap((path) => this.module(path) ?? [])
     if (target === undefined) {
+      if (this.purpose === 'checks') return paths.length > 0 ? null : this.imported({ from, name, isType })
       if (this.standIns.exports.has(name)) return this.binding(this.standIns, name)
-      return isType || name === 'defineNode' ? this.binding(null, name) : null
+      return isType || name === 'defineNode' ? this.imported({ from: 'splitbrain', name, isType }) : null
     }
     const link = target.exports.get(name)
     if (link !== undefined) return this.search(target, { ...link, isType: isType || link.isType })
     const found = target.stars.flatMap((star) => this.search(target, { from: star, name, isType }) ?? [])
     return found.find((one) => one.module !== null) ?? found[0] ?? null
+  }
+
+  private imported(link: Link): Binding {
+    const binding = this.binding(null, link.name)
+    if (this.imports.get(binding)?.isType !== false) this.imports.set(binding, link)
+    return binding
   }
 
   private binding(module: SourceModule | null, name: string): Binding {

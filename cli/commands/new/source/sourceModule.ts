@@ -72,6 +72,12 @@ export class SourceModule {
     return this.statements.filter(({ declares }) => declares.includes(name))
   }
 
+  /** Returns the expression that initializes a top-level variable. */
+  initializerOf(name: string): Syntax | undefined {
+    const variables = this.declarationsOf(name).flatMap(({ node }) => nodesIn(node['declarations']))
+    return nodesIn(variables.find(({ id }) => nameOf(id) === name)?.['init'])[0]
+  }
+
   private link(node: Syntax): void {
     const from = node['source'] ? nameOf(node['source']) : null
     if (node.type === 'ExportAllDeclaration') this.stars.push(from!)

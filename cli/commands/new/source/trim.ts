@@ -1,4 +1,4 @@
-/** Removes the parts of a protocol's source that a solution doesn't need. */
+/** Removes the parts of a protocol's source that a copy doesn't need. */
 import { type Syntax, walk } from '../../../../src/source/scopes.ts'
 import { parseSource } from '../../../../src/source/syntax.ts'
 import { fieldsOf, nameOf, nodesIn } from './freeNames.ts'
@@ -19,7 +19,6 @@ export function finalFields(definition: Syntax | undefined): ReadonlyMap<string,
  */
 export function withoutExtras(text: string): string {
   const cuts: Range[] = []
-  const afterComma = (at: number): number => at + /^(?:\s*,)?(?: *\/\/.*)?/.exec(text.slice(at))![0].length
   walk(parseSource(text), [], '', (node) => {
     if (cuts.some(({ start, end }) => start <= node.start && node.end <= end)) return
     for (const type of nodesIn(node['returnType'] ?? nodesIn(node['id'])[0]?.['typeAnnotation']))
@@ -27,18 +26,32 @@ export function withoutExtras(text: string): string {
     const callee = node.type === 'CallExpression' ? nameOf(node['callee']) : ''
     const [argument] = nodesIn(node['arguments'])
     if (!['defineNode', 'defineProtocol'].includes(callee) || argument?.type !== 'ObjectExpression') return
-    const properties = nodesIn(argument['properties'])
-    for (const [i, one] of properties.entries()) {
-      const isExtra =
-        callee === 'defineNode'
-          ? ['view', 'picture'].includes(nameOf(one['key']))
-          : (one.type === 'Property' || finalFields(argument) !== null) &&
-            !['rules', 'roles', 'requests'].includes(nameOf(one['key']))
-      const start = i === 0 ? argument.start + 1 : afterComma(properties[i - 1]!.end)
-      if (isExtra) cuts.push({ start, end: afterComma(one.end) })
-    }
+    const isExtra = (one: Syntax): boolean =>
+      callee === 'defineNode'
+        ? ['view', 'picture'].includes(nameOf(one['key']))
+        : (one.type === 'Property' || finalFields(argument) !== null) &&
+          !['rules', 'roles', 'requests'].includes(nameOf(one['key']))
+    cuts.push(...fieldRanges(text, argument).filter(({ field }) => isExtra(field)))
   })
   return replaced(text, cuts, () => '')
+}
+
+/** Replaces the `roles` of a protocol's definition, and removes the fields that belong to its old nodes. */
+export function withRoles(text: string, definition: Syntax, roles: string): string {
+  const old = fieldRanges(text, definition).filter(({ field }) =>
+    ['rules', 'roles', 'view'].includes(nameOf(field['key'])),
+  )
+  return replaced(text, old, ({ field }) => (nameOf(field['key']) === 'roles' ? `\n  roles: ${roles},` : ''))
+}
+
+/** Returns the range of each field of an object literal, including its comments and its comma. */
+function fieldRanges(text: string, object: Syntax): readonly (Range & { readonly field: Syntax })[] {
+  const afterComma = (at: number): number => at + /^(?:\s*,)?(?: *\/\/.*)?/.exec(text.slice(at))![0].length
+  return nodesIn(object['properties']).map((field, i, all) => ({
+    field,
+    start: i === 0 ? object.start + 1 : afterComma(all[i - 1]!.end),
+    end: afterComma(field.end),
+  }))
 }
 
 /**

@@ -14,6 +14,8 @@ export interface FromProtocol {
   readonly solution: string | null
   /** The file, relative to the checks, and the export of a course's protocol. Null for a built-in one. */
   readonly own: { readonly file: string; readonly exportName: string } | null
+  /** A copy of the course's protocol without its nodes. If there is one, the checks import it instead of `own`. */
+  readonly definition: string | null
   /** How much the specification checks. Null if no check runs it, because the solution fails every version. */
   readonly detail: Detail | null
   /** The wrong answers, each with the first of the planned checks that it fails. */
@@ -31,7 +33,7 @@ interface WrongChange {
 
 /** Returns the contents of each file, keyed by its path relative to the exercise folder. */
 export function filesFromProtocol(subject: FromProtocol): { readonly [path: string]: string } {
-  const { slug, title, behavior, starter, solution, detail, wrong, failed } = subject
+  const { slug, title, behavior, starter, solution, definition, detail, wrong, failed } = subject
   const checks = mergedChecks(
     plannedChecks(behavior, detail !== null).filter(
       (one) => wrong.length === 0 || !failed.includes(checkName(one)),
@@ -49,6 +51,7 @@ export function filesFromProtocol(subject: FromProtocol): { readonly [path: stri
     'hidden/solution.ts':
       solution ?? `/** The reference solution, which you still have to write. */\n${starter}`,
     'hidden/checks.test.ts': checksText(subject, [...checks.values()]),
+    ...(definition !== null && { 'hidden/protocol.ts': definition }),
     'hidden/specification.ts': specificationText(behavior.traffic, detail ?? 'requests'),
     ...(entries.length > 0 && { 'hidden/wrong.md': `# Wrong answers\n${entries.join('')}` }),
   }
@@ -124,7 +127,10 @@ ${(first?.eventually ?? spontaneous).map(({ verb, type }) => `expect ${verb} ${t
 
 const LEVELS = ['one message', 'one scenario', 'chaos', 'every schedule']
 
-function checksText({ slug, title, behavior, own }: FromProtocol, checks: readonly Check[]): string {
+function checksText(
+  { slug, title, behavior, own, definition }: FromProtocol,
+  checks: readonly Check[],
+): string {
   const { protocol, roles, requests, spontaneous } = behavior
   const groups = LEVELS.map((level, i) => {
     const tests = checks.filter(({ rung }) => rung === i + 1).map(testText)
@@ -158,7 +164,10 @@ ${expectations('run', null, (first?.eventually ?? spontaneous).slice(0, 1)).slic
     own === null ? "import { protocols } from 'splitbrain'\n" : '',
     `import {\n${names.map((name) => `  ${name},\n`).join('')}} from 'splitbrain/checks'\n`,
     "import { describe, expect, test } from 'vitest'\n",
-    own === null ? '' : `import { ${own.exportName} as reference } from ${literal(own.file)}\n`,
+    definition === null ? '' : "import { reference } from './protocol.ts'\n",
+    own === null || definition !== null
+      ? ''
+      : `import { ${own.exportName} as reference } from ${literal(own.file)}\n`,
     groups.includes('conforming(') ? "import { specifications } from './specification.ts'\n" : '',
     own === null ? `\nconst reference = protocols.find(({ name }) => name === '${protocol}')!\n` : '',
     `
