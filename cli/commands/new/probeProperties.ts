@@ -54,10 +54,16 @@ const BUDGETS: readonly Pick<Search, 'budgets' | 'says'>[] = [
   { budgets: { timeouts: 0 }, says: 'no faults' },
 ]
 
+/** Returns names for two clients. They must differ from the names of the nodes. */
+export function clientsOf({ cluster }: Protocol): readonly [string, string] {
+  const unused = (name: string): string => (cluster.includes(name) ? unused(`client-${name}`) : name)
+  return [unused('ann'), unused('bob')]
+}
+
 export function probeProperties(protocol: Protocol, given: readonly ClientRequest[]): PropertyProbes {
   const requests = given.map(({ to, body }) => ({ to, body }))
   // Every kind of request is sent, because a property such as freshness needs a write and then a read.
-  const workload = ['ann', 'bob'].flatMap((client, i) =>
+  const workload = clientsOf(protocol).flatMap((client, i) =>
     requests.map((request, n) => ({ atMs: 1 + 300 * i + 200 * n, client, ...request })),
   )
   return { workload, randomRuns: randomRunsOf(protocol, workload), searches: searchesOf(protocol, requests) }
@@ -86,8 +92,10 @@ function randomRunsOf(protocol: Protocol, requests: readonly TimedRequest[]): re
 
 /** Tries ever smaller searches, until each property has held in a complete one. */
 function searchesOf(protocol: Protocol, requests: readonly ClientRequest[]): readonly Search[] {
-  const ann = requests.slice(0, SEARCHED_REQUESTS)
-  const workloads = ann.length === 0 ? [{}] : [{ ann, bob: ann.slice(0, 1) }, { ann }]
+  const [first, second] = clientsOf(protocol)
+  const sent = requests.slice(0, SEARCHED_REQUESTS)
+  const workloads =
+    sent.length === 0 ? [{}] : [{ [first]: sent, [second]: sent.slice(0, 1) }, { [first]: sent }]
   const found = new Map<string, Search>()
   for (const { budgets, says } of BUDGETS)
     for (const clients of workloads) {

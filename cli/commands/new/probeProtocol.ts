@@ -4,7 +4,7 @@ import { byHand, type ScriptedRun } from '../../../src/exercise/kit/scriptedRun.
 import type { Body } from '../../../src/node/node.ts'
 import type { Protocol } from '../../../src/world/model.ts'
 import { makeModel, requestBody } from '../../../src/world/protocol.ts'
-import { type PropertyProbes, probeProperties } from './probeProperties.ts'
+import { clientsOf, type PropertyProbes, probeProperties } from './probeProperties.ts'
 import { type RoleTraffic, recordTraffic } from './recordTraffic.ts'
 
 /** A message that a node sent or an output that it emitted, identified by its type. */
@@ -31,6 +31,8 @@ export interface ProtocolBehavior extends PropertyProbes {
   readonly says: string
   readonly roles: readonly string[]
   readonly names: readonly string[]
+  /** The client that sends the requests of a scripted run. */
+  readonly client: string
   readonly properties: readonly { readonly name: string; readonly says: string }[]
   /** The protocol's requests, or none if none produces a reply or an output. The first one always does. */
   readonly requests: readonly ProbedRequest[]
@@ -42,19 +44,21 @@ export interface ProtocolBehavior extends PropertyProbes {
 /** Runs the protocol and summarizes its behavior. Returns null if it does nothing observable. */
 export function probeProtocol(protocol: Protocol): ProtocolBehavior | null {
   const model = makeModel(protocol, { properties: [] })
+  const [client] = clientsOf(protocol)
   const all = Object.entries(protocol.requests ?? {}).flatMap(([type, { to: role, says }]) => {
     const to = model.cluster.names.find((name) => model.cluster.roleOf[name] === role)
     if (to === undefined) return []
     const body = requestBody(protocol, type, {})
-    const run = byHand(model).request(to, body, 'ann')
-    const immediately = observedMessages(() => run.branch().deliver({ to, type }), to)
-    const eventually = observedMessages(() => run.branch().wait(5000), null)
+    const run = byHand(model).request(to, body, client)
+    const immediately = observedMessages(() => run.branch().deliver({ to, type }), to, client)
+    const eventually = observedMessages(() => run.branch().wait(5000), null, client)
     return [{ type, role, says, to, body, immediately, eventually }]
   })
   const first =
     all.find(({ eventually }) => eventually.some(({ verb }) => verb === 'announced')) ??
     all.find(({ eventually }) => eventually.length > 0)
-  const spontaneous = first === undefined ? observedMessages(() => byHand(model).wait(5000), null) : []
+  const spontaneous =
+    first === undefined ? observedMessages(() => byHand(model).wait(5000), null, client) : []
   if (first === undefined && spontaneous.length === 0) return null
   const requests = first === undefined ? [] : [first, ...all.filter((one) => one !== first)]
   const probes = probeProperties(
@@ -66,6 +70,7 @@ export function probeProtocol(protocol: Protocol): ProtocolBehavior | null {
     says: protocol.says,
     roles: Object.keys(protocol.roles(protocol.rules)),
     names: model.cluster.names,
+    client,
     properties: protocol.properties.map(({ name, says }) => ({ name, says })),
     requests,
     spontaneous,
@@ -78,17 +83,21 @@ export function probeProtocol(protocol: Protocol): ProtocolBehavior | null {
  * Returns the distinct message and output types that node `by` produced. If `by` is null, returns the types
  * of all nodes' outputs and of their replies to the client. Returns an empty list if the run throws.
  */
-function observedMessages(play: () => ScriptedRun, by: string | null): readonly ObservedMessage[] {
+function observedMessages(
+  play: () => ScriptedRun,
+  by: string | null,
+  client: string,
+): readonly ObservedMessage[] {
   let run: ScriptedRun
   try {
     run = play()
   } catch {
     return []
   }
-  const isObserved = (name: string) => (by === null ? name !== 'ann' : name === by)
+  const isObserved = (name: string) => (by === null ? name !== client : name === by)
   // When observing the whole cluster, only replies to the client are part of the protocol's contract.
   const isSent = ({ from, to }: ScriptedRun['sent'][number]) =>
-    isObserved(from) && (by !== null || to === 'ann')
+    isObserved(from) && (by !== null || to === client)
   const sent = run.sent.filter(isSent).map(({ body }) => body.type)
   const announced = run.outputs.filter(({ node }) => isObserved(node)).map(({ body }) => body.type)
   return [

@@ -98,3 +98,11 @@ test('a protocol that starts on its own gets checks too', () => {
   )
   expect(checks.map(checkName)).toContain('starts without a request')
 })
+
+test('generated clients are not named after nodes', () => {
+  const { names, client, workload } = probeProtocol(protocols.find(({ name }) => name === 'vector-clocks')!)!
+  expect(names).toContain('ann')
+  expect(new Set([client, ...workload.map((one) => one.client)])).toEqual(
+    new Set(['client-ann', 'client-bob']),
+  )
+})

@@ -116,12 +116,12 @@ function interfaceOf({ self, peers, config, sends, outputs }: RoleTraffic): read
   ]
 }
 
-function scenario(slug: string, { names, requests, spontaneous }: ProtocolBehavior): string {
+function scenario(slug: string, { names, client, requests, spontaneous }: ProtocolBehavior): string {
   const first = requests[0]
   return `# Your own scenario. The check command runs it on your answer, but it earns no points.
 # Edit it or add more: every .scenario file in this folder is run.
 cluster ${slug} ${names.join(' ')}
-${first === undefined ? '' : `request ann ${first.to} ${first.type}\n`}run 5s
+${first === undefined ? '' : `request ${client} ${first.to} ${first.type}\n`}run 5s
 ${(first?.eventually ?? spontaneous).map(({ verb, type }) => `expect ${verb} ${type}\n`).join('')}`
 }
 
@@ -131,7 +131,7 @@ function checksText(
   { slug, title, behavior, own, definition }: FromProtocol,
   checks: readonly Check[],
 ): string {
-  const { protocol, roles, requests, spontaneous } = behavior
+  const { protocol, roles, client, requests, spontaneous } = behavior
   const groups = LEVELS.map((level, i) => {
     const tests = checks.filter(({ rung }) => rung === i + 1).map(testText)
     return tests.length === 0 ? '' : `\ndescribe('${level}', () => {\n${tests.join('\n')}})\n`
@@ -190,7 +190,7 @@ function cluster(names: readonly string[] = [], input: Parameters<typeof makeMod
 `,
     first === undefined
       ? ''
-      : "\nconst request = (to: string, body: Body) => byHand(cluster()).request(to, body, 'ann')\n",
+      : `\nconst request = (to: string, body: Body) => byHand(cluster()).request(to, body, ${literal(client)})\n`,
     groups.includes('expectProgress(') ? progress : '',
     groups,
   ]

@@ -4,6 +4,7 @@ import { ScenarioProblem } from '../../../../src/scenario/problem.ts'
 import type { Session } from '../../../../src/scenario/session.ts'
 import type { Protocol, RuleOverride } from '../../../../src/world/model.ts'
 import { makeModel, requestBody } from '../../../../src/world/protocol.ts'
+import { clientsOf } from '../probeProperties.ts'
 
 export interface LessonSubject {
   readonly title: string
@@ -113,7 +114,7 @@ function requestLines(subject: LessonSubject): readonly string[] {
   const { names, roleOf } = session.current.model.cluster
   for (const [type, { to }] of Object.entries(protocol.requests ?? {})) {
     const node = names.find((name) => roleOf[name] === to)
-    const lines = ['ann', 'bob'].map((client) => `request ${client} ${node} ${type}`)
+    const lines = clientsOf(protocol).map((client) => `request ${client} ${node} ${type}`)
     if (node !== undefined) return lines
   }
   return []
@@ -125,7 +126,9 @@ function firstEvent(protocol: Protocol): string | null {
   const { names, roleOf } = model.cluster
   const requests = Object.entries(protocol.requests ?? {}).flatMap(([type, { to: role }]) => {
     const to = names.find((name) => roleOf[name] === role)
-    return to === undefined ? [] : [{ atMs: 0, client: 'ann', to, body: requestBody(protocol, type, {}) }]
+    return to === undefined
+      ? []
+      : [{ atMs: 0, client: clientsOf(protocol)[0], to, body: requestBody(protocol, type, {}) }]
   })
   const { moments } = simulate(model, {
     untilMs: 500,
@@ -135,7 +138,7 @@ function firstEvent(protocol: Protocol): string | null {
   })
   const events = moments.flatMap(({ outputs, sent }) => [
     ...outputs,
-    ...sent.filter(({ to }) => to === 'ann'),
+    ...sent.filter(({ to }) => to === clientsOf(protocol)[0]),
   ])
   return events[0]?.body.type ?? null
 }
