@@ -28,6 +28,8 @@ export const newFiles: CliCommand = {
   ],
   choosesCourse: ([kind]) => kind === 'course',
   run(io, [kind, word], options) {
+    if (options['protocol'] !== undefined && ['course', 'protocol', 'variant'].includes(kind!))
+      io.err(`--protocol applies only to a lesson or an exercise, so new ${kind} ignores it.\n`)
     if (kind === 'course') return newCourse(io, word!)
     if (kind === 'variant') return newVariant(io, word!)
     if (kind === 'protocol') return newProtocol(io, word!)
