@@ -103,7 +103,8 @@ function withDraft(draft: unknown, call: (copy: unknown) => unknown): unknown {
   const copy = { ...target }
   const result = call(copy)
   const copied = copyData(copy, 'state') as Record<string, unknown>
-  for (const key of Object.keys(target)) delete target[key]
+  // Deleting a field makes every later access to the object slow, so delete only those that are gone.
+  for (const key of Object.keys(target)) if (!Object.hasOwn(copied, key)) delete target[key]
   Object.assign(target, copied)
   return resultOf(result)
 }
