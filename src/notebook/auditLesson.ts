@@ -49,7 +49,9 @@ export async function auditLesson(
       .map(async (claim) => {
         const { unproven } = notebook.cells.find(({ cell }) => cell.id === claim.id)!
         const missing =
-          unproven.length > 0 || updates ? unproven : (await tryFlaws(lesson, claim, run)).missing
+          unproven.length > 0 || updates
+            ? unproven
+            : (await tryFlaws(lesson, claim, run, { shrink: false })).missing
         return missing.map((one) =>
           issueAt(lesson, claim, 'claim', `${claim.id} is not proven: ${one}`, CLAIMS),
         )

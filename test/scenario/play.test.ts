@@ -193,6 +193,18 @@ describe('explore on a set network', () => {
   })
 })
 
+test('fuzz shrink=false finds the same violation, and leaves the counterexample as it was found', () => {
+  const fuzzed = (settings: string) => {
+    const session = newSession()
+    session.execute('cluster deposit rule.isNew=always')
+    return session.execute(`fuzz EffectOnce ${settings}`)
+  }
+  const [shrunk, found] = [fuzzed(''), fuzzed('shrink=false')]
+  expect(shrunk.note).toBe(`${found.note} shrunk to ${shrunk.verdicts[0]!.steps}`)
+  expect(found.verdicts[0]!.kind).toBe('broken')
+  expect(found.verdicts[0]!.steps).toBeGreaterThan(shrunk.verdicts[0]!.steps!)
+})
+
 describe('concurrency', () => {
   // Skeen (1981): two-phase commit blocks in a state whose concurrency set contains both commit and abort.
   test('marks the blocking state of two-phase commit, and none in three-phase commit without timeouts', () => {
@@ -470,6 +482,7 @@ describe('an error shows the column, the expected input and a suggestion, and le
       [cluster, 'fuzz AC1 loss=7'],
       '              ^ expected a chance such as 0.1 or 10%, found "7". Try: 0.1',
     ],
+    ['an invalid shrink setting', [cluster, 'fuzz AC1 shrink=flase'], 'Try: false'],
     ['zero seeds', [cluster, 'fuzz AC1 seeds=0'], 'expected at least one run'],
     [
       'an unknown node in may-crash for fuzz',

@@ -60,20 +60,21 @@ export function ruleFlaws(
 
 /**
  * Returns the command sequences that run a cell with a flaw injected. There is one sequence for each command
- * that checks the property.
+ * that checks the property. `shrink` says whether `fuzz` shrinks the counterexample.
  */
 export function flawedRuns(
   lesson: Lesson,
   cell: string,
   property: string | null,
   words: readonly string[],
+  shrink: boolean,
 ): readonly (readonly string[])[] {
   const before: string[] = []
   const runs: (readonly string[])[] = []
   for (const command of commandsOf(lesson, cell)) {
     const checkWords = checkCommandWords(command, property)
     if (checkWords !== null)
-      runs.push([...withFlaw(before, checkWords, words), limitSearch(checkWords, words)])
+      runs.push([...withFlaw(before, checkWords, words), limitSearch(checkWords, words, shrink)])
     if (!/^(?:explore|check|fuzz|judge|show|expect)\b/.test(command)) before.push(command)
   }
   return runs
@@ -145,8 +146,9 @@ function withFlaw(
  * Returns the checking command with the flaw's budgets applied. A search also gets a state limit, so that it
  * terminates even if it finds no violation.
  */
-function limitSearch(checkWords: readonly string[], flaw: readonly string[]): string {
+function limitSearch(checkWords: readonly string[], flaw: readonly string[], shrink: boolean): string {
   const words = replaceValues(checkWords, flaw).filter((word) => !word.endsWith('='))
+  if (checkWords[0] === 'fuzz' && !shrink) words.push('shrink=false')
   const isSearch = checkWords[0] === 'explore' && !hasName(checkWords, 'worlds=')
   return [...words, ...(isSearch ? [`worlds=${MAX_STATES}`] : [])].join(' ')
 }

@@ -56,9 +56,15 @@ export async function proveClaim(lesson: Lesson, claim: ClaimCell, run: RunOneCe
 /**
  * Injects flaws into the cells where a property must hold. The flaws that the claim names are tried first,
  * followed by the rule overrides from the cells where the claim expects a violation. Each flaw must cause a
- * violation of the property in at least one cell.
+ * violation of the property in at least one cell. A caller that ignores the numbers of steps should turn
+ * `shrink` off, because shrinking a liveness violation can take far longer than finding it.
  */
-export async function tryFlaws(lesson: Lesson, claim: ClaimCell, run: RunOneCell): Promise<ClaimProof> {
+export async function tryFlaws(
+  lesson: Lesson,
+  claim: ClaimCell,
+  run: RunOneCell,
+  { shrink = true } = {},
+): Promise<ClaimProof> {
   if (!claim.proof.some(mustHold)) return { missing: [], flaws: [] }
   const flaws: FlawVerdict[] = []
   const missing: string[] = []
@@ -68,7 +74,7 @@ export async function tryFlaws(lesson: Lesson, claim: ClaimCell, run: RunOneCell
   }
   for (const { cell, words } of claim.flaws ?? []) {
     const held = claim.proof.filter((proof) => mustHold(proof) && proof.cell === cell)
-    record(await Promise.all(held.map(({ property }) => tryFlaw(lesson, cell, property, words, run))))
+    record(await Promise.all(held.map(({ property }) => tryFlaw(lesson, cell, property, words, run, shrink))))
   }
   if (missing.length > 0 || (claim.noFlaw ?? null) !== null) return { missing, flaws }
   const contested = contestedProperties(claim)
@@ -79,7 +85,7 @@ export async function tryFlaws(lesson: Lesson, claim: ClaimCell, run: RunOneCell
     for (const { words, cells } of rules) {
       const tried: FlawVerdict[] = []
       for (const cell of cells)
-        if (!tried.some(isDetected)) tried.push(await tryFlaw(lesson, cell, property, words, run))
+        if (!tried.some(isDetected)) tried.push(await tryFlaw(lesson, cell, property, words, run, shrink))
       record(tried)
     }
   }
@@ -98,9 +104,10 @@ async function tryFlaw(
   property: string | null,
   words: readonly string[],
   run: RunOneCell,
+  shrink: boolean,
 ): Promise<FlawVerdict> {
   const tried: FlawVerdict[] = []
-  for (const commands of flawedRuns(lesson, cell, property, words)) {
+  for (const commands of flawedRuns(lesson, cell, property, words, shrink)) {
     const flawed = runCell('scenario', `${cell}-flawed`, commands.join('\n'), 0)
     const outcome = await run({ ...lesson, parts: [{ kind: 'cell', cell: flawed, line: 0 }] }, flawed)
     const verdicts = outcome.verdicts.filter((one) => property === null || one.property === property)

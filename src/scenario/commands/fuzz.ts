@@ -10,18 +10,18 @@ import type { Choice } from '../../world/choice.ts'
 import { ScenarioProblem, type Word } from '../problem.ts'
 import { keep } from '../replayRun.ts'
 import type { Command, Session } from '../session.ts'
-import { countOf, millisOf, nearest, setting } from '../words.ts'
+import { countOf, millisOf, nearest, oneOf, setting } from '../words.ts'
 import { checkByzantineSettings } from './budgets.ts'
 import { propertyNames, requestedProperties, resultOfViews } from './checkAndExplore.ts'
 import { FAULT_SETTINGS, type Faults, findFaultSetting, readFault } from './faultSettings.ts'
 
-const SETTINGS = ['seeds', 'seed', ...FAULT_SETTINGS, 'delay', 'strategy', 'workers'] as const
+const SETTINGS = ['seeds', 'seed', ...FAULT_SETTINGS, 'delay', 'strategy', 'shrink', 'workers'] as const
 
 export const fuzz: Command = {
   name: 'fuzz',
   usage:
-    'fuzz PROPERTY... [seeds=N] [seed=N] [loss=CHANCE] [dups=CHANCE] [inside=CHANCE] [crashes=N] [partitions=N] [pauses=N] [byzantine=N|NODE,...] [lies=CHANCE] [drift=CHANCE] [delay=TIME] [may-crash=NODE,...] [strategy=swarm|rounds] [workers=N]',
-  says: 'Simulates many random runs from the current state, each with its own faults up to these limits (0 disables a fault; inside is the probability of a crash inside a handler). A counterexample is shrunk before it is shown. With strategy=rounds, each run isolates one leader after another, which finds bugs that need several leader changes. Workers run seeds in parallel and do not affect the result.',
+    'fuzz PROPERTY... [seeds=N] [seed=N] [loss=CHANCE] [dups=CHANCE] [inside=CHANCE] [crashes=N] [partitions=N] [pauses=N] [byzantine=N|NODE,...] [lies=CHANCE] [drift=CHANCE] [delay=TIME] [may-crash=NODE,...] [strategy=swarm|rounds] [shrink=true|false] [workers=N]',
+  says: 'Simulates many random runs from the current state, each with its own faults up to these limits (0 disables a fault; inside is the probability of a crash inside a handler). A counterexample is shrunk before it is shown, unless shrink=false. With strategy=rounds, each run isolates one leader after another, which finds bugs that need several leader changes. Workers run seeds in parallel and do not affect the result.',
   example: 'fuzz AC1 seeds=500 loss=0.1',
   run(session, words) {
     const properties = requestedProperties(session, words)
@@ -34,7 +34,10 @@ export const fuzz: Command = {
     const crew = pooledRuns(session, options, workersOf(words))
     const { verdicts, findings, lost } = fuzzModel(model, { ...options, ...watched, ...crew })
     const views = verdicts.map((verdict) => viewOf(session, verdict, findings))
-    const notes = [...findings.map(noteOf), ...(lost === null ? [] : [nextStep(lost)])]
+    const notes = [
+      ...findings.map((one) => noteOf(one, options.shrink !== false)),
+      ...(lost === null ? [] : [nextStep(lost)]),
+    ]
     return { ...resultOfViews(views), note: notes.join('; ') || null }
   },
   complete: (session, before) => [
@@ -72,7 +75,7 @@ function pooledRuns(session: Session, options: FuzzOptions, workers: number): Pi
   const crew = session.onlooker?.crew
   const kept = keep(session)
   if (crew === undefined || kept === null || (workers === 1 && crew.isRemote !== true)) return {}
-  const { seeds = DEFAULT_SEEDS, firstSeed = 1, from: _, ...rest } = options
+  const { seeds = DEFAULT_SEEDS, firstSeed = 1, from: _, shrink: __, ...rest } = options
   return { runs: crew.runs(workers, { kept, options: rest, firstSeed, seeds }) }
 }
 
@@ -90,9 +93,9 @@ function viewOf(session: Session, verdict: Verdict<Choice>, findings: readonly F
   })
 }
 
-function noteOf({ property, seed, foundSteps, trace, situation }: Finding): string {
+function noteOf({ property, seed, foundSteps, trace, situation }: Finding, isShrunk: boolean): string {
   const began = situation === null ? '' : `, from: ${situation}`
-  return `${property}: seed ${seed}${began}, ${count(foundSteps, 'step')} shrunk to ${trace.length}`
+  return `${property}: seed ${seed}${began}, ${count(foundSteps, 'step')}${isShrunk ? ` shrunk to ${trace.length}` : ''}`
 }
 
 /** Suggests what to do after the workers failed to complete a run. */
@@ -107,6 +110,7 @@ interface Runs {
   seeds?: number
   firstSeed?: number
   strategy?: FuzzStrategy
+  shrink?: boolean
 }
 
 function strategyOf({ text, column }: Word): FuzzStrategy {
@@ -164,6 +168,9 @@ function readSetting(
       return
     case 'strategy':
       runs.strategy = strategyOf(value)
+      return
+    case 'shrink':
+      runs.shrink = oneOf(value, ['true', 'false'], 'true or false', value.column) === 'true'
       return
     case 'delay':
       limits.delayMs = millisOf(value)
