@@ -24,13 +24,21 @@ test.each(['vector-clock', 'two-phase-commit'])(
   },
 )
 
-// The exercises with the most wrong answers take longest, so they start first.
-describe.each(exercises.toSorted((a, b) => b.wrong.length - a.wrong.length))('$number-$id', (exercise) => {
-  test('the starter fails, every right answer passes, and every wrong answer fails the check that it names', {
-    tags: 'full',
-    timeout: 1_200_000,
-  }, async () => {
-    const { problems, advice } = await audit(exercise, { lessons, workers: 2, thorough: false })
+/** The exercises whose audit isn't `brief`. `npm run test:slow -- exercises` audits all of them in full. */
+const COMPLETE = ['token-bucket', 'tcc', 'kafka-follower']
+
+test('the exercises that get the complete audit exist', () => {
+  expect(exercises.map(({ id }) => id)).toEqual(expect.arrayContaining(COMPLETE))
+})
+
+describe.each(exercises)('$number-$id', (exercise) => {
+  const brief = !COMPLETE.includes(exercise.id)
+  const title = brief
+    ? 'the starter fails, the solution and two right answers pass, and every wrong answer fails its check'
+    : 'the starter fails, every right answer passes, and every wrong answer fails its check first, reproducibly'
+  // One worker is cheapest, because each further process spends seconds warming up.
+  test(title, { tags: 'full', timeout: 1_200_000 }, async () => {
+    const { problems, advice } = await audit(exercise, { lessons, thorough: false, brief })
     expect([...problems, ...advice]).toEqual([])
   })
 

@@ -1,4 +1,4 @@
-/** Checks that no exercise accuses a right answer, even with far larger budgets than a learner's check has. */
+/** Runs the complete audit of every exercise, and its solution with far larger budgets than a learner's check has. */
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { audit } from '../../src/exercise/audit/audit.ts'
@@ -25,7 +25,7 @@ describe.each(loadExercises())('$number-$id', { timeout: 3_600_000 }, (exercise)
     expect(report.verdict).toBe('passed')
   })
 
-  test('the right answers pass the specification at ten times its budget', async () => {
+  test('passes the complete audit, with repeated runs and each specification at ten times its budget', async () => {
     expect((await audit(exercise, { lessons })).problems).toEqual([])
   })
 })

@@ -69,6 +69,12 @@ interface AuditOptions {
    * true, unless `sample` is set.
    */
   readonly thorough?: boolean
+  /**
+   * Whether to run every wrong answer, but leave out the most repetitive work: only two right answers run,
+   * nothing runs twice, and only the first wrong answer for each check must also pass the checks before that
+   * one. Default: false, unless `sample` is set.
+   */
+  readonly brief?: boolean
   /** Called before each answer runs. */
   onAnswer?(file: string): void
 }
@@ -78,6 +84,9 @@ interface AuditOptions {
  * can't hide a type error.
  */
 const TYPES_MS = 60_000
+
+/** The number of right answers in a brief audit. They cost the most, because they run every check to its end. */
+const BRIEF_RIGHT = 2
 
 /**
  * Audits an exercise. The audit passes if:
@@ -93,7 +102,14 @@ const TYPES_MS = 60_000
  */
 export async function audit(
   exercise: Exercise,
-  { lessons, workers = 1, sample = false, thorough = !sample, onAnswer = () => {} }: AuditOptions,
+  {
+    lessons,
+    workers = 1,
+    sample = false,
+    thorough = !sample,
+    brief = sample,
+    onAnswer = () => {},
+  }: AuditOptions,
 ): Promise<Audit> {
   const began = performance.now()
   const known = await knownAnswers(exercise)
@@ -108,7 +124,7 @@ export async function audit(
         (one, i) => rungOf(one) <= 2 && firsts.findIndex((other) => rungOf(other) === rungOf(one)) === i,
       )
     : known.wrong
-  const right = sample ? [] : known.right
+  const right = sample ? [] : known.right.slice(0, brief ? BRIEF_RIGHT : undefined)
   const scenarios = scenariosIn(exercise.folder)
   const run = (file: string, how: Partial<AnswerRun> = {}): AnswerRun => ({
     file,
@@ -128,14 +144,14 @@ export async function audit(
         : copySolution(exercise, [], join(folder, 'solution'))
     const typed = [
       run(startFiles(exercise)[0]!.path, { stopAtFirst: sample, scenarios: sample ? [] : scenarios }),
-      run(solutionFile, { twice: !sample, scenarios }),
+      run(solutionFile, { twice: !brief, scenarios }),
       ...right.map((one) => run(fileOf(one))),
     ]
     const broken = wrong.map((one) =>
       run(fileOf(one), {
         stopAtFirst: true,
-        twice: !sample && firsts.includes(one),
-        only: sample ? one.expected : null,
+        twice: !brief && firsts.includes(one),
+        only: sample || (brief && !firsts.includes(one)) ? one.expected : null,
         expected: one.expected,
       }),
     )

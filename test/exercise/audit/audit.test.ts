@@ -52,6 +52,15 @@ test('a sampled audit runs one wrong answer for each of the first two levels and
   ])
 })
 
+test('a brief audit still reports every wrong answer that passes', {
+  tags: 'full',
+  timeout: 300_000,
+}, async () => {
+  const files = { 'hidden/wrong/unharmed.ts': `// fails: counts\n${RIGHT}` }
+  const found = await audit(exerciseOf('brief', files), { lessons: [lesson], brief: true, thorough: false })
+  expect(found.problems).toEqual(['wrong/unharmed.ts passes, but it should fail "counts"'])
+})
+
 describe('before any answer runs', () => {
   const REFUSED: readonly (readonly [
     rule: string,
