@@ -1,6 +1,6 @@
 /**
  * Totals the results of several Vitest runs. Each test counts once, and as skipped only if no run executed
- * it.
+ * it. Fails if that happens to a test tagged `full`.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import process from 'node:process'
@@ -11,6 +11,8 @@ import process from 'node:process'
 const found = new Map()
 /** The failures are repeated at the end, because a long log may be cut off at the top. */
 const failures = []
+/** @type {Set<string>} */
+const tagged = new Set()
 
 for (const report of process.argv.slice(2)) {
   if (!existsSync(report)) {
@@ -33,6 +35,7 @@ for (const report of process.argv.slice(2)) {
       if (test.status === 'failed')
         failures.push(`FAILED ${name}\n${test.failureMessages[0]?.slice(0, 1000)}`)
       seen.set(name, (seen.get(name) ?? 0) + 1)
+      if (test.tags?.includes('full')) tagged.add(`${name} ${seen.get(name)}`)
       add(
         `${name} ${seen.get(name)}`,
         test.status === 'failed' || test.status === 'passed' ? test.status : 'skipped',
@@ -49,6 +52,13 @@ for (const report of process.argv.slice(2)) {
 function add(test, status) {
   const before = found.get(test) ?? 'skipped'
   found.set(test, before === 'failed' || status === 'skipped' ? before : status)
+}
+
+for (const test of tagged) {
+  if (found.get(test) !== 'skipped') continue
+  add(test, 'failed')
+  failures.push(`NEVER RAN ${test}\nWrite the tag 'full' in the test's own file.`)
+  process.exitCode = 1
 }
 
 /** @param {Status} status */
