@@ -18,7 +18,7 @@ const aKey = fc.oneof(
 )
 const changes = fc.array(fc.tuple(aKey, fc.nat(3)), { size: 'max', maxLength: 400 })
 
-test('every version has the same entries and canonical text as a plain record', () => {
+test('every version has the same entries and canonical text as a plain record', { tags: 'full' }, () => {
   fc.assert(
     fc.property(changes, fc.nat(), (all, seed) => {
       const at = all.length === 0 ? 0 : seed % all.length

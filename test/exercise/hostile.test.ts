@@ -41,7 +41,7 @@ test('infinite recursion is reported with its line', async () => {
   expect(firstFailure(report).place).toBe('start.ts:2:1')
 })
 
-test('a throw is reported with its line, and the other checks still run', async () => {
+test('a throw is reported with its line, and the other checks still run', { tags: 'full' }, async () => {
   const report = await answers.check(answerThat("\n      throw new Error('not written yet')"))
   expect(firstFailure(report)).toMatchObject({
     happened: 'on.prepare threw: not written yet',
@@ -222,7 +222,7 @@ test('a missing file is reported with a suggested fix', { tags: 'full' }, async 
   expect(report.problem?.next).toContain('reset the exercise')
 })
 
-test('no message to the learner names the hidden files', async () => {
+test('no message to the learner names the hidden files', { tags: 'full' }, async () => {
   const report = await answers.check(answerThat("throw new Error(new Error().stack ?? '')"))
   const leak = /.{0,20}(hidden|checks\.test|\.build|node_modules).{0,20}/.exec(JSON.stringify(report))
   expect(leak?.[0]).toBeUndefined()

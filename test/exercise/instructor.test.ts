@@ -104,13 +104,15 @@ describe('one message', () => {
   ])
 })
 
-test('a missing snapshot fails, and is not written', async () => {
+test('a missing snapshot fails, and is not written', { tags: 'full' }, async () => {
   const report = await checked(`test('snaps', { ${META} }, () => { expect({ a: 1 }).toMatchSnapshot() })`)
   expect(report.checks[0]).toMatchObject({ verdict: 'failed' })
   expect(report.checks[0]!.happened).not.toMatch(/hidden|\//)
 })
 
-test('a feature unavailable after lockdown is reported as an error in the check, with its line', async () => {
+test('a feature unavailable after lockdown is reported as an error in the check, with its line', {
+  tags: 'full',
+}, async () => {
   const report = await checked(`
 test('fakes time', { ${META} }, () => { vi.useFakeTimers() })
 test('spies on the language', { ${META} }, () => { vi.spyOn(Math, 'max') })

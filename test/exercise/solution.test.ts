@@ -54,7 +54,7 @@ test('the audit runs the solution and a wrong answer that edits an inherited fil
   expect(wrong).toContainEqual({ name: 'stuck.ts', expected: 'counts', actual: 'counts' })
 })
 
-test('the solution can be checked by its path', async () => {
+test('the solution can be checked by its path', { tags: 'full' }, async () => {
   const report = await checkExercise(inheriting, join(inheriting.folder, 'hidden', 'solution', 'start.ts'))
   expect(report).toMatchObject({ verdict: 'passed', problem: null, types: [] })
 })

@@ -78,7 +78,7 @@ describe('the correct rule in place of a bug', () => {
 describe('a variant that is described as safe', () => {
   const safe = (name: string): RuleOverride => ({ ...flawNamed(name), says: 'it is fine so (safe)' })
 
-  test('is reported as safe if it is', () => {
+  test('is reported as safe if it is', { tags: 'full' }, () => {
     const [[first], missing] = tableOf(rowOf(flawNamed('paxos/mayPromise=higher')))
     expect(first).toBe('paxos/mayPromise=higher  safe  100 seeds')
     expect(missing).toBe(0)
@@ -95,7 +95,7 @@ describe('a variant that is described as safe', () => {
   )
 })
 
-test("a violation doesn't count if the reference protocol has it too", () => {
+test("a violation doesn't count if the reference protocol has it too", { tags: 'full' }, () => {
   const { protocol, rule, is } = flawNamed('lamport-clocks/onHear=ignore')
   const base = protocols.find(({ name }) => name === protocol)!
   // Clocks are not persisted and the fuzzer injects crashes, so even the reference violates two of five

@@ -86,7 +86,7 @@ describe.each([0, 0.4])(
       expect(linearizable(history, keyValue(), { maxConfigurations: 1 }).kind).toBe('held')
     })
 
-    test('get a small witness for a stale read', () => {
+    test('get a small witness for a stale read', { tags: 'full' }, () => {
       const at = history.findLastIndex(({ f, outcome }) => f === 'read' && outcome === 'ok')
       const old = history.find(({ f, outcome }) => f === 'write' && outcome === 'ok')!
       const stale = history.map((one, i) => (i === at ? { ...one, result: old.value } : one))

@@ -54,7 +54,7 @@ test('the library guide shows the files that the packaging test runs', () => {
     expect(page).toContain(readText(`test/library/project/${file}`))
 })
 
-test('all of them compile', () => {
+test('all of them compile', { tags: 'full' }, () => {
   expect(typeCheck(folder, fileOf(examples[0]!.name, examples[0]!.text)).errors).toEqual([])
 })
 

@@ -71,7 +71,9 @@ test('a ts block runs if it has an id or an output, and is display-only otherwis
 })
 
 describe('a whole lesson', () => {
-  test('runs each cell against its own state, compares the output, and proves a numbers claim', async () => {
+  test('runs each cell against its own state, compares the output, and proves a numbers claim', {
+    tags: 'full',
+  }, async () => {
     const notebook = await runAll()
     expect(stateOf(notebook, 'flight')).toMatchObject({ status: 'done', matches: true })
     expect(stateOf(notebook, 'down')).toMatchObject({ status: 'done', problem: null, matches: null })
@@ -86,7 +88,9 @@ describe('a whole lesson', () => {
     expect(stateOf(notebook, 'X-1').unproven).toEqual(['numbers: the cell flight printed something else'])
   })
 
-  test('reports an error with its line, and fails dependent TypeScript cells but not scenarios', async () => {
+  test('reports an error with its line, and fails dependent TypeScript cells but not scenarios', {
+    tags: 'full',
+  }, async () => {
     const notebook = await runAll(
       CELLS.replace("console.log(texts.length, 'in flight')", 'texts.missing.here'),
     )
@@ -98,14 +102,14 @@ describe('a whole lesson', () => {
     expect(stateOf(wrong, 'flight').problem).toMatch(/^const = 3\n {6}\^ Expected identifier/)
   })
 
-  test('is exported with its code and output', async () => {
+  test('is exported with its code and output', { tags: 'full' }, async () => {
     const notebook = await runAll()
     const whole = { lesson: lesson(), cells: notebook.cells }
     expect(exportHtml(whole)).toMatch(/id="run-down"[\s\S]*bars[\s\S]*<svg/)
     expect(exportMarkdown(whole)).toMatch(/Run `flight`:\n\n```ts\nconst texts[\s\S]*```text\n1 in flight\n/)
   })
 
-  test('stops infinite loops and blocks access to the process', async () => {
+  test('stops infinite loops and blocks access to the process', { tags: 'full' }, async () => {
     const loop = await runAll('```ts id=loop\nwhile (true) {}\n```\n\n```ts id=out\nfetch("x")\n```')
     expect(stateOf(loop, 'loop').problem).toContain('it had not returned after')
     const out = await runAll('```ts id=out\nprocess.exit(3)\n```')
@@ -117,7 +121,9 @@ test('a notebook without a kernel throws on TypeScript cells', () => {
   expect(() => new Notebook(lesson(), INPUT).runAll()).toThrow('ask one')
 })
 
-test('a single cell matches the whole-lesson result, and its names last until a new run starts', async () => {
+test('a single cell matches the whole-lesson result, and its names last until a new run starts', {
+  tags: 'full',
+}, async () => {
   const whole = await runAll()
   kernel = new Kernel(lesson(), INPUT, KERNEL)
   await ask({ kind: 'cell', id: 'down' })

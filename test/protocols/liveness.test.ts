@@ -16,15 +16,19 @@ type Roles = { readonly [role: string]: AnyNode }
 const LOADS = 5
 
 /** Protocols without properties are skipped, because they exist only for measurements. */
-test.each(protocols.filter(({ properties }) => properties.length > 0))('$name', (protocol) => {
-  const roles = protocol.roles(protocol.rules)
-  const isLive =
-    isBrokenInSearch(withRoles(protocol, ignoringAll(roles))) ||
-    ignoringOne(roles).some((ignoring) => isBrokenInRuns(withRoles(protocol, ignoring)))
-  expect(isLive, 'a node may ignore whatever it is told: add a property that says what must happen').toBe(
-    true,
-  )
-})
+test.each(protocols.filter(({ properties }) => properties.length > 0))(
+  '$name',
+  { tags: 'full' },
+  (protocol) => {
+    const roles = protocol.roles(protocol.rules)
+    const isLive =
+      isBrokenInSearch(withRoles(protocol, ignoringAll(roles))) ||
+      ignoringOne(roles).some((ignoring) => isBrokenInRuns(withRoles(protocol, ignoring)))
+    expect(isLive, 'a node may ignore whatever it is told: add a property that says what must happen').toBe(
+      true,
+    )
+  },
+)
 
 /** Returns roles that start up and then ignore every message and timer. */
 function ignoringAll(roles: Roles): Roles {

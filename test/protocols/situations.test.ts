@@ -78,7 +78,9 @@ describe('Raft', () => {
     expect([found(['isStale=never']), found([])]).toEqual(['broken in 1', 'held'])
   })
 
-  test('random runs find the Figure 8 bug from its situation, but not from the initial state', () => {
+  test('random runs find the Figure 8 bug from its situation, but not from the initial state', {
+    tags: 'full',
+  }, () => {
     const wrong = reading(raftLog, ['mayCommit=any-term'])
     const properties = ['LeaderCompleteness', 'StateMachineSafety']
     const found = (model: Model, situations: Protocol['situations'] = []) =>

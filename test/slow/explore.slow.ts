@@ -8,6 +8,7 @@ import { paxosRegister } from '../../src/protocols/paxos/paxosRegister.ts'
 import { explore } from '../../src/run/explore/explore.ts'
 import type { Model } from '../../src/world/model.ts'
 import { makeModel } from '../../src/world/protocol.ts'
+import { bothOnRandomProtocols } from '../run/explore/parallelMatches.ts'
 import { sameOnRandomProtocols, sameSearch, sameTwoPhaseCommit } from '../run/explore/sameSearch.ts'
 
 const MINUTE = 60_000
@@ -26,6 +27,10 @@ test.each([undefined, 'fifo' as const])(
     expect(broken).toBeGreaterThan(100)
     expect(worlds).toBeGreaterThan(5000)
   },
+)
+
+test('a parallel search matches a sequential one on 3,000 random protocols', { timeout: 30 * MINUTE }, () =>
+  bothOnRandomProtocols(3000),
 )
 
 const put = (to: string, value: string) => ({ to, body: { type: 'put', value } })

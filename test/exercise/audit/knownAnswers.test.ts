@@ -105,7 +105,10 @@ test('a right answer that fails or has a type error is reported with its line', 
   ])
 })
 
-test('a known answer exported as a single file can be checked', { timeout: 300_000 }, async () => {
+test('a known answer exported as a single file can be checked', {
+  tags: 'full',
+  timeout: 300_000,
+}, async () => {
   expect(await knownAnswerText(several, 'nobody')).toBeNull()
   expect(await knownAnswerText(several, 'forgets.ts')).toBe(`// fails: counts\n${FORGETS}`)
   const text = (await knownAnswerText(several, 'stays-at-one'))!

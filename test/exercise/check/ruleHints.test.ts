@@ -13,7 +13,9 @@ async function failureWith(original: string, replacement: string) {
   return firstFailure(await answers.checker.check(file, { types: false, stopAtFirst: true }))
 }
 
-test('reading a field from the message instead of its body is explained at its line', async () => {
+test('reading a field from the message instead of its body is explained at its line', {
+  tags: 'full',
+}, async () => {
   const original = 'confirm(_state, { from, body: { tx } }, ctx) {'
   const { happened, place, hints } = await failureWith(original, 'confirm(_state, { from, tx }: any, ctx) {')
   expect(happened).toBe(

@@ -42,7 +42,9 @@ test('an answer that kills the shared fork, and the one after it, get the same r
   }
 })
 
-test('the run stops at the first failure, and a single check gives the same result', async () => {
+test('the run stops at the first failure, and a single check gives the same result', {
+  tags: 'full',
+}, async () => {
   const file = await answers.writeKnown(exercise, 'silent-no')
   const { checks } = await shared.check(file, toTheFirst)
   const failed = checks.findIndex(({ verdict }) => verdict === 'failed')

@@ -161,7 +161,7 @@ const scrap = fc.oneof(
 describe.each(FORMATS)('%s', (format) => {
   const file = fc.tuple(records, fc.constantFrom(...WRITERS[format])).map(([all, write]) => write(all))
 
-  test('with unexpected fields and values', () => {
+  test('with unexpected fields and values', { tags: 'full' }, () => {
     fc.assert(
       fc.property(file, (text) => expectResultOrLocation(text, format)),
       RUNS,

@@ -200,11 +200,15 @@ const BY_STORE: { readonly [store in Contention['store']]: readonly LevelName[] 
 }
 
 describe.each(Object.keys(SHAPES))('a long valid history: %s', (name) => {
-  test.each(Object.keys(BY_STORE) as (keyof typeof BY_STORE)[])('is accepted for the %s store', (store) => {
-    const history = contendedTransactions({ ...SHAPES[name]!, store }, 1)
-    for (const level of BY_STORE[store])
-      expect([level, isolated(history, { model: 'rw-register', level }).kind]).toEqual([level, 'held'])
-  })
+  test.each(Object.keys(BY_STORE) as (keyof typeof BY_STORE)[])(
+    'is accepted for the %s store',
+    { tags: 'full' },
+    (store) => {
+      const history = contendedTransactions({ ...SHAPES[name]!, store }, 1)
+      for (const level of BY_STORE[store])
+        expect([level, isolated(history, { model: 'rw-register', level }).kind]).toEqual([level, 'held'])
+    },
+  )
 })
 
 test('a snapshot store violates serializability with G2-item and a small witness', () => {

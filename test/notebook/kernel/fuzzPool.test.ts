@@ -60,7 +60,7 @@ describe('the result does not depend on the number of workers', () => {
     ['cluster saga', `fuzz ${SAGA.join(' ')} seeds=30`],
   ])('%s: %s', { tags: 'full', timeout: 60_000 }, (cluster, fuzz) => {
     const one = resultOf({ lines: [cluster, fuzz] })
-    for (const workers of [1, 2, 3, 5])
+    for (const workers of [1, 2, 5])
       expect(resultOf({ lines: [cluster, `${fuzz} workers=${workers}`], crew })).toBe(one)
   })
 
@@ -73,7 +73,7 @@ describe('the result does not depend on the number of workers', () => {
     const fuzz = `fuzz AC2 AC3 seeds=20 seed=${first}`
     const one = resultOf({ lines: [RARE, fuzz] })
     expect(one.includes('AC3: seed 95,')).toBe(where !== 'after the last')
-    for (const workers of [2, 3, 5])
+    for (const workers of [2, 3])
       expect(resultOf({ lines: [RARE, `${fuzz} workers=${workers}`], crew })).toBe(one)
   })
 

@@ -79,7 +79,7 @@ const LINES = [
   'show timeline',
 ]
 
-test('matches a local notebook after every line', async () => {
+test('matches a local notebook after every line', { tags: 'full' }, async () => {
   start()
   const here = new Notebook(LESSON, INPUT)
   for (const id of ['first', 'second', 'doubt']) {
@@ -100,7 +100,7 @@ test('matches a local notebook after every line', async () => {
   }
 })
 
-test('a canceled search reports that it gave up because it was stopped', async () => {
+test('a canceled search reports that it gave up because it was stopped', { tags: 'full' }, async () => {
   start()
   await line('cluster raft-log n1 n2 n3')
   const seen: Progress[] = []
@@ -118,7 +118,7 @@ test('a canceled search reports that it gave up because it was stopped', async (
   expect(kernel.stop()).toBe(false)
 })
 
-test('after a thread is terminated, a new one resumes from the last state', async () => {
+test('after a thread is terminated, a new one resumes from the last state', { tags: 'full' }, async () => {
   start()
   await ask({ kind: 'cell', id: 'first' })
   kernel.notebook.predict('guess', 0)

@@ -139,7 +139,7 @@ describe('in every schedule', () => {
     ['Yield', rollingUpgrade, shows, {}],
     ['Noticed', reconciliation, paid, { ...ANY_TIME, crashes: 1 }],
     ['NoFalseAlarm', reconciliation, paid, { ...ANY_TIME, crashes: 1 }],
-  ])('%s holds (%#)', (property, protocol, input, budgets) => {
+  ])('%s holds (%#)', { tags: 'full' }, (property, protocol, input, budgets) => {
     expect(searched(makeModel(protocol, input), property, { budgets })).toBe('held')
   })
 
@@ -160,7 +160,7 @@ describe('in every schedule', () => {
     expect(searched(reading(protocol, [flaw], input), property, { budgets })).toBe(verdict)
   })
 
-  test('the shop responds without optional services but waits for required ones', () => {
+  test('the shop responds without optional services but waits for required ones', { tags: 'full' }, () => {
     const model = makeModel(fallback, {
       names: ['shop', 'stock', 'advice', 'reviews'],
       params: { needed: ['stock'] },

@@ -12,6 +12,9 @@ const oneManager: ModelInput = { ...set, names: ['tm1', 'rm1', 'rm2'] }
 const heuristic: ModelInput = { ...oneManager, params: { operator: 'abort' } }
 
 describe('faulty variants', () => {
+  /** The verdicts of the correct protocol, which several variants share. */
+  const references = new Map<string, string>()
+
   test.each<[string, string, number, ModelInput]>([
     ['recover=any-manager', 'AC1', 8, set],
     ['recover=in-progress', 'AC1', 8, oneManager],
@@ -27,7 +30,9 @@ describe('faulty variants', () => {
   ])('%s violates %s in %i steps', (flaw, property, steps, input) => {
     const found = (flaws: string[]) => searched(reading(xa, flaws, input), property, { budgets: anyTime })
     expect(found([flaw])).toBe(`broken in ${steps}`)
-    expect(found([])).toBe('held')
+    const key = JSON.stringify([property, input])
+    if (!references.has(key)) references.set(key, found([]))
+    expect(references.get(key)).toBe('held')
   })
 })
 
@@ -36,7 +41,7 @@ test('recover=any-manager is harmless with a single transaction manager', () => 
 })
 
 test.each<[string, Partial<Budgets>]>([
-  ['mayCommit=without-votes', {}],
+  ['mayCommit=without-votes', { timeouts: 1 }],
   ['canPrepare=not-the-last', { timeouts: 1 }],
 ])('%s violates AC3 when the transaction begins with xa_start', (flaw, budgets) => {
   const found = (flaws: string[]) =>

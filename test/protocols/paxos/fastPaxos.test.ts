@@ -74,7 +74,7 @@ describe('message delays from proposal to decision', () => {
 describe('agreement', () => {
   const BALLOTS = { params: { ballots: 2 }, names: ['p1', 'p2', 'a1', 'a2', 'a3'] }
 
-  test('a majority is unsafe as a fast quorum unless the classic quorum is larger', () => {
+  test('a majority is unsafe as a fast quorum unless the classic quorum is larger', { tags: 'full' }, () => {
     const found = (flaws: string[]) => {
       const model = reading(fastPaxos, flaws, BALLOTS)
       return searched(model, 'Agreement', { from: voted(model, 'AAB'), budgets: { timeouts: 1 } })

@@ -53,7 +53,7 @@ function underFaults(params: Settings, seed: number) {
 test.each([
   ['snapshots', { snapshotEvery: 2 }],
   ['everything together', EVERYTHING],
-])('%s: all properties hold under faults and the replicas converge', (_name, params) => {
+])('%s: all properties hold under faults and the replicas converge', { tags: 'full' }, (_name, params) => {
   const runs = [1, 2, 3, 4, 5, 6].map((seed) => underFaults(params, seed))
   for (const { last, verdicts } of runs) {
     expect(verdicts.filter(({ kind }) => kind !== 'held')).toEqual([])

@@ -42,7 +42,7 @@ function steadyClients(heartbeatMs: number, delayMs: number): { answered: number
   return { answered: answered.length, terms: Math.max(...states.map(({ currentTerm }) => currentTerm)) }
 }
 
-test('slow heartbeats cause failed requests when latency is high', () => {
+test('slow heartbeats cause failed requests when latency is high', { tags: 'full' }, () => {
   const answered = [steadyClients(50, 40), steadyClients(180, 1), steadyClients(180, 40)]
   // The counts are out of 30 and have no external reference. An election takes a few round trips, so latency
   // determines how many requests fail.

@@ -24,17 +24,23 @@ describe('random runs', () => {
     [raftElection, 'LeaderElected'],
     [raftLog, 'Progress'],
     [raftKeyValue, 'Progress'],
-  ])('%# a cluster whose servers vote only for themselves makes no progress', (protocol, property) => {
-    expect(fuzzed(protocol, [], property)).toBe('held')
-    expect(fuzzed(protocol, ['isFree=never'], property)).toBe('broken')
-  })
+  ])(
+    '%# a cluster whose servers vote only for themselves makes no progress',
+    { tags: 'full' },
+    (protocol, property) => {
+      expect(fuzzed(protocol, [], property)).toBe('held')
+      expect(fuzzed(protocol, ['isFree=never'], property)).toBe('broken')
+    },
+  )
 
   test('a leader that does not track matchIndex commits nothing', () => {
     expect(fuzzed(raftKeyValue, ['matched=nothing'], 'Progress')).toBe('broken')
   })
 })
 
-test('an entry that n1 appends is eventually committed and applied everywhere with wire=set', () => {
+test('an entry that n1 appends is eventually committed and applied everywhere with wire=set', {
+  tags: 'full',
+}, () => {
   const judged = (flaws: string[]) => {
     const model = reading(raftLog, flaws, { names, params: { terms: 1 }, options: { wire: 'set' } })
     const led = lead(model, [

@@ -88,7 +88,7 @@ describe('ABD without message loss', () => {
     expect(searched(observed([], input), 'Linearizable')).toBe('held')
   })
 
-  test('linearizable in fifty runs with three clients and a server that crashes', () => {
+  test('linearizable in fifty runs with three clients and a server that crashes', { tags: 'full' }, () => {
     const clients = {
       c1: [put('s1', 'A'), get('s2'), put('s1', 'B'), get('s3')],
       c2: [get('s2'), put('s2', 'C'), get('s1'), get('s2')],

@@ -50,7 +50,7 @@ describe('faulty variants', () => {
     ['remembersRollback=never', 'AC1', 20, SET, ANY],
     ['forceTime=never', 'SnapshotIsolated', 21, SET, oracleDies!],
     ['mayEndOthers=never', 'NonBlocking', 8, SET, annDies!],
-  ])('%s violates %s in %i steps', (flaw, property, steps, input, budgets) => {
+  ])('%s violates %s in %i steps', { tags: 'full' }, (flaw, property, steps, input, budgets) => {
     const found = (flaws: string[]) => searched(reading(percolator, flaws, input), property, { budgets })
     expect(found([flaw])).toBe(`broken in ${steps}`)
     expect(found([])).toBe('held')

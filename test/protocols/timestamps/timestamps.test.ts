@@ -116,10 +116,14 @@ describe('hybrid clocks', () => {
   // After two 10 ms ticks, clocks that run 10% fast and 10% slow read 22 and 18, a skew of 4 ms.
   const budgets = { ...DRIFT, ticks: 2 }
 
-  test.each(['ClockCondition', 'LargestReading', 'NearTheClock'])('%s holds', (property) => {
-    expect(verdictFor(hybridClocks, [], property, talk, budgets)).toBe('held')
-    expect(verdictFor(hybridClocks, [], property, acts, budgets)).toBe('held')
-  })
+  test.each(['ClockCondition', 'LargestReading', 'NearTheClock'])(
+    '%s holds',
+    { tags: 'full' },
+    (property) => {
+      expect(verdictFor(hybridClocks, [], property, talk, budgets)).toBe('held')
+      expect(verdictFor(hybridClocks, [], property, acts, budgets)).toBe('held')
+    },
+  )
 
   test('NearTheClock is violated if the skew exceeds apartMs', () => {
     expect(verdictFor(hybridClocks, [], 'NearTheClock', { ...talk, params: { apartMs: 3 } }, budgets)).toBe(

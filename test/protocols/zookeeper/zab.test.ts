@@ -40,6 +40,7 @@ describe('a new leader', () => {
     ],
   ])(
     'loses applied commands with %s, but not with the correct rules',
+    { tags: 'full' },
     (flaw, from, epochs, budgets, broken) => {
       expect([found([flaw], from, epochs, budgets), found([], from, epochs, budgets)]).toEqual([
         broken,

@@ -175,7 +175,7 @@ function trapOfPlainWorlds(
 test.each([
   ['without time', false],
   ['with ticks', true],
-])('the packed and plain searches agree on random protocols, %s', (_how, timed) => {
+])('the packed and plain searches agree on random protocols, %s', { tags: 'full' }, (_how, timed) => {
   const seen = { held: 0, broken: 0, gaveUp: 0 }
   for (let seed = 1; seed <= 120; seed++) {
     const rng = randomStream(seed, timed ? 'eventually, in time' : 'eventually')

@@ -183,12 +183,16 @@ describe("the course's two-phase commit", () => {
   })
 })
 
-test.each([undefined, 'fifo' as const])('on random protocols the two explorers agree (wire %s)', (wire) => {
-  const { broken, worlds } = sameOnRandomProtocols(wire === undefined ? 14 : 10, wire)
-  // The comparison is meaningful only if the random models do something interesting.
-  expect(broken).toBeGreaterThan(wire === undefined ? 4 : 2)
-  expect(worlds).toBeGreaterThan(100)
-})
+test.each([undefined, 'fifo' as const])(
+  'on random protocols the two explorers agree (wire %s)',
+  { tags: 'full' },
+  (wire) => {
+    const { broken, worlds } = sameOnRandomProtocols(wire === undefined ? 14 : 10, wire)
+    // The comparison is meaningful only if the random models do something interesting.
+    expect(broken).toBeGreaterThan(wire === undefined ? 4 : 2)
+    expect(worlds).toBeGreaterThan(100)
+  },
+)
 
 test.each(['processCrashes', 'partitions', 'pauses'] as const)(
   'the two explorers count the same states with a budget for %s',

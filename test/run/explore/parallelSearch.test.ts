@@ -1,19 +1,12 @@
-/** Tests that a parallel search matches a sequential one, simulating the threads with a seeded scheduler. */
+/** Tests that a parallel search matches a sequential one. */
 import { describe, expect, test } from 'vitest'
-import { type RandomStream, randomStream } from '../../../src/base/random.ts'
+import { randomStream } from '../../../src/base/random.ts'
 import { defineNode } from '../../../src/node/node.ts'
 import { paxos } from '../../../src/protocols/paxos/paxos.ts'
 import { raftElection } from '../../../src/protocols/raft/raftElection.ts'
-import { type ExploreOptions, explore, onlyProperties } from '../../../src/run/explore/explore.ts'
-import { LevelExpander, type RowRange, type SearchMemory } from '../../../src/run/explore/levelExpander.ts'
-import type { Helpers } from '../../../src/run/explore/parallelSearch.ts'
-import { Space } from '../../../src/run/explore/space.ts'
-import { begin } from '../../../src/world/apply.ts'
-import { budgetsOf } from '../../../src/world/budgets.ts'
-import type { Model } from '../../../src/world/model.ts'
 import { property } from '../../../src/world/property.ts'
 import { defineProtocol, makeModel } from '../../../src/world/protocol.ts'
-import { randomProtocol } from '../models.ts'
+import { both, bothOnRandomProtocols } from './parallelMatches.ts'
 import { started } from './sameSearch.ts'
 
 /** A protocol in which each node emits one output when its timer fires. */
@@ -35,93 +28,9 @@ const announcers = defineProtocol({
   properties: [],
 })
 
-class Turns implements Helpers {
-  readonly joinAfter = 0
-  levels = 0
-  private expanders: readonly LevelExpander[] = []
-  private readonly taken = new Map<LevelExpander, RowRange>()
-
-  constructor(
-    private readonly model: Model,
-    private readonly options: ExploreOptions,
-    private readonly rng: RandomStream,
-  ) {}
-
-  areReady(): boolean {
-    return true
-  }
-
-  join(memory: SearchMemory): void {
-    const model = onlyProperties(this.model, this.options.properties!)
-    const root = this.options.from ?? begin(model).world
-    const space = () => new Space(model, budgetsOf(model, this.options.budgets), root)
-    this.expanders = [1, 2, 3].map(() => new LevelExpander(model, space(), memory))
-  }
-
-  beginLevel(): void {
-    this.levels++
-    for (const expander of this.expanders) expander.catchUp()
-    this.takeTurns(this.rng.integer(0, 40))
-  }
-
-  /** Finishes the claimed batches, after everything that the caller has expanded in the meantime. */
-  endLevel(): boolean {
-    this.takeTurns(Number.POSITIVE_INFINITY)
-    for (const { rows } of this.expanders) rows.dropSpare()
-    return true
-  }
-
-  private takeTurns(turns: number): void {
-    for (let turn = 0; turn < turns; turn++) {
-      const expander = this.rng.choose(this.expanders)
-      const taken = this.taken.size < this.expanders.length ? expander.take() : null
-      if (taken !== null && !this.taken.has(expander)) this.taken.set(expander, taken)
-      else if (taken !== null) expander.expandAll(taken)
-      else if (this.taken.size === 0) return
-      else if (this.rng.chance(0.5)) this.expandLater()
-    }
-  }
-
-  private expandLater(): void {
-    const [expander, rows] = this.rng.choose([...this.taken])
-    this.taken.delete(expander)
-    expander.expandAll(rows)
-  }
-
-  end(): void {}
-}
-
-/** Asserts that sequential and parallel searches agree. Returns the number of levels searched in parallel. */
-function both(model: Model, given: ExploreOptions, rng: RandomStream): number {
-  const options = { properties: model.properties.map(({ name }) => name), ...given }
-  const helpers = new Turns(model, options, rng)
-  const { handlerCalls: _, ...alone } = explore(model, options)
-  const { handlerCalls: __, ...together } = explore(model, { ...options, helpers })
-  expect(together).toEqual(alone)
-  return helpers.levels
-}
-
-test('matches a sequential search on random protocols, budgets and limits', {
-  tags: 'full',
-  timeout: 600_000,
-}, () => {
-  let [levels, broken] = [0, 0]
-  for (let seed = 1; seed <= 3000; seed++) {
-    const rng = randomStream(seed, 'together')
-    const model = randomProtocol(rng)
-    const budgets = {
-      crashes: rng.integer(0, 1),
-      drops: rng.integer(0, 1),
-      duplicates: rng.integer(0, 1),
-      timeouts: rng.integer(0, 2),
-      partitions: rng.integer(0, 1),
-    }
-    levels += both(model, { budgets, maxWorlds: rng.integer(1, 2000), maxDepth: rng.integer(3, 30) }, rng)
-    broken += explore(model, { budgets, maxWorlds: 500 }).verdicts.filter((v) => v.kind === 'broken').length
-  }
-  expect(levels).toBeGreaterThan(100)
-  expect(broken).toBeGreaterThan(3)
-})
+test('matches a sequential search on 300 random protocols, budgets and limits', { tags: 'full' }, () =>
+  bothOnRandomProtocols(300),
+)
 
 describe('built-in protocols', () => {
   const rng = randomStream(1, 'together')

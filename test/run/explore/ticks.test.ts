@@ -28,7 +28,7 @@ describe('a lease', () => {
   })
 
   // At a rate of 11/10, 40 ms on the clock take about 36 ms of true time. At 9/10, they take about 44 ms.
-  test('allows a stale read under drift, unless the wait accounts for that drift', () => {
+  test('allows a stale read under drift, unless the wait accounts for that drift', { tags: 'full' }, () => {
     expect(judged(40, { drift: [1, 10] }).verdict.kind).toBe('broken')
     expect(judged(49, { drift: [1, 10] }).verdict).toMatchObject({
       kind: 'held',

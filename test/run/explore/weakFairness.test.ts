@@ -50,7 +50,7 @@ function randomEdges(rng: RandomStream): Edges {
   )
 }
 
-test('agrees with the brute-force oracle on random graphs', () => {
+test('agrees with the brute-force oracle on random graphs', { tags: 'full' }, () => {
   let traps = 0
   for (let seed = 1; seed <= 4000; seed++) {
     const rng = randomStream(seed, 'graphs')
@@ -94,7 +94,7 @@ describe('examples', () => {
   })
 })
 
-test('handles a trap of 300,000 states', () => {
+test('handles a trap of 300,000 states', { tags: 'full' }, () => {
   const size = 300_000
   const ring: Graph = { size, successors: (at, visit) => visit((at + 1) % size, 0) }
   expect(fairTrap(ring, () => true)).toBe(0)

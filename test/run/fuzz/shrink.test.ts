@@ -114,7 +114,7 @@ describe.each([
     }
   })
 
-  test('is deterministic and idempotent', () => {
+  test('is deterministic and idempotent', { tags: 'full' }, () => {
     // Check only a third, because each one is shrunk twice more.
     for (const { one, short } of told.filter((_, i) => i % 3 === 0)) {
       expect(shrink(one.model, one.first, one.trace, one.property)).toEqual(short)

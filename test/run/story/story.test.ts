@@ -94,7 +94,7 @@ describe('on a program that has changed', () => {
   })
 })
 
-test('every kind of choice that a run can make survives a round trip', () => {
+test('every kind of choice that a run can make survives a round trip', { tags: 'full' }, () => {
   const faults = {
     untilMs: 500,
     loss: 0.2,
