@@ -22,7 +22,9 @@ export function findAssignment(word: string | undefined): Assignment {
         : `an instructor can define them under "assignments:" in ${COURSE_FILE}`,
     )
   throw new UsageProblem(
-    word === undefined ? 'which assignment?' : `the course "${title}" has no assignment called "${word}"`,
+    word === undefined
+      ? 'no assignment was named'
+      : `the course "${title}" has no assignment called "${word}"`,
     `choose one of: ${assignments.map((one) => one.id).join(', ')}`,
   )
 }

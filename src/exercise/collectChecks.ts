@@ -20,15 +20,22 @@ export class ChecksProblem extends Error {
 export function collectChecks(file: string): readonly CheckInfo[] {
   const found: CheckInfo[] = []
   const { code, map } = bundleChecks(file)
-  const test = testOf(found, basename(file) === PRIVATE_CHECKS)
-  const vitest = stubModule({
-    describe: runBody,
-    test,
-    it: test,
-    expect: universalStub,
-    beforeEach: () => {},
-    afterEach: () => {},
-  })
+  const isPrivateFile = basename(file) === PRIVATE_CHECKS
+  const test = testOf(found, isPrivateFile)
+  let depth = 0
+  const describe = (_title: string, ...rest: unknown[]): void => {
+    depth++
+    for (const part of rest) if (typeof part === 'function') part()
+    depth--
+  }
+  const hook = (): void => {
+    if (isPrivateFile && depth === 0)
+      throw new ChecksProblem(
+        'a hook at the top level would run around the public checks too: put it in a describe block',
+      )
+  }
+  const hooks = { beforeAll: hook, afterAll: hook, beforeEach: hook, afterEach: hook }
+  const vitest = stubModule({ describe, test, it: test, expect: universalStub, ...hooks })
   const load = (name: string) => (name === 'vitest' ? vitest : universalStub)
   const module = { exports: {} }
   const run = compileFunction(code, ['require', 'module', 'exports'], {
@@ -63,11 +70,6 @@ function withLine(error: unknown, map: string): Error {
   return error instanceof ChecksProblem
     ? new ChecksProblem(`${message}${where}`)
     : new Error(`${message}${where}`, { cause: error })
-}
-
-/** A stub for `describe` that calls whichever argument is a function. */
-function runBody(_title: string, ...rest: unknown[]): void {
-  for (const part of rest) if (typeof part === 'function') part()
 }
 
 function testOf(found: CheckInfo[], isPrivateFile: boolean) {

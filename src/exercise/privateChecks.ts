@@ -1,4 +1,4 @@
-/** Locates an exercise's private checks, which only `grade` and `audit` run and `handout` leaves out. */
+/** Locates an exercise's private checks, which students never receive and `check` never runs. */
 import type { CheckInfo, Exercise } from './exercise.ts'
 
 /** The file in `hidden/`. A separate file can be withheld whole, so nothing depends on editing source code. */

@@ -1,13 +1,13 @@
 /** Finds files that declare checks but never run, such as a misnamed file of private checks. */
 
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeText } from '../base/decodeText.ts'
-import { readCourseFile } from '../courseFiles.ts'
 import { bundleChecks } from './bundleChecks.ts'
 import type { Exercise } from './exercise.ts'
 import { ExerciseProblem } from './exerciseFolders.ts'
 import { PRIVATE_CHECKS } from './privateChecks.ts'
+import { readableFiles } from './readableFiles.ts'
 
 const REMEDY = `put private checks in hidden/${PRIVATE_CHECKS}, or remove the file`
 
@@ -24,13 +24,15 @@ export function strayCheckAdvice({ folder }: Pick<Exercise, 'folder'>): readonly
 
 function strayFiles(folder: string): readonly string[] {
   const entries = ['checks.test.ts', PRIVATE_CHECKS].map((name) => join('hidden', name))
-  const others = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((path) => /\.[cm]?[jt]s(?:\.txt)?$/.test(path) && !/(?:^|\/)(?:\.|node_modules\/)/.test(path))
-    .filter((path) => !entries.includes(path))
-    .filter((path) => /\brung: *[1-4]\b/.test(decodeText(readCourseFile(join(folder, path)))))
+  const others = readableFiles(
+    folder,
+    (path) => /\.[cm]?[jt]s(?:\.txt)?$/.test(path) && !entries.includes(path),
+  )
+    .filter(([, bytes]) => /\brung: *[1-4]\b/.test(decodeText(bytes)))
+    .map(([path]) => path)
   if (others.length === 0) return []
   const imported = entries
     .filter((path) => existsSync(join(folder, path)))
     .flatMap((path) => bundleChecks(join(folder, path)).inputs.map((input) => join('hidden', input)))
-  return others.filter((path) => !imported.includes(path)).sort()
+  return others.filter((path) => !imported.includes(path))
 }

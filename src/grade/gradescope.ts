@@ -77,7 +77,7 @@ function testsOf(
     const scaled = (points: number): number => Number(weighted(points, exercise, assignment).toFixed(4))
     return { name: named(name), score: scaled(earned), max_score: scaled(most) }
   }
-  const later = visibility === 'visible' ? 'after_published' : visibility
+  const later = visibility === 'hidden' ? 'hidden' : 'after_published'
   const { withheld } = studentView(answer, revealsPrivate)
   const tests: Test[] = grade.report.checks
     .filter((check) => !withheld.includes(check))

@@ -1,9 +1,12 @@
 /** Defines the input and output of a judge process. A job contains no information about the student. */
+
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { kitFile } from '../exercise/check/warmVitest.ts'
 import { checksVersion } from '../exercise/checksVersion.ts'
 import type { CheckReport, Exercise } from '../exercise/exercise.ts'
+import { readableFiles } from '../exercise/readableFiles.ts'
 import type { SourceFile } from '../exercise/solution.ts'
 import type { Limits } from '../sandbox/limits.ts'
 
@@ -44,9 +47,18 @@ export type Judgement =
 export function jobKey(job: JudgeJob, exercise: Pick<Exercise, 'folder'>): string {
   const files = job.files.toSorted((a, b) => (a.name < b.name ? -1 : 1)).map(({ name, text }) => [name, text])
   const limits = Object.entries(job.limits).sort(([a], [b]) => (a < b ? -1 : 1))
-  const parts = [job.exercise, files, job.seeds, limits, checksVersion(exercise), kitVersion()]
+  const parts = [job.exercise, files, job.seeds, limits, gradingVersion(exercise), kitVersion()]
   // Start with a letter, because some queues treat an all-digit id as a number.
   return `a${createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 40)}`
+}
+
+/** Extends `checksVersion` to the data files and subfolders in `hidden/`, which checks may import too. */
+export function gradingVersion(exercise: Pick<Exercise, 'folder'>): string {
+  const hash = createHash('sha256').update(checksVersion(exercise))
+  const isInput = (path: string): boolean => !/^(?:solution|wrong|right)\/|^[^/]+\.ts$|\.md$/.test(path)
+  for (const [path, bytes] of readableFiles(join(exercise.folder, 'hidden'), isInput))
+    hash.update(path).update(bytes)
+  return hash.digest('hex')
 }
 
 let kit: string | undefined

@@ -59,7 +59,7 @@ function parseSwitch(field: Field, source: Source): boolean {
   if (['false', 'off', 'no'].includes(word)) return false
   throw source.problem(
     source.lineOf(field.key),
-    `"solution" is true or false, not "${word}"`,
+    `"solution" must be true or false, not "${word}"`,
     'write solution: false to turn off the solution command for these exercises',
   )
 }

@@ -42,7 +42,7 @@ test.each([
   [['exercise: [paxos]'], ':4: "exercise" is not a field of an assignment'],
   [['exercises: [paxos]', 'due: 2027-02-30'], ':5: "2027-02-30" is not a due date'],
   [['exercises: [paxos]', 'due: 2027-03-01 17:00 CET'], ':5: "2027-03-01 17:00 CET" is not a due date'],
-  [['exercises: [paxos]', 'solution: later'], ':5: "solution" is true or false, not "later"'],
+  [['exercises: [paxos]', 'solution: later'], ':5: "solution" must be true or false, not "later"'],
   [['exercises:', '- paxos: 60%'], ':5: the weight of "paxos" must be a positive number'],
   [['exercises:', '- paxos: 0'], ':5: the weight of "paxos" must be a positive number'],
   [['exercises:', '- paxos: 1', '- saga'], ':6: "saga" has no weight, but other exercises do'],

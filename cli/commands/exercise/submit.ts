@@ -5,6 +5,7 @@ import { dirname, join, resolve } from 'node:path'
 import { count } from '../../../src/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/base/view.ts'
 import { safeLine, wrapSpans } from '../../../src/draw/wrap.ts'
+import { misnamedAnswer } from '../../../src/exercise/answerFiles.ts'
 import { checkExercise } from '../../../src/exercise/check/checker.ts'
 import type { CheckReport, Exercise } from '../../../src/exercise/exercise.ts'
 import { editedStarter, privatePartOf } from '../../../src/exercise/handoutRecord.ts'
@@ -94,10 +95,19 @@ function requireTarget(io: Io, file: string, exercises: readonly Exercise[]): vo
 /** Returns `start.ts` and the files that it imports, or nothing if the starter code is unchanged. */
 function readAnswer(io: Io, exercise: Exercise): readonly SourceFile[] {
   const workspace = { folder: workspaceFolder(io.workspace) }
+  const file = answerFile(workspace, exercise)
+  // An unreadable answer must not pass for one that was never started.
+  if (existsSync(file)) explainFileErrors(file, () => readFileSync(file))
+  const misnamed = misnamedAnswer(exercise, file)
+  if (misnamed !== null)
+    throw new UsageProblem(
+      `your answer is in ${displayPath(join(dirname(file), misnamed))}, but only start.ts is graded`,
+      'rename it to start.ts',
+    )
   const edited = editedStarter(exercise)
   if (edited !== undefined)
     io.err(
-      `You changed ${displayPath(edited)}, which belongs to the course. Only ${displayPath(answerFile(workspace, exercise))} is submitted, so make sure that your work is there.\n`,
+      `You changed ${displayPath(edited)}, which belongs to the course. Only ${displayPath(file)} is submitted, so make sure that your work is there.\n`,
     )
   else if (!hasAnswer(workspace, exercise)) return []
   const folder = dirname(openAnswer(workspace, exercise))

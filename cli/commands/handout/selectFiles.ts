@@ -15,8 +15,9 @@ import type { Exercise } from '../../../src/exercise/exercise.ts'
 import { checksFile, ExerciseProblem } from '../../../src/exercise/exerciseFolders.ts'
 import { PRIVATE_CHECKS } from '../../../src/exercise/privateChecks.ts'
 import { referenceShares } from '../../../src/grade/referenceCode.ts'
-import { COURSE_FILE, type CourseFolder, unlistedLessons } from '../../../src/lesson/courseFolder.ts'
+import { COURSE_FILE, type CourseFolder, lessonFiles } from '../../../src/lesson/courseFolder.ts'
 import { gettingStarted } from '../../../src/lesson/gettingStarted.ts'
+import { GLOSSARY_FILE } from '../../../src/lesson/glossary.ts'
 import { readLessons } from '../../course/readLessons.ts'
 
 /** File contents by their path in the course. */
@@ -28,41 +29,67 @@ interface Selection {
   readonly omitted: readonly string[]
 }
 
-/** The folders that are copied whole, apart from drafts and guides for the author. */
+/** The folders, apart from `exercises`, that files are copied from. */
 export const PUBLIC_FOLDERS = ['lessons', 'protocols', 'pages']
 const PUBLIC_FILES = /^(?:package\.json|(?:LICEN[CS]E|COPYING)(?:\.\w+)?)$/
 const SECRET = new RegExp(`/hidden/(?:(?:solution|wrong|right|equivalent)(?:\\.\\w+$|/)|${PRIVATE_CHECKS}$)`)
 
-/** `own` are the course's own exercises among `all`. Throws `ExerciseProblem` if a public check needs a secret. */
+/** The exercises that the course defines itself, and all of those that students get. */
+interface Exercises {
+  /** Includes drafts, whose solutions must stay private too. */
+  readonly authored: readonly Exercise[]
+  readonly published: readonly Exercise[]
+}
+
+/** Throws `ExerciseProblem` if a public check needs a file that students must not have. */
 export function selectFiles(
   course: CourseFolder,
-  own: readonly Exercise[],
-  all: readonly Exercise[],
+  { authored, published }: Exercises,
   target: string,
 ): Selection {
   const root = course.folder
-  const drafts = unlistedLessons(course).map((file) => join(root, 'lessons', file))
-  const isForAuthor = (path: string): boolean =>
-    drafts.includes(path) ||
-    /^(?:lessons|protocols)\/(?:README\.md$|.*\.test\.ts$)/.test(relative(root, path))
   const general = [
     ...courseFileNames(root).flatMap((name) => (PUBLIC_FILES.test(name) ? join(root, name) : [])),
-    ...PUBLIC_FOLDERS.flatMap((name) => filesBelow(join(root, name))).filter((path) => !isForAuthor(path)),
+    ...publicLessonFiles(course),
+    ...filesBelow(join(root, 'protocols')).filter((path) => /(?<!\.test)\.(?:[cm]?[jt]s|json)$/.test(path)),
+    ...filesBelow(join(root, 'pages')),
   ]
-  const needed = own.flatMap((exercise) => publicFiles(exercise, root))
-  const paths = [...general.filter((path) => !isUnusedSolution(path, general, own, root)), ...needed]
+  const needed = authored.filter((one) => published.includes(one)).flatMap((one) => publicFiles(one, root))
+  const paths = [...general.filter((path) => !isUnusedSolution(path, general, authored, root)), ...needed]
   const files = new Map<string, Uint8Array>(paths.map((path) => [relative(root, path), readCourseFile(path)]))
   files.set(COURSE_FILE, Buffer.from(courseFileWithId(course)))
   const omitted = omittedBelow(root, '', [...files.keys()]).filter((path) => resolve(root, path) !== target)
-  files.set('README.md', Buffer.from(readme(course, all)))
+  files.set('README.md', Buffer.from(readme(course, published)))
   return { files: new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1))), omitted }
+}
+
+/** Returns the listed lessons, the glossary, and the files in `lessons/` that those lessons name. */
+function publicLessonFiles(course: CourseFolder): readonly string[] {
+  const folder = join(course.folder, 'lessons')
+  const listed = lessonFiles(course).files.flatMap((one) =>
+    one.folder === folder ? join(folder, one.file) : [],
+  )
+  const texts = listed.map((path) => decodeText(readCourseFile(path)))
+  const isNeeded = (path: string): boolean =>
+    path === join(folder, GLOSSARY_FILE) ||
+    (!path.endsWith('.md') && isNamedIn(texts, relative(folder, path)))
+  return [...listed, ...filesBelow(folder).filter(isNeeded)]
+}
+
+/** Returns true if a text has this file name as a whole, not merely as the end or start of another name. */
+function isNamedIn(texts: readonly string[], name: string): boolean {
+  const pattern = new RegExp(`(?<![\\w.-])${name.replace(/[^\w\s]/g, '\\$&')}(?![\\w-]|\\.\\w)`)
+  return name.includes('.') && texts.some((text) => pattern.test(text))
 }
 
 /** Returns the task, the starter, the scenarios, the public checks, and the files that these refer to. */
 function publicFiles(exercise: Exercise, root: string): readonly string[] {
   const { folder, scenarios } = exercise
   const checks = checksFile(exercise)
-  const imported = bundleChecks(checks).inputs.map((path) => resolve(dirname(checks), path))
+  const inputsOf = (file: string): readonly string[] =>
+    existsSync(file) ? bundleChecks(file).inputs.map((path) => resolve(dirname(file), path)) : []
+  const imported = inputsOf(checks)
+  const privateInputs = inputsOf(join(dirname(checks), PRIVATE_CHECKS))
   const secret = imported.find(
     (path) => SECRET.test(`/${relative(root, path)}`) || !path.startsWith(root + sep),
   )
@@ -76,7 +103,8 @@ function publicFiles(exercise: Exercise, root: string): readonly string[] {
   const isAttachment = (path: string): boolean =>
     !/\.[cm]?[jt]s$|\.md$/.test(path) &&
     !SECRET.test(`/${relative(root, path)}`) &&
-    texts.some((text) => text.includes(basename(path)))
+    !privateInputs.includes(path) &&
+    isNamedIn(texts, basename(path))
   return [
     ...['task.md', ...scenarios].map((name) => join(folder, name)),
     ...startFiles(exercise).map(({ path }) => path),

@@ -1,7 +1,7 @@
 /** Writes or updates a handout folder, without ever discarding a file that someone added or edited there. */
 
-import { existsSync, readdirSync, rmdirSync, rmSync, statSync } from 'node:fs'
-import { dirname, join, relative, resolve, sep } from 'node:path'
+import { existsSync, readdirSync, realpathSync, rmdirSync, rmSync, statSync } from 'node:fs'
+import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { courseFileNames, readCourseFile } from '../../../src/courseFiles.ts'
 import { startFiles } from '../../../src/exercise/answerFiles.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
@@ -13,7 +13,6 @@ import {
   readHandoutRecord,
 } from '../../../src/exercise/handoutRecord.ts'
 import { displayPath } from '../../../src/workspace/displayPath.ts'
-import { followLinks } from '../../../src/workspace/writeAtomically.ts'
 import { UsageProblem } from '../../errors.ts'
 import type { Io } from '../command.ts'
 import { type HandoutFiles, PUBLIC_FOLDERS } from './selectFiles.ts'
@@ -21,7 +20,7 @@ import { type HandoutFiles, PUBLIC_FOLDERS } from './selectFiles.ts'
 /** Throws `UsageProblem` unless `target` is new, empty, or an earlier handout whose files are unedited. */
 export function requireReplaceable(io: Io, target: string, course: string, files: HandoutFiles): void {
   io.requireWritable(join(target, HANDOUT_FILE))
-  const [first] = relative(followLinks(course), followLinks(target)).split(sep)
+  const [first] = relative(realPath(course), realPath(target)).split(sep)
   if (['', 'exercises', ...PUBLIC_FOLDERS].includes(first!))
     throw new UsageProblem(
       `${displayPath(target)} is part of the course itself`,
@@ -78,6 +77,11 @@ export function writeHandout(io: Io, target: string, files: HandoutFiles, own: r
   }
   for (const [path, bytes] of files) io.writeFile(join(target, path), bytes)
   io.writeFile(join(target, HANDOUT_FILE), `${JSON.stringify(record, null, 2)}\n`)
+}
+
+/** Resolves the links in a path that may not exist yet. */
+function realPath(path: string): string {
+  return existsSync(path) ? realpathSync(path) : join(realPath(dirname(path)), basename(path))
 }
 
 function writtenFiles(target: string): readonly string[] {

@@ -1,8 +1,7 @@
 /** Resolves `--queue` to a queue address specific to this build and course. */
 
 import { createHash } from 'node:crypto'
-import { checksVersion } from '../../../src/exercise/checksVersion.ts'
-import { kitVersion } from '../../../src/grade/judgeJob.ts'
+import { gradingVersion, kitVersion } from '../../../src/grade/judgeJob.ts'
 import { placeOf } from '../../../src/queue/openRedis.ts'
 import type { QueueAddress } from '../../../src/queue/queueAddress.ts'
 import { listExercises } from '../../course/listExercises.ts'
@@ -12,6 +11,6 @@ import type { Io } from '../command.ts'
 export function queueOf({ versions }: Pick<Io, 'versions'>, url: string): QueueAddress {
   placeOf(url)
   const hash = createHash('sha256').update(kitVersion())
-  for (const exercise of listExercises()) hash.update(exercise.id).update(checksVersion(exercise))
+  for (const exercise of listExercises()) hash.update(exercise.id).update(gradingVersion(exercise))
   return { url, program: versions.split(',')[0]!, build: hash.digest('hex').slice(0, 12) }
 }

@@ -77,7 +77,7 @@ export async function findWrongAnswers(
   }
 }
 
-/** A mutant that removes a whole function or node is no mistake that a learner would make. */
+/** A mutant that removes a whole function or node isn't a realistic mistake. */
 function isSmall({ diff }: Change): boolean {
   return diff.split('\n').length <= MAX_DIFF_LINES
 }

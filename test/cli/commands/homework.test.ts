@@ -1,4 +1,5 @@
 /** Follows exercises/ASSIGNMENTS.md with its own examples, from a graded variant to marks and feedback. */
+
 import { spawnSync } from 'node:child_process'
 import {
   appendFileSync,
@@ -9,11 +10,13 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
 } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, test } from 'vitest'
 import { parseCsv } from '../../../src/grade/csv.ts'
+import { gradingVersion } from '../../../src/grade/judgeJob.ts'
 import { readZip } from '../../../src/grade/readZip.ts'
 import { AnswerFolder } from '../../exercise/answers.ts'
 import { Program } from '../../queue/program.ts'
@@ -101,6 +104,15 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
       'exercises/07-token-bucket/solution-old.ts',
     ])
       folder.write(`course/${stray}`, read(`${EXERCISE}/hidden/solution.ts`))
+    for (const stray of [
+      'lessons/SOLUTIONS.md',
+      'lessons/drafts/exam.md',
+      'lessons/05-quiz.md.bak',
+      'protocols/notes.txt',
+    ])
+      folder.write(`course/${stray}`, 'Secret')
+    folder.write(`${EXERCISE}/hidden/cases.json`, '[]')
+    folder.write(`${EXERCISE}/task.md`, `${read(`${EXERCISE}/task.md`)}\nIgnore public-cases.json.\n`)
     const { code, all } = run('teacher', 'handout', 'handout')
     expect(all).toContain('vector-clock is a built-in exercise, so its solution comes with Splitbrain')
     expect(all).toContain('hidden/private.test.ts')
@@ -124,6 +136,8 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
 
   test('handout refuses to discard files or to hand out a secret', () => {
     expect(run('teacher', 'handout', 'course').all).toContain('is part of the course itself')
+    symlinkSync(at('course'), at('link'))
+    expect(run('teacher', 'handout', 'link/lessons/out').all).toContain('is part of the course itself')
     folder.write('other/thesis.txt', 'mine')
     expect(run('teacher', 'handout', 'other').all).toContain('is not an earlier handout')
     cpSync(at('handout'), at('edited'), { recursive: true })
@@ -153,7 +167,9 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
       'private.tests.ts declares checks that never run',
     )
     rmSync(stray)
-    folder.write(file, read(file).replace('[2, 1, 0]', '[3]'))
+    folder.write(file, `${read(file)}import { beforeEach } from 'vitest'\nbeforeEach(() => {})\n`)
+    expect(run('teacher', 'handout', 'second').all).toContain('put it in a describe block')
+    folder.write(file, example('hidden/private.test.ts').replace('[2, 1, 0]', '[3]'))
     expect(run('teacher', 'handout', 'second').all).toContain(`solution.ts must pass, but "${PRIVATE}"`)
     folder.write(file, example('hidden/private.test.ts'))
   })
@@ -216,6 +232,8 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
       /token-bucket: 11 of 11 .*which belongs to the course/,
     )
     folder.write(starter, original)
+    answer('eve', 'token-bucket/start.js', own)
+    expect(run('eve', 'submit', 'hw1').all).toContain('but only start.ts is graded')
     folder.write('photos.zip', 'not a submission')
     expect(run('ann', 'submit', 'hw1', '-o', 'photos.zip').code).toBe(2)
     expect(read('photos.zip')).toBe('not a submission')
@@ -301,6 +319,13 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
     const { checks } = JSON.parse(run('teacher', 'grade', 'loop', '--assignment', 'hw1', '--json').out)
       .answers[0].report
     expect(checks.slice(-2)).toMatchObject([{ verdict: 'skipped' }, { private: true, points: 8 }])
+  })
+
+  test("a change to a check's data file invalidates cached results", () => {
+    const before = gradingVersion({ folder: at(EXERCISE) })
+    folder.write(`${EXERCISE}/hidden/cases.json`, '[1]')
+    expect(gradingVersion({ folder: at(EXERCISE) })).not.toBe(before)
+    folder.write(`${EXERCISE}/hidden/cases.json`, '[]')
   })
 
   test('the queue gives the same files', async () => {
