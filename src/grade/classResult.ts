@@ -4,6 +4,7 @@ import type { CheckResult, Exercise } from '../exercise/exercise.ts'
 import type { Assignment } from '../lesson/assignments.ts'
 import type { Answer } from './findAnswers.ts'
 import type { Grade } from './gradeOf.ts'
+import type { ReferenceMatch } from './referenceCode.ts'
 import { keyOf, type Student } from './student.ts'
 import { SYSTEM_REFUSAL } from './submittedFile.ts'
 import { rounded, weighted, worthOf } from './weights.ts'
@@ -14,8 +15,8 @@ export interface GradedAnswer extends Pick<Answer, 'student' | 'problem' | 'note
   readonly grade: Grade
   /** Students who submitted nearly identical answers, most similar first. */
   readonly similar: readonly { readonly student: Student; readonly share: number }[]
-  /** The share of code in common with the reference solution, if the answer is a near copy of it. */
-  readonly reference?: number | null
+  /** Set if the answer is a near copy of a reference solution. */
+  readonly reference?: ReferenceMatch | null
 }
 
 export interface Points {

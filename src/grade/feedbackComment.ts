@@ -2,7 +2,7 @@
 import { escapeXml } from '../draw/svgParts.ts'
 import { safeText } from '../draw/wrap.ts'
 import type { CheckResult } from '../exercise/exercise.ts'
-import { type GradedAnswer, reasonOf, type StudentResult } from './classResult.ts'
+import { type GradedAnswer, reasonOf, type StudentResult, submissionMistake } from './classResult.ts'
 import { privateSummary, scoreIn, studentView } from './studentView.ts'
 import { rounded, weighted, worthOf } from './weights.ts'
 
@@ -11,12 +11,14 @@ const CLOSING = 'End of the automatic feedback.'
 /** Matches an earlier comment, even if the platform has stripped its tags or changed their case. */
 const EARLIER = new RegExp(`(?:<p>)?${OPENING} on .*${CLOSING}(?:</p>)?`, 'is')
 
-/** Returns the comment for a graded student. It reveals nothing about other students or the reference. */
+/** Returns the comment for a student. It reveals nothing about other students or the reference. */
 export function feedbackComment(student: StudentResult, revealsPrivate: boolean): string {
   const { answers, skipped, points, assignment } = student
   const title = assignment?.title ?? 'your submission'
+  if (points === null)
+    return `${element('p', `${OPENING} on ${title}. ${submissionMistake(student)}`)} ${element('p', CLOSING)}`
   return [
-    element('p', `${OPENING} on ${title}: ${points?.earned} of ${points?.most} points.`),
+    element('p', `${OPENING} on ${title}: ${points.earned} of ${points.most} points.`),
     ...answers.map((answer) => answerHtml(answer, student, revealsPrivate)),
     ...skipped.map((exercise) =>
       element(

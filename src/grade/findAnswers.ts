@@ -45,6 +45,8 @@ export interface AnswerOptions {
   readonly owner: string
   /** Declares that the whole folder is a single submission. */
   readonly isSingle?: boolean
+  /** Set if students pack their work with `submit`, so a report or other homework can't be a misplaced answer. */
+  readonly isAssignment?: boolean
   /** The id of the instructor's course, whose answers a workspace keeps in `courses/ID/answers`. */
   readonly course?: string | null
   /** Returns an exercise's starter files, `start.ts` first. */
@@ -121,10 +123,16 @@ function answersOf(
     files: [],
     problem,
   })
-  if (groups.size === 0)
+  if (groups.size === 0) {
+    const others = [...new Set(entries.flatMap((file) => exerciseOf(file, exercises) ?? []))]
+    const mixUp = `it answers ${others.join(', ')}, but the assignment is ${only?.join(', ')}`
     return (only ?? [submissions[0]!.exercise]).map((id) =>
-      missing(id, explainMissingAnswer(code, entries.length, id)),
+      missing(
+        id,
+        options.isAssignment && others.length > 0 ? mixUp : explainMissingAnswer(code, entries.length, id),
+      ),
     )
+  }
 
   const isFlattened =
     student.platform !== undefined && new Set(code.map(({ path }) => folderOf(path))).size === 1
@@ -140,11 +148,14 @@ function answersOf(
   // Earlier homework is normal in a workspace. Elsewhere, an unassigned exercise's name may be a mistake.
   const isMisnamed = (file: SubmittedFile): boolean =>
     !isInWorkspace(file) && only?.includes(knownExerciseOf(file) ?? '') === false
+  const isExtra = (file: SubmittedFile): boolean =>
+    !mayBeCode(file) || (knownExerciseOf(file) !== null && isMisnamed(file))
   /** Returns the unused files that could hold the work for an exercise. */
   const suspectsFor = (exercise: string | null): readonly SubmittedFile[] =>
     [...unused, ...attempts].filter(
       (file) =>
         ([null, exercise].includes(knownExerciseOf(file)) || isMisnamed(file)) &&
+        !(options.isAssignment && isExtra(file)) &&
         !isConfiguration(nameOf(file.path)) &&
         !used.some((source) => isCompiledFrom(file, source)),
     )
@@ -174,7 +185,7 @@ function answersOf(
     // Unchanged starter code suggests that the work is in another file.
     const rival = choice.rival ?? (isUntouched ? suspects[0] : undefined) ?? versions[MAX_VERSIONS]
     const unlabeled =
-      exercise === null && only !== null
+      exercise === null && only !== null && entry.problem === null
         ? `${entry.path} could answer ${only.join(' or ')}: name its folder after the exercise`
         : null
     // What looks like a single submission may be a class whose layout was not recognized.
@@ -214,6 +225,10 @@ function answersOf(
     return stray === undefined ? [] : missing(id, `there is no answer to ${id}, unless it is ${stray.path}`)
   })
   return [...answers, ...doubtful]
+}
+
+function mayBeCode({ path, text, problem }: SubmittedFile): boolean {
+  return (text ?? problem) !== null || isAttempt(nameOf(path))
 }
 
 /** Names the files that aren't code, except that the tasks and scenarios of a workspace are only counted. */

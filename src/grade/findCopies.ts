@@ -93,6 +93,10 @@ function sharedTokens(
   return { tokens: own.length, share: own.filter(Boolean).length / Math.max(1, own.length) }
 }
 
+export function countTokens(files: readonly SourceFile[]): number {
+  return files.reduce((sum, { text }) => sum + tokenize(text).length, 0)
+}
+
 function countCommon(a: ReadonlySet<number>, b: ReadonlySet<number>): number {
   let common = 0
   for (const kgram of a) if (b.has(kgram)) common++

@@ -8,7 +8,7 @@ import { findCopies } from './findCopies.ts'
 import { folderField } from './folderField.ts'
 import { type GradeOptions, gradeJobs } from './gradeJobs.ts'
 import type { Grade } from './gradeOf.ts'
-import { readStarter, referenceShares } from './referenceCode.ts'
+import { matchReferences, type ReferenceMatch, readStarter } from './referenceCode.ts'
 import type { Student } from './student.ts'
 
 interface ClassOptions extends Omit<GradeOptions, 'onGrade'> {
@@ -90,16 +90,16 @@ function similarStudents(
 function referenceMatches(
   answers: readonly Answer[],
   exercises: readonly Exercise[],
-): ReadonlyMap<Answer, number | null> {
+): ReadonlyMap<Answer, ReferenceMatch | null> {
   return new Map(
     exercises.flatMap((exercise) => {
       const all = answers.filter((answer) => answer.exercise === exercise.id)
       if (all.length === 0) return []
-      const shares = referenceShares(
+      const matches = matchReferences(
         all.map(({ files }) => files),
         exercise,
       )
-      return all.map((answer, i) => [answer, shares[i] ?? null] as const)
+      return all.map((answer, i) => [answer, matches[i] ?? null] as const)
     }),
   )
 }

@@ -56,7 +56,7 @@ export interface Filling {
   /** Graded submissions whose mark reached no row, or not every row of the team. */
   readonly missing: readonly (StudentResult & { readonly why: string })[]
   readonly rows: readonly RowOutcome[]
-  /** The submission whose mark each filled-in row received, by row number. */
+  /** The submission of each row that can be changed, by row number. It may not have a mark. */
   readonly owners: ReadonlyMap<number, StudentResult>
   /** The submissions that the table lists as late. */
   readonly late?: readonly StudentResult[]
@@ -148,13 +148,13 @@ export function fillRows(
       for (const { result } of claims) lost.set(result, why)
       return { ...base, submission: null, status: 'ambiguous', note: why + stays }
     }
+    if (hold === null) owners.set(row, claim.result)
     const { points } = claim.result
     if (points === null) return { ...base, status: 'notGraded', note: `the submission is not graded${stays}` }
     if (hold !== null) {
       lost.set(claim.result, hold.why)
       return { ...base, status: 'locked', note: hold.why }
     }
-    owners.set(row, claim.result)
     const mark = scaled(points, maximum)
     const replaced =
       previous === '' || numberIn(previous) === mark ? [] : [`${mark} replaces the existing mark ${previous}`]

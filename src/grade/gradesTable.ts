@@ -32,7 +32,7 @@ export function gradesTable(answers: readonly GradedAnswer[], separator: string)
       reason: reasonOf(answer) ?? '',
       token: firstFailure(answer)?.trace?.token ?? '',
       similar: similar.map((one) => `${one.student.name} ${Math.round(one.share * 100)} %`).join(', '),
-      reference: reference === null ? '' : `${Math.round(reference * 100)} %`,
+      reference: reference === null ? '' : `${Math.round(reference.share * 100)} %`,
     }
     const numbers = { points: String(points?.earned ?? ''), most: String(points?.most ?? '') }
     const cells: { readonly [column: string]: string } = {

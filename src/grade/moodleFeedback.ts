@@ -1,5 +1,5 @@
 /** Returns feedback to Moodle, as comments in the grading worksheet and as an archive of feedback files. */
-import type { StudentResult } from './classResult.ts'
+import { type StudentResult, submissionMistake } from './classResult.ts'
 import { csvText } from './csv.ts'
 import { mergeComment } from './feedbackComment.ts'
 import { columnNamed, type Filling, readTable } from './gradebook.ts'
@@ -8,11 +8,11 @@ import { writeZip } from './writeZip.ts'
 const COMMENTS = 'Feedback comments'
 
 /**
- * Adds a comment to each row of a filled-in worksheet that received a mark. Returns null if the worksheet has
+ * Adds a comment to each row of a filled-in worksheet that received a mark, or whose student must resubmit. Returns null if the worksheet has
  * no column for comments. Throws `TableProblem` if `column` is given and doesn't exist.
  *
  * Moodle strips the formatting from comments in a download and stores whatever is uploaded. So a row that has a
- * comment and received no mark is left out, which leaves it untouched in Moodle.
+ * comment and gets none from us is left out, which leaves it untouched in Moodle.
  */
 export function withComments(
   { text, owners }: Filling & { readonly text: string },
@@ -25,7 +25,7 @@ export function withComments(
   if (at < 0) return null
   const commented = rows.flatMap((cells, i) => {
     const student = owners.get(i + 2)
-    if (student === undefined) return cells[at]!.trim() === '' ? [cells] : []
+    if (student === undefined || !hasFeedback(student)) return cells[at]!.trim() === '' ? [cells] : []
     return [cells.with(at, mergeComment(cells[at]!, commentFor(student)))]
   })
   return csvText([head, ...commented], ',')
@@ -39,7 +39,7 @@ export function feedbackArchive(
   { owners }: Filling,
   pageFor: (student: StudentResult) => string,
 ): Uint8Array {
-  const files = [...new Set(owners.values())].flatMap((result) => {
+  const files = [...new Set(owners.values())].filter(hasFeedback).flatMap((result) => {
     const { name, number } = result.student
     const label =
       [...name.replace(/[^\p{L}\p{M}\p{N}]+/gu, ' ').trim()].slice(0, 50).join('') || 'Participant'
@@ -48,4 +48,9 @@ export function feedbackArchive(
       : [[`${label}_${number}_assignsubmission_file_/feedback.html`, pageFor(result)] as const]
   })
   return writeZip(Object.fromEntries(files))
+}
+
+/** Returns false if the machine failed to grade an answer, since there is nothing to tell the student yet. */
+function hasFeedback(student: StudentResult): boolean {
+  return student.points !== null || submissionMistake(student) !== null
 }

@@ -5,23 +5,39 @@ import { startFiles } from '../exercise/answerFiles.ts'
 import type { Exercise } from '../exercise/exercise.ts'
 import { exerciseFolders } from '../exercise/exerciseFolders.ts'
 import { hasSolution, readSolution, type SourceFile } from '../exercise/solution.ts'
-import { findCopiesOf } from './findCopies.ts'
+import { countTokens, findCopiesOf } from './findCopies.ts'
+
+export interface ReferenceMatch {
+  /** The share of code in common with the solution. */
+  readonly share: number
+  /** Whether the closest solution is a built-in one, which anyone can read. */
+  readonly isPublic: boolean
+}
 
 /**
- * For each answer, returns the share of code that it has in common with a reference solution, or null if it
- * is not a near copy. A built-in exercise with the same id counts too, because its solution is public.
+ * For each answer, returns its match with a reference solution, or null if it is not a near copy. A built-in
+ * exercise with the same id counts too.
  */
-export function referenceShares(
+export function matchReferences(
   answers: readonly (readonly SourceFile[])[],
   exercise: Exercise,
-): readonly (number | null)[] {
-  const builtIn = exerciseFolders().filter(
-    ({ id, folder }) => id === exercise.id && folder !== exercise.folder,
-  )
-  const shares = [exercise, ...builtIn]
-    .filter(hasSolution)
-    .map((one) => findCopiesOf(readSolution(one), answers, [...readStarter(one), ...readStarter(exercise)]))
-  return answers.map((_, i) => Math.max(0, ...shares.map((found) => found[i] ?? 0)) || null)
+): readonly (ReferenceMatch | null)[] {
+  const builtIn = exerciseFolders().find(({ id }) => id === exercise.id)
+  const sources =
+    builtIn === undefined || builtIn.folder === exercise.folder ? [exercise] : [builtIn, exercise]
+  const found = sources.filter(hasSolution).map((one) => ({
+    tokens: countTokens(readSolution(one)),
+    isPublic: one.folder === builtIn?.folder,
+    shares: findCopiesOf(readSolution(one), answers, [...readStarter(one), ...readStarter(exercise)]),
+  }))
+  return answers.map((files, i) => {
+    // A variant's solution may contain the built-in one entirely, so a tie goes to the closer length.
+    const distance = ({ tokens }: (typeof found)[number]): number => Math.abs(tokens - countTokens(files))
+    const [best] = found
+      .filter(({ shares }) => shares[i] !== null)
+      .sort((a, b) => b.shares[i]! - a.shares[i]! || distance(a) - distance(b))
+    return best === undefined ? null : { share: best.shares[i]!, isPublic: best.isPublic }
+  })
 }
 
 export function readStarter(exercise: Pick<Exercise, 'folder'>): readonly SourceFile[] {

@@ -51,7 +51,7 @@ export class Presence {
     for (const { id } of mismatched) known.add(id)
     return mismatched.map(
       (other) =>
-        `${other.role} on ${other.host} has another version of the course (${versionOf(other)}, and here it is ${versionOf(self)}). They share no work: install the same version on both, and give both the same course folder, not its handout.`,
+        `${other.role} on ${other.host} has another version of the course (${versionOf(other)}, and here it is ${versionOf(self)}). They share no work: install the same version on both, give both the original course, and restart the worker if the course has changed.`,
     )
   }
 

@@ -145,3 +145,24 @@ test('prefers start.ts to a backup next to it', () => {
   const [none] = found(['alice/a.ts', 'alice/b.ts', 'bob/start.ts'])
   expect(none!.problem).toBe('none of the 2 source files is called start.ts')
 })
+
+test('for an assignment, a report or other homework does not put a skipped exercise in doubt', () => {
+  const problems = (...paths: string[]) => {
+    const files = paths.map((path) => ({
+      path: `Ann_1_assignsubmission_file/${path}`,
+      text: path.endsWith('.ts') ? `// ${path}` : null,
+      problem: path.endsWith('.zip') ? 'it is damaged' : null,
+    }))
+    const options = {
+      exercises: ['paxos', 'saga', 'tcc'],
+      only: ['paxos', 'saga'],
+      owner: '',
+      isAssignment: true,
+    }
+    return findAnswers({ files, checkouts: [] }, options).map(({ problem }) => problem)
+  }
+  expect(problems('hw1.zip/paxos/start.ts', 'report.pdf', 'hw2.zip/tcc/start.ts')).toEqual([null])
+  expect(problems('hw1.zip/paxos/start.ts', 'mine.ts')[1]).toContain('unless it is mine.ts')
+  expect(problems('hw2.zip/tcc/start.ts')[0]).toBe('it answers tcc, but the assignment is paxos, saga')
+  expect(problems('hw1.zip')).toEqual(['hw1.zip cannot be read: it is damaged'])
+})

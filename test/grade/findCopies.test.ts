@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { loadExercise } from '../../src/exercise/loadExercise.ts'
 import { findCopies, findCopiesOf } from '../../src/grade/findCopies.ts'
-import { referenceShares } from '../../src/grade/referenceCode.ts'
+import { matchReferences } from '../../src/grade/referenceCode.ts'
 import { packageRoot } from '../../src/packageRoot.ts'
 
 const read = (name: string) => [
@@ -35,7 +35,7 @@ test('does not flag two unmodified starters', () => {
 test('flags the reference solution, but not an independent answer or the starter', () => {
   const answers = ['hidden/solution.ts', 'hidden/right/distances.ts', 'start.ts'].map(read)
   const exercise = loadExercise(join(packageRoot(), 'exercises/19-hash-ring'))
-  expect(referenceShares(answers, exercise)).toEqual([1, null, null])
+  expect(matchReferences(answers, exercise)).toEqual([{ share: 1, isPublic: true }, null, null])
 })
 
 test('a short solution is recognized despite other strings, declarations and an added line', () => {

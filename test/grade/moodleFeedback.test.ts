@@ -45,3 +45,15 @@ test('an earlier comment is replaced after Moodle has stripped its tags', () => 
 test('an unknown column for comments is refused', () => {
   expect(() => withComments(filled, () => '', 'Kommentar')).toThrow('the table has no column "Kommentar"')
 })
+
+test('a student who uploaded the wrong file gets a comment but no mark', () => {
+  const why = 'it contains no source file'
+  const [result] = studentsOf([
+    { student, exercise: EXERCISE, problem: why, grade: { kind: 'notGraded', why }, similar: [] },
+  ])
+  const sheet =
+    'Identifier,Full name,Status,Group,Grade,Maximum Grade,Feedback comments\nParticipant 1,One,-,Team_A,,10,'
+  const [, row] = parseCsv(withComments(fillMoodle(sheet, [result!]), (one) => feedbackComment(one, false))!)
+  expect(row![4]).toBe('')
+  expect(row![6]).toContain(`Your submission could not be graded: ${why}`)
+})

@@ -29,11 +29,13 @@ export function findClass(
   exercises: readonly Exercise[],
   only: readonly string[] | null,
   platform: PlatformFiles,
+  isAssignment = false,
 ): FoundClass {
   const starters = new Map<string, readonly SourceFile[]>()
   const options: AnswerOptions = {
     exercises: exercises.map(({ id }) => id),
     only,
+    isAssignment,
     owner: basename(resolve(folder)).replace(/\.zip$/i, ''),
     course: currentCourse().id,
     starterOf(id) {

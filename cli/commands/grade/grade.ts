@@ -75,7 +75,14 @@ export const grade: CliCommand = {
     const list = textOf(options['exercise'])
     const listed = list === undefined ? null : exerciseIds(list, exercises)
     const only = assignment ? exercisesOfAssignment(assignment, exercises).map(({ id }) => id) : listed
-    const { answers, ignored, assigned } = findClass(io, folder!, exercises, only, platform)
+    const { answers, ignored, assigned } = findClass(
+      io,
+      folder!,
+      exercises,
+      only,
+      platform,
+      assignment !== undefined,
+    )
     requirePrivateChecks(assigned)
     if (assignment !== undefined) assigned.forEach(refuseStrayChecks)
     else
@@ -279,7 +286,7 @@ function jsonOf(answer: GradedAnswer): { readonly [name: string]: unknown } {
       number: one.student.number,
       share: one.share,
     })),
-    reference: answer.reference ?? null,
+    reference: answer.reference?.share ?? null,
     report: found.kind === 'graded' ? reportToJson(found.report) : null,
   }
 }

@@ -75,7 +75,7 @@ function referenceLines(answers: readonly GradedAnswer[], width: number): readon
   const copies = answers.flatMap(({ student, exercise, reference = null }) => {
     if (reference === null) return []
     const name = safeLine(`${student.name} ${student.number ?? ''}`.trim())
-    const text = `${exercise?.id}: ${name}, ${Math.round(reference * 100)} % the same`
+    const text = `${exercise?.id}: ${name}, ${Math.round(reference.share * 100)} % the same as ${reference.isPublic ? 'the public, built-in' : 'your'} solution`
     return wrapSpans(toned('warn', text), width, INDENT)
   })
   if (copies.length === 0) return []

@@ -14,7 +14,7 @@ import { bundleChecks } from '../../../src/exercise/bundleChecks.ts'
 import type { Exercise } from '../../../src/exercise/exercise.ts'
 import { checksFile, ExerciseProblem } from '../../../src/exercise/exerciseFolders.ts'
 import { PRIVATE_CHECKS } from '../../../src/exercise/privateChecks.ts'
-import { referenceShares } from '../../../src/grade/referenceCode.ts'
+import { matchReferences } from '../../../src/grade/referenceCode.ts'
 import { COURSE_FILE, type CourseFolder, lessonFiles } from '../../../src/lesson/courseFolder.ts'
 import { gettingStarted } from '../../../src/lesson/gettingStarted.ts'
 import { GLOSSARY_FILE } from '../../../src/lesson/glossary.ts'
@@ -123,7 +123,7 @@ function isUnusedSolution(
 ): boolean {
   if (dirname(path) !== join(root, 'protocols')) return false
   const code = [{ name: basename(path), text: decodeText(readCourseFile(path)) }]
-  if (own.every((exercise) => referenceShares([code], exercise)[0] === null)) return false
+  if (own.every((exercise) => matchReferences([code], exercise)[0] === null)) return false
   const names = courseProtocols()
     .filter(({ file }) => basename(file) === basename(path))
     .map(({ protocol }) => `cluster ${protocol.name}`)

@@ -6,6 +6,7 @@ import { wrapSpans } from '../../../src/draw/wrap.ts'
 import {
   firstFailure,
   type GradedAnswer,
+  type Points,
   pointsOf,
   type StudentResult,
 } from '../../../src/grade/classResult.ts'
@@ -55,21 +56,19 @@ function answerHtml(
   const { exercise } = answer
   const { shown, withheld } = studentView(answer, revealsPrivate)
   const points = pointsOf(answer)
-  const hidden = scoreIn(withheld)
-  const weighting =
-    assignment === undefined || exercise === null || points === null
-      ? []
-      : [
-          `<p>You earned ${points.earned} of the ${points.most} points in its checks, which count as ${rounded(weighted(points.earned, exercise, assignment))} of ${worthOf([exercise], assignment)} in this assignment.</p>`,
-        ]
+  const score = ({ earned, most }: Points): string =>
+    `${[earned, most].map((one) => rounded(weighted(one, exercise, assignment))).join(' of ')} points`
+  const isWeighted = points !== null && (assignment !== undefined || withheld.length > 0)
   return [
-    `<h2>${escapeXml(exercise?.title ?? 'Another file')}</h2>`,
-    ...weighting,
+    `<h2>${escapeXml(exercise?.title ?? 'Another file')}${isWeighted ? `: ${score(points)}` : ''}</h2>`,
     ...(withheld.length === 0
       ? []
-      : [
-          `<p>${privateSummary(withheld)}, for ${hidden.earned} of ${hidden.most} points. The public checks follow.</p>`,
-        ]),
+      : [`<p><strong>${privateSummary(withheld)}, for ${score(scoreIn(withheld))}.</strong></p>`]),
+    ...(isWeighted
+      ? [
+          `<p>This is the report of the ${withheld.length === 0 ? '' : 'public '}checks, with their points before weighting:</p>`,
+        ]
+      : []),
     `<pre>${answerLines(shown).map(lineHtml).join('\n')}</pre>`,
   ]
 }
@@ -95,7 +94,7 @@ function storyLines(answer: GradedAnswer): readonly Line[] {
     return [toned('dim', 'This happened in a run that `check` does not include.')]
   return [
     toned('dim', 'Step through the same trace with your own answer:'),
-    plain(`npx splitbrain debug ${failed.trace.token} start.ts`),
+    plain(`npx splitbrain debug ${failed.trace.token}`),
   ]
 }
 

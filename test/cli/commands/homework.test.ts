@@ -250,7 +250,7 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
     expect(run('teacher', 'grade', 'class').all).toContain('add --assignment hw1')
     const { code, all } = run('teacher', ...GRADE)
     expect(all).toMatch(
-      /Matches the reference solution \([^)]*\) token-bucket: Bob Roe 102, 100 % the same (?!\S+: )/,
+      /Matches the reference solution \([^)]*\) token-bucket: Bob Roe 102, 100 % the same as your solution (?!\S+: )/,
     )
     expect(code).toBe(0)
     // The public checks of token-bucket are worth 17 points, and the private one 8.
