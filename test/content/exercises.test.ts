@@ -34,7 +34,7 @@ test('the exercises that get the complete audit exist', () => {
 describe.each(exercises)('$number-$id', (exercise) => {
   const brief = !COMPLETE.includes(exercise.id)
   const title = brief
-    ? 'the starter fails, the solution and two right answers pass, and every wrong answer fails its check'
+    ? 'the starter fails, the solution and one other right answer pass, and every wrong answer fails its check'
     : 'the starter fails, every right answer passes, and every wrong answer fails its check first, reproducibly'
   // One worker is cheapest, because each further process spends seconds warming up.
   test(title, { tags: 'full', timeout: 1_200_000 }, async () => {

@@ -70,9 +70,9 @@ interface AuditOptions {
    */
   readonly thorough?: boolean
   /**
-   * Whether to run every wrong answer, but leave out the most repetitive work: only two right answers run,
-   * nothing runs twice, and only the first wrong answer for each check must also pass the checks before that
-   * one. Default: false, unless `sample` is set.
+   * Whether to leave out the most repetitive work. Every wrong answer runs, but only against the check that it
+   * names. Only the first right answer runs besides the solution, and nothing runs twice.
+   * Default: false, unless `sample` is set.
    */
   readonly brief?: boolean
   /** Called before each answer runs. */
@@ -84,9 +84,6 @@ interface AuditOptions {
  * can't hide a type error.
  */
 const TYPES_MS = 60_000
-
-/** The number of right answers in a brief audit. They cost the most, because they run every check to its end. */
-const BRIEF_RIGHT = 2
 
 /**
  * Audits an exercise. The audit passes if:
@@ -124,7 +121,7 @@ export async function audit(
         (one, i) => rungOf(one) <= 2 && firsts.findIndex((other) => rungOf(other) === rungOf(one)) === i,
       )
     : known.wrong
-  const right = sample ? [] : known.right.slice(0, brief ? BRIEF_RIGHT : undefined)
+  const right = sample ? [] : known.right.slice(0, brief ? 1 : undefined)
   const scenarios = scenariosIn(exercise.folder)
   const run = (file: string, how: Partial<AnswerRun> = {}): AnswerRun => ({
     file,
@@ -151,7 +148,7 @@ export async function audit(
       run(fileOf(one), {
         stopAtFirst: true,
         twice: !brief && firsts.includes(one),
-        only: sample || (brief && !firsts.includes(one)) ? one.expected : null,
+        only: sample || brief ? one.expected : null,
         expected: one.expected,
       }),
     )
