@@ -61,7 +61,8 @@ describe.each(GUIDES)('%s', (page) => {
       (match) => match[1]!,
     )
     const places = (file: string) => [join(dirname(page), file), file]
-    const isExample = (file: string) => /\bname\.|FAMILY|-tickets\b|^hidden\/|NN|NAME/.test(file)
+    const isExample = (file: string) =>
+      /\bname\.|FAMILY|-tickets\b|^(?:hidden|pages)\/|\/ID\/|NN|NAME/.test(file)
     const lost = named.filter(
       (file) => !isExample(file) && !places(file).some((one) => existsSync(join(packageRoot(), one))),
     )
