@@ -24,7 +24,8 @@ function moduleOf(run: CheckRun): GuestModule {
     const message = error instanceof Error ? error.message : String(error)
     return fail(run, `the file could not be loaded: ${message}`, [], error)
   }
-  if (module === null) throw new Error('answer() works only inside a test that splitbrain check, audit or grade runs')
+  if (module === null)
+    throw new Error('answer() works only inside a test that splitbrain check, audit or grade runs')
   return module
 }
 
