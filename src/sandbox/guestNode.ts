@@ -103,8 +103,9 @@ function withDraft(draft: unknown, call: (copy: unknown) => unknown): unknown {
   const copy = { ...target }
   const result = call(copy)
   const copied = copyData(copy, 'state') as Record<string, unknown>
-  // Deleting a field makes every later access to the object slow, so delete only those that are gone.
-  for (const key of Object.keys(target)) if (!Object.hasOwn(copied, key)) delete target[key]
+  // Deleting a field makes every later access to the object slow, so do it only if the order of keys changed.
+  const [before, after] = [Object.keys(target), Object.keys(copied)]
+  if (before.some((key, i) => key !== after[i])) for (const key of before) delete target[key]
   Object.assign(target, copied)
   return resultOf(result)
 }
