@@ -242,7 +242,7 @@ function npx(cwd: string, words: readonly string[]) {
 /** Returns the environment without the variables that the outer npm and Vitest set. */
 function plainEnv(): NodeJS.ProcessEnv {
   const kept = Object.entries(process.env).filter(
-    ([name]) => !/^(?:npm_|VITEST|NODE_ENV$|INIT_CWD$)/i.test(name),
+    ([name]) => !/^(?:npm_(?!config_(?:userconfig|cache)$)|VITEST|NODE_ENV$|INIT_CWD$)/i.test(name),
   )
   return { ...Object.fromEntries(kept), npm_config_loglevel: 'error' }
 }

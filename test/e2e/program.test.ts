@@ -213,7 +213,7 @@ test('simulate is deterministic for a seed, and a violation sets the exit code',
 
 test('explore without client requests suggests a request command that works', () => {
   const words = ['explore', 'paxos-register', 'Linearizable', '--timeouts', '1', '--json']
-  const worldsOf = (out: string) => Number(/all ([\d,]+) state/.exec(out)![1]!.replaceAll(',', ''))
+  const worldsOf = (out: string) => Number(/in (?:all )?([\d,]+) state/.exec(out)![1]!.replaceAll(',', ''))
   const alone = splitbrain(words).out
   const advice = /--after "([^"]+)"/.exec(JSON.parse(alone).note)![1]!
   const asked = splitbrain([...words, '--after', advice]).out
