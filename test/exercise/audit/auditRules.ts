@@ -131,7 +131,10 @@ export const RULES: readonly (readonly [rule: string, files: Files, problems: re
   [
     'a check that cannot fail',
     { 'hidden/checks.test.ts': `${checks()}test('is kind', { meta: { ...meta, rung: 2 } }, () => {})\n` },
-    ['no wrong answer shows that "is kind" can fail: write one that fails this check first'],
+    [
+      'no wrong answer shows that "is kind" can fail: write one that fails this check first',
+      `start.ts passes "is kind", so that check doesn't depend on the learner's work: first demand something in it that start.ts does not do`,
+    ],
   ],
   [
     'a right answer that fails',
