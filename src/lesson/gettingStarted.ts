@@ -1,6 +1,6 @@
 /** Writes the students' first page: how to install the program, join the course and hand in work. */
 
-/** What the page says about the course. It leaves out any section for which the course has no example. */
+/** The course details that the page uses. A section is omitted if the course has no example for it. */
 export interface FirstSteps {
   /** The title of an instructor's course, or null for the built-in course, which nobody has to join. */
   readonly course: string | null
