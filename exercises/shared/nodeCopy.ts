@@ -142,11 +142,14 @@ export class NodeCopy {
     return {
       read: <T>(key: string) => (keys.get(key) ?? null) as T | null,
       write: (key, value) => void (value === null ? keys.delete(key) : keys.set(key, frozen(value))),
+      delete: (key) => void keys.delete(key),
       keys: () => [...keys.keys()].sort(),
+      logs: () => [...logs.keys()].filter((log) => records(log).length > 0).sort(),
       records: <T>(log: string) => [...records(log)] as T[],
       torn: () => false,
       append: (log, record) => void logs.set(log, [...records(log), frozen(record as Json)]),
       truncate: (log, length) => void logs.set(log, records(log).slice(0, length)),
+      dropPrefix: (log, count) => void logs.set(log, records(log).slice(count)),
       sync() {},
     }
   }

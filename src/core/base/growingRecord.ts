@@ -47,6 +47,17 @@ export function withValue<T>(record: GrowingRecord<T>, key: string, value: T): G
   return { [PARTS]: parts.toSpliced(index, 1, ...splitIfFull(part)) }
 }
 
+/** Returns a record without `key`. Does not modify `record`. */
+export function withoutKey<T>(record: GrowingRecord<T>, key: string): GrowingRecord<T> {
+  const parts = record[PARTS]
+  const index = partOf(parts, key)
+  const { keys, values } = parts[index]!
+  const at = lowerBound(keys, key)
+  if (keys[at] !== key) return record
+  if (keys.length === 1 && parts.length > 1) return { [PARTS]: parts.toSpliced(index, 1) }
+  return { [PARTS]: parts.with(index, { keys: keys.toSpliced(at, 1), values: values.toSpliced(at, 1) }) }
+}
+
 /** Returns the entries in key order. */
 export function entriesOf<T>(record: GrowingRecord<T>): readonly (readonly [string, T])[] {
   return record[PARTS].flatMap(({ keys, values }) => keys.map((key, i) => [key, values[i]!] as const))

@@ -1,4 +1,5 @@
 /** Summarizes each step of a trace, listing the nodes, messages and faults involved. */
+import { count } from '../base/verdict.ts'
 import type { Mark } from '../base/view.ts'
 import type { Body } from '../node/node.ts'
 import { bodyText, type Choice } from '../world/choice.ts'
@@ -109,6 +110,10 @@ function effectText(effect: DiskEffect): string {
   switch (effect.kind) {
     case 'write':
       return shortened(`writes ${effect.key}=${brief(effect.value)}`)
+    case 'delete':
+      return shortened(`deletes ${effect.key}`)
+    case 'dropPrefix':
+      return `drops the first ${count(effect.count, 'record')} of ${effect.log}`
     case 'append':
       return shortened(`appends to ${effect.log}: ${brief(effect.record)}`)
     case 'truncate':

@@ -212,9 +212,22 @@ class CallDisk implements NodeDisk {
     }
   }
 
+  get delete() {
+    const call = this.#call
+    return (key: string) => call.add({ kind: 'delete', key })
+  }
+
   get keys() {
     const call = this.#call
     return () => Object.keys(call.image.keys).sort()
+  }
+
+  get logs() {
+    const call = this.#call
+    return () =>
+      Object.entries(call.image.logs)
+        .flatMap(([log, records]) => (records.length > 0 ? [log] : []))
+        .sort()
   }
 
   get records() {
@@ -242,6 +255,17 @@ class CallDisk implements NodeDisk {
   get truncate() {
     const call = this.#call
     return (log: string, length: number) => call.add({ kind: 'truncate', log, length })
+  }
+
+  get dropPrefix() {
+    const call = this.#call
+    return (log: string, count: number) => {
+      if (!Number.isInteger(count) || count < 0)
+        throw new TypeError(
+          `ctx.disk.dropPrefix('${log}', ...) needs the number of records to remove; got ${displayText(count)}`,
+        )
+      call.add({ kind: 'dropPrefix', log, count })
+    }
   }
 
   get sync() {

@@ -1,6 +1,6 @@
 /** Applies writes to a disk image without copying all of its keys. */
 import { byText, type Json } from '../base/canonical.ts'
-import { entriesOf, type GrowingRecord, growingRecord, withValue } from '../base/growingRecord.ts'
+import { entriesOf, type GrowingRecord, growingRecord, withoutKey, withValue } from '../base/growingRecord.ts'
 import { ownValue } from '../base/ownValue.ts'
 import type { DiskImage, Effect } from './node.ts'
 
@@ -42,6 +42,8 @@ export function imageAfter(image: DiskImage, effects: readonly Effect[]): DiskIm
   }
   for (const effect of effects)
     if (effect.kind === 'write') keys = withValue(keys, effect.key, effect.value)
+    else if (effect.kind === 'delete') keys = withoutKey(keys, effect.key)
+    else if (effect.kind === 'dropPrefix') mutableLog(effect.log).splice(0, effect.count)
     else if (effect.kind === 'append') mutableLog(effect.log).push(effect.record)
     else if (effect.kind === 'truncate') logs.set(effect.log, mutableLog(effect.log).slice(0, effect.length))
   let after = image.logs

@@ -61,8 +61,10 @@ export type Effect =
     }
   | { readonly kind: 'disarm'; readonly timer: string; readonly arg: Json }
   | { readonly kind: 'write'; readonly key: string; readonly value: Json }
+  | { readonly kind: 'delete'; readonly key: string }
   | { readonly kind: 'append'; readonly log: string; readonly record: Json }
   | { readonly kind: 'truncate'; readonly log: string; readonly length: number }
+  | { readonly kind: 'dropPrefix'; readonly log: string; readonly count: number }
   | { readonly kind: 'sync' }
   | { readonly kind: 'output'; readonly body: Body }
   | { readonly kind: 'log'; readonly text: string }
@@ -80,8 +82,12 @@ export interface NodeDisk {
   read<T = Json>(key: string): T | null
   /** Stores a JSON value under `key`. The write isn't durable until `sync` is called. */
   write(key: string, value: unknown): void
-  /** Returns every key that has been written, in sorted order. */
+  /** Removes `key`, if it exists. The removal isn't durable until `sync` is called. */
+  delete(key: string): void
+  /** Returns every key that has a value, in sorted order. */
   keys(): readonly string[]
+  /** Returns the name of every log that has a record, in sorted order. */
+  logs(): readonly string[]
   /** Returns the records of an append-only log, oldest first. A torn record reads as `{ torn: true }`. */
   records<T = Json>(log: string): readonly T[]
   /**
@@ -93,6 +99,11 @@ export interface NodeDisk {
   append(log: string, record: unknown): void
   /** Truncates a log to its first `length` records. */
   truncate(log: string, length: number): void
+  /**
+   * Removes the first `count` records of a log, all or none of them. The removal isn't durable until `sync` is
+   * called. The remaining records move to the front, so store an index in each one if its position matters.
+   */
+  dropPrefix(log: string, count: number): void
   /** Makes all previous writes durable, like `fsync`, so that a crash can't lose them. */
   sync(): void
 }

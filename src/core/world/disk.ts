@@ -9,7 +9,7 @@ import { type Effect, TORN } from '../node/node.ts'
  * Determines which unsynced writes may survive a power failure:
  * - `lose-all`: none.
  * - `prefix`: any prefix, in write order.
- * - `subset`: any subset of the key writes, and any prefix of each log.
+ * - `subset`: any subset of the key writes and deletions, and any prefix of each log.
  *
  * With `prefix` and `subset`, the last surviving log record may be torn. Key writes are atomic.
  */
@@ -24,13 +24,15 @@ export interface Disk {
   readonly survivors: readonly DiskImage[]
 }
 
-export type DiskEffect = Extract<Effect, { kind: 'write' | 'append' | 'truncate' | 'sync' }>
+const DISK_EFFECTS = ['write', 'delete', 'append', 'truncate', 'dropPrefix', 'sync'] as const
+
+export type DiskEffect = Extract<Effect, { kind: (typeof DISK_EFFECTS)[number] }>
 
 const EMPTY_IMAGE: DiskImage = { keys: {}, logs: {} }
 
 export const EMPTY_DISK: Disk = { current: EMPTY_IMAGE, survivors: [EMPTY_IMAGE] }
 
-/** Returns the disk after one write, append, truncation or sync. */
+/** Returns the disk after one effect. */
 export function writeDisk(disk: Disk, effect: DiskEffect, mode: DiskMode): Disk {
   if (effect.kind === 'sync') return { current: disk.current, survivors: [disk.current] }
   const current = imageAfter(disk.current, [effect])
@@ -49,13 +51,23 @@ export function writeDisk(disk: Disk, effect: DiskEffect, mode: DiskMode): Disk 
 
 /** Returns the disk after applying all of a handler's disk effects. */
 export function writeAll(disk: Disk, effects: readonly Effect[], mode: DiskMode): Disk {
-  let after = disk
-  for (const effect of effects) if (isDiskEffect(effect)) after = writeDisk(after, effect, mode)
+  // A sync discards the images that earlier writes could have left, so there is no need to list them.
+  const synced = effects.findLastIndex(({ kind }) => kind === 'sync')
+  let after = synced < 0 ? disk : syncedAfter(disk.current, effects.slice(0, synced).filter(isDiskEffect))
+  for (let i = synced + 1; i < effects.length; i++) {
+    const effect = effects[i]!
+    if (isDiskEffect(effect)) after = writeDisk(after, effect, mode)
+  }
   return after
 }
 
+function syncedAfter(image: DiskImage, effects: readonly DiskEffect[]): Disk {
+  const current = effects.every(({ kind }) => kind === 'sync') ? image : imageAfter(image, effects)
+  return { current, survivors: [current] }
+}
+
 export function isDiskEffect(effect: Effect): effect is DiskEffect {
-  return ['write', 'append', 'truncate', 'sync'].includes(effect.kind)
+  return (DISK_EFFECTS as readonly string[]).includes(effect.kind)
 }
 
 /**
@@ -77,7 +89,7 @@ export function hasUnsynced(disk: Disk): boolean {
  * log is up to date.
  */
 function withEffect(disk: Disk, effect: Exclude<DiskEffect, { kind: 'sync' }>): DiskImage[] {
-  if (effect.kind === 'write') return disk.survivors.map((image) => imageAfter(image, [effect]))
+  if ('key' in effect) return disk.survivors.map((image) => imageAfter(image, [effect]))
   const before = canonicalText(ownValue(disk.current.logs, effect.log) ?? [])
   const upToDate = disk.survivors.filter(
     (image) => canonicalText(ownValue(image.logs, effect.log) ?? []) === before,

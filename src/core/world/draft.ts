@@ -268,10 +268,8 @@ export class Draft {
     else this.send(outcome.sent)
     if (outcome.handlerPath.crash !== undefined) {
       this.crashed.push(name)
-      const wrote = outcome.effects.map((e) => e.kind)
-      this.lostWrites =
-        wrote.some((kind) => kind === 'write' || kind === 'append') &&
-        wrote.lastIndexOf('sync') < Math.max(wrote.lastIndexOf('write'), wrote.lastIndexOf('append'))
+      const last = outcome.effects.findLast((effect) => isDiskEffect(effect) && effect.kind !== 'truncate')
+      this.lostWrites = last !== undefined && last.kind !== 'sync'
       this.spend('crashes', 'crash')
     }
   }

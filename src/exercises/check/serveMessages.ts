@@ -95,6 +95,8 @@ const EFFECT: v.GenericSchema<unknown, Effect> = v.variant('kind', [
   v.object({ kind: v.literal('write'), key: text, value: json }),
   v.object({ kind: v.literal('append'), log: text, record: json }),
   v.object({ kind: v.literal('truncate'), log: text, length: v.number() }),
+  v.object({ kind: v.literal('delete'), key: text }),
+  v.object({ kind: v.literal('dropPrefix'), log: text, count: v.number() }),
   v.object({ kind: v.literal('sync') }),
   v.object({ kind: v.literal('output'), body }),
   v.object({ kind: v.literal('log'), text }),

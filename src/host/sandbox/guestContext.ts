@@ -175,6 +175,16 @@ class GuestDisk {
     return exposeToGuest(() => Object.freeze(disk.keys()))
   }
 
+  get delete() {
+    const disk = this.#disk
+    return this.#effects.expose((key: string) => disk.delete(asName(key)))
+  }
+
+  get logs() {
+    const disk = this.#disk
+    return exposeToGuest(() => Object.freeze(disk.logs()))
+  }
+
   get records() {
     const disk = this.#disk
     return exposeToGuest((log: string) =>
@@ -197,6 +207,11 @@ class GuestDisk {
   get truncate() {
     const disk = this.#disk
     return this.#effects.expose((log: string, length: number) => disk.truncate(asName(log), number(length)))
+  }
+
+  get dropPrefix() {
+    const disk = this.#disk
+    return this.#effects.expose((log: string, count: number) => disk.dropPrefix(asName(log), number(count)))
   }
 
   get sync() {

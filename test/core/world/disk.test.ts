@@ -143,6 +143,8 @@ describe.each<DiskMode>(['lose-all', 'prefix', 'subset'])('%s', (mode) => {
         JSON.stringify(after.current),
       )
       expect(JSON.stringify(before)).toBe(text)
+      const oneByOne = effects.reduce((disk, effect) => writeDisk(disk, effect, mode), EMPTY_DISK)
+      expect(canonicalText(after)).toBe(canonicalText(oneByOne))
     }
   })
 })
@@ -152,6 +154,45 @@ test('a truncated log keeps its first records', () => {
   for (const record of [1, 2, 3]) disk = writeDisk(disk, { kind: 'append', log: 'l', record }, 'lose-all')
   disk = writeDisk(disk, { kind: 'truncate', log: 'l', length: 1 }, 'lose-all')
   expect(disk.current.logs['l']).toEqual([1])
+})
+
+test('a deleted key and a dropped prefix come back after a crash, unless they were synced', () => {
+  const records = [1, 2, 3].map((record): DiskEffect => ({ kind: 'append', log: 'l', record }))
+  const full = { keys: { a: 1 }, logs: { l: [1, 2, 3] } }
+  const after = (mode: DiskMode, ...more: DiskEffect[]) =>
+    writeAll(
+      EMPTY_DISK,
+      [
+        ...[{ kind: 'write', key: 'a', value: 1 } as const, ...records, { kind: 'sync' } as const],
+        ...[{ kind: 'delete', key: 'a' } as const, { kind: 'dropPrefix', log: 'l', count: 2 } as const],
+        ...more,
+      ],
+      mode,
+    ).survivors.map(canonicalText)
+  const [deleted, dropped] = [
+    { ...full, keys: {} },
+    { ...full, logs: { l: [3] } },
+  ]
+  const both = { keys: {}, logs: { l: [3] } }
+  const texts = (...images: DiskImage[]) => images.map(canonicalText).sort()
+  expect(after('lose-all')).toEqual(texts(full))
+  expect(after('prefix').sort()).toEqual(texts(full, deleted, both))
+  expect(after('subset').sort()).toEqual(texts(full, deleted, dropped, both))
+  expect(after('subset', { kind: 'sync' })).toEqual(texts(both))
+})
+
+test('deleting some of many keys leaves exactly the others', () => {
+  const keys = Array.from({ length: 300 }, (_, i) => `k${i}`)
+  const isKept = (key: string) => key < 'k11' || key > 'k29'
+  const image = imageAfter(EMPTY_DISK.current, [
+    ...keys.map((key): DiskEffect => ({ kind: 'write', key, value: key })),
+    ...['missing', ...keys.filter((key) => !isKept(key))].map((key): DiskEffect => ({ kind: 'delete', key })),
+    { kind: 'write', key: 'k200', value: 'back' },
+  ])
+  expect(image.keys).toEqual({
+    ...Object.fromEntries(keys.filter(isKept).map((key) => [key, key])),
+    k200: 'back',
+  })
 })
 
 function randomEffect(rng: { integer(min: number, max: number): number }): DiskEffect {

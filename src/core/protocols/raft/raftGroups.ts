@@ -135,11 +135,14 @@ function groupDisk(disk: NodeDisk, group: number): NodeDisk {
   return {
     read: (key) => disk.read(own(key)),
     write: (key, value) => disk.write(own(key), value),
+    delete: (key) => disk.delete(own(key)),
     keys: () => disk.keys(),
+    logs: () => disk.logs(),
     records: (name) => disk.records(own(name)),
     torn: (name) => disk.torn(own(name)),
     append: (name, record) => disk.append(own(name), record),
     truncate: (name, length) => disk.truncate(own(name), length),
+    dropPrefix: (name, count) => disk.dropPrefix(own(name), count),
     sync: () => disk.sync(),
   }
 }
