@@ -25,12 +25,16 @@ export const EXERCISES = fileURLToPath(
 /** The folder beside the exercises that holds code for the checks of several exercises. */
 export const SHARED = 'shared'
 
+/** The folder beside the exercises that holds the final project. */
+export const PROJECT = 'project'
+
 /** Returns the exercise folders in course order, with the number and id parsed from each name. */
 export function exerciseFolders(
   root: string = EXERCISES,
 ): readonly Pick<Exercise, 'id' | 'number' | 'folder'>[] {
   return inNumberOrder(courseFileNames(root))
-    .filter((name) => name !== SHARED && statSync(join(root, name), { throwIfNoEntry: false })?.isDirectory())
+    .filter((name) => name !== SHARED && name !== PROJECT)
+    .filter((name) => statSync(join(root, name), { throwIfNoEntry: false })?.isDirectory())
     .map((name) => ({ folder: join(root, name), ...nameOf(name) }))
 }
 
