@@ -70,6 +70,22 @@ export function linearizable(
 }
 
 /**
+ * Returns whether the operations on one object are linearizable, or null if the search gives up. For a
+ * violation it is much faster than `linearizable`, which goes on to find a small explanation.
+ */
+export function isLinearizable(
+  history: History,
+  model: SequentialModel,
+  limits: SearchLimits = {},
+): boolean | null {
+  assertSupported(history, model)
+  if (model.part !== undefined) throw new TypeError('isLinearizable takes the model of a single object')
+  const search = new Search(realTime(relevant(history, model)), model, Budget.of(limits))
+  const result = search.run(Number.POSITIVE_INFINITY)
+  return result === null ? null : result !== 'broken'
+}
+
+/**
  * Merges the linearizations of independent objects. An operation's linearization point is taken to be the
  * latest invocation among it and its predecessors on the same object. That point lies within the operation's
  * interval, so sorting by it preserves the real-time order.

@@ -1,6 +1,7 @@
 /** Wraps a handler's context so that it can be passed safely to guest code. */
 import { types } from 'node:util'
 import type { Json } from '../../core/base/canonical.ts'
+import { deepCopy } from '../../core/base/structuralSharing.ts'
 import { grouped } from '../../core/base/verdict.ts'
 import type { Body, Context, OperationId, Refusal } from '../../core/node/node.ts'
 import { copyData, textOf } from './copyData.ts'
@@ -17,11 +18,14 @@ const MAX_EFFECTS = 10_000
  */
 const MAX_PICKS = 10_000
 
-/** Returns an immutable wrapper around `ctx` that copies every value that guest code passes in. */
-export function guestContext(ctx: Context): Context {
+/**
+ * Returns an immutable wrapper around `ctx` that copies every value that guest code passes in. A state that is
+ * changed `inPlace` is never copied, so it gets mutable copies from the disk, and can't refuse an event.
+ */
+export function guestContext(ctx: Context, inPlace = false): Context {
   if (!Object.isFrozen(GuestContext.prototype))
     for (const guestClass of [GuestContext, GuestDisk]) hardenClass(guestClass)
-  return new GuestContext(ctx)
+  return new GuestContext(ctx, inPlace)
 }
 
 /** Secures a prototype that guest code can reach, by removing its link to the constructor and freezing it. */
@@ -50,10 +54,12 @@ class EffectCounter {
  */
 class GuestContext implements Context {
   readonly #ctx: Context
+  readonly #inPlace: boolean
   readonly #effects = new EffectCounter()
 
-  constructor(ctx: Context) {
+  constructor(ctx: Context, inPlace: boolean) {
     this.#ctx = ctx
+    this.#inPlace = inPlace
     Object.freeze(this)
   }
 
@@ -74,7 +80,7 @@ class GuestContext implements Context {
   }
 
   get disk(): Context['disk'] {
-    return new GuestDisk(this.#ctx.disk, this.#effects)
+    return new GuestDisk(this.#ctx.disk, this.#effects, this.#inPlace)
   }
 
   get send() {
@@ -143,24 +149,29 @@ class GuestContext implements Context {
   }
 
   get refuse() {
-    const ctx = this.#ctx
-    return exposeToGuest((): Refusal => ctx.refuse())
+    const [ctx, inPlace] = [this.#ctx, this.#inPlace]
+    return exposeToGuest((): Refusal => {
+      if (inPlace) throw new TypeError("a real server can't undo a handler, so return without ctx.refuse()")
+      return ctx.refuse()
+    })
   }
 }
 
 class GuestDisk {
   readonly #disk: Context['disk']
   readonly #effects: EffectCounter
+  readonly #own: (stored: Json) => unknown
 
-  constructor(disk: Context['disk'], effects: EffectCounter) {
+  constructor(disk: Context['disk'], effects: EffectCounter, inPlace: boolean) {
     this.#disk = disk
+    this.#own = inPlace ? deepCopy : frozen
     this.#effects = effects
     Object.freeze(this)
   }
 
   get read() {
-    const disk = this.#disk
-    return exposeToGuest((key: string) => disk.read(asName(key))) as Context['disk']['read']
+    const [disk, own] = [this.#disk, this.#own]
+    return exposeToGuest((key: string) => own(disk.read(asName(key)))) as Context['disk']['read']
   }
 
   get write() {
@@ -186,10 +197,8 @@ class GuestDisk {
   }
 
   get records() {
-    const disk = this.#disk
-    return exposeToGuest((log: string) =>
-      Object.freeze(disk.records(asName(log))),
-    ) as Context['disk']['records']
+    const [disk, own] = [this.#disk, this.#own]
+    return exposeToGuest((log: string) => own(disk.records(asName(log)))) as Context['disk']['records']
   }
 
   get torn() {
@@ -218,6 +227,10 @@ class GuestDisk {
     const disk = this.#disk
     return this.#effects.expose(() => disk.sync())
   }
+}
+
+function frozen(stored: Json): Json {
+  return Object.freeze(stored)
 }
 
 function body(value: unknown, what: string): Body {

@@ -1,0 +1,136 @@
+/** Turns a failed run into a short trace that the ordinary engine replays. */
+import { randomStream } from '../../base/random.ts'
+import { apply, begin } from '../../world/apply.ts'
+import { type Choice, linksBetween } from '../../world/choice.ts'
+import type { Model } from '../../world/model.ts'
+import { judgeOf, NO_THROW } from '../judgeRun.ts'
+import { replay } from '../replay.ts'
+import { awaitResults, calm, DEADLINE, type Deadline, type Stall } from './availability.ts'
+import { LiveCluster } from './liveCluster.ts'
+import { type Plan, traceOf } from './plan.ts'
+import { playPlan } from './playPlan.ts'
+import { Recorder, type Violation } from './recorder.ts'
+import { RetryingClients } from './retryingClients.ts'
+import { shrinkPlan } from './shrinkPlan.ts'
+
+export interface Counterexample extends Violation {
+  readonly trace: readonly Choice[]
+  /** Set if the failure happens only when handlers change their state in place, so the trace can't show it. */
+  readonly isInPlaceOnly: boolean
+}
+
+/** The number of steps that shrinking may play. */
+const SHRINK_STEPS = 60_000
+/** Enough to recognize most stalls, at a fraction of the cost. The result is confirmed with the real deadline. */
+const SHORT_DEADLINE: Deadline = { ms: 1500, steps: 600 }
+/** The number of steps of an unavailable period that a trace shows. */
+const SHOWN_STEPS = 16
+
+/** The outcome of playing a plan. `ending` has the steps of an unavailable period. */
+interface Failed extends Violation {
+  readonly plan: Plan
+  readonly ending: Plan
+}
+
+/** Shrinks the failure of the run that `recorder` holds. That is its violation, unless there is a `stall`. */
+export function counterexampleOf(
+  recorder: Recorder,
+  stall: Stall | null,
+  duplicates: boolean,
+): Counterexample {
+  const { model, isInPlace } = recorder
+  const failure = stall ?? recorder.violation!
+  const plan = recorder.plan.slice(0, stall?.from)
+  let steps = 0
+  const play = (candidate: Plan, inPlace: boolean, deadline = DEADLINE): Failed | null => {
+    const again = new Recorder(model, inPlace, drawFor(model))
+    playPlan(again, candidate, duplicates)
+    const failed = stall === null ? violationIn(again) : stallAfter(again, stall, duplicates, deadline)
+    steps += again.plan.length + model.cluster.names.length
+    return failed !== null && isSameFailure(failed, failure) ? failed : null
+  }
+  const shrunk = (inPlace: boolean, deadline: Deadline): Plan => {
+    const limit = steps + (inPlace ? SHRINK_STEPS : SHRINK_STEPS / 4)
+    const attempt = (candidate: Plan): Plan | null => play(candidate, inPlace, deadline)?.plan ?? null
+    return shrinkPlan(plan, attempt, () => steps < limit)
+  }
+
+  if (stall !== null) {
+    const failed =
+      play(shrunk(isInPlace, SHORT_DEADLINE), isInPlace) ?? play(shrunk(isInPlace, DEADLINE), isInPlace)
+    const { why, ...found } = failed ?? { why: stall.why, plan, ending: recorder.plan.slice(plan.length) }
+    return { property: stall.property, why, trace: withEnding(model, found, stall), isInPlaceOnly: false }
+  }
+  const shortest = shrunk(isInPlace, DEADLINE)
+  const copying = play(shortest, false) ?? (play(plan, false) && play(shrunk(false, DEADLINE), false))
+  const { property, why, plan: found } = copying ?? play(shortest, isInPlace) ?? { ...failure, plan }
+  const trace = timedIfNeeded(model, found, property)
+  return { property, why, trace, isInPlaceOnly: copying === null && isInPlace }
+}
+
+/** An error in another handler is probably another bug. Its message starts with the handler's name. */
+function isSameFailure(a: Violation, b: Violation): boolean {
+  const handlerOf = ({ why }: Violation): string | undefined => why.replace(/^in /, '').split(/[ :]/, 1)[0]
+  return a.property === b.property && (a.property !== NO_THROW || handlerOf(a) === handlerOf(b))
+}
+
+function drawFor({ options }: Model): (arity: number) => number {
+  const random = randomStream(options.seed, 'replayed picks')
+  return (arity) => random.integer(0, arity - 1)
+}
+
+function violationIn({ violation, plan }: Recorder): Failed | null {
+  return violation && { ...violation, plan, ending: [] }
+}
+
+/** Retries the stalled request after the recorder's steps. The messages that they left in flight are lost. */
+function stallAfter(
+  recorder: Recorder,
+  { request, absent }: Stall,
+  resends: boolean,
+  deadline: Deadline,
+): Failed | null {
+  const plan = recorder.plan.slice()
+  recorder.sent = []
+  const clients = new RetryingClients(new LiveCluster(recorder), resends)
+  clients.persist()
+  calm(clients.cluster, absent)
+  clients.resume(request, clients.cluster.names.find((name) => !absent.includes(name))!)
+  const stall = awaitResults(clients, absent, deadline)
+  return stall && { property: stall.property, why: stall.why, plan, ending: recorder.plan.slice(plan.length) }
+}
+
+/** Returns the trace of a plan, and as much of the start of its unavailable period as can be replayed. */
+function withEnding(
+  model: Model,
+  { plan, ending }: Omit<Failed, keyof Violation>,
+  { absent }: Stall,
+): Choice[] {
+  const links = linksBetween([absent, model.cluster.names.filter((name) => !absent.includes(name))])
+  const cut: Choice[] = links.length > 0 ? [{ kind: 'cut', links }] : []
+  const shown = ending.filter(({ choice }) => choice.kind !== 'wait').slice(0, SHOWN_STEPS)
+  return possiblePart(model, [...timedTrace(plan), ...cut, ...traceOf(shown)])
+}
+
+/** Leaves the times out unless the failure depends on them, which keeps the token short. */
+function timedIfNeeded(model: Model, plan: Plan, property: string): Choice[] {
+  const trace = traceOf(plan)
+  const { worlds, moments, stopped } = replay(model, begin(model).world, trace)
+  if (stopped === null && judgeOf(model, property).here(worlds.at(-1)!, moments.at(-1) ?? null) !== null)
+    return trace
+  return possiblePart(model, timedTrace(plan))
+}
+
+/** In a plan, a delivery without a time happens at once. In a trace, it would wait for the network's delay. */
+export function timedTrace(plan: Plan): Choice[] {
+  return traceOf(plan).map((choice) => (choice.kind === 'deliver' ? { atUs: 0, ...choice } : choice))
+}
+
+function possiblePart(model: Model, trace: readonly Choice[]): Choice[] {
+  let { world } = begin(model)
+  return trace.filter((choice) => {
+    const applied = apply(model, world, choice)
+    if (applied.kind === 'applied') world = applied.world
+    return applied.kind === 'applied'
+  })
+}

@@ -1,0 +1,56 @@
+/** The ways in which an episode divides a cluster. */
+import type { RandomStream } from '../../base/random.ts'
+import { linksBetween } from '../../world/choice.ts'
+import { linkText } from '../../world/world.ts'
+import type { LiveCluster } from './liveCluster.ts'
+
+/**
+ * - `cut`, `slow` and `crash` take a minority away. `slow` delivers its messages afterward.
+ * - `relay` is a cut that ends a few steps after the election, so leaders follow each other with work half done.
+ * - `pause` stops the minority's processes, and resumes them while they still can't reach the others.
+ * - `oneWay` cuts the minority's links in one direction.
+ * - `bridge` leaves one node in touch with two sides, each of which has a majority with it.
+ * - `race` is a bridge that holds all messages back until both sides have timed out.
+ */
+export type Fault = 'none' | 'cut' | 'slow' | 'crash' | 'relay' | 'pause' | 'oneWay' | 'bridge' | 'race'
+
+export interface Episode {
+  readonly fault: Fault
+  /** A largest minority, and a node outside it. */
+  readonly outsiders: readonly string[]
+  readonly bridge: string
+}
+
+/** Puts `target` among the outsiders. In a race it is the bridge, because the two sides need to time out. */
+export function drawEpisode(
+  fault: Fault,
+  names: readonly string[],
+  target: string | null,
+  random: RandomStream,
+): Episode {
+  const size = (names.length - 1) >> 1
+  const isBridge = fault === 'race' || size === 0
+  const outsiders = new Set(target === null || isBridge ? [] : [target])
+  while (outsiders.size < size) outsiders.add(random.choose(names.filter((name) => name !== target)))
+  const others = names.filter((name) => !outsiders.has(name))
+  return { fault, outsiders: [...outsiders], bridge: isBridge && target ? target : random.choose(others) }
+}
+
+export function inject(
+  cluster: LiveCluster,
+  { fault, outsiders, bridge }: Episode,
+  random: RandomStream,
+): void {
+  const others = cluster.names.filter((name) => !outsiders.includes(name))
+  if (fault === 'cut' || fault === 'relay') cluster.cut(linksBetween([outsiders, others]))
+  if (fault === 'slow') cluster.slow(linksBetween([outsiders, others]))
+  if (fault === 'crash') for (const node of outsiders) cluster.crash(node, random.integer(0, 3))
+  if (fault === 'pause') for (const node of outsiders) cluster.pause(node)
+  if (fault === 'pause' || fault === 'oneWay') {
+    const [from, to] = fault === 'pause' || random.chance(0.5) ? [outsiders, others] : [others, outsiders]
+    cluster.cut(from.flatMap((sender) => to.map((receiver) => linkText(sender, receiver))))
+  }
+  if (fault === 'bridge' || fault === 'race')
+    cluster.cut(linksBetween([outsiders, others.filter((name) => name !== bridge)]))
+  if (fault === 'race') cluster.slow(linksBetween(cluster.names.map((name) => [name])))
+}

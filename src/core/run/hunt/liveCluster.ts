@@ -1,0 +1,151 @@
+/** Runs a cluster in time order, on a network that can be partitioned and whose nodes can be paused. */
+import { type Choice, parcelOf } from '../../world/choice.ts'
+import type { StepRecord } from '../../world/draft.ts'
+import { firstToFire } from '../../world/timers.ts'
+import { linkText, type Timer } from '../../world/world.ts'
+import { DueHeap, type HeapEntry } from '../simulate/dueHeap.ts'
+import type { Origin } from './plan.ts'
+import type { Recorder, SentMessage } from './recorder.ts'
+
+type InFlight = HeapEntry & { readonly message: SentMessage }
+
+export class LiveCluster {
+  readonly names: readonly string[]
+  /** Returns the extra delay of each copy of a message that will arrive. An empty list loses the message. */
+  route: ((message: SentMessage, step: StepRecord | null) => readonly number[]) | null = null
+  /** Called after every step. */
+  observe: ((step: StepRecord) => void) | null = null
+  /** The nodes whose timers are running late. They still handle messages. */
+  late: readonly string[] = []
+  readonly #wire = new DueHeap<InFlight>()
+  readonly #cut = new Set<string>()
+  readonly #paused = new Set<string>()
+  /** The messages that wait for a paused node or a slow link. */
+  #held: SentMessage[] = []
+  #slow = new Set<string>()
+  #order = 0
+
+  constructor(readonly recorder: Recorder) {
+    this.names = recorder.model.cluster.names
+    this.#post(null)
+  }
+
+  get timeUs(): number {
+    return this.recorder.world.timeUs
+  }
+
+  isNode(name: string): boolean {
+    return Object.hasOwn(this.recorder.world.nodes, name)
+  }
+
+  isUp(node: string): boolean {
+    return this.recorder.world.nodes[node]!.up
+  }
+
+  take(choice: Choice, origin: Origin | null = null): StepRecord | null {
+    const step = this.recorder.take(choice, origin)
+    if (step === null) return null
+    this.#post(step)
+    this.observe?.(step)
+    return step
+  }
+
+  /** Takes the next step that is due by `untilUs`. If there is none, advances to that time and returns null. */
+  next(untilUs: number): StepRecord | null {
+    while (this.recorder.violation === null) {
+      const [arrival, alarm] = [this.#wire.first(), this.#firstAlarm()]
+      const isAlarm = alarm !== null && (arrival === undefined || alarm.timer.dueUs < arrival.dueUs)
+      const dueUs = isAlarm ? alarm.timer.dueUs : (arrival?.dueUs ?? Number.POSITIVE_INFINITY)
+      this.recorder.advance(Math.min(dueUs, untilUs))
+      if (dueUs > untilUs) break
+      const step = isAlarm ? this.#fire(alarm.node, alarm.timer) : this.#arrive(this.#wire.pop()!.message)
+      if (step !== null) return step
+    }
+    return null
+  }
+
+  /** Delivers a message now, even one that has arrived before. Returns null if its receiver isn't running. */
+  deliver({ envelope, origin }: SentMessage): StepRecord | null {
+    if (this.#paused.has(envelope.to)) return null
+    return this.take({ kind: 'deliver', parcel: parcelOf(envelope), atUs: this.timeUs }, origin)
+  }
+
+  /** Loses every message on these links. */
+  cut(links: readonly string[]): void {
+    for (const link of links) this.#cut.add(link)
+  }
+
+  /** Holds back every message on these links. */
+  slow(links: readonly string[]): void {
+    this.#slow = new Set([...this.#slow, ...links])
+  }
+
+  /** Stops a node's process. Its clock keeps running. */
+  pause(node: string): void {
+    this.#paused.add(node)
+  }
+
+  /** Resumes the paused nodes, and lets each held message arrive after `delayUs()`. Cut links stay cut. */
+  release(delayUs: () => number = () => 0): void {
+    this.#paused.clear()
+    this.#slow.clear()
+    for (const message of this.#held) this.#schedule(message, this.timeUs + delayUs())
+    this.#held = []
+  }
+
+  /** Ends every fault. */
+  repair(): void {
+    this.#cut.clear()
+    this.late = []
+    this.release()
+    for (const node of this.names) this.restart(node)
+  }
+
+  /** Cuts a node's power. `disk` selects the image that survives, counting from the one that loses most. */
+  crash(node: string, disk = 0): void {
+    const images = this.recorder.world.nodes[node]!.disk.survivors.length
+    this.take({ kind: 'crash', node, disk: disk % images })
+  }
+
+  restart(node: string): void {
+    if (this.isUp(node)) return
+    // Unlike a delivery, a restart has no time of its own.
+    this.take({ kind: 'wait', untilUs: this.timeUs })
+    this.take({ kind: 'restart', node })
+  }
+
+  #arrive(message: SentMessage): StepRecord | null {
+    const { from, to } = message.envelope
+    const link = this.#cut.size + this.#slow.size > 0 ? linkText(from, to) : ''
+    if (this.#cut.has(link)) return null
+    if (!this.#paused.has(to) && !this.#slow.has(link)) return this.deliver(message)
+    this.#held.push(message)
+    return null
+  }
+
+  #fire(node: string, { timer, arg, dueUs }: Timer): StepRecord | null {
+    return this.take({ kind: 'fire', node, timer, arg, ...(dueUs < this.timeUs && { atUs: this.timeUs }) })
+  }
+
+  #firstAlarm(): { readonly node: string; readonly timer: Timer } | null {
+    let first: { readonly node: string; readonly timer: Timer } | null = null
+    for (const node of this.names) {
+      const timer = firstToFire(this.recorder.world.nodes[node]!.timers)
+      if (timer === undefined || this.#paused.has(node) || this.late.includes(node)) continue
+      if (first === null || timer.dueUs < first.timer.dueUs) first = { node, timer }
+    }
+    return first
+  }
+
+  #post(step: StepRecord | null): void {
+    for (const message of this.recorder.sent)
+      for (const delayUs of this.route?.(message, step) ?? ON_TIME)
+        this.#schedule(message, message.envelope.dueUs + delayUs)
+  }
+
+  #schedule(message: SentMessage, dueUs: number): void {
+    this.#wire.push({ message, dueUs, order: this.#order++, place: -1 })
+  }
+}
+
+export const ON_TIME: readonly number[] = [0]

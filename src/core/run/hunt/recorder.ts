@@ -1,0 +1,130 @@
+/** Takes the steps of one run, checks the invariants after each, and records them as a plan. */
+import { inPlaceTwin } from '../../node/inPlace.ts'
+import type { Effect } from '../../node/node.ts'
+import { run, type StepResult } from '../../node/step.ts'
+import { type Stepping, sharedStateStepping, stepSharedTwice } from '../../node/stepStrategies.ts'
+import { begin } from '../../world/apply.ts'
+import type { Choice, HandlerPath, Parcel } from '../../world/choice.ts'
+import type { StepRecord } from '../../world/draft.ts'
+import type { Model } from '../../world/model.ts'
+import type { Envelope, World } from '../../world/world.ts'
+import { NO_THROW } from '../judgeRun.ts'
+import { MutableWorld } from '../simulate/mutableWorld.ts'
+import { BOOT, isEventful, type Origin, type PlannedStep } from './plan.ts'
+
+export interface Violation {
+  readonly property: string
+  readonly why: string
+}
+
+/** Chooses a point at which to crash a handler, given the effects that it is about to have. */
+export type CrashAim = (effects: readonly Effect[]) => HandlerPath['crash']
+
+export interface SentMessage {
+  readonly envelope: Envelope
+  readonly origin: Origin
+}
+
+/** A world without a network. The caller keeps the messages, and may deliver one any number of times. */
+class OpenWorld extends MutableWorld {
+  override put(): void {}
+
+  override remove(): void {}
+
+  override find(parcel: Parcel): Envelope {
+    const { from, to, body, op } = parcel
+    return { from, to, body, op, id: 0, sentUs: this.timeUs, dueUs: this.timeUs }
+  }
+}
+
+export class Recorder {
+  readonly plan: PlannedStep[] = []
+  /** The first violation, after which no more steps are taken. */
+  violation: Violation | null = null
+  /** The messages that the latest step sent, or those of the first boot. */
+  sent: readonly SentMessage[]
+  aimCrash: CrashAim | null = null
+  readonly isInPlace: boolean
+  readonly #world: OpenWorld
+  #folds: World['folds']
+  /** The engine reads a step's crash point only after its handler has run, so it can still be set then. */
+  #choice: Choice & { crash?: HandlerPath['crash'] } = { kind: 'heal' }
+
+  /** `draw` chooses the index for each `ctx.pick`. With `inPlace`, the nodes that have twins use them. */
+  constructor(
+    readonly model: Model,
+    inPlace: boolean,
+    draw: (arity: number) => number,
+  ) {
+    const twins = inPlace ? withTwins(model) : null
+    this.isInPlace = twins !== null
+    const { world, moments } = begin(twins ?? model)
+    const stepping: Stepping = {
+      hold: twins === null ? sharedStateStepping().hold : (state) => state,
+      step: (input) => {
+        const result = twins === null ? stepSharedTwice(input) : (run(input, (same) => same) as StepResult)
+        const crash = result.kind === 'done' ? this.aimCrash?.(result.effects) : undefined
+        if (crash !== undefined) this.#choice.crash = crash
+        return result
+      },
+    }
+    this.#world = new OpenWorld(twins ?? model, world, stepping, draw)
+    this.#folds = world.folds
+    this.sent = withOrigins(world.wire, BOOT)
+    for (const moment of moments) this.#judge(moment)
+  }
+
+  get world(): Pick<World, 'timeUs' | 'nodes' | 'clients'> {
+    return this.#world.world
+  }
+
+  /** Takes a step. Returns null if it is impossible or the run has already failed. */
+  take(choice: Choice, origin: Origin | null = null, id = this.plan.length): StepRecord | null {
+    if (this.violation !== null) return null
+    this.#choice = { ...choice }
+    const step = this.#world.take(this.#choice)?.toRecord()
+    if (step === undefined) return null
+    this.plan.push({ id, choice: step.choice, origin, isEventful: isEventful(step) })
+    this.sent = withOrigins(step.sent, id)
+    this.#judge(step)
+    return step
+  }
+
+  /** Lets time pass without recording a step. */
+  advance(toUs: number): void {
+    this.#world.advance(toUs)
+  }
+
+  #judge({ threw }: StepRecord): void {
+    if (threw !== null) this.violation ??= { property: NO_THROW, why: threw.message }
+    const { folds } = this.#world
+    if (folds === this.#folds) return
+    for (const [i, { name, judge }] of this.model.properties.entries()) {
+      // A plan doesn't record losses and partitions, so a property that they excuse can't be judged.
+      if (folds[i] === this.#folds[i] || judge.kind !== 'always' || judge.excused !== undefined) continue
+      const why = judge.broken(folds[i]!, this.model.cluster)
+      if (why !== null) this.violation ??= { property: name, why }
+    }
+    this.#folds = folds
+  }
+}
+
+/** Returns the model with each node replaced by its in-place twin, or null unless every node has one. */
+function withTwins(model: Model): Model | null {
+  const nodes = Object.entries(model.nodes).map(([name, node]) => [name, inPlaceTwin(node)] as const)
+  if (nodes.some(([, twin]) => twin === null)) return null
+  return { ...model, nodes: Object.fromEntries(nodes) as Model['nodes'] }
+}
+
+function withOrigins(sent: readonly Envelope[], step: number): readonly SentMessage[] {
+  return sent.map((envelope, i) => {
+    let nth = 0
+    for (let j = 0; j < i; j++) if (isSameKind(sent[j]!, envelope)) nth++
+    return { envelope, origin: { step, nth } }
+  })
+}
+
+/** Returns whether two messages have the same sender, receiver and type. */
+export function isSameKind(a: Parcel, b: Parcel): boolean {
+  return a.to === b.to && a.from === b.from && a.body.type === b.body.type
+}

@@ -1,0 +1,23 @@
+/** Describes the requests and the promises of the service that a hunt tests. */
+import type { RandomStream } from '../../base/random.ts'
+import type { Body } from '../../node/node.ts'
+
+/** The requests of one run. The clients add the fields `client` and `seq`. */
+export interface Workload {
+  /** Returns the next request. */
+  next(): Body
+  /** Requests that change nothing and together reveal the whole state. */
+  readonly reads: readonly Body[]
+}
+
+export interface Service {
+  /** Returns the requests of one run. Vary their kinds from run to run. */
+  workload(random: RandomStream): Workload
+  /**
+   * Whether the service deduplicates requests. If it doesn't, no message is duplicated, and a client gives up
+   * at a timeout. Default: true.
+   */
+  readonly deduplicates?: boolean
+  /** The nodes without which the service may be unavailable. By default, any majority must be enough. */
+  readonly needs?: readonly string[]
+}

@@ -1,0 +1,105 @@
+/** The public `hunted` function, which tests a replicated service from outside, under aimed faults. */
+import { type RandomStream, randomStream } from '../core/base/random.ts'
+import type { Bound } from '../core/base/verdict.ts'
+import { AVAILABLE } from '../core/run/hunt/availability.ts'
+import { type Hunt, hunt } from '../core/run/hunt/hunt.ts'
+import type { Service } from '../core/run/hunt/workload.ts'
+import type { Model } from '../core/world/model.ts'
+import { currentRun } from './kit/checkRun.ts'
+import { huntFailure } from './kit/huntFailure.ts'
+import type { DriverResult } from './kit/matchers.ts'
+import { placeIn } from './options.ts'
+import { amount, callback, fields, flag, listOf, nodeName, type Shapes } from './shapes.ts'
+
+export interface HuntedOptions extends Service {
+  /** The number of runs. Default: 100. */
+  readonly runs?: number
+  /** The number of steps after which no further run starts, so that a talkative service takes no longer. */
+  readonly steps?: number
+  /** The number of the first run. Two hunts play the same runs unless this differs. Default: 0. */
+  readonly firstRun?: number
+}
+
+const huntedOptions = fields({
+  workload: callback,
+  deduplicates: flag,
+  needs: listOf(nodeName),
+  runs: amount,
+  steps: amount,
+  firstRun: amount,
+} satisfies Shapes<HuntedOptions>)
+
+const FAULTS = ['clients that retry', 'partitions, pauses and crashes aimed at the leader', 'old messages']
+/** The factor by which a deep check multiplies the number of runs. */
+const DEEP_RUNS = 20
+/** One run in this many copies the state and repeats each handler, which reveals nondeterminism. */
+const COPYING_RUNS = 100
+/** After a failure that is longer than `EASY_STEPS`, the hunt goes on for a while to find a shorter one. */
+const EASY_STEPS = 500
+const EXTRA_STEPS = 12_000
+
+/**
+ * Tests a service whose clients retry: `assertHolds(hunted(model, { workload }))`. Every invariant must hold,
+ * no handler may throw, and every request must get a result once a majority is connected. A failure is shrunk.
+ * To vary the cluster, pass a function that makes each run's model from random numbers.
+ */
+export function hunted(
+  model: Model | ((random: RandomStream) => Model),
+  options: HuntedOptions,
+): DriverResult {
+  const checkRun = currentRun()
+  const scale = checkRun.request.deep ? DEEP_RUNS : 1
+  const { runs = 100, steps = Number.POSITIVE_INFINITY, firstRun = 0, deduplicates = true } = options ?? {}
+  const modelOf = (n: number): Model => {
+    const seed = checkRun.request.seed * 1_000_003 + firstRun + n
+    const given = typeof model === 'function' ? model(randomStream(seed, 'model')) : model
+    return { ...given, options: { ...given.options, seed } }
+  }
+  const first = modelOf(0)
+  validate(first, options)
+  if (checkRun.isReplay) for (let n = 0; n < runs * DEEP_RUNS; n++) checkRun.matchStoryModel(modelOf(n))
+
+  const boundOf = (played: number): Bound => ({ driver: 'simulate', runs: played, budgets: FAULTS })
+  let [played, taken, maxSteps] = [0, 0, steps * scale]
+  let best: Hunt | null = null
+  for (; played < runs * scale && taken < maxSteps && checkRun.fuelStop === null; played++) {
+    const run = hunt(modelOf(played), options, played % COPYING_RUNS !== 1)
+    taken += run.recorder.plan.length
+    if (run.stall === null && run.recorder.violation === null) continue
+    if (best === null) maxSteps = taken + EXTRA_STEPS
+    if (best === null || difficultyOf(run) < difficultyOf(best)) best = run
+    if (difficultyOf(best) < EASY_STEPS) maxSteps = 0
+  }
+  if (best !== null) {
+    const failure = huntFailure(best.recorder, best.stall, deduplicates)
+    // What the answer logged belongs to all the runs, and the report shows only the shrunk one.
+    checkRun.takeLog()
+    const { property, happened: why, story } = failure
+    const verdict = { kind: 'broken', property, why, trace: story.trace, bound: boundOf(played) } as const
+    return { model: story.model, failure, verdicts: [verdict] }
+  }
+  const judged = first.properties.filter(
+    ({ judge }) => judge.kind === 'always' && judge.excused === undefined,
+  )
+  const names = [...judged.map(({ name }) => name), AVAILABLE]
+  return {
+    model: first,
+    verdicts: names.map((property) => ({ kind: 'held', property, bound: boundOf(played) })),
+  }
+}
+
+/** A short run shrinks best, and a violation points to its cause more directly than a stall does. */
+function difficultyOf({ recorder, stall }: Hunt): number {
+  return stall === null ? recorder.plan.length : 2000 + stall.from
+}
+
+function validate(model: Model, options: HuntedOptions): void {
+  huntedOptions(options, placeIn('hunted', model))
+  if (options.workload === undefined)
+    throw new TypeError('hunted: "workload" is missing. It returns the requests of one run: { next, reads }.')
+  if (options.runs === 0 || options.steps === 0) throw new RangeError('hunted: it needs at least one run.')
+  if (model.options.wire !== 'bag' || model.options.refusals !== 'consume')
+    throw new TypeError(
+      "hunted: it reorders and loses messages, so it needs wire: 'bag' and refusals: 'consume'.",
+    )
+}

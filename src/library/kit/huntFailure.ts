@@ -1,0 +1,43 @@
+/** Describes the failure of a run with live clients, after shrinking it. */
+import { AVAILABLE, DEADLINE, type Stall } from '../../core/run/hunt/availability.ts'
+import { counterexampleOf } from '../../core/run/hunt/counterexample.ts'
+import type { Recorder } from '../../core/run/hunt/recorder.ts'
+import { replay } from '../../core/run/replay.ts'
+import { begin } from '../../core/world/apply.ts'
+import { type CheckFailure, handlerFailure } from './checkFailure.ts'
+import { currentRun } from './checkRun.ts'
+
+const IN_PLACE =
+  "this happens when handlers change their state in place, as on a real server, but not when the state is copied between them, as in this trace. Look for an object that two parts of the state share, code that relies on a Map's order, or ctx.refuse()"
+
+export function huntFailure(
+  recorder: Recorder,
+  stall: Stall | null,
+  duplicates: boolean,
+): CheckFailure & Required<Pick<CheckFailure, 'property' | 'story'>> {
+  const { model } = recorder
+  // An answer that has run out of fuel can't run again, so there is nothing to shrink or to replay.
+  const endless = (): boolean => currentRun().fuelStop !== null
+  const {
+    property,
+    why: happened,
+    trace,
+    isInPlaceOnly,
+  } = endless()
+    ? { ...(stall ?? recorder.violation!), trace: [], isInPlaceOnly: false }
+    : counterexampleOf(recorder, stall, duplicates)
+  const found = { verdict: 'failed', happened, property, story: { model, trace } } as const
+  if (endless()) return { ...found, story: { model, trace: [] } }
+  if (isInPlaceOnly) return { ...found, why: IN_PLACE }
+  if (property === AVAILABLE)
+    return {
+      ...found,
+      why: `a client that retries must get a result within ${DEADLINE.ms / 1000} s. The trace shows what led up to that period, and how it began`,
+    }
+  const first = begin(model)
+  const last = trace.length === 0 ? first.moments : replay(model, first.world, trace).moments.slice(-1)
+  const threw = last.find((step) => step.threw !== null)?.threw
+  if (threw) return { ...found, ...handlerFailure(model, trace, threw) }
+  const says = model.properties.find(({ name }) => name === property)?.says
+  return says ? { ...found, why: says } : found
+}
