@@ -1,0 +1,76 @@
+/** The checks that play random runs under aimed faults. They find most bugs, and take most of the time. */
+import { hunted } from 'splitbrain/checks'
+import { expect, test } from 'vitest'
+import { randomClusters } from './cluster.ts'
+import { workload } from './workload.ts'
+
+const WHY = 'clients rely on every result that they have received'
+
+const HINT_FOR = {
+  Available:
+    'Find the message or timer that everyone is waiting for. A message can be lost and a restart cancels all timers, so something has to send it or arm it again.',
+  SameOrder:
+    'Find the step at which each of the two entries came to count as committed. Was a majority holding it durably, under the same leader?',
+  NoThrow: 'The trace shows how the state that this line assumes to be impossible came about.',
+}
+
+/** A step is one message, timer or fault. Counting steps, and not runs, gives every design the same time. */
+export function randomRuns(stage: number): void {
+  test('stays linearizable on one server that crashes', {
+    meta: {
+      rung: 3,
+      points: 2,
+      expected: 'every result fits one order of the requests, wherever the power fails',
+      why: WHY,
+      hintFor: HINT_FOR,
+      hints: [
+        'Look at what the disk holds after each crash. Was anything acknowledged, or shown to a reader, before it was synced?',
+        'A crash can separate two writes, even if one sync follows both. Put what belongs together in one record or one key.',
+        "The last record of a log may be torn. Check ctx.disk.torn in start, and truncate it so that it doesn't end up in the middle.",
+        ...(stage > 1
+          ? ["A duplicate can arrive after the client's later requests, so compare seq with <=, not ===."]
+          : []),
+      ],
+    },
+  }, () => {
+    const options = { workload, runs: 1000, steps: stage < 3 ? 40_000 : 15_000, deduplicates: stage > 1 }
+    expect(hunted(randomClusters([1]), options)).toHold()
+  })
+  if (stage < 3) return
+
+  const series = [
+    ['three servers', 3, 70_000],
+    ['five servers', 5, 70_000],
+    ['three servers, in a longer search', 3, 90_000],
+  ] as const
+  for (const [i, [name, servers, steps]] of series.entries())
+    test(`stays linearizable and available on ${name}`, {
+      meta: {
+        rung: 3,
+        points: 3,
+        expected: `under partitions, pauses, crashes and old messages, every result fits one order of the requests, and ${stage < 4 ? 'a majority with n1' : 'any majority'} serves clients`,
+        why: WHY,
+        hintFor: HINT_FOR,
+        hints: [
+          'The trace is shrunk, so nearly every step matters. For each crash, ask what the server forgot. For each late or repeated message, ask why it was believed.',
+          'Everything that a message promises must be synced before the message is sent.',
+          'A reply counts only for the leader, the round and the entries that it answers, and only once for each server.',
+          ...(stage < 4
+            ? []
+            : [
+                "If you have a log, output { type: 'apply', index, id } for each entry to see where two servers first disagree.",
+              ]),
+        ],
+      },
+    }, () => {
+      const needs = stage < 4 ? ['n1'] : []
+      const options = {
+        workload,
+        needs,
+        runs: 1000,
+        firstRun: 100_000 * (i + 1),
+        steps: stage < 4 ? steps / 2 : steps,
+      }
+      expect(hunted(randomClusters([servers]), options)).toHold()
+    })
+}

@@ -1,0 +1,23 @@
+/** Lists the checks of each stage. A stage repeats the earlier ones' checks, on the largest cluster so far. */
+import { scenariosOn } from 'splitbrain/checks'
+import { storeProtocol } from './cluster.ts'
+import { boundedDisk, catchingUp, diskFreeReads, speed } from './costs.ts'
+import { randomRuns } from './randomRuns.ts'
+import { failover, majorityOnDisk, missingFollowers } from './replication.ts'
+import { everyRequest, powerCuts, retries } from './requests.ts'
+
+export function declareStage(stage: number, id: string): void {
+  scenariosOn(() => [storeProtocol(id, stage < 3 ? 1 : 3)])
+  const sizes = stage < 3 ? [1] : [1, 3]
+  everyRequest(sizes)
+  powerCuts(sizes)
+  if (stage >= 2) retries(sizes)
+  if (stage >= 3) majorityOnDisk()
+  if (stage >= 3) missingFollowers()
+  if (stage >= 4) failover()
+  if (stage >= 5) diskFreeReads()
+  if (stage >= 6) boundedDisk()
+  if (stage >= 6) catchingUp()
+  if (stage >= 7) speed()
+  randomRuns(stage)
+}

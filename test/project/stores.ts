@@ -1,0 +1,72 @@
+/** Assembles stores for the tests of the final project, and checks them. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { applyDiff } from '../../src/exercises/audit/applyDiff.ts'
+import { readAnswerEntries } from '../../src/exercises/audit/readAnswerEntries.ts'
+import { type CheckOptions, checkExercise } from '../../src/exercises/check/checker.ts'
+import type { CheckReport } from '../../src/exercises/format/exercise.ts'
+import { loadExercise } from '../../src/exercises/format/loadExercise.ts'
+import {
+  PROJECT_FOLDER,
+  type StoreCode,
+  stageFolders,
+  storeFiles,
+} from '../../src/exercises/format/project.ts'
+import type { SourceFile } from '../../src/exercises/format/solution.ts'
+
+export const stage = (n: number) => loadExercise(stageFolders()[n - 1]!.folder)
+
+export function storeSource(code: StoreCode): readonly SourceFile[] {
+  return [...storeFiles(code)]
+    .filter(([name]) => name.endsWith('.ts'))
+    .map(([name, path]) => ({ name, text: readFileSync(path, 'utf8') }))
+}
+
+/** Returns one of the small stores in `designs`. */
+export function designSource(name: string): readonly SourceFile[] {
+  const text = readFileSync(join(import.meta.dirname, 'designs', `${name}.ts`), 'utf8')
+  return storeSource('start').map((file) => (file.name === 'start.ts' ? { ...file, text } : file))
+}
+
+/** Returns the planted bugs of both reference stores. */
+export function plantedBugs() {
+  return (['raft', 'paxos'] as const).flatMap((code) => {
+    const markdown = readFileSync(join(PROJECT_FOLDER, 'wrong', `${code}.md`), 'utf8')
+    const { entries, problems } = readAnswerEntries(markdown, 'wrong')
+    if (problems.length > 0) throw new Error(`${code}.md:${problems[0]!.line}: ${problems[0]!.message}`)
+    return entries.map(({ name, check, diff }) => ({
+      name: `${code}/${name}`,
+      check: check!,
+      source: () => applyDiff(storeSource(code), diff),
+    }))
+  })
+}
+
+export async function withStore<T>(
+  files: readonly SourceFile[],
+  use: (entry: string) => Promise<T>,
+): Promise<T> {
+  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-store-'))
+  try {
+    for (const { name, text } of files) writeFileSync(join(folder, name), text)
+    return await use(join(folder, 'start.ts'))
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+export function checkStore(
+  files: readonly SourceFile[],
+  n: number,
+  options: CheckOptions = {},
+): Promise<CheckReport> {
+  return withStore(files, (entry) => checkExercise(stage(n), entry, { types: false, ...options }))
+}
+
+/** Returns the checks that didn't pass, each with what happened. */
+export function failures({ problem, checks }: CheckReport): readonly string[] {
+  if (problem !== null) return [problem.message]
+  const failed = checks.filter(({ verdict }) => verdict !== 'passed' && verdict !== 'skipped')
+  return failed.map(({ name, happened }) => `${name}: ${happened}`)
+}
