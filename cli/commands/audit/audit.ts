@@ -37,6 +37,7 @@ import {
   runLessons,
 } from './auditLessons.ts'
 import { linkedLessons } from './linkedLessons.ts'
+import { recordRewordings } from './recordRewordings.ts'
 
 /**
  * The worker pool. Most of the time is spent starting processes, so adding more than two workers only slows
@@ -54,10 +55,16 @@ export const audit: CliCommand = {
     ['--update', 'record the output of each cell in the lesson file; review the diff afterward'],
     ['--mutate', 'mutate the solution, and list the mutants that no check detects'],
     ['--write <name>', 'print this wrong or right answer as a complete file, which check can run'],
+    [
+      '--reworded <before>',
+      'record that only the wording of the checks has changed since an earlier copy of the course, or since a version, so that stored results and old names stay valid',
+    ],
     ['--json', 'print JSON'],
   ],
   async run(io, [id], options) {
     distrustBuiltIns()
+    if (typeof options['reworded'] === 'string')
+      return recordRewordings(io, loadNamed(id), options['reworded'], options)
     if (typeof options['write'] === 'string') return writeAnswer(exercisesNamed(id), options['write'], io)
     if (options['mutate'] === true) return mutateAll(exercisesNamed(id), io, options['json'] === true)
     const updates = options['update'] === true
@@ -112,13 +119,17 @@ function tryToFind<T>(find: () => T): T | UsageProblem {
 }
 
 function exercisesNamed(name: string | undefined): readonly Exercise[] {
+  return loadNamed(name).map(withPrivateChecks)
+}
+
+function loadNamed(name: string | undefined): readonly Exercise[] {
   const own = join(currentCourse().folder, 'exercises')
   const all = listExercises()
   const chosen =
     name === undefined
       ? all.filter(({ folder }) => dirname(folder) === own)
       : [findByName(all, name, 'exercise')]
-  return chosen.map(({ folder }) => withPrivateChecks(loadExercise(folder)))
+  return chosen.map(({ folder }) => loadExercise(folder))
 }
 
 /** Validates the lesson files and runs the lessons that parse. */

@@ -8,6 +8,7 @@ import { versionedFiles } from '../../../src/exercises/format/checksVersion.ts'
 import { EXERCISES, exerciseFolders, SHARED } from '../../../src/exercises/format/exerciseFolders.ts'
 import { loadExercise } from '../../../src/exercises/format/loadExercise.ts'
 import { PRIVATE_CHECKS } from '../../../src/exercises/format/privateChecks.ts'
+import { renamesFile } from '../../../src/exercises/format/renames.ts'
 import { solutionFiles } from '../../../src/exercises/format/solution.ts'
 import { readCourseFile } from '../../../src/host/files/courseFiles.ts'
 import { programName } from '../../../src/host/files/programName.ts'
@@ -34,6 +35,7 @@ export function newVariant(io: Io, word: string): number {
     ...['task.md', ...scenarios].map((name) => join(folder, name)),
     ...[...startFiles(exercise), ...solutionFiles(exercise)].map(({ path }) => path),
     ...versionedFiles(exercise),
+    ...[renamesFile(exercise)].filter(existsSync),
   ])
   const files = [...sources]
     .map((path) => ({

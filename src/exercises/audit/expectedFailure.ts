@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { decodeText } from '../../core/base/decodeText.ts'
 import type { Exercise } from '../format/exercise.ts'
 import { ExerciseProblem } from '../format/exerciseFolders.ts'
+import { currentCheckName } from '../format/renames.ts'
 
 /** Parses `// fails: NAME`. Throws `ExerciseProblem` if the line is missing or names an unknown check. */
 export function expectedFailure(exercise: Exercise, wrong: string): string {
@@ -11,7 +12,8 @@ export function expectedFailure(exercise: Exercise, wrong: string): string {
   const line = decodeText(readFileSync(file)).split('\n', 1)[0]!
   const name = /^\/\/ fails: (.+)/.exec(line)?.[1]?.trim()
   const names = exercise.checks.map((check) => check.name)
-  if (name !== undefined && names.includes(name)) return name
+  const current = name === undefined ? null : currentCheckName(exercise, name)
+  if (current !== null && names.includes(current)) return current
   const problem =
     name === undefined ? 'does not say which check it fails' : `names "${name}", which is not a check`
   throw new ExerciseProblem(

@@ -10,6 +10,7 @@ import { decodeText } from '../../core/base/decodeText.ts'
 import { readCourseFile } from '../../host/files/courseFiles.ts'
 import type { Exercise } from '../format/exercise.ts'
 import { ExerciseProblem } from '../format/exerciseFolders.ts'
+import { currentCheckName } from '../format/renames.ts'
 import { readSolution, type SourceFile } from '../format/solution.ts'
 import { expectedFailure } from './expectedFailure.ts'
 import { type AnswerEntry, type EntryProblem, readAnswerEntries } from './readAnswerEntries.ts'
@@ -72,8 +73,9 @@ export async function knownAnswers(exercise: Exercise): Promise<KnownAnswers> {
     const file = join(folder, 'hidden', `${kind}.md`)
     const read = readAnswerEntries(existsSync(file) ? decodeText(readCourseFile(file)) : '', kind)
     problems.push(...read.problems.map((one) => problemAt(file, one)))
-    return read.entries.flatMap((entry) =>
+    return read.entries.flatMap((written) =>
       collect(() => {
+        const entry = { ...written, check: written.check && currentCheckName(exercise, written.check) }
         const problem = problemOf(entry, checks, places)
         if (problem !== null) throw problemAt(file, problem)
         places.set(`${entry.name}.ts`, `hidden/${kind}.md:${entry.lines.name}`)

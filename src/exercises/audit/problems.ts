@@ -7,6 +7,8 @@ import { collectChecks } from '../format/collectChecks.ts'
 import type { CheckReport, CheckResult, Exercise } from '../format/exercise.ts'
 import { checksFile, exerciseFolders } from '../format/exerciseFolders.ts'
 import { loadExercise } from '../format/loadExercise.ts'
+import { withPrivateChecks } from '../format/privateChecks.ts'
+import { latestName, readRenames } from '../format/renames.ts'
 import { unfinishedSearch } from '../format/unfinishedSearch.ts'
 import { firstNotPassed, type Outcome } from './runAnswers.ts'
 
@@ -135,13 +137,35 @@ export function repeatProblems(name: string, { report, again }: Outcome): string
   return []
 }
 
+/** Reports each entry of `hidden/renamed.json` that would send a stored name to the wrong check, or to none. */
+export function renameProblems(exercise: Exercise): string[] {
+  const renames = readRenames(exercise)
+  const names = withPrivateChecks(exercise).checks.map(({ name }) => name)
+  return Object.keys(renames.checks).flatMap((former) => {
+    const latest = latestName(renames, former)
+    if (names.includes(former) && latest !== former)
+      return `hidden/renamed.json renames "${former}", which is still a check: remove the entry, or give the check an unused name`
+    return names.includes(latest)
+      ? []
+      : `hidden/renamed.json renames "${former}" to "${latest}", which is not a check: correct or remove the entry`
+  })
+}
+
 /** A variant of a built-in exercise needs wrong answers only for the checks that it adds. */
 export function untestedChecks(exercise: Exercise, named: readonly string[]): string[] {
   const inherited = exerciseFolders()
     .filter(({ id, folder }) => id === exercise.id && folder !== exercise.folder)
-    .flatMap(({ folder }) => loadExercise(folder).checks.map(({ name }) => name))
+    .flatMap(({ folder }) => [
+      ...loadExercise(folder).checks.map(({ name }) => name),
+      ...Object.keys(readRenames({ folder }).checks),
+    ])
+  const renames = readRenames(exercise)
+  const formerNames = (name: string): readonly string[] =>
+    Object.keys(renames.checks).filter((former) => latestName(renames, former) === name)
   return exercise.checks.flatMap(({ name, hints }) => [
-    ...(named.includes(name) || inherited.includes(name)
+    ...(named.includes(name) ||
+    inherited.includes(name) ||
+    formerNames(name).some((one) => inherited.includes(one))
       ? []
       : [`no wrong answer shows that "${name}" can fail: write one that fails this check first`]),
     ...(hints.length > 0 ? [] : [`"${name}" has no hint`]),

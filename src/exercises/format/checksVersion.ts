@@ -3,15 +3,25 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { courseFileNames, readCourseFile } from '../../host/files/courseFiles.ts'
 import type { Exercise } from './exercise.ts'
 import { SHARED } from './exerciseFolders.ts'
+import { readRenames, versionOfHash } from './renames.ts'
 
 /**
- * Returns a short hash of the checks and their helpers. The task, solution and known answers don't affect it.
+ * Returns the version that results are stored under. It is the `checksHash`, unless `audit --reworded` has
+ * recorded that these files count as an earlier version.
  */
 export function checksVersion(exercise: Pick<Exercise, 'folder'>): string {
+  return versionOfHash(readRenames(exercise), checksHash(exercise))
+}
+
+/**
+ * Returns a short hash of the checks and their helpers, which even a rewording changes. The task, solution and
+ * known answers don't affect it.
+ */
+export function checksHash(exercise: Pick<Exercise, 'folder'>, files = versionedFiles(exercise)): string {
   // Loaded here, because an import would delay the first frame.
   const { createHash } = process.getBuiltinModule('node:crypto')
   const hash = createHash('sha256')
-  for (const file of versionedFiles(exercise)) hash.update(basename(file)).update(readCourseFile(file))
+  for (const file of files) hash.update(basename(file)).update(readCourseFile(file))
   return hash.digest('hex').slice(0, 12)
 }
 
@@ -47,6 +57,9 @@ export class SourceReader {
   readonly #mentions = new Map<string, readonly string[]>()
   readonly #files = new Map<string, Uint8Array>()
 
+  /** Files for which `isListed` is false are treated as absent. */
+  constructor(private readonly isListed: (file: string) => boolean = () => true) {}
+
   /** Returns the paths of the TypeScript files in a folder. */
   list(folder: string): readonly string[] {
     const files =
@@ -54,6 +67,7 @@ export class SourceReader {
       courseFileNames(folder)
         .filter((name) => name.endsWith('.ts'))
         .map((name) => join(folder, name))
+        .filter(this.isListed)
     this.#folders.set(folder, files)
     return files
   }

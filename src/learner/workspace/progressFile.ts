@@ -8,6 +8,7 @@ import { programName } from '../../host/files/programName.ts'
 import { writeOwnFile } from '../../host/files/writeAtomically.ts'
 import { mergeProgress, NO_PROGRESS, type Progress, progressText, readStoredProgress } from './progress.ts'
 import { readWorkspaceFile, updateFile } from './updateFile.ts'
+import { courseRenames, withCurrentChecks } from './withCurrentChecks.ts'
 import { workspaceFolder } from './workspace.ts'
 
 const FILE = 'progress.json'
@@ -28,6 +29,7 @@ export class ProgressFile {
    */
   damage: string | null = null
   readonly #folder: string
+  readonly #renames = courseRenames()
 
   constructor(folder: string | undefined) {
     this.#folder = workspaceFolder(folder)
@@ -35,7 +37,7 @@ export class ProgressFile {
       const text = readWorkspaceFile({ folder: this.#folder }, FILE)
       if (text === null) return
       const { progress, state } = readStoredProgress(text)
-      this.progress = progress
+      this.progress = this.#current(progress)
       if (state === 'newer') throw newerFile(this.path)
       if (state === 'damaged') this.#repair(text.trim() === '')
       else if (!existsSync(join(this.#folder, COPY))) this.#writeCopy(text)
@@ -55,7 +57,7 @@ export class ProgressFile {
    * Applies a change to the latest stored progress, which another process may have updated in the meantime.
    */
   record(change: (progress: Progress) => Progress): void {
-    const changed = change(this.progress)
+    const changed = this.#current(change(this.progress))
     if (this.problem === null && progressText(changed) === progressText(this.progress)) return
     const before = this.progress
     this.#useFile(() => this.#save(change))
@@ -69,8 +71,8 @@ export class ProgressFile {
     const write = (text: string | null): string => {
       const latest = text === null ? null : readStoredProgress(text)
       if (latest?.state === 'newer') throw newerFile(this.path)
-      const stored = latest?.progress ?? NO_PROGRESS
-      this.progress = mergeProgress(stored, change(mergeProgress(this.progress, stored)))
+      const stored = this.#current(latest?.progress ?? NO_PROGRESS)
+      this.progress = mergeProgress(stored, this.#current(change(mergeProgress(this.progress, stored))))
       const next = progressText(this.progress)
       this.#writeCopy(next)
       return next
@@ -79,10 +81,15 @@ export class ProgressFile {
     return updateFile({ folder: this.#folder }, FILE, write, new Date(), isIntact)
   }
 
+  /** Also applied after each change, which may have imported results with old names. */
+  #current(progress: Progress): Progress {
+    return withCurrentChecks(progress, this.#renames)
+  }
+
   #repair(isEmpty: boolean): void {
     const read = this.progress
     const copy = readWorkspaceFile({ folder: this.#folder }, COPY)
-    if (copy !== null) this.progress = mergeProgress(readStoredProgress(copy).progress, read)
+    if (copy !== null) this.progress = mergeProgress(this.#current(readStoredProgress(copy).progress), read)
     const backup = this.#save((progress) => progress)
     this.damage = [
       `${displayPath(this.path)} was ${isEmpty ? 'empty' : 'damaged'}.`,

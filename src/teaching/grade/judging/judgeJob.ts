@@ -3,9 +3,10 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { checksVersion } from '../../../exercises/format/checksVersion.ts'
+import { checksHash } from '../../../exercises/format/checksVersion.ts'
 import type { CheckReport, Exercise } from '../../../exercises/format/exercise.ts'
 import { readableFiles } from '../../../exercises/format/readableFiles.ts'
+import { RENAMES_FILE } from '../../../exercises/format/renames.ts'
 import type { SourceFile } from '../../../exercises/format/solution.ts'
 import { kitFile } from '../../../host/files/kitFile.ts'
 import type { Limits } from '../../../host/sandbox/limits.ts'
@@ -52,10 +53,14 @@ export function jobKey(job: JudgeJob, exercise: Pick<Exercise, 'folder'>): strin
   return `a${createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 40)}`
 }
 
-/** Extends `checksVersion` to the data files and subfolders in `hidden/`, which checks may import too. */
+/**
+ * Extends `checksHash` to the data files and subfolders in `hidden/`, which checks may import too. A rewording
+ * changes it, because a cached report quotes the checks.
+ */
 export function gradingVersion(exercise: Pick<Exercise, 'folder'>): string {
-  const hash = createHash('sha256').update(checksVersion(exercise))
-  const isInput = (path: string): boolean => !/^(?:solution|wrong|right)\/|^[^/]+\.ts$|\.md$/.test(path)
+  const hash = createHash('sha256').update(checksHash(exercise))
+  const isInput = (path: string): boolean =>
+    path !== RENAMES_FILE && !/^(?:solution|wrong|right)\/|^[^/]+\.ts$|\.md$/.test(path)
   for (const [path, bytes] of readableFiles(join(exercise.folder, 'hidden'), isInput))
     hash.update(path).update(bytes)
   return hash.digest('hex')

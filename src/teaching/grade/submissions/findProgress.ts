@@ -5,6 +5,7 @@ import {
   type Progress,
   readStoredProgress,
 } from '../../../learner/workspace/progress.ts'
+import { courseRenames, withCurrentChecks } from '../../../learner/workspace/withCurrentChecks.ts'
 import { nameOf } from './fileNames.ts'
 import { keyOf } from './student.ts'
 import { splitSubmissions } from './submissions.ts'
@@ -85,8 +86,9 @@ function readFile({ text, problem }: SubmittedFile): {
 } {
   if (text === null) return { progress: null, why: `it cannot be read: ${problem}` }
   if (text.trim() === '') return { progress: null, why: 'it is empty' }
-  const { progress, state } = readStoredProgress(text)
-  if (progress === NO_PROGRESS) return { progress: null, why: 'it is damaged, or it is no progress' }
+  const { progress: stored, state } = readStoredProgress(text)
+  if (stored === NO_PROGRESS) return { progress: null, why: 'it is damaged, or it is no progress' }
+  const progress = withCurrentChecks(stored, courseRenames())
   if (state === 'damaged') return { progress, why: 'parts of it are damaged, and the rest counts' }
   if (state === 'newer')
     return {
