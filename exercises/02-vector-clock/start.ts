@@ -11,13 +11,13 @@ type Received =
   | { type: 'compare'; a: string; b: string }
 
 interface State {
-  /** How many texts of each person this node has shown. Add what you need. */
-  shown: Stamp
+  /** The vector clock: how many texts from each writer this node has delivered (shown). Add what you need. */
+  delivered: Stamp
 }
 
 export const process = defineNode<State, Received>({
   start(ctx: Context) {
-    return { shown: Object.fromEntries([ctx.self, ...ctx.peers].map((name) => [name, 0])) }
+    return { delivered: Object.fromEntries([ctx.self, ...ctx.peers].map((name) => [name, 0])) }
   },
 
   on: {

@@ -8,11 +8,25 @@ type ToBreaker = Call | { type: 'result'; id: string; ok: boolean }
 /** The breaker's in-memory state. Add what you need. */
 interface State {
   /** Forwarded calls that haven't ended. Keep the whole message, because ctx.reply needs it. */
-  open: Message<Call>[]
+  inFlight: Message<Call>[]
 }
 
-export const breaker = defineNode<State, ToBreaker>({
-  start: () => ({ open: [] }),
+/** The type of `ctx.config`. */
+interface Config {
+  /** The size of the sliding window, in calls. */
+  calls: number
+  /** The percentage of failures at which the breaker opens. */
+  percent: number
+  /** The number of calls to forward while half-open. */
+  probes: number
+  /** How long a forwarded call may take before it fails. */
+  timeoutMs: number
+  /** How long the breaker stays open. */
+  waitMs: number
+}
+
+export const breaker = defineNode<State, ToBreaker, Config>({
+  start: () => ({ inFlight: [] }),
 
   on: {
     call(_state, _message, _ctx) {
@@ -29,7 +43,7 @@ export const breaker = defineNode<State, ToBreaker>({
 
   timers: {
     timeout(_state, _ctx, _id) {
-      // ctx.arm('timeout', Number(ctx.config['timeoutMs']), id) starts a timer for one call.
+      // ctx.arm('timeout', ctx.config.timeoutMs, id) starts a timer for one call.
       // This handler receives the id as its last argument.
     },
   },

@@ -1,4 +1,4 @@
-/** A lock and a store: your answer. See task.md, and run `splitbrain check fencing-token`. */
+/** Fencing tokens: your answer. See task.md, and run `splitbrain check fencing-token`. */
 import { defineNode, type Message } from 'splitbrain'
 
 // ---------------------------------------------------------------------------------------------------------
@@ -16,7 +16,13 @@ interface LockState {
   waiting: Message<Acquire>[]
 }
 
-export const lock = defineNode<LockState, ToLock>({
+/** The type of the lock's `ctx.config`. The store has no configuration. */
+interface LockConfig {
+  /** How long a lease lasts unless it is released. */
+  termMs: number
+}
+
+export const lock = defineNode<LockState, ToLock, LockConfig>({
   /** Runs at the first boot and after every crash. Tokens have to keep increasing. */
   start(_ctx) {
     return { waiting: [] }
@@ -27,7 +33,7 @@ export const lock = defineNode<LockState, ToLock>({
       // If this key's lock is free, grant it:
       //   const { key, id } = message.body
       //   ctx.send(message.from, { type: 'grant', key, id, token })
-      // Make the lease expire: ctx.arm('expiry', Number(ctx.config['termMs']), id)
+      // Make the lease expire: ctx.arm('expiry', ctx.config.termMs, id)
     },
 
     release(_state, _message, _ctx) {

@@ -18,7 +18,15 @@ interface State {
   phases: Map<string, Phase>
 }
 
-export const participant = defineNode<State, ToParticipant>({
+/** The type of `ctx.config`. */
+interface Config {
+  /** The coordinator's name. It is not one of `ctx.peers`. */
+  coordinator: string
+  /** How to vote. For `any`, choose with `ctx.pick([true, false])`. */
+  votes: 'yes' | 'no' | 'any'
+}
+
+export const participant = defineNode<State, ToParticipant, Config>({
   /** Runs at the first boot and after every crash. Recover your decisions and timers from the disk. */
   start(_ctx) {
     return { phases: new Map() }
@@ -26,7 +34,7 @@ export const participant = defineNode<State, ToParticipant>({
 
   on: {
     prepare(_state, _message, _ctx) {
-      // ctx.config['votes'] is 'yes', 'no' or 'any' (then ctx.pick([true, false])).
+      // ctx.config.votes is 'yes', 'no' or 'any' (then ctx.pick([true, false])).
       // What has to be on the disk before you reveal your vote?
       //   const { tx } = message.body
       //   ctx.output({ type: 'vote', tx, yes })

@@ -28,8 +28,16 @@ interface State {
   // Add what you need. A coordinator has to track which replies it is still waiting for.
 }
 
-export const site = defineNode<State, Messages>({
-  start(_ctx: Context) {
+/** The type of `ctx.config`. */
+interface Config {
+  /** Every site, in the order in which they become coordinator. */
+  order: readonly string[]
+  /** How to vote. For `any`, choose with `ctx.pick([true, false])`. */
+  votes: 'yes' | 'no' | 'any'
+}
+
+export const site = defineNode<State, Messages, Config>({
+  start(_ctx: Context<Config>) {
     return { phase: 'working', down: [] }
   },
 
@@ -39,7 +47,7 @@ export const site = defineNode<State, Messages>({
     },
 
     canCommit(_state, _message, _ctx) {
-      // ctx.config['votes'] says how to vote: 'yes', 'no', or 'any' (then ctx.pick([true, false])).
+      // ctx.config.votes says how to vote: 'yes', 'no', or 'any' (then ctx.pick([true, false])).
       //   ctx.output({ type: 'vote', tx: 't1', yes })
       //   ctx.send(message.from, { type: 'vote', yes })
       // After voting no, a site doesn't have to wait for the decision.
@@ -65,7 +73,7 @@ export const site = defineNode<State, Messages>({
     down(state, { body }, _ctx) {
       state.down.push(body.who)
       // Stop waiting for this site's reply.
-      // If it was the coordinator, the next running site in ctx.config['order'] takes over.
+      // If it was the coordinator, the next running site in ctx.config.order takes over.
     },
 
     stateRequest(_state, _message, _ctx) {

@@ -12,8 +12,14 @@ interface State {
   available: number
 }
 
-export const bank = defineNode<State, ToBank>({
-  /** Runs at the first boot and after every crash. ctx.config['balance'] is the initial balance. */
+/** The type of `ctx.config`. */
+interface Config {
+  /** The account's initial balance. */
+  balance: number
+}
+
+export const bank = defineNode<State, ToBank, Config>({
+  /** Runs at the first boot and after every crash. ctx.config.balance is the initial balance. */
   start(_ctx) {
     // Recover from the disk, and report the result:
     //   ctx.output({ type: 'account', available })

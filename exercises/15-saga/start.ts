@@ -10,18 +10,24 @@ type Messages =
 
 interface State {
   /** The client of each saga, so that ctx.reply can respond later. */
-  asked: Map<string, { from: string; op: OperationId | null }>
+  clients: Map<string, { from: string; op: OperationId | null }>
 }
 
-export const orchestrator = defineNode<State, Messages>({
+/** The type of `ctx.config`. */
+interface Config {
+  /** The index in `ctx.peers` of the step that cannot be compensated, or 99 if there is none. */
+  pivot: number
+}
+
+export const orchestrator = defineNode<State, Messages, Config>({
   /** Runs at the first boot and after every crash. Resume the sagas that haven't ended. */
-  start(_ctx: Context) {
-    return { asked: new Map() }
+  start(_ctx: Context<Config>) {
+    return { clients: new Map() }
   },
 
   on: {
     begin(state, { from, op, body }, _ctx) {
-      state.asked.set(body.saga, { from, op })
+      state.clients.set(body.saga, { from, op })
       // Call the first service: ctx.send(ctx.peers[0]!, { type: 'do', saga })
       // Decide what has to be on the disk before that.
     },

@@ -30,7 +30,7 @@ function expectRelation(run: HandRun, node: string, a: string, b: string, relati
 }
 
 describe('one message', () => {
-  test('shows its own text, and posts it to everybody', {
+  test('delivers its own text and broadcasts it', {
     meta: {
       rung: 1,
       points: 1,
@@ -50,7 +50,7 @@ describe('one message', () => {
     }
   })
 
-  test('stamps a text with what its writer had been shown', {
+  test("stamps a text with the writer's vector clock", {
     meta: {
       rung: 1,
       points: 1,
@@ -72,7 +72,7 @@ describe('one message', () => {
       expect(run).toSend({ from: 'ann', to: 'bob', type: 'post', text, stamp: { ann: n, bob: 0, carl: 0 } })
   })
 
-  test('shows at once what misses nothing', {
+  test('delivers a text with no missing dependency at once', {
     meta: {
       rung: 1,
       points: 1,
@@ -93,7 +93,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('an answer carries the question in its stamp', {
+  test('includes delivered texts in the next stamp', {
     meta: {
       rung: 2,
       points: 1,
@@ -115,7 +115,7 @@ describe('one scenario', () => {
     })
   })
 
-  test('an answer waits for its question', {
+  test('buffers a text until its dependencies are delivered', {
     meta: {
       rung: 2,
       points: 2,
@@ -143,7 +143,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('one text lets several go', {
+  test('delivers every buffered text that becomes deliverable', {
     meta: {
       rung: 2,
       points: 1,
@@ -163,7 +163,7 @@ describe('one scenario', () => {
     expectShown(run, 'bob', ...texts)
   })
 
-  test('what waits is not in the stamp', {
+  test('leaves buffered texts out of the stamp', {
     meta: {
       rung: 2,
       points: 1,
@@ -187,7 +187,7 @@ describe('one scenario', () => {
     })
   })
 
-  test('does not wait for what it need not', {
+  test('delivers concurrent texts without waiting', {
     meta: {
       rung: 2,
       points: 1,
@@ -195,7 +195,7 @@ describe('one scenario', () => {
       reference: {
         messages: 6,
         syncs: 0,
-        how: 'two texts: each comes from its user, and goes once to each of the two others, who answer nothing',
+        how: 'two texts: each comes from its user, and goes once to each of the two others, who send no reply',
       },
       expected: 'ann and bob write concurrently, and everybody shows each text as soon as it arrives',
       why: 'neither writer had seen the other text, so there is nothing to wait for',
@@ -217,7 +217,7 @@ describe('one scenario', () => {
     expectShown(run, 'bob', 'q')
   })
 
-  test('shows a copy once', {
+  test('delivers a duplicate only once', {
     meta: {
       rung: 2,
       points: 1,
@@ -240,7 +240,7 @@ describe('one scenario', () => {
           run.fail(`${node} showed ${shownAt(run, node).join(', ') || 'nothing'}`)
   })
 
-  test('says which of two texts came first', {
+  test('compares texts by happens-before', {
     meta: {
       rung: 2,
       points: 2,
@@ -277,7 +277,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('does not judge what it has not shown', {
+  test('replies unknown for an undelivered text', {
     meta: {
       rung: 2,
       points: 1,
@@ -303,7 +303,7 @@ describe('one scenario', () => {
     expectRelation(both, 'carl', 'constructor', 'c', 'unknown')
   })
 
-  test('keeps the order among twenty people', {
+  test('preserves causal order among twenty nodes', {
     meta: {
       rung: 2,
       points: 1,
@@ -332,7 +332,7 @@ describe('one scenario', () => {
     if (!shownAt(run, 'p2').includes('q'))
       run.fail(
         "p2 has shown eleven texts of p1, and does not show p11's first text",
-        'p1 and p11 are two people, although one name begins like the other',
+        'p1 and p11 are two people, although one name is a prefix of the other',
       )
   })
 })
@@ -355,7 +355,7 @@ describe('chaos', () => {
     expect(conforming(specification('long chat'))).toHold()
   })
 
-  test('keeps the order in a lively chat', {
+  test('preserves causal order in random runs', {
     meta: {
       rung: 3,
       points: 1,
@@ -403,7 +403,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('keeps order and relations in every schedule', {
+  test('delivers and compares correctly in every schedule', {
     meta: {
       rung: 4,
       points: 2,

@@ -77,7 +77,7 @@ function see(fold: Fold, seen: Observation): Fold {
 
 const causalOrder: AnyProperty = property<Fold>({
   name: 'CausalOrder',
-  says: 'nobody is shown a text before one that its writer had been shown',
+  says: 'no node delivers a text before one that causally precedes it',
   first: FIRST,
   see,
   judge: {
@@ -96,7 +96,7 @@ const causalOrder: AnyProperty = property<Fold>({
 
 const deliveredOnce: AnyProperty = property<Fold>({
   name: 'DeliveredOnce',
-  says: 'nobody is shown a text twice',
+  says: 'no node delivers a text twice',
   first: FIRST,
   see,
   judge: {
@@ -113,7 +113,7 @@ const deliveredOnce: AnyProperty = property<Fold>({
 
 const nothingHeldBack: AnyProperty = property<Fold>({
   name: 'NothingHeldBack',
-  says: 'once all messages have arrived everybody has been shown every text',
+  says: 'once all messages have arrived, every node has delivered every text',
   first: FIRST,
   see,
   judge: {

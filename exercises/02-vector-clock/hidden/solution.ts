@@ -15,51 +15,51 @@ type Received =
   | { type: 'compare'; a: string; b: string }
 
 interface State {
-  /** The number of texts of each person that this node has shown. */
-  shown: Stamp
-  waiting: Post[]
-  /** The stamp of each text that was shown. */
+  /** The vector clock: the number of texts from each writer that this node has delivered. */
+  delivered: Stamp
+  buffer: Post[]
+  /** The stamp of each delivered text. */
   stamps: Map<string, Stamp>
 }
 
 /** A text is deliverable if it is its writer's next one, and no other text that it depends on is missing. */
-function mayShow(state: State, { from, stamp }: Post): boolean {
-  return Object.keys(state.shown).every((name) =>
-    name === from ? stamp[name] === state.shown[name]! + 1 : stamp[name]! <= state.shown[name]!,
+function isDeliverable(state: State, { from, stamp }: Post): boolean {
+  return Object.keys(state.delivered).every((name) =>
+    name === from ? stamp[name] === state.delivered[name]! + 1 : stamp[name]! <= state.delivered[name]!,
   )
 }
 
-function show(state: State, ctx: Context, { from, text, stamp }: Post): void {
-  state.shown[from]! += 1
+function deliver(state: State, ctx: Context, { from, text, stamp }: Post): void {
+  state.delivered[from]! += 1
   state.stamps.set(text, { ...stamp })
   ctx.output({ type: 'deliver', text })
 }
 
 /** No entry of `a` is larger. Stamps of different texts differ, so this is enough for "before". */
-function within(a: Stamp, b: Stamp): boolean {
+function happenedBefore(a: Stamp, b: Stamp): boolean {
   return Object.keys(a).every((name) => a[name]! <= b[name]!)
 }
 
 export const process = defineNode<State, Received>({
   start: (ctx) => ({
-    shown: Object.fromEntries([ctx.self, ...ctx.peers].map((name) => [name, 0])),
-    waiting: [],
+    delivered: Object.fromEntries([ctx.self, ...ctx.peers].map((name) => [name, 0])),
+    buffer: [],
     stamps: new Map(),
   }),
   on: {
     write(state, { body: { text } }, ctx) {
-      const stamp = { ...state.shown, [ctx.self]: state.shown[ctx.self]! + 1 }
-      show(state, ctx, { from: ctx.self, text, stamp })
+      const stamp = { ...state.delivered, [ctx.self]: state.delivered[ctx.self]! + 1 }
+      deliver(state, ctx, { from: ctx.self, text, stamp })
       ctx.broadcast({ type: 'post', text, stamp })
     },
     post(state, { from, body: { text, stamp } }, ctx) {
-      if (stamp[from]! <= state.shown[from]!) return
-      state.waiting.push({ from, text, stamp })
+      if (stamp[from]! <= state.delivered[from]!) return
+      state.buffer.push({ from, text, stamp })
       for (;;) {
-        const at = state.waiting.findIndex((post) => mayShow(state, post))
+        const at = state.buffer.findIndex((post) => isDeliverable(state, post))
         if (at < 0) return
-        const [post] = state.waiting.splice(at, 1)
-        show(state, ctx, post!)
+        const [post] = state.buffer.splice(at, 1)
+        deliver(state, ctx, post!)
       }
     },
     compare(state, message, ctx) {
@@ -68,9 +68,9 @@ export const process = defineNode<State, Received>({
       const relation =
         a === undefined || b === undefined
           ? 'unknown'
-          : within(a, b)
+          : happenedBefore(a, b)
             ? 'before'
-            : within(b, a)
+            : happenedBefore(b, a)
               ? 'after'
               : 'concurrent'
       ctx.reply(message, { type: 'compare_ok', relation })

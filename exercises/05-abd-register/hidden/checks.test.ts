@@ -21,7 +21,7 @@ scenariosOn(() => [protocol()])
 const section = 'Quorums and the ABD algorithm'
 
 describe('one message', () => {
-  test('asks all others', {
+  test('sends a query to every peer', {
     meta: {
       rung: 1,
       points: 1,
@@ -40,7 +40,7 @@ describe('one message', () => {
     }
   })
 
-  test('says what it has', {
+  test('replies to a query with its tag and value', {
     meta: {
       rung: 1,
       points: 1,
@@ -73,7 +73,7 @@ describe('one message', () => {
     })
   })
 
-  test('keeps what is newer, and says so of everything', {
+  test('stores only newer tags, and acknowledges every record', {
     meta: {
       rung: 1,
       points: 1,
@@ -103,7 +103,7 @@ describe('one message', () => {
       expect(run).toSend({ from: 's2', to: 's1', type: 'recorded', id })
   })
 
-  test('with equal counts the later name is newer', {
+  test('breaks a tie between equal counts by server name', {
     meta: {
       rung: 1,
       points: 1,
@@ -128,7 +128,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('writes and reads', {
+  test('reads the last value that was written', {
     meta: {
       rung: 2,
       points: 1,
@@ -161,7 +161,7 @@ describe('one scenario', () => {
     expectAnswer(run, 'gus', { type: 'get_ok', value: '' })
   })
 
-  test('a new value is newer than all that a majority had', {
+  test('gives a put a higher tag than any in its quorum', {
     meta: {
       rung: 2,
       points: 1,
@@ -182,10 +182,10 @@ describe('one scenario', () => {
       run.fail(`both peers have replied, but s1 sent no record; ${run.sentWords()}`, rules.finish)
     const { count, server } = told!.body['tag'] as { count: number; server: string }
     if (!(count > 7) || server !== 's1')
-      run.fail(`the tag of the new value is ${count} ${server}, and that of the value before is 7 s3`)
+      run.fail(`the tag of the new value is ${count} ${server}, but the previous value already has 7 s3`)
   })
 
-  test('goes on without a minority', {
+  test('tolerates an unreachable minority', {
     meta: {
       rung: 2,
       points: 1,
@@ -205,7 +205,7 @@ describe('one scenario', () => {
     expectAnswer(run, 'bob', { type: 'get_ok', value: 'A' })
   })
 
-  test('a put is answered when a majority has it, and not before', {
+  test('acknowledges a put only after a majority has stored it', {
     meta: {
       rung: 2,
       points: 1,
@@ -239,7 +239,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('a get writes back before it answers', {
+  test('writes back before it replies to a get', {
     meta: {
       rung: 2,
       points: 2,
@@ -271,7 +271,7 @@ describe('one scenario', () => {
     expectKept(run, 'bob')
   })
 
-  test('a get takes the newest of what it is told', {
+  test('returns the value with the highest tag in the quorum', {
     meta: {
       rung: 2,
       points: 1,
@@ -303,7 +303,7 @@ describe('one scenario', () => {
     if (three.sent.some(({ to }) => to === 'carl')) expectKept(three, 'carl', 'B')
   })
 
-  test('a get writes back what only it has', {
+  test('writes back its own value if only a minority has it', {
     meta: {
       rung: 2,
       points: 1,
@@ -333,7 +333,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('half is not a majority', {
+  test('does not treat half of the servers as a quorum', {
     meta: {
       rung: 2,
       points: 1,
@@ -359,7 +359,7 @@ describe('one scenario', () => {
     expectAnswer(run, 'ann', { type: 'put_ok' })
   })
 
-  test('counts servers, not messages', {
+  test('counts duplicate replies once', {
     meta: {
       rung: 2,
       points: 1,
@@ -382,7 +382,7 @@ describe('one scenario', () => {
     expectSilence(late, 'ann', 's2 is the only other server that has it')
   })
 
-  test('an answer to the first round counts for nothing in the second', {
+  test('ignores a late query reply in the record phase', {
     meta: {
       rung: 2,
       points: 1,
@@ -408,7 +408,7 @@ describe('one scenario', () => {
     expectAnswer(run, 'ann', { type: 'put_ok' })
   })
 
-  test('keeps its requests apart', {
+  test('handles concurrent requests independently', {
     meta: {
       rung: 2,
       points: 1,
@@ -456,7 +456,7 @@ describe('one scenario', () => {
     for (const client of ['c', 'c1']) expectAnswer(alike, client, { type: 'get_ok' })
   })
 
-  test('what it keeps survives a loss of power', {
+  test('recovers its tag and value after a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -479,7 +479,7 @@ describe('one scenario', () => {
       const isOld = has === 'A with {"count":3,"server":"s1"}'
       if (has !== 'B with {"count":4,"server":"s1"}' && (isPromised || !isOld))
         run.fail(
-          `s2 had A with the tag 3 s1, and lost power while it recorded B with 4 s1${isPromised ? ', after it had answered recorded' : ''}. Now it has ${has}`,
+          `s2 had A with the tag 3 s1, and crashed while it recorded B with 4 s1${isPromised ? ', after it had answered recorded' : ''}. Now it has ${has}`,
           rules.durable,
         )
     }
@@ -496,7 +496,7 @@ describe('one scenario', () => {
     expectAnswer(own, 'bob', { type: 'get_ok', value: 'A' })
   })
 
-  test('a get answers with what it wrote back', {
+  test('returns the value that it wrote back', {
     meta: {
       rung: 2,
       points: 1,
@@ -521,7 +521,7 @@ describe('one scenario', () => {
     expectAnswer(run, 'carl', { type: 'get_ok' })
   })
 
-  test('an old answer counts for nothing', {
+  test('ignores an acknowledgment of an earlier request', {
     meta: {
       rung: 2,
       points: 1,
@@ -561,7 +561,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('makes no tag twice', {
+  test('never reuses a tag after a restart', {
     meta: {
       rung: 2,
       points: 1,
@@ -665,7 +665,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('one copy, after a write that died half way', {
+  test('is linearizable in random runs after a partial write', {
     meta: {
       rung: 3,
       points: 2,
@@ -696,7 +696,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('one copy, in every schedule', {
+  test('is linearizable in every schedule', {
     meta: {
       rung: 4,
       points: 2,

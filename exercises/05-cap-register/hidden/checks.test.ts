@@ -10,7 +10,7 @@ scenariosOn(() => [protocol()])
 const section = 'The CAP theorem'
 
 describe('one message', () => {
-  test('takes a put', {
+  test('acknowledges a put', {
     meta: {
       rung: 1,
       points: 1,
@@ -26,7 +26,7 @@ describe('one message', () => {
     expectTold(ask(fresh(), 'bob', put('n2', 'B')), 'bob', 'put_ok')
   })
 
-  test('answers a get', {
+  test('replies to a get', {
     meta: {
       rung: 1,
       points: 1,
@@ -44,7 +44,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('what was put here is read there', {
+  test('replicates a put to the other server', {
     meta: {
       rung: 2,
       points: 1,
@@ -79,7 +79,7 @@ describe('one scenario', () => {
     expectTold(ask(run, 'fay', get('n2')), 'fay', 'get_ok', 'B')
   })
 
-  test('everybody is answered, cut or not', {
+  test('replies to every request during a partition', {
     meta: {
       rung: 2,
       points: 1,
@@ -102,7 +102,7 @@ describe('one scenario', () => {
     told(run.cut(['n1'], ['n2']).wait(1000), 'bob')
   })
 
-  test('the trap', {
+  test('never marks a stale read as fresh', {
     meta: {
       rung: 2,
       points: 2,
@@ -136,7 +136,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('11 is final', {
+  test('never applies a put that failed with error 11', {
     meta: {
       rung: 2,
       points: 2,
@@ -165,7 +165,7 @@ describe('one scenario', () => {
       }
   })
 
-  test('a put happens only once', {
+  test('applies a retried put only once', {
     meta: {
       rung: 2,
       points: 1,
@@ -192,7 +192,7 @@ describe('one scenario', () => {
       }
   })
 
-  test('several clients at once', {
+  test('serves concurrent clients', {
     meta: {
       rung: 2,
       points: 1,
@@ -228,7 +228,7 @@ describe('one scenario', () => {
     for (const client of ['c', 'c1']) expectTold(alike, client, 'get_ok', null)
   })
 
-  test('after the cut both say the same', {
+  test('converges after the partition heals', {
     meta: {
       rung: 2,
       points: 1,
@@ -272,7 +272,7 @@ describe('one scenario', () => {
     expectAgreement(busy, '. Clients kept reading from both')
   })
 
-  test('a late answer says nothing about a newer question', {
+  test('ignores a late response to an earlier request', {
     meta: {
       rung: 2,
       points: 1,
@@ -364,7 +364,7 @@ describe('chaos', () => {
     expect(conformingCluster(specification, protocol().label)).toHold()
   })
 
-  test('honest, whenever the line is cut', {
+  test('keeps fresh reads linearizable in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -394,7 +394,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('honest, in every schedule', {
+  test('keeps fresh reads linearizable in every schedule', {
     meta: {
       rung: 4,
       points: 2,

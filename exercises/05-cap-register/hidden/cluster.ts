@@ -144,7 +144,7 @@ export function protocol(): Protocol {
   const server = announced(answer('server').server)
   return defineProtocol({
     name: 'cap-register',
-    says: 'a register in two places',
+    says: 'a register replicated on two servers',
     cluster: ['n1', 'n2'],
     roles: () => ({ server }),
     requests: {

@@ -7,7 +7,7 @@ type Message =
   | { type: 'ask'; id: string; put: boolean; value: string | null }
   | { type: 'tell'; id: string; value: string | null }
 
-interface Waiting {
+interface PendingRequest {
   client: string
   op: OperationId | null
   put: boolean
@@ -17,12 +17,12 @@ interface State {
   /** At n1: the value. */
   value: string | null
   /** At n2: the requests that are waiting for n1. */
-  waiting: Map<string, Waiting>
+  pending: Map<string, PendingRequest>
 }
 
 const PRIMARY = 'n1'
 
-function pass(
+function forward(
   state: State,
   ctx: Context,
   from: string,
@@ -31,22 +31,22 @@ function pass(
   value: string | null,
 ) {
   const id = `${from} ${op?.n ?? 0}`
-  state.waiting.set(id, { client: from, op, put })
+  state.pending.set(id, { client: from, op, put })
   ctx.send(PRIMARY, { type: 'ask', id, put, value })
-  ctx.arm('patience', 400, id)
+  ctx.arm('timeout', 400, id)
 }
 
 export const server = defineNode<State, Message>({
-  start: () => ({ value: null, waiting: new Map() }),
+  start: () => ({ value: null, pending: new Map() }),
   on: {
     put(state, message, ctx) {
       const { value } = message.body
-      if (ctx.self !== PRIMARY) return pass(state, ctx, message.from, message.op, true, value)
+      if (ctx.self !== PRIMARY) return forward(state, ctx, message.from, message.op, true, value)
       state.value = value
       ctx.reply(message, { type: 'put_ok' })
     },
     get(state, message, ctx) {
-      if (ctx.self !== PRIMARY) return pass(state, ctx, message.from, message.op, false, null)
+      if (ctx.self !== PRIMARY) return forward(state, ctx, message.from, message.op, false, null)
       ctx.reply(message, { type: 'get_ok', value: state.value, fresh: true })
     },
     ask(state, { from, body: { id, put, value } }, ctx) {
@@ -54,19 +54,19 @@ export const server = defineNode<State, Message>({
       ctx.send(from, { type: 'tell', id, value: state.value })
     },
     tell(state, { body: { id, value } }, ctx) {
-      const request = state.waiting.get(id)
+      const request = state.pending.get(id)
       if (request === undefined) return
-      state.waiting.delete(id)
-      ctx.disarm('patience', id)
+      state.pending.delete(id)
+      ctx.disarm('timeout', id)
       const { client: from, op } = request
       ctx.reply({ from, op }, request.put ? { type: 'put_ok' } : { type: 'get_ok', value, fresh: true })
     },
   },
   timers: {
-    patience(state, ctx, id) {
-      const request = state.waiting.get(String(id))
+    timeout(state, ctx, id) {
+      const request = state.pending.get(String(id))
       if (request === undefined) return
-      state.waiting.delete(String(id))
+      state.pending.delete(String(id))
       // A read changes nothing. A write may have arrived.
       const code = request.put ? 0 : 11
       ctx.reply(

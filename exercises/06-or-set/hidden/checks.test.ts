@@ -10,7 +10,7 @@ scenariosOn(() => [protocol()])
 const told = (run: HandRun, type: string) => run.sent.filter(({ body }) => body.type === type).length
 
 describe('one message', () => {
-  test('adds, and answers', {
+  test('adds an element and acknowledges it', {
     meta: {
       rung: 1,
       points: 1,
@@ -27,12 +27,12 @@ describe('one message', () => {
   }, () => {
     const run = ask(start(), 'a', 'add')
     expect(run).toSend({ from: 'a', type: 'add_ok' })
-    expectList(run, 'a', ['milk'], 'what was added is on the list')
+    expectList(run, 'a', ['milk'], 'an element that was added must be on the list')
     for (const element of ['', 'constructor'])
       expectList(ask(start(), 'a', 'add', element), 'a', [element], 'any string can be added')
   })
 
-  test('removes, and answers', {
+  test('removes only the given element', {
     meta: {
       rung: 1,
       points: 1,
@@ -53,14 +53,14 @@ describe('one message', () => {
     expectList(run, 'a', others, 'milk was removed, and nothing else')
     for (const other of others) {
       const one = ask(ask(ask(start(), 'a', 'add'), 'a', 'add', other), 'a', 'remove', other)
-      expectList(one, 'a', ['milk'], `${other} was removed, and milk is something else`)
+      expectList(one, 'a', ['milk'], `${other} was removed, but milk is a different element`)
     }
     const nothing = ask(run, 'a', 'remove', 'bread')
     if (told(nothing, 'remove_ok') < 2)
       nothing.fail("a did not reply to the remove of bread, which isn't on the list", rules.reply)
   })
 
-  test('names each element once', {
+  test('lists each element once', {
     meta: {
       rung: 1,
       points: 1,
@@ -78,7 +78,7 @@ describe('one message', () => {
     expectList(ask(run, 'a', 'remove'), 'a', [], 'the remove had seen both adds')
   })
 
-  test('tells the others', {
+  test('gossips an add to the other replicas', {
     meta: {
       rung: 1,
       points: 1,
@@ -101,7 +101,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('a remove reaches the others', {
+  test('replicates a remove', {
     meta: {
       rung: 2,
       points: 1,
@@ -123,13 +123,13 @@ describe('one scenario', () => {
   }, () => {
     const other = ask(ask(start(), 'a', 'add').wait(2000), 'b', 'remove')
     expectList(other, 'b', [], 'b knew the milk that a had added, and removed it')
-    expectList(other.wait(2000), 'a', [], 'b removed what it had from a')
+    expectList(other.wait(2000), 'a', [], 'b removed the milk that a had added')
     const run = ask(ask(start(), 'a', 'add').wait(2000), 'a', 'remove').wait(2000)
     expectList(run, 'a', [], 'a removed it, and b must not have brought it back')
-    expectList(run, 'b', [], 'a removed what b had from a')
+    expectList(run, 'b', [], 'a removed the milk that it had replicated to b')
   })
 
-  test('what was removed can be added again', {
+  test('lets a removed element be added again', {
     meta: {
       rung: 2,
       points: 1,
@@ -154,7 +154,7 @@ describe('one scenario', () => {
     expectList(both.wait(2000), 'b', ['milk'], 'this add came after both removes')
   })
 
-  test('an add that the remove had not seen stays', {
+  test('lets an add win over a concurrent remove', {
     meta: {
       rung: 2,
       points: 1,
@@ -173,11 +173,11 @@ describe('one scenario', () => {
     ask(ask(run, 'a', 'remove'), 'b', 'add')
       .heal()
       .wait(3000)
-    expectList(run, 'b', ['milk'], 'b added it, and the remove had not seen that')
-    expectList(run, 'a', ['milk'], 'b added it, and the remove had not seen that')
+    expectList(run, 'b', ['milk'], 'b added it, and the remove had not observed that add')
+    expectList(run, 'a', ['milk'], 'b added it, and the remove had not observed that add')
   })
 
-  test('an old state brings nothing back', {
+  test('does not restore a removed element from a stale state', {
     meta: {
       rung: 2,
       points: 1,
@@ -198,7 +198,7 @@ describe('one scenario', () => {
     expectList(run, 'b', [], 'b already knows that this add was removed')
   })
 
-  test('what was answered is there after a crash', {
+  test('recovers acknowledged updates after a crash', {
     meta: {
       rung: 2,
       points: 1,
@@ -229,7 +229,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('no name is used twice', {
+  test('never reuses a tag', {
     meta: {
       rung: 2,
       points: 1,
@@ -258,7 +258,7 @@ describe('one scenario', () => {
     expectList(run.wait(2000), 'b', ['milk'], 'this add came after the remove')
   })
 
-  test('tells it again', {
+  test('resends its state after a partition', {
     meta: {
       rung: 2,
       points: 1,
@@ -280,7 +280,7 @@ describe('one scenario', () => {
     expectList(run, 'b', ['milk'], rules.gossip)
   })
 
-  test('tells the others every second', {
+  test('gossips to every peer at least once a second', {
     meta: {
       rung: 2,
       points: 1,
@@ -311,10 +311,10 @@ describe('one scenario', () => {
     if (heard === undefined) return first.fail('b has sent no state for a second')
     for (const [words, happens] of [
       ['', () => {}],
-      ['. Clients added something all the time', (run: HandRun) => ask(run, 'a', 'add')],
-      ['. Clients removed something all the time', (run: HandRun) => ask(run, 'a', 'remove')],
-      ['. Clients read the list all the time', (run: HandRun) => ask(run, 'a', 'get')],
-      ['. It heard from b all the time', (run: HandRun) => run.receive('a', 'b', heard.body)],
+      ['. Clients kept adding elements', (run: HandRun) => ask(run, 'a', 'add')],
+      ['. Clients kept removing elements', (run: HandRun) => ask(run, 'a', 'remove')],
+      ['. Clients kept reading the list', (run: HandRun) => ask(run, 'a', 'get')],
+      ['. States from b kept arriving', (run: HandRun) => run.receive('a', 'b', heard.body)],
     ] as const) {
       const run = start().wait(100)
       for (let second = 1; second <= 2; second++) {
@@ -328,7 +328,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('a remove is not forgotten after a while', {
+  test('retains tombstones through a long partition', {
     meta: {
       rung: 2,
       points: 1,
@@ -344,15 +344,15 @@ describe('one scenario', () => {
   }, () => {
     const run = ask(ask(start(), 'a', 'add').wait(2000).cut(['a'], ['b']), 'a', 'remove')
     run.wait(60_000).drop({ type: 'state' }).heal().wait(3000)
-    for (const at of ['a', 'b']) expectList(run, at, [], 'a removed the only milk there was, a minute ago')
+    for (const at of ['a', 'b']) expectList(run, at, [], 'a removed the only add of milk a minute ago')
     const things = ['milk', ...Array.from({ length: 12 }, (_, i) => `thing ${i + 1}`)]
     const many = things.reduce((r, element) => ask(r, 'a', 'add', element), start()).wait(1001)
     things.reduce((r, element) => ask(r, 'a', 'remove', element), many.cut(['a'], ['b']))
     many.heal().wait(2000)
-    for (const at of ['a', 'b']) expectList(many, at, [], 'a removed milk, and then twelve other things')
+    for (const at of ['a', 'b']) expectList(many, at, [], 'a removed milk, and then twelve other elements')
   })
 
-  test('news travels by way of others', {
+  test('relays the updates of other replicas', {
     meta: {
       rung: 2,
       points: 1,
@@ -369,10 +369,10 @@ describe('one scenario', () => {
       'eggs',
     )
     run.wait(2000).heal().cut(['a'], ['b', 'c']).wait(2000)
-    expectList(run, 'c', ['eggs', 'milk'], 'b has it from a, and has to pass it on')
+    expectList(run, 'c', ['eggs', 'milk'], 'b received the add from a, and has to relay it')
     ask(run.heal().cut(['a', 'b'], ['c']), 'a', 'remove').wait(2000)
     run.heal().cut(['a'], ['b', 'c']).wait(2000)
-    expectList(run, 'c', ['eggs'], 'b knows of the remove, and has to pass it on')
+    expectList(run, 'c', ['eggs'], 'b received the remove, and has to relay it')
   })
 })
 
@@ -416,7 +416,7 @@ describe('chaos', () => {
       expect(conformingCluster(specification(stage), protocol().label)).toHold()
   })
 
-  test('all come to hold the same', {
+  test('converges in random runs', {
     meta: {
       rung: 3,
       points: 1,
@@ -447,7 +447,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('loses nothing and brings nothing back, in every schedule', {
+  test('lists the correct elements in every schedule', {
     meta: {
       rung: 4,
       points: 2,

@@ -56,7 +56,7 @@ function poll(run: HandRun, ms: number, name: string, ok: boolean | null = null)
 }
 
 describe('one call', () => {
-  test('passes a call on, and tells how it ended', {
+  test('forwards a call and relays its result', {
     meta: {
       rung: 1,
       points: 1,
@@ -89,7 +89,7 @@ describe('one call', () => {
     }
   })
 
-  test('does not wait for ever', {
+  test('times out a call that gets no result', {
     meta: {
       rung: 1,
       points: 1,
@@ -119,7 +119,7 @@ describe('one call', () => {
 })
 
 describe('one outage', () => {
-  test('opens when enough of the last calls have failed', {
+  test('opens when the failure rate reaches the threshold', {
     meta: {
       rung: 2,
       points: 2,
@@ -171,7 +171,7 @@ describe('one outage', () => {
     expectOpen(silent.wait(150), true, 'four calls timed out', rules.trip)
   })
 
-  test('refuses everything while it is open', {
+  test('refuses every call while open', {
     meta: {
       rung: 2,
       points: 2,
@@ -197,7 +197,7 @@ describe('one outage', () => {
     }
   })
 
-  test('sends only a few probes', {
+  test('limits the number of probes while half-open', {
     meta: {
       rung: 2,
       points: 2,
@@ -263,7 +263,7 @@ describe('one outage', () => {
         )
   })
 
-  test('opens again when the probes fail', {
+  test('reopens when the probes fail', {
     meta: {
       rung: 2,
       points: 2,
@@ -289,7 +289,7 @@ describe('one outage', () => {
     }
   })
 
-  test('does not wait for a lost probe', {
+  test('counts a probe that times out as failed', {
     meta: {
       rung: 2,
       points: 2,
@@ -311,7 +311,7 @@ describe('one outage', () => {
       run.fail('calls are still refused 2.5 s after the service recovered', rules.verdict)
   })
 
-  test('counts a call only in the state in which it was passed on', {
+  test('ignores outcomes from before the last state change', {
     meta: {
       rung: 2,
       points: 2,
@@ -375,7 +375,7 @@ describe('chaos', () => {
     for (const stage of STAGES) expect(conforming(specification(stage))).toHold()
   })
 
-  test('comes back after every outage', {
+  test('recovers from every outage in random runs', {
     meta: {
       rung: 3,
       points: 1,
@@ -422,7 +422,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('tells all callers the truth', {
+  test("reports each call's true outcome in every schedule", {
     meta: {
       rung: 4,
       points: 2,

@@ -277,7 +277,7 @@ export const specification = (stage: (typeof STAGES)[number]): Specification<In,
         if (type === 'call') {
           byOperation.set(`${op!.client} ${op!.n}`, one)
           trial.owes(`forward or refuse the call "${id}"`, rules.decide, 0)
-        } else if (!one.isOver) trial.owes(`pass on the result of "${id}"`, rules.result, 0)
+        } else if (!one.isOver) trial.owes(`relay the result of "${id}"`, rules.result, 0)
         else modes = modes.map(afterOldCall)
       },
       sent({ to, body, op }) {
@@ -316,7 +316,7 @@ export const specification = (stage: (typeof STAGES)[number]): Specification<In,
           `breaker replied ${type} to the call "${id}" after ${ageMs} ms, with ${ok === null ? 'no result' : `the result ok=${ok}`} (timeoutMs=${timeoutMs})`,
         )
         trial.done(`time out the call "${id}"`)
-        trial.done(`pass on the result of "${id}"`)
+        trial.done(`relay the result of "${id}"`)
         keep(modes.flatMap((mode) => count(mode, id, type === 'call_ok')))
       },
     }

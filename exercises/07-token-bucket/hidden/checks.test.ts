@@ -27,7 +27,7 @@ function expectLetIn(run: HandRun, calls: number, wanted: number, when: string, 
 }
 
 describe('one call', () => {
-  test('lets the first calls in, and then refuses', {
+  test('admits a burst and then refuses', {
     meta: {
       rung: 1,
       points: 1,
@@ -37,14 +37,14 @@ describe('one call', () => {
       why: 'the bucket starts full, and each call takes one token',
       hints: [
         'How many tokens does a new bucket hold?',
-        'Start with ctx.config["burst"]. Take one per call, and refuse the call if none is left.',
+        'Start with ctx.config.burst. Take one per call, and refuse the call if none is left.',
       ],
     },
   }, () => {
     for (const burst of [2, 1, 7]) expectLetIn(start({ burst }), 10, burst, `burst is ${burst}`, rules.own)
   })
 
-  test('gets a new token for each interval', {
+  test('refills one token per interval', {
     meta: {
       rung: 1,
       points: 1,
@@ -76,7 +76,7 @@ describe('one call', () => {
 })
 
 describe('one outage', () => {
-  test('holds no more than burst', {
+  test('caps the bucket at burst', {
     meta: {
       rung: 2,
       points: 1,
@@ -94,7 +94,7 @@ describe('one outage', () => {
     expectLetIn(run.wait(HOUR_MS), 10, 3, 'after an hour without a call', rules.full)
   })
 
-  test('takes nothing for a call that is refused', {
+  test('takes no token for a refused call', {
     meta: {
       rung: 2,
       points: 1,
@@ -109,7 +109,7 @@ describe('one outage', () => {
     expectLetIn(run.wait(100), 2, 1, '100 ms after fifty calls were refused', rules.take)
   })
 
-  test('loses no time of customers who call often', {
+  test('accumulates fractions of a token between frequent calls', {
     meta: {
       rung: 2,
       points: 2,
@@ -139,7 +139,7 @@ describe('one outage', () => {
     }
   })
 
-  test('has no edge', {
+  test('allows no double burst at a window boundary', {
     meta: {
       rung: 2,
       points: 2,
@@ -178,7 +178,7 @@ describe('one outage', () => {
     }
   })
 
-  test('goes on when the clock is set back', {
+  test('keeps refilling after the clock jumps back', {
     meta: {
       rung: 2,
       points: 2,
@@ -243,7 +243,7 @@ describe('chaos', () => {
     expect(conforming(specification('jumping'))).toHold()
   })
 
-  test('keeps the limit, whoever sets the clock', {
+  test('enforces the limit in random runs with clock jumps', {
     meta: {
       rung: 3,
       points: 2,
@@ -296,7 +296,7 @@ function afterCall(run: HandRun, customer: string, bucket: Bounds): Bounds {
 }
 
 describe('every schedule', () => {
-  test('keeps every bucket, in any order', {
+  test('limits each customer separately in every call order', {
     meta: {
       rung: 4,
       points: 2,

@@ -4,15 +4,23 @@ import { defineNode } from 'splitbrain'
 /** The number of tokens missing from each customer's bucket. A full bucket has no entry and no timer. */
 type Used = Map<string, number>
 
-export const limiter = defineNode<Used, { type: 'call' }>({
+/** The type of `ctx.config`. */
+interface Config {
+  /** The capacity of each bucket, in tokens. */
+  burst: number
+  /** The interval at which a bucket gains one token. */
+  everyMs: number
+}
+
+export const limiter = defineNode<Used, { type: 'call' }, Config>({
   start: () => new Map(),
   on: {
     call(used, message, ctx) {
       const customer = message.from
       const missing = used.get(customer) ?? 0
-      if (missing >= Number(ctx.config['burst'])) return ctx.reply(message, { type: 'call_refused' })
+      if (missing >= ctx.config.burst) return ctx.reply(message, { type: 'call_refused' })
       // Arming a running timer again would discard the progress toward the next token.
-      if (missing === 0) ctx.arm('refill', Number(ctx.config['everyMs']), customer)
+      if (missing === 0) ctx.arm('refill', ctx.config.everyMs, customer)
       used.set(customer, missing + 1)
       ctx.reply(message, { type: 'call_ok' })
     },
@@ -22,7 +30,7 @@ export const limiter = defineNode<Used, { type: 'call' }>({
       const missing = (used.get(customer) ?? 0) - 1
       if (missing <= 0) return void used.delete(customer)
       used.set(customer, missing)
-      ctx.arm('refill', Number(ctx.config['everyMs']), customer)
+      ctx.arm('refill', ctx.config.everyMs, customer)
     },
   },
 })

@@ -35,7 +35,7 @@ describe('one message', () => {
     lastToken(run, 'ann')
   })
 
-  test('answers a read, and then a write with the same token', {
+  test('accepts a read and a write with the same token', {
     meta: {
       rung: 1,
       points: 1,
@@ -63,7 +63,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('gives the lock to one worker after the other', {
+  test('grants the lock in turn, with increasing tokens', {
     meta: {
       rung: 2,
       points: 2,
@@ -115,7 +115,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('ends a lock after one term', {
+  test('expires a lease after one term', {
     meta: {
       rung: 2,
       points: 2,
@@ -125,7 +125,7 @@ describe('one scenario', () => {
       why: 'ann may have crashed, in which case she will never release it',
       hints: [
         'When does a term start, and which lease does each timer belong to?',
-        'It starts at the grant: ctx.arm("expiry", Number(ctx.config["termMs"]), ...). The handler ends that lease only.',
+        'It starts at the grant: ctx.arm("expiry", ctx.config.termMs, ...). The handler ends that lease only.',
       ],
     },
   }, () => {
@@ -156,7 +156,7 @@ describe('one scenario', () => {
       )
   })
 
-  test('ends only the lock that is given back', {
+  test('ignores the release of an expired lease', {
     meta: {
       rung: 2,
       points: 2,
@@ -184,7 +184,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('grants the lock again to the worker that has it', {
+  test('repeats the grant when the holder retries', {
     meta: {
       rung: 2,
       points: 1,
@@ -213,7 +213,7 @@ describe('one scenario', () => {
       late.fail("ann's grant was lost and her term is over, but her retry got no grant", lock.rules.grant)
   })
 
-  test('gives the lock once to a worker that has asked twice', {
+  test('deduplicates a waiting acquire', {
     meta: {
       rung: 2,
       points: 1,
@@ -237,7 +237,7 @@ describe('one scenario', () => {
     if (acquire(run, 'carl', 'carl 1') === null) run.fail('bob released the lock, but carl did not get it')
   })
 
-  test('keeps the locks of different keys apart', {
+  test('keeps a separate lock and token for each key', {
     meta: {
       rung: 2,
       points: 2,
@@ -276,7 +276,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('refuses a write that comes after a newer one', {
+  test('refuses a stale token after a newer write', {
     meta: {
       rung: 2,
       points: 2,
@@ -300,7 +300,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('refuses a write that comes after a newer read', {
+  test('refuses a stale token after a newer read', {
     meta: {
       rung: 2,
       points: 2,
@@ -323,7 +323,7 @@ describe('one scenario', () => {
       run.fail("bob's write was refused although he has the highest token", store.rules.accept)
   })
 
-  test('answers a repeated write as before, and writes once', {
+  test('applies a retried write only once', {
     meta: {
       rung: 2,
       points: 2,
@@ -347,7 +347,7 @@ describe('one scenario', () => {
       run.fail(`ann's write arrived twice, and then a read returned ${String(value)} instead of 2`)
   })
 
-  test('never gives a number twice', {
+  test('never reuses a token after a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -372,7 +372,7 @@ describe('one scenario', () => {
       run.fail(`with a crash after each grant, the tokens were ${tokens.join(', ')}`)
   })
 
-  test('frees a lock that it had before a crash', {
+  test('frees a lock that was held before a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -396,7 +396,7 @@ describe('one scenario', () => {
       run.fail('the lock crashed while ann held it, and bob still had no grant one term later')
   })
 
-  test('knows after a crash which numbers are too old', {
+  test('refuses a stale token after a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -443,7 +443,7 @@ describe('chaos', () => {
     expect(conforming(store.specification)).toHold()
   })
 
-  test('loses no ticket in random runs', {
+  test('loses no update in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -488,7 +488,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('loses no ticket if a lock ends too early', {
+  test('loses no update if a lease expires early', {
     meta: {
       rung: 4,
       points: 3,
@@ -509,7 +509,7 @@ describe('every schedule', () => {
     expect(explored(run, { budgets: { timeouts: 1 }, maxWorlds: 300_000 })).toHold()
   })
 
-  test('loses no ticket if the power fails anywhere', {
+  test('loses no update in any schedule with a crash', {
     meta: {
       rung: 4,
       points: 3,

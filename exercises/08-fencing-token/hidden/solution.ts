@@ -2,6 +2,7 @@
 import { type Context, defineNode, type Message } from 'splitbrain'
 
 type Acquire = { type: 'acquire'; key: string; id: string }
+type ToLock = Acquire | { type: 'release'; key: string; id: string }
 
 interface LockState {
   /** The holder of each key's lock. */
@@ -9,16 +10,26 @@ interface LockState {
   waiting: Message<Acquire>[]
 }
 
-function grant(state: LockState, { from, body: { key, id } }: Message<Acquire>, ctx: Context): void {
+/** The type of the lock's `ctx.config`. The store has no configuration. */
+interface LockConfig {
+  /** How long a lease lasts unless it is released. */
+  termMs: number
+}
+
+function grant(
+  state: LockState,
+  { from, body: { key, id } }: Message<Acquire>,
+  ctx: Context<LockConfig>,
+): void {
   const token = (ctx.disk.read<number>('last') ?? 0) + 1
   ctx.disk.write('last', token)
   ctx.disk.sync()
   state.holders.set(key, { id, token })
-  ctx.arm('expiry', Number(ctx.config['termMs']), { key, id })
+  ctx.arm('expiry', ctx.config.termMs, { key, id })
   ctx.send(from, { type: 'grant', key, id, token })
 }
 
-function end(state: LockState, key: string, id: string, ctx: Context): void {
+function endLease(state: LockState, key: string, id: string, ctx: Context<LockConfig>): void {
   if (state.holders.get(key)?.id !== id) return
   state.holders.delete(key)
   ctx.disarm('expiry', { key, id })
@@ -28,7 +39,7 @@ function end(state: LockState, key: string, id: string, ctx: Context): void {
   grant(state, next, ctx)
 }
 
-export const lock = defineNode<LockState, Acquire | { type: 'release'; key: string; id: string }>({
+export const lock = defineNode<LockState, ToLock, LockConfig>({
   start: () => ({ holders: new Map(), waiting: [] }),
   on: {
     acquire(state, message, ctx) {
@@ -38,12 +49,12 @@ export const lock = defineNode<LockState, Acquire | { type: 'release'; key: stri
       else if (holder.id === id) ctx.send(message.from, { type: 'grant', key, id, token: holder.token })
       else if (!state.waiting.some(({ body }) => body.id === id)) state.waiting.push(message)
     },
-    release: (state, { body: { key, id } }, ctx) => end(state, key, id, ctx),
+    release: (state, { body: { key, id } }, ctx) => endLease(state, key, id, ctx),
   },
   timers: {
     expiry(state, ctx, arg) {
       const { key, id } = arg as { key: string; id: string }
-      end(state, key, id, ctx)
+      endLease(state, key, id, ctx)
     },
   },
 })

@@ -39,7 +39,7 @@ function toldBy(run: HandRun, from: string, to: string, tx = 't1'): unknown {
 }
 
 describe('one message', () => {
-  test('votes as it is told to', {
+  test('votes as configured, and never changes its vote', {
     meta: {
       rung: 1,
       points: 1,
@@ -80,7 +80,7 @@ describe('one message', () => {
     }
   })
 
-  test('carries out a decision', {
+  test('outputs a decision that it receives', {
     meta: {
       rung: 1,
       points: 1,
@@ -97,7 +97,7 @@ describe('one message', () => {
     }
   })
 
-  test('tells a participant what was decided', {
+  test('answers an inquiry with the decision', {
     meta: {
       rung: 1,
       points: 1,
@@ -122,7 +122,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('finds the participant that knows', {
+  test('learns the decision from another participant', {
     meta: {
       rung: 2,
       points: 3,
@@ -145,7 +145,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('asks until somebody answers', {
+  test('retries its inquiry until it is answered', {
     meta: {
       rung: 2,
       points: 2,
@@ -169,7 +169,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('waits if all are in doubt', {
+  test('blocks while every participant is in doubt', {
     meta: {
       rung: 2,
       points: 3,
@@ -202,7 +202,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('gives up what it has not voted on, and stays with that', {
+  test('aborts on an inquiry if it has not voted', {
     meta: {
       rung: 2,
       points: 3,
@@ -223,7 +223,7 @@ describe('one scenario', () => {
     expectNoYes(run, 'but then voted yes')
   })
 
-  test('stays with it after a loss of power', {
+  test('remembers that abort after a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -242,7 +242,7 @@ describe('one scenario', () => {
     expectNoYes(run, 'but voted yes after a crash')
   })
 
-  test('knows after a loss of power how it has voted', {
+  test('recovers its yes vote after a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -263,7 +263,7 @@ describe('one scenario', () => {
     for (const node of ['rm1', 'rm2']) expectDecided(run, node, 'commit', 'within 5 seconds of its restart')
   })
 
-  test('knows after a loss of power what was decided', {
+  test('recovers the decision after a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -292,7 +292,7 @@ describe('one scenario', () => {
       )
   })
 
-  test('stops asking when it knows', {
+  test('stops inquiring once it has decided', {
     meta: {
       rung: 2,
       points: 1,
@@ -314,7 +314,7 @@ describe('one scenario', () => {
       run.fail(`${question.from} had committed t1, but asked ${question.to} about it`, termination.stop)
   })
 
-  test('keeps transactions apart', {
+  test('tracks each transaction separately', {
     meta: {
       rung: 2,
       points: 2,
@@ -385,7 +385,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('agrees, and decides in the end, in random runs', {
+  test('agrees and terminates in random runs', {
     meta: {
       rung: 3,
       points: 3,
@@ -444,7 +444,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('agrees in every schedule with a loss of power', {
+  test('agrees in every schedule with a crash', {
     meta: {
       rung: 4,
       points: 3,

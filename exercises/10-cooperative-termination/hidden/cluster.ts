@@ -104,7 +104,7 @@ export function protocol(): Protocol {
   const { participant } = answer('participant')
   return defineProtocol({
     name: 'cooperative-termination',
-    says: 'participants of two-phase commit that help each other',
+    says: 'two-phase commit with cooperative termination',
     cluster: ['tm', 'rm1', 'rm2', 'rm3'],
     roles: () => ({ coordinator, participant }),
     params: { votes: { default: 'yes', says: 'how participants vote: yes, no or any' } },

@@ -14,28 +14,36 @@ interface State {
   phases: Map<string, Phase>
 }
 
-const ASK_AGAIN_MS = 300
+/** The type of `ctx.config`. */
+interface Config {
+  /** The coordinator's name. It is not one of `ctx.peers`. */
+  coordinator: string
+  /** How to vote. For `any`, choose with `ctx.pick([true, false])`. */
+  votes: 'yes' | 'no' | 'any'
+}
 
-function keep(state: State, ctx: Context, tx: string, phase: Phase): void {
+const INQUIRY_MS = 300
+
+function logPhase(state: State, ctx: Context<Config>, tx: string, phase: Phase): void {
   state.phases.set(tx, phase)
   ctx.disk.write(`phase ${tx}`, phase)
   ctx.disk.sync()
 }
 
-function decide(state: State, ctx: Context, tx: string, decision: Decision): void {
-  keep(state, ctx, tx, decision)
+function decide(state: State, ctx: Context<Config>, tx: string, decision: Decision): void {
+  logPhase(state, ctx, tx, decision)
   ctx.disarm('ask', tx)
   ctx.output({ type: 'decide', tx, decision })
 }
 
-export const participant = defineNode<State, ToParticipant>({
+export const participant = defineNode<State, ToParticipant, Config>({
   start(ctx) {
     const phases = new Map<string, Phase>()
     for (const key of ctx.disk.keys()) {
       const tx = key.slice('phase '.length)
       const phase = ctx.disk.read<Phase>(key)!
       phases.set(tx, phase)
-      if (phase === 'prepared') ctx.arm('ask', ASK_AGAIN_MS, tx)
+      if (phase === 'prepared') ctx.arm('ask', INQUIRY_MS, tx)
       else ctx.output({ type: 'decide', tx, decision: phase })
     }
     return { phases }
@@ -44,10 +52,10 @@ export const participant = defineNode<State, ToParticipant>({
     prepare(state, { from, body: { tx } }, ctx) {
       const phase = state.phases.get(tx)
       if (phase !== undefined) return ctx.send(from, { type: 'vote', tx, yes: phase !== 'abort' })
-      const yes = ctx.config['votes'] === 'any' ? ctx.pick([true, false]) : ctx.config['votes'] === 'yes'
-      keep(state, ctx, tx, yes ? 'prepared' : 'abort')
+      const yes = ctx.config.votes === 'any' ? ctx.pick([true, false]) : ctx.config.votes === 'yes'
+      logPhase(state, ctx, tx, yes ? 'prepared' : 'abort')
       ctx.output({ type: 'vote', tx, yes })
-      if (yes) ctx.arm('ask', ASK_AGAIN_MS, tx)
+      if (yes) ctx.arm('ask', INQUIRY_MS, tx)
       else ctx.output({ type: 'decide', tx, decision: 'abort' })
       ctx.send(from, { type: 'vote', tx, yes })
     },
@@ -70,9 +78,9 @@ export const participant = defineNode<State, ToParticipant>({
   timers: {
     ask(_state, ctx, arg) {
       const tx = String(arg)
-      ctx.send(String(ctx.config['coordinator']), { type: 'inquire', tx })
+      ctx.send(ctx.config.coordinator, { type: 'inquire', tx })
       ctx.broadcast({ type: 'inquire', tx })
-      ctx.arm('ask', ASK_AGAIN_MS, tx)
+      ctx.arm('ask', INQUIRY_MS, tx)
     },
   },
 })

@@ -19,7 +19,7 @@ function expectWaitingFor(run: HandRun, slow: string): void {
 }
 
 describe('one message', () => {
-  test('asks everyone for a vote', {
+  test('sends canCommit to every participant', {
     meta: {
       rung: 1,
       points: 1,
@@ -75,7 +75,7 @@ describe('one message', () => {
     expect(run).toAnnounce({ node: 'p1', type: 'decide', decision: 'abort' })
   })
 
-  test('votes either way when it is free to', {
+  test('votes either way when configured with any', {
     meta: {
       rung: 1,
       points: 1,
@@ -111,7 +111,7 @@ describe('one message', () => {
     expect(run).not.toAnnounce({ node: 'p1', type: 'decide' })
   })
 
-  test('tells how far it is', {
+  test('reports its phase on a stateRequest', {
     meta: {
       rung: 1,
       points: 1,
@@ -195,7 +195,7 @@ describe('one scenario', () => {
       expectDecided(run, nodes, 'abort')
   })
 
-  test('nobody commits while somebody is uncertain', {
+  test('does not commit while a running site is uncertain', {
     meta: {
       rung: 2,
       points: 2,
@@ -222,7 +222,7 @@ describe('one scenario', () => {
     expectWaitingFor(stop(gone, 'p1').deliver({ to: 'c', type: 'down' }), 'p2')
   })
 
-  test('a participant that stops before it votes makes the others abort', {
+  test('aborts if a participant stops before voting', {
     meta: {
       rung: 2,
       points: 1,
@@ -249,7 +249,7 @@ describe('one scenario', () => {
       expect(early).not.toAnnounce({ node, type: 'decide', decision: 'commit' })
   })
 
-  test('a participant that stops after its vote holds nobody up', {
+  test('terminates if a participant stops after voting', {
     meta: {
       rung: 2,
       points: 1,
@@ -268,7 +268,7 @@ describe('one scenario', () => {
     expectDecided(stop(told.deliver({ from: 'p2', type: 'vote' }), 'p2').deliverAll(), ['c', 'p1', 'p3'])
   })
 
-  test('when the site in charge stops, the next takes charge', {
+  test('fails over to the next site when the coordinator stops', {
     meta: {
       rung: 2,
       points: 2,
@@ -302,7 +302,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('does not commit over a vote that was never cast', {
+  test('aborts after a failover if a site has not voted', {
     meta: {
       rung: 2,
       points: 1,
@@ -320,7 +320,7 @@ describe('one scenario', () => {
     expectDecided(run.deliver({ to: 'p3', type: 'down' }).deliverAll(), ['p1', 'p2', 'p3'], 'abort')
   })
 
-  test('commits what the one that stopped may have committed', {
+  test('commits after a failover if all sites are pre-committed', {
     meta: {
       rung: 2,
       points: 1,
@@ -339,7 +339,7 @@ describe('one scenario', () => {
     expectDecided(run, ['p1', 'p2', 'p3'], 'commit')
   })
 
-  test('whoever takes charge hands on what it knows to be decided', {
+  test('resends a known decision after a failover', {
     meta: {
       rung: 2,
       points: 1,
@@ -368,7 +368,7 @@ describe('one scenario', () => {
     expectDecided(twice.deliver({ to: 'p3', type: 'down' }).deliverAll(), ['p2', 'p3'], 'commit')
   })
 
-  test('survives that who took charge stops too', {
+  test('tolerates further failures during termination', {
     meta: {
       rung: 2,
       points: 2,
@@ -431,7 +431,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('agrees, and everyone who is up decides, whoever stops', {
+  test('agrees and terminates in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -506,7 +506,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('agrees in every schedule, and leaves nobody behind', {
+  test('agrees without blocking in every schedule', {
     meta: {
       rung: 4,
       points: 3,

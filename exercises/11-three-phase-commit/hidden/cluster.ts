@@ -90,12 +90,12 @@ export function protocol(): Protocol {
   const site = stoppable(answer('site').site)
   return defineProtocol({
     name: 'three-phase-commit',
-    says: 'sites commit or abort together, and those that are up always decide',
+    says: 'all sites decide alike, and every running site decides',
     cluster: ['c', 'p1', 'p2'],
     params: {
       votes: { default: 'yes', says: 'how sites vote' },
       mayStop: { default: [], says: 'which sites may stop' },
-      stopMs: { default: [1, 1], says: 'when they stop, where time counts' },
+      stopMs: { default: [1, 1], says: 'when they stop, in a timed run' },
     },
     roles: () => ({ coordinator: site, participant: site }),
     assign(names, params) {

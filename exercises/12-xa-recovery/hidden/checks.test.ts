@@ -32,7 +32,7 @@ const hasForgotten = (run: HandRun, tx: string) =>
   run.outputs.some(({ body }) => body.type === 'forgotten' && body['tx'] === tx)
 
 describe('one branch', () => {
-  test('commits what is in the log', {
+  test('commits a branch whose commit is in the log', {
     meta: {
       rung: 1,
       points: 1,
@@ -51,7 +51,7 @@ describe('one branch', () => {
     for (const node of ['rm1', 'rm2']) expectSettled(run, node, 'commit', '10 seconds after the commit')
   })
 
-  test('rolls back what is not in the log', {
+  test('rolls back a branch with no commit in the log', {
     meta: {
       rung: 1,
       points: 1,
@@ -72,7 +72,7 @@ describe('one branch', () => {
 })
 
 describe('one scenario', () => {
-  test('goes on between two commits', {
+  test('finishes a commit that only some databases confirmed', {
     meta: {
       rung: 2,
       points: 2,
@@ -155,7 +155,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('does not judge a branch by its age', {
+  test('never rolls back a branch because of its age', {
     meta: {
       rung: 2,
       points: 2,
@@ -208,7 +208,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('finds time for the job', {
+  test('runs recovery while new transactions keep arriving', {
     meta: {
       rung: 2,
       points: 2,
@@ -230,7 +230,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('knows when it is done', {
+  test('stops retrying only when the branch has ended', {
     meta: {
       rung: 2,
       points: 2,
@@ -255,7 +255,7 @@ describe('one scenario', () => {
     for (const crashes of [false, true]) expectCommitOfAttached(crashes)
   })
 
-  test('reports damage', {
+  test('reports a heuristic decision that contradicts its own', {
     meta: {
       rung: 2,
       points: 3,
@@ -285,7 +285,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('reports no damage where there is none', {
+  test('reports no damage if a heuristic decision matches its own', {
     meta: {
       rung: 2,
       points: 1,
@@ -318,7 +318,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('reports before the database forgets, also if the power fails', {
+  test('reports damage before sending forget, even across a crash', {
     meta: {
       rung: 2,
       points: 3,
@@ -346,7 +346,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('keeps transactions apart', {
+  test('tracks each transaction separately', {
     meta: {
       rung: 2,
       points: 2,
@@ -445,7 +445,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('settles everything, and nothing differently, in random runs', {
+  test('settles every branch atomically in random runs', {
     meta: {
       rung: 3,
       points: 3,

@@ -46,7 +46,7 @@ function powerCut(run: HandRun, wanted: number, when: string): void {
 }
 
 describe('one message', () => {
-  test('reserves what is available', {
+  test('reserves funds on Try only if they are available', {
     meta: {
       rung: 1,
       points: 1,
@@ -75,7 +75,7 @@ describe('one message', () => {
     expectAvailable(run, 100, 'after a Try that was refused')
   })
 
-  test('spends a reservation', {
+  test('spends the reservation on Confirm', {
     meta: {
       rung: 1,
       points: 1,
@@ -93,7 +93,7 @@ describe('one message', () => {
     }
   })
 
-  test('gives a reservation back', {
+  test('releases the reservation on Cancel', {
     meta: {
       rung: 1,
       points: 1,
@@ -109,7 +109,7 @@ describe('one message', () => {
     expectAvailable(run, 100, 'after a Cancel')
   })
 
-  test('says so when something cannot be right', {
+  test('rejects an invalid Confirm or Cancel', {
     meta: {
       rung: 1,
       points: 1,
@@ -147,7 +147,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('gives nothing back that nobody has taken', {
+  test('releases nothing on an empty rollback', {
     meta: {
       rung: 2,
       points: 2,
@@ -211,7 +211,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('does everything once', {
+  test('handles duplicate requests idempotently', {
     meta: {
       rung: 2,
       points: 3,
@@ -253,7 +253,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('promises no money twice', {
+  test('never reserves the same funds twice', {
     meta: {
       rung: 2,
       points: 2,
@@ -279,7 +279,7 @@ describe('one scenario', () => {
     expectAvailable(run, 0, 'after 60 were spent and 40 reserved')
   })
 
-  test('knows everything after a loss of power', {
+  test('recovers its purchases after a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -315,7 +315,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('keeps purchases apart', {
+  test('tracks each purchase separately', {
     meta: {
       rung: 2,
       points: 2,
@@ -348,8 +348,8 @@ describe('one scenario', () => {
       powerCut(run, 69, what)
       expectAnswer(run, ask(run, 'cancel', third), 'done', what)
       expectAvailable(run, 99, `${what}: the third was cancelled as well`)
-      expectAnswer(run, ask(run, 'confirm', one, 1), 'done', `${what}: the first Confirm came again`)
-      expectAnswer(run, ask(run, 'try', other, 20, 'web'), 'refused', `${what}: the second Try came again`)
+      expectAnswer(run, ask(run, 'confirm', one, 1), 'done', `${what}: the first Confirm was repeated`)
+      expectAnswer(run, ask(run, 'try', other, 20, 'web'), 'refused', `${what}: the second Try was repeated`)
     }
   })
 })
@@ -380,7 +380,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('has the right books in random runs', {
+  test('reports the correct balance in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -435,7 +435,7 @@ function twoPurchases(amounts: readonly [number, number], options: ClusterOption
 }
 
 describe('every schedule', () => {
-  test('has the right books in every schedule', {
+  test('reports the correct balance in every schedule', {
     meta: {
       rung: 4,
       points: 4,

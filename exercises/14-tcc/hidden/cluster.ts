@@ -163,7 +163,7 @@ function isSumOfSome(sum: number, [first, ...others]: readonly number[]): boolea
 /** The announced balance always equals what the purchases have left. */
 const rightBooks = property<Books>({
   name: 'RightBooks',
-  says: 'Right books: what is paid is missing from the account, and what was cancelled is not',
+  says: 'Correct balance: paid purchases are deducted from the account, and canceled ones are not',
   first: FIRST,
   see: followBooks,
   judge: { kind: 'always', broken: ({ wrong }) => wrong },
@@ -171,7 +171,7 @@ const rightBooks = property<Books>({
 
 const ends = property<Books>({
   name: 'Ends',
-  says: 'Ends: each purchase is eventually paid or canceled, and the account reflects it',
+  says: 'Termination: each purchase is eventually paid or canceled, and the account reflects it',
   first: FIRST,
   see: followBooks,
   judge: {
@@ -197,10 +197,10 @@ export function protocol(): Protocol {
   const { bank } = answer('bank')
   return defineProtocol({
     name: 'tcc',
-    says: 'an account that reserves, and spends or gives back',
+    says: 'an account that reserves funds, and then spends or releases them',
     cluster: ['app', 'bank'],
     roles: () => ({ app, bank }),
-    params: { balance: { default: 100, says: 'how much is in the account at first' } },
+    params: { balance: { default: 100, says: 'the initial balance' } },
     assign(names, { balance = 100 }) {
       const last = names.at(-1)!
       const apps = names.slice(0, -1)

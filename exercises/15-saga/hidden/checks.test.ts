@@ -32,7 +32,7 @@ describe('one message', () => {
     expect(run).not.toSend({ from: 'o', to: 's2', type: 'do' })
   })
 
-  test('calls the next when one is done', {
+  test('calls the next service when a step is done', {
     meta: {
       rung: 1,
       points: 1,
@@ -84,7 +84,7 @@ describe('one scenario', () => {
     expect(run).toSend({ from: 'o', to: 'client-t', type: 'begin_ok', saga: 't', outcome: 'completed' })
   })
 
-  test('undoes what was done when one refuses', {
+  test('compensates the completed steps when one is refused', {
     meta: {
       rung: 2,
       points: 1,
@@ -108,7 +108,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('ignores answers that come twice or late', {
+  test('ignores duplicate and late replies', {
     meta: {
       rung: 2,
       points: 1,
@@ -127,7 +127,7 @@ describe('one scenario', () => {
     expect(run).not.toSend({ from: 'o', to: 's3', type: 'do' })
     run.deliver({ to: 's2', type: 'do' }).duplicateAll().deliverAll()
     expectEnded(run, 't', 'completed')
-    if (inEffect(run).length !== 3) run.fail('a step was left out')
+    if (inEffect(run).length !== 3) run.fail('a step was skipped')
     const refused = begun({ refuse: ['s3'] })
       .deliverAll({ type: 'refused' })
       .duplicate({ type: 'refused' })
@@ -148,7 +148,7 @@ describe('one scenario', () => {
     expect(last.receive('o', 's1', { type: 'undone', saga: 't' })).not.toAnnounce({ node: 'o', type: 'saga' })
   })
 
-  test('asks again for an undo that was lost', {
+  test('retries a lost compensation', {
     meta: {
       rung: 2,
       points: 1,
@@ -165,7 +165,7 @@ describe('one scenario', () => {
     expectEnds(cut.drop({ to: 's2' }).heal(), 't', 'compensated')
   })
 
-  test('does something about an answer that does not come', {
+  test('retries or compensates after a timeout', {
     meta: {
       rung: 2,
       points: 1,
@@ -187,19 +187,19 @@ describe('one scenario', () => {
     for (let second = 2; second <= 12 && !isOver(run); second += 2) {
       const before = calls(run)
       if (calls(run.wait(2000)) === before)
-        run.fail('for 2 s nothing came from s2, and the orchestrator did nothing about it')
+        run.fail('s2 did not reply for 2 s, and the orchestrator neither retried nor compensated')
     }
     const busy = cut()
     const before = calls(busy)
     for (let n = 1; n <= 5; n++) begin(busy, `other ${n}`, 'ann').wait(400)
     if (calls(busy) === before && !isOver(busy))
       busy.fail(
-        'for 2 s nothing came from s2, and the orchestrator did nothing about t. Other sagas began meanwhile',
+        's2 did not reply for 2 s, and the orchestrator neither retried nor compensated t. Other sagas began meanwhile',
       )
     expectEnds(run.drop({ to: 's2' }).heal(), 't')
   })
 
-  test('does not treat a missing answer as "it did not happen"', {
+  test('treats a timed-out step as possibly in effect', {
     meta: {
       rung: 2,
       points: 2,
@@ -219,7 +219,7 @@ describe('one scenario', () => {
     expectEnds(run, 't')
   })
 
-  test('goes on after a crash', {
+  test('resumes its sagas after a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -252,7 +252,7 @@ describe('one scenario', () => {
       }
   })
 
-  test('undoes nothing after the pivot', {
+  test('never compensates after the pivot', {
     meta: {
       rung: 2,
       points: 2,
@@ -284,7 +284,7 @@ describe('one scenario', () => {
     expectEnds(called.restart('o'), 't', 'compensated')
   })
 
-  test('runs two sagas at the same time', {
+  test('runs two sagas concurrently', {
     meta: {
       rung: 2,
       points: 1,
@@ -338,7 +338,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('does all steps or none, whatever happens', {
+  test('completes or compensates every saga in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -404,7 +404,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('announces the true outcome in every schedule', {
+  test('reports the true outcome in every schedule', {
     meta: {
       rung: 4,
       points: 2,

@@ -75,7 +75,7 @@ const truth: AnyProperty = property<{
   readonly ended: { readonly [saga: string]: readonly string[] }
 }>({
   name: 'Truth',
-  says: 'a saga that is said to be completed is in effect at every service, and one that is said to be compensated at none',
+  says: 'a saga reported as completed is in effect at every service, and one reported as compensated at none',
   first: { effects: {}, ended: {} },
   see(fold, seen) {
     if (seen.kind === 'output' && seen.body.type === 'step') {
@@ -101,13 +101,13 @@ const truth: AnyProperty = property<{
     broken({ effects, ended }, cluster) {
       const services = cluster.names.filter((name) => cluster.roleOf[name] === 'service')
       for (const [saga, outcomes] of Object.entries(ended)) {
-        if (outcomes.length > 1) return `${saga} was said to be ${outcomes.join(' and ')}`
+        if (outcomes.length > 1) return `${saga} was reported as ${outcomes.join(' and ')}`
         const wanted = outcomes[0] === 'completed'
         const odd = services.find(
           (name) => ((Object.hasOwn(effects, saga) && effects[saga]![name]) || false) !== wanted,
         )
         if (odd !== undefined)
-          return `${saga} is said to be ${outcomes[0]}, and its step at ${odd} is ${wanted ? 'not ' : ''}in effect`
+          return `${saga} was reported as ${outcomes[0]}, but its step at ${odd} is ${wanted ? 'not ' : ''}in effect`
       }
       return null
     },
@@ -120,7 +120,7 @@ const noWayBack: AnyProperty = property<{
   readonly undone: string | null
 }>({
   name: 'NoWayBack',
-  says: 'once the pivot is in effect nothing of its saga is undone',
+  says: 'once the pivot is in effect, no step of its saga is compensated',
   first: { pivoted: [], undone: null },
   see(fold, seen, cluster) {
     if (seen.kind !== 'output' || fold.undone !== null) return fold
@@ -148,7 +148,7 @@ export function protocol(): Protocol {
   const nodes = answer('orchestrator')
   return defineProtocol({
     name: 'saga',
-    says: 'every step in effect, or none',
+    says: 'a saga whose steps all take effect or are all compensated',
     cluster: ['o', 's1', 's2', 's3'],
     roles: () => ({ orchestrator: nodes.orchestrator, service }),
     params: {
@@ -231,15 +231,15 @@ function problemOf(run: HandRun, saga: string, outcome?: string): readonly [stri
   const now = inEffect(run, saga)
   if (now.length !== 0 && now.length !== services.length)
     return [
-      `${nameOf(saga)} is in effect at ${now.join(' and ')} and not at the others, and nothing more happens`,
+      `${nameOf(saga)} is in effect at ${now.join(' and ')} but not at the others, and it makes no further progress`,
       'a customer would pay for half a trip',
     ]
   const said = run.outputs.find(
     (o) => o.node === 'o' && o.body.type === 'saga' && o.body['saga'] === saga,
   )?.body
-  if (said === undefined) return [`nobody announced how ${nameOf(saga)} ended; ${run.outputWords('o')}`]
+  if (said === undefined) return [`the outcome of ${nameOf(saga)} was never output; ${run.outputWords('o')}`]
   if (outcome === undefined || said['outcome'] === outcome) return null
-  return [`${nameOf(saga)} ended as ${String(said['outcome'])}, and should be ${outcome}`]
+  return [`${nameOf(saga)} ended as ${String(said['outcome'])} instead of ${outcome}`]
 }
 
 export function expectEnded(run: HandRun, saga: string, outcome?: 'completed' | 'compensated'): void {

@@ -7,79 +7,87 @@ type Messages =
   | { type: 'refused'; saga: string }
   | { type: 'undone'; saga: string }
 
-/** A saga's progress. `at` is the step that was called last. */
+/** A saga's progress. `step` is the index of the service that was called last. */
 interface Entry {
-  way: 'forward' | 'backward' | 'completed' | 'compensated'
-  at: number
+  status: 'forward' | 'backward' | 'completed' | 'compensated'
+  step: number
 }
 
 interface State {
-  asked: Map<string, { from: string; op: OperationId | null }>
+  clients: Map<string, { from: string; op: OperationId | null }>
 }
 
-const read = (ctx: Context, saga: string) => ctx.disk.read<Entry>(`saga ${saga}`)
-const isOver = ({ way }: Entry) => way === 'completed' || way === 'compensated'
+/** The type of `ctx.config`. */
+interface Config {
+  /** The index in `ctx.peers` of the step that cannot be compensated, or 99 if there is none. */
+  pivot: number
+}
 
-function call(ctx: Context, saga: string, { way, at }: Entry): void {
-  ctx.send(ctx.peers[at]!, { type: way === 'forward' ? 'do' : 'undo', saga })
+const read = (ctx: Context<Config>, saga: string) => ctx.disk.read<Entry>(`saga ${saga}`)
+const hasEnded = ({ status }: Entry) => status === 'completed' || status === 'compensated'
+
+function call(ctx: Context<Config>, saga: string, { status, step }: Entry): void {
+  ctx.send(ctx.peers[step]!, { type: status === 'forward' ? 'do' : 'undo', saga })
   ctx.arm('silence', 500, saga)
 }
 
-function go(state: State, ctx: Context, saga: string, entry: Entry): void {
+function advance(state: State, ctx: Context<Config>, saga: string, entry: Entry): void {
   ctx.disk.write(`saga ${saga}`, entry)
   ctx.disk.sync()
-  if (isOver(entry)) end(state, ctx, saga, entry)
+  if (hasEnded(entry)) finish(state, ctx, saga, entry)
   else call(ctx, saga, entry)
 }
 
-function end(state: State, ctx: Context, saga: string, { way }: Entry): void {
+function finish(state: State, ctx: Context<Config>, saga: string, { status }: Entry): void {
   ctx.disarm('silence', saga)
-  ctx.output({ type: 'saga', saga, outcome: way })
-  const request = state.asked.get(saga)
-  if (request) ctx.reply(request, { type: 'begin_ok', saga, outcome: way })
+  ctx.output({ type: 'saga', saga, outcome: status })
+  const request = state.clients.get(saga)
+  if (request) ctx.reply(request, { type: 'begin_ok', saga, outcome: status })
 }
 
-function back(state: State, ctx: Context, saga: string, at: number): void {
-  go(state, ctx, saga, { way: at < 0 ? 'compensated' : 'backward', at })
+function compensate(state: State, ctx: Context<Config>, saga: string, step: number): void {
+  advance(state, ctx, saga, { status: step < 0 ? 'compensated' : 'backward', step })
 }
 
-export const orchestrator = defineNode<State, Messages>({
+export const orchestrator = defineNode<State, Messages, Config>({
   start(ctx) {
     for (const key of ctx.disk.keys()) {
       const saga = key.slice('saga '.length)
       const entry = read(ctx, saga)!
-      if (isOver(entry)) ctx.output({ type: 'saga', saga, outcome: entry.way })
+      if (hasEnded(entry)) ctx.output({ type: 'saga', saga, outcome: entry.status })
       else call(ctx, saga, entry)
     }
-    return { asked: new Map() }
+    return { clients: new Map() }
   },
   on: {
     begin(state, { from, op, body: { saga } }, ctx) {
-      state.asked.set(saga, { from, op })
-      go(state, ctx, saga, { way: 'forward', at: 0 })
+      state.clients.set(saga, { from, op })
+      advance(state, ctx, saga, { status: 'forward', step: 0 })
     },
     done(state, { from, body: { saga } }, ctx) {
       const entry = read(ctx, saga)
-      if (entry?.way !== 'forward' || ctx.peers[entry.at] !== from) return
-      const at = entry.at + 1
-      go(state, ctx, saga, { way: at === ctx.peers.length ? 'completed' : 'forward', at })
+      if (entry?.status !== 'forward' || ctx.peers[entry.step] !== from) return
+      const step = entry.step + 1
+      advance(state, ctx, saga, { status: step === ctx.peers.length ? 'completed' : 'forward', step })
     },
     refused(state, { from, body: { saga } }, ctx) {
       const entry = read(ctx, saga)
-      if (entry?.way === 'forward' && ctx.peers[entry.at] === from) back(state, ctx, saga, entry.at - 1)
+      if (entry?.status === 'forward' && ctx.peers[entry.step] === from)
+        compensate(state, ctx, saga, entry.step - 1)
     },
     undone(state, { from, body: { saga } }, ctx) {
       const entry = read(ctx, saga)
-      if (entry?.way === 'backward' && ctx.peers[entry.at] === from) back(state, ctx, saga, entry.at - 1)
+      if (entry?.status === 'backward' && ctx.peers[entry.step] === from)
+        compensate(state, ctx, saga, entry.step - 1)
     },
   },
   timers: {
     silence(state, ctx, saga) {
       const id = String(saga)
       const entry = read(ctx, id)
-      if (entry === null || isOver(entry)) return
+      if (entry === null || hasEnded(entry)) return
       // The step may be in effect, so it is compensated too. From the pivot on, it can only be retried.
-      if (entry.way === 'forward' && entry.at < Number(ctx.config['pivot'])) back(state, ctx, id, entry.at)
+      if (entry.status === 'forward' && entry.step < ctx.config.pivot) compensate(state, ctx, id, entry.step)
       else call(ctx, id, entry)
     },
   },

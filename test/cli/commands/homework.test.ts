@@ -219,7 +219,7 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
       code: 1,
       all: expect.stringContaining('vector-clock: not started'),
     })
-    expect(submit('cy', 'Cy Poe_103').all).toContain('It fails "holds no more than burst"')
+    expect(submit('cy', 'Cy Poe_103').all).toContain('It fails "caps the bucket at burst"')
     expect(readZip(readFileSync(at(`${moodle('Ann Lee_101')}/hw1.zip`))).map(({ path }) => path)).toEqual([
       'token-bucket/start.ts',
       'token-bucket/lib/limiter.ts',
@@ -262,7 +262,7 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
     expect([ann![3], bob![3]]).toEqual(['8.08', '6'])
     expect(ann![7]).toContain('0 of 1 private check passed (0 of 19.2 points)')
     expect(bob![7]).toMatch(/^See me\. <p>Automatic feedback .*You submitted no answer/)
-    expect(cy![7]).toContain('Failed &quot;holds no more than burst&quot; (0 of 2.4 points)')
+    expect(cy![7]).toContain('Failed &quot;caps the bucket at burst&quot; (0 of 2.4 points)')
     const pages = readZip(readFileSync(at('class-grades/moodle-feedback.zip')))
     expect(pages[0]!.path).toBe('Ann Lee_101_assignsubmission_file_/feedback.html')
     expect(pages).toHaveLength(3)

@@ -27,8 +27,8 @@ test('reading a field from the message instead of its body is explained at its l
 })
 
 test('the first hint belongs to the broken rule', { tags: 'full' }, async () => {
-  const original = 'if (row === null || row.note ==='
-  const blocks = `if (row === null) save(ctx, tx, { note: 'cancelled', amount: 0 })\n${original}`
+  const original = 'if (row === null || row.status ==='
+  const blocks = `if (row === null) save(ctx, tx, { status: 'cancelled', amount: 0 })\n${original}`
   const { name, why, hints, trace } = await failureWith(original, blocks)
   expect([name, trace?.steps]).toEqual(['follows every rule of the task', 2])
   expect(why).toContain('A later Try is handled as if that request had never arrived.')

@@ -1,7 +1,6 @@
 /**
- * Keeps the counts in a Map, what waits by its writer and count, and tries only the next text of each writer. What
- * a stamp says is compared through the writer's own entry: a text is before another if the other's writer had been
- * shown that many of its writer's texts.
+ * Stores the clock in a Map, indexes the buffer by writer and count, and tries only each writer's next text.
+ * It compares two texts by one entry: the first precedes the second if the second's writer had delivered it.
  */
 import { type Context, defineNode } from 'splitbrain'
 

@@ -1,4 +1,4 @@
-/** Keeps with each text the names of all earlier ones, as `ann/3`. One text is before another if it is among them. */
+/** Stores each text's causal history as a set of names such as `ann/3`, and compares texts by membership. */
 import { type Context, defineNode, type Message } from 'splitbrain'
 
 type Stamp = Record<string, number>

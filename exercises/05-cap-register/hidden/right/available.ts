@@ -1,4 +1,4 @@
-/** Both servers take everything, call nothing fresh, and tell each other until they agree. */
+/** Both servers accept every request, mark no read as fresh, and gossip until they converge. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Copy = { value: string | null; count: number; name: string }

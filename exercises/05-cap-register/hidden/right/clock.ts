@@ -1,4 +1,4 @@
-/** Both servers take everything, call nothing fresh, and keep the value that was put last by the clock. */
+/** Both servers accept every request, mark no read as fresh, and resolve conflicts by last-writer-wins. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Copy = {

@@ -1,4 +1,4 @@
-/** Both servers have to know of everything: a request asks the other side for its tag, then leaves it the new one. */
+/** Uses both servers as the quorum: a request queries the peer's tag, and then writes the new one to it. */
 import { type Context, defineNode, type OperationId } from 'splitbrain'
 
 type Tag = readonly [count: number, server: string]
@@ -41,7 +41,7 @@ function begin(state: State, ctx: Context, from: string, op: OperationId | null,
   const id = `${ctx.self} ${++state.begun}`
   state.jobs.set(id, { from, op, put, left: null })
   ctx.broadcast({ type: 'look', id })
-  ctx.arm('patience', 700, id)
+  ctx.arm('timeout', 700, id)
 }
 
 export const server = defineNode<State, Message>({
@@ -69,13 +69,13 @@ export const server = defineNode<State, Message>({
       const job = state.jobs.get(id)
       if (job === undefined || job.left === null) return
       state.jobs.delete(id)
-      ctx.disarm('patience', id)
+      ctx.disarm('timeout', id)
       const answer = { type: 'get_ok', value: job.left.value, fresh: true }
       ctx.reply(job, job.put === null ? answer : { type: 'put_ok' })
     },
   },
   timers: {
-    patience(state, ctx, id) {
+    timeout(state, ctx, id) {
       const job = state.jobs.get(String(id))
       if (job === undefined) return
       state.jobs.delete(String(id))

@@ -1,5 +1,5 @@
-// fails: after the cut both say the same
-/** Waits twice as long after each message to the other server, so a long cut leaves a long silence. */
+// fails: converges after the partition heals
+/** Backs off exponentially without a cap, so it converges too slowly after a long partition. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Copy = { value: string | null; count: number; name: string }

@@ -1,4 +1,4 @@
-// fails: the trap
+// fails: never marks a stale read as fresh
 /** Answers with its own copy and calls it fresh. */
 import { type Context, defineNode } from 'splitbrain'
 

@@ -1,4 +1,4 @@
-// fails: after the cut both say the same
+// fails: converges after the partition heals
 /** Keeps the value with the latest time; when the times are equal, each server keeps its own. */
 import { type Context, defineNode } from 'splitbrain'
 

@@ -1,4 +1,4 @@
-// fails: after the cut both say the same
+// fails: converges after the partition heals
 /** Sends its value until the other server has confirmed one, and sends later values only once. */
 import { type Context, defineNode } from 'splitbrain'
 

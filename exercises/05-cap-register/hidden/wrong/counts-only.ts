@@ -1,4 +1,4 @@
-// fails: after the cut both say the same
+// fails: converges after the partition heals
 /** Keeps its own value when two puts have the same count. */
 import { type Context, defineNode } from 'splitbrain'
 

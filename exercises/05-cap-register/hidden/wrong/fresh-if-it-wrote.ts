@@ -1,4 +1,4 @@
-// fails: the trap
+// fails: never marks a stale read as fresh
 /** Calls its own last put fresh. */
 import { type Context, defineNode } from 'splitbrain'
 

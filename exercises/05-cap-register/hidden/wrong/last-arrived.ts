@@ -1,4 +1,4 @@
-// fails: after the cut both say the same
+// fails: converges after the partition heals
 /** Keeps whatever arrives last. */
 import { type Context, defineNode } from 'splitbrain'
 

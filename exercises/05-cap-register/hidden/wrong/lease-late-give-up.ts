@@ -1,5 +1,5 @@
-// fails: a late answer says nothing about a newer question
-/** n2 reads at home while it has a lease. A late answer about an old lease ends a newer one at n1. */
+// fails: ignores a late response to an earlier request
+/** n2 reads locally under a lease. A late response about an old lease ends a newer one at n1. */
 import { type Context, defineNode, type OperationId } from 'splitbrain'
 
 type Client = { from: string; op: OperationId | null }

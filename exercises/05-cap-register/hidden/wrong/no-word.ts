@@ -1,5 +1,5 @@
-// fails: answers a get
-/** Does not say whether its answer is fresh. */
+// fails: replies to a get
+/** Omits `fresh` from its reply. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Copy = { value: string | null; count: number; name: string }

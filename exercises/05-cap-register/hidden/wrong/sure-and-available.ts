@@ -1,4 +1,4 @@
-// fails: 11 is final
+// fails: never applies a put that failed with error 11
 /** Stores a put, sends it to the other server, and says that the put failed when no answer comes at once. */
 import { type Context, defineNode, type OperationId } from 'splitbrain'
 
@@ -29,14 +29,14 @@ export const server = defineNode<State, Message>({
       state.copy = { value: message.body.value, count: state.copy.count + 1, name: ctx.self }
       tell(state, ctx)
       state.asking.set(state.copy.count, { from: message.from, op: message.op })
-      ctx.arm('patience', 400, state.copy.count)
+      ctx.arm('timeout', 400, state.copy.count)
     },
     get: (state, message, ctx) =>
       ctx.reply(message, { type: 'get_ok', value: state.copy.value, fresh: false }),
     got(state, { body: { count } }, ctx) {
       const request = state.asking.get(count)
       if (request === undefined) return
-      ctx.disarm('patience', count)
+      ctx.disarm('timeout', count)
       ctx.reply(request, { type: 'put_ok' })
       state.asking.delete(count)
     },
@@ -46,7 +46,7 @@ export const server = defineNode<State, Message>({
     },
   },
   timers: {
-    patience(state, ctx, count) {
+    timeout(state, ctx, count) {
       const request = state.asking.get(Number(count))
       if (request === undefined) return
       ctx.reply(request, { type: 'error', code: 11, text: 'the other one does not answer' })

@@ -1,4 +1,4 @@
-// fails: after the cut both say the same
+// fails: converges after the partition heals
 /** Sends its value to the other server ten times, and then no more. */
 import { type Context, defineNode } from 'splitbrain'
 

@@ -1,5 +1,5 @@
-// fails: after the cut both say the same
-/** Sends its value to the other server when nobody has asked for 300 ms. */
+// fails: converges after the partition heals
+/** Sends its value to the other server only after 300 ms without a request. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Copy = { value: string | null; count: number; name: string }

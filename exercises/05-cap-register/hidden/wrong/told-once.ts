@@ -1,4 +1,4 @@
-// fails: after the cut both say the same
+// fails: converges after the partition heals
 /** Sends a put to the other server only once. */
 import { type Context, defineNode } from 'splitbrain'
 

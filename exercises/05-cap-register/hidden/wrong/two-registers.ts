@@ -1,4 +1,4 @@
-// fails: what was put here is read there
+// fails: replicates a put to the other server
 /** Never sends its value to the other server. */
 import { type Context, defineNode } from 'splitbrain'
 

@@ -1,5 +1,5 @@
-// fails: what was put here is read there
-/** Takes over the value of the other server, but not its count. */
+// fails: replicates a put to the other server
+/** Adopts the other server's value, but not its count. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Copy = { value: string | null; count: number; name: string }

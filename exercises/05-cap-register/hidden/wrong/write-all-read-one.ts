@@ -1,5 +1,5 @@
-// fails: 11 is final
-/** Answers a put when both servers have it, but reads from its own copy, which shows the put before that. */
+// fails: never applies a put that failed with error 11
+/** Acknowledges a put when both servers have it, but reads locally, which exposes the put earlier. */
 import { defineNode, type OperationId } from 'splitbrain'
 
 type Message =
@@ -20,7 +20,7 @@ export const server = defineNode<State, Message>({
       const id = `${from} ${op?.n ?? 0}`
       state.waiting.set(id, { from, op, value })
       ctx.broadcast({ type: 'copy', id, value })
-      ctx.arm('patience', 400, id)
+      ctx.arm('timeout', 400, id)
     },
     get: (state, message, ctx) => ctx.reply(message, { type: 'get_ok', value: state.value, fresh: true }),
     copy(state, { from, body: { id, value } }, ctx) {
@@ -31,13 +31,13 @@ export const server = defineNode<State, Message>({
       const request = state.waiting.get(id)
       if (request === undefined) return
       state.waiting.delete(id)
-      ctx.disarm('patience', id)
+      ctx.disarm('timeout', id)
       state.value = request.value
       ctx.reply(request, { type: 'put_ok' })
     },
   },
   timers: {
-    patience(state, ctx, id) {
+    timeout(state, ctx, id) {
       const request = state.waiting.get(String(id))
       if (request === undefined) return
       state.waiting.delete(String(id))

@@ -1,4 +1,4 @@
-/** Keeps nothing in memory: a key on the disk for each tag, and one for each tag that is gone. */
+/** Has no in-memory state: each tag and each tombstone has its own key on the disk. */
 import { type Context, defineNode } from 'splitbrain'
 
 type ToReplica =

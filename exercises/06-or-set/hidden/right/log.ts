@@ -1,4 +1,4 @@
-/** Keeps a log of what was done anywhere, adds and removes with the adds they take out, and reads the list from it. */
+/** Replicates a log of adds, and of removes with the adds that they observed, and derives the list from it. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Entry = { id: string; add: string } | { id: string; takes: string[] }

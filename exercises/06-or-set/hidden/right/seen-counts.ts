@@ -1,4 +1,4 @@
-/** Without notes: each replica keeps which adds it has seen, as a count for each; what it has seen and lacks is gone. */
+/** Replaces tombstones with a version vector: an add that a replica has seen but lacks was removed. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Dot = readonly [replica: string, n: number, element: string]

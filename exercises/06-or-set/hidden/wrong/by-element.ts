@@ -1,5 +1,5 @@
-// fails: adds, and answers
-/** Keeps the tags of each element in an object, which has a `constructor` from the beginning. */
+// fails: adds an element and acknowledges it
+/** Stores each element's tags in a plain object, which inherits `constructor`. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Tags = { [element: string]: string[] }

@@ -1,5 +1,5 @@
-// fails: what was removed can be added again
-/** Counts adds and removes of an element, so two removes at the same time bring the count below zero. */
+// fails: lets a removed element be added again
+/** Counts an element's adds and removes, so two concurrent removes make the count negative. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Count = { up: number; down: number }

@@ -1,5 +1,5 @@
-// fails: all come to hold the same
-/** Keeps only the last change of an element, so a remove also deletes an add that it has never seen. */
+// fails: converges in random runs
+/** Uses last-writer-wins for each element, so a remove also deletes an add that it never observed. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Change = { count: number; replica: string; here: boolean }

@@ -1,4 +1,4 @@
-/** Keeps no list of how calls ended: it numbers them, and keeps the numbers of those that failed. */
+/** Numbers the outcomes instead of keeping a window, and stores the numbers of the failures. */
 import { type Context, defineNode, type Message } from 'splitbrain'
 
 type Call = { type: 'call'; id: string }

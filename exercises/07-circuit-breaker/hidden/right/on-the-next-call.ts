@@ -1,4 +1,4 @@
-/** Has no timer for the time that it is open: it looks at its clock when a call comes. The clock may have been set back. */
+/** Has no timer for the open period. It checks the clock on each call, and allows for a jump back. */
 import { type Context, defineNode, type Message } from 'splitbrain'
 
 type Call = { type: 'call'; id: string }

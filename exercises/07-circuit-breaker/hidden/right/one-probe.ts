@@ -1,4 +1,4 @@
-/** Sends one probe at a time, and opens again at the first one that makes it certain. */
+/** Sends one probe at a time, and reopens as soon as the threshold is certain to be reached. */
 import { type Context, defineNode, type Message } from 'splitbrain'
 
 type Call = { type: 'call'; id: string }

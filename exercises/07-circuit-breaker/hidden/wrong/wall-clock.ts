@@ -1,5 +1,5 @@
-// fails: comes back after every outage
-/** Looks at its clock when a call comes, and does not know that a clock can be set back. */
+// fails: recovers from every outage in random runs
+/** Checks the clock on each call, and assumes that it never jumps back. */
 import { type Context, defineNode, type Message } from 'splitbrain'
 
 type Call = { type: 'call'; id: string }

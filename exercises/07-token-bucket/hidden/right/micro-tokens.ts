@@ -1,4 +1,4 @@
-/** Counts in millionths of a token, and pays them out for each customer when a call comes. */
+/** Counts in millionths of a token, and refills a customer's bucket on each call. */
 import { type Context, defineNode } from 'splitbrain'
 
 const TOKEN = 1_000_000

@@ -1,4 +1,4 @@
-// fails: goes on when the clock is set back
+// fails: keeps refilling after the clock jumps back
 /** Doesn't expect the clock to jump back. */
 import { defineNode } from 'splitbrain'
 

@@ -1,4 +1,4 @@
-// fails: goes on when the clock is set back
+// fails: keeps refilling after the clock jumps back
 /** Stops refilling after a jump back, until the clock has caught up. */
 import { defineNode } from 'splitbrain'
 

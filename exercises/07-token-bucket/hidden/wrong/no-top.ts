@@ -1,4 +1,4 @@
-// fails: holds no more than burst
+// fails: caps the bucket at burst
 /** Lets tokens accumulate beyond the burst. */
 import { defineNode } from 'splitbrain'
 

@@ -1,4 +1,4 @@
-// fails: loses no time of customers who call often
+// fails: accumulates fractions of a token between frequent calls
 /** Adds only whole tokens, and discards the remaining time. */
 import { defineNode } from 'splitbrain'
 

@@ -1,4 +1,4 @@
-// fails: keeps the limit, whoever sets the clock
+// fails: enforces the limit in random runs with clock jumps
 /** Empties the bucket when the clock jumps forward. */
 import { defineNode } from 'splitbrain'
 

@@ -1,4 +1,4 @@
-/** Grants nothing for one term after a crash, although it could. The store keeps three keys on its disk for each key of the workers. */
+/** Grants nothing for one term after a crash. The store uses three disk keys for each of the workers' keys. */
 import { type Context, defineNode, type Message } from 'splitbrain'
 
 type Acquire = { type: 'acquire'; key: string; id: string }

@@ -1,4 +1,4 @@
-/** Reserves ten numbers with each forced write, so a crash leaves some of them out. A worker that asks again gets a new number. */
+/** Reserves ten tokens with each sync, so a crash leaves gaps. A worker that retries gets a new token. */
 import { type Context, defineNode, type Message } from 'splitbrain'
 
 type Acquire = { type: 'acquire'; key: string; id: string }

@@ -1,4 +1,7 @@
-/** The locks are a table in a database: a row for each key, with its holder, the date of its end, and a version that is the token. */
+/**
+ * Stores the locks like a database table: a row per key, with its holder, its expiry time, and a version that
+ * serves as the token.
+ */
 import { type Context, defineNode, type Message } from 'splitbrain'
 
 type Acquire = { type: 'acquire'; key: string; id: string }

@@ -1,4 +1,4 @@
-/** A participant that has not voted promises to vote no, and decides only when it is asked to. One timer for all. */
+/** If it hasn't voted, promises to vote no, and decides only on `prepare`. All transactions share one timer. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Phase = 'refused' | 'yes' | 'commit' | 'abort'

@@ -1,4 +1,4 @@
-/** Tells the other participants each decision as soon as it knows it, and asks everybody if that was lost. */
+/** Broadcasts each decision as soon as it learns it, and falls back on inquiries if that is lost. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Decision = 'commit' | 'abort'

@@ -1,4 +1,4 @@
-/** A site that takes charge and is pre-committed knows the votes: it brings the others to pre-committed without asking first. */
+/** A pre-committed site that takes over knows the votes, so it sends `preCommit` without collecting the states. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Decision = 'commit' | 'abort'

@@ -1,4 +1,4 @@
-/** Looks as soon as it starts. Repeats a commit only to a database that still lists it, or that has not answered. */
+/** Runs recovery as soon as it starts. Resends a commit only to a database that still lists it or hasn't responded. */
 import { type Context, defineNode } from 'splitbrain'
 
 type ToManager =

@@ -1,4 +1,4 @@
-/** Deletes nothing from its log: a second record says that a database is done. Each database has a timer of its own. */
+/** Has an append-only log, in which a second record marks a database as done. Each database has its own timer. */
 import { defineNode } from 'splitbrain'
 
 type ToManager =

@@ -1,4 +1,4 @@
-/** Rolls a branch back only if two passes have found it. Keeps the log in memory too. */
+/** Rolls a branch back only if two passes have found it. Also caches the log in memory. */
 import { type Context, defineNode } from 'splitbrain'
 
 type ToManager =

@@ -1,4 +1,4 @@
-/** Stores what is available, and the notes in a table of their own. One sync forces both to the disk. */
+/** Stores the available amount and the purchase records separately, and syncs them together. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Note = 'tried' | 'confirmed' | 'cancelled' | null

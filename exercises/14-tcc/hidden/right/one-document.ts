@@ -1,4 +1,4 @@
-/** Keeps the whole account in one document: what is reserved, what is spent, and the purchases that are over. */
+/** Stores the whole account in one document: the reservations, the spent funds and the finished purchases. */
 import { type Context, defineNode } from 'splitbrain'
 
 interface Account {

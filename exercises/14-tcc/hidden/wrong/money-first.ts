@@ -1,5 +1,5 @@
-// fails: has the right books in every schedule
-/** Commits the money in one local transaction, and the note in the next. */
+// fails: reports the correct balance in every schedule
+/** Commits the funds in one local transaction, and the purchase's record in the next. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Note = 'tried' | 'confirmed' | 'cancelled' | null

@@ -1,5 +1,5 @@
-// fails: has the right books in every schedule
-/** Commits the note in one local transaction, and the money in the next. */
+// fails: reports the correct balance in every schedule
+/** Commits the purchase's record in one local transaction, and the funds in the next. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Note = 'tried' | 'confirmed' | 'cancelled' | null

@@ -1,5 +1,5 @@
-// fails: gives nothing back that nobody has taken
-/** Keeps one note for the account, and not one for each purchase. */
+// fails: releases nothing on an empty rollback
+/** Stores one status for the whole account instead of one per purchase. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Note = 'tried' | 'confirmed' | 'cancelled' | null

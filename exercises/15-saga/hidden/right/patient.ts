@@ -1,4 +1,7 @@
-/** Asks forever instead of giving up; the whole log of a saga is a list of what has happened, and is read again. */
+/**
+ * Retries forever instead of compensating after a timeout. It logs each saga's events, and replays them to
+ * find its state.
+ */
 import { type Context, defineNode, type OperationId } from 'splitbrain'
 
 type Happened = 'done' | 'refused' | 'undone'
