@@ -17,6 +17,8 @@ export interface Renames {
   readonly versions: { readonly [hash: string]: string }
 }
 
+export const NO_RENAMES: Renames = { checks: {}, versions: {} }
+
 export function renamesFile({ folder }: Pick<Exercise, 'folder'>): string {
   return join(folder, 'hidden', RENAMES_FILE)
 }
@@ -24,7 +26,7 @@ export function renamesFile({ folder }: Pick<Exercise, 'folder'>): string {
 /** Returns an empty record if there is no file. Throws `CourseFileProblem` if it is invalid. */
 export function readRenames(exercise: Pick<Exercise, 'folder'>): Renames {
   const file = renamesFile(exercise)
-  if (!existsSync(file)) return { checks: {}, versions: {} }
+  if (!existsSync(file)) return NO_RENAMES
   const names = v.optional(objectOf(v.string()), {})
   const schema = v.pipe(v.string(), v.parseJson(), v.strictObject({ checks: names, versions: names }))
   const read = v.safeParse(schema, decodeText(readCourseFile(file)))

@@ -1,37 +1,56 @@
 /** Translates the check names and versions in a learner's progress after an exercise has been reworded. */
 import { join } from 'node:path'
 import { EXERCISES, exerciseFolders } from '../../exercises/format/exerciseFolders.ts'
-import { latestName, type Renames, readRenames, versionOfHash } from '../../exercises/format/renames.ts'
+import {
+  latestName,
+  NO_RENAMES,
+  type Renames,
+  readRenames,
+  versionOfHash,
+} from '../../exercises/format/renames.ts'
 import { CourseFileProblem } from '../../host/files/courseFiles.ts'
 import { currentCourse } from '../../lessons/format/currentCourse.ts'
 import type { ExerciseProgress, Progress } from './progress.ts'
 
-/** Returns the renames of the exercise with this id, or null if they are unknown. */
-export type RenamesById = (id: string) => Renames | null
+/** Returns the renames of the exercise with this id. */
+export type RenamesById = (id: string) => Renames
 
-/** Returns the progress as if every result had been stored with today's wording. */
+/**
+ * Returns the progress as if every result had been stored with today's wording. Fields are translated when they
+ * are read, because the first frame needs none of them and shouldn't wait for a file per exercise.
+ */
 export function withCurrentChecks(progress: Progress, renamesOf: RenamesById): Progress {
   if (Object.keys(progress.exercises).length === 0) return progress
-  const exercises = Object.entries(progress.exercises).map(([id, result]) => {
-    const renames = renamesOf(id)
-    return [id, renames === null ? result : translated(result, renames)] as const
-  })
+  const exercises = Object.entries(progress.exercises).map(
+    ([id, result]) => [id, translated(result, () => renamesOf(id))] as const,
+  )
   return { ...progress, exercises: Object.fromEntries(exercises) }
 }
 
-function translated(result: ExerciseProgress, renames: Renames): ExerciseProgress {
-  const hinted = new Map<string, number>()
-  for (const [stored, count] of Object.entries(result.hinted)) {
-    const name = latestName(renames, stored)
-    hinted.set(name, Math.max(count, hinted.get(name) ?? 0))
-  }
+function translated(result: ExerciseProgress, renames: () => Renames): ExerciseProgress {
+  const { edition, passedEditions, failing, hinted, gaveUpAt } = result
   return {
     ...result,
-    edition: versionOfHash(renames, result.edition),
-    passedEditions: [...new Set(result.passedEditions.map((hash) => versionOfHash(renames, hash)))],
-    failing: result.failing && latestName(renames, result.failing),
-    hinted: Object.fromEntries(hinted),
-    gaveUpAt: result.gaveUpAt && latestName(renames, result.gaveUpAt),
+    get edition() {
+      return versionOfHash(renames(), edition)
+    },
+    get passedEditions() {
+      return [...new Set(passedEditions.map((hash) => versionOfHash(renames(), hash)))]
+    },
+    get failing() {
+      return failing && latestName(renames(), failing)
+    },
+    get hinted() {
+      const counts = new Map<string, number>()
+      for (const [stored, count] of Object.entries(hinted)) {
+        const name = latestName(renames(), stored)
+        counts.set(name, Math.max(count, counts.get(name) ?? 0))
+      }
+      return Object.fromEntries(counts)
+    },
+    get gaveUpAt() {
+      return gaveUpAt && latestName(renames(), gaveUpAt)
+    },
   }
 }
 
@@ -41,8 +60,8 @@ function translated(result: ExerciseProgress, renames: Renames): ExerciseProgres
  */
 export function courseRenames(): RenamesById {
   let folders: ReturnType<typeof exerciseFolders> | undefined
-  const known = new Map<string, Renames | null>()
-  const read = (id: string): Renames | null => {
+  const known = new Map<string, Renames>()
+  const read = (id: string): Renames => {
     try {
       const course = currentCourse()
       folders ??= [
@@ -50,10 +69,10 @@ export function courseRenames(): RenamesById {
         ...exerciseFolders(EXERCISES),
       ]
       const exercise = folders.find((one) => one.id === id)
-      return exercise === undefined ? null : readRenames(exercise)
+      return exercise === undefined ? NO_RENAMES : readRenames(exercise)
     } catch (error) {
       // Loading the exercise reports this. The rest of the progress must still open.
-      if (error instanceof CourseFileProblem) return null
+      if (error instanceof CourseFileProblem) return NO_RENAMES
       throw error
     }
   }

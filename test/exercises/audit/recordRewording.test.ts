@@ -78,6 +78,12 @@ test('a result stored before the rewording was recorded stays fresh too', () => 
   })
 })
 
+test('reading whether an exercise was passed needs no file', () => {
+  const unreadable = () => expect.unreachable()
+  const progress = withCurrentChecks(withExercise(NO_PROGRESS, 'tickets', { passed: true }), unreadable)
+  expect(progress.exercises['tickets']!.passed).toBe(true)
+})
+
 test.each([
   [checksText(['a', 'b', 'c']), 'the number of checks changed from 2 to 3'],
   [checksText(['a', 'c'], 2), 'the points or the level of "a" changed'],

@@ -110,6 +110,8 @@ export function countTokens(files: readonly SourceFile[]): number {
 
 const COMMENT = /\/\/.*|\/\*[\s\S]*?\*\//y
 const TOKEN = /\s+|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|[\w$]+|[^\s\w]/y
+/** The solutions of earlier releases converted their settings, and a copy of those is still a copy. */
+const CONFIG_CAST = /\b(?:Number|String)\((\w+\.config(?:\.\w+|\[['"]\w+['"]\]))\)/g
 /** Tokens that can be added or moved without any thought, as in `if (full) { reply(); return }`. */
 const COSMETIC = new Set([';', ',', '{', '}', 'return', 'void'])
 /**
@@ -128,7 +130,8 @@ function isQuotedField(tokens: readonly string[]): boolean {
   )
 }
 
-function tokenize(text: string): readonly string[] {
+function tokenize(source: string): readonly string[] {
+  const text = source.replace(CONFIG_CAST, '$1')
   const tokens: string[] = []
   for (let at = 0; at < text.length; ) {
     COMMENT.lastIndex = at
