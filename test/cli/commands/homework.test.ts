@@ -121,6 +121,7 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
       'first.scenario',
       'hidden/checks.test.ts',
       'hidden/cluster.ts',
+      'hidden/renamed.json',
       'hidden/specification.ts',
       'start.ts',
       'task.md',
