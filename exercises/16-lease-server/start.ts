@@ -7,13 +7,21 @@ type ToServer =
   | { type: 'put'; value: string }
   | { type: 'approve'; id: string }
 
+/** The fields of ctx.config. */
+type Config = {
+  /** How long a lease lasts on the server's clock. */
+  termMs: number
+  /** The maximum drift of any clock, such as 0.1 for 10%. */
+  drift: number
+}
+
 /** The server's in-memory state, which a crash erases. Add what you need. */
 interface State {
   /** The waiting writes. Keep the whole message, because ctx.reply needs it. */
   writes: Message<{ type: 'put'; value: string }>[]
 }
 
-export const server = defineNode<State, ToServer>({
+export const server = defineNode<State, ToServer, Config>({
   /** Runs at the first boot and after every crash (see ctx.boot). Forgotten leases may still be in use. */
   start(_ctx) {
     return { writes: [] }
@@ -24,7 +32,7 @@ export const server = defineNode<State, ToServer>({
       // If you can grant a lease now, record its holder and make it expire:
       //   const { id } = message.body
       //   ctx.send(message.from, { type: 'grant', id, value, useMs })
-      // Compute useMs from ctx.config['termMs'] and ctx.config['drift'].
+      // Compute useMs from ctx.config.termMs and ctx.config.drift.
     },
 
     put(_state, _message, _ctx) {

@@ -26,7 +26,7 @@ export const site = defineNode<State, ToSite>({
     },
 
     delete(_state, _message, _ctx) {
-      // Leave something behind, or another node will bring the value back.
+      // Leave a tombstone, or another node will bring the value back.
       //   ctx.reply(message, { type: 'delete_ok' })
     },
 
@@ -39,7 +39,7 @@ export const site = defineNode<State, ToSite>({
     },
 
     tell(_state, _message, _ctx) {
-      // Merge the news. This message may be stale or a duplicate.
+      // Merge the updates. This message may be stale or a duplicate.
     },
   },
 

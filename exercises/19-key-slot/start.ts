@@ -11,6 +11,12 @@ type ToClient =
   | { type: 'moved'; key: string; to: string }
   | { type: 'ask'; key: string; to: string }
 
+/** The fields of ctx.config. */
+type Config = {
+  /** The initial slot table, in any order. Every slot is in exactly one range. */
+  slots: Range[]
+}
+
 interface State {
   table: Range[]
   // Add what you need, such as the user who is waiting for each key.
@@ -18,8 +24,8 @@ interface State {
 
 /** Returns the UTF-8 bytes of a string. You don't need to change it. */
 function utf8(text: string): number[] {
-  return [...text].flatMap((sign) => {
-    const code = sign.codePointAt(0)!
+  return [...text].flatMap((char) => {
+    const code = char.codePointAt(0)!
     const low = (bits: number) => 0x80 | ((code >> bits) & 0x3f)
     if (code < 0x80) return [code]
     if (code < 0x800) return [0xc0 | (code >> 6), low(0)]
@@ -34,9 +40,9 @@ function slotOf(key: string): number {
   return utf8(key).reduce((sum, byte) => sum + byte, 0) % 16384
 }
 
-export const client = defineNode<State, ToClient>({
-  start(ctx: Context) {
-    return { table: ctx.config['slots'] as Range[] }
+export const client = defineNode<State, ToClient, Config>({
+  start(ctx: Context<Config>) {
+    return { table: ctx.config.slots }
   },
 
   on: {

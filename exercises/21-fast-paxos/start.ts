@@ -6,14 +6,22 @@ type ToCoordinator =
   | { type: 'accepted'; ballot: number; value: string }
   | { type: 'promise'; ballot: number; vballot: number | null; vval: string | null }
 
+/** The fields of ctx.config. */
+type Config = {
+  /** The size of a quorum in the fast ballot, number 0. */
+  fast: number
+  /** The size of a quorum in every other ballot. */
+  classic: number
+}
+
 /** The coordinator's state. Add what you need. */
 interface State {
   /** The latest ballot that it has begun. */
   ballot: number
 }
 
-export const coordinator = defineNode<State, ToCoordinator>({
-  start(_ctx: Context) {
+export const coordinator = defineNode<State, ToCoordinator, Config>({
+  start(_ctx: Context<Config>) {
     return { ballot: 0 }
   },
 

@@ -31,7 +31,7 @@ export const server = defineNode<State, Message>({
       // Unless you have already promised this ballot or a higher one, promise it and ask the others:
       //   const { ballot } = message.body
       //   ctx.broadcast({ type: 'prepare', ballot })
-      // In case messages are lost: ctx.arm('repeat', ms)
+      // In case messages are lost: ctx.arm('retransmit', ms)
     },
 
     submit(_state, _message, _ctx) {
@@ -67,7 +67,7 @@ export const server = defineNode<State, Message>({
   },
 
   timers: {
-    repeat(_state, _ctx) {
+    retransmit(_state, _ctx) {
       // Resend the messages that a majority has not yet answered.
     },
   },

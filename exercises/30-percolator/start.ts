@@ -21,6 +21,14 @@ type ToProgram =
   | { type: 'time_ok'; id: string; time: number }
   | { type: 'row'; id: string; version: number; content: Content | null }
 
+/** The fields of ctx.config. */
+type Config = {
+  /** The name of the timestamp oracle. */
+  oracle: string
+  /** How long after its start a transaction may be rolled back by another program. */
+  patienceMs: number
+}
+
 /** The progress of the current request. */
 interface Transaction {
   /** Keep the whole message, because ctx.reply needs it. */
@@ -37,22 +45,22 @@ interface Transaction {
 /** The program's in-memory state, which a crash erases. */
 interface State {
   /** The number of boots, and of requests since the last one. */
-  life: number
+  boots: number
   requests: number
   transaction: Transaction | null
 }
 
-function begin(state: State, request: Message<Show | Add>, ctx: Context): void {
+function begin(state: State, request: Message<Show | Add>, ctx: Context<Config>): void {
   state.requests++
-  const id = `${state.life}.${state.requests}`
+  const id = `${state.boots}.${state.requests}`
   state.transaction = { request, id, start: null, commit: null, copies: new Map() }
   advance(state, ctx)
 }
 
 /** Takes the first step that is still missing, and returns. The steps are numbered as in the task. */
-function advance(_state: State, _ctx: Context): void {
+function advance(_state: State, _ctx: Context<Config>): void {
   // 1. Read. The rows are in request.body.rows. Get a start timestamp, and then a copy of each row:
-  //      ctx.send(String(ctx.config['oracle']), { type: 'time', id: `start ${id}` })
+  //      ctx.send(ctx.config.oracle, { type: 'time', id: `start ${id}` })
   //      ctx.send(row, { type: 'read', id })
   //    Find the newest commit before your start in content.writes, and its list in content.data.
   //      ctx.reply(request, { type: 'show_ok', values: { x: ['o1'], y: [] } })
@@ -67,12 +75,12 @@ function advance(_state: State, _ctx: Context): void {
   // After any reply to the client, set state.transaction to null and cancel your timer.
 }
 
-export const program = defineNode<State, ToProgram>({
+export const program = defineNode<State, ToProgram, Config>({
   start(ctx) {
-    const life = (ctx.disk.read<number>('lives') ?? 0) + 1
-    ctx.disk.write('lives', life)
+    const boots = (ctx.disk.read<number>('boots') ?? 0) + 1
+    ctx.disk.write('boots', boots)
     ctx.disk.sync()
-    return { life, requests: 0, transaction: null }
+    return { boots, requests: 0, transaction: null }
   },
 
   on: {
@@ -92,8 +100,8 @@ export const program = defineNode<State, ToProgram>({
   },
 
   timers: {
-    again(_state, _ctx) {
-      // Steps 4 and 5. Have advance() start this timer with ctx.arm('again', ms).
+    retry(_state, _ctx) {
+      // Steps 4 and 5. Have advance() start this timer with ctx.arm('retry', ms).
       // Either a message was lost or a lock is in your way, so read the rows again. Remember which lock you
       // have waited for, so that advance() can resolve it if it is still there.
     },

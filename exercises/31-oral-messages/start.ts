@@ -6,16 +6,26 @@ type Order = 'attack' | 'retreat'
 /** An order that has passed through the generals in `path`, the last of which sent it. */
 type Received = { type: 'order'; path: string[]; value: Order }
 
-interface State {
-  /** The value received on each path, under a key such as 'c l1'. Add any fields that you need. */
-  said: Map<string, Order>
+/** The fields of ctx.config. */
+type Config = {
+  /** The name of the commander. */
+  commander: string
+  /** The maximum number of traitors. The algorithm runs for m + 1 rounds. */
+  m: number
+  /** The length of a round. */
+  roundMs: number
 }
 
-export const lieutenant = defineNode<State, Received>({
-  start(ctx: Context) {
+interface State {
+  /** The value received on each path, under a key such as 'c l1'. Add any fields that you need. */
+  values: Map<string, Order>
+}
+
+export const lieutenant = defineNode<State, Received, Config>({
+  start(ctx: Context<Config>) {
     // Round 1 ends after roundMs. Keep the timer's name, and the round number as its argument.
-    ctx.arm('round', Number(ctx.config['roundMs']), 1)
-    return { said: new Map() }
+    ctx.arm('round', ctx.config.roundMs, 1)
+    return { values: new Map() }
   },
 
   on: {
@@ -28,10 +38,10 @@ export const lieutenant = defineNode<State, Received>({
   },
 
   timers: {
-    round(_state, ctx, round) {
+    round(_state, ctx, round: number) {
       // This round has ended, so its missing messages now count as retreat.
-      const last = Number(ctx.config['m']) + 1
-      if (Number(round) < last) return ctx.arm('round', Number(ctx.config['roundMs']), Number(round) + 1)
+      const last = ctx.config.m + 1
+      if (round < last) return ctx.arm('round', ctx.config.roundMs, round + 1)
       // The last round has ended. Take the majority, level by level:
       //   ctx.output({ type: 'decide', value })
     },

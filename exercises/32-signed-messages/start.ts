@@ -14,9 +14,15 @@ export function signed(value: Order, chain: readonly Signature[]) {
   return { order: value, chain: chain.map(({ by, signature }) => ({ by, signature })) }
 }
 
-export const commander = defineNode<Record<string, never>, never>({
-  start(ctx: Context) {
-    const value = ctx.config['order'] as Order
+/** The fields of the commander's ctx.config. */
+type CommanderConfig = {
+  /** The order to give. */
+  order: Order
+}
+
+export const commander = defineNode<Record<string, never>, never, CommanderConfig>({
+  start(ctx: Context<CommanderConfig>) {
+    const value = ctx.config.order
     ctx.output({ type: 'command', value })
     // Use ctx.broadcast to send { type: 'order', value, chain }, with this one signature in the chain:
     //   ctx.sign(signed(value, []))
@@ -25,15 +31,25 @@ export const commander = defineNode<Record<string, never>, never>({
   on: {},
 })
 
+/** The fields of a lieutenant's ctx.config. */
+type Config = {
+  /** The name of the commander. */
+  commander: string
+  /** The maximum number of traitors. The algorithm runs for m + 1 rounds. */
+  m: number
+  /** The length of a round. */
+  roundMs: number
+}
+
 interface State {
   /** The values that this lieutenant has accepted. Add any fields that you need. */
   orders: Order[]
 }
 
-export const lieutenant = defineNode<State, Received>({
-  start(ctx: Context) {
+export const lieutenant = defineNode<State, Received, Config>({
+  start(ctx: Context<Config>) {
     // Round 1 ends after roundMs. Keep the timer's name, and the round number as its argument.
-    ctx.arm('round', Number(ctx.config['roundMs']), 1)
+    ctx.arm('round', ctx.config.roundMs, 1)
     return { orders: [] }
   },
 
@@ -48,9 +64,9 @@ export const lieutenant = defineNode<State, Received>({
   },
 
   timers: {
-    round(_state, ctx, round) {
-      const last = Number(ctx.config['m']) + 1
-      if (Number(round) < last) return ctx.arm('round', Number(ctx.config['roundMs']), Number(round) + 1)
+    round(_state, ctx, round: number) {
+      const last = ctx.config.m + 1
+      if (round < last) return ctx.arm('round', ctx.config.roundMs, round + 1)
       // The last round has ended. Decide from the values that you have accepted:
       //   ctx.output({ type: 'decide', value })
     },

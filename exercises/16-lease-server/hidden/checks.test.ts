@@ -43,7 +43,7 @@ describe('one message', () => {
       run.fail(`useMs is ${String(useMs)}, but it must be a positive number`)
   })
 
-  test('writes at once if no lease is out', {
+  test('applies a write at once if no lease is outstanding', {
     meta: {
       rung: 1,
       points: 1,
@@ -69,7 +69,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('asks every holder before it writes', {
+  test('recalls every lease before a write', {
     meta: {
       rung: 2,
       points: 2,
@@ -108,7 +108,7 @@ describe('one scenario', () => {
     expectTold(second, 'carl', 'although a was reachable and would have given up its second lease')
   })
 
-  test('waits for one term, and no longer', {
+  test('waits exactly one term for an unreachable holder', {
     meta: {
       rung: 2,
       points: 2,
@@ -140,7 +140,7 @@ describe('one scenario', () => {
     expectAnyTold(busy, "after a's lease had expired, while carl sent a put every 200 ms")
   })
 
-  test('gives each lease its own term', {
+  test('expires each lease separately', {
     meta: {
       rung: 2,
       points: 1,
@@ -156,7 +156,7 @@ describe('one scenario', () => {
     expectWaits(run, 'bob', "a's second lease has not expired")
   })
 
-  test('ends only the lease that an approval names', {
+  test('releases only the lease that an approval names', {
     meta: {
       rung: 2,
       points: 1,
@@ -183,7 +183,7 @@ describe('one scenario', () => {
     expectWaits(alike, 'bob', 'a has approved only "a 1.1" and not "a 1.10"')
   })
 
-  test('keeps all leases when an old fetch comes late', {
+  test('keeps a newer lease when a duplicate fetch arrives', {
     meta: {
       rung: 2,
       points: 1,
@@ -207,7 +207,7 @@ describe('one scenario', () => {
     expectWaits(run, 'carl', 'a has not given up its lease a 1.2')
   })
 
-  test('grants nothing while a write waits', {
+  test('grants no lease while a write is waiting', {
     meta: {
       rung: 2,
       points: 2,
@@ -253,7 +253,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('answers all writes that wait, in their order', {
+  test('applies all waiting writes in order', {
     meta: {
       rung: 2,
       points: 1,
@@ -276,7 +276,7 @@ describe('one scenario', () => {
     if (value !== 'B') run.fail(`B was put last, but ann then read ${String(value)}`, rules.write)
   })
 
-  test('keeps a value that it has confirmed', {
+  test('keeps an acknowledged write after a crash', {
     meta: {
       rung: 2,
       points: 1,
@@ -295,7 +295,7 @@ describe('one scenario', () => {
     if (read(run, 'a', 'ann') !== 'A') run.fail('bob got put_ok for A, but A was lost in the crash')
   })
 
-  test('shows a new value only after the old leases have ended', {
+  test('exposes a new value only after the old leases have ended', {
     meta: {
       rung: 2,
       points: 1,
@@ -353,7 +353,7 @@ describe('one scenario', () => {
     expectWaits(again, 'bob', 'the second restart was less than one term ago', rules.restart)
   })
 
-  test('also waits for a lease that it grants after a restart', {
+  test('waits for a lease granted during recovery', {
     meta: {
       rung: 2,
       points: 1,
@@ -374,7 +374,7 @@ describe('one scenario', () => {
     expectWaits(run, 'bob', "b's lease has not expired")
   })
 
-  test('does not stop waiting when a new lease is given up', {
+  test('keeps waiting during recovery when a new lease is released', {
     meta: {
       rung: 2,
       points: 1,
@@ -394,7 +394,7 @@ describe('one scenario', () => {
     expectWaits(run, 'bob', 'a still holds its lease from before the restart', rules.restart)
   })
 
-  test('grants a lease for the right time', {
+  test('shortens the lease to allow for clock drift', {
     meta: {
       rung: 2,
       points: 2,
@@ -443,7 +443,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('gives no old value in random runs', {
+  test('allows no stale read in random runs', {
     meta: {
       rung: 3,
       points: 1,
@@ -486,7 +486,7 @@ describe('every schedule', () => {
   const asks = { bob: [put('A'), get('a')] }
   const ready = (termMs: number) => lent({ names: ['server', 'a'], termMs, clients: asks }, 'a')
 
-  test('gives no old value if clocks are fast or slow', {
+  test('allows no stale read under clock drift', {
     meta: {
       rung: 4,
       points: 2,
@@ -509,7 +509,7 @@ describe('every schedule', () => {
     ).toHold()
   })
 
-  test('gives no old value if the power fails anywhere', {
+  test('allows no stale read wherever the server crashes', {
     meta: {
       rung: 4,
       points: 2,

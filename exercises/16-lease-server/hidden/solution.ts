@@ -5,6 +5,14 @@ type Put = { type: 'put'; value: string }
 type Fetch = { type: 'fetch'; id: string }
 type ToServer = Fetch | Put | { type: 'approve'; id: string }
 
+/** The fields of ctx.config. */
+type Config = {
+  /** How long a lease lasts on the server's clock. */
+  termMs: number
+  /** The maximum drift of any clock, such as 0.1 for 10%. */
+  drift: number
+}
+
 interface State {
   /** The holder of each lease, by ID. */
   leases: Record<string, string>
@@ -13,17 +21,15 @@ interface State {
   isRecovering: boolean
 }
 
-const termMs = (ctx: Context) => Number(ctx.config['termMs'])
-
-function grant(state: State, { from, body: { id } }: Message<Fetch>, ctx: Context): void {
-  const drift = Number(ctx.config['drift'])
-  const useMs = (termMs(ctx) * (1 - drift)) / (1 + drift)
+function grant(state: State, { from, body: { id } }: Message<Fetch>, ctx: Context<Config>): void {
+  const drift = ctx.config.drift
+  const useMs = (ctx.config.termMs * (1 - drift)) / (1 + drift)
   state.leases[id] = from
-  ctx.arm('expiry', termMs(ctx), id)
+  ctx.arm('expiry', ctx.config.termMs, id)
   ctx.send(from, { type: 'grant', id, value: ctx.disk.read<string>('value'), useMs })
 }
 
-function goOn(state: State, ctx: Context): void {
+function drainQueues(state: State, ctx: Context<Config>): void {
   if (state.isRecovering || Object.keys(state.leases).length > 0) return
   for (const write of state.writes) {
     ctx.disk.write('value', write.body.value)
@@ -35,15 +41,15 @@ function goOn(state: State, ctx: Context): void {
   state.fetches = []
 }
 
-function end(state: State, id: string, ctx: Context): void {
+function endLease(state: State, id: string, ctx: Context<Config>): void {
   delete state.leases[id]
-  goOn(state, ctx)
+  drainQueues(state, ctx)
 }
 
-export const server = defineNode<State, ToServer>({
+export const server = defineNode<State, ToServer, Config>({
   start(ctx) {
     const isRecovering = ctx.boot === 'restart'
-    if (isRecovering) ctx.arm('recovered', termMs(ctx))
+    if (isRecovering) ctx.arm('recovered', ctx.config.termMs)
     return { leases: {}, writes: [], fetches: [], isRecovering }
   },
   on: {
@@ -54,17 +60,17 @@ export const server = defineNode<State, ToServer>({
     put(state, message, ctx) {
       state.writes.push(message)
       for (const [id, holder] of Object.entries(state.leases)) ctx.send(holder, { type: 'recall', id })
-      goOn(state, ctx)
+      drainQueues(state, ctx)
     },
     approve(state, { body: { id } }, ctx) {
-      end(state, id, ctx)
+      endLease(state, id, ctx)
     },
   },
   timers: {
-    expiry: (state, ctx, id) => end(state, String(id), ctx),
+    expiry: (state, ctx, id) => endLease(state, String(id), ctx),
     recovered(state, ctx) {
       state.isRecovering = false
-      goOn(state, ctx)
+      drainQueues(state, ctx)
     },
   },
 })

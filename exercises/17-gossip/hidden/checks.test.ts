@@ -66,13 +66,13 @@ function expectSame(run: HandRun, first: readonly (string | null)[], second: rea
   const met = gossipUntil(run.heal(), (later) => toldAt(later, 'a') === toldAt(later, 'b'), { ms: 3000 })
   const [here, there] = [toldAt(met, 'a'), toldAt(met, 'b')]
   const words = (value: string | null) => (value === null ? 'not there' : value)
-  if (here !== there) met.fail(`a says that x is ${words(here)}, and b says that it is ${words(there)}`, MET)
+  if (here !== there) met.fail(`a returns ${words(here)} for x, but b returns ${words(there)}`, MET)
   if (here === null && !first.includes(null) && !second.includes(null))
     met.fail('both nodes had a put of x, and now neither has a value', MET)
 }
 
 describe('one message', () => {
-  test('puts, and answers', {
+  test('stores a put and returns its value', {
     meta: {
       rung: 1,
       points: 1,
@@ -90,7 +90,7 @@ describe('one message', () => {
     const run = write(start(), 'a', 'A')
     expect(run).toSend({ from: 'a', type: 'put_ok' })
     expectValue(run, 'a', 'A', 'it was put there')
-    expectValue(run, 'b', null, 'b has heard nothing yet')
+    expectValue(run, 'b', null, 'b has not received the put yet')
     expectValue(write(run.branch(), 'a', 'B'), 'a', 'B', 'the second put came later')
     expectValue(write(run, 'a', 'Y', 'y'), 'a', 'A', 'the second put was for another key')
     expectValue(run, 'a', 'Y', 'it was put there', 'y')
@@ -108,7 +108,7 @@ describe('one message', () => {
     }
   })
 
-  test('deletes, and answers', {
+  test('deletes a key', {
     meta: {
       rung: 1,
       points: 1,
@@ -133,14 +133,14 @@ describe('one message', () => {
     expectValue(other, 'a', 'Y', 'only x was deleted', 'y')
   })
 
-  test('news arrives', {
+  test('propagates an update to a peer', {
     meta: {
       rung: 1,
       points: 1,
       section: 'Push, pull and speed of convergence',
       expected:
         "b has x=A two seconds after it is put at a. The same holds for a newer value at either node, for the last of ten puts, for a burst of 64 keys, and if a's clock is wrong",
-      why: 'a node hears news only if it asks',
+      why: 'a node receives updates only if it asks for them',
       covers: [
         'On a reliable network, every node must hear of a change within two seconds if there are two nodes, and within ten if there are four. That includes changes that leave its value as it was, such as the delete of a key that it never had.',
       ],
@@ -153,32 +153,38 @@ describe('one message', () => {
     },
   }, () => {
     const begin = () => start({ properties: [] })
-    const heard = expectNews(write(begin(), 'a', 'A'), 'b', 'A', 'a has put it')
+    const heard = expectNews(write(begin(), 'a', 'A'), 'b', 'A', 'a stored that value')
     for (const value of ['B', ''])
-      expectNews(write(heard.branch(), 'a', value), 'b', value, 'a has put it later than A')
+      expectNews(write(heard.branch(), 'a', value), 'b', value, 'a stored it after A')
     for (const [first, second] of [
       ['a', 'b'],
       ['b', 'a'],
     ] as const) {
-      const known = expectNews(write(begin(), first, 'A'), second, 'A', `${first} has put it`)
-      const when = `${second} had heard of A when B was put there`
+      const known = expectNews(write(begin(), first, 'A'), second, 'A', `${first} stored that value`)
+      const when = `${second} had received A when B was put there`
       expectNews(write(known, second, 'B'), first, 'B', `${when}, so B is newer`)
     }
 
     const slow = begin().take({ kind: 'clock', node: 'a', stepUs: -60_000_000, rate: null })
-    const known = expectNews(write(slow, 'b', 'A'), 'a', 'A', 'b has put it')
-    const when = 'a had heard of A when B was put there, and its clock is a minute behind'
+    const known = expectNews(write(slow, 'b', 'A'), 'a', 'A', 'b stored that value')
+    const when = 'a had received A when B was put there, and its clock is a minute behind'
     expectNews(write(known, 'a', 'B'), 'b', 'B', when)
 
     const often = begin()
     for (let n = 1; n <= 9; n++) write(often, 'a', `v${n}`)
-    const nine = expectNews(often, 'b', 'v9', 'a has put v1 to v9, one after the other')
-    expectNews(write(nine, 'a', 'v10'), 'b', 'v10', 'b had heard of v9, and then a has put v10')
+    const nine = expectNews(often, 'b', 'v9', 'a stored v1 to v9 in that order')
+    expectNews(write(nine, 'a', 'v10'), 'b', 'v10', 'b had received v9, and then a stored v10')
 
     for (const key of ODD_KEYS)
-      expectNews(write(begin(), 'a', 'A', key), 'b', 'A', 'a has put it, and a key can be any string', {
-        key,
-      })
+      expectNews(
+        write(begin(), 'a', 'A', key),
+        'b',
+        'A',
+        'a stored that value, and a key can be any string',
+        {
+          key,
+        },
+      )
     const burst = begin()
     for (let n = 1; n <= 64; n++) write(burst, 'a', 'A', `k${n}`)
     burst.wait(2000)
@@ -187,7 +193,7 @@ describe('one message', () => {
       expectValue(burst, 'b', 'A', 'a put 64 keys two seconds ago', key)
   })
 
-  test('asks once a second', {
+  test('starts a gossip round every second', {
     meta: {
       rung: 1,
       points: 1,
@@ -202,25 +208,25 @@ describe('one message', () => {
     },
   }, () => {
     const alone = start({ properties: [] }).crash('b').wait(60_000)
-    expectAsks(alone, 'it must not stop: b can come back at any time', ['a'])
-    expectAsks(start({ properties: [] }).wait(10_000), 'the other one can have news at any time')
+    expectAsks(alone, 'it must keep asking, because b can come back at any time', ['a'])
+    expectAsks(start({ properties: [] }).wait(10_000), 'its peer can have an update at any time')
     const apart = start({ properties: [] }).cut(['a'], ['b']).wait(4000)
     expectAsks(apart, 'a lost response never arrives')
     expectAsks(
       apart.drop({ type: 'ask' }).drop({ type: 'tell' }).heal().wait(4000),
-      'they can hear each other again',
+      'the partition has healed',
     )
     for (const type of ['put', 'get', 'delete']) {
       const body = { type, key: 'x', ...(type === 'put' && { value: 'A' }) }
       const busy = start({ properties: [] }).crash('b')
       for (let n = 0; n < 6; n++) busy.request('a', body, 'ann').wait(200)
-      expectAsks(busy, `ann sends ${type} again and again, and that must not postpone the next ask`, ['a'])
+      expectAsks(busy, `ann keeps sending ${type}, which must not postpone the next ask`, ['a'])
     }
     const { sent } = start({ properties: [] }).wait(1100)
     const question = sent.find(({ from, body }) => from === 'b' && body.type === 'ask')!.body
     const asked = start({ properties: [] })
     for (let n = 0; n < 6; n++) asked.receive('a', 'b', question).wait(200)
-    expectAsks(asked, 'b asks it again and again, and that must not postpone its own ask', ['a'])
+    expectAsks(asked, 'b keeps sending it ask, which must not postpone its own ask', ['a'])
     const response = sent.find(({ from, body }) => from === 'b' && body.type === 'tell')?.body
     if (response === undefined) return
     const echoed = start({ properties: [] })
@@ -230,7 +236,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('the same one of two wins everywhere', {
+  test('resolves concurrent writes the same way on every node', {
     meta: {
       rung: 2,
       points: 1,
@@ -253,12 +259,12 @@ describe('one scenario', () => {
       expectSame(start({ properties: [] }), first, second)
   })
 
-  test('what is old changes nothing', {
+  test('ignores a stale update', {
     meta: {
       rung: 2,
       points: 1,
       section: 'Deletes and tombstones',
-      expected: 'b hears of A and then of B. When all the old messages arrive again, it still returns B',
+      expected: 'b receives A and then B. When all the old messages arrive again, it still returns B',
       why: 'messages can be reordered and duplicated',
       hints: [
         'What does b compare when a row arrives?',
@@ -267,22 +273,22 @@ describe('one scenario', () => {
       ],
     },
   }, () => {
-    const first = expectNews(write(start(), 'a', 'A'), 'b', 'A', 'a has put it')
+    const first = expectNews(write(start(), 'a', 'A'), 'b', 'A', 'a stored that value')
     const old = first.sent.filter(({ body }) => body.type === 'ask' || body.type === 'tell')
-    const run = expectNews(write(first, 'a', 'B'), 'b', 'B', 'a has put it later than A')
+    const run = expectNews(write(first, 'a', 'B'), 'b', 'B', 'a stored it after A')
     const again = run.branch()
     for (const { from, to, body } of old) {
       const one = run.branch().receive(to, from, body).deliverAll()
       for (const at of ['a', 'b'])
-        expectValue(one, at, 'B', 'nobody has put anything since. An old message has arrived again')
+        expectValue(one, at, 'B', 'there has been no put since, only a duplicate of an old message')
       again.receive(to, from, body)
     }
     again.deliverAll()
     for (const at of ['a', 'b'])
-      expectValue(again, at, 'B', 'nobody has put anything since. Old messages have arrived again')
+      expectValue(again, at, 'B', 'there has been no put since, only duplicates of old messages')
   })
 
-  test('a delete reaches the others, and stays', {
+  test('propagates a delete as a tombstone', {
     meta: {
       rung: 2,
       points: 2,
@@ -302,12 +308,12 @@ describe('one scenario', () => {
       ],
     },
   }, () => {
-    const known = expectNews(write(start(), 'a', 'A'), 'b', 'A', 'a has put it')
+    const known = expectNews(write(start(), 'a', 'A'), 'b', 'A', 'a stored that value')
     const isGone = (later: HandRun) => ['a', 'b'].every((at) => toldAt(later, at) === null)
     const gone = gossipUntil(meet(write(known, 'a', null)), isGone, { times: 0 })
     for (const run of [gone, gone.branch().wait(3000)]) {
-      expectValue(run, 'a', null, 'a has deleted it, and b must not bring it back')
-      expectValue(run, 'b', null, 'a has deleted what b had heard of')
+      expectValue(run, 'a', null, 'a deleted it, and b must not bring it back')
+      expectValue(run, 'b', null, 'a deleted the value that b had received')
     }
     expectNews(write(gone.branch(), 'b', 'B'), 'a', 'B', 'this put came after the delete')
     expectNews(write(gone.branch(), 'a', 'A'), 'b', 'A', 'it was deleted, and put again later')
@@ -318,7 +324,7 @@ describe('one scenario', () => {
     expectValue(slow, 'b', null, 'a deleted it 1.5 seconds ago')
   })
 
-  test('news travels by way of others', {
+  test('forwards updates from other nodes', {
     meta: {
       rung: 2,
       points: 1,
@@ -326,20 +332,23 @@ describe('one scenario', () => {
       expected:
         "first a can reach only b, and later b can reach only c. a's puts and deletes still arrive at c",
       why: 'the node that made a change may be down when another node asks',
-      hints: ['What does b send to c?', 'Everything that c lacks, including what b has only heard from a.'],
+      hints: [
+        'What does b send to c?',
+        'Everything that c lacks, including the updates that b received from a.',
+      ],
     },
   }, () => {
     // By hand, ctx.pick gives the first of the list: a node asks b, and b asks a.
     const begin = () => start({ names: ['b', 'a', 'c'] })
     const viaB = (run: HandRun, value: string | null, why: string) => {
-      const heard = expectNews(write(run.cut(['a', 'b'], ['c']), 'a', value), 'b', value, 'a has changed it')
+      const heard = expectNews(write(run.cut(['a', 'b'], ['c']), 'a', value), 'b', value, 'a changed it')
       return expectNews(heard.heal().cut(['a'], ['b', 'c']), 'c', value, why, { ms: 6000 })
     }
-    const known = viaB(begin(), 'A', 'b has it from a, and has to pass it on')
+    const known = viaB(begin(), 'A', 'b received it from a, and has to forward it')
     viaB(known.heal(), null, 'b knows that it was deleted')
   })
 
-  test('a delete is not forgotten after a while', {
+  test('keeps tombstones while a peer is unreachable', {
     meta: {
       rung: 2,
       points: 1,
@@ -364,21 +373,21 @@ describe('one scenario', () => {
       const apart = meet(write(known.cut(['a', 'b'], ['c']), 'a', null), times)
       const isGone = (later: HandRun) => names.every((at) => toldAt(later, at) === null)
       const run = gossipUntil(apart.heal(), isGone, { sites: names })
-      for (const at of names) expectValue(run, at, null, 'a has deleted it, and b has heard of that')
+      for (const at of names) expectValue(run, at, null, 'a deleted it, and b has received the delete')
     }
-    const known = expectNews(write(start(), 'a', 'A'), 'b', 'A', 'a has put it')
+    const known = expectNews(write(start(), 'a', 'A'), 'b', 'A', 'a stored that value')
     const run = write(known.crash('b'), 'a', null).wait(60_000).drop({ to: 'b' }).restart('b')
     const later = gossipUntil(meet(run), (one) => toldAt(one, 'b') === null, { times: 0 })
     for (const at of ['a', 'b']) expectValue(later, at, null, 'a deleted it while b was down for a minute')
   })
 
-  test('what was said and heard is there after a crash', {
+  test('keeps local and received updates after a crash', {
     meta: {
       rung: 2,
       points: 1,
       section: 'Anti-entropy',
       expected:
-        'a change that a has acknowledged, or that b has heard of, survives a crash of that node, even in the middle of a handler',
+        'a change that a has acknowledged, or that b has received, survives a crash of that node, even in the middle of a handler',
       why: 'a has promised the change to a client, and b may be the only node that still has it',
       hints: [
         'What happens to your state and your timers in a crash?',
@@ -388,7 +397,7 @@ describe('one scenario', () => {
   }, () => {
     const run = write(start(), 'a', 'A')
     expectValue(run.branch().crash('a').restart('a'), 'a', 'A', rules.durable)
-    const heard = expectNews(run, 'b', 'A', 'a has put it')
+    const heard = expectNews(run, 'b', 'A', 'a stored that value')
     const back = heard.branch().crash('b').restart('b')
     expectValue(back, 'b', 'A', rules.durable)
     expectNews(write(back, 'a', 'B'), 'b', 'B', 'a node has to keep asking after a restart')
@@ -412,7 +421,7 @@ describe('one scenario', () => {
 })
 
 /** Nodes that store and send nothing satisfy every property, so the checks of properties first require progress. */
-const expectGossip = () => expectNews(write(start(), 'a', 'A'), 'b', 'A', 'a has put it')
+const expectGossip = () => expectNews(write(start(), 'a', 'A'), 'b', 'A', 'a stored that value')
 
 const FAULTS = ['loss', 'duplication', 'crashes', 'partitions']
 const chaos = (n: number) => ({
@@ -449,14 +458,14 @@ describe('chaos', () => {
         'the nodes follow every rule, whatever clients request, however messages are lost, duplicated or reordered, and wherever a node crashes',
       why: 'eventual consistency depends on each of these rules',
       hints: [
-        'Read the trace from the end. Which changes of this key had the node heard of, and which versions did they have?',
+        'Read the trace from the end. Which changes of this key had the node received, and which versions did they have?',
       ],
     },
   }, () => {
     expect(conformingCluster(specification, protocol().label)).toHold()
   })
 
-  test('everybody is asked', {
+  test('gossips with every peer', {
     meta: {
       rung: 3,
       points: 2,
@@ -489,7 +498,7 @@ describe('chaos', () => {
     }
   })
 
-  test('all come to hold the same', {
+  test('converges in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -518,7 +527,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('brings nothing back, in every schedule', {
+  test('never resurrects a value in any schedule', {
     meta: {
       rung: 4,
       points: 2,

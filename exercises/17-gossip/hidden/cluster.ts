@@ -150,7 +150,7 @@ export function expectValue(
     return asked.fail(`${at} did not reply to the get of ${words(key)} with get_ok and a value`, rules.reply)
   if (told === value) return
   const wanted = value === null ? `${words(key)} should not be there` : `it should be ${words(value)}`
-  asked.fail(`${at} says that ${words(key)} is ${words(told)}; ${wanted}`, why)
+  asked.fail(`${at} returned ${words(told)} for ${words(key)}; ${wanted}`, why)
 }
 
 const PART_MS = 100

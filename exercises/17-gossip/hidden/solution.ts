@@ -1,20 +1,17 @@
-/** Pull anti-entropy: a site sends a digest of its versions, and receives the rows that it lacks. */
+/** Pull anti-entropy: a node sends a digest of its versions, and receives the rows that it lacks. */
 import { type Context, defineNode } from 'splitbrain'
 
 /** A row whose value is null is a tombstone (a death certificate). */
-interface Row {
+type Row = {
   value: string | null
+  /** The version: a counter for this key, and the node that made the change, which breaks ties. */
   at: number
   by: string
 }
 
-interface Rows {
-  [key: string]: Row
-}
+type Rows = { [key: string]: Row }
 
-interface Versions {
-  [key: string]: { at: number; by: string }
-}
+type Versions = { [key: string]: { at: number; by: string } }
 
 type ToSite =
   | { type: 'put'; key: string; value: string }
@@ -31,14 +28,14 @@ interface State {
 const isNewer = (one: Row, other: { at: number; by: string } | undefined) =>
   other?.at === undefined || one.at > other.at || (one.at === other.at && one.by > other.by)
 
-function keep(state: State, ctx: Context): void {
+function persist(state: State, ctx: Context): void {
   ctx.disk.write('rows', state.rows)
   ctx.disk.sync()
 }
 
-function change(state: State, key: string, value: string | null, ctx: Context): void {
+function update(state: State, key: string, value: string | null, ctx: Context): void {
   state.rows[key] = { value, at: (state.rows[key]?.at ?? 0) + 1, by: ctx.self }
-  keep(state, ctx)
+  persist(state, ctx)
 }
 
 export const site = defineNode<State, ToSite>({
@@ -48,30 +45,30 @@ export const site = defineNode<State, ToSite>({
   },
   on: {
     put(state, message, ctx) {
-      change(state, message.body.key, message.body.value, ctx)
+      update(state, message.body.key, message.body.value, ctx)
       ctx.reply(message, { type: 'put_ok' })
     },
     delete(state, message, ctx) {
-      change(state, message.body.key, null, ctx)
+      update(state, message.body.key, null, ctx)
       ctx.reply(message, { type: 'delete_ok' })
     },
     get(state, message, ctx) {
       ctx.reply(message, { type: 'get_ok', value: state.rows[message.body.key]?.value ?? null })
     },
     ask(state, { from, body: { versions } }, ctx) {
-      const news = Object.entries(state.rows).filter(([key, row]) => isNewer(row, versions[key]))
-      ctx.send(from, { type: 'tell', rows: Object.fromEntries(news) } as never)
+      const newer = Object.entries(state.rows).filter(([key, row]) => isNewer(row, versions[key]))
+      ctx.send(from, { type: 'tell', rows: Object.fromEntries(newer) })
     },
     tell(state, { body: { rows } }, ctx) {
-      const news = Object.entries(rows).filter(([key, row]) => isNewer(row, state.rows[key]))
-      state.rows = { ...state.rows, ...Object.fromEntries(news) }
-      keep(state, ctx)
+      const newer = Object.entries(rows).filter(([key, row]) => isNewer(row, state.rows[key]))
+      state.rows = { ...state.rows, ...Object.fromEntries(newer) }
+      persist(state, ctx)
     },
   },
   timers: {
     gossip({ rows }, ctx) {
       const versions = Object.entries(rows).map(([key, { at, by }]) => [key, { at, by }])
-      ctx.send(ctx.pick(ctx.peers), { type: 'ask', versions: Object.fromEntries(versions) } as never)
+      ctx.send(ctx.pick(ctx.peers), { type: 'ask', versions: Object.fromEntries(versions) })
       ctx.arm('gossip', 300)
     },
   },

@@ -34,7 +34,7 @@ const winnerOf = (one: Entry, own: Entry): Entry =>
     : own
 
 describe('one message', () => {
-  test('answers a ping', {
+  test('acknowledges a ping', {
     meta: {
       rung: 1,
       points: 1,
@@ -51,18 +51,18 @@ describe('one message', () => {
     for (const from of ['b', 'c', 'b']) {
       const told = answerTo(run, 'a', from, newsWith({}))
       for (const name of ['a', 'b', 'c'])
-        if (told[name]?.status !== 'alive') run.fail(`a says that ${name} is ${told[name]?.status}`)
+        if (told[name]?.status !== 'alive') run.fail(`a reports ${name} as ${told[name]?.status}`)
     }
   })
 
-  test('the right news wins', {
+  test('merges updates by incarnation, then by status', {
     meta: {
       rung: 1,
       points: 1,
       section: 'Suspicion and incarnation numbers',
       expected:
         'a receives two entries for b, in all 36 combinations of status and incarnation 0 or 1, and each time keeps and reports the one that wins. It merges the news of every type of message',
-      why: 'old news can arrive late, and all members must converge on the same list',
+      why: 'a stale update can arrive late, and all members must converge on the same list',
       hints: [
         'Does every handler merge the news, compare incarnations before statuses, and output each change?',
         'A higher incarnation always wins, even for alive against dead. If they are equal, alive < suspect < dead.',
@@ -77,11 +77,11 @@ describe('one message', () => {
         const right = winnerOf(one, own)
         if (b?.status !== right.status || b.incarnation !== right.incarnation)
           run.fail(
-            `a listed b as ${text(own)}, received ${text(one)}, and now says ${text(b!)} instead of ${text(right)}`,
+            `a listed b as ${text(own)}, received ${text(one)}, and now reports ${text(b!)} instead of ${text(right)}`,
             rules.merge,
           )
         if (c?.status !== 'alive')
-          run.fail(`the news was about b, but a says that c is ${c?.status}`, rules.merge)
+          run.fail(`the update was about b, but a reports c as ${c?.status}`, rules.merge)
         expectStatus(run, 'a', 'b', right.status, rules.output)
       }
     for (const type of ['ack', 'ask', 'heard']) {
@@ -98,11 +98,11 @@ describe('one message', () => {
       const news = newsWith({ [other]: { status: 'dead', incarnation: 1 } }, names)
       const { [other]: told } = answerTo(run, self, 'n2', news)
       if (told?.status !== 'dead')
-        run.fail(`${self} heard that ${other} is dead, but says that it is ${told?.status}`, rules.merge)
+        run.fail(`${self} learned that ${other} is dead, but reports it as ${told?.status}`, rules.merge)
     }
   })
 
-  test('answers an accusation', {
+  test('refutes a suspicion with a higher incarnation', {
     meta: {
       rung: 1,
       points: 1,
@@ -121,17 +121,17 @@ describe('one message', () => {
       const run = start()
       const first = answerTo(run, 'a', 'b', newsWith({ a: accused }))['a']!
       if (first.status !== 'alive' || first.incarnation <= accused.incarnation)
-        run.fail(`a was accused as ${text(accused)}, but says that it is ${text(first)}`, rules.refute)
+        run.fail(`a was accused as ${text(accused)}, but reports itself as ${text(first)}`, rules.refute)
       const second = answerTo(run, 'a', 'c', newsWith({ a: { status: 'suspect', incarnation: 0 } }))['a']!
       if (second.status !== 'alive' || second.incarnation < first.incarnation)
         run.fail(
-          `a was ${text(first)}, received an old accusation, and now says that it is ${text(second)}`,
+          `a was ${text(first)}, received an old accusation, and now reports itself as ${text(second)}`,
           rules.monotonic,
         )
     }
   })
 
-  test('helps whoever asks', {
+  test('relays an indirect probe', {
     meta: {
       rung: 1,
       points: 1,
@@ -140,8 +140,8 @@ describe('one message', () => {
         "two members ask a about c. a pings c, and sends heard to both after c's ack and not before; then the same happens again",
       why: 'the link between two members can be broken while both are up',
       hints: [
-        'Who needs to know when the ack arrives?',
-        'Keep a list of askers for each member, because there can be several.',
+        'Which members are waiting for the ack?',
+        'Keep a list of requesters for each member, because there can be several.',
       ],
     },
   }, () => {
@@ -171,7 +171,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('finds a member that has crashed', {
+  test('detects a crashed member', {
     meta: {
       rung: 2,
       points: 2,
@@ -208,14 +208,14 @@ describe('one scenario', () => {
     expectStatus(left.wait(20_000), 'a', 'b', 'dead', rules.dead)
   })
 
-  test('gives a suspect its time again', {
+  test('restarts the timeout for each new suspicion', {
     meta: {
       rung: 2,
       points: 1,
       section: 'Suspicion and incarnation numbers',
       expected:
         "b refutes a's suspicion. Whenever a suspects b again, b again has 3 s before it is listed as dead",
-      why: 'every suspicion can be refuted, so each one needs its own time',
+      why: 'every suspicion can be refuted, so each one needs its own timeout',
       hints: [
         'How many timers run for b, and which suspicion does each of them belong to?',
         'Cancel the timer when b is alive again, or have it check that the suspicion is still the same.',
@@ -240,7 +240,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('one broken link accuses nobody', {
+  test('suspects nobody when a single link fails', {
     meta: {
       rung: 2,
       points: 2,
@@ -301,7 +301,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('whoever comes back is trusted again', {
+  test('lists a recovered member as alive again', {
     meta: {
       rung: 2,
       points: 1,
@@ -349,7 +349,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('finds two that crash at the same time', {
+  test('detects two simultaneous crashes', {
     meta: {
       rung: 3,
       points: 2,
@@ -385,7 +385,7 @@ describe('chaos', () => {
     }
   })
 
-  test('in the end all trust each other', {
+  test('eventually lists every live member as alive', {
     meta: {
       rung: 3,
       points: 2,
@@ -394,7 +394,7 @@ describe('chaos', () => {
         'in random runs of five members with message loss, crashes and partitions of up to 28 s, all list each other as alive 20 s after the last fault',
       why: 'a failure detector makes mistakes, and has to correct them',
       hints: [
-        'Who is still accused at the end of the trace, and with which incarnation?',
+        'Which member is still accused at the end of the trace, and with which incarnation?',
         'Has the accusation reached that member, and is its new incarnation higher?',
       ],
     },
@@ -436,7 +436,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('an old suspicion harms nobody', {
+  test('ignores the timer of a refuted suspicion', {
     meta: {
       rung: 4,
       points: 1,

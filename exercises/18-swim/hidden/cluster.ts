@@ -71,7 +71,7 @@ export function protocol(): Protocol {
   const node = answer('member').member
   return defineProtocol({
     name: 'swim',
-    says: 'members that ping each other, ask others for help, and suspect whoever does not answer',
+    says: 'members that probe each other, directly and indirectly, and suspect those that do not reply',
     cluster: ['a', 'b', 'c'],
     roles: () => ({
       member: {

@@ -284,7 +284,7 @@ export class Monitor {
       if (!isReply && old !== undefined && textOf(old) === textOf(entry)) continue
       const isAccusation = this.accused.has(name) || (this.input === null && entry.status !== known.status)
       const happened = (): string =>
-        `${self} said that ${name} is ${textOf(entry)}, instead of ${textOf(known)}`
+        `${self} reported ${name} as ${textOf(entry)}, instead of ${textOf(known)}`
       const rule = isAccusation ? rules.accuse : this.hasReceived ? rules.merge : rules.start
       trial.must(entry.incarnation === known.incarnation, rule, happened)
       this.shown(name, entry.status)
@@ -292,7 +292,7 @@ export class Monitor {
     }
     const own = news[self]!
     const accusation = isReply ? this.accusation : this.earlierAccusation
-    const what = `${self} said that it is ${textOf(own)}`
+    const what = `${self} reported itself as ${textOf(own)}`
     trial.must(
       own.incarnation >= this.incarnation,
       rules.monotonic,

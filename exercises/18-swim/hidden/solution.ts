@@ -14,31 +14,31 @@ type ToMember =
 interface State {
   news: News
   /** The target of the current probe, until it replies. */
-  silent: string | null
-  /** The members that have asked about each member. */
-  askers: { [member: string]: string[] }
+  target: string | null
+  /** For each member, those that have requested an indirect probe of it. */
+  requesters: { [member: string]: string[] }
 }
 
 const RANK = { alive: 0, suspect: 1, dead: 2 }
 
-function wins(one: Entry, own: Entry): boolean {
+function overrides(one: Entry, own: Entry): boolean {
   if (one.incarnation !== own.incarnation) return one.incarnation > own.incarnation
   return RANK[one.status] > RANK[own.status]
 }
 
-function hear(state: State, news: News, ctx: Context): void {
+function merge(state: State, news: News, ctx: Context): void {
   for (const [name, one] of Object.entries(news)) {
     const own = state.news[name]
     if (own === undefined) continue
     if (name !== ctx.self) {
-      if (wins(one, own)) believe(state, name, one, ctx)
+      if (overrides(one, own)) setEntry(state, name, one, ctx)
     } else if (one.status !== 'alive') {
       own.incarnation = Math.max(own.incarnation, one.incarnation + 1)
     }
   }
 }
 
-function believe(state: State, name: string, one: Entry, ctx: Context): void {
+function setEntry(state: State, name: string, one: Entry, ctx: Context): void {
   const before = state.news[name]!.status
   state.news[name] = one
   if (one.status === before) return
@@ -48,7 +48,7 @@ function believe(state: State, name: string, one: Entry, ctx: Context): void {
 }
 
 function accuse(state: State, name: string, status: Status, ctx: Context): void {
-  hear(state, { [name]: { status, incarnation: state.news[name]!.incarnation } }, ctx)
+  merge(state, { [name]: { status, incarnation: state.news[name]!.incarnation } }, ctx)
 }
 
 export const member = defineNode<State, ToMember>({
@@ -56,46 +56,46 @@ export const member = defineNode<State, ToMember>({
     ctx.arm('period', 1000)
     const news: News = {}
     for (const name of [ctx.self, ...ctx.peers]) news[name] = { status: 'alive', incarnation: 0 }
-    return { news, silent: null, askers: {} }
+    return { news, target: null, requesters: {} }
   },
   on: {
     ping(state, { from, body }, ctx) {
-      hear(state, body.news, ctx)
+      merge(state, body.news, ctx)
       ctx.send(from, { type: 'ack', news: state.news })
     },
     ack(state, { from, body }, ctx) {
-      hear(state, body.news, ctx)
-      if (state.silent === from) state.silent = null
-      for (const asker of state.askers[from] ?? [])
-        ctx.send(asker, { type: 'heard', member: from, news: state.news })
-      delete state.askers[from]
+      merge(state, body.news, ctx)
+      if (state.target === from) state.target = null
+      for (const requester of state.requesters[from] ?? [])
+        ctx.send(requester, { type: 'heard', member: from, news: state.news })
+      delete state.requesters[from]
     },
     ask(state, { from, body }, ctx) {
-      hear(state, body.news, ctx)
-      const askers = state.askers[body.member] ?? []
-      state.askers[body.member] = [...askers.filter((name) => name !== from), from]
+      merge(state, body.news, ctx)
+      const requesters = state.requesters[body.member] ?? []
+      state.requesters[body.member] = [...requesters.filter((name) => name !== from), from]
       ctx.send(body.member, { type: 'ping', news: state.news })
     },
     heard(state, { body }, ctx) {
-      hear(state, body.news, ctx)
-      if (state.silent === body.member) state.silent = null
+      merge(state, body.news, ctx)
+      if (state.target === body.member) state.target = null
     },
   },
   timers: {
     period(state, ctx) {
-      if (state.silent !== null) accuse(state, state.silent, 'suspect', ctx)
-      state.silent = ctx.pick(ctx.peers)
-      ctx.send(state.silent, { type: 'ping', news: state.news })
-      ctx.arm('help', 300)
+      if (state.target !== null) accuse(state, state.target, 'suspect', ctx)
+      state.target = ctx.pick(ctx.peers)
+      ctx.send(state.target, { type: 'ping', news: state.news })
+      ctx.arm('indirectProbe', 300)
       ctx.arm('period', 1000)
     },
-    help(state, ctx) {
-      if (state.silent === null) return
-      let others = ctx.peers.filter((name) => name !== state.silent)
+    indirectProbe(state, ctx) {
+      if (state.target === null) return
+      let others = ctx.peers.filter((name) => name !== state.target)
       for (let count = 0; count < 3 && others.length > 0; count++) {
         const helper = ctx.pick(others)
         others = others.filter((name) => name !== helper)
-        ctx.send(helper, { type: 'ask', member: state.silent, news: state.news })
+        ctx.send(helper, { type: 'ask', member: state.target, news: state.news })
       }
     },
     suspicion(state, ctx, name) {

@@ -7,7 +7,7 @@ import { specification } from './specification.ts'
 scenariosOn(() => [protocol()])
 
 describe('one message', () => {
-  test('confirms a node, and finds it', {
+  test('adds a node and locates it', {
     meta: {
       rung: 1,
       points: 1,
@@ -25,7 +25,7 @@ describe('one message', () => {
     expectNodes(begun({ constructor: [0] }), 0, ['constructor'])
   })
 
-  test('finds nobody on an empty ring', {
+  test('returns no nodes for an empty ring', {
     meta: {
       rung: 1,
       points: 1,
@@ -44,7 +44,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('takes the first point clockwise', {
+  test('chooses the first point clockwise', {
     meta: {
       rung: 2,
       points: 1,
@@ -66,7 +66,7 @@ describe('one scenario', () => {
     expectNodes(run, 100, ['a'])
   })
 
-  test('goes on at place 0 behind the last', {
+  test('wraps around after the last point', {
     meta: {
       rung: 2,
       points: 1,
@@ -80,7 +80,7 @@ describe('one scenario', () => {
     for (const place of [201, 4_294_967_295]) expectNodes(run, place, ['a'])
   })
 
-  test('compares places as numbers', {
+  test('compares positions as unsigned numbers', {
     meta: {
       rung: 2,
       points: 1,
@@ -110,7 +110,7 @@ describe('one scenario', () => {
     expectNodes(ends, 4_294_967_295, ['a'])
   })
 
-  test('puts copies on different nodes', {
+  test('places replicas on distinct nodes', {
     meta: {
       rung: 2,
       points: 2,
@@ -132,7 +132,7 @@ describe('one scenario', () => {
     expectNodes(begun({ a: [10, 50], b: [70], c: [30] }), 5, ['a', 'c', 'b'])
   })
 
-  test('orders points at one place by name', {
+  test('breaks ties between points by node name', {
     meta: {
       rung: 2,
       points: 1,
@@ -158,7 +158,7 @@ describe('one scenario', () => {
     expectNodes(begun({ n2: [100], n10: [100] }), 50, ['n10', 'n2'])
   })
 
-  test('removes the points of one node', {
+  test('removes only the points of the given node', {
     meta: {
       rung: 2,
       points: 1,
@@ -202,7 +202,7 @@ describe('one scenario', () => {
     expectNodes(add(remove(run.branch(), 'a'), 'a', [10]), 5, ['a', 'b'])
   })
 
-  test('is the same ring after a crash', {
+  test('recovers the ring after a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -235,7 +235,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('agrees with a plain ring through long stories', {
+  test('matches a reference model in long random runs', {
     meta: {
       rung: 3,
       points: 1,
@@ -277,7 +277,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('keeps what it has confirmed in every schedule', {
+  test('keeps acknowledged changes in every schedule', {
     meta: {
       rung: 4,
       points: 2,

@@ -19,15 +19,15 @@ export function protocol(): Protocol {
   const nodes = answer('ring')
   return defineProtocol({
     name: 'hash-ring',
-    says: 'a hash ring that clients ask',
+    says: 'a hash ring that clients query',
     cluster: ['ring'],
     roles: () => nodes,
     assign: (names) =>
       Object.fromEntries(names.map((name) => [name, { role: 'ring', peers: [], config: {} }])),
     requests: {
       add: { to: 'ring', fields: { node: 'a', points: [100] }, says: 'adds a node' },
-      remove: { to: 'ring', fields: { node: 'a' }, says: 'takes a node away' },
-      locate: { to: 'ring', fields: { place: 50, copies: 1 }, says: 'asks who takes a place' },
+      remove: { to: 'ring', fields: { node: 'a' }, says: 'removes a node' },
+      locate: { to: 'ring', fields: { place: 50, copies: 1 }, says: 'looks up the nodes for a place' },
     },
     label(body) {
       if (body.type === 'locate') return `${body['copies']} at ${body['place']}?`
@@ -59,7 +59,7 @@ type Fold = {
 
 const kept: AnyProperty = property<Fold>({
   name: 'Kept',
-  says: 'Kept: what a client was told is done is so, also after a crash',
+  says: 'Kept: an acknowledged change stays in effect, even after a crash',
   first: { open: {}, sure: {}, wrong: null },
   see(fold, seen) {
     if (seen.kind === 'invoke') return asked(fold, opOf(seen.op), seen.body)
@@ -96,9 +96,9 @@ function mistakeIn({ sure, copies }: Open, nodes: unknown): string | null {
   if (!Array.isArray(nodes)) return 'locate_ok has no list of nodes'
   for (const [name, isThere] of Object.entries(sure)) {
     const isFound = nodes.includes(name)
-    if (isFound && !isThere) return `a client was told that ${name} is removed, and it was found`
+    if (isFound && !isThere) return `the removal of ${name} was acknowledged, but a lookup returned it`
     if (!isFound && isThere && nodes.length < copies)
-      return `a client was told that ${name} is added, and it was not found`
+      return `the addition of ${name} was acknowledged, but a lookup did not return it`
   }
   return null
 }
@@ -126,13 +126,13 @@ function ask(
 
 export function add(run: HandRun, node: string, points: readonly number[]): HandRun {
   if (ask(run, { type: 'add', node, points: [...points] }) === undefined)
-    run.fail(`the ring was asked to add ${node}, and sent no add_ok`)
+    run.fail(`the ring did not reply add_ok to the request to add ${node}`)
   return run.deliver({ type: 'add_ok' })
 }
 
 export function remove(run: HandRun, node: string): HandRun {
   if (ask(run, { type: 'remove', node }) === undefined)
-    run.fail(`the ring was asked to remove ${node}, and sent no remove_ok`)
+    run.fail(`the ring did not reply remove_ok to the request to remove ${node}`)
   return run.deliver({ type: 'remove_ok' })
 }
 
@@ -149,14 +149,14 @@ export function expectNodes(
   const later = run.branch()
   const answer = ask(later, { type: 'locate', place, copies })
   const asked = `place ${place} and ${copies} ${copies === 1 ? 'copy' : 'copies'}`
-  if (answer === undefined) return later.fail(`the ring was asked for ${asked}, and sent no locate_ok`)
+  if (answer === undefined) return later.fail(`the ring did not reply locate_ok to the lookup of ${asked}`)
   const told = answer['nodes']
   if (!Array.isArray(told))
     return later.fail(`for ${asked} the ring sent a locate_ok without a list of nodes`)
   const words = (list: readonly unknown[]) => list.join(', ') || 'nobody'
   if (words(told) === words(nodes) && told.length === nodes.length) return
   later.deliver({ type: 'locate_ok' })
-  later.fail(`for ${asked} the ring names ${words(told)}; it should be ${words(nodes)}`)
+  later.fail(`for ${asked} the ring returned ${words(told)} instead of ${words(nodes)}`)
 }
 
 /** Expects what a plain ring says. If the answer is wrong, the story has only the nodes that it takes. */

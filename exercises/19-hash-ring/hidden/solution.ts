@@ -11,7 +11,7 @@ interface State {
   points: { place: number; node: string }[]
 }
 
-function keep(state: State, ctx: Context): void {
+function persist(state: State, ctx: Context): void {
   ctx.disk.write('points', state.points)
   ctx.disk.sync()
 }
@@ -24,12 +24,12 @@ export const ring = defineNode<State, ToRing>({
       const others = state.points.filter((point) => point.node !== node)
       state.points = [...others, ...points.map((place) => ({ place, node }))]
       state.points.sort((a, b) => a.place - b.place || (a.node < b.node ? -1 : 1))
-      keep(state, ctx)
+      persist(state, ctx)
       ctx.reply(message, { type: 'add_ok' })
     },
     remove(state, message, ctx) {
       state.points = state.points.filter(({ node }) => node !== message.body.node)
-      keep(state, ctx)
+      persist(state, ctx)
       ctx.reply(message, { type: 'remove_ok' })
     },
     locate({ points }, message, ctx) {

@@ -17,7 +17,7 @@ import { specification } from './specification.ts'
 scenariosOn(() => [protocol()])
 
 describe('one message', () => {
-  test('knows the slot of a plain key', {
+  test('computes the slot of a key without a hash tag', {
     meta: {
       rung: 1,
       points: 1,
@@ -45,7 +45,7 @@ describe('one message', () => {
       expectSlot(run, key, slot)
   })
 
-  test('asks the server that has the slot', {
+  test('routes a request to the owner of the slot', {
     meta: {
       rung: 1,
       points: 1,
@@ -83,7 +83,7 @@ describe('one message', () => {
       expectAsked(get(begun(slots), key), server, key, { why: 'in this table a has two ranges' })
   })
 
-  test('tells the user what the server has', {
+  test("returns the server's value to the user", {
     meta: {
       rung: 1,
       points: 1,
@@ -114,7 +114,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('hashes what is between braces', {
+  test('hashes only the hash tag', {
     meta: {
       rung: 2,
       points: 1,
@@ -134,7 +134,7 @@ describe('one scenario', () => {
     expectSlot(run, 'foo{a\nb}', plainSlot('a\nb'))
   })
 
-  test('takes the first { and the first } behind it', {
+  test('takes the tag from the first { to the next }', {
     meta: {
       rung: 2,
       points: 1,
@@ -152,7 +152,7 @@ describe('one scenario', () => {
     expectSlot(run, 'foo{{bar}}zap', 4015)
   })
 
-  test('hashes all of a key whose braces are empty or not closed', {
+  test('hashes the whole key if the tag is empty or unclosed', {
     meta: {
       rung: 2,
       points: 1,
@@ -176,7 +176,7 @@ describe('one scenario', () => {
       expectSlot(run, key, slot)
   })
 
-  test('hashes bytes, not characters', {
+  test('hashes UTF-8 bytes, not characters', {
     meta: {
       rung: 2,
       points: 1,
@@ -196,7 +196,7 @@ describe('one scenario', () => {
       expectSlot(run, key, slot)
   })
 
-  test('asks where MOVED says', {
+  test('follows a MOVED redirection', {
     meta: {
       rung: 2,
       points: 1,
@@ -210,7 +210,7 @@ describe('one scenario', () => {
     expectAsked(run, 'b', '{ann}name')
   })
 
-  test('notes MOVED for this slot, and for no other', {
+  test('updates only the slot that MOVED names', {
     meta: {
       rung: 2,
       points: 2,
@@ -227,24 +227,24 @@ describe('one scenario', () => {
     const run = redirect(get(begun(), '{ann}name'), 'a', 'moved', '{ann}name', 'b')
     run.receive('app', 'b', { type: 'value', key: '{ann}name', value: 'Ann' })
     for (const key of ['{ann}name', '{ann}town', 'user218'])
-      expectAsked(get(run.branch(), key), 'b', key, { why: 'a has said that this slot is at b now' })
+      expectAsked(get(run.branch(), key), 'b', key, { why: 'a replied that this slot has moved to b' })
     for (const key of ['hello', 'user41', 'user41886'])
       expectAsked(get(run.branch(), key), 'a', key, {
-        why: 'MOVED was about another slot than that of this key',
+        why: 'the MOVED was for a different slot',
       })
     const two = redirect(get(run.branch(), 'foo'), 'c', 'moved', 'foo', 'a')
     two.receive('app', 'a', { type: 'value', key: 'foo', value: 'bar' })
     expectAsked(get(two, '{ann}age'), 'b', '{ann}age', {
-      why: 'the slot of foo moved later, and not this one',
+      why: 'only the slot of foo has moved since',
     })
     const again = redirect(get(run.branch(), '{ann}town'), 'b', 'moved', '{ann}town', 'c')
     again.receive('app', 'c', { type: 'value', key: '{ann}town', value: 'Rome' })
     expectAsked(get(again, '{ann}street'), 'c', '{ann}street', {
-      why: 'b has said that this slot is at c now',
+      why: 'b replied that this slot has moved to c',
     })
   })
 
-  test('asks where ASK says, with asking', {
+  test('follows an ASK redirection with asking set', {
     meta: {
       rung: 2,
       points: 1,
@@ -258,7 +258,7 @@ describe('one scenario', () => {
     expectAsked(run, 'b', '{ann}name', { asking: true })
   })
 
-  test('forgets what ASK has said', {
+  test('leaves the slot table unchanged after ASK', {
     meta: {
       rung: 2,
       points: 2,
@@ -275,11 +275,11 @@ describe('one scenario', () => {
     const noted = redirect(get(begun(), '{ann}name'), 'a', 'moved', '{ann}name', 'b')
     redirect(noted, 'b', 'ask', '{ann}name', 'c')
     noted.receive('app', 'c', { type: 'value', key: '{ann}name', value: 'Ann' })
-    const why = 'a has said MOVED b. The later ASK of b was for one question, and changes nothing'
+    const why = 'a replied MOVED b. The later ASK from b applied to one request only'
     expectAsked(get(noted, '{ann}town'), 'b', '{ann}town', { why })
   })
 
-  test('goes from one server to the next', {
+  test('follows a chain of redirections', {
     meta: {
       rung: 2,
       points: 1,
@@ -295,13 +295,15 @@ describe('one scenario', () => {
     expectAsked(redirect(run, 'b', 'ask', '{ann}name', 'c'), 'c', '{ann}name', { asking: true })
     expectAsked(redirect(run, 'c', 'moved', '{ann}name', 'a'), 'a', '{ann}name')
     expectAsked(redirect(run, 'a', 'moved', '{ann}name', 'b'), 'b', '{ann}name')
-    expectAsked(get(run, '{ann}town'), 'b', '{ann}town', { why: 'the last MOVED for this slot said b' })
+    expectAsked(get(run, '{ann}town'), 'b', '{ann}town', { why: 'the last MOVED for this slot named b' })
     const sentOn = redirect(get(begun(), '{ann}name'), 'a', 'ask', '{ann}name', 'b')
     expectAsked(redirect(sentOn, 'b', 'moved', '{ann}name', 'c'), 'c', '{ann}name')
-    expectAsked(get(sentOn, '{ann}town'), 'c', '{ann}town', { why: 'b has said that this slot is at c now' })
+    expectAsked(get(sentOn, '{ann}town'), 'c', '{ann}town', {
+      why: 'b replied that this slot has moved to c',
+    })
   })
 
-  test('gives each user his own key', {
+  test('matches concurrent replies to their users', {
     meta: {
       rung: 2,
       points: 1,
@@ -320,7 +322,7 @@ describe('one scenario', () => {
     )
     expectTold(run.receive('app', 'c', { type: 'value', key: 'foo', value: 'bar' }), 'ann', 'foo', 'bar')
     if (run.sent.filter(({ body }) => body.type === 'get_ok').length !== 2)
-      run.fail('two users have asked, and there are not two answers')
+      run.fail('two users sent get, but the client did not send exactly two replies')
   })
 })
 
@@ -338,7 +340,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('agrees with long division on any key', {
+  test('matches a reference CRC16 on random keys', {
     meta: {
       rung: 3,
       points: 1,
@@ -368,7 +370,7 @@ describe('chaos', () => {
     }
   })
 
-  test('finds every key while slots go round', {
+  test('finds every key while slots migrate', {
     meta: {
       rung: 3,
       points: 2,
@@ -407,7 +409,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('finds both keys of a slot that moves, in every schedule', {
+  test('finds both keys of a migrating slot in every schedule', {
     meta: {
       rung: 4,
       points: 2,

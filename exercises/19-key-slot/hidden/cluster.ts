@@ -131,7 +131,7 @@ const server = defineNode<Server, ToServer>({
 
 const found: AnyProperty = property<{ readonly wrong: string | null }>({
   name: 'Found',
-  says: 'Found: whoever reads a key that is there is told its value',
+  says: 'Found: a read of an existing key returns its value',
   first: { wrong: null },
   see(fold, seen) {
     if (seen.kind !== 'return' || seen.body.type !== 'get_ok') return fold
@@ -139,7 +139,7 @@ const found: AnyProperty = property<{ readonly wrong: string | null }>({
     const right = DATA[String(key)] ?? null
     if (value === right || fold.wrong !== null) return fold
     return {
-      wrong: `a client was told that ${String(key)} is ${value ?? 'not there'}; it is ${right ?? 'not'}`,
+      wrong: `a read of ${String(key)} returned ${value ?? 'nothing'} instead of ${right ?? 'nothing'}`,
     }
   },
   judge: { kind: 'always', broken: ({ wrong }) => wrong },
@@ -155,7 +155,7 @@ const answered: AnyProperty = property<{ readonly open: number }>({
   },
   judge: {
     kind: 'atRest',
-    broken: ({ open }) => (open > 0 ? 'a client still waits for a key, and nothing is on its way' : null),
+    broken: ({ open }) => (open > 0 ? 'a read is still waiting, but no message is in flight' : null),
   },
 })
 
@@ -169,7 +169,7 @@ export function protocol(): Protocol {
     assign(names) {
       const [app, ...servers] = names
       if (app === undefined || servers.length === 0)
-        throw new RangeError('key-slot needs a client and a server or more, such as: app a b c')
+        throw new RangeError('key-slot needs a client and at least one server, such as: app a b c')
       const [first, ...others] = rangesOf(servers)
       const config = { slots: [...others, first!] }
       const peers = (own: string) => servers.filter((other) => other !== own)
@@ -216,9 +216,9 @@ function quoted(key: string): string {
 export function expectSlot(run: HandRun, key: string, slot: number): void {
   const asked = run.branch().request('app', { type: 'slot', key }, 'ann').deliver({ to: 'app', type: 'slot' })
   const answer = sentNow(asked).find(({ to, body }) => to === 'ann' && body.type === 'slot_ok')
-  if (answer === undefined) return asked.fail('the client was asked for a slot, and sent no slot_ok')
+  if (answer === undefined) return asked.fail('the client did not reply slot_ok to a slot request')
   if (answer.body['slot'] !== slot)
-    asked.fail(`the client says that ${quoted(key)} has slot ${answer.body['slot']}; it has ${slot}`)
+    asked.fail(`the client computed slot ${answer.body['slot']} for ${quoted(key)} instead of ${slot}`)
 }
 
 /** The messages sent in the last step. */
@@ -239,16 +239,16 @@ export function expectAsked(
   const asked = sentNow(run).filter(({ from, body }) => from === 'app' && body.type === 'get')
   const [first] = asked
   if (first === undefined)
-    return run.fail(`the client asks no server; it should ask ${server} for ${quoted(key)}`, why)
+    return run.fail(`the client sent no get, but should have asked ${server} for ${quoted(key)}`, why)
   const other = asked.find(({ to, body }) => to !== server || body['key'] !== key)
   if (other !== undefined) {
     const own = String(other.body['key'])
     const right = own === key ? server : `${server} for ${quoted(key)}`
-    return run.fail(`the client asks ${other.to} for ${quoted(own)}; it should ask ${right}`, why)
+    return run.fail(`the client asked ${other.to} for ${quoted(own)} instead of ${right}`, why)
   }
   if (first.body['asking'] !== asking)
     run.fail(
-      `the client asks ${server} for ${quoted(key)} with asking ${first.body['asking']}; it should be ${asking}`,
+      `the client asked ${server} for ${quoted(key)} with asking ${first.body['asking']} instead of ${asking}`,
       why,
     )
   return run
@@ -258,11 +258,11 @@ export function expectAsked(
 export function expectTold(run: HandRun, user: string, key: string, value: string | null): void {
   const told = sentNow(run).find(({ to, body }) => to === user && body.type === 'get_ok')?.body
   const text = (one: unknown) => (typeof one === 'string' ? quoted(one) : String(one))
-  if (told === undefined) return run.fail(`the value of ${quoted(key)} is there, and ${user} gets no get_ok`)
+  if (told === undefined) return run.fail(`the value of ${quoted(key)} arrived, but ${user} got no get_ok`)
   if (told['key'] !== key)
-    run.fail(`${user} has asked for ${quoted(key)}, and is told about ${text(told['key'])}`)
+    run.fail(`${user} requested ${quoted(key)}, but got a reply for ${text(told['key'])}`)
   if (told['value'] !== value)
-    run.fail(`${user} is told that ${quoted(key)} is ${text(told['value'])}; the server says ${text(value)}`)
+    run.fail(`${user} got ${text(told['value'])} for ${quoted(key)}, but the server returned ${text(value)}`)
 }
 
 /** A server tells the client where to ask. */

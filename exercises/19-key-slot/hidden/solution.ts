@@ -10,6 +10,12 @@ type ToClient =
   | { type: 'moved'; key: string; to: string }
   | { type: 'ask'; key: string; to: string }
 
+/** The fields of ctx.config. */
+type Config = {
+  /** The initial slot table, in any order. Every slot is in exactly one range. */
+  slots: Range[]
+}
+
 interface State {
   table: Range[]
   /** The current server of each slot that has moved. */
@@ -18,10 +24,10 @@ interface State {
   waiting: Map<string, { from: string; op: OperationId | null }>
 }
 
-/** The bytes of a text in UTF-8. */
+/** Returns the UTF-8 bytes of a string. */
 function utf8(text: string): number[] {
-  return [...text].flatMap((sign) => {
-    const code = sign.codePointAt(0)!
+  return [...text].flatMap((char) => {
+    const code = char.codePointAt(0)!
     const low = (bits: number) => 0x80 | ((code >> bits) & 0x3f)
     if (code < 0x80) return [code]
     if (code < 0x800) return [0xc0 | (code >> 6), low(0)]
@@ -30,7 +36,7 @@ function utf8(text: string): number[] {
   })
 }
 
-function hashed(key: string): string {
+function hashTagOrKey(key: string): string {
   const open = key.indexOf('{')
   const close = key.indexOf('}', open)
   return open >= 0 && close > open + 1 ? key.slice(open + 1, close) : key
@@ -46,7 +52,7 @@ function crc16(bytes: readonly number[]): number {
 }
 
 function slotOf(key: string): number {
-  return crc16(utf8(hashed(key))) % 16384
+  return crc16(utf8(hashTagOrKey(key))) % 16384
 }
 
 function serverOf(state: State, slot: number): string {
@@ -54,12 +60,12 @@ function serverOf(state: State, slot: number): string {
   return state.moved.get(slot) ?? range.server
 }
 
-function send(ctx: Context, to: string, key: string, asking: boolean): void {
+function send(ctx: Context<Config>, to: string, key: string, asking: boolean): void {
   ctx.send(to, { type: 'get', key, asking })
 }
 
-export const client = defineNode<State, ToClient>({
-  start: (ctx) => ({ table: ctx.config['slots'] as Range[], moved: new Map(), waiting: new Map() }),
+export const client = defineNode<State, ToClient, Config>({
+  start: (ctx) => ({ table: ctx.config.slots, moved: new Map(), waiting: new Map() }),
   on: {
     slot(_state, message, ctx) {
       ctx.reply(message, { type: 'slot_ok', slot: slotOf(message.body.key) })
@@ -69,9 +75,9 @@ export const client = defineNode<State, ToClient>({
       send(ctx, serverOf(state, slotOf(key)), key, false)
     },
     value(state, { body: { key, value } }, ctx) {
-      const asker = state.waiting.get(key)!
+      const user = state.waiting.get(key)!
       state.waiting.delete(key)
-      ctx.reply(asker, { type: 'get_ok', key, value })
+      ctx.reply(user, { type: 'get_ok', key, value })
     },
     moved(state, { body: { key, to } }, ctx) {
       state.moved.set(slotOf(key), to)

@@ -31,7 +31,7 @@ const sized = ({ acceptors, fast, classic }: (typeof SIZES)[number]) =>
   alone({ acceptors, config: { fast, classic } })
 
 describe('one message', () => {
-  test('decides when enough have voted for one value', {
+  test('decides when a fast quorum votes for one value', {
     meta: {
       rung: 1,
       points: 1,
@@ -58,7 +58,7 @@ describe('one message', () => {
       }
   })
 
-  test('counts acceptors, not messages', {
+  test('ignores duplicate votes', {
     meta: {
       rung: 1,
       points: 1,
@@ -76,7 +76,7 @@ describe('one message', () => {
     expect(run).toAnnounce({ node: 'c', type: 'decide', value: 'A' })
   })
 
-  test('begins a ballot if nothing is decided', {
+  test('starts a classic ballot after a timeout', {
     meta: {
       rung: 1,
       points: 1,
@@ -113,7 +113,7 @@ describe('one message', () => {
       )
   })
 
-  test('stops when it knows the decision', {
+  test('starts no ballot after the decision', {
     meta: {
       rung: 1,
       points: 1,
@@ -138,7 +138,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('finds the value that may be chosen', {
+  test('recovers the value that the fast ballot may have chosen', {
     meta: {
       rung: 2,
       points: 3,
@@ -194,7 +194,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('takes the value of the highest ballot', {
+  test('adopts the vote from the highest ballot', {
     meta: {
       rung: 2,
       points: 2,
@@ -222,7 +222,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('asks once in a ballot, after enough promises for it', {
+  test('proposes once per ballot, after a quorum of promises', {
     meta: {
       rung: 2,
       points: 2,
@@ -297,7 +297,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('one value, in random runs', {
+  test('chooses only one value in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -365,7 +365,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('one value, in every schedule', {
+  test('chooses only one value in every schedule', {
     meta: {
       rung: 4,
       points: 2,

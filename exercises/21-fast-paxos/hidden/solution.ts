@@ -7,6 +7,14 @@ type ToCoordinator =
   | { type: 'accepted'; ballot: number; value: string }
   | { type: 'promise'; ballot: number; vballot: number | null; vval: string | null }
 
+/** The fields of ctx.config. */
+type Config = {
+  /** The size of a quorum in the fast ballot, number 0. */
+  fast: number
+  /** The size of a quorum in every other ballot. */
+  classic: number
+}
+
 interface State {
   /** The acceptors that have voted, by ballot and value. */
   votes: Map<string, string[]>
@@ -14,36 +22,36 @@ interface State {
   /** The promises for this ballot and the votes that they report, or null once accept has been sent. */
   promises: Map<string, Vote | null> | null
   /** The value of the first vote that arrived. */
-  seen: string | null
+  firstValue: string | null
   decided: boolean
 }
 
 const RETRY_MS = 400
 
 /** Returns the value that may be chosen, or else any reported value, or null if there is none. */
-function pick(answers: (Vote | null)[], ctx: Context): string | null {
-  const votes = answers.filter((vote) => vote !== null)
+function safeValue(reports: (Vote | null)[], ctx: Context<Config>): string | null {
+  const votes = reports.filter((vote) => vote !== null)
   const last = Math.max(...votes.map(({ vballot }) => vballot))
   const values = votes.filter(({ vballot }) => vballot === last).map(({ vval }) => vval)
   // The acceptors that haven't replied may have voted for any value.
-  const silent = ctx.peers.length - answers.length
+  const silent = ctx.peers.length - reports.length
   const count = (value: string) => values.filter((other) => other === value).length
-  const chosen = values.find((value) => count(value) + silent >= Number(ctx.config['fast']))
+  const chosen = values.find((value) => count(value) + silent >= ctx.config.fast)
   return chosen ?? values[0] ?? null
 }
 
-export const coordinator = defineNode<State, ToCoordinator>({
-  start: () => ({ votes: new Map(), ballot: 0, promises: null, seen: null, decided: false }),
+export const coordinator = defineNode<State, ToCoordinator, Config>({
+  start: () => ({ votes: new Map(), ballot: 0, promises: null, firstValue: null, decided: false }),
   on: {
     accepted(state, { from, body: { ballot, value } }, ctx) {
       if (state.decided) return
-      if (state.seen === null) ctx.arm('retry', RETRY_MS)
-      state.seen ??= value
+      if (state.firstValue === null) ctx.arm('retry', RETRY_MS)
+      state.firstValue ??= value
       const key = `${ballot} ${value}`
       const voters = state.votes.get(key) ?? []
       if (!voters.includes(from)) voters.push(from)
       state.votes.set(key, voters)
-      if (voters.length < Number(ctx.config[ballot === 0 ? 'fast' : 'classic'])) return
+      if (voters.length < ctx.config[ballot === 0 ? 'fast' : 'classic']) return
       state.decided = true
       ctx.disarm('retry')
       ctx.output({ type: 'decide', value })
@@ -51,8 +59,8 @@ export const coordinator = defineNode<State, ToCoordinator>({
     promise(state, { from, body: { ballot, vballot, vval } }, ctx) {
       if (ballot !== state.ballot || state.promises === null) return
       state.promises.set(from, vballot === null || vval === null ? null : { vballot, vval })
-      if (state.promises.size < Number(ctx.config['classic'])) return
-      const value = pick([...state.promises.values()], ctx) ?? state.seen
+      if (state.promises.size < ctx.config.classic) return
+      const value = safeValue([...state.promises.values()], ctx) ?? state.firstValue
       state.promises = null
       ctx.broadcast({ type: 'accept', ballot, value })
     },

@@ -85,7 +85,7 @@ describe('one message', () => {
     expectReport(run, 'n2', 3, votes, ' when it was asked again')
   })
 
-  test('keeps its promise in every slot', {
+  test('rejects a lower ballot in every slot', {
     meta: {
       rung: 1,
       points: 2,
@@ -191,7 +191,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('leads when a majority has promised', {
+  test('becomes leader once a majority has promised', {
     meta: {
       rung: 2,
       points: 2,
@@ -262,7 +262,7 @@ describe('one scenario', () => {
       run.fail('n1 sent prepare again although it was already leading', rules.stopResending)
   })
 
-  test('decides by a majority of votes', {
+  test('chooses a command once a majority has voted for it', {
     meta: {
       rung: 2,
       points: 2,
@@ -293,7 +293,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('a single server leads alone', {
+  test('chooses commands in a cluster of one', {
     meta: {
       rung: 2,
       points: 1,
@@ -311,7 +311,7 @@ describe('one scenario', () => {
       run.fail(`n1 is the only server, but its client got ${told(run, 'client-a') ?? 'no reply'}`)
   })
 
-  test('proposes again what may be chosen', {
+  test('re-proposes commands that may have been chosen', {
     meta: {
       rung: 2,
       points: 2,
@@ -370,7 +370,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('fills the holes', {
+  test('fills gaps with no-ops', {
     meta: {
       rung: 2,
       points: 2,
@@ -398,7 +398,7 @@ describe('one scenario', () => {
       run.fail(`the client of e got ${told(run, 'client-e') ?? 'no reply'} instead of slot 5`, rules.submit)
   })
 
-  test('asks again when messages are lost', {
+  test('retransmits lost messages', {
     meta: {
       rung: 2,
       points: 2,
@@ -408,7 +408,7 @@ describe('one scenario', () => {
       why: 'a client is waiting, and no other server will propose its command',
       hints: [
         'What triggers a retransmission, and which messages does it cover?',
-        "Call ctx.arm('repeat', 80) and resend everything that is pending. If each message rearms the timer, it may never fire.",
+        "Call ctx.arm('retransmit', 80) and resend everything that is pending. If each message rearms the timer, it may never fire.",
       ],
     },
   }, () => {
@@ -457,7 +457,7 @@ describe('one scenario', () => {
       run.fail('n1 kept sending accept after every command was chosen', rules.stopResending)
   })
 
-  test('gives way to a higher ballot', {
+  test('steps down for a higher ballot', {
     meta: {
       rung: 2,
       points: 2,
@@ -503,7 +503,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('tells a client only of its own command', {
+  test('replies to a client only for its own command', {
     meta: {
       rung: 2,
       points: 2,
@@ -559,7 +559,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('one log, in random runs', {
+  test('keeps the logs consistent in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -572,7 +572,7 @@ describe('chaos', () => {
       ],
       hintFor: {
         OneLog:
-          'Who voted for the first of the two commands? At least one of those servers sent a promise to the later leader.',
+          'Which servers voted for the first of the two commands? At least one of them sent a promise to the later leader.',
         Answered:
           'The last leader is stuck. Is there a slot that it has neither proposed nor applied, or a message that it no longer resends?',
       },
@@ -662,7 +662,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('one log, in every schedule', {
+  test('keeps the logs consistent in every schedule', {
     meta: {
       rung: 4,
       points: 3,
@@ -671,7 +671,7 @@ describe('every schedule', () => {
         "n1's proposal of a in ballot 1 and n3's prepare for ballot 2 are both on their way to n2. In every order of the messages, all servers apply the same commands in the same slots, even if n1 begins ballot 3, or if n2 has voted in slot 2 and crashes at any point",
       why: 'a few steps in the wrong order are enough, and random runs rarely find them',
       hints: [
-        'Which command was applied first in this slot, and who had voted for it?',
+        'Which command was applied first in this slot, and which servers had voted for it?',
         'Which of those servers promised the later ballot, and what did it report?',
       ],
     },

@@ -100,7 +100,7 @@ export function protocol(): Protocol {
   const nodes = answer('server')
   return defineProtocol({
     name: 'multi-paxos',
-    says: 'a log of decisions, and a leader that asks for promises once',
+    says: 'a replicated log with a stable leader that runs the first phase once',
     cluster: ['n1', 'n2', 'n3'],
     roles: () => nodes,
     assign: (names) =>
@@ -114,9 +114,9 @@ export function protocol(): Protocol {
       lead: {
         to: 'server',
         fields: { ballot: 1 },
-        says: 'tells a server to lead in a ballot that nobody has used',
+        says: 'tells a server to lead an unused ballot',
       },
-      submit: { to: 'server', fields: { command: 'x' }, says: 'asks for a command to be put into the log' },
+      submit: { to: 'server', fields: { command: 'x' }, says: 'submits a command to the log' },
     },
     label(body) {
       const { type, ballot, slot } = body

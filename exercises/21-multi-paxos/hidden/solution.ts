@@ -30,11 +30,11 @@ interface State {
   applied: number
 }
 
-const REPEAT_MS = 80
+const RETRANSMIT_MS = 80
 
 const isMajority = (servers: number, ctx: Context) => 2 * servers > ctx.peers.length + 1
 
-function remember({ promised, votes }: State, ctx: Context): void {
+function persist({ promised, votes }: State, ctx: Context): void {
   ctx.disk.write('acceptor', { promised, votes: [...votes.values()] })
   ctx.disk.sync()
 }
@@ -66,7 +66,7 @@ function countPromises(state: State, ctx: Context): void {
 
 function propose(state: State, ctx: Context, slot: number, command: string | null): void {
   state.votes.set(slot, { slot, ballot: state.promised, command })
-  remember(state, ctx)
+  persist(state, ctx)
   state.voters.set(slot, [ctx.self])
   ctx.broadcast({ type: 'accept', ballot: state.promised, slot, command })
   countVotes(state, ctx, slot)
@@ -94,11 +94,11 @@ function learn(state: State, ctx: Context, slot: number, command: string | null)
 
 export const server = defineNode<State, Message>({
   start(ctx) {
-    const kept = ctx.disk.read<{ promised: number; votes: readonly Vote[] }>('acceptor')
+    const stored = ctx.disk.read<{ promised: number; votes: readonly Vote[] }>('acceptor')
     return {
       role: 'follower',
-      promised: kept?.promised ?? 0,
-      votes: new Map(kept?.votes.map((vote) => [vote.slot, vote])),
+      promised: stored?.promised ?? 0,
+      votes: new Map(stored?.votes.map((vote) => [vote.slot, vote])),
       promises: new Map(),
       voters: new Map(),
       clients: new Map(),
@@ -111,11 +111,11 @@ export const server = defineNode<State, Message>({
     lead(state, { body: { ballot } }, ctx) {
       if (ballot <= state.promised) return
       promise(state, ballot)
-      remember(state, ctx)
+      persist(state, ctx)
       state.role = 'preparing'
       state.promises = new Map([[ctx.self, [...state.votes.values()]]])
       ctx.broadcast({ type: 'prepare', ballot })
-      ctx.arm('repeat', REPEAT_MS)
+      ctx.arm('retransmit', RETRANSMIT_MS)
       countPromises(state, ctx)
     },
 
@@ -129,7 +129,7 @@ export const server = defineNode<State, Message>({
 
     prepare(state, { from, body: { ballot } }, ctx) {
       if (!promise(state, ballot)) return
-      remember(state, ctx)
+      persist(state, ctx)
       ctx.send(from, { type: 'promise', ballot, votes: [...state.votes.values()] })
     },
 
@@ -142,7 +142,7 @@ export const server = defineNode<State, Message>({
     accept(state, { from, body: { ballot, slot, command } }, ctx) {
       if (!promise(state, ballot)) return
       state.votes.set(slot, { slot, ballot, command })
-      remember(state, ctx)
+      persist(state, ctx)
       ctx.send(from, { type: 'accepted', ballot, slot })
     },
 
@@ -163,7 +163,7 @@ export const server = defineNode<State, Message>({
 
   timers: {
     /** Resends the messages that a majority has not yet answered. */
-    repeat(state, ctx) {
+    retransmit(state, ctx) {
       if (state.role === 'follower') return
       if (state.role === 'preparing') ctx.broadcast({ type: 'prepare', ballot: state.promised })
       else
@@ -174,7 +174,7 @@ export const server = defineNode<State, Message>({
             slot,
             command: state.votes.get(slot)!.command,
           })
-      ctx.arm('repeat', REPEAT_MS)
+      ctx.arm('retransmit', RETRANSMIT_MS)
     },
   },
 })

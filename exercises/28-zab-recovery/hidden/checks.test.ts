@@ -1,4 +1,4 @@
-/** The hidden checks of Zab's recovery, ordered by level. */
+/** The hidden checks of Zab recovery, ordered by level. */
 import { conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { applied, cluster, historyOf, leaderOf, protocol, reportOf, start, sync, textOf } from './cluster.ts'
@@ -32,7 +32,7 @@ function expectReport(
 }
 
 describe('one message', () => {
-  test('promises an epoch to one server', {
+  test('promises each epoch to only one candidate', {
     meta: {
       rung: 1,
       points: 1,
@@ -55,7 +55,7 @@ describe('one message', () => {
     if (reportOf(run, 'n1', 'n2', 1) !== null) run.fail('n1 promised epoch 1 after epoch 2', rules.promise)
   })
 
-  test('takes over the history of its leader', {
+  test('installs the history of a new leader', {
     meta: {
       rung: 1,
       points: 1,
@@ -116,7 +116,7 @@ function choice(own: readonly [number, string], ...reports: readonly (readonly [
 }
 
 describe('one scenario', () => {
-  test('chooses the newest history', {
+  test('chooses the most recent history', {
     meta: {
       rung: 2,
       points: 2,
@@ -158,8 +158,8 @@ describe('one scenario', () => {
 /** A history from epoch 1 whose last entry the leader of epoch 2 doesn't have. */
 const REPLACED = '1.1 a, 1.2 x'
 
-describe('a majority', () => {
-  test('counts each server once', {
+describe('quorums', () => {
+  test('ignores a duplicate promise', {
     meta: {
       rung: 2,
       points: 1,
@@ -184,7 +184,7 @@ describe('a majority', () => {
     expect(run).toAnnounce({ node: 'n1', type: 'elected', epoch })
   })
 
-  test('counts only answers to its last question', {
+  test('ignores promises for an earlier epoch', {
     meta: {
       rung: 2,
       points: 1,
@@ -219,7 +219,7 @@ describe('a majority', () => {
       )
   })
 
-  test('applies what it has inherited when a majority has it', {
+  test('applies inherited entries only once a majority has them', {
     meta: {
       rung: 2,
       points: 2,
@@ -254,8 +254,8 @@ describe('a majority', () => {
   })
 })
 
-describe('an old leader', () => {
-  test('follows no leader of an earlier epoch', {
+describe('stale leaders', () => {
+  test('rejects a leader of an earlier epoch', {
     meta: {
       rung: 2,
       points: 2,
@@ -276,7 +276,7 @@ describe('an old leader', () => {
     expectReport(run, 'n1', 'n3', 4, 1, '1.1 a')
   })
 
-  test('stops leading when somebody else does', {
+  test('steps down for a later epoch', {
     meta: {
       rung: 2,
       points: 2,
@@ -305,8 +305,8 @@ describe('an old leader', () => {
   })
 })
 
-describe('a sync', () => {
-  test('removes what the leader does not have', {
+describe('synchronization', () => {
+  test('truncates entries that the leader lacks', {
     meta: {
       rung: 2,
       points: 2,
@@ -328,7 +328,7 @@ describe('a sync', () => {
       }
   })
 
-  test('leaves no new epoch without its history', {
+  test('makes the history durable before its epoch', {
     meta: {
       rung: 2,
       points: 2,
@@ -378,8 +378,8 @@ describe('a sync', () => {
   })
 })
 
-describe('after a loss of power', () => {
-  test('loses nothing while it takes over a history', {
+describe('crash recovery', () => {
+  test('keeps acknowledged entries if it crashes during synchronization', {
     meta: {
       rung: 2,
       points: 2,
@@ -411,7 +411,7 @@ describe('after a loss of power', () => {
     }
   })
 
-  test('keeps the history that it leads with', {
+  test('makes the inherited history durable before it leads', {
     meta: {
       rung: 2,
       points: 2,
@@ -442,7 +442,7 @@ describe('after a loss of power', () => {
     }
   })
 
-  test('keeps its promise and its history', {
+  test('keeps its promise and history after a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -479,8 +479,8 @@ function lossesOfPower(run: HandRun): HandRun[] {
   return [...found.values()]
 }
 
-describe('a leader in the end', () => {
-  test('somebody leads again in a second', {
+describe('liveness', () => {
+  test('elects a leader within a second after a partition heals', {
     meta: {
       rung: 2,
       points: 2,
@@ -533,7 +533,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('one history in random runs', {
+  test('keeps the histories consistent in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -637,7 +637,7 @@ function quiet(run: HandRun): HandRun {
 }
 
 describe('every schedule', () => {
-  test('nothing that was applied is lost, in every schedule', {
+  test('loses no applied command in any schedule', {
     meta: {
       rung: 4,
       points: 3,

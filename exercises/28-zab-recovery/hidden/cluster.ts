@@ -57,7 +57,7 @@ const allApply = property<Applied>({
 export function protocol(): Protocol {
   return defineProtocol({
     name: 'zab-recovery',
-    says: 'servers that elect a leader and take over its history',
+    says: 'servers that elect a leader and synchronize with its history',
     cluster: ['n1', 'n2', 'n3'],
     roles: () => answer('server'),
     params: { eager: { default: '', says: 'the servers that wait only 60 ms for a leader' } },

@@ -16,6 +16,14 @@ export type Message =
   | { type: 'sync'; epoch: number }
   | { type: 'refused'; epoch: number }
 
+/** The fields of ctx.config. */
+export type Config = {
+  /** The shortest election timeout. The longest is twice as long. */
+  electionMs: number
+  /** The interval between a leader's pings. */
+  pingMs: number
+}
+
 export interface Report {
   synced: number
   history: History
@@ -42,12 +50,15 @@ export interface State {
   clients: Map<number, { from: string; op: OperationId | null }>
 }
 
+/** The functions in this file accept any `Context`, so an answer's own helpers needn't name `Config`. */
+const configOf = (ctx: Context) => ctx.config as Config
+
 /** Returns whether `count` servers are a majority. */
 export const isMajority = (ctx: Context, count: number) => count > (ctx.peers.length + 1) / 2
 
 /** Restarts the timer `election`. */
 export function waitForLeader(ctx: Context): void {
-  const electionMs = Number(ctx.config['electionMs'])
+  const { electionMs } = configOf(ctx)
   ctx.arm('election', [electionMs, 2 * electionMs])
 }
 
@@ -70,8 +81,8 @@ export function beginToLead(state: State, ctx: Context): void {
   state.heard = new Set()
   state.acked = new Map([[ctx.self, state.history.length]])
   ctx.disarm('election')
-  ctx.arm('ping', Number(ctx.config['pingMs']))
-  ctx.arm('count', Number(ctx.config['electionMs']))
+  ctx.arm('ping', configOf(ctx).pingMs)
+  ctx.arm('count', configOf(ctx).electionMs)
   ctx.output({ type: 'elected', epoch: state.promised })
 }
 
@@ -103,7 +114,7 @@ export function apply(state: State, ctx: Context, length: number): void {
 }
 
 /** Returns whether the sender is the current leader and this server is in sync with it. */
-function isInLine(state: State, ctx: Context, from: string, epoch: number): boolean {
+function isInSync(state: State, ctx: Context, from: string, epoch: number): boolean {
   if (epoch < state.promised) ctx.send(from, { type: 'refused', epoch: state.promised })
   else if (epoch !== state.synced) ctx.send(from, { type: 'sync', epoch })
   else waitForLeader(ctx)
@@ -146,7 +157,7 @@ export const broadcast = defineNode<State, Message>({
     },
 
     propose(state, { from, body: { epoch, next } }, ctx) {
-      if (!isInLine(state, ctx, from, epoch)) return
+      if (!isInSync(state, ctx, from, epoch)) return
       const last = state.history.at(-1)
       const isNext = next.counter === (last?.epoch === epoch ? last.counter + 1 : 1)
       if (!isNext) return ctx.send(from, { type: 'sync', epoch })
@@ -162,11 +173,11 @@ export const broadcast = defineNode<State, Message>({
     },
 
     commit(state, { from, body: { epoch, length } }, ctx) {
-      if (isInLine(state, ctx, from, epoch)) apply(state, ctx, length)
+      if (isInSync(state, ctx, from, epoch)) apply(state, ctx, length)
     },
 
     ping(state, { from, body: { epoch, length, committed } }, ctx) {
-      if (!isInLine(state, ctx, from, epoch)) return
+      if (!isInSync(state, ctx, from, epoch)) return
       if (length !== state.history.length) return ctx.send(from, { type: 'sync', epoch })
       apply(state, ctx, committed)
       ctx.send(from, { type: 'ack', epoch, length })
@@ -188,14 +199,14 @@ export const broadcast = defineNode<State, Message>({
     ping(state, ctx) {
       const { promised: epoch, history, applied: committed } = state
       ctx.broadcast({ type: 'ping', epoch, length: history.length, committed })
-      ctx.arm('ping', Number(ctx.config['pingMs']))
+      ctx.arm('ping', configOf(ctx).pingMs)
     },
 
     /** The quorum check: a leader steps down unless it has heard from a majority. */
     count(state, ctx) {
       if (!isMajority(ctx, state.heard.size + 1)) return follow(state, ctx)
       state.heard = new Set()
-      ctx.arm('count', Number(ctx.config['electionMs']))
+      ctx.arm('count', configOf(ctx).electionMs)
     },
   },
 })

@@ -1,8 +1,8 @@
-/** Zab's recovery: your answer. The task is in task.md, and `splitbrain check zab-recovery` runs the checks. */
+/** Zab recovery: your answer. The task is in task.md, and `splitbrain check zab-recovery` runs the checks. */
 import { defineNode } from 'splitbrain'
-import { beginToLead, broadcast, type Message, type State } from './broadcast.ts'
+import { beginToLead, broadcast, type Config, type Message, type State } from './broadcast.ts'
 
-export const server = defineNode<State, Message>({
+export const server = defineNode<State, Message, Config>({
   start(ctx) {
     // The broadcast reads the history from the disk. What else has to survive a crash?
     return broadcast.start(ctx)

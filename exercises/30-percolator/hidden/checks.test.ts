@@ -30,7 +30,7 @@ function lookAgain(run: HandRun): void {
 }
 
 describe('one row', () => {
-  test('adds items to a row, and shows them', {
+  test('commits a write to one row and reads it back', {
     meta: {
       rung: 1,
       points: 1,
@@ -77,7 +77,7 @@ describe('one row', () => {
 })
 
 describe('one scenario', () => {
-  test('shows one moment while another program writes', {
+  test('reads a consistent snapshot during a concurrent write', {
     meta: {
       rung: 2,
       points: 3,
@@ -91,7 +91,7 @@ describe('one scenario', () => {
         'Give ann config.patienceMs before you roll her transaction back.',
       ],
       covers: [
-        "Don't roll back another program's transaction until `ctx.config['patienceMs']` milliseconds after it began.",
+        "Don't roll back another program's transaction until `ctx.config.patienceMs` milliseconds after it began.",
       ],
     },
   }, () => {
@@ -127,7 +127,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('ends the work of a program that has died', {
+  test('resolves the locks of a crashed client', {
     meta: {
       rung: 2,
       points: 4,
@@ -151,7 +151,7 @@ describe('one scenario', () => {
           `within 5 seconds when he read only ${row} after ann had died`,
         )
       show(run, 'carl').wait(ANSWER_MS)
-      expectShown(run, 'carl', 'within 5 seconds of the death of ann')
+      expectShown(run, 'carl', 'within 5 seconds after ann crashed')
       add(run, 'carl', 'o2', ['y', 'x']).wait(ANSWER_MS)
       if (lastAnswer(run, 'carl')?.type === 'refused') add(run, 'carl', 'o3', ['y', 'x']).wait(ANSWER_MS)
       expectAdded(run, 'carl', 'although ann is dead and no other program is running')
@@ -159,7 +159,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('loses nothing when two programs write', {
+  test('prevents lost updates between concurrent writers', {
     meta: {
       rung: 2,
       points: 4,
@@ -187,7 +187,7 @@ describe('one scenario', () => {
         }
   })
 
-  test('finishes a commit at its own time', {
+  test("rolls forward with the primary's commit timestamp", {
     meta: {
       rung: 2,
       points: 3,
@@ -213,7 +213,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('accepts that others have ended its transaction', {
+  test('does not commit after another client has rolled it back', {
     meta: {
       rung: 2,
       points: 4,
@@ -244,7 +244,7 @@ describe('one scenario', () => {
       }
   })
 
-  test('asks again when a message is lost', {
+  test('retries a request after a message is lost', {
     meta: {
       rung: 2,
       points: 2,
@@ -268,7 +268,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('takes no old answer for a new one', {
+  test('ignores a reply to an earlier request', {
     meta: {
       rung: 2,
       points: 3,
@@ -316,7 +316,7 @@ describe('one scenario', () => {
       run.fail('ann replied a second time after x answered a duplicate of her old request', rules.reply)
   })
 
-  test('waits only for the rows that it needs', {
+  test('blocks only on the rows that it accesses', {
     meta: {
       rung: 2,
       points: 1,
@@ -412,7 +412,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('shows one moment in random runs', {
+  test('provides snapshot isolation in random runs', {
     meta: {
       rung: 3,
       points: 3,
@@ -421,7 +421,7 @@ describe('chaos', () => {
         'in random runs of six programs on three rows, with message loss, duplicates, partitions, pauses and crashes, every show is a snapshot, no item is lost, and every program eventually replies',
       why: 'code that tolerates each of these faults alone can still fail when two of them coincide',
       hints: [
-        'Follow the failing transaction through the trace. Who resolved its locks, and what did the primary say?',
+        'Follow the failing transaction through the trace. Which program resolved its locks, and what did the primary record?',
       ],
       hintFor: {
         OneMoment:
@@ -468,7 +468,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('shows one moment in every schedule', {
+  test('provides snapshot isolation in every schedule', {
     meta: {
       rung: 4,
       points: 4,

@@ -176,7 +176,7 @@ export function protocol(): Protocol {
     says: 'programs that add items to several rows at once, and show them',
     cluster: ['ann', 'carl', 'oracle', 'x', 'y'],
     roles: () => ({ program, oracle, row }),
-    params: { patienceMs: { default: 1000, says: 'how long a program waits for the lock of another one' } },
+    params: { patienceMs: { default: 1000, says: "how long a program waits for another program's lock" } },
     assign(names, { patienceMs = 1000 }) {
       const at = names.indexOf('oracle')
       const [programs, rows] = [names.slice(0, at), names.slice(at + 1)]

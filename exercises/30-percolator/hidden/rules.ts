@@ -36,6 +36,6 @@ export const rules = {
 
 /** Only a cluster with several programs can test this rule. */
 export const patience = {
-  says: "Don't roll back another program's transaction until `ctx.config['patienceMs']` milliseconds after it began.",
+  says: "Don't roll back another program's transaction until `ctx.config.patienceMs` milliseconds after it began.",
   hint: 'Wait the full config.patienceMs after you find a lock, and then read the row again before you resolve it. Time spent waiting for your start timestamp does not count.',
 }

@@ -117,7 +117,7 @@ function expectRelay(): void {
 }
 
 describe('one message', () => {
-  test('passes an order on to everybody else', {
+  test('relays an order to the other lieutenants', {
     meta: {
       rung: 1,
       points: 1,
@@ -139,7 +139,7 @@ describe('one message', () => {
     }
   })
 
-  test('believes only who speaks for himself', {
+  test('rejects a message whose path does not end with its sender', {
     meta: {
       rung: 1,
       points: 1,
@@ -174,7 +174,7 @@ describe('one message', () => {
     expectRelay()
   })
 
-  test('believes no way that cannot be', {
+  test('rejects a message with an invalid path', {
     meta: {
       rung: 1,
       points: 1,
@@ -208,7 +208,7 @@ describe('one message', () => {
     expectRelay()
   })
 
-  test('ends its rounds at the timer of the task', {
+  test('ends each round with the round timer', {
     meta: {
       rung: 1,
       points: 1,
@@ -235,7 +235,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('obeys where nobody lies', {
+  test('follows the commander when there are no traitors', {
     meta: {
       rung: 2,
       points: 1,
@@ -243,7 +243,7 @@ describe('one scenario', () => {
       reference: {
         messages: 9,
         syncs: 0,
-        how: 'three orders of the commander, and two messages of each of the three lieutenants',
+        how: 'three orders from the commander, and two messages from each of the three lieutenants',
       },
       expected:
         "with no traitors, every lieutenant decides the commander's order once, when round m + 1 ends (tested with 4 to 7 generals and m from 0 to 2)",
@@ -264,7 +264,7 @@ describe('one scenario', () => {
         expectOneDecision(throughRounds(gathered({ n, m, order }), m), generalsNamed(n).slice(1), order)
   })
 
-  test('sends no word to whom it has come through', {
+  test('relays only to lieutenants that are not on the path', {
     meta: {
       rung: 2,
       points: 1,
@@ -293,7 +293,7 @@ describe('one scenario', () => {
         expect(run).toSend({ from: 'l2', to, type: 'order', path: ['c', 'l10', 'l2'], value: 'attack' })
   })
 
-  test('a silent commander means retreat', {
+  test('retreats if the commander is silent', {
     meta: {
       rung: 2,
       points: 1,
@@ -309,7 +309,7 @@ describe('one scenario', () => {
     expectOneDecision(throughRounds(gathered({ silent: ['c'] }), 1), generalsNamed(4).slice(1), 'retreat')
   })
 
-  test('one liar among four changes nothing', {
+  test('tolerates one traitor among four generals', {
     meta: {
       rung: 2,
       points: 1,
@@ -336,7 +336,7 @@ describe('one scenario', () => {
       )
   })
 
-  test('a commander who says two things is followed in one way', {
+  test('agrees when the commander equivocates', {
     meta: {
       rung: 2,
       points: 2,
@@ -360,7 +360,7 @@ describe('one scenario', () => {
         }
   })
 
-  test('without a majority all do the same', {
+  test('breaks ties the same way on every lieutenant', {
     meta: {
       rung: 2,
       points: 1,
@@ -386,7 +386,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('the first word counts', {
+  test('counts only the first message on a path', {
     meta: {
       rung: 2,
       points: 1,
@@ -410,7 +410,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('a late word does not count', {
+  test('ignores a message that arrives after its round', {
     meta: {
       rung: 2,
       points: 1,
@@ -430,7 +430,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('a word counts until its round is over', {
+  test('counts a message that arrives at the end of its round', {
     meta: {
       rung: 2,
       points: 1,
@@ -448,7 +448,7 @@ describe('one scenario', () => {
     expectOneDecision(throughRounds(command(run, { l2: 'attack' }), 1), generalsNamed(4).slice(1))
   })
 
-  test('takes the majority level by level', {
+  test('takes the majority recursively', {
     meta: {
       rung: 2,
       points: 1,
@@ -475,7 +475,7 @@ describe('one scenario', () => {
     expectOneDecision(throughRounds(run, 2, lie), LOYAL)
   })
 
-  test('two liars among seven change nothing', {
+  test('tolerates two traitors among seven generals', {
     meta: {
       rung: 2,
       points: 1,
@@ -502,7 +502,7 @@ describe('one scenario', () => {
     expectOneDecision(run, loyal, 'attack')
   })
 
-  test('believes nobody who speaks for others, on any level', {
+  test('checks the sender in every round', {
     meta: {
       rung: 2,
       points: 1,
@@ -528,7 +528,7 @@ describe('one scenario', () => {
     )
   })
 
-  test('counts what did not come as retreat on every level', {
+  test('counts a missing message as retreat in every round', {
     meta: {
       rung: 2,
       points: 1,
@@ -548,7 +548,7 @@ describe('one scenario', () => {
     expectOneDecision(throughRounds(run, 2, lie), LOYAL)
   })
 
-  test('asks as many rounds as there may be traitors, and one more', {
+  test('runs m + 1 rounds for m traitors', {
     meta: {
       rung: 2,
       points: 1,
@@ -568,7 +568,7 @@ describe('one scenario', () => {
     expectOneDecision(throughRounds(run, 2, lie), LOYAL)
   })
 
-  test('keeps its rules on every level', {
+  test('handles ties, duplicates and late messages in every round', {
     meta: {
       rung: 2,
       points: 1,
@@ -628,14 +628,14 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('agrees whatever traitors say', {
+  test('agrees in random runs with traitors', {
     meta: {
       rung: 3,
       points: 2,
       section: 'OM(m) and the 3m + 1 bound',
       expected:
         'IC1 and IC2 hold in 16 random runs with 4 to 7 generals and m traitors, which lie, repeat or invent messages, or stay silent',
-      why: 'even a traitor without a plan eventually finds the message that does harm',
+      why: 'even a traitor that acts at random eventually sends a harmful message',
       hints: [
         'Find the first message that two loyal lieutenants received differently. How does each of them count it?',
         'Check which messages you accept, what you do with a second one, and what you count for a missing one.',
@@ -685,7 +685,7 @@ function gathered4(order: Order = 'attack'): HandRun {
 }
 
 describe('every schedule', () => {
-  test('agrees whatever one traitor among four says', {
+  test('agrees in every schedule with one traitor among four', {
     meta: {
       rung: 4,
       points: 2,

@@ -19,7 +19,7 @@ export function protocol(): Protocol {
   const { lieutenant } = answer('lieutenant')
   const { commander } = oralMessages.roles(oralMessages.rules)
   const roles = { commander: commander!, lieutenant }
-  return withSilent(oralMessages, 'generals who tell each other what they were told', roles)
+  return withSilent(oralMessages, 'generals that relay the orders they receive', roles)
 }
 
 export function council(options: CouncilOptions = {}, judged = false): Model {

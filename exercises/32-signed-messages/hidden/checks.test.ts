@@ -51,7 +51,7 @@ function expectRelay(): void {
 }
 
 describe('one message', () => {
-  test('a commander signs his order', {
+  test('signs its order as the commander', {
     meta: {
       rung: 1,
       points: 1,
@@ -77,7 +77,7 @@ describe('one message', () => {
     }
   })
 
-  test('a lieutenant adds its own signature', {
+  test('appends its signature when it relays an order', {
     meta: {
       rung: 1,
       points: 1,
@@ -105,7 +105,7 @@ describe('one message', () => {
     }
   })
 
-  test('believes no signature that does not fit', {
+  test('rejects a chain with an invalid signature', {
     meta: {
       rung: 1,
       points: 1,
@@ -158,7 +158,7 @@ describe('one message', () => {
     expectRelay()
   })
 
-  test('believes no chain that does not begin at the commander', {
+  test('rejects a chain that does not start with the commander', {
     meta: {
       rung: 1,
       points: 1,
@@ -180,7 +180,7 @@ describe('one message', () => {
     expectRelay()
   })
 
-  test('ends its rounds at the timer of the task', {
+  test('ends each round with the round timer', {
     meta: {
       rung: 1,
       points: 1,
@@ -207,7 +207,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('obeys where nobody lies', {
+  test('follows the commander when there are no traitors', {
     meta: {
       rung: 2,
       points: 1,
@@ -215,7 +215,7 @@ describe('one scenario', () => {
       reference: {
         messages: 9,
         syncs: 0,
-        how: 'three orders of the commander, and each of the three lieutenants passes its order on to the two others',
+        how: 'three orders from the commander, and each of the three lieutenants relays its order to the other two',
       },
       expected:
         "with no traitors, every lieutenant decides the commander's order once, when round m + 1 ends (tested with 3 to 7 generals and m from 0 to 2)",
@@ -236,7 +236,7 @@ describe('one scenario', () => {
         expectOneDecision(throughRounds(gathered({ n, m, order }), m), generalsNamed(n).slice(1), order)
   })
 
-  test('passes an order on once', {
+  test('relays each order only once', {
     meta: {
       rung: 2,
       points: 1,
@@ -288,7 +288,7 @@ describe('one scenario', () => {
     expectRelay()
   })
 
-  test('nothing signed means retreat', {
+  test('retreats if there is no valid order', {
     meta: {
       rung: 2,
       points: 1,
@@ -309,7 +309,7 @@ describe('one scenario', () => {
     expectOneDecision(throughRounds(say(run, 'l2', 'attack', ['c']), 1), ['l2'], 'attack')
   })
 
-  test('passes the second order on as well', {
+  test('relays a second, conflicting order', {
     meta: {
       rung: 2,
       points: 1,
@@ -331,7 +331,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('a commander who signs two orders is found out', {
+  test('agrees when the commander signs two orders', {
     meta: {
       rung: 2,
       points: 2,
@@ -359,7 +359,7 @@ describe('one scenario', () => {
         }
   })
 
-  test('an order that is told twice is one order', {
+  test('ignores a duplicate order', {
     meta: {
       rung: 2,
       points: 1,
@@ -379,7 +379,7 @@ describe('one scenario', () => {
     expectOneDecision(throughRounds(run, 1), ['l1', 'l2'])
   })
 
-  test('an order that comes too late does not count', {
+  test('rejects an order with too few signatures for its round', {
     meta: {
       rung: 2,
       points: 1,
@@ -411,7 +411,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('who signs twice counts once', {
+  test('rejects a chain with a repeated signer', {
     meta: {
       rung: 2,
       points: 1,
@@ -438,7 +438,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('bears two traitors among four', {
+  test('tolerates two traitors among four generals', {
     meta: {
       rung: 2,
       points: 1,
@@ -480,7 +480,7 @@ describe('chaos', () => {
     expect(conforming(lieutenantSpecification)).toHold()
   })
 
-  test('agrees whatever traitors say and sign', {
+  test('agrees in random runs with traitors', {
     meta: {
       rung: 3,
       points: 2,
@@ -532,7 +532,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('agrees whatever one traitor among three says, and when', {
+  test('agrees in every schedule with one traitor among three', {
     meta: {
       rung: 4,
       points: 2,

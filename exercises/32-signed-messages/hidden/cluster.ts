@@ -22,7 +22,11 @@ export interface Signature {
 }
 
 export function protocol(): Protocol {
-  return withSilent(signedMessages, 'generals who sign what they say', answer('commander', 'lieutenant'))
+  return withSilent(
+    signedMessages,
+    'generals that sign the orders they relay',
+    answer('commander', 'lieutenant'),
+  )
 }
 
 export function council(options: CouncilOptions = {}, judged = false): Model {

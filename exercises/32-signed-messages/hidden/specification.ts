@@ -15,7 +15,7 @@ import {
 export const commanderRules = {
   command: {
     says: "At its start, the commander outputs `{ type: 'command', value }` and sends that order once to every lieutenant, with its signature as the whole chain.",
-    hint: "Take the value from ctx.config['order'], sign signed(value, []), and use ctx.broadcast.",
+    hint: 'Take the value from ctx.config.order, sign signed(value, []), and use ctx.broadcast.',
   },
 }
 

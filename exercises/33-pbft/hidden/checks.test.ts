@@ -46,7 +46,7 @@ const submit = (run: HandRun, to: string, command: string, client: string) =>
   run.request(to, { type: 'submit', command }, client)
 
 describe('one message', () => {
-  test('a primary gives each command a place', {
+  test('assigns each command a sequence number as the primary', {
     meta: {
       rung: 1,
       points: 1,
@@ -81,7 +81,7 @@ describe('one message', () => {
     }
   })
 
-  test('a backup repeats what the primary proposes', {
+  test('prepares a valid proposal as a backup', {
     meta: {
       rung: 1,
       points: 1,
@@ -120,7 +120,7 @@ describe('one message', () => {
     if (!isSignedBy(run, 'r1', own.body)) run.fail('r1 did not sign its prepare')
   })
 
-  test('prepares one command for a place', {
+  test('prepares only one command per sequence number', {
     meta: {
       rung: 1,
       points: 2,
@@ -176,7 +176,7 @@ function votesUntil(
   return Number.POSITIVE_INFINITY
 }
 
-describe('a quorum', () => {
+describe('quorums', () => {
   test('commits when a quorum has prepared', {
     meta: {
       rung: 1,
@@ -229,7 +229,7 @@ describe('a quorum', () => {
     }
   })
 
-  test('executes the places in order', {
+  test('executes commands in sequence order', {
     meta: {
       rung: 1,
       points: 1,
@@ -252,7 +252,7 @@ describe('a quorum', () => {
       run.fail(`r1 should have executed 1=A 2=B 3=C, but executed ${executed(run, 'r1') || 'nothing'}`)
   })
 
-  test('counts what comes before the proposal', {
+  test('counts votes that arrive before the proposal', {
     meta: {
       rung: 1,
       points: 1,
@@ -299,8 +299,8 @@ function expectAnswers(run: HandRun, clients: readonly string[]): void {
       run.fail(`${client} got no reply`)
 }
 
-describe('a history', () => {
-  test('four replicas execute a command', {
+describe('normal operation', () => {
+  test('executes a command on all four replicas', {
     meta: {
       rung: 2,
       points: 1,
@@ -308,7 +308,7 @@ describe('a history', () => {
       reference: {
         messages: 29,
         syncs: 0,
-        how: '3 proposals, 9 prepares and 12 commits; 3 messages tell the others what the client wants, and it gets 1 answer',
+        how: '3 proposals, 9 prepares and 12 commits; 3 messages forward the request, and the client gets 1 reply',
       },
       expected: 'ann submits A to r0, all four replicas execute 1=A, and ann gets a reply',
       why: 'every replica has to complete all three phases',
@@ -339,8 +339,8 @@ const reportsOf = (run: HandRun, node: string) =>
     .filter(({ from, body }) => from === node && body.type === 'viewChange')
     .map(({ body }) => body as unknown as Report)
 
-describe('another view', () => {
-  test('reports what it has prepared', {
+describe('view changes', () => {
+  test('reports its prepared certificates in a view change', {
     meta: {
       rung: 2,
       points: 2,
@@ -378,7 +378,7 @@ describe('another view', () => {
       run.fail('r2 prepared 5=E in view 1 before that view had started', rules.inactive)
   })
 
-  test('one replica alone ends no view', {
+  test('joins a view change only when f + 1 replicas ask for it', {
     meta: {
       rung: 2,
       points: 2,
@@ -424,7 +424,7 @@ describe('another view', () => {
     }
   })
 
-  test('reports the newest certificate of a place', {
+  test('reports the newest certificate for each sequence number', {
     meta: {
       rung: 2,
       points: 1,
@@ -506,8 +506,8 @@ function proposedBy(run: HandRun, node: string, reports: readonly Report[]): str
 const isAbout = (body: Body, text: string, view: number) =>
   `${String(body['seq'])}=${String(body['command'])}` === text && body['view'] === view
 
-describe('a new primary', () => {
-  test('begins with a quorum of reports', {
+describe('new views', () => {
+  test('starts a view with a quorum of reports', {
     meta: {
       rung: 2,
       points: 2,
@@ -545,7 +545,7 @@ describe('a new primary', () => {
     }
   })
 
-  test('begins a view once', {
+  test('starts a view only once', {
     meta: {
       rung: 2,
       points: 1,
@@ -569,7 +569,7 @@ describe('a new primary', () => {
       run.fail(`r1 proposed ${said(run, 'r1', 'prePrepare').join(' and ') || 'nothing'}, instead of 1=B`)
   })
 
-  test('repeats what was prepared', {
+  test('re-proposes prepared commands in a new view', {
     meta: {
       rung: 2,
       points: 2,
@@ -618,7 +618,7 @@ describe('a new primary', () => {
       }
   })
 
-  test('is believed only with its reasons', {
+  test('rejects a newView that its reports do not justify', {
     meta: {
       rung: 2,
       points: 2,
@@ -669,7 +669,7 @@ describe('a new primary', () => {
       run.fail('r1 started view 1 with a valid newView, but r2 did not prepare A', rules.help)
   })
 
-  test('is helped with what it repeats', {
+  test('prepares every proposal of a new view', {
     meta: {
       rung: 2,
       points: 2,
@@ -709,7 +709,7 @@ describe('a new primary', () => {
       run.fail(`r2 should have executed 1=A 2=no-op 3=B, but executed ${executed(run, 'r2') || 'nothing'}`)
   })
 
-  test('cannot bring an old view back', {
+  test('ignores a stale or duplicate newView', {
     meta: {
       rung: 2,
       points: 1,
@@ -743,8 +743,8 @@ describe('a new primary', () => {
 /** The names of four replicas, in the order in which they lead. */
 const ALIKE = ['r1', 'r10', 'r2', 'r3'] as const
 
-describe('names', () => {
-  test('knows r1 from r10', {
+describe('replica identity', () => {
+  test('distinguishes r1 from r10', {
     meta: {
       rung: 2,
       points: 1,
@@ -794,7 +794,7 @@ describe('names', () => {
     }
   })
 
-  test('is not taken in by an old report', {
+  test('ignores a report replayed by another replica', {
     meta: {
       rung: 2,
       points: 1,
@@ -822,8 +822,8 @@ describe('names', () => {
   })
 })
 
-describe('another primary', () => {
-  test('a silent primary is replaced', {
+describe('faulty primaries', () => {
+  test('replaces a silent primary', {
     meta: {
       rung: 2,
       points: 2,
@@ -850,7 +850,7 @@ describe('another primary', () => {
     }
   })
 
-  test('a primary that says two things', {
+  test('replaces an equivocating primary', {
     meta: {
       rung: 2,
       points: 2,
@@ -892,7 +892,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('agrees whoever lies, and answers', {
+  test('stays safe and live in random runs with a Byzantine replica', {
     meta: {
       rung: 3,
       points: 3,
@@ -1040,7 +1040,7 @@ function backupLies(): HandRun {
 }
 
 describe('every schedule', () => {
-  test('agrees in every order, whoever lies', {
+  test('agrees in every schedule with a Byzantine replica', {
     meta: {
       rung: 4,
       points: 2,

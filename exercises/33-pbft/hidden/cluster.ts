@@ -27,10 +27,10 @@ const silent = defineNode<Record<string, never>, never>({ start: () => ({}), on:
 export function protocol(): Protocol {
   return defineProtocol({
     name: 'pbft',
-    says: 'replicas of which some may lie',
+    says: 'replicas, some of which may be Byzantine',
     cluster: ['r0', 'r1', 'r2', 'r3'],
     roles: () => ({ ...answer('replica'), silent }),
-    params: { silent: { default: [], says: 'the replicas that do nothing' } },
+    params: { silent: { default: [], says: 'the replicas that stay silent' } },
     assign: (names, params) =>
       Object.fromEntries(
         names.map((name) => [
@@ -43,7 +43,7 @@ export function protocol(): Protocol {
         ]),
       ),
     requests: {
-      submit: { to: 'replica', fields: { command: 'A' }, says: 'asks for a command to be executed' },
+      submit: { to: 'replica', fields: { command: 'A' }, says: 'submits a command for execution' },
     },
     wire: 'fifo',
     properties: pbft.properties.filter(({ name }) => ['Agreement', 'AnswersInTheEnd'].includes(name)),

@@ -3,6 +3,7 @@ import { type Context, defineNode } from 'splitbrain'
 // service.ts also exports faults, textOf, sign, isSigned, isProven, execute, leaveFor, startTimeout and enter.
 import {
   type Certificate,
+  type Config,
   clients,
   type Message,
   type Proposal,
@@ -20,14 +21,14 @@ interface State extends ServiceState {
 }
 
 /** Called whenever a command is added to state.wanted. */
-function propose(state: State, ctx: Context): void {
+function propose(state: State, ctx: Context<Config>): void {
   if (state.isChanging || primaryOf(ctx, state.view) !== ctx.self) return
   // This replica is the primary. For each command in state.wanted that has no sequence number yet:
   //   const proposal = sign(ctx, { view: state.view, seq, command })
   //   ctx.broadcast({ type: 'prePrepare', ...proposal })
 }
 
-export const replica = defineNode<State, Message>({
+export const replica = defineNode<State, Message, Config>({
   start: () => ({ ...serviceStart(), proposals: new Map(), certificates: new Map() }),
 
   on: {

@@ -76,7 +76,7 @@ describe('one scenario', () => {
     play('a S 1, b X 1, c S 5, c S 1')
   })
 
-  test('breaks deadlocks and nothing else', {
+  test('aborts a transaction only in a deadlock', {
     meta: {
       rung: 2,
       points: 3,

@@ -28,11 +28,11 @@ function conflicts(a: Lock, b: Lock): boolean {
 
 /** Returns the transactions that `tx` waits for. */
 function blockers(state: State, tx: string): string[] {
-  const place = state.waiting.findIndex((request) => request.tx === tx)
-  const request = state.waiting[place]
+  const position = state.waiting.findIndex((request) => request.tx === tx)
+  const request = state.waiting[position]
   if (request === undefined) return []
   const isNew = !state.held.some((lock) => lock.tx === tx)
-  const ahead = isNew ? state.waiting.slice(0, place) : []
+  const ahead = isNew ? state.waiting.slice(0, position) : []
   return [...state.held, ...ahead].filter((other) => conflicts(request, other)).map((other) => other.tx)
 }
 
@@ -51,7 +51,7 @@ function grantWaiting(state: State, ctx: Context): void {
   }
 }
 
-function end(state: State, tx: string): void {
+function endTransaction(state: State, tx: string): void {
   state.ended.add(tx)
   state.held = state.held.filter((lock) => lock.tx !== tx)
   state.waiting = state.waiting.filter((request) => request.tx !== tx)
@@ -70,12 +70,12 @@ export const manager = defineNode<State, ToManager>({
       // Every new cycle passes through this request, so one abort breaks them all.
       if (isDeadlocked(state, tx)) {
         ctx.send(client, { type: 'aborted', tx })
-        end(state, tx)
+        endTransaction(state, tx)
       }
       grantWaiting(state, ctx)
     },
     release(state, { body }, ctx) {
-      end(state, body.tx)
+      endTransaction(state, body.tx)
       grantWaiting(state, ctx)
     },
   },

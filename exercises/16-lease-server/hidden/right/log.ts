@@ -1,4 +1,4 @@
-/** Values in a log, written together; on the disk also how long to wait after a restart, which is nothing where nothing was ever lent. */
+/** Appends values to a log in batches, and stores how long to wait after a restart. */
 import { type Context, defineNode, type Message } from 'splitbrain'
 
 type In = { type: 'fetch'; id: string } | { type: 'put'; value: string } | { type: 'approve'; id: string }

@@ -1,4 +1,4 @@
-/** After a restart it answers nobody for a term, and while a write waits it asks the holders again and again. */
+/** Replies to nobody for one term after a restart, and repeats its recalls while a write is waiting. */
 import { type Context, defineNode, type Message } from 'splitbrain'
 
 type Put = { type: 'put'; value: string }

@@ -1,4 +1,4 @@
-/** A Map of rows, each on a disk key of its own; one clock for all keys; asks once a second, and pushes in the question. */
+/** Stores each row under its own disk key, uses one clock for all keys, and pushes its rows once a second. */
 import { type Context, defineNode } from 'splitbrain'
 
 interface Row {

@@ -1,4 +1,4 @@
-/** A log of changes, each with its site and number; a site asks for what it has not seen, and folds the log. */
+/** Keeps a log of changes numbered per node, requests those that it lacks, and folds the log. */
 import { type Context, defineNode } from 'splitbrain'
 
 interface Op {

@@ -1,4 +1,7 @@
-/** A sorted array of everything ever said, of which the last for a key counts; asks in turn, beginning at random; also asks everybody when it starts. */
+/**
+ * Keeps a sorted array of all changes, in which the last one for a key wins. It asks its peers round-robin
+ * from a random start, and all of them at startup.
+ */
 import { type Context, defineNode } from 'splitbrain'
 
 type Change = { key: string; to: { text: string } | 'gone'; stamp: string }

@@ -1,4 +1,4 @@
-/** Points by node; the order of a walk is that of the distances clockwise. */
+/** Stores the points by node, and orders them by their clockwise distance from the key. */
 import { type Context, defineNode } from 'splitbrain'
 
 type ToRing =

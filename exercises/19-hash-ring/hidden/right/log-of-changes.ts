@@ -1,4 +1,4 @@
-/** A log of what clients asked for, played again at start; the walk goes twice over the sorted points. */
+/** Logs the requests and replays them at startup. A lookup walks the sorted points twice. */
 import { defineNode } from 'splitbrain'
 
 type Change = { node: string; points: number[] | null }

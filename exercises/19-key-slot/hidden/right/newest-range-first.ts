@@ -1,4 +1,4 @@
-/** Byte by byte without a loop over bits; what has moved is a range of one slot, before all others. */
+/** Computes the CRC a byte at a time, and records each MOVED as a one-slot range at the front of the table. */
 import { defineNode, type OperationId } from 'splitbrain'
 
 type Range = { from: number; to: number; server: string }

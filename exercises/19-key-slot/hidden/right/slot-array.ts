@@ -1,4 +1,4 @@
-/** A table with a place for each slot, as clients of Redis have it, and the bytes of a key by way of a URI. */
+/** Keeps an array with an entry per slot, as Redis clients do, and gets a key's bytes through URI encoding. */
 import { type Context, defineNode, type OperationId } from 'splitbrain'
 
 type Range = { from: number; to: number; server: string }

@@ -1,4 +1,4 @@
-/** MOVED cuts the slot out of its range; users wait in an object; the CRC a byte at a time, without a table. */
+/** Splits a range at each MOVED, keeps waiting users in an object, and computes the CRC without a table. */
 import { defineNode, type OperationId } from 'splitbrain'
 
 type Range = { from: number; to: number; server: string }

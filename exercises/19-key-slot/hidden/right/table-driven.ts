@@ -1,4 +1,4 @@
-/** A table of remainders for CRC16, a regular expression for the tag, and one list of all who wait. */
+/** Uses a lookup table for CRC16, a regular expression for the tag, and one list of waiting users. */
 import { type Context, defineNode, type OperationId } from 'splitbrain'
 
 type Range = { from: number; to: number; server: string }

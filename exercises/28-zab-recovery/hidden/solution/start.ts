@@ -3,6 +3,7 @@ import { type Context, defineNode } from 'splitbrain'
 import {
   beginToLead,
   broadcast,
+  type Config,
   follow,
   type History,
   isMajority,
@@ -11,7 +12,7 @@ import {
   type State,
 } from './broadcast.ts'
 
-function promise(state: State, ctx: Context, epoch: number): void {
+function promise(state: State, ctx: Context<Config>, epoch: number): void {
   state.promised = epoch
   state.highest = Math.max(state.highest, epoch)
   ctx.disk.write('promised', epoch)
@@ -33,7 +34,7 @@ function commonLength(a: History, b: History): number {
  * Installs the history of this epoch's leader. The common prefix may be committed, so it is never removed.
  * The epoch is written last, so that a crash in between leaves the old one.
  */
-function takeOver(state: State, ctx: Context, history: History, epoch: number): void {
+function installHistory(state: State, ctx: Context<Config>, history: History, epoch: number): void {
   const common = commonLength(history, state.history)
   ctx.disk.truncate('history', common)
   for (const one of history.slice(common)) ctx.disk.append('history', one)
@@ -45,14 +46,14 @@ function takeOver(state: State, ctx: Context, history: History, epoch: number): 
 }
 
 /** Starts leading, once a majority has promised. */
-function lead(state: State, ctx: Context): void {
+function lead(state: State, ctx: Context<Config>): void {
   const newest = [...state.reports.values()].reduce((best, one) => (isNewer(one, best) ? one : best))
-  takeOver(state, ctx, newest.history, state.promised)
+  installHistory(state, ctx, newest.history, state.promised)
   beginToLead(state, ctx)
   ctx.broadcast({ type: 'newLeader', epoch: state.promised, history: state.history })
 }
 
-export const server = defineNode<State, Message>({
+export const server = defineNode<State, Message, Config>({
   start(ctx) {
     const promised = ctx.disk.read<number>('promised') ?? 0
     const synced = ctx.disk.read<number>('synced') ?? 0
@@ -79,7 +80,7 @@ export const server = defineNode<State, Message>({
       if (epoch < state.promised) return ctx.send(from, { type: 'refused', epoch: state.promised })
       follow(state, ctx)
       if (epoch > state.promised) promise(state, ctx, epoch)
-      takeOver(state, ctx, history, epoch)
+      installHistory(state, ctx, history, epoch)
       ctx.send(from, { type: 'ack', epoch, length: history.length })
     },
   },

@@ -1,4 +1,7 @@
-/** Asks all rows at the same time. The last row decides, and a program that is refused removes its own locks. */
+/**
+ * Contacts all rows in parallel. The last row is the primary, and a program that is refused removes its own
+ * locks.
+ */
 import { type Context, defineNode, type OperationId } from 'splitbrain'
 
 /** A row keeps a list of all versions, and what is known of each. */

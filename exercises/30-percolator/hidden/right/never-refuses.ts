@@ -1,4 +1,7 @@
-/** Rows are lists of additions. Two of them never exclude each other, so nobody is refused: who was ended begins again. */
+/**
+ * Stores each row as a list of additions. Those never conflict, so no add is refused, and a transaction that
+ * was rolled back starts again.
+ */
 import { type Context, defineNode, type Json, type OperationId } from 'splitbrain'
 
 /** `end` is the time of the commit, -1 if it never comes, and null as long as the first row has not decided. */

@@ -1,4 +1,4 @@
-/** A list of words in the order in which they came, searched from its beginning; a tie is an attack. */
+/** Keeps a list of messages in order of arrival, and uses the first match. A tie means attack. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Order = 'attack' | 'retreat'

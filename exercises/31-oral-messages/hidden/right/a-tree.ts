@@ -1,4 +1,4 @@
-/** A tree of what was said, with a place for every way from the beginning; what is missing counts as retreat, and is not passed on. */
+/** Keeps a tree with a node for every path. A missing message counts as retreat, and is not relayed. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Order = 'attack' | 'retreat'

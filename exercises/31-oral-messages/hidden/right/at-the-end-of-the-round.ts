@@ -1,4 +1,7 @@
-/** Lock-step: in each round it hears, and says all it has to say when the round is over. Ties go to attack. */
+/**
+ * Works in lockstep: it collects messages during a round, and relays them when the round ends. A tie means
+ * attack.
+ */
 import { type Context, defineNode } from 'splitbrain'
 
 type Order = 'attack' | 'retreat'

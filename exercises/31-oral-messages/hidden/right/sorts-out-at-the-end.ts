@@ -1,4 +1,7 @@
-/** Keeps every word as it came, with the round in which it came, and sorts out at the end which count. Says all at the end of a round. */
+/**
+ * Stores every message with its round of arrival, and validates them when it decides. It relays at the end of
+ * each round.
+ */
 import { type Context, defineNode } from 'splitbrain'
 
 type Order = 'attack' | 'retreat'

@@ -1,4 +1,4 @@
-/** Counts the hands from the end of the chain; of two orders it is attack. */
+/** Verifies a chain recursively from its end, and attacks if it has accepted both orders. */
 import { type Context, defineNode } from 'splitbrain'
 
 type Order = 'attack' | 'retreat'

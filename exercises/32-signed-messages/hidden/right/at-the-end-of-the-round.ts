@@ -1,4 +1,7 @@
-/** Lock-step: keeps what comes in a round, and looks at all of it when the round is over. Of two orders it is attack. */
+/**
+ * Works in lockstep: it collects a round's messages and processes them when the round ends. It attacks if it
+ * has accepted both orders.
+ */
 import { type Context, defineNode } from 'splitbrain'
 
 type Order = 'attack' | 'retreat'

@@ -1,4 +1,7 @@
-/** A Set of orders and a count of rounds that are over; checks from the end of the chain, and signs only what it passes on at the end of a round. Of two orders it attacks. */
+/**
+ * Keeps a Set of orders and a count of finished rounds, verifies a chain from its end, and signs only what it
+ * relays when a round ends. It attacks if it has accepted both orders.
+ */
 import { type Context, defineNode } from 'splitbrain'
 
 type Order = 'attack' | 'retreat'

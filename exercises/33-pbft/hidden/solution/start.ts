@@ -2,6 +2,7 @@
 import { type Context, defineNode } from 'splitbrain'
 import {
   type Certificate,
+  type Config,
   clients,
   enter,
   execute,
@@ -93,7 +94,7 @@ function advance(state: State, ctx: Context, seq: number): void {
 }
 
 /** Asks for a later view, or for the current one again. */
-function ask(state: State, ctx: Context, view: number): void {
+function requestView(state: State, ctx: Context, view: number): void {
   state.proposals = new Map()
   const report = leaveFor(state, ctx, view, [...state.certificates.values()])
   ctx.broadcast({ type: 'viewChange', ...report })
@@ -101,28 +102,28 @@ function ask(state: State, ctx: Context, view: number): void {
 }
 
 /** Returns whether this replica is still waiting for a quorum to join its view change. */
-const isAlone = (state: State) => state.isChanging && state.timedView < state.view
+const lacksQuorum = (state: State) => state.isChanging && state.timedView < state.view
 
 function addReport(state: State, ctx: Context, report: Report): void {
   state.reports.set(report.by, report)
   // One of any f + 1 replicas is correct, so Byzantine replicas can't force a view change on their own.
   const later = [...state.reports.values()].filter(({ view }) => view > state.view)
-  if (later.length > faults(ctx)) return ask(state, ctx, Math.min(...later.map(({ view }) => view)))
+  if (later.length > faults(ctx)) return requestView(state, ctx, Math.min(...later.map(({ view }) => view)))
   // A replica that is already further ahead counts too, because its report for this view may have been lost.
   const arrived = [...state.reports.values()].filter(({ view }) => view >= state.view)
-  if (isAlone(state) && arrived.length >= quorum(ctx)) {
+  if (lacksQuorum(state) && arrived.length >= quorum(ctx)) {
     state.timedView = state.view
     startTimeout(state, ctx)
   }
   const changes = [...state.reports.values()].filter(({ view }) => view === state.view)
   if (!state.isChanging || primaryOf(ctx, state.view) !== ctx.self || changes.length < quorum(ctx)) return
-  const proposals = repeated(state.view, changes).map((one) => sign(ctx, one))
+  const proposals = newViewProposals(state.view, changes).map((one) => sign(ctx, one))
   ctx.broadcast({ type: 'newView', view: state.view, changes, proposals })
-  begin(state, ctx, state.view, proposals)
+  startView(state, ctx, state.view, proposals)
 }
 
 /** Returns a new view's proposals: for each sequence number, the command of the newest certificate. */
-function repeated(view: number, changes: readonly Report[]): readonly Proposal[] {
+function newViewProposals(view: number, changes: readonly Report[]): readonly Proposal[] {
   const certificates = changes.flatMap((change) => change.certificates).sort((a, b) => b.view - a.view)
   const length = Math.max(0, ...certificates.map(({ seq }) => seq))
   return Array.from({ length }, (_, i) => {
@@ -131,14 +132,14 @@ function repeated(view: number, changes: readonly Report[]): readonly Proposal[]
   })
 }
 
-function begin(state: State, ctx: Context, view: number, proposals: readonly SignedProposal[]): void {
+function startView(state: State, ctx: Context, view: number, proposals: readonly SignedProposal[]): void {
   enter(state, ctx, view)
   state.proposals = new Map()
   for (const proposal of proposals) accept(state, ctx, proposal)
   propose(state, ctx)
 }
 
-export const replica = defineNode<State, Message>({
+export const replica = defineNode<State, Message, Config>({
   start: () => ({
     ...serviceStart(),
     proposals: new Map(),
@@ -176,21 +177,23 @@ export const replica = defineNode<State, Message>({
       if (from !== primaryOf(ctx, view) || view < state.view || (view === state.view && !state.isChanging))
         return
       const reporters = new Set(changes.map(({ by }) => by))
-      const isFair = changes.every((one) => one.view === view && isProven(ctx, one, quorum(ctx)))
-      if (reporters.size < quorum(ctx) || !isFair) return
-      const right = repeated(view, changes)
-      const isRight =
-        proposals.length === right.length &&
-        right.every((one, i) => textOf(one) === textOf(proposals[i]!) && isSigned(ctx, from, proposals[i]!))
-      if (isRight) begin(state, ctx, view, proposals)
+      const areReportsValid = changes.every((one) => one.view === view && isProven(ctx, one, quorum(ctx)))
+      if (reporters.size < quorum(ctx) || !areReportsValid) return
+      const expected = newViewProposals(view, changes)
+      const isJustified =
+        proposals.length === expected.length &&
+        expected.every(
+          (one, i) => textOf(one) === textOf(proposals[i]!) && isSigned(ctx, from, proposals[i]!),
+        )
+      if (isJustified) startView(state, ctx, view, proposals)
     },
   },
 
   timers: {
     /** Without a quorum, only retransmits, so that a replica that is cut off doesn't run ahead of the others. */
     timeout(state, ctx) {
-      if (isAlone(state)) return ask(state, ctx, state.view)
-      ask(state, ctx, state.view + 1)
+      if (lacksQuorum(state)) return requestView(state, ctx, state.view)
+      requestView(state, ctx, state.view + 1)
     },
   },
 })

@@ -19,6 +19,12 @@ export type Message =
   | ({ type: 'viewChange' } & Report)
   | { type: 'newView'; view: number; changes: Report[]; proposals: SignedProposal[] }
 
+/** The fields of ctx.config. */
+export type Config = {
+  /** The timeout in view 0. It doubles with each view. */
+  timeoutMs: number
+}
+
 type Client = { from: string; op: OperationId | null }
 
 export interface ServiceState {
@@ -43,6 +49,9 @@ export const serviceStart = (): ServiceState => ({
   executed: new Map(),
   histories: new Map(),
 })
+
+/** The functions in this file accept any `Context`, so an answer's own helpers needn't name `Config`. */
+const configOf = (ctx: Context) => ctx.config as Config
 
 /** Returns f, the number of Byzantine replicas that the cluster tolerates. */
 export const faults = (ctx: Context) => Math.floor(ctx.peers.length / 3)
@@ -83,7 +92,7 @@ export function isProven(ctx: Context, { by, view, certificates, signature }: Re
 
 /** Restarts the timeout. It doubles with each view, so that it eventually exceeds the network's delays. */
 export function startTimeout(state: ServiceState, ctx: Context): void {
-  ctx.arm('timeout', Number(ctx.config['timeoutMs']) * 2 ** Math.min(state.view, 10))
+  ctx.arm('timeout', configOf(ctx).timeoutMs * 2 ** Math.min(state.view, 10))
 }
 
 /**
@@ -126,33 +135,35 @@ export function execute(state: ServiceState, ctx: Context, seq: number, command:
   else if (isOldest) startTimeout(state, ctx)
 }
 
-type Handler<State, Type> = (
+type Handler<State, Ctx, Type> = (
   state: State,
   message: Client & { body: Extract<Message, { type: Type }> },
-  ctx: Context,
+  ctx: Ctx,
 ) => void
 
 /** Returns the handlers that spread each command to all replicas. They call `propose` when one is pending. */
-export function clients<State extends ServiceState>(propose: (state: State, ctx: Context) => void) {
-  const want = (state: State, ctx: Context, command: string, asked: readonly Client[]) => {
+export function clients<State extends ServiceState, Ctx extends Context = Context>(
+  propose: (state: State, ctx: Ctx) => void,
+) {
+  const want = (state: State, ctx: Ctx, command: string, asked: readonly Client[]) => {
     if (state.wanted.size === 0 && !state.isChanging) startTimeout(state, ctx)
     if (!state.wanted.has(command)) state.queue.push(command)
     state.wanted.set(command, [...(state.wanted.get(command) ?? []), ...asked])
     propose(state, ctx)
   }
-  const submit: Handler<State, 'submit'> = (state, { from, op, body: { command } }, ctx) => {
+  const submit: Handler<State, Ctx, 'submit'> = (state, { from, op, body: { command } }, ctx) => {
     for (const [index, one] of state.executed)
       if (one === command) return ctx.reply({ from, op }, { type: 'submit_ok', index })
     ctx.broadcast({ type: 'request', command })
     want(state, ctx, command, [{ from, op }])
   }
-  const request: Handler<State, 'request'> = (state, { from, body: { command } }, ctx) => {
+  const request: Handler<State, Ctx, 'request'> = (state, { from, body: { command } }, ctx) => {
     const commands = [...state.executed].sort(([a], [b]) => a - b).map(([, one]) => one)
     if (commands.includes(command)) ctx.send(from, { type: 'history', commands })
     else want(state, ctx, command, [])
   }
   /** Catches up on missed commands. If f + 1 histories agree, at least one of them is from a correct replica. */
-  const history: Handler<State, 'history'> = (state, { from, body: { commands } }, ctx) => {
+  const history: Handler<State, Ctx, 'history'> = (state, { from, body: { commands } }, ctx) => {
     state.histories.set(from, commands)
     for (let seq = state.executed.size + 1; seq <= commands.length; seq++) {
       const command = commands[seq - 1]!
