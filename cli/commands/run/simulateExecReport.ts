@@ -55,7 +55,7 @@ export function printExecReport(io: Io, options: ForeignOptions, report: Foreign
       `gave up${verdict.kind === 'gaveUp' ? `: ${verdict.why}` : ''}. This is not a pass`,
     ),
   }[verdict.kind]
-  const hint = namesHint(options, report) ?? busyHint(report)
+  const hint = hintOf(options, report)
   const facts = [
     `${operationsText(history)}${downText(report.refused)}; ${count(nodes.length, 'process', 'processes')} of ${options.command}, ${(report.ms / 1000).toFixed(1)} s`,
     `${count(messages.arrived, 'message')} between nodes arrived, ${messages.lost} were lost${messages.astray === 0 ? '' : `, ${messages.astray} went to unknown nodes${report.astrayTo === null ? '' : `, such as ${shortName(report.astrayTo)}`}`}`,
@@ -118,6 +118,29 @@ function effortText({ messages, history, nodes, spread }: ForeignReport): readon
           `a value was in every read ${spread.medianMs} ms after it was acknowledged (median), and ${spread.mostMs} ms at most`,
         ]),
   ]
+}
+
+function hintOf(options: ForeignOptions, report: ForeignReport): string | null {
+  return (
+    unsupportedHint(options, report) ??
+    namesHint(options, report) ??
+    ignoredHint(options, report) ??
+    busyHint(report)
+  )
+}
+
+/** Reports the request types that the nodes rejected as not supported. */
+function unsupportedHint({ workload }: ForeignOptions, { unknownRequests }: ForeignReport): string | null {
+  const types = unknownRequests?.rejected ?? []
+  if (types.length === 0) return null
+  return `The nodes don't know these requests of the ${workload} workload: ${types.join(', ')}. Every reply to them was error 10 (not supported). Choose a --workload that the program implements, or add the missing handlers.`
+}
+
+/** Reports the request types that never got a reply, because many programs ignore what they don't know. */
+function ignoredHint({ workload }: ForeignOptions, { unknownRequests }: ForeignReport): string | null {
+  const types = unknownRequests?.ignored ?? []
+  if (types.length === 0) return null
+  return `No node ever replied to these requests of the ${workload} workload: ${types.join(', ')}. Check that the program has handlers for them, and that its replies are flushed.`
 }
 
 /** Suggests `--node-count` if the program seems to expect node names that start at n0. */
@@ -211,7 +234,7 @@ export function execReportToJson(options: ForeignOptions, report: ForeignReport)
     replays: false,
     operations: { ok: 0, fail: 0, info: 0, ...outcomes },
     misdeed,
-    hint: namesHint(options, report) ?? busyHint(report),
+    hint: hintOf(options, report),
     nodes: nodes.map(({ stderr, ...life }) => ({ ...life, crashReason: crashReason(stderr) })),
     ...rest,
   }

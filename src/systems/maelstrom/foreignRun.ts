@@ -9,6 +9,7 @@ import { isDefinite, shown, type WireBody } from './message.ts'
 import { Network, type ProtocolViolation, type Reply } from './network.ts'
 import { faultGaps, type Gap, requestGaps } from './notShown.ts'
 import { Operator } from './operator.ts'
+import { RequestSupport } from './requestSupport.ts'
 import type { DuplicateReply } from './requests.ts'
 import type { Workload } from './workload.ts'
 import { WORKLOADS } from './workloads.ts'
@@ -55,6 +56,7 @@ class ForeignRun {
   /** The index in `history` where the final requests begin. */
   private finalFrom = Number.POSITIVE_INFINITY
   private readonly errors: Record<string, number> = {}
+  private readonly support = new RequestSupport()
   private readonly plan: readonly PlannedFault[]
   private readonly clientTimeoutMs: number
   private readonly injected: PlannedFault[] = []
@@ -106,6 +108,7 @@ class ForeignRun {
       history: [...history].sort(byInvoke),
       refused: this.refused,
       errors,
+      ...(misdeed === null && { unknownRequests: this.support.unknown }),
       faults: injected,
       changes: this.operator.changes,
       messages: network.counts,
@@ -256,6 +259,7 @@ class ForeignRun {
     this.history.push(unknown)
     this.targets.push(to)
     const reply = await this.network.send(client, to, request, this.clientTimeoutMs)
+    this.support.record(request.type, reply)
     const operation = this.isStopped ? unknown : this.complete(unknown, to, request, reply)
     this.history[at] = operation
     if (operation.outcome === 'ok') this.answers.get(to)!.push(operation)

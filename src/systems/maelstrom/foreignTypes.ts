@@ -8,6 +8,7 @@ import type { NodeLife } from './member.ts'
 import type { Network, ProtocolViolation } from './network.ts'
 import type { Gap } from './notShown.ts'
 import type { Operator } from './operator.ts'
+import type { UnknownRequests } from './requestSupport.ts'
 import type { Spread } from './spread.ts'
 
 export interface ForeignOptions {
@@ -48,6 +49,8 @@ export interface ForeignReport {
   readonly refused: number
   /** The number of errors for each error code. Errors without a code are counted under `none`. */
   readonly errors: { readonly [code: string]: number }
+  /** The request types that the nodes don't seem to know, unless the run ended in a protocol violation. */
+  readonly unknownRequests?: UnknownRequests
   readonly faults: readonly PlannedFault[]
   /** How many membership changes were requested, and how many of them were confirmed. */
   readonly changes: Operator['changes']

@@ -1,7 +1,8 @@
-/** Tests the hints that `simulate --exec` gives when the machine was overloaded. */
+/** Tests the hints that `simulate --exec` gives about the likely cause of a failure. */
 import { expect, test } from 'vitest'
 import { execReportToJson } from '../../../cli/commands/run/simulateExecReport.ts'
 import type { ForeignOptions, ForeignReport } from '../../../src/systems/maelstrom/foreignTypes.ts'
+import { RequestSupport } from '../../../src/systems/maelstrom/requestSupport.ts'
 
 const options: ForeignOptions = {
   command: './node',
@@ -41,4 +42,18 @@ test('warns that a violation may be due to load if messages arrived late', () =>
 
 test('the hint about node names takes precedence over the hint about load', () => {
   expect(hintOf({ astrayTo: 'n0' })).toContain('use --node-count 2')
+})
+
+test('names the requests that the nodes never handled, instead of blaming the load', () => {
+  const support = new RequestSupport()
+  const reject = (type: string, code: number) =>
+    support.record(type, { kind: 'answer', body: { type: 'error', code } })
+  reject('read', 10)
+  reject('read', 11)
+  expect(hintOf({ unknownRequests: support.unknown })).toContain('This machine was busy')
+  support.record('topology', { kind: 'silence' })
+  expect(hintOf({ unknownRequests: support.unknown })).toMatch(/^No node ever replied to .*: topology\./)
+  reject('broadcast', 10)
+  support.record('broadcast', { kind: 'silence' })
+  expect(hintOf({ unknownRequests: support.unknown })).toMatch(/^The nodes don't know .*: broadcast\./)
 })

@@ -59,6 +59,11 @@ describe.concurrent('a correct program passes', () => {
   })
 })
 
+test('reports the requests of a workload that the program does not implement', async () => {
+  const { unknownRequests } = await run('echo', 'unique-ids', { nodes: 1, settleMs: 100 })
+  expect([...unknownRequests!.rejected, ...unknownRequests!.ignored]).toEqual(['generate'])
+})
+
 describe('a faulty program is caught', () => {
   test.each([
     ['echo lies', 'echo', 'Echo', /^\S+ sent "please echo \d+" and was answered "please echo \d+!"$/],
