@@ -2,7 +2,9 @@
 
 import { plain, toned } from '../../../src/core/base/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { programName } from '../../../src/host/files/programName.ts'
+import { lastFileCheck, saveFileCheck } from '../../../src/learner/workspace/fileChecks.ts'
 import { withExercise } from '../../../src/learner/workspace/progress.ts'
 import { ProgressFile } from '../../../src/learner/workspace/progressFile.ts'
 import { UsageProblem } from '../../errors.ts'
@@ -16,8 +18,13 @@ export const hint: CliCommand = {
   async run(io, [id, word]) {
     const exercise = await findExercise(id!)
     const progressFile = new ProgressFile(io.workspace)
-    const result = progressFile.progress.exercises[exercise.id]
-    if (result === undefined || result.checks === 0)
+    const stored = progressFile.progress.exercises[exercise.id]
+    const own = stored?.checks === 0 ? undefined : stored
+    const last = lastFileCheck(io.workspace, exercise.id)
+    // A file that passed has no hints, so it doesn't hide a failure of the learner's own answer.
+    const other = last?.failing === null && own !== undefined ? null : last
+    const result = other ?? own
+    if (result === undefined)
       throw new UsageProblem(
         `${exercise.id} has not been checked yet, so there is no failed check to give a hint for`,
         `${programName()} check ${exercise.id}`,
@@ -34,11 +41,14 @@ export const hint: CliCommand = {
       )
     const hints = [...new Set([...(result.ruleHint === undefined ? [] : [result.ruleHint]), ...check.hints])]
     const n = numberOf(word, hints.length, result.hints + 1)
-    progressFile.record((p) => withExercise(p, exercise.id, { hints: Math.max(n, result.hints) }))
+    const shown = { hints: Math.max(n, result.hints) }
+    if (other === null) progressFile.record((p) => withExercise(p, exercise.id, shown))
+    else saveFileCheck(io.workspace, exercise.id, { ...other, ...shown })
     if (progressFile.warning !== null) io.err(`${progressFile.warning}\n`)
     const label = `hint ${n} of ${hints.length}   `
     print(io, [
       toned('strong', check.name),
+      ...(other === null ? [] : [toned('dim', `failed by ${displayPath(other.file)}`)]),
       plain(''),
       ...wrapSpans(plain(hints[n - 1]!), io.columns, {
         first: toned('accent', label),

@@ -1,0 +1,60 @@
+/**
+ * Remembers the last `check EXERCISE FILE` of each exercise, so that `hint` can refer to it. These results are kept
+ * apart from the progress, because the file may not be the learner's work.
+ */
+import * as v from 'valibot'
+import { objectOf } from '../../core/base/schema.ts'
+import { WorkspaceProblem } from '../../host/files/fileErrors.ts'
+import { readWorkspaceFile, updateFile } from './updateFile.ts'
+import { workspaceFolder } from './workspace.ts'
+
+const FILE = '.file-checks.json'
+
+const FILE_CHECK = v.object({
+  file: v.string(),
+  /** The first check that failed, or null. */
+  failing: v.nullable(v.string()),
+  ruleHint: v.optional(v.string()),
+  /** The number of hints shown for this failure. */
+  hints: v.number(),
+})
+const STORED = v.object({ schemaVersion: v.literal(1), exercises: objectOf(FILE_CHECK) })
+
+export type FileCheck = v.InferOutput<typeof FILE_CHECK>
+
+/** Returns the last check of a file, or null if there is none or the learner's answer was checked after it. */
+export function lastFileCheck(folder: string | undefined, id: string): FileCheck | null {
+  try {
+    return parse(readWorkspaceFile({ folder: workspaceFolder(folder) }, FILE)).get(id) ?? null
+  } catch (error) {
+    if (error instanceof WorkspaceProblem) return null
+    throw error
+  }
+}
+
+/** Stores the last check of a file, or forgets it if `check` is null. Returns false if the workspace is unusable. */
+export function saveFileCheck(folder: string | undefined, id: string, check: FileCheck | null): boolean {
+  if (check === null && lastFileCheck(folder, id) === null) return true
+  const change = (text: string | null): string => {
+    const checks = parse(text)
+    if (check === null) checks.delete(id)
+    else checks.set(id, check)
+    return `${JSON.stringify({ schemaVersion: 1, exercises: Object.fromEntries(checks) }, null, 2)}\n`
+  }
+  try {
+    // Checking again restores whatever a damaged file held, so it needs no backup.
+    updateFile({ folder: workspaceFolder(folder) }, FILE, change, new Date(), () => true)
+    return true
+  } catch (error) {
+    if (error instanceof WorkspaceProblem) return false
+    throw error
+  }
+}
+
+function parse(text: string | null): Map<string, FileCheck> {
+  try {
+    return new Map(Object.entries(v.parse(STORED, JSON.parse(text ?? '')).exercises))
+  } catch {
+    return new Map()
+  }
+}
