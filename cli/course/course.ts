@@ -65,6 +65,10 @@ export interface ExerciseSession {
   readonly edition: string
   /** Creates the learner's file if it does not exist. Returns an error message, or null on success. */
   prepare(): string | null
+  /** Returns the exercise whose passing answer the learner can start from, or null if there is none. */
+  offeredAnswer(course: Pick<Course, 'exercises' | 'progress'>): Exercise | null
+  /** Starts from the learner's answer to `earlier`. Resolves to an error message, or null on success. */
+  startFrom(earlier: Exercise): Promise<string | null>
   /** Runs the checks, calling `onResult` for each result. Rejects with `CheckStopped` if `stop` is called. */
   check(onResult: (result: CheckResult) => void): Promise<CheckReport>
   /** Replays a check's trace, recording the state after each step. */

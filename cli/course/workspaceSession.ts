@@ -8,6 +8,7 @@ import { scenariosIn } from '../../src/exercises/format/scenarioFiles.ts'
 import { displayPath } from '../../src/host/files/displayPath.ts'
 import { WorkspaceProblem } from '../../src/host/files/fileErrors.ts'
 import { MachineProblem } from '../../src/host/sandbox/machineProblem.ts'
+import { saveFileCheck } from '../../src/learner/workspace/fileChecks.ts'
 import {
   answerFile,
   openAnswer,
@@ -16,6 +17,7 @@ import {
   workspaceFolder,
 } from '../../src/learner/workspace/workspace.ts'
 import { CheckStopped, type ExerciseSession } from './course.ts'
+import { earlierAnswer, startFromEarlier } from './earlierAnswer.ts'
 import { edit, editorCommand } from './editor.ts'
 import { type SaveWatcher, watchAnswer } from './watchSaves.ts'
 
@@ -58,7 +60,26 @@ export class WorkspaceSession implements ExerciseSession {
     }
   }
 
+  offeredAnswer(course: Parameters<ExerciseSession['offeredAnswer']>[0]): Exercise | null {
+    const offer = earlierAnswer({ folder: this.#folder }, this.exercise, course)
+    return offer.kind === 'offered' ? offer.earlier : null
+  }
+
+  async startFrom(earlier: Exercise): Promise<string | null> {
+    try {
+      await startFromEarlier({ folder: this.#folder }, this.exercise, earlier)
+      // The learner hasn't saved anything yet, so the task should appear instead of a check.
+      this.#saves?.seen()
+      return null
+    } catch (error) {
+      if (error instanceof WorkspaceProblem) return `${error.message}; ${error.next}.`
+      throw error
+    }
+  }
+
   check(onResult: Parameters<ExerciseSession['check']>[0]): Promise<CheckReport> {
+    // From now on, `hint` refers to this answer again.
+    saveFileCheck(this.#folder, this.exercise.id, null)
     const run = new AbortController()
     const stopped = new Promise<never>((_, reject) => {
       this.#stopNow = () => {

@@ -4,7 +4,8 @@ import { type FrontMatter, FrontMatterProblem, readFrontMatter } from '../../cor
 import { findExcess } from '../../core/base/markdownLimits.ts'
 import type { Exercise } from './exercise.ts'
 
-export interface Task extends Pick<Exercise, 'lesson' | 'minutes' | 'notShown' | 'noScenarios'> {
+export interface Task
+  extends Pick<Exercise, 'lesson' | 'minutes' | 'notShown' | 'noScenarios' | 'extends' | 'changes'> {
   /** The text of the task without the front matter. */
   readonly task: string
 }
@@ -43,8 +44,19 @@ const FIELDS = {
     problem: '"noScenarios" is not a sentence',
     next: 'write one sentence that says why learners cannot write scenarios for this exercise',
   },
+  extends: {
+    schema: v.optional(v.pipe(v.string(), v.regex(/^\S+$/))),
+    problem: '"extends" is not the name of an exercise',
+    next: 'name one earlier exercise, such as extends: raft-election',
+  },
+  changes: {
+    schema: v.optional(v.array(v.string())),
+    problem: '"changes" is not a list of sentences',
+    next: 'write each sentence on a line of its own after a dash; quote a sentence that has a colon in it',
+  },
 } as const
-const NEXT = 'the front matter of task.md may have lesson:, minutes:, notShown: and noScenarios:'
+const NEXT =
+  'the front matter of task.md may have lesson:, minutes:, notShown:, noScenarios:, extends: and changes:'
 
 /**
  * Parses a task file. The front matter is at the top, between two `---` lines. Throws `TaskProblem` if the
@@ -71,11 +83,18 @@ export function parseTask(id: string, text: string): Task {
   for (const [name, { schema, problem, next }] of Object.entries(FIELDS))
     if (!v.is(schema, fields[name])) throw new TaskProblem(lineOf(name), problem, next)
   const { lesson = id, minutes, notShown = [], noScenarios = null } = fields as Partial<Task>
+  const { extends: earlier, changes } = fields as Partial<Task>
+  if (earlier === id)
+    throw new TaskProblem(lineOf('extends'), 'an exercise cannot extend itself', FIELDS.extends.next)
+  if (changes !== undefined && earlier === undefined)
+    throw new TaskProblem(lineOf('changes'), '"changes" needs "extends"', FIELDS.extends.next)
   return {
     lesson,
     ...(minutes !== undefined && { minutes }),
     notShown,
     noScenarios,
+    ...(earlier !== undefined && { extends: earlier }),
+    ...(changes !== undefined && { changes }),
     task: text.slice(whole.length).trimStart(),
   }
 }
@@ -96,9 +115,9 @@ function findStrayFields(
   text: string,
   whole: string,
 ): { readonly line: number; readonly words: string } | null {
-  // Existing tasks may have a line of prose that starts with "minutes:".
+  // Existing tasks may have a line of prose that starts with one of the newer fields.
   const names = Object.keys(FIELDS)
-    .filter((name) => name !== 'minutes')
+    .filter((name) => !['minutes', 'extends', 'changes'].includes(name))
     .join('|')
   const stray =
     new RegExp(`^#+ *(?:${names}):.*`, 'm').exec(text) ??
