@@ -20,7 +20,7 @@ const read = (name: string) => [
 test('detects a copy with different identifiers, quotes, comments and formatting', () => {
   const [original] = read('hidden/solution.ts')
   const text = original!.text
-    .replace(/\b(?:points|others|first|from|walk|keep)\b/g, (word) => `my${word}`)
+    .replace(/\b(?:points|others|first|from|walk|persist)\b/g, (word) => `my${word}`)
     .replaceAll("'", '"')
     .replace(/\n/g, '\n// mine\n  ')
   const answers = [
