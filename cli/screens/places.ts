@@ -43,20 +43,24 @@ export function openExercise(
 ): Promise<OpenScreen> | null {
   const exercise = course.exercises.find((one) => one.id === id)
   if (exercise === undefined) return null
-  return Promise.all([import('./Exercise.tsx'), import('./answerChecks.ts'), import('./Debugger.tsx')]).then(
-    ([{ Exercise }, { AnswerChecks }, { Debugger }]) => {
-      const session = course.openExercise(exercise)
-      const problem = session.prepare()
-      const checks = new AnswerChecks(session, course)
-      if (checkNow && problem === null) checks.start()
-      const { saveStory } = course
-      const walk: Parameters<typeof Exercise>[0]['walk'] = (where, name, story, notice) =>
-        show(createElement(Debugger, { where, stories: [{ name, walk: story }], saveStory, notice }))
-      const closed = (): void => {
-        left(checks.finishedReport)
-        checks.close()
-      }
-      return { screen: createElement(Exercise, { checks, course, problem, walk }), closed }
-    },
-  )
+  return Promise.all([
+    import('./Exercise.tsx'),
+    import('./answerChecks.ts'),
+    import('./Debugger.tsx'),
+    import('./ContinueOffer.tsx'),
+  ]).then(([{ Exercise }, { AnswerChecks }, { Debugger }, { ContinueOffer }]) => {
+    const session = course.openExercise(exercise)
+    const problem = session.prepare()
+    const checks = new AnswerChecks(session, course)
+    if (checkNow && problem === null) checks.start()
+    const { saveStory } = course
+    const walk: Parameters<typeof Exercise>[0]['walk'] = (where, name, story, notice) =>
+      show(createElement(Debugger, { where, stories: [{ name, walk: story }], saveStory, notice }))
+    const closed = (): void => {
+      left(checks.finishedReport)
+      checks.close()
+    }
+    const screen = createElement(Exercise, { checks, course, problem, walk })
+    return { screen: createElement(ContinueOffer, { checks, course }, screen), closed }
+  })
 }

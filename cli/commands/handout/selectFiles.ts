@@ -13,6 +13,7 @@ import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { checksFile, ExerciseProblem } from '../../../src/exercises/format/exerciseFolders.ts'
 import { portablePath } from '../../../src/exercises/format/handoutRecord.ts'
 import { PRIVATE_CHECKS } from '../../../src/exercises/format/privateChecks.ts'
+import { publicRenames, renamesFile, renamesText } from '../../../src/exercises/format/renames.ts'
 import { courseFileNames, readCourseFile } from '../../../src/host/files/courseFiles.ts'
 import { courseProtocols } from '../../../src/host/protocolLoader/courseProtocols.ts'
 import { COURSE_FILE, type CourseFolder, lessonFiles } from '../../../src/lessons/format/courseFolder.ts'
@@ -60,6 +61,8 @@ export function selectFiles(
   const files = new Map<string, Uint8Array>(
     paths.map((path) => [portablePath(root, path), readCourseFile(path)]),
   )
+  for (const exercise of authored.filter((one) => published.includes(one) && existsSync(renamesFile(one))))
+    files.set(portablePath(root, renamesFile(exercise)), Buffer.from(renamesText(publicRenames(exercise))))
   files.set(COURSE_FILE, Buffer.from(courseFileWithId(course)))
   const omitted = omittedBelow(root, '', [...files.keys()]).filter((path) => resolve(root, path) !== target)
   files.set('README.md', Buffer.from(readme(course, published)))

@@ -9,6 +9,7 @@ import type { CheckReport, Exercise } from '../format/exercise.ts'
 import { scenariosIn } from '../format/scenarioFiles.ts'
 import { copySolution, inheritedFiles, solutionFiles } from '../format/solution.ts'
 import { strayCheckAdvice } from '../format/strayChecks.ts'
+import { extendsAdvice } from './extendsAdvice.ts'
 import { idleFindings } from './idleAnswer.ts'
 import { type KnownAnswer, knownAnswers, type WrongAnswer } from './knownAnswers.ts'
 import {
@@ -209,6 +210,7 @@ export async function audit(
       ],
       advice: [
         ...strayCheckAdvice(exercise),
+        ...extendsAdvice(exercise),
         ...startAdvice(start.report),
         ...idle.advice,
         ...coverageAdvice(exercise, solution.report),

@@ -10,7 +10,7 @@ import { type Fork, ForkSupply } from '../../host/sandbox/fork.ts'
 import type { Limits } from '../../host/sandbox/limits.ts'
 import { shortageIn } from '../../host/sandbox/machineProblem.ts'
 import type { CheckMessage, CheckRequest } from '../../library/kit/checkMessages.ts'
-import { checksVersion, versionedFiles } from '../format/checksVersion.ts'
+import { checksHash, versionedFiles } from '../format/checksVersion.ts'
 import type { CheckReport, Exercise } from '../format/exercise.ts'
 import { checksFile } from '../format/exerciseFolders.ts'
 import { isPrivate, PRIVATE_CHECKS } from '../format/privateChecks.ts'
@@ -123,14 +123,14 @@ export class WarmVitest {
    */
   load(fork: CheckFork): void {
     if (this.loaded?.fork === fork) return
-    const version = checksVersion(this.exercise)
+    const version = checksHash(this.exercise)
     this.loaded = { fork, version, done: this.runIn(fork, version, this.loaded?.done) }
     this.loaded.done.catch(() => {})
   }
 
   /** Returns false if the checks have changed since the fork loaded them, which makes the fork unusable. */
   isFresh(fork: CheckFork): boolean {
-    return this.loaded?.fork !== fork || this.loaded.version === checksVersion(this.exercise)
+    return this.loaded?.fork !== fork || this.loaded.version === checksHash(this.exercise)
   }
 
   /** Runs the checks in the fork. Settles when Vitest has finished, whatever the result. */

@@ -32,6 +32,10 @@ export interface Exercise {
   readonly scenarios: readonly string[]
   /** A one-sentence reason why the exercise doesn't support scenarios, or null if it does. */
   readonly noScenarios: string | null
+  /** The id of an earlier exercise. A learner who has passed it can start from that answer. */
+  readonly extends?: string
+  /** Sentences that tell such a learner what to change in the earlier answer. */
+  readonly changes?: readonly string[]
 }
 
 export interface CheckInfo {
