@@ -3,11 +3,12 @@ import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { courseFileNames } from '../../host/files/courseFiles.ts'
 import type { Exercise } from './exercise.ts'
+import { stageOf } from './project.ts'
 import { isReleasedStarter } from './releasedStarters.ts'
 
 /** Lists the starter files: either `start.ts`, or the files in `start/` with `start.ts` first. */
 export function startFiles({ folder }: Pick<Exercise, 'folder'>): readonly AnswerFile[] {
-  return answerFiles(folder, 'start')
+  return answerFiles(stageOf({ folder }) === null ? folder : dirname(folder), 'start')
 }
 
 /**

@@ -12,6 +12,7 @@ import { cachedExercise, fileNames } from './exerciseCache.ts'
 import { EXERCISES, ExerciseProblem, exerciseFolders, nameOf } from './exerciseFolders.ts'
 import { parseTask, type Task, TaskProblem } from './parseTask.ts'
 import { PRIVATE_CHECKS } from './privateChecks.ts'
+import { stageOf } from './project.ts'
 import { readRenames } from './renames.ts'
 
 /** Loads all exercises in course order. Throws `ExerciseProblem` for the first invalid folder. */
@@ -48,7 +49,7 @@ export function readExercise(folder: string): Exercise {
     'describe the task in this file: a heading, then what to write and what the checks judge',
   )
   const start = existsSync(join(folder, 'start')) ? 'start/start.ts' : 'start.ts'
-  readPart(folder, start, 'write the starter code')
+  if (stageOf({ folder }) === null) readPart(folder, start, 'write the starter code')
   readPart(folder, 'hidden/checks.test.ts', 'write the checks in this file, which is an ordinary Vitest file')
   // Report an invalid file now, rather than when a result is about to be stored.
   readRenames({ folder })
