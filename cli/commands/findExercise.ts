@@ -2,6 +2,7 @@
 
 import type { Exercise } from '../../src/exercises/format/exercise.ts'
 import { cachedExercise } from '../../src/exercises/format/exerciseCache.ts'
+import { stageFolders } from '../../src/exercises/format/project.ts'
 import { findByName } from '../course/findByName.ts'
 import { listExercises } from '../course/listExercises.ts'
 
@@ -10,7 +11,10 @@ import { listExercises } from '../course/listExercises.ts'
  * exercise's folder is invalid.
  */
 export async function findExercise(word: string): Promise<Exercise> {
-  const { folder } = findByName(listExercises(), word, 'exercise')
+  // A stage of the final project is found only by its id, because its number is not a lesson's.
+  const exercises = listExercises().filter(({ stage }) => stage === undefined)
+  const named = [...exercises, ...stageFolders()].find(({ id }) => id === word.toLowerCase())
+  const { folder } = named ?? findByName(exercises, word, 'exercise')
   const cached = cachedExercise(folder)
   if (cached !== null) return cached
   // The exercise is not cached or has changed since the build, so parse its files. The parser is slow to

@@ -21,6 +21,7 @@ export const COMMANDS: { readonly [name: string]: () => Promise<CliCommand> } = 
   reset: async () => (await import('./exercise/reset.ts')).reset,
   solution: async () => (await import('./exercise/solution.ts')).solution,
   submit: async () => (await import('./exercise/submit.ts')).submit,
+  project: async () => (await import('./project/project.ts')).project,
   exercises: async () => (await import('./exercise/exercises.ts')).exercises,
   progress: async () => (await import('./workspace/progress.ts')).progress,
   run: async () => (await import('./run/run.ts')).run,

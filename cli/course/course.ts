@@ -12,6 +12,8 @@ import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
 export interface Course {
   readonly lessons: readonly Lesson[]
   readonly exercises: readonly Exercise[]
+  /** The stages of the final project that aren't among `exercises`. */
+  readonly stages?: readonly Exercise[]
   /** One error message per lesson or exercise file that failed to load. */
   readonly problems: readonly string[]
   readonly progress: Progress

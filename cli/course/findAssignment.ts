@@ -1,13 +1,13 @@
 /** Looks up an assignment of the course together with its exercises. */
 import { join } from 'node:path'
 import type { Exercise } from '../../src/exercises/format/exercise.ts'
-import { exerciseFolders } from '../../src/exercises/format/exerciseFolders.ts'
 import { programName } from '../../src/host/files/programName.ts'
 import { assignmentIssues } from '../../src/lessons/format/assignmentRules.ts'
 import type { Assignment } from '../../src/lessons/format/assignments.ts'
 import { COURSE_FILE, CourseProblem } from '../../src/lessons/format/courseFolder.ts'
 import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
 import { UsageProblem } from '../errors.ts'
+import { builtInExercises } from './listExercises.ts'
 
 /** Throws `UsageProblem` if the course has no assignment called `word`, or if `word` is missing. */
 export function findAssignment(word: string | undefined): Assignment {
@@ -36,7 +36,7 @@ export function exercisesOfAssignment(
 ): readonly Exercise[] {
   const found = assignment.exercises.flatMap(({ id }) => exercises.find((one) => one.id === id) ?? [])
   if (found.length === assignment.exercises.length) return found
-  const known = [...exercises, ...exerciseFolders()].map(({ id }) => id)
+  const known = [...exercises, ...builtInExercises()].map(({ id }) => id)
   const { line, message, remedy } = assignmentIssues([assignment], known)[0]!
   throw new CourseProblem(`${join(currentCourse().folder, COURSE_FILE)}:${line}`, message, remedy)
 }

@@ -9,7 +9,7 @@ import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
 import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
 import type { Course } from './course.ts'
 import { editText } from './editor.ts'
-import { readExercises } from './readExercises.ts'
+import { mapStages, readExercises } from './readExercises.ts'
 import { readLessons, watchLesson } from './readLessons.ts'
 import { WorkspaceSession } from './workspaceSession.ts'
 
@@ -31,6 +31,7 @@ export function openCourse(folder: string | undefined): OpenedCourse {
   // Reading the exercises would delay a lesson's first frame. An instructor's may be invalid, though, and that
   // has to be reported before a screen opens.
   let exercises = currentCourse().id === null ? null : readExercises()
+  let stages: Course['stages']
   const progressFile = new ProgressFile(folder)
   const history = new HistoryFile()
   const notebooks: NotebookFile[] = []
@@ -41,6 +42,10 @@ export function openCourse(folder: string | undefined): OpenedCourse {
     get exercises() {
       exercises ??= readExercises()
       return exercises
+    },
+    get stages() {
+      stages ??= mapStages()
+      return stages
     },
     problems,
     get progress() {

@@ -2,10 +2,21 @@
 
 import type { Exercise } from '../../src/exercises/format/exercise.ts'
 import { loadExercisesIn } from '../../src/exercises/format/loadExercise.ts'
+import { stageFolders } from '../../src/exercises/format/project.ts'
+import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
 import { inLessonOrder } from '../../src/lessons/format/exerciseOrder.ts'
 import { listExercises } from './listExercises.ts'
 
 /** Returns all exercises in course order. Throws `ExerciseProblem` for the first invalid folder. */
 export function readExercises(): readonly Exercise[] {
   return inLessonOrder(loadExercisesIn(listExercises().map(({ folder }) => folder)))
+}
+
+export function readStages(): readonly Exercise[] {
+  return loadExercisesIn(stageFolders().map(({ folder }) => folder))
+}
+
+/** Returns the stages for the map. An instructor's course has only those that it names, among its exercises. */
+export function mapStages(): readonly Exercise[] {
+  return currentCourse().id === null ? readStages() : []
 }

@@ -41,7 +41,7 @@ export function openExercise(
   checkNow = false,
   left: (report: CheckReport | null) => void = () => {},
 ): Promise<OpenScreen> | null {
-  const exercise = course.exercises.find((one) => one.id === id)
+  const exercise = [...course.exercises, ...(course.stages ?? [])].find((one) => one.id === id)
   if (exercise === undefined) return null
   return Promise.all([
     import('./Exercise.tsx'),

@@ -1,5 +1,5 @@
 /** The public `hunted` function, which tests a replicated service from outside, under aimed faults. */
-import { type RandomStream, randomStream } from '../core/base/random.ts'
+import { hashText, type RandomStream, randomStream } from '../core/base/random.ts'
 import type { Bound } from '../core/base/verdict.ts'
 import { AVAILABLE } from '../core/run/hunt/availability.ts'
 import { type Hunt, hunt } from '../core/run/hunt/hunt.ts'
@@ -51,7 +51,7 @@ export function hunted(
   const scale = checkRun.request.deep ? DEEP_RUNS : 1
   const { runs = 100, steps = Number.POSITIVE_INFINITY, firstRun = 0, deduplicates = true } = options ?? {}
   const modelOf = (n: number): Model => {
-    const seed = checkRun.request.seed * 1_000_003 + firstRun + n
+    const seed = hashText(`${checkRun.request.seed} ${firstRun + n}`)
     const given = typeof model === 'function' ? model(randomStream(seed, 'model')) : model
     return { ...given, options: { ...given.options, seed } }
   }

@@ -18,7 +18,7 @@ import { LIST_PAGES } from '../../../src/lessons/format/siteNames.ts'
 import { auditLesson } from '../../../src/lessons/notebook/auditLesson.ts'
 import { CellCache } from '../../../src/lessons/notebook/claims/cellCache.ts'
 import { CellRunner } from '../../../src/lessons/notebook/claims/cellRunner.ts'
-import { listExercises } from '../../course/listExercises.ts'
+import { builtInExercises, listExercises } from '../../course/listExercises.ts'
 import { newKernel, SESSION_INPUT } from '../../course/newSession.ts'
 import { lessonFolder, readLessons } from '../../course/readLessons.ts'
 import type { Io } from '../command.ts'
@@ -44,7 +44,7 @@ export function lessonsToAudit(): readonly Lesson[] {
  * in other files, such as `course.yaml`.
  */
 export function readIssues(lessons: readonly Lesson[], isWhole: boolean): readonly AuditedLesson[] {
-  const builtIn = exerciseFolders(join(packageRoot(), 'exercises'))
+  const builtIn = builtInExercises()
   const issues = courseIssues(
     currentCourse(),
     [...listExercises(), ...builtIn].map(({ id }) => id),

@@ -1,13 +1,16 @@
 /** Suggests the next command to run, following the same order as the interactive screens. */
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
+import { stageFolders } from '../../../src/exercises/format/project.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import type { Progress } from '../../../src/learner/workspace/progress.ts'
-import { readExercises } from '../../course/readExercises.ts'
+import { mapStages, readExercises } from '../../course/readExercises.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { firstUnfinished, isDone, itemAfter, type MapItem, mapItems } from '../../lines/map/mapItems.ts'
 
 /** Returns the command to run after passing an exercise. */
-export function nextCommand({ id }: Exercise, progress: Progress): string {
+export function nextCommand({ id, stage }: Exercise, progress: Progress): string {
+  if (stage !== undefined)
+    return `${programName()} project ${stage < stageFolders().length ? `--stage ${stage + 1}` : 'run'}`
   const next = itemAfter(allItems(progress), { kind: 'exercise', id })
   return next === undefined ? 'nothing: you have done all lessons and exercises' : commandFor(next)
 }
@@ -26,9 +29,18 @@ export function resumeCommand(progress: Progress): string | null {
 }
 
 function allItems(progress: Progress): readonly MapItem[] {
-  return mapItems({ lessons: readLessons().lessons, exercises: readExercises(), progress })
+  return mapItems({
+    lessons: readLessons().lessons,
+    exercises: readExercises(),
+    stages: mapStages(),
+    progress,
+  })
 }
 
-function commandFor({ kind, id }: MapItem): string {
-  return kind === 'lesson' ? `${programName()} learn ${id}` : `${programName()} check ${id} --watch`
+function commandFor(item: MapItem): string {
+  if (item.kind === 'lesson') return `${programName()} learn ${item.id}`
+  const { id, stage } = item.exercise
+  return stage === undefined
+    ? `${programName()} check ${id} --watch`
+    : `${programName()} project --stage ${stage}`
 }

@@ -19,6 +19,8 @@ export function findLeaks(
     .map(([name, bytes]) => [{ name, text: decodeText(bytes) }])
   return assigned.flatMap((exercise) => {
     const { id } = exercise
+    if (exercise.stage !== undefined)
+      return `${id} is a stage of the final project, whose finished stores come with Splitbrain. grade reports copies of them`
     if (!own.includes(exercise))
       return `${id} is a built-in exercise, so its solution comes with Splitbrain. To change its rules: new variant ${id}`
     const builtIn = exerciseFolders().filter((one) => one.id === id)

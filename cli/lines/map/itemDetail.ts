@@ -58,7 +58,8 @@ export function previewTitle(item: MapItem): string {
 function factsOf(item: MapItem): string {
   if (item.kind === 'exercise') {
     const points = item.exercise.checks.reduce((sum, check) => sum + check.points, 0)
-    return `exercise · about ${exerciseMinutes(item.exercise)} min\n${item.exercise.checks.length} checks · ${points} points`
+    const kind = item.exercise.stage === undefined ? 'exercise' : 'final project'
+    return `${kind} · about ${exerciseMinutes(item.exercise)} min\n${item.exercise.checks.length} checks · ${points} points`
   }
   const date = dateOf(item.lesson)
   return `${date === null ? '' : `${date} · `}${timeOf(item)}`

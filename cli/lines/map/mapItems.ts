@@ -17,6 +17,7 @@ import { countedCells } from '../lesson/pieces.ts'
 interface MapContent {
   readonly lessons: readonly Lesson[]
   readonly exercises: readonly Exercise[]
+  readonly stages?: readonly Exercise[]
   readonly progress: Progress
 }
 
@@ -42,9 +43,9 @@ export type MapItem =
 
 /**
  * Returns the lessons in order, each followed by its exercises. The chosen path comes first, as a unit of its
- * own, and exercises without a lesson come last.
+ * own. Exercises without a lesson come last, and so does the final project, unless the path leads up to it.
  */
-export function mapItems({ lessons, exercises, progress }: MapContent): MapItem[] {
+export function mapItems({ lessons, exercises, stages = [], progress }: MapContent): MapItem[] {
   const path = chosenPath(progress.path, lessons)
   const onPath = path.id === EVERYTHING ? [] : path.lessons
   const placeOf = (lesson?: Lesson): Pick<MapItem, 'unit' | 'isOnPath'> => {
@@ -54,7 +55,9 @@ export function mapItems({ lessons, exercises, progress }: MapContent): MapItem[
   const exerciseItem = (exercise: Exercise, lesson?: Lesson): MapItem => ({
     kind: 'exercise',
     id: exercise.id,
-    ...placeOf(lesson),
+    ...(exercise.stage === undefined || lesson !== undefined
+      ? placeOf(lesson)
+      : { unit: path.hasProject ? path.title : 'Final project', isOnPath: path.hasProject === true }),
     exercise,
     lesson,
     progress: progress.exercises[exercise.id] ?? null,
@@ -69,8 +72,9 @@ export function mapItems({ lessons, exercises, progress }: MapContent): MapItem[
     },
     ...exercisesOf(lesson, exercises, lessons).map((one) => exerciseItem(one, lesson)),
   ])
-  const others = exercises.filter((one) => lessonOf(one, lessons) === undefined)
-  return [...items, ...others.map((one) => exerciseItem(one))]
+  const others = [...exercises.filter((one) => lessonOf(one, lessons) === undefined), ...stages]
+  const all = [...items, ...others.map((one) => exerciseItem(one))]
+  return [...all.filter(({ isOnPath }) => isOnPath), ...all.filter(({ isOnPath }) => !isOnPath)]
 }
 
 export function isSameItem(a: Pick<MapItem, 'kind' | 'id'>, b: Pick<MapItem, 'kind' | 'id'> | null): boolean {
@@ -132,7 +136,7 @@ export function itemLine(item: MapItem, isMarked: boolean, width: number): Line 
   const left: Line = [
     ...plain(`${isMarked ? '▸' : ' '} ${isLesson || width < 40 ? '' : '  '}`),
     ...toned(tone, `${sign} `),
-    ...toned('dim', isLesson ? `${numberOf(item)} ` : 'Exercise: '),
+    ...toned('dim', isLesson ? `${numberOf(item)} ` : `${kindOf(item.exercise)}: `),
     ...plain(titleOf(item)),
   ]
   const assignments = isLesson ? [] : assignmentsWith(item.id, currentCourse().assignments)
@@ -140,6 +144,10 @@ export function itemLine(item: MapItem, isMarked: boolean, width: number): Line 
   const tags = assignments.flatMap(({ id }) => toned('accent', `${id}  `))
   const right = [...cutLine(tags, Math.max(6, width - 32)), ...time]
   return justify(cutLine(left, width - lineWidth(right) - 1), right, width)
+}
+
+function kindOf({ stage }: Exercise): string {
+  return stage === undefined ? 'Exercise' : `Stage ${stage}`
 }
 
 export function signOf(item: MapItem): readonly [string, Tone] {
@@ -171,7 +179,9 @@ export function openLabel(item: MapItem, width: number): string {
 
 /** Returns a display name such as `10 Recovery` or `the exercise Ask the others`. */
 export function nameOf(item: MapItem): string {
-  return item.kind === 'lesson' ? `${numberOf(item)} ${titleOf(item)}` : `the exercise ${titleOf(item)}`
+  if (item.kind === 'lesson') return `${numberOf(item)} ${titleOf(item)}`
+  const { stage, title } = item.exercise
+  return stage === undefined ? `the exercise ${title}` : `stage ${stage}, ${title}`
 }
 
 export interface Unit {
@@ -218,7 +228,8 @@ function unitSigns({ items }: Unit): Line {
 export function unitSummary(unit: Unit): Line {
   const counts = (['lesson', 'exercise'] as const).flatMap((kind) => {
     const items = unit.items.filter((item) => item.kind === kind)
-    const noun = items.length === 1 ? kind : `${kind}s`
+    const word = items.every((item) => item.kind === 'exercise' && item.exercise.stage) ? 'stage' : kind
+    const noun = items.length === 1 ? word : `${word}s`
     return items.length === 0 ? [] : [`${items.filter(isDone).length} of ${items.length} ${noun}`]
   })
   const hasSigns = unit.items.filter(({ kind }) => kind === 'lesson').length <= MAX_SIGNS

@@ -7,6 +7,8 @@ export interface Exercise {
   /** The name used in commands, such as `two-phase-commit`. */
   readonly id: string
   readonly number: string
+  /** Set for a stage of the final project. The stages share one starter and one answer. */
+  readonly stage?: number
   readonly title: string
   /** The id of the exercise's lesson. */
   readonly lesson: string

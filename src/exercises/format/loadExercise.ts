@@ -49,7 +49,8 @@ export function readExercise(folder: string): Exercise {
     'describe the task in this file: a heading, then what to write and what the checks judge',
   )
   const start = existsSync(join(folder, 'start')) ? 'start/start.ts' : 'start.ts'
-  if (stageOf({ folder }) === null) readPart(folder, start, 'write the starter code')
+  const stage = stageOf({ folder })
+  if (stage === null) readPart(folder, start, 'write the starter code')
   readPart(folder, 'hidden/checks.test.ts', 'write the checks in this file, which is an ordinary Vitest file')
   // Report an invalid file now, rather than when a result is about to be stored.
   readRenames({ folder })
@@ -63,6 +64,7 @@ export function readExercise(folder: string): Exercise {
   return {
     id,
     number,
+    ...(stage !== null && { stage }),
     title: title.trim(),
     folder,
     ...readTask(folder, id, task),

@@ -10,10 +10,12 @@ export const PROJECT_FOLDER: string = join(EXERCISES, PROJECT)
 export const FIRST_REPLICATED_STAGE = 3
 
 /** Returns the stages' folders in order. */
-export function stageFolders(root = PROJECT_FOLDER): readonly Pick<Exercise, 'id' | 'number' | 'folder'>[] {
+export function stageFolders(
+  root = PROJECT_FOLDER,
+): readonly Pick<Exercise, 'id' | 'number' | 'folder' | 'stage'>[] {
   return courseFileNames(root)
     .map((name) => ({ folder: join(root, name), ...nameOf(name) }))
-    .filter(({ id }) => id !== '')
+    .flatMap((one) => (one.id === '' ? [] : { ...one, stage: Number(one.number) }))
 }
 
 /** Returns the number of a stage, starting at 1, or null for an ordinary exercise. */

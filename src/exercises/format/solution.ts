@@ -1,10 +1,11 @@
 /** Reads an exercise's reference solution and makes modified copies of it. */
 import { cpSync, existsSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { decodeText } from '../../core/base/decodeText.ts'
 import { readCourseFile } from '../../host/files/courseFiles.ts'
 import { type AnswerFile, answerFiles, entryFirst, startFiles } from './answerFiles.ts'
 import type { Exercise } from './exercise.ts'
+import { stageOf, storeFiles } from './project.ts'
 
 export interface SourceFile {
   /** `solution.ts` for a single-file solution, or a name such as `start.ts` if the solution is a folder. */
@@ -14,6 +15,12 @@ export interface SourceFile {
 
 /** Lists the solution's files, including those inherited from the starter, with the entry file first. */
 export function solutionFiles({ folder }: Pick<Exercise, 'folder'>): readonly AnswerFile[] {
+  if (stageOf({ folder }) !== null)
+    return entryFirst(
+      [...storeFiles('raft', dirname(folder))].flatMap(([name, path]) =>
+        name.endsWith('.ts') ? { name, path } : [],
+      ),
+    )
   return entryFirst([...answerFiles(join(folder, 'hidden'), 'solution'), ...inheritedFiles({ folder })])
 }
 

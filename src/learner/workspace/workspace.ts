@@ -7,6 +7,7 @@ import process from 'node:process'
 import { type AnswerFile, isStarter, misnamedAnswer, startFiles } from '../../exercises/format/answerFiles.ts'
 import { answerCompilerOptions, GLOBALS, writeGlobals } from '../../exercises/format/answerTypes.ts'
 import type { Exercise } from '../../exercises/format/exercise.ts'
+import { PROJECT } from '../../exercises/format/exerciseFolders.ts'
 import { scenariosIn } from '../../exercises/format/scenarioFiles.ts'
 import { displayPath } from '../../host/files/displayPath.ts'
 import { explainFileErrors, WorkspaceProblem } from '../../host/files/fileErrors.ts'
@@ -39,7 +40,13 @@ export function openWorkspace(folder: string): Workspace {
  * Returns the path of the learner's answer to an exercise. For a multi-file answer, this is the entry file.
  */
 export function answerFile({ folder }: Workspace, exercise: Exercise): string {
+  if (exercise.stage !== undefined) return join(projectFolder({ folder }), 'start.ts')
   return join(folder, 'answers', exercise.id, 'start.ts')
+}
+
+/** Returns the folder of the learner's store, which is the answer to every stage of the final project. */
+export function projectFolder({ folder }: Workspace): string {
+  return join(folder, PROJECT)
 }
 
 /**
@@ -78,6 +85,7 @@ export function openAnswer(workspace: Workspace, exercise: Exercise): string {
         copyIfMissing(source, dirname(file))
     else updateStarter(exercise, dirname(file))
     copyTask(exercise.task, dirname(file))
+    if (exercise.stage !== undefined) writeProjectTsconfig(dirname(file))
     return file
   })
 }
@@ -176,6 +184,13 @@ function writeTsconfig(file: string): void {
   const before = existsSync(file) ? readFileSync(file, 'utf8') : null
   if (before === null || (before !== text && withoutPath(before) === withoutPath(text)))
     writeOwnFile(file, text)
+}
+
+/** The workspace's own configuration covers only `answers`, and the learner may have edited it. */
+function writeProjectTsconfig(folder: string): void {
+  const file = join(folder, 'tsconfig.json')
+  const config = { extends: '../tsconfig.json', include: ['.', `../${GLOBALS}`], exclude: [BACKUPS] }
+  if (!existsSync(file)) writeOwnFile(file, `${JSON.stringify(config, null, 2)}\n`)
 }
 
 function withoutPath(text: string): string {

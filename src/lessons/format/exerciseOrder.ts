@@ -8,15 +8,22 @@ interface ExerciseName {
   readonly number: string
   /** The id of the exercise's lesson, which defaults to its own id. */
   readonly lesson?: string
+  /** Set for a stage of the final project, which draws on several lessons. */
+  readonly stage?: number
 }
 
 /** Returns the lesson that the exercise names or, if the course omits it, the first one that lists it. */
-export function lessonOf({ id, lesson = id }: ExerciseName, lessons: readonly Lesson[]): Lesson | undefined {
-  return lessons.find((one) => one.id === lesson) ?? lessons.find(({ exercises }) => exercises.includes(id))
+export function lessonOf(
+  { id, lesson = id, stage }: ExerciseName,
+  lessons: readonly Lesson[],
+): Lesson | undefined {
+  const named = stage === undefined ? lessons.find((one) => one.id === lesson) : undefined
+  return named ?? lessons.find(({ exercises }) => exercises.includes(id))
 }
 
 /** Returns the number to display. If `course.yaml` orders the lessons, it is the number of the lesson. */
 export function exerciseNumber(exercise: ExerciseName): string {
+  if (exercise.stage !== undefined) return `P${exercise.stage}`
   if (currentCourse().plan === null) return exercise.number
   const lesson = lessonOf(exercise, currentLessons())
   return lesson === undefined ? numberAfterLessons() : lessonNumber(lesson)

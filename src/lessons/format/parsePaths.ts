@@ -12,6 +12,8 @@ export interface PlannedPath {
   /** The names of the lessons, each with its 1-based line in `course.yaml`. */
   readonly lessons: readonly { readonly lesson: string; readonly line: number }[]
   readonly line: number
+  /** Whether the final project follows the lessons. Only a built-in path can set it. */
+  readonly hasProject?: boolean
 }
 
 /** The id of the path that every course has, which covers all of its lessons. */

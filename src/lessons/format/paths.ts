@@ -12,6 +12,8 @@ export interface Path {
   readonly goal: string
   /** The lessons in the order in which to take them. */
   readonly lessons: readonly Lesson[]
+  /** Whether the final project follows the lessons. */
+  readonly hasProject?: boolean
 }
 
 /**
@@ -25,9 +27,9 @@ export function lessonsNamed(name: string, lessons: readonly Lesson[]): readonly
 
 /** Returns the course's paths, ending with `everything`. Omits missing lessons, and paths that have none. */
 export function pathsOf(lessons: readonly Lesson[], course: CourseFolder = currentCourse()): readonly Path[] {
-  const paths = plannedPaths(course).map(({ id, title, goal, lessons: names }): Path => {
+  const paths = plannedPaths(course).map(({ id, title, goal, lessons: names, hasProject }): Path => {
     const found = names.flatMap(({ lesson }) => listedLesson(lesson, lessons) ?? [])
-    return { id, title, goal, lessons: [...new Set(found)] }
+    return { id, title, goal, lessons: [...new Set(found)], ...(hasProject && { hasProject }) }
   })
   return [
     ...paths.filter((path) => path.lessons.length > 0),

@@ -13,6 +13,7 @@ import type { Exercise } from '../../../exercises/format/exercise.ts'
 import { exerciseFolders } from '../../../exercises/format/exerciseFolders.ts'
 import { loadExercise } from '../../../exercises/format/loadExercise.ts'
 import { withPrivateChecks } from '../../../exercises/format/privateChecks.ts'
+import { stageFolders } from '../../../exercises/format/project.ts'
 import type { SourceFile } from '../../../exercises/format/solution.ts'
 import type { Ending } from '../../../host/sandbox/ending.ts'
 import type { Limits } from '../../../host/sandbox/limits.ts'
@@ -110,7 +111,7 @@ function writeAnswer(folder: string, files: readonly SourceFile[]): void {
 
 function findExercise({ exercise: id, folder }: JudgeJob): Exercise {
   if (folder !== undefined) return withPrivateChecks(loadExercise(folder))
-  const found = exerciseFolders().find((one) => one.id === id)
+  const found = [...exerciseFolders(), ...stageFolders()].find((one) => one.id === id)
   if (found === undefined) throw new Error(`this program has no exercise "${id}"`)
   return withPrivateChecks(loadExercise(found.folder))
 }

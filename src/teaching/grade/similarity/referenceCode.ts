@@ -3,6 +3,7 @@ import { decodeText } from '../../../core/base/decodeText.ts'
 import { startFiles } from '../../../exercises/format/answerFiles.ts'
 import type { Exercise } from '../../../exercises/format/exercise.ts'
 import { exerciseFolders } from '../../../exercises/format/exerciseFolders.ts'
+import { stageFolders } from '../../../exercises/format/project.ts'
 import { hasSolution, readSolution, type SourceFile } from '../../../exercises/format/solution.ts'
 import { readCourseFile } from '../../../host/files/courseFiles.ts'
 import { countTokens, MIN_SIMILARITY, similaritiesTo } from './findCopies.ts'
@@ -33,7 +34,7 @@ export function closestReferences(
   answers: readonly (readonly SourceFile[])[],
   exercise: Exercise,
 ): readonly (ReferenceMatch | null)[] {
-  const builtIn = exerciseFolders().find(({ id }) => id === exercise.id)
+  const builtIn = [...exerciseFolders(), ...stageFolders()].find(({ id }) => id === exercise.id)
   const sources =
     builtIn === undefined || builtIn.folder === exercise.folder ? [exercise] : [builtIn, exercise]
   const found = sources.filter(hasSolution).map((one) => ({

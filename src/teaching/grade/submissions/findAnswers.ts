@@ -43,6 +43,8 @@ export interface Answer {
 export interface AnswerOptions {
   /** The ids of all exercises, in course order. */
   readonly exercises: readonly string[]
+  /** Those of `exercises` that are stages of the final project, which one store answers together. */
+  readonly stages?: readonly string[]
   /** Restricts the result to these exercises. A single one is the default for paths that name none. */
   readonly only: string | readonly string[] | null
   /** The student name to use if the whole folder is a single submission. */
@@ -123,7 +125,7 @@ function answersOf(
   const attempts = unread.filter(({ path }) => isAttempt(nameOf(path)) || mayHoldWork(nameOf(path)))
   const code = parts.flat()
   const hasHandout = own.some((one) => one.hasHandout)
-  const { groups, entries } = groupEntries(parts, exercises, only)
+  const { groups, entries } = groupEntries(parts, exercises, only, options.stages ?? [])
   const missing = (exercise: string | null, problem: string): Answer => ({
     student,
     exercise,
@@ -259,6 +261,7 @@ function groupEntries(
   parts: readonly (readonly SubmittedFile[])[],
   exercises: readonly string[],
   only: readonly string[] | null,
+  stages: readonly string[],
 ): {
   readonly groups: ReadonlyMap<string | null, readonly SubmittedFile[]>
   readonly entries: readonly SubmittedFile[]
@@ -268,9 +271,12 @@ function groupEntries(
   const entries = parts.flatMap((files) => entriesIn(files, imported, exercises))
   const groups = new Map<string | null, SubmittedFile[]>()
   const add = (file: SubmittedFile): void => {
-    const exercise = exerciseOf(file, exercises) ?? assumed
-    if (exercise === null || (only ?? exercises).includes(exercise))
-      groups.set(exercise, [...(groups.get(exercise) ?? []), file])
+    const named = exerciseOf(file, exercises)
+    const mayBeStore =
+      /(?:^|\/)project\/start\.ts$/.test(file.path) || only?.every((id) => stages.includes(id))
+    for (const exercise of named === null && mayBeStore && stages.length > 0 ? stages : [named ?? assumed])
+      if (exercise === null || (only ?? exercises).includes(exercise))
+        groups.set(exercise, [...(groups.get(exercise) ?? []), file])
   }
   entries.forEach(add)
   // One answer may import another, so a file named after an exercise can be its answer even if it is imported.

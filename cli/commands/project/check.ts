@@ -1,0 +1,20 @@
+/** The `project check` command, which is `check` for a stage. */
+import type { CliCommand } from '../command.ts'
+import { chooseStage, STAGE_OPTION } from './chooseStage.ts'
+
+export const check: CliCommand = {
+  usage: 'project check',
+  says: 'check your store against a stage',
+  options: [
+    STAGE_OPTION,
+    ['--watch', 'check again after every save'],
+    ['--deep', 'play twenty times as many random runs; takes minutes'],
+    ['--seed <n>', 'the seed for the random runs; default: 1'],
+    ['--hints', 'show all hints for the failed check'],
+    ['--json', 'print JSON'],
+  ],
+  async run(io, _words, options) {
+    const { id } = chooseStage(io, options)
+    return (await import('../exercise/check.ts')).check.run(io, [id], options)
+  },
+}

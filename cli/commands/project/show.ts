@@ -1,0 +1,48 @@
+/** The bare `project` command, which opens a stage's screen, or prints the stages and a brief. */
+import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { cutLine } from '../../../src/core/draw/wrap.ts'
+import type { Exercise } from '../../../src/exercises/format/exercise.ts'
+import { programName } from '../../../src/host/files/programName.ts'
+import { ProgressFile } from '../../../src/learner/workspace/progressFile.ts'
+import { readStages } from '../../course/readExercises.ts'
+import { alignColumns, type CliCommand, EXIT, type Io, print } from '../command.ts'
+import { chooseStage, STAGE_OPTION } from './chooseStage.ts'
+
+export const show: CliCommand = {
+  usage: 'project',
+  says: "read a stage's brief, and check on every save",
+  options: [STAGE_OPTION],
+  async run(io, _words, options) {
+    const stage = chooseStage(io, options)
+    if (io.interactive) {
+      const [{ useCourse }, { showStage }] = await Promise.all([
+        import('../useCourse.ts'),
+        import('../../screens/ui.tsx'),
+      ])
+      return useCourse(io, (course) => showStage(course, readStages(), stage, io))
+    }
+    const { briefLines } = await import('../../lines/exercise/exercisePage.ts')
+    print(io, [
+      ...stageLines(io, stage),
+      [],
+      ...briefLines(stage, io.columns),
+      [],
+      toned('dim', `check it  ${programName()} project check --stage ${stage.stage}`),
+    ])
+    return EXIT.good
+  },
+}
+
+function stageLines(io: Io, chosen: Exercise): readonly Line[] {
+  const { exercises } = new ProgressFile(io.workspace).progress
+  const rows = readStages().map(({ id, stage, title }) => {
+    const result = exercises[id]
+    const standing = result?.passed
+      ? 'passed'
+      : result?.checks
+        ? `${result.held} of ${result.checks} checks`
+        : ''
+    return [`${id === chosen.id ? '▸' : ' '} ${stage}`, title, standing]
+  })
+  return alignColumns(rows).map((row) => cutLine(plain(row), io.columns))
+}

@@ -1,0 +1,40 @@
+/** Creates the learner's store, without ever replacing work of theirs. */
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Exercise } from '../../exercises/format/exercise.ts'
+import { type StoreCode, storeFiles } from '../../exercises/format/project.ts'
+import { displayPath } from '../../host/files/displayPath.ts'
+import { explainFileErrors, WorkspaceProblem } from '../../host/files/fileErrors.ts'
+import { writeAtomically } from '../../host/files/writeAtomically.ts'
+import { answerFile, openAnswer, projectFolder, type Workspace } from './workspace.ts'
+
+/**
+ * Returns false if the store was there already. A finished design replaces only unedited starter code, and
+ * otherwise this throws `WorkspaceProblem`.
+ */
+export function startProject(workspace: Workspace, firstStage: Exercise, code: StoreCode): boolean {
+  const folder = projectFolder(workspace)
+  const existed = existsSync(answerFile(workspace, firstStage))
+  if (!existed) openAnswer(workspace, firstStage)
+  if (code === 'start') return !existed
+  return explainFileErrors(folder, () => {
+    const textOf = (file?: string): string | null =>
+      file && existsSync(file) ? readFileSync(file, 'utf8') : null
+    const starter = storeFiles('start')
+    const changed = [...storeFiles(code)].filter(
+      ([name, path]) => textOf(join(folder, name)) !== textOf(path),
+    )
+    const [own] =
+      changed.find(([name]) => ![null, textOf(starter.get(name))].includes(textOf(join(folder, name)))) ?? []
+    if (own !== undefined)
+      throw new WorkspaceProblem(
+        join(folder, own),
+        `${displayPath(join(folder, own))} has work of yours, which the reference store would replace`,
+        `move ${displayPath(folder)} somewhere else, or choose another workspace with --workspace FOLDER`,
+      )
+    for (const [name, path] of changed) writeAtomically(join(folder, name), textOf(path)!)
+    const settings = join(folder, 'project.json')
+    if (!existsSync(settings)) writeAtomically(settings, `${JSON.stringify({ reference: true }, null, 2)}\n`)
+    return changed.length > 0
+  })
+}
