@@ -3,7 +3,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { plain, toned } from '../../src/core/base/view.ts'
 import { textWidth as widthOf } from '../../src/core/draw/wrap.ts'
-import type { CheckReport } from '../../src/exercises/format/exercise.ts'
+import type { CheckReport, CheckResult } from '../../src/exercises/format/exercise.ts'
 import { unfinishedSearch } from '../../src/exercises/format/unfinishedSearch.ts'
 import {
   exerciseStatusOf,
@@ -31,6 +31,7 @@ import { useScroll } from '../hooks/scroll.ts'
 import { useSeconds } from '../hooks/seconds.ts'
 import { useStore } from '../hooks/store.ts'
 import { checkParts, savedText, taskLines, verdictPage } from '../lines/exercise/exercisePage.ts'
+import { type FailureCursor, isStepped, stopsIn } from '../lines/exercise/failurePanes.ts'
 import { firstFailure } from '../lines/exercise/report.ts'
 import { itemAfter, mapItems, nameOf, unitOf, unitSummary } from '../lines/map/mapItems.ts'
 import { progressLine } from '../lines/progressLine.ts'
@@ -45,9 +46,11 @@ interface ExerciseProps {
   readonly problem: string | null
   /** Opens a trace in the debugger, with an optional initial `notice`. */
   readonly walk: (where: readonly string[], name: string, walk: Walk, notice: string | null) => void
+  /** Starts a live cluster that runs the answer. */
+  readonly watchLive: () => void
 }
 
-export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
+export function Exercise({ checks, course, problem, walk, watchLive }: ExerciseProps) {
   const { session, report, results } = useStore(checks)
   const { exercise } = session
   const progress = useProgress(course)
@@ -84,6 +87,11 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
     [course, progress, exercise],
   )
 
+  const isWatchable = exercise.noScenarios === null
+  const nextName = next && nameOf(next)
+  const { cursor, ...stepping } = useFailureCursor(isTask ? null : failed, say)
+  const paneWidth = width - 2
+
   const edition = useMemo(() => session.edition, [session])
   const passedEarlier = passedOnlyEarlier(progress.exercises[exercise.id], edition)
   const lines = useMemo(
@@ -97,11 +105,35 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
             lessons: course.lessons,
             hints,
             passedEarlier,
+            paneWidth,
+            cursor,
+            isWatchable,
+            nextName,
             unit: unit === undefined ? [] : unitSummary(unit),
           }),
-    [isTask, exercise, course, session, textWidth, height, report, hints, unit, passedEarlier],
+    [
+      isTask,
+      exercise,
+      course,
+      session,
+      textWidth,
+      height,
+      report,
+      hints,
+      unit,
+      passedEarlier,
+      paneWidth,
+      cursor,
+      isWatchable,
+      nextName,
+    ],
   )
   const [top, scroll] = useScroll(lines.length, height, isTask ? 'task' : checks.reportedRun)
+  /** Wraps an action on the panes, which are at the top of the page. */
+  const inPanes = (act: () => void) => (): void => {
+    if (width >= 72) scroll(-lines.length)
+    act()
+  }
 
   const edit = (): void => {
     if (session.editor === null && fallbackEditor() === null)
@@ -128,11 +160,19 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
   useKeys(
     'exercise',
     {
-      go: () => (hasPassed ? leaveForNext() : session.editor === null ? checks.start() : edit()),
+      go() {
+        if (hasPassed) return isWatchable ? watchLive() : leaveForNext()
+        return session.editor === null ? checks.start() : edit()
+      },
+      watch: watchLive,
+      left: inPanes(() => stepping.stepBy(-1)),
+      right: inPanes(() => stepping.stepBy(1)),
+      moreCode: inPanes(stepping.pageCode),
+      wrongStep: inPanes(stepping.reset),
       edit,
       check: checks.start,
       hint,
-      story: () => story.walkFailure(failed?.trace?.token),
+      story: () => story.walkFailure(failed?.trace ?? null),
       scenario: () => story.walkScenario(),
       next() {
         if (progress.exercises[exercise.id]?.passed) leaveForNext()
@@ -178,13 +218,14 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
     return isStopped
   })
 
-  const parts = checkParts(exercise, results ?? report?.checks ?? [])
+  const parts = checkParts(checks.total, results ?? report?.checks ?? [])
   const below = lines.length - top - height
-  const runningText = `checking: ${results?.length} of ${exercise.checks.length}, ${seconds} s · Ctrl-C stops`
+  const runningText = `checking: ${results?.length} of ${checks.total}, ${seconds} s · Ctrl-C stops`
+  const onward = nextName === undefined ? 'course map' : shortest(`next: ${nextName}`, 'next', width)
   const go = hasPassed
-    ? next === undefined
-      ? 'course map'
-      : shortest(`next: ${nameOf(next)}`, 'next', width)
+    ? isWatchable
+      ? 'watch it live'
+      : onward
     : session.editor === null
       ? 'check now'
       : 'open in editor'
@@ -207,7 +248,10 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
           ? KEYS.confirm
           : labelled('exercise', {
               go,
-              story: failed?.trace == null ? '' : 'debug the trace',
+              story: failed?.trace == null ? '' : 'debug',
+              right: cursor === undefined ? '' : 'step',
+              next: hasPassed && isWatchable ? 'next' : '',
+              watch: hasPassed || !isWatchable || report === null ? '' : 'watch it live',
               hint: failed === null || hints >= failed.hints.length ? '' : 'hint',
               task: report === null ? '' : isTask ? 'verdict' : 'task',
               check: go === 'check now' ? '' : report === null ? 'check' : 'check again',
@@ -236,6 +280,30 @@ export function Exercise({ checks, course, problem, walk }: ExerciseProps) {
 
 const HELP = ['exercise', 'world'] as const
 
+/** Tracks the step of the failure that the panes show. Every new failure opens on its wrong step. */
+function useFailureCursor(failed: CheckResult | null, say: (text: string) => void) {
+  const [moved, setMoved] = useState<{ readonly of: CheckResult; readonly to: FailureCursor } | null>(null)
+  const check = isStepped(failed) ? failed : null
+  const wrong = useMemo(() => check && { step: check.trace.wrongStep, codePage: 0 }, [check])
+  const cursor = moved !== null && moved.of === check ? moved.to : wrong
+  return {
+    cursor: cursor ?? undefined,
+    stepBy(by: 1 | -1): void {
+      if (check === null || cursor === null) return
+      const stops = stopsIn(check)
+      const step =
+        by > 0 ? stops.find((one) => one > cursor.step) : stops.findLast((one) => one < cursor.step)
+      if (step !== undefined) return setMoved({ of: check, to: { step, codePage: 0 } })
+      say(
+        `This is the ${by > 0 ? 'last' : 'first'} step here. v returns to the wrong one, and d opens the debugger.`,
+      )
+    },
+    pageCode: () =>
+      setMoved(check && cursor && { of: check, to: { ...cursor, codePage: cursor.codePage + 1 } }),
+    reset: () => setMoved(null),
+  }
+}
+
 /**
  * Replays traces against the answer and opens them in the debugger. A trace is not opened if the learner has
  * left the screen in the meantime.
@@ -263,17 +331,17 @@ function useStory(checks: AnswerChecks, walk: ExerciseProps['walk'], say: (text:
       : `When the checks finish, ${what} will open. Ctrl-C stops them now.`
 
   return {
-    async walkFailure(token: string | undefined) {
-      if (token === undefined) return say('There is no trace to debug, because no check has failed.')
+    async walkFailure(trace: CheckResult['trace']) {
+      if (trace === null) return say('There is no trace to debug, because no check has failed.')
+      const { token, wrongStep } = trace
       say(playing('the trace'))
       const replayed = await session.retell(token)
       if (!isFront()) return
       if (replayed.kind === 'problem') return say(`${replayed.problem.message}; ${replayed.problem.next}.`)
-      open(
-        'trace',
-        replayed.walked,
-        answerWalk(replayed.walked, token, (next) => session.retell(next)),
-      )
+      const { walked: story } = replayed
+      const isSame = story.stopped === null && story.changed === null
+      const steps = answerWalk(story, token, (next) => session.retell(next))
+      open('trace', story, isSame ? { ...steps, wrongStep } : steps)
     },
 
     /** Opens the least recently viewed scenario. Among those not yet viewed, failures come first. */

@@ -37,6 +37,11 @@ export class AnswerChecks extends Store {
     this.#unwatch = session.watch(() => this.start())
   }
 
+  /** The number of checks. It follows the reports, because the checks can change while the screen is open. */
+  get total(): number {
+    return Math.max((this.finishedReport ?? this.session.exercise).checks.length, this.results?.length ?? 0)
+  }
+
   /** Starts checking the answer. Any run that is still in progress is out of date, so it is stopped first. */
   readonly start = (): void => {
     if (this.#isClosed) return

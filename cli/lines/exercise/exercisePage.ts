@@ -2,10 +2,12 @@
 
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { renderMarkdown } from '../../../src/core/draw/markdown.ts'
-import { wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { cutLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { CheckReport, CheckResult, Exercise } from '../../../src/exercises/format/exercise.ts'
 import type { Lesson } from '../../../src/lessons/format/lesson.ts'
+import { selected } from '../panes.ts'
 import type { Part } from '../progressLine.ts'
+import type { FailureCursor } from './failurePanes.ts'
 import { verdictLines } from './report.ts'
 
 /** Renders the path of the learner's file, followed by the task. */
@@ -32,6 +34,13 @@ interface VerdictOptions {
   readonly unit: Line
   /** Whether the learner has passed only an earlier version of the checks. */
   readonly passedEarlier?: boolean
+  readonly paneWidth?: number
+  /** The step of the failure to show. Default: the wrong one. */
+  readonly cursor?: FailureCursor | undefined
+  /** Whether Enter starts a live cluster after a pass. */
+  readonly isWatchable?: boolean
+  /** The name of the item that follows this exercise. */
+  readonly nextName?: string | undefined
 }
 
 /**
@@ -55,8 +64,18 @@ export function verdictPage(report: CheckReport, options: VerdictOptions): Line[
     brief: true,
     keys: true,
     next: report.verdict === 'passed' ? [options.unit] : [],
+    offers: offers(options),
   })
   return [...notice, ...lines]
+}
+
+function offers({ isWatchable, nextName, width }: VerdictOptions): Line[] {
+  if (isWatchable !== true) return []
+  const next = nextName === undefined ? 'Back to the course map' : `Next: ${nextName}`
+  return [
+    selected(plain(' ▸ Watch your answer live, and crash a node yourself'), width),
+    cutLine([...toned('code', ' n '), ...plain(next)], width),
+  ]
 }
 
 /** Wraps partial results in a report while the remaining checks are still running. */
@@ -73,10 +92,10 @@ export function reportSoFar(exercise: Exercise, results: readonly CheckResult[])
   }
 }
 
-/** Returns the segments of the progress bar, one per check. */
-export function checkParts(exercise: Exercise, results: readonly CheckResult[]): Part[] {
-  return exercise.checks.map(({ name }) => {
-    const result = results.find((one) => one.name === name)
+/** Returns the `total` segments of the progress bar. Results arrive in the order of the checks. */
+export function checkParts(total: number, results: readonly CheckResult[]): Part[] {
+  return Array.from({ length: total }, (_, i) => {
+    const result = results[i]
     if (result === undefined || result.verdict === 'skipped') return 'open'
     return result.verdict === 'passed' ? 'done' : 'broken'
   })

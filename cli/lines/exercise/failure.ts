@@ -2,25 +2,29 @@
 
 import { count } from '../../../src/core/base/verdict.ts'
 import { type Line, plain, toned, type View } from '../../../src/core/base/view.ts'
-import { justify, lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { cutLine, justify, lineWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { CheckReport, CheckResult } from '../../../src/exercises/format/exercise.ts'
 import { lessonNumber } from '../../../src/lessons/format/currentCourse.ts'
 import { currentHeading } from '../../../src/lessons/format/headings.ts'
 import { learnCommand } from '../learnCommand.ts'
 import { REPORT_ROWS, storyPicture } from '../story/storyPicture.ts'
+import { failurePanes, isStepped, type SteppedCheck } from './failurePanes.ts'
 import { labelled, mark, NARROW, type ReportOptions, SIGNS } from './reportOptions.ts'
+import { wrongStepLines } from './wrongStepLines.ts'
 
 /** The maximum number of log lines shown under a check that has no trace. */
 const MAX_LOGGED = 12
 /** A width at which a command stays on one line. */
 const UNWRAPPED = 1000
+/** The range of the panes' height, including their borders. */
+const MIN_PANES = 10
+const MAX_PANES = 30
 
 export function failureLines(report: CheckReport, check: CheckResult, options: ReportOptions): Line[] {
-  const facts = [
-    ...labelled('Expected', sentence(check.expected, check), options),
-    ...labelled('Why', sentence(check.why, check), options),
-    ...labelled('At', check.place === null ? null : toned('code', check.place), options),
-  ]
+  if (options.height !== undefined && isStepped(check))
+    return steppedLines(report, check, options, options.height)
+  const { expected, why, place } = factsOf(check, options)
+  const facts = [...expected, ...why, ...place]
   // On a narrow screen, put the trace before the details so that it is visible first.
   const isNarrow = options.height !== undefined && options.width < NARROW
   const above = [
@@ -42,8 +46,64 @@ export function failureLines(report: CheckReport, check: CheckResult, options: R
     options.height === undefined
       ? { rows: REPORT_ROWS }
       : { rows: options.height - above.length - 1 - (isNarrow ? 0 : end.length) }
-  const picture = storyPicture(check.trace.picture, { ...options, ...rows, width: options.width - 2 })
-  return [...above, plain(''), ...picture.map((line) => [...plain('  '), ...line]), ...end]
+  const picture = storyPicture(check.trace.picture, {
+    ...options,
+    ...rows,
+    width: options.width - 2,
+    wrongStep: check.trace.wrongStep,
+  })
+  const drawn = picture.map((line) => [...plain('  '), ...line])
+  return [...above, plain(''), ...drawn, ...wrongStepLines(check, options), ...end]
+}
+
+/** Lays out the screen so that the sentence, the panes and the reason or the latest hint need no scrolling. */
+function steppedLines(
+  report: CheckReport,
+  check: SteppedCheck,
+  options: ReportOptions,
+  height: number,
+): Line[] {
+  const { width, paneWidth = width, cursor = { step: check.trace.wrongStep, codePage: 0 } } = options
+  const { expected, why, place } = factsOf(check, options)
+  const title = headline(check, options)
+  const says = happened(check, options)
+  const opened = hints(check, options)
+  const latest = opened.length - hints(check, { ...options, hints: options.hints - 1 }).length
+  const reserved = opened.length > 0 ? latest : Math.min(3, why.length)
+  const room = Math.max(1, height - title.length - MIN_PANES - reserved)
+  const isCut = says.length > room
+  const above = isCut
+    ? [...says.slice(0, room - 1), cutLine([...says[room - 1]!, ...plain(' …')], width)]
+    : says
+  const details = [
+    ...why,
+    ...expected,
+    ...place,
+    ...section(check, options),
+    ...others(report, check, options),
+  ]
+  const below = [...opened.slice(-latest), ...opened.slice(0, -latest), ...details]
+  const free = height - title.length - above.length
+  const panes = Math.min(
+    free,
+    MAX_PANES,
+    Math.max(MIN_PANES, free - reserved - Math.max(0, Math.min(free - 20, below.length - reserved))),
+  )
+  return [
+    ...title,
+    ...above,
+    ...failurePanes(check, cursor, paneWidth, Math.max(4, panes)),
+    ...below,
+    ...(isCut ? labelled('Happened', sentence(check.happened, check), options) : []),
+  ]
+}
+
+function factsOf(check: CheckResult, options: ReportOptions) {
+  return {
+    expected: labelled('Expected', sentence(check.expected, check), options),
+    why: labelled('Why', sentence(check.why, check), options),
+    place: labelled('At', check.place === null ? null : toned('code', check.place), options),
+  }
 }
 
 function headline(check: CheckResult, options: ReportOptions): Line[] {
@@ -66,7 +126,7 @@ function happened(check: CheckResult, options: ReportOptions): Line[] {
  */
 function sentence(words: string | null, { trace }: CheckResult): Line | null {
   if (words === null || words === '') return null
-  const first = /^[a-z]+(?= )/.exec(words)?.[0]
+  const first = /^(?:a|[a-z]{2,})(?= )/.exec(words)?.[0]
   const isName = first === undefined || lanesOf(trace?.picture ?? null).includes(first)
   const text = isName ? words : `${words[0]!.toUpperCase()}${words.slice(1)}`
   return plain(/[.?!]"?$/.test(text) ? text : `${text}.`)

@@ -2,11 +2,18 @@
 
 import { count } from '../../../src/core/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { justify } from '../../../src/core/draw/wrap.ts'
 import type { CheckReport } from '../../../src/exercises/format/exercise.ts'
 import { privatePartOf } from '../../../src/exercises/format/handoutRecord.ts'
 import { unfinishedSearch } from '../../../src/exercises/format/unfinishedSearch.ts'
 import type { Cost } from '../../../src/library/kit/checkFacts.ts'
+import { pane } from '../panes.ts'
 import { checkLines, labelled, mark, type ReportOptions } from './reportOptions.ts'
+import { survivedLines } from './survivedLines.ts'
+
+/** The range of widths at which the result has a border. */
+const MIN_BOXED = 56
+const MAX_BOX = 120
 
 /**
  * Renders the summary, then the individual checks. The wording deliberately avoids calling the answer
@@ -15,7 +22,7 @@ import { checkLines, labelled, mark, type ReportOptions } from './reportOptions.
 export function passedLines(report: CheckReport, options: ReportOptions): Line[] {
   const points = report.checks.reduce((sum, check) => sum + check.points, 0)
   const earned = report.checks.reduce((sum, check) => sum + check.earned, 0)
-  const score = points === 0 ? '' : ` ${earned} of ${count(points, 'point')}.`
+  const score = points === 0 ? '' : `${earned} of ${count(points, 'point')}`
   const unseen = options.exercise && privatePartOf(options.exercise)
   const unfinished = report.checks.flatMap((check) => {
     const covered = unfinishedSearch(check)
@@ -26,8 +33,11 @@ export function passedLines(report: CheckReport, options: ReportOptions): Line[]
         ]
   })
   const summary = unfinished.length === 0 ? `All ${report.checks.length} checks held.` : 'No check failed.'
+  const shown = listed('Shown', shownIn(report), options)
+  const notShown = listed('Not shown', options.exercise?.notShown ?? [], options)
   return [
-    [...toned('good', `${mark('✓', options)} `), ...toned('strong', summary + score)],
+    ...resultLines(report, summary, score, options),
+    ...(options.offers ?? []),
     plain(''),
     ...listed(
       'Grading',
@@ -37,8 +47,8 @@ export function passedLines(report: CheckReport, options: ReportOptions): Line[]
       options,
     ),
     ...listed('Undecided', unfinished, options),
-    ...listed('Shown', shownIn(report), options),
-    ...listed('Not shown', options.exercise?.notShown ?? [], options),
+    // The screen has just summarized what was shown, so the limits come first there.
+    ...(options.keys ? [...notShown, ...shown] : [...shown, ...notShown]),
     ...listed('Reference', costsOf(report), options),
     // On the interactive screen, show the next step early so that it is visible without scrolling. In command
     // output, it comes last.
@@ -47,6 +57,22 @@ export function passedLines(report: CheckReport, options: ReportOptions): Line[]
     toned('strong', 'Every check'),
     ...report.checks.flatMap((check) => checkLines(check, options)),
   ]
+}
+
+/** Renders the verdict and a run that the answer survived. The screen puts a border around them. */
+function resultLines(report: CheckReport, summary: string, score: string, options: ReportOptions): Line[] {
+  const { width, paneWidth = width, keys, aloud } = options
+  const tick = toned('good', `${mark('✓', options)} `)
+  const boxWidth = Math.min(paneWidth, MAX_BOX)
+  const isBoxed = keys && width >= MIN_BOXED
+  const run = survivedLines(report, isBoxed ? boxWidth - 6 : width - 2, aloud).map((line) => [
+    ...plain('  '),
+    ...line,
+  ])
+  if (!isBoxed || run.length === 0)
+    return [[...tick, ...toned('strong', score === '' ? summary : `${summary} ${score}.`)], ...run]
+  const lines = [justify([...tick, ...toned('strong', summary)], toned('good', score), boxWidth - 4), ...run]
+  return pane(lines, { title: '', width: boxWidth, height: lines.length + 2, tone: 'good' })
 }
 
 /** Renders a list under one label, indenting continuation lines to keep the items distinct. */

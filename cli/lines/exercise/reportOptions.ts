@@ -27,6 +27,14 @@ export interface ReportOptions {
   readonly passedEarlier?: boolean
   /** The screen height. If set, the start of a long diagram is trimmed to keep the violation visible. */
   readonly height?: number
+  /** The width of the screen's panes, which may exceed that of its text. */
+  readonly paneWidth?: number
+  /** The step of the failure that the screen shows, and how many times its code has been paged. */
+  readonly cursor?: { readonly step: number; readonly codePage: number } | undefined
+  /** Whether to leave out the learner's code and state, because other people will read the report. */
+  readonly hidesCode?: boolean
+  /** What the learner can do after a pass, shown directly below the result. */
+  readonly offers?: readonly Line[]
   /** The suggested next steps, worded by the caller. */
   readonly next: readonly Line[]
 }

@@ -17,6 +17,7 @@ export const SHARED: Omit<ReportOptions, 'next'> = {
   hints: 0,
   brief: true,
   keys: false,
+  hidesCode: true,
   exercise: null,
 }
 

@@ -1,7 +1,7 @@
 /** Renders the debugger's code pane, which shows one of the functions that a step ran. */
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { cutLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
-import type { SourceFunction } from '../../../src/lessons/code/outline.ts'
+import type { ListedFunction } from '../../../src/lessons/code/stepCode.ts'
 import { markedListing, markedSummary, type StepCode } from '../../../src/lessons/code/stepCode.ts'
 
 export interface CodePane {
@@ -51,6 +51,6 @@ export function codePane(
   }
 }
 
-function shortName({ name }: SourceFunction): string {
+function shortName({ name }: ListedFunction): string {
   return /\b(?:on|timers)\.[^.]+$/.exec(name)?.[0] ?? name.split('.').at(-1)!
 }

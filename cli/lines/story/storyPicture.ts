@@ -1,7 +1,8 @@
-/** Renders the diagram of a trace, collapsing its first steps into one line if it is too tall. */
+/** Renders the diagram of a trace, collapsing the steps far from the violation if it is too tall. */
 
 import {
   type Line,
+  lineText,
   plain,
   type TimelineRow,
   type TimelineView,
@@ -23,6 +24,8 @@ interface DiagramOptions {
    * because the violation is at the end.
    */
   readonly rows?: number
+  /** The step to mark and keep in view, counted from 1. */
+  readonly wrongStep?: number | undefined
 }
 
 /** The height of a diagram in a printed report, which then fits on two screens. `debug` shows all steps. */
@@ -35,8 +38,33 @@ const MIN_LANE_WIDTH = 9
 /** The minimum height, below which a diagram would show too few steps to be useful. */
 const MIN_ROWS = 8
 
-export function storyPicture(whole: View, { width, ascii, aloud, rows }: DiagramOptions): Line[] {
-  const view = whole.kind === 'timeline' ? withoutRepeats(whole) : whole
+/** The number of rows that may follow the wrong step in a diagram that is too tall. */
+const MAX_LATER_ROWS = 4
+
+export function storyPicture(whole: View, options: DiagramOptions): Line[] {
+  const { wrongStep, aloud, ascii, rows = Number.POSITIVE_INFINITY } = options
+  if (whole.kind !== 'timeline') return diagram(whole, options)
+  const view = withoutRepeats(whole, (wrongStep ?? 0) - 1)
+  const first = view.rows.findIndex(({ step }) => step + 1 === wrongStep)
+  if (first < 0 || aloud) return diagram(view, options)
+  const end = view.rows.findLastIndex(({ step }) => step + 1 === wrongStep) + 1
+  const isCut = view.rows.length >= rows && view.rows.length > end + MAX_LATER_ROWS + 1
+  const kept = isCut ? view.rows.slice(0, end + MAX_LATER_ROWS) : view.rows
+  const lines = diagram(
+    { ...view, rows: kept },
+    { ...options, width: options.width - 2, rows: rows - Number(isCut) },
+  )
+  // A step that is taller than the diagram is marked at the first of its rows that remain.
+  const marked = Math.max(1, lines.length - (kept.length - first))
+  const later = isCut ? [foldedLine({ ...view, rows: view.rows.slice(kept.length) }, view.rows.length)] : []
+  return [...lines, ...later].map((line, i) =>
+    i === marked
+      ? toned('bad', `${ascii ? '>' : '▶'} ${lineText(line)}`)
+      : cutLine([...plain('  '), ...line], options.width),
+  )
+}
+
+function diagram(view: View, { width, ascii, aloud, rows }: DiagramOptions): Line[] {
   if (rows === undefined || aloud || view.kind !== 'timeline')
     return renderView(view, { width, ascii, sentences: aloud })
   const painted = paintTimeline(view, width, ascii)
@@ -57,12 +85,12 @@ export function storyPicture(whole: View, { width, ascii, aloud, rows }: Diagram
   ]
 }
 
-/** Merges three or more consecutive repeats of the same timer or message into one row. */
-function withoutRepeats(view: TimelineView): TimelineView {
+/** Merges three or more consecutive repeats of the same timer or message into one row, except at the step `kept`. */
+function withoutRepeats(view: TimelineView, kept: number): TimelineView {
   const rows: TimelineRow[] = []
   for (let from = 0, to = 1; from < view.rows.length; from = to, to++) {
     const first = view.rows[from]!
-    while (isRepeat(first, view.rows[to])) to++
+    while (first.step !== kept && view.rows[to]?.step !== kept && isRepeat(first, view.rows[to])) to++
     const times = to - from
     const what =
       first.what.kind === 'note' ? first.what : { ...first.what, text: `${first.what.text} x${times}` }

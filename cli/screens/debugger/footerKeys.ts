@@ -40,7 +40,11 @@ export function debuggerKeys(walk: Walk, at: number, part: Part, isPlaying: bool
   }
   const keys =
     walk.run === undefined
-      ? labelled('world', { play: '', code: '', cluster: '' })
+      ? labelled('world', {
+          play: '',
+          code: walk.codeAt === undefined ? '' : part === 'code' ? 'state' : 'code',
+          cluster: '',
+        })
       : labelled('world', part === 'code' ? { play, code: 'state', edit: 'edit', cluster: '' } : { play })
   const isAtEnd = at === walk.steps.length && at > 0 && !isPlaying
   return isAtEnd ? keys.with(0, { ...keys[0]!, shown: '←', label: 'step back' }) : keys

@@ -3,7 +3,7 @@ import { useMemo, useRef, useState } from 'react'
 import { type Line, plain, type TimelineRow } from '../../../src/core/base/view.ts'
 import { clusterView } from '../../../src/core/draw/board.ts'
 import { renderView } from '../../../src/core/draw/text.ts'
-import type { SourceFunction } from '../../../src/lessons/code/outline.ts'
+import type { ListedFunction } from '../../../src/lessons/code/stepCode.ts'
 import type { Walk } from '../../course/walk.ts'
 import { codePane } from '../../lines/story/codePane.ts'
 import { brokenLines } from '../../lines/story/stateColumns.ts'
@@ -12,7 +12,7 @@ import { filled, POINTER, type StoryPage, type StoryPageProps, stepRule, stepTex
 
 interface GlassPage extends StoryPage {
   /** The function in the code pane, or null. */
-  readonly code: SourceFunction | null
+  readonly code: ListedFunction | null
 }
 
 /** The height from which the code view has room for the cluster picture too. */

@@ -142,7 +142,8 @@ export function filled(lines: readonly Line[], height: number): Line[] {
 }
 
 export function stepText(walk: Walk, at: number): string {
-  return at === 0 ? 'before the first step' : `after step ${at}: ${walk.saysAt(at)}`
+  if (at === 0) return 'before the first step'
+  return `${at === walk.wrongStep ? `✗ step ${at} went wrong` : `after step ${at}`}: ${walk.saysAt(at)}`
 }
 
 /** Renders a rule with a prominent label, truncated to fit. */

@@ -1,7 +1,10 @@
 /** Defines the types for an exercise and for the report produced by checking an answer. */
 
 import type { View } from '../../core/base/view.ts'
-import type { Cost, Coverage, ScenarioResult } from '../../library/kit/checkFacts.ts'
+import type { AnswerSource } from '../../host/sandbox/answerSource.ts'
+import type { Cost, Coverage, Effort, ScenarioResult } from '../../library/kit/checkFacts.ts'
+import type { Scene } from '../../library/kit/scene.ts'
+import type { SurvivedRun } from '../../library/kit/survivedRun.ts'
 
 export interface Exercise {
   /** The name used in commands, such as `two-phase-commit`. */
@@ -63,7 +66,19 @@ export interface CheckResult extends CheckInfo {
   /** A one-sentence explanation of why that behavior is wrong, or null if the check passed. */
   readonly why: string | null
   /** The shortest counterexample found, with its length, replay token and diagram. */
-  readonly trace: { readonly steps: number; readonly token: string; readonly picture: View } | null
+  readonly trace: {
+    readonly steps: number
+    readonly token: string
+    readonly picture: View
+    /** The step that went wrong, counted from 1. Missing if the trace has no steps. */
+    readonly wrongStep?: number | undefined
+  } | null
+  /** The state changes and executed code of the trace's steps. Only the first failure has them, except in grading. */
+  readonly scene?: Scene & { readonly source: AnswerSource }
+  /** The most eventful run of a passed check. Left out in grading. */
+  readonly survived?: SurvivedRun
+  /** How much a passed check tried. Left out in grading. */
+  readonly effort?: Effort
   /** The extent of the search or simulation, such as `all 41,302 worlds up to depth 14`. */
   readonly bound: string | null
   /** The answer's cost, if the check passed and has a `reference`. */

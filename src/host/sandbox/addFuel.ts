@@ -10,8 +10,20 @@ export interface FueledCode {
    * code reports an index into this list.
    */
   readonly sites: readonly number[]
+  /** The functions and statements that report to `Engine.watch`. Empty unless probes were requested. */
+  readonly probes: readonly Probe[]
   /** Returns the sorted mapping from positions in the instrumented code to positions in the original. */
   segments(): readonly Segment[]
+}
+
+/** A function or a statement, as offsets in the original code. */
+export interface Probe {
+  readonly start: number
+  readonly end: number
+  /** The name of a function, which is empty for a callback. Null for a statement. */
+  readonly name: string | null
+  /** The index of the enclosing function's probe, or -1 at the top level. */
+  readonly owner: number
 }
 
 /**
@@ -49,12 +61,14 @@ export interface Tree extends Node {
  * deep)`, which throws. Every later iteration or call throws too.
  *
  * `names` lists the only globals that the code may use, and `edit` can make further changes to the text.
+ * With `hasProbes`, each call and statement also reports itself, but only while the engine has a watcher.
  * Throws `CodeProblem` for a forbidden construct.
  */
 export function addFuel(
   code: string,
   names: readonly string[],
   edit: (tree: Tree, text: MagicString) => void = () => {},
+  hasProbes = false,
 ): FueledCode {
   const tree: Tree = { ...parse(code, { ecmaVersion: 2024, sourceType: 'module' }) }
   const text = new MagicString(code)
@@ -66,12 +80,26 @@ export function addFuel(
   const own = freshNames(used)
   const sites: number[] = []
   const site = (node: Node) => sites.push(node.start) - 1
+  const probes: Probe[] = []
+  const probe = ({ start, end }: Node, name: string | null): string => {
+    if (!hasProbes) return ''
+    let owner = probes.length - 1
+    while (owner >= 0 && (probes[owner]!.name === null || probes[owner]!.end < end))
+      owner = probes[owner]!.owner
+    return `${own.watcher}&&${own.watcher}(${probes.push({ start, end, name, owner }) - 1},${own.depth});`
+  }
   visit(tree, null, (node, parent) => {
+    if (hasProbes && parent !== null && isStatement(node, parent)) {
+      const isListed = parent.type === 'BlockStatement' || parent.type === 'SwitchCase'
+      text.appendRight(node.start, `${isListed ? '' : '{'}${probe(node, null)}`)
+      if (!isListed) text.prependLeft(node.end, '}')
+    }
     if (isLoop(node)) meterLoop(text, node, `if(--${own.fuel}<0)${own.stop}(${site(node)});`)
     else if (isFunction(node)) {
       const at = site(withMethodName(node, parent))
       const enter = `if(--${own.fuel}<0||++${own.depth}>${own.maxDepth})${own.stop}(${at});try{`
-      meterCall(text, node, enter, `}finally{${own.depth}--}`)
+      const report = probe(withMethodName(node, parent), functionName(node, parent))
+      meterCall(text, node, enter + report, `}finally{${own.depth}--}`)
     } else if (isTypeOfName(node)) {
       text.appendRight(node.start, '(()=>{try{return ')
       text.prependLeft(node.end, '}catch{return"undefined"}})()')
@@ -80,14 +108,14 @@ export function addFuel(
       escapeName(text, node)
   })
   edit(tree, text)
-  const { fuel, depth, maxDepth, stop } = own
+  const { fuel, depth, maxDepth, stop, watcher } = own
   text.prepend(
-    `(({${[`stop:${stop}With`, ...names].join(',')}})=>{let ${fuel}=0,${depth}=0,${maxDepth}=0;` +
+    `(({${[`stop:${stop}With`, ...names].join(',')}})=>{let ${fuel}=0,${depth}=0,${maxDepth}=0,${watcher}=null;` +
       `const ${stop}=(site)=>{const deep=${fuel}>=0;${fuel}=-1;${stop}With(site,deep)};` +
-      `return{fill(f,d){${fuel}=f;${depth}=0;${maxDepth}=d},run(){\n`,
+      `return{fill(f,d){${fuel}=f;${depth}=0;${maxDepth}=d},watch(w){${watcher}=w},run(){\n`,
   )
   text.append('\n}}})')
-  return { code: text.toString(), sites, segments: () => segmentsOf(text) }
+  return { code: text.toString(), sites, probes, segments: () => segmentsOf(text) }
 }
 
 function rejectForbidden(node: Tree, parent: Tree | null): void {
@@ -162,6 +190,20 @@ function withMethodName(node: Tree, parent: Tree | null): Tree {
   return parent !== null && /^(?:Property|MethodDefinition)$/.test(parent.type) ? parent : node
 }
 
+/** Returns the name that a function is declared with or assigned to, or an empty string. */
+function functionName(node: Tree, parent: Tree | null): string {
+  const isValue = parent !== null && (parent['value'] === node || parent['init'] === node)
+  const id = (isValue ? (parent['key'] ?? parent['id']) : node['id']) as Tree | null
+  return String(id?.['name'] ?? id?.['value'] ?? '')
+}
+
+/** A loop's own declaration can't be preceded by a probe, and a label must stay attached to its loop. */
+function isStatement(node: Tree, parent: Tree): boolean {
+  if (!/Statement$|^VariableDeclaration$/.test(node.type) || /^(?:Block|Empty)/.test(node.type)) return false
+  if (node === parent['init'] || node === parent['left']) return false
+  return !/^(?:Program|LabeledStatement|StaticBlock)$/.test(parent.type)
+}
+
 function isLoop(node: Tree): boolean {
   return /^(?:While|DoWhile|For|ForIn|ForOf)Statement$/.test(node.type)
 }
@@ -206,7 +248,13 @@ function freshNames(used: ReadonlySet<string>) {
     for (let n = 1; used.has(found) || used.has(`${found}With`); n++) found = `$${name}${n}`
     return found
   }
-  return { fuel: fresh('fuel'), depth: fresh('depth'), maxDepth: fresh('most'), stop: fresh('stop') }
+  return {
+    fuel: fresh('fuel'),
+    depth: fresh('depth'),
+    maxDepth: fresh('most'),
+    stop: fresh('stop'),
+    watcher: fresh('watcher'),
+  }
 }
 
 function segmentsOf(text: MagicString): Segment[] {

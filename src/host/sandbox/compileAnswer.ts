@@ -4,6 +4,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path'
 import type { BuildOptions, Message } from 'esbuild'
 import { lookalikeInError, lookalikeRemedy, lookalikeText } from '../../core/base/lookalike.ts'
 import { addFuel, CANNOT_WAIT, CodeProblem, type FueledCode, type Segment } from './addFuel.ts'
+import { type AnswerSource, locateProbes } from './answerSource.ts'
 import { esbuild } from './esbuild.ts'
 import { findDeclarations } from './findDeclarations.ts'
 import { NAMES } from './globals.ts'
@@ -36,6 +37,8 @@ export interface CompiledAnswer {
   placeOfSite(site: number): Place | null
   /** Returns the location at which the answer declares or exports `name`. */
   placeOfName(name: string): Place | null
+  /** Returns the text that was compiled, and the location of each probe. See `compileWithProbes`. */
+  source(): AnswerSource
 }
 
 export type CompileResult =
@@ -46,14 +49,23 @@ export type CompileResult =
  * Compiles a file and the files it imports from its own folder. The only other allowed import is
  * `splitbrain`.
  */
-export async function compileAnswer(file: string, changed: ChangedFiles = {}): Promise<CompileResult> {
+export function compileAnswer(file: string, changed: ChangedFiles = {}): Promise<CompileResult> {
+  return compile(file, changed, false)
+}
+
+/** Like `compileAnswer`, but the code can also report the lines that it runs. See `Realm.record`. */
+export function compileWithProbes(file: string): Promise<CompileResult> {
+  return compile(file, {}, true)
+}
+
+async function compile(file: string, changed: ChangedFiles, hasProbes: boolean): Promise<CompileResult> {
   const entry = resolve(file)
   const folder = dirname(entry)
   const unreadable = findFileProblem(entry)
   if (unreadable !== null) return failure(unreadable)
   try {
-    const { code, map } = await bundle(entry, folder, changed)
-    return withFuel(code, placesOf(map, folder))
+    const { code, map } = await bundle(entry, folder, changed, hasProbes)
+    return withFuel(code, placesOf(map, folder), () => filesIn(map, folder), hasProbes)
   } catch (error) {
     const first = firstError(error)
     if (first === null) throw error
@@ -72,6 +84,7 @@ async function bundle(
   entry: string,
   folder: string,
   changed: ChangedFiles,
+  sourcesContent: boolean,
 ): Promise<{ code: string; map: string }> {
   const options = {
     absWorkingDir: folder,
@@ -84,7 +97,7 @@ async function bundle(
     platform: 'neutral',
     target: 'es2023',
     sourcemap: 'external',
-    sourcesContent: false,
+    sourcesContent,
     legalComments: 'none',
     logLevel: 'silent',
     tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
@@ -108,7 +121,12 @@ type PlaceOf = CompiledAnswer['placeOf']
  * Adds fuel metering to esbuild's output. `placeOf` maps positions in that output to the learner's source
  * files.
  */
-function withFuel(code: string, placeOf: PlaceOf): CompileResult {
+function withFuel(
+  code: string,
+  placeOf: PlaceOf,
+  files: () => AnswerSource['files'],
+  hasProbes: boolean,
+): CompileResult {
   const at = (offset: number) => {
     const { line, column } = placeOfOffset(code, offset)
     return placeOf(line, column)
@@ -116,9 +134,14 @@ function withFuel(code: string, placeOf: PlaceOf): CompileResult {
   let result: FueledCode
   let declared: ReadonlyMap<string, number> = new Map()
   try {
-    result = addFuel(code, NAMES, (tree) => {
-      declared = findDeclarations(tree)
-    })
+    result = addFuel(
+      code,
+      NAMES,
+      (tree) => {
+        declared = findDeclarations(tree)
+      },
+      hasProbes,
+    )
   } catch (error) {
     if (error instanceof CodeProblem)
       return failure({ message: error.message, place: at(error.at), next: error.next })
@@ -147,6 +170,7 @@ function withFuel(code: string, placeOf: PlaceOf): CompileResult {
         const offset = declared.get(name)
         return offset === undefined ? null : at(offset)
       },
+      source: () => ({ files: files(), probes: locateProbes(code, result.probes, placeOf) }),
     },
   }
 }
@@ -211,6 +235,12 @@ function problemOf({ text, location, notes }: Message): CompileProblem {
 function advice({ text, location }: Message['notes'][number]): string {
   if (location === null) return text
   return `${text.replace(/:$/, '')}: ${placeText({ ...location, column: location.column + 1 })}`
+}
+
+function filesIn(map: string, folder: string): AnswerSource['files'] {
+  const { sources, sourcesContent = [] } = JSON.parse(map) as { sources: string[]; sourcesContent?: string[] }
+  const nameOf = (source: string): string => relative(folder, resolve(folder, decodeURIComponent(source)))
+  return Object.fromEntries(sourcesContent.map((text, i) => [nameOf(sources[i]!), text]))
 }
 
 function placesOf(map: string, folder: string): PlaceOf {

@@ -2,6 +2,7 @@
 import { ValueProblem } from '../../core/base/canonical.ts'
 import { grouped } from '../../core/base/verdict.ts'
 import type { AnswerLog } from './answerLog.ts'
+import type { Execution } from './answerSource.ts'
 import { MAX_PARTS, ValueTooLarge } from './copyData.ts'
 import { EVAL_ADVICE, LANGUAGE, RANDOM_ADVICE, UNAVAILABLE } from './globals.ts'
 import { translateError } from './guestError.ts'
@@ -13,6 +14,8 @@ import { labelText, NO_FILE, runTimed } from './watchdog.ts'
 export interface Engine {
   /** Resets the fuel and the call depth limit before the host calls into guest code. */
   fill(fuel: number, depth: number): void
+  /** Sets the function that the code's probes call. Guest code has no access to it. */
+  watch(watcher: ((probe: number, depth: number) => void) | null): void
   run(): unknown
 }
 
@@ -134,6 +137,23 @@ export class Realm {
       },
       this.file,
     )
+  }
+
+  /** Calls `run`, and returns the probes that guest code passed meanwhile. Nothing is recorded otherwise. */
+  record(run: () => void): Execution {
+    const callerOf = new Map<number, number>()
+    const latestAtDepth: number[] = []
+    const watcher = (probe: number, depth: number): void => {
+      latestAtDepth[depth] = probe
+      if (!callerOf.has(probe)) callerOf.set(probe, latestAtDepth[depth - 1] ?? -1)
+    }
+    for (const engine of this.engines) engine.watch(watcher)
+    try {
+      run()
+    } finally {
+      for (const engine of this.engines) engine.watch(null)
+    }
+    return { probes: [...callerOf.keys()], callers: [...callerOf.values()] }
   }
 
   /**

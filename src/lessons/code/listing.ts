@@ -23,12 +23,12 @@ export function highlighted(text: readonly string[]): { readonly index: number; 
   return lines
 }
 
-/** Wraps a line of code after `gutter`, keeping its indentation. */
-export function wrapCode(line: Line, width: number, gutter: Line = []): Line[] {
+/** Wraps a line of code after `gutter`, keeping its indentation. `hang` indents the continued lines further. */
+export function wrapCode(line: Line, width: number, gutter: Line = [], hang = '    '): Line[] {
   if (lineWidth(gutter) + lineWidth(line) <= width) return [[...gutter, ...line]]
   const text = lineText(line)
   const indent = ' '.repeat(Math.max(0, text.search(/\S/)))
-  const hanging = text.trimStart().startsWith('//') ? toned('dim', '// ') : plain('    ')
+  const hanging = text.trimStart().startsWith('//') ? toned('dim', '// ') : plain(hang)
   return wrapSpans(line, width, {
     first: [...gutter, ...plain(indent)],
     rest: [...plain(' '.repeat(lineWidth(gutter)) + indent), ...hanging],
@@ -36,6 +36,6 @@ export function wrapCode(line: Line, width: number, gutter: Line = []): Line[] {
 }
 
 /** Returns a heading such as `coordinator.on.vote  commit/twoPhaseCommit.ts`. */
-export function headingOf(name: string, { file }: SourceFunction): Line {
+export function headingOf(name: string, { file }: Pick<SourceFunction, 'file'>): Line {
   return [...toned('strong', name), ...plain('  '), ...toned('dim', file)]
 }

@@ -139,7 +139,8 @@ function isSite(node: Syntax, parent: Syntax): boolean {
   return node !== parent['init'] && node !== parent['left'] && parent.type !== 'LabeledStatement'
 }
 
-function dedented(rows: readonly string[]): string[] {
+/** Removes the common indentation. */
+export function dedented(rows: readonly string[]): string[] {
   const indent = Math.min(...rows.filter((row) => row.trim() !== '').map((row) => row.search(/\S/)))
   return rows.map((row) => row.slice(indent))
 }
@@ -167,7 +168,7 @@ export interface SummaryStep {
   readonly line: number
 }
 
-export function summaryOf({ text, first }: SourceFunction): readonly SummaryStep[] {
+export function summaryOf({ text, first }: Pick<SourceFunction, 'text' | 'first'>): readonly SummaryStep[] {
   return text.flatMap((row, i) => {
     if (!/^\s*\/\/ \d+\. /.test(row)) return []
     let end = i + 1

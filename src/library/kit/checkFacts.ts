@@ -7,6 +7,12 @@ export interface Cost {
   readonly syncs: number
 }
 
+/** The number of random runs that a check played, and of states that its searches visited. */
+export interface Effort {
+  readonly runs: number
+  readonly states: number
+}
+
 /** The parts of a task that a check covers. Rules are sentences of `task.md`. */
 export interface Coverage {
   readonly quoted: readonly string[]

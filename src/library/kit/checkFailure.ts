@@ -26,6 +26,11 @@ export interface CheckFailure {
   readonly property?: string
   /** The trace that led to the failure. */
   readonly story?: { readonly model: Model; readonly trace: readonly Choice[] }
+  /**
+   * The step that went wrong, counted from 1. By default it is inferred, because a script can notice a
+   * mistake many steps later. See `wrongStep`.
+   */
+  readonly step?: number
   /** The error that the answer threw, if it caused the failure. */
   readonly threw?: HandlerError
   /** Identifiers related to the error. The report points to the first of them that the answer declares. */

@@ -13,6 +13,7 @@ import { type CheckRun, currentRun } from './checkRun.ts'
 import { failForBusyTimer, failForMessageLoop, followAll } from './endlessMessages.ts'
 import type { DriverResult } from './matchers.ts'
 import { byHand, matches, type Pattern, patternText, ScriptedRun } from './scriptedRun.ts'
+import { type RandomFailure, shrinkRandomRun } from './shrinkRandomRun.ts'
 
 /** The maximum number of states that the second search of a deep check may visit. */
 const MAX_DEEP_STATES = 1_000_000
@@ -114,7 +115,7 @@ const EXTRA_RUNS = 12
 
 /**
  * Runs a series of seeded simulations. If any of them violate a property, reports the shortest counterexample
- * found.
+ * found, which is shrunk if it comes from an answer to an exercise.
  */
 export function simulateRuns(
   modelOf: (n: number) => Model,
@@ -124,31 +125,39 @@ export function simulateRuns(
   const checkRun = currentRun()
   const { deep, seed } = checkRun.request
   if (checkRun.isReplay) for (let n = 0; n < runs; n++) checkRun.matchStoryModel(modelOf(n))
-  const worst = new Map<string, { model: Model; verdict: Verdict<Choice> }>()
+  const worst = new Map<string, RandomFailure>()
   let wasEmitted = false
   let planned = deep ? runs * DEEP_RUNS : runs
   let made = 0
   for (let n = 0; n < planned; n++) {
     made++
     const start = from?.(n)
-    const simulation = simulate(start?.model ?? modelOf(n), {
+    const options: SimulateOptions = {
       ...(strategy && { strategy }),
       ...run(n),
       ...(start && { from: start.world }),
       seed: seed * 100_003 + n,
-    })
+    }
+    const simulation = simulate(start?.model ?? modelOf(n), options)
     onRun?.(simulation)
     const { model, verdicts, moments, trace, stopped } = simulation
     if (stopped !== null) {
       failForBusyTimer({ model, trace: [...(start?.trace ?? []), ...trace] }, trace)
       failForMessageLoop({ model, trace: [...(start?.trace ?? []), ...trace.slice(0, floodedAt(moments))] })
     }
+    if (checkRun.isAssigned)
+      checkRun.noteRandomRun({
+        model,
+        trace: start === undefined ? trace : [...start.trace, ...trace],
+        moments: start === undefined ? moments : [...start.moments, ...moments],
+      })
     if (sometimes)
       wasEmitted ||= moments.some(({ outputs }) => outputs.some((one) => matches(sometimes, one)))
     for (const found of verdicts) {
       const verdict = start === undefined ? found : withStart(start, found)
       const before = worst.get(verdict.property)?.verdict
-      if (before === undefined || isWorse(verdict, before)) worst.set(verdict.property, { model, verdict })
+      if (before === undefined || isWorse(verdict, before))
+        worst.set(verdict.property, { model, verdict, options, scripted: start?.trace.length ?? 0 })
       if (verdict.kind === 'broken') planned = Math.min(planned, n + 1 + EXTRA_RUNS)
     }
   }
@@ -159,7 +168,10 @@ export function simulateRuns(
   if (sometimes && !wasEmitted && broken.length === 0) failWithoutOutput(checkRun, made, sometimes)
   const first = broken.sort((a, b) => stepsOf(a.verdict) - stepsOf(b.verdict))[0] ?? all[0]
   if (first === undefined) throw new RangeError('simulateRuns needs at least one run and one property')
-  const story = shortest(first, broken.length > 0 ? shorter?.() : undefined)
+  // An answer that has run out of fuel can't run again.
+  const mayShrink = checkRun.isAssigned && checkRun.fuelStop === null
+  const found = mayShrink ? { ...first, verdict: shrinkRandomRun(first) } : first
+  const story = shortest(found, broken.length > 0 ? shorter?.() : undefined)
   const verdicts = broken.length > 0 ? [story.verdict] : all.map(({ verdict }) => verdict)
   return { model: story.model, verdicts: verdicts.map((verdict) => ({ ...verdict, bound })) }
 }

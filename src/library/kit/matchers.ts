@@ -3,10 +3,12 @@ import { boundText, type Verdict } from '../../core/base/verdict.ts'
 import { replay } from '../../core/run/replay.ts'
 import { begin } from '../../core/world/apply.ts'
 import type { Choice } from '../../core/world/choice.ts'
+import type { StepRecord } from '../../core/world/draft.ts'
 import type { Model } from '../../core/world/model.ts'
 import { type CheckFailure, handlerFailure } from './checkFailure.ts'
 import { currentRun } from './checkRun.ts'
 import { matches, type Pattern, patternText, type ScriptedRun } from './scriptedRun.ts'
+import { lastChance } from './wrongStep.ts'
 
 /** The verdicts that a search or simulation produced for a model. */
 export interface DriverResult {
@@ -26,6 +28,9 @@ export const matchers = {
   /** Passes if every verdict is `held`. A search that gave up fails the assertion; but see `isForgiven`. */
   toHold({ model, verdicts, failure }: DriverResult): MatcherResult {
     for (const { bound } of verdicts) currentRun().noteBound(boundText(bound))
+    const most = (field: 'runs' | 'worlds'): number =>
+      Math.max(0, ...verdicts.map(({ bound }) => bound[field] ?? 0))
+    currentRun().noteEffort({ runs: most('runs'), states: most('worlds') })
     const broken = verdicts.find((v) => v.kind === 'broken')
     if (broken?.kind === 'broken') return failed(failure ?? brokenFailure(model, broken))
     const gaveUp = verdicts.find((v) => v.kind === 'gaveUp' && !isForgiven(v.budget))
@@ -40,14 +45,10 @@ export const matchers = {
 
   /** Passes if a matching message has been sent at any point in the run. */
   toSend(run: ScriptedRun, pattern: Pattern): MatcherResult {
-    return resultOf(
-      run,
-      run.sent.some((message) => matches(pattern, message)),
-      {
-        missing: `no ${patternText(pattern)} was sent; ${run.sentWords()}`,
-        unwanted: `${patternText(pattern)} was sent`,
-      },
-    )
+    return resultOf(run, ({ sent }) => sent.some((message) => matches(pattern, message)), pattern.from, {
+      missing: `no ${patternText(pattern)} was sent; ${run.sentWords()}`,
+      unwanted: `${patternText(pattern)} was sent`,
+    })
   },
 
   /** Passes if a matching output has been emitted at any point in the run. */
@@ -55,14 +56,10 @@ export const matchers = {
     const { node } = pattern
     const output = patternText(pattern)
     const missing = node === undefined ? `nobody announced ${output}` : `${node} did not announce ${output}`
-    return resultOf(
-      run,
-      run.outputs.some((one) => matches(pattern, one)),
-      {
-        missing: `${missing}; ${run.outputWords(node)}`,
-        unwanted: `${node ?? 'a node'} announced ${output}`,
-      },
-    )
+    return resultOf(run, ({ outputs }) => outputs.some((one) => matches(pattern, one)), node, {
+      missing: `${missing}; ${run.outputWords(node)}`,
+      unwanted: `${node ?? 'a node'} announced ${output}`,
+    })
   },
 }
 
@@ -86,18 +83,28 @@ export function assertHolds(result: DriverResult): void {
 
 /**
  * Builds a matcher result that records the failure lazily, because Vitest calls `message` only when the
- * assertion fails. With `.not`, the assertion fails when `pass` is true.
+ * assertion fails. With `.not`, the assertion fails when a step matches, and that step is the wrong one.
+ * Otherwise the wrong step is the last chance that `node` had.
  */
 function resultOf(
   run: ScriptedRun,
-  pass: boolean,
+  isMatch: (step: StepRecord) => boolean,
+  node: string | undefined,
   words: { readonly missing: string; readonly unwanted: string },
 ): MatcherResult {
   const story = { model: run.model, trace: run.trace }
+  const found = run.moments.findIndex(isMatch)
+  const pass = found >= 0
   return {
     pass,
     message() {
-      return messageOf({ verdict: 'failed', happened: pass ? words.unwanted : words.missing, story })
+      // The records begin with each node's first boot, which is not a step of the trace.
+      const boots = run.moments.length - run.trace.length
+      const step = pass
+        ? found + 1 - boots
+        : lastChance(run.moments.slice(boots), node === undefined ? run.model.cluster.names : [node])
+      const happened = pass ? words.unwanted : words.missing
+      return messageOf({ verdict: 'failed', happened, story, ...(step > 0 && { step }) })
     },
   }
 }

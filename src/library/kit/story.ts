@@ -9,18 +9,21 @@ import { LOOK_AHEAD, type StepDetails, sightOf, withoutPasses } from '../../core
 import { brief } from '../../core/draw/state.ts'
 import { type Step, stepsOf } from '../../core/draw/steps.ts'
 import { labelOf, timelineOf } from '../../core/draw/timeline.ts'
+import { step as runStep } from '../../core/node/step.ts'
 import { nextChoices } from '../../core/run/explore/nextChoices.ts'
-import { replay } from '../../core/run/replay.ts'
 import { type Story as TokenStory, tokenOf } from '../../core/run/story/token.ts'
 import { hasDiverged, traceHash } from '../../core/run/story/worldHash.ts'
 import { apply, begin } from '../../core/world/apply.ts'
-import type { Choice } from '../../core/world/choice.ts'
-import type { DiskEffect } from '../../core/world/disk.ts'
+import { bodyText, type Choice } from '../../core/world/choice.ts'
+import { type DiskEffect, EMPTY_DISK } from '../../core/world/disk.ts'
 import type { StepRecord } from '../../core/world/draft.ts'
+import { runHandler } from '../../core/world/localOutcome.ts'
 import type { Model } from '../../core/world/model.ts'
-import type { World } from '../../core/world/world.ts'
+import { downNode, type World } from '../../core/world/world.ts'
+import type { AnswerSource, Execution } from '../../host/sandbox/answerSource.ts'
 import { soloIn } from './conformance/soloModel.ts'
 import { soloTimeline } from './conformance/soloTimeline.ts'
+import { withReadableState } from './readableState.ts'
 
 export interface Story {
   readonly steps: number
@@ -47,10 +50,33 @@ export interface StoryWalk {
   readonly stopped: string | null
   /** A one-sentence notice that the same steps now lead to different states, or null if they don't. */
   readonly changed: string | null
+  /** The answer's code that each step ran. See `ReplayedTrace`. */
+  readonly handlers?: readonly (HandlerCall | null)[] | undefined
+  /** The source that `handlers` refers to. The host adds it, because the fork has only compiled code. */
+  readonly source?: AnswerSource
 }
 
-/** Returns the lines that the answer has logged since the last call. */
-type TakeLines = () => readonly string[]
+/** A call of one of the answer's handlers. */
+export interface HandlerCall extends Execution {
+  /** The step in which it ran, counted from 1. */
+  readonly step: number
+}
+
+/** Observes an answer during a replay. */
+export interface ReplayWatcher {
+  /** Returns the lines that the answer has logged since the last call. */
+  takeLines(): readonly string[]
+  /** Calls `step`, and returns the code that it ran if that is known. */
+  record(step: () => void): Execution | null
+}
+
+const NO_WATCHER: ReplayWatcher = {
+  takeLines: () => [],
+  record(step) {
+    step()
+    return null
+  },
+}
 
 /** The maximum number of log lines per step in the diagram. */
 const MAX_LINES = 4
@@ -69,37 +95,50 @@ export function storyOf(
   model: Model,
   trace: readonly Choice[],
   program: string,
-  takeLines: TakeLines = () => [],
-): Story & { readonly picture: TimelineView } {
+  watcher = NO_WATCHER,
+): Story & { readonly picture: TimelineView; readonly replayed: ReplayedTrace } {
   const { cluster, params, options } = model
   const met = traceHash(model, trace)
   const token = tokenOf({ program, rules: [], names: cluster.names, params, options, trace, met })
-  const { worlds, moments } = walk(model, trace, takeLines)
-  return { steps: trace.length, token, picture: diagramOf(model, worlds, moments) }
+  const replayed = walk(model, trace, watcher)
+  return {
+    steps: trace.length,
+    token,
+    picture: diagramOf(model, replayed.worlds, replayed.moments),
+    replayed,
+  }
 }
 
 /** Replays a trace and records the cluster's state after each step. */
 export function walkedStory(
   model: Model,
   story: Pick<TokenStory, 'trace' | 'met'>,
-  takeLines: TakeLines = () => [],
+  watcher = NO_WATCHER,
 ): StoryWalk {
   const { trace } = story
-  const { worlds, moments, stopped } = walk(model, trace, takeLines)
+  const { worlds, moments, handlers, stopped } = walk(model, trace, watcher)
   const lookAhead = Math.min(LOOK_AHEAD, Math.ceil(TOTAL_LOOK_AHEAD / worlds.length))
-  const sights = worlds.map((world, i) =>
-    sightOf(model, world, worlds[i - 1] ?? null, moments[i - 1] ?? null, lookAhead),
-  )
+  const sights = worlds.map((world, i): StepDetails => {
+    const moment = moments[i - 1] ?? null
+    const sight = sightOf(model, world, worlds[i - 1] ?? null, moment, lookAhead)
+    const sent = moment && scriptedMessage(model, moment.choice)
+    return {
+      ...withReadableState(sight, model, world, worlds[i - 1] ?? world),
+      ...(sent && { says: `${sent.client} sends ${bodyText(sent.body)} to ${sent.to}` }),
+      clients: sight.clients.filter(({ client }) => !model.cluster.names.includes(client)),
+    }
+  })
   if (stopped !== null) sights.push(withoutPasses(sights.pop()!))
   const next = nextChoices(model, worlds.at(-1)!)
   // Discard anything that the answer logged during look-ahead, since those lines don't belong to any step.
-  takeLines()
+  watcher.takeLines()
   return {
     picture: diagramOf(model, worlds, moments),
     nodes: model.cluster.names,
     steps: stepsOf(model, moments),
     sights,
     next,
+    handlers,
     stopped:
       stopped === null
         ? null
@@ -111,24 +150,53 @@ export function walkedStory(
   }
 }
 
-interface Walk {
+export interface ReplayedTrace {
   readonly worlds: readonly World[]
   readonly moments: readonly StepRecord[]
+  /**
+   * The answer's code behind each step, or null if there is none. If a message arrives at a client or at a
+   * node that isn't the learner's, this is the handler that sent the message.
+   */
+  readonly handlers: readonly (HandlerCall | null)[]
+  /** The nodes that run the answer's code. A check may supply the others. */
+  readonly ownNodes: readonly string[]
   readonly stopped: { readonly step: number; readonly why: string } | null
 }
 
-/** Replays the trace one step at a time, so that each log line can be attributed to its step. */
-function walk(model: Model, trace: readonly Choice[], takeLines: TakeLines): Walk {
+/** Replays the trace one step at a time, so that each log line and statement can be attributed to its step. */
+function walk(model: Model, trace: readonly Choice[], watcher: ReplayWatcher): ReplayedTrace {
   const worlds = [begin(model).world]
   const moments: StepRecord[] = []
-  takeLines()
+  const handlers: (HandlerCall | null)[] = []
+  const senders = new Map<number, HandlerCall>()
+  const ownNodes = model.cluster.names.filter((name) => {
+    const boot = () =>
+      runHandler(model, name, downNode(EMPTY_DISK), { kind: 'start', boot: 'first' }, 0, [], runStep)
+    return watcher.record(boot)?.probes.length !== 0
+  })
+  watcher.takeLines()
   for (const [i, choice] of trace.entries()) {
-    const { moments: seen, worlds: next, stopped } = replay(model, worlds[i]!, [choice])
-    if (stopped !== null) return { worlds, moments, stopped: { step: i + 1, why: stopped.why } }
-    moments.push(withLines(seen[0]!, withoutDuplicateLines(takeLines())))
-    worlds.push(next[1]!)
+    let applied!: ReturnType<typeof apply>
+    const ran = watcher.record(() => {
+      applied = apply(model, worlds[i]!, choice)
+    })
+    if (applied.kind === 'refused')
+      return { worlds, moments, handlers, ownNodes, stopped: { step: i + 1, why: applied.why } }
+    const { world, moment } = applied
+    const own = ran !== null && ran.probes.length > 0 ? { ...ran, step: i + 1 } : null
+    const isForeign =
+      choice.kind === 'deliver' && !ownNodes.includes(choice.parcel.to) && moment.envelope !== null
+    handlers.push(own ?? (isForeign ? (senders.get(moment.envelope.id) ?? null) : null))
+    if (own !== null) for (const { id } of moment.sent) senders.set(id, own)
+    moments.push(withLines(moment, withoutDuplicateLines(watcher.takeLines())))
+    worlds.push(world)
   }
-  return { worlds, moments, stopped: null }
+  return { worlds, moments, handlers, ownNodes, stopped: null }
+}
+
+/** Returns the choice if it is a message that a check sends in the name of a node, which is recorded as a request. */
+export function scriptedMessage(model: Model, choice: Choice): (Choice & { kind: 'request' }) | null {
+  return choice.kind === 'request' && model.cluster.names.includes(choice.client) ? choice : null
 }
 
 /** Removes the duplicate log lines that result from running every step twice to detect nondeterminism. */
@@ -149,7 +217,8 @@ function withLines(step: StepRecord, lines: readonly string[]): StepRecord {
   return { ...step, logs: [...step.logs, ...logged] }
 }
 
-function actorOf(choice: Choice): string | null {
+/** Returns the node or client that handles a step's event, or null if the step has none. */
+export function actorOf(choice: Choice): string | null {
   if (choice.kind === 'deliver') return choice.parcel.to
   return choice.kind === 'fire' || choice.kind === 'restart' ? choice.node : null
 }
@@ -164,6 +233,9 @@ function diagramOf(model: Model, worlds: readonly World[], moments: readonly Ste
   const rows = drawn.flatMap((row): TimelineRow[] => {
     if (row.what.kind !== 'mark') return [row]
     const { lane, mark } = row.what
+    const sent = solo ? null : scriptedMessage(model, moments[row.step]!.choice)
+    if (sent !== null)
+      return [{ ...row, what: { ...row.what, text: `sends ${labelOf(model, sent.body)} to ${sent.to}` } }]
     if (mark === 'crash') {
       const lost = lostWrites(model, worlds, moments, row.step, lane)
       const what = { ...row.what, text: 'crash' }

@@ -7,6 +7,7 @@ import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import { loadCourse } from '../../../src/lessons/format/course.ts'
 import { headingsOf } from '../../../src/lessons/format/headings.ts'
 import { partOf } from '../parts.ts'
+import { screenProblems } from './screenProblems.ts'
 
 export const exercises = loadExercises()
 export const lessons = loadCourse(join(packageRoot(), 'lessons')).lessons.map((lesson) => ({
@@ -26,8 +27,15 @@ export function auditExercises(part: string): void {
       : 'the starter fails, every right answer passes, and every wrong answer fails its check first, reproducibly'
     // One worker is cheapest, because each further process spends seconds warming up.
     test(`${exercise.number}-${exercise.id}: ${title}`, { timeout: 1_200_000 }, async () => {
-      const { problems, advice } = await audit(exercise, { lessons, thorough: false, brief })
-      expect([...problems, ...advice]).toEqual([])
+      const hidden: string[] = []
+      const { problems, advice } = await audit(exercise, {
+        lessons,
+        thorough: false,
+        brief,
+        onWrongAnswer: (name, report) =>
+          hidden.push(...screenProblems(exercise, report).map((problem) => `${name}: ${problem}`)),
+      })
+      expect([...problems, ...advice, ...hidden]).toEqual([])
     })
   }
 }

@@ -1,0 +1,116 @@
+/** Lays out one step of a failed trace in two panes: what happened, and the learner's code. */
+import { type Line, type TimelineView, toned } from '../../../src/core/base/view.ts'
+import { lineWidth, padLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import type { CheckResult } from '../../../src/exercises/format/exercise.ts'
+import { beside, pane } from '../panes.ts'
+import { codeLegend, handlerListing, handlerSummary } from './handlerLines.ts'
+import type { ReportOptions } from './reportOptions.ts'
+import { callPath, handlerAt, leadingFunctions } from './shownHandler.ts'
+import { stepState } from './stepState.ts'
+import { drawnSteps, stepTimeline } from './stepTimeline.ts'
+
+export type FailureCursor = NonNullable<ReportOptions['cursor']>
+
+/** A failed check whose trace can be shown step by step. */
+export type SteppedCheck = CheckResult & {
+  readonly trace: { readonly picture: TimelineView; readonly wrongStep: number }
+  readonly scene: object
+}
+
+/** The width from which the panes stand side by side. */
+const SIDE_BY_SIDE = 70
+/** The rows inside a pane that the timeline keeps for itself. */
+const MIN_TIMELINE = 5
+
+export function isStepped(check: CheckResult | null): check is SteppedCheck {
+  return (
+    check?.scene !== undefined &&
+    check.trace?.picture.kind === 'timeline' &&
+    check.trace.wrongStep !== undefined
+  )
+}
+
+/** Returns the steps at which the cursor can stop. */
+export function stopsIn({ trace, scene }: SteppedCheck): number[] {
+  return drawnSteps(trace.picture)
+    .map(({ step }) => step)
+    .filter((step) => scene.steps[step - scene.first] !== undefined)
+}
+
+/** Returns `height` lines. On a narrow screen, the code follows in further lines. */
+export function failurePanes(
+  check: SteppedCheck,
+  cursor: FailureCursor,
+  width: number,
+  height: number,
+): Line[] {
+  if (width < SIDE_BY_SIDE)
+    return [...timelinePane(check, cursor, width, height), ...codePane(check, cursor, width, height)]
+  const left = Math.min(76, Math.round(width * 0.43))
+  return beside(
+    timelinePane(check, cursor, left, height),
+    left,
+    codePane(check, cursor, width - left, height),
+  )
+}
+
+function timelinePane(check: SteppedCheck, { step }: FailureCursor, width: number, height: number): Line[] {
+  const { trace, scene } = check
+  const [columns, rows] = [width - 4, height - 2]
+  const shown = scene.steps[step - scene.first]
+  const draw = (room: number): Line[] =>
+    stepTimeline(trace.picture, drawnSteps(trace.picture), {
+      at: step,
+      wrong: trace.wrongStep,
+      handler: shown?.handler?.step ?? step,
+      node: shown?.node ?? null,
+      width: columns,
+      height: room,
+    })
+  const wanted = stepState(
+    check,
+    step,
+    columns,
+    Math.min(rows - MIN_TIMELINE, Math.max(3, Math.floor(rows / 3))),
+  )
+  const timeline = draw(rows - wanted.length - (rows > 14 ? 1 : 0))
+  const state = stepState(check, step, columns, rows - timeline.length - (rows > 14 ? 1 : 0))
+  const gap = timeline.length + state.length < rows ? [[]] : []
+  const note = `step ${step} of ${trace.steps}${step === trace.wrongStep ? ' went wrong' : ''}`
+  return pane([...timeline, ...gap, ...state], { title: 'What happened', note, width, height })
+}
+
+function codePane(
+  check: SteppedCheck,
+  { step, codePage }: FailureCursor,
+  width: number,
+  height: number,
+): Line[] {
+  const handler = handlerAt(check, step)
+  const columns = width - 4
+  if (handler === null) {
+    const says = wrapSpans(
+      toned('dim', 'None of your code runs in this step. ← and → go to another.'),
+      columns,
+    )
+    return pane(says, { title: 'Your code', width, height, tone: 'you' })
+  }
+  const rows = Math.max(1, height - 3)
+  // The first page is a summary. The others list everything, unless the summary already does.
+  const listing = handlerListing(handler, columns)
+  const pages = listing.length <= rows ? 1 : 1 + Math.ceil(listing.length / rows)
+  const page = codePage % pages
+  const lines =
+    page === 0 && pages > 1
+      ? handlerSummary(handler, columns, rows)
+      : listing.slice(Math.max(0, page - 1) * rows)
+  const more = toned('code', pages === 1 ? '' : page === 0 ? ' Tab: more' : ` Tab: ${page}/${pages - 1}`)
+  const path = toned('dim', callPath(handler))
+  return pane([[...padLine(path, columns - lineWidth(more)), ...more], ...lines], {
+    title: `Your code at step ${handler.step} · ${leadingFunctions(handler)[0]?.file}`,
+    note: codeLegend(handler, width - 6),
+    width,
+    height,
+    tone: 'you',
+  })
+}

@@ -1,0 +1,115 @@
+/** Renders how much a passing answer survived, with a picture of one of those runs. */
+import { count } from '../../../src/core/base/verdict.ts'
+import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { Canvas } from '../../../src/core/draw/live/canvas.ts'
+import { cutLine, textWidth, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import type { CheckReport } from '../../../src/exercises/format/exercise.ts'
+import type { RunSpan, SurvivedRun } from '../../../src/library/kit/survivedRun.ts'
+
+const MAX_NODES = 7
+
+const STYLES: { readonly [kind in RunSpan['kind']]: readonly [sign: string, fill: string, tone: Tone] } = {
+  leads: ['★', '━', 'lead'],
+  down: ['✗', ' ', 'fault'],
+  paused: ['‖', '╌', 'warn'],
+  partition: ['╌', '╌', 'fault'],
+}
+
+/** Returns no lines if the report has no run, as in grading. */
+export function survivedLines({ checks }: CheckReport, width: number, aloud: boolean): Line[] {
+  const runs = checks.flatMap(({ survived }) => survived ?? [])
+  const run = runs.toSorted((a, b) => interestOf(b) - interestOf(a))[0]
+  if (run === undefined) return []
+  const total = (field: 'runs' | 'states'): number =>
+    checks.reduce((sum, { effort }) => sum + (effort?.[field] ?? 0), 0)
+  const tried = [
+    ...(total('runs') > 0 ? [count(total('runs'), 'random run')] : []),
+    ...(total('states') > 0 ? [count(total('states'), 'state')] : []),
+  ]
+  const which = run.isRandom ? 'one run' : 'a scripted run'
+  const intro =
+    tried.length === 0 ? 'Here is a run that it survived:' : `It survived ${listOf(tried)}. Here is ${which}:`
+  return [
+    ...wrapSpans(plain(intro), width),
+    ...(aloud ? run.spans.flatMap((span) => wrapSpans(plain(sentenceOf(span)), width)) : picture(run, width)),
+    ...wrapSpans(toned('dim', factsOf(run, aloud)), width),
+  ]
+}
+
+/** Prefers a random run with several kinds of events. */
+function interestOf({ isRandom, spans, outputs, nodes }: SurvivedRun): number {
+  const kinds = new Set(spans.map(({ kind }) => kind)).size
+  const isLegible = nodes.length <= MAX_NODES && spans.length <= 16
+  return (
+    4 * Number(isLegible) +
+    3 * Number(isRandom) +
+    2 * kinds +
+    Math.min(spans.length, 8) / 4 +
+    Math.min(outputs.length, 12) / 6
+  )
+}
+
+function picture(run: SurvivedRun, width: number): Line[] {
+  const isBusy = (name: string): boolean => [...run.spans, ...run.outputs].some(({ node }) => node === name)
+  const busiest = run.nodes.toSorted((a, b) => Number(isBusy(b)) - Number(isBusy(a))).slice(0, MAX_NODES)
+  const nodes = run.nodes.filter((name) => busiest.includes(name))
+  const lanes = run.spans.some(({ node }) => node === '') ? [...nodes, ''] : nodes
+  const left = Math.min(12, Math.max(...nodes.map(textWidth))) + 2
+  const column = (percent: number): number => left + Math.round((percent * (width - left - 1)) / 100)
+  const canvas = new Canvas(width, lanes.length)
+  for (const [y, lane] of lanes.entries()) {
+    canvas.put(0, y, cutLine(plain(lane), left - 2))
+    if (lane !== '') canvas.put(left, y, toned('dim', '─'.repeat(width - left)))
+    const spans = run.spans.filter(({ node }) => node === lane)
+    const outputs = run.outputs.filter(({ node }) => node === lane)
+    for (const { kind, from, to } of spans) {
+      const [, fill, tone] = STYLES[kind]
+      canvas.put(column(from), y, toned(tone, fill.repeat(column(to) - column(from) + 1)))
+    }
+    const starts = [...outputs.map(({ at }) => at), ...spans.map(({ from }) => from)].map(column)
+    for (const { at, text } of outputs) {
+      const x = column(at)
+      const room = Math.min(width, ...starts.filter((other) => other > x)) - x
+      const isFree = spans.every(({ from, to }) => column(to) < x || column(from) > x)
+      const isNamed = spans.every(({ kind }) => kind !== 'leads') && isFree && textWidth(text) + 4 <= room
+      canvas.put(x, y, plain(isNamed && outputs.length <= 4 ? `• ${text} ` : '•'))
+    }
+    for (const { kind, text, from, to } of spans) {
+      const [sign, , tone] = STYLES[kind]
+      const end =
+        kind === 'partition' ? Math.min(width, ...starts.filter((x) => x > column(from))) : column(to) + 1
+      const fits = textWidth(text) + 2 <= end - column(from)
+      canvas.put(
+        column(from),
+        y,
+        cutLine(toned(tone, fits ? `${sign} ${text} ` : sign), Math.max(1, end - column(from)), ''),
+      )
+    }
+  }
+  return canvas.lines()
+}
+
+function sentenceOf({ kind, node, text }: RunSpan): string {
+  if (kind === 'partition')
+    return text === 'partition' ? 'The network is partitioned.' : `A partition leaves ${text}.`
+  return `${node} ${{ leads: 'is elected', down: 'crashes', paused: 'is paused' }[kind]}.`
+}
+
+function factsOf({ spans, outputs, lost, duplicated, steps }: SurvivedRun, aloud: boolean): string {
+  const of = (kind: RunSpan['kind']): number => spans.filter((span) => span.kind === kind).length
+  const facts: readonly (readonly [number, string, string?])[] = [
+    [of('down'), 'crash', 'crashes'],
+    [of('partition'), 'partition'],
+    [of('paused'), 'pause'],
+    [lost, 'lost message'],
+    [duplicated, 'duplicate'],
+    [of('leads'), 'election'],
+  ]
+  const counted = facts.filter(([n]) => n > 0).map(([n, one, many]) => count(n, one, many))
+  const legend = outputs.length > 0 && !aloud ? ' • is an output.' : ''
+  return `${counted.length === 0 ? '' : `${listOf(counted)} in `}${count(steps, 'step')}.${legend}`
+}
+
+function listOf(items: readonly string[]): string {
+  return items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`
+}

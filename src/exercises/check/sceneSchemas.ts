@@ -1,0 +1,52 @@
+/** Validates a fork's descriptions of a failure's steps and of a run that the answer survived. */
+import * as v from 'valibot'
+import type { Effort } from '../../library/kit/checkFacts.ts'
+import type { Scene } from '../../library/kit/scene.ts'
+import type { HandlerCall } from '../../library/kit/story.ts'
+import type { SurvivedRun } from '../../library/kit/survivedRun.ts'
+
+const text = v.string()
+const texts = v.array(text)
+const number = v.number()
+const percent = v.pipe(number, v.minValue(0), v.maxValue(100))
+
+export const HANDLER_CALL: v.GenericSchema<unknown, HandlerCall> = v.object({
+  step: number,
+  probes: v.array(number),
+  callers: v.array(number),
+})
+
+export const SCENE: v.GenericSchema<unknown, Scene> = v.object({
+  first: number,
+  steps: v.array(
+    v.object({
+      handler: v.nullable(HANDLER_CALL),
+      node: v.nullable(text),
+      changes: v.array(v.object({ name: text, before: v.nullable(text), after: v.nullable(text) })),
+      unchanged: texts,
+      did: texts,
+    }),
+  ),
+  effect: v.nullable(v.object({ kind: v.picklist(['send', 'output']), type: text })),
+})
+
+export const SURVIVED_RUN: v.GenericSchema<unknown, SurvivedRun> = v.object({
+  isRandom: v.boolean(),
+  steps: number,
+  ms: number,
+  nodes: texts,
+  spans: v.array(
+    v.object({
+      kind: v.picklist(['leads', 'down', 'paused', 'partition']),
+      node: text,
+      text,
+      from: percent,
+      to: percent,
+    }),
+  ),
+  outputs: v.array(v.object({ node: text, at: percent, text })),
+  lost: number,
+  duplicated: number,
+})
+
+export const EFFORT: v.GenericSchema<unknown, Effort> = v.object({ runs: number, states: number })

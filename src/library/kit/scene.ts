@@ -1,0 +1,78 @@
+/** Describes what the answer did in each step of a failed trace, for the screen that opens on the wrong step. */
+import type { Value } from '../../core/base/canonical.ts'
+import { stepsOf } from '../../core/draw/steps.ts'
+import type { Model } from '../../core/world/model.ts'
+import type { World } from '../../core/world/world.ts'
+import { partsOf, readable, type StateChange, stateChanges } from './readableState.ts'
+import { actorOf, type HandlerCall, type ReplayedTrace } from './story.ts'
+import type { Effect, WrongStep } from './wrongStep.ts'
+
+export interface Scene {
+  /** The number of the first step in `steps`, counted from 1. A long trace is described only in part. */
+  readonly first: number
+  readonly steps: readonly SceneStep[]
+  /** The wrong message or output, if there is one. */
+  readonly effect: Effect | null
+}
+
+/** A step, together with the handler call behind it. That call is earlier if the step delivers a reply. */
+export interface SceneStep {
+  readonly handler: HandlerCall | null
+  /** The node that ran the handler, or null if there is none. */
+  readonly node: string | null
+  readonly changes: readonly StateChange[]
+  /** The fields of the state that stayed the same, such as `currentTerm 2`. */
+  readonly unchanged: readonly string[]
+  /** The handler's writes, syncs and messages, such as `sends ok 2 to n1`. */
+  readonly did: readonly string[]
+}
+
+/** The number of steps that are described on either side of the wrong one. The debugger has all of them. */
+const REACH = 300
+const MAX_ITEMS = 12
+const MAX_CHARACTERS = 120
+
+export function sceneOf(model: Model, replayed: ReplayedTrace, wrong: WrongStep): Scene {
+  const { worlds, moments, handlers, ownNodes } = replayed
+  const first = Math.max(1, wrong.step - REACH)
+  const steps = handlers.slice(first - 1, wrong.step + REACH).map((own, i): SceneStep => {
+    const isWrong = first + i === wrong.step
+    // If the mistake shows outside the answer, such as at a deadline, its last handler is the one to read.
+    const isIdle = isWrong && !ownNodes.includes(actorOf(moments[wrong.step - 1]!.choice) ?? '')
+    const handler = own ?? (isIdle ? (handlers.slice(0, wrong.step).findLast(Boolean) ?? null) : null)
+    const step = handler?.step ?? first + i
+    const moment = moments[step - 1]!
+    const node = actorOf(moment.choice)
+    if (node === null || !model.cluster.names.includes(node))
+      return { handler, node: null, changes: [], unchanged: [], did: [] }
+    const [before, after] = [stateOf(worlds[step - 1]!, node), stateOf(worlds[step]!, node)]
+    // A restart builds the whole state, and a crash loses it, so neither has a difference to show.
+    const changes = before === undefined || after === undefined ? [] : stateChanges(before, after)
+    const isChanged = (field: string): boolean => changes.some(({ name }) => name.split(/[.[]/)[0] === field)
+    return {
+      handler,
+      node,
+      changes: changes.slice(0, MAX_ITEMS).map((one) => ({
+        name: shortened(one.name),
+        before: one.before && shortened(one.before),
+        after: one.after && shortened(one.after),
+      })),
+      unchanged: [...(partsOf(after) ?? [])]
+        .filter(([field]) => !isChanged(field))
+        .slice(0, MAX_ITEMS)
+        .map(([field, value]) => shortened(`${field} ${readable(value)}`)),
+      did: stepsOf(model, [moment])[0]!
+        .did.slice(0, MAX_ITEMS)
+        .map(({ text }) => shortened(text)),
+    }
+  })
+  return { first, steps, effect: wrong.effect }
+}
+
+function stateOf({ nodes }: World, node: string): Value | undefined {
+  return nodes[node]!.up ? nodes[node]!.state : undefined
+}
+
+function shortened(text: string): string {
+  return text.length <= MAX_CHARACTERS ? text : `${text.slice(0, MAX_CHARACTERS - 1)}…`
+}

@@ -1,0 +1,116 @@
+/** Summarizes a run of a passed check from its faults and outputs, since learners name their own state. */
+import { shownOutputs } from '../../core/draw/timeline.ts'
+import type { Choice } from '../../core/world/choice.ts'
+import type { StepRecord } from '../../core/world/draft.ts'
+import type { Model } from '../../core/world/model.ts'
+
+export interface SurvivedRun {
+  readonly isRandom: boolean
+  readonly steps: number
+  readonly ms: number
+  readonly nodes: readonly string[]
+  /** Positions are percentages of the run's time or, in a scripted run, of its steps. */
+  readonly spans: readonly RunSpan[]
+  readonly outputs: readonly { readonly node: string; readonly at: number; readonly text: string }[]
+  readonly lost: number
+  readonly duplicated: number
+}
+
+export interface RunSpan {
+  readonly kind: 'leads' | 'down' | 'paused' | 'partition'
+  /** Empty for a partition. */
+  readonly node: string
+  readonly text: string
+  readonly from: number
+  readonly to: number
+}
+
+/** The output with which a node announces that it leads. */
+const ELECTED = 'elected'
+/** With more faults than this, a run no longer fits in a small picture. */
+const MAX_FAULTS = 5
+/** Activity after the last fault or output is routine, so only this share of it is drawn. */
+const TAIL = 0.15
+
+/** Rates how much a run has to show: its crashes, partitions and pauses, unless there are too many. */
+export function faultCount(trace: readonly Choice[]): number {
+  let [crashes, others] = [0, 0]
+  for (const choice of trace) {
+    if (choice.kind === 'crash' || ('crash' in choice && choice.crash !== undefined)) crashes++
+    else if (choice.kind === 'cut' || choice.kind === 'pause') others++
+  }
+  const all = crashes + others
+  return all > MAX_FAULTS ? 1 / all + 1 : all + Number(crashes > 0) + Number(others > 0)
+}
+
+export function survivedRun(
+  {
+    model,
+    trace,
+    moments,
+  }: { readonly model: Model; readonly trace: readonly Choice[]; readonly moments: readonly StepRecord[] },
+  isRandom: boolean,
+): SurvivedRun {
+  const endUs = moments.at(-1)?.timeUs ?? 0
+  const isTimed = isRandom && endUs > 0
+  const spans: { -readonly [Field in keyof RunSpan]: RunSpan[Field] }[] = []
+  const outputs: SurvivedRun['outputs'][number][] = []
+  let latest = 0
+  for (const [i, moment] of moments.entries()) {
+    const at = isTimed ? moment.timeUs : i
+    const close = (is: (span: RunSpan) => boolean): void => {
+      for (const span of spans) if (span.to === Infinity && is(span)) span.to = latest = at
+    }
+    const open = (kind: RunSpan['kind'], node: string, text: string): void => {
+      spans.push({ kind, node, text, from: at, to: Infinity })
+      latest = at
+    }
+    const { choice } = moment
+    if (choice.kind === 'repair') close(({ kind }) => kind !== 'leads')
+    if (choice.kind === 'restart' || choice.kind === 'resume')
+      close(({ kind, node }) => node === choice.node && kind !== 'leads')
+    if (choice.kind === 'heal' || choice.kind === 'cut') close(({ kind }) => kind === 'partition')
+    if (choice.kind === 'cut') open('partition', '', partitionText(model, choice.links))
+    if (choice.kind === 'pause') open('paused', choice.node, 'paused')
+    for (const { node, body } of moment.outputs.filter((one) => one.body.type === ELECTED)) {
+      close(({ kind }) => kind === 'leads')
+      open('leads', node, typeof body['term'] === 'number' ? `T${body['term']}` : 'leader')
+    }
+    const others = moment.outputs.filter(({ body }) => body.type !== ELECTED)
+    if (others.length > 0) {
+      outputs.push(
+        ...shownOutputs(model, { ...moment, outputs: others, sent: [] }).map((one) => ({ ...one, at })),
+      )
+      latest = at
+    }
+    for (const crashed of moment.crashed) {
+      close(({ node }) => node === crashed)
+      open('down', crashed, 'down')
+    }
+  }
+  const whole = isTimed ? endUs : moments.length
+  const end = Math.max(1, latest === 0 ? whole : Math.min(whole, latest * (1 + TAIL)))
+  const percent = (at: number): number => Math.round(100 * Math.min(1, at / end))
+  const placed = outputs.map((one) => ({ ...one, at: percent(one.at) }))
+  const countOf = (kind: Choice['kind']): number => trace.filter((choice) => choice.kind === kind).length
+  return {
+    isRandom,
+    steps: trace.length,
+    ms: Math.round(endUs / 1000),
+    nodes: model.cluster.names,
+    spans: spans.map((span) => ({ ...span, from: percent(span.from), to: percent(span.to) })),
+    outputs: [...new Map(placed.map((one) => [`${one.node} ${one.at}`, one])).values()],
+    lost: countOf('drop'),
+    duplicated: countOf('duplicate'),
+  }
+}
+
+/** Names the smallest side of a partition, such as `n2 cut off`. */
+function partitionText({ cluster: { names } }: Model, links: readonly string[]): string {
+  const sides = names.map((name) => names.filter((other) => !links.includes(`${name}>${other}`)))
+  const smallest = sides.reduce((a, b) => (b.length < a.length ? b : a))
+  const isCutOff = smallest.every((a) =>
+    names.every((b) => smallest.includes(b) || links.includes(`${b}>${a}`)),
+  )
+  return isCutOff && smallest.length < names.length ? `${smallest.join(' ')} cut off` : 'partition'
+}
