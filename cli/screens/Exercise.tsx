@@ -294,9 +294,7 @@ function useFailureCursor(failed: CheckResult | null, say: (text: string) => voi
       const step =
         by > 0 ? stops.find((one) => one > cursor.step) : stops.findLast((one) => one < cursor.step)
       if (step !== undefined) return setMoved({ of: check, to: { step, codePage: 0 } })
-      say(
-        `This is the ${by > 0 ? 'last' : 'first'} step here. v returns to the wrong one, and d opens the debugger.`,
-      )
+      say(`This is the ${by > 0 ? 'last' : 'first'} step here. v returns to the wrong one.`)
     },
     pageCode: () =>
       setMoved(check && cursor && { of: check, to: { ...cursor, codePage: cursor.codePage + 1 } }),

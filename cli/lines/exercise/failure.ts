@@ -69,7 +69,7 @@ function steppedLines(
   const says = happened(check, options)
   const opened = hints(check, options)
   const latest = opened.length - hints(check, { ...options, hints: options.hints - 1 }).length
-  const reserved = opened.length > 0 ? latest : Math.min(3, why.length)
+  const reserved = opened.length > 0 ? latest : Math.min(3, (why.length > 0 ? why : expected).length)
   const room = Math.max(1, height - title.length - MIN_PANES - reserved)
   const isCut = says.length > room
   const above = isCut

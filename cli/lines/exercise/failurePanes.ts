@@ -1,6 +1,6 @@
 /** Lays out one step of a failed trace in two panes: what happened, and the learner's code. */
 import { type Line, type TimelineView, toned } from '../../../src/core/base/view.ts'
-import { lineWidth, padLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { lineWidth, padLine, safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
 import type { CheckResult } from '../../../src/exercises/format/exercise.ts'
 import { beside, pane } from '../panes.ts'
 import { codeLegend, handlerListing, handlerSummary } from './handlerLines.ts'
@@ -90,7 +90,7 @@ function codePane(
   const columns = width - 4
   if (handler === null) {
     const says = wrapSpans(
-      toned('dim', 'None of your code runs in this step. ← and → go to another.'),
+      toned('dim', 'None of your handlers runs in this step. ← and → go to another.'),
       columns,
     )
     return pane(says, { title: 'Your code', width, height, tone: 'you' })
@@ -108,7 +108,7 @@ function codePane(
   const path = toned('dim', callPath(handler))
   return pane([[...padLine(path, columns - lineWidth(more)), ...more], ...lines], {
     title: `Your code at step ${handler.step} · ${leadingFunctions(handler)[0]?.file}`,
-    note: codeLegend(handler, width - 6),
+    note: safeLine(codeLegend(handler, width - 6)),
     width,
     height,
     tone: 'you',

@@ -10,7 +10,7 @@ const MAX_NODES = 7
 
 const STYLES: { readonly [kind in RunSpan['kind']]: readonly [sign: string, fill: string, tone: Tone] } = {
   leads: ['★', '━', 'lead'],
-  down: ['✗', ' ', 'fault'],
+  down: ['✗', '·', 'fault'],
   paused: ['‖', '╌', 'warn'],
   partition: ['╌', '╌', 'fault'],
 }
@@ -18,7 +18,7 @@ const STYLES: { readonly [kind in RunSpan['kind']]: readonly [sign: string, fill
 /** Returns no lines if the report has no run, as in grading. */
 export function survivedLines({ checks }: CheckReport, width: number, aloud: boolean): Line[] {
   const runs = checks.flatMap(({ survived }) => survived ?? [])
-  const run = runs.toSorted((a, b) => interestOf(b) - interestOf(a))[0]
+  const run = runs.toSorted((a, b) => rankOf(b) - rankOf(a))[0]
   if (run === undefined) return []
   const total = (field: 'runs' | 'states'): number =>
     checks.reduce((sum, { effort }) => sum + (effort?.[field] ?? 0), 0)
@@ -36,17 +36,9 @@ export function survivedLines({ checks }: CheckReport, width: number, aloud: boo
   ]
 }
 
-/** Prefers a random run with several kinds of events. */
-function interestOf({ isRandom, spans, outputs, nodes }: SurvivedRun): number {
-  const kinds = new Set(spans.map(({ kind }) => kind)).size
-  const isLegible = nodes.length <= MAX_NODES && spans.length <= 16
-  return (
-    4 * Number(isLegible) +
-    3 * Number(isRandom) +
-    2 * kinds +
-    Math.min(spans.length, 8) / 4 +
-    Math.min(outputs.length, 12) / 6
-  )
+/** Prefers an eventful random run whose nodes all fit. */
+function rankOf({ interest, isRandom, nodes }: SurvivedRun): number {
+  return interest + 3 * Number(isRandom) - 4 * Number(nodes.length > MAX_NODES)
 }
 
 function picture(run: SurvivedRun, width: number): Line[] {
@@ -76,14 +68,12 @@ function picture(run: SurvivedRun, width: number): Line[] {
     }
     for (const { kind, text, from, to } of spans) {
       const [sign, , tone] = STYLES[kind]
-      const end =
-        kind === 'partition' ? Math.min(width, ...starts.filter((x) => x > column(from))) : column(to) + 1
-      const fits = textWidth(text) + 2 <= end - column(from)
-      canvas.put(
-        column(from),
-        y,
-        cutLine(toned(tone, fits ? `${sign} ${text} ` : sign), Math.max(1, end - column(from)), ''),
-      )
+      const [x, end] = [column(from), column(to) + 1]
+      const free = Math.min(width, ...starts.filter((other) => other > x)) - end
+      canvas.put(x, y, toned(tone, textWidth(text) + 3 <= end - x ? `${sign} ${text} ` : sign))
+      // A partition has a row of its own, so the name of a short one can follow it.
+      if (kind === 'partition' && textWidth(text) + 3 > end - x && textWidth(text) + 3 <= free)
+        canvas.put(end + 1, y, toned(tone, text))
     }
   }
   return canvas.lines()
@@ -101,7 +91,7 @@ function factsOf({ spans, outputs, lost, duplicated, steps }: SurvivedRun, aloud
     [of('down'), 'crash', 'crashes'],
     [of('partition'), 'partition'],
     [of('paused'), 'pause'],
-    [lost, 'lost message'],
+    [lost, 'loss', 'losses'],
     [duplicated, 'duplicate'],
     [of('leads'), 'election'],
   ]

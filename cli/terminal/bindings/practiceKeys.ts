@@ -11,12 +11,12 @@ export const PRACTICE_KEYS = {
     },
     {
       action: 'right',
-      keys: ['right'],
+      keys: ['right', ']'],
       shown: '←→',
       label: 'step',
       says: 'show the next step of the failure',
     },
-    { action: 'left', keys: ['left'], says: 'show the previous step of the failure' },
+    { action: 'left', keys: ['left', '['], says: 'show the previous step of the failure' },
     {
       action: 'story',
       keys: ['d'],

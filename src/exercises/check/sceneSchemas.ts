@@ -32,8 +32,8 @@ export const SCENE: v.GenericSchema<unknown, Scene> = v.object({
 
 export const SURVIVED_RUN: v.GenericSchema<unknown, SurvivedRun> = v.object({
   isRandom: v.boolean(),
+  interest: number,
   steps: number,
-  ms: number,
   nodes: texts,
   spans: v.array(
     v.object({

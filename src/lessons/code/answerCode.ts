@@ -1,4 +1,5 @@
 /** Finds the functions and statements of a learner's answer that one handler call ran. */
+import { safeLine } from '../../core/draw/wrap.ts'
 import type { AnswerSource, Execution } from '../../host/sandbox/answerSource.ts'
 import { commentAbove, dedented } from './outline.ts'
 import type { ListedFunction, ListedStatement, StepCode } from './stepCode.ts'
@@ -12,7 +13,7 @@ export interface AnswerCode extends StepCode {
 export function answerCode({ files, probes }: AnswerSource, execution: Execution | null): AnswerCode {
   const functions = new Map<number, ListedFunction & { readonly statements: ListedStatement[] }>()
   const statements = new Map<number, ListedStatement>()
-  const rows = new Map(Object.entries(files).map(([file, text]) => [file, text.split(/\r?\n/)]))
+  const rows = new Map(Object.entries(files).map(([file, text]) => [file, text.split(/\r?\n/).map(safeLine)]))
   const reached = new Set(execution?.probes)
   for (const [id, probe] of probes.entries()) {
     if (probe === null) continue

@@ -15,7 +15,8 @@ export interface StateChange {
 
 /** Formats a value like a JavaScript literal without quotes, such as `[{command: a, term: 1}]`. */
 export function readable(value: Value): string {
-  if (value === null || typeof value !== 'object') return value === '' ? '""' : String(value)
+  if (typeof value === 'string') return /^$|\p{Cc}/u.test(value) ? JSON.stringify(value) : value
+  if (value === null || typeof value !== 'object') return String(value)
   if (Array.isArray(value) || value instanceof Set) return `[${[...value].map(readable).join(', ')}]`
   return `{${[...partsOf(value)!].map(([key, part]) => `${key}: ${readable(part)}`).join(', ')}}`
 }

@@ -4,7 +4,7 @@ import { stepsOf } from '../../core/draw/steps.ts'
 import type { Model } from '../../core/world/model.ts'
 import type { World } from '../../core/world/world.ts'
 import { partsOf, readable, type StateChange, stateChanges } from './readableState.ts'
-import { actorOf, type HandlerCall, type ReplayedTrace } from './story.ts'
+import { actorOf, type HandlerCall, type ReplayedTrace, withSafeLabels } from './story.ts'
 import type { Effect, WrongStep } from './wrongStep.ts'
 
 export interface Scene {
@@ -61,7 +61,7 @@ export function sceneOf(model: Model, replayed: ReplayedTrace, wrong: WrongStep)
         .filter(([field]) => !isChanged(field))
         .slice(0, MAX_ITEMS)
         .map(([field, value]) => shortened(`${field} ${readable(value)}`)),
-      did: stepsOf(model, [moment])[0]!
+      did: stepsOf(withSafeLabels(model), [moment])[0]!
         .did.slice(0, MAX_ITEMS)
         .map(({ text }) => shortened(text)),
     }

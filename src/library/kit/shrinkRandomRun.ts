@@ -9,6 +9,7 @@ import type { SimulateOptions } from '../../core/run/simulate/simulator.ts'
 import { begin } from '../../core/world/apply.ts'
 import type { Choice } from '../../core/world/choice.ts'
 import type { Model } from '../../core/world/model.ts'
+import { startWorkClock } from '../../host/sandbox/watchdog.ts'
 
 export interface RandomFailure {
   readonly model: Model
@@ -35,6 +36,8 @@ const FAULT_KINDS = ['crashes', 'crashInside', 'partitions', 'pauses', 'duplicat
 export function shrinkRandomRun(failure: RandomFailure): Verdict<Choice> {
   const { model, verdict, options, scripted } = failure
   if (verdict.kind !== 'broken') return verdict
+  // The check has already failed. Running out of time now would also cost the answer the later checks.
+  startWorkClock()
   let calls = 0
   let readsClock = false
   const observer = {

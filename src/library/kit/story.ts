@@ -135,7 +135,7 @@ export function walkedStory(
   return {
     picture: diagramOf(model, worlds, moments),
     nodes: model.cluster.names,
-    steps: stepsOf(model, moments),
+    steps: stepsOf(withSafeLabels(model), moments),
     sights,
     next,
     handlers,
@@ -192,6 +192,23 @@ function walk(model: Model, trace: readonly Choice[], watcher: ReplayWatcher): R
     worlds.push(world)
   }
   return { worlds, moments, handlers, ownNodes, stopped: null }
+}
+
+/**
+ * Returns a model whose labels can't throw. An exercise's labels expect well-formed messages, and a picture of
+ * an answer's malformed one must not cost the check its verdict.
+ */
+export function withSafeLabels(model: Model): Model {
+  const { label } = model.protocol
+  if (label === undefined) return model
+  const safe: typeof label = (body, ...rest) => {
+    try {
+      return label(body, ...rest)
+    } catch {
+      return body.type
+    }
+  }
+  return { ...model, protocol: { ...model.protocol, label: safe } }
 }
 
 /** Returns the choice if it is a message that a check sends in the name of a node, which is recorded as a request. */

@@ -6,8 +6,9 @@ import type { Model } from '../../core/world/model.ts'
 
 export interface SurvivedRun {
   readonly isRandom: boolean
+  /** See `interestOf`. */
+  readonly interest: number
   readonly steps: number
-  readonly ms: number
   readonly nodes: readonly string[]
   /** Positions are percentages of the run's time or, in a scripted run, of its steps. */
   readonly spans: readonly RunSpan[]
@@ -32,15 +33,25 @@ const MAX_FAULTS = 5
 /** Activity after the last fault or output is routine, so only this share of it is drawn. */
 const TAIL = 0.15
 
-/** Rates how much a run has to show: its crashes, partitions and pauses, unless there are too many. */
-export function faultCount(trace: readonly Choice[]): number {
-  let [crashes, others] = [0, 0]
-  for (const choice of trace) {
-    if (choice.kind === 'crash' || ('crash' in choice && choice.crash !== undefined)) crashes++
-    else if (choice.kind === 'cut' || choice.kind === 'pause') others++
+/** Rates how much a run has to show: a few faults of different kinds, elections, and work that got done. */
+export function interestOf(moments: readonly StepRecord[]): number {
+  let [crashes, others, elections, outputs] = [0, 0, 0, 0]
+  for (const moment of moments) {
+    crashes += moment.crashed.length
+    if (moment.choice.kind === 'cut' || moment.choice.kind === 'pause') others++
+    for (const { body } of moment.outputs)
+      if (body.type === ELECTED) elections++
+      else outputs++
   }
-  const all = crashes + others
-  return all > MAX_FAULTS ? 1 / all + 1 : all + Number(crashes > 0) + Number(others > 0)
+  const excess = Math.max(0, crashes + others - MAX_FAULTS)
+  const variety = 3 * Math.sign(crashes) + 2 * Math.sign(others) + 3 * Math.sign(outputs)
+  return (
+    variety +
+    Math.min(crashes, 2) +
+    Math.min(elections, 3) +
+    Math.min(outputs, 20) / 20 -
+    Math.min(excess, 8) / 2
+  )
 }
 
 export function survivedRun(
@@ -95,8 +106,8 @@ export function survivedRun(
   const countOf = (kind: Choice['kind']): number => trace.filter((choice) => choice.kind === kind).length
   return {
     isRandom,
+    interest: interestOf(moments),
     steps: trace.length,
-    ms: Math.round(endUs / 1000),
     nodes: model.cluster.names,
     spans: spans.map((span) => ({ ...span, from: percent(span.from), to: percent(span.to) })),
     outputs: [...new Map(placed.map((one) => [`${one.node} ${one.at}`, one])).values()],

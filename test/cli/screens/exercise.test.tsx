@@ -4,12 +4,16 @@ import type { Walk } from '../../../cli/course/walk.ts'
 import type { Size } from '../../../cli/lines/frame.ts'
 import { AnswerChecks } from '../../../cli/screens/answerChecks.ts'
 import { Exercise } from '../../../cli/screens/Exercise.tsx'
+import type { CheckReport } from '../../../src/exercises/format/exercise.ts'
+import { resultOf, withExercise } from '../../../src/learner/workspace/progress.ts'
 import { EXERCISE, type FakeCourse, fakeCourse, reportOf } from '../fakes.ts'
 import { Mounted } from './mounted.tsx'
 
 interface Opened {
   readonly screen: Mounted
   readonly checks: AnswerChecks
+  /** One entry for each time that the live cluster was requested. */
+  readonly watched: true[]
   /** The traces that were opened in the debugger. */
   readonly walked: { readonly name: string; readonly walk: Walk; readonly notice: string | null }[]
 }
@@ -17,16 +21,18 @@ interface Opened {
 async function open(course: FakeCourse = fakeCourse(), size?: Size): Promise<Opened> {
   const checks = new AnswerChecks(course.openExercise(EXERCISE), course)
   const walked: Opened['walked'] = []
+  const watched: true[] = []
   const screen = await Mounted.open(
     <Exercise
       checks={checks}
       course={course}
       problem={null}
       walk={(_, name, walk, notice) => walked.push({ name, walk, notice })}
+      watchLive={() => watched.push(true)}
     />,
     size,
   )
-  return { screen, checks, walked }
+  return { screen, checks, walked, watched }
 }
 
 async function checked(passes: boolean, size?: Size): Promise<Opened> {
@@ -35,6 +41,16 @@ async function checked(passes: boolean, size?: Size): Promise<Opened> {
   const opened = await open(course, size)
   await opened.screen.type('c')
   await opened.screen.sees('held')
+  return opened
+}
+
+/** Opens the screen on a course whose checks produce `report`. */
+async function reported(report: CheckReport, course = fakeCourse()): Promise<Opened> {
+  const session = { ...course.openExercise(EXERCISE), check: async () => report }
+  const opened = await open(Object.assign(course, { openExercise: () => session }))
+  await opened.screen.type('c')
+  await expect.poll(() => opened.checks.finishedReport).toBe(report)
+  await opened.screen.sees('your answer, saved')
   return opened
 }
 
@@ -124,15 +140,30 @@ describe('a failure', () => {
 
 describe('a pass', () => {
   test('says what was shown, what was not, and what comes next', async () => {
-    const { screen } = await checked(true)
+    const { screen, watched } = await checked(true)
     expect(screen.lines[2]).toBe(' ✓ All 3 checks held. 10 of 10 points.')
     expect(screen.text).toMatch(/Shown +all 41,302 states up to depth 14/)
     expect(screen.text).toMatch(/Not shown +two coordinators at once/)
     expect(screen.text).toMatch(/Atomic commit {2}○ {2}0 of 1 lesson, 1 of 1 exercise/)
     expect(screen.text).not.toContain('correct')
-    expect(screen.text).toContain('[Enter] next: 09 Two-phase commit')
+    expect(screen.text).toContain('[Enter] watch it live')
+    expect(screen.text).toContain('n Next: 09 Two-phase commit')
     await screen.type('<enter>')
+    expect(watched).toHaveLength(1)
+    await screen.type('n')
     expect(screen.visited).toMatchObject([{ kind: 'lesson', id: 'two-phase-commit' }])
+  })
+
+  test('says which search gave up before it had seen every state', async () => {
+    const report = reportOf(true)
+    const bound = 'the first 400,000 states up to depth 9'
+    const checks = report.checks.with(2, { ...report.checks[2]!, bound })
+    const { screen } = await reported({ ...report, checks })
+    expect(screen.lines[0]).toContain('3 of 3 passed')
+    expect(screen.lines[2]).toContain('No check failed.')
+    expect(screen.text.replace(/\s+/g, ' ')).toMatch(
+      /Undecided ".*" found no violation in .*400,000 states, then gave up/,
+    )
   })
 
   test('is recorded', async () => {
@@ -143,6 +174,34 @@ describe('a pass', () => {
     await screen.sees('All 3 checks held')
     expect(course.progress.exercises[EXERCISE.id]).toMatchObject({ passed: true, earned: 10 })
     expect(course.progress.last).toEqual({ kind: 'exercise', id: EXERCISE.id })
+  })
+})
+
+test('w starts the live cluster while a check still fails', async () => {
+  const { screen, watched } = await checked(false)
+  await screen.type('w')
+  expect(watched).toHaveLength(1)
+})
+
+describe('after the checks have changed', () => {
+  const NOTICE = 'The checks have changed since you passed them'
+
+  test.each([
+    ['an earlier edition', true],
+    [fakeCourse().openExercise(EXERCISE).edition, false],
+  ])('a failure after a pass of %s has a notice: %s', async (edition, hasNotice) => {
+    const course = fakeCourse()
+    course.record((progress) => withExercise(progress, EXERCISE.id, resultOf(reportOf(true), edition)))
+    const { screen } = await reported(reportOf(false), course)
+    expect(screen.text.includes(NOTICE)).toBe(hasNotice)
+  })
+
+  test('the progress bar follows the new list', async () => {
+    const report = reportOf(true)
+    const renamed = report.checks.map((check) => ({ ...check, name: `new ${check.name}` }))
+    const checks = [...renamed, { ...reportOf(false).checks[1]!, name: 'a fourth check' }]
+    const { screen } = await reported({ ...report, verdict: 'failed', checks })
+    expect(screen.lines[1]).toMatch(/^━{60,}✗━+$/)
   })
 })
 

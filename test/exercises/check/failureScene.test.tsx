@@ -1,0 +1,167 @@
+/** Tests how a real failure and a real pass are shown: on the screen, in print, and in the debugger. */
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { reportToJson } from '../../../cli/commands/exercise/reportToJson.ts'
+import type { Walk } from '../../../cli/course/walk.ts'
+import { reportLines } from '../../../cli/lines/exercise/report.ts'
+import type { ReportOptions } from '../../../cli/lines/exercise/reportOptions.ts'
+import { SHARED, shareText } from '../../../cli/lines/exercise/share.ts'
+import type { Size } from '../../../cli/lines/frame.ts'
+import { AnswerChecks } from '../../../cli/screens/answerChecks.ts'
+import { Debugger } from '../../../cli/screens/Debugger.tsx'
+import { Exercise } from '../../../cli/screens/Exercise.tsx'
+import { lineText } from '../../../src/core/base/view.ts'
+import { isFault } from '../../../src/core/run/fuzz/shrink.ts'
+import { storyOf } from '../../../src/core/run/story/token.ts'
+import { choiceText } from '../../../src/core/world/choice.ts'
+import { Checker } from '../../../src/exercises/check/checker.ts'
+import type { CheckReport } from '../../../src/exercises/format/exercise.ts'
+import { fakeCourse } from '../../cli/fakes.ts'
+import { Mounted } from '../../cli/screens/mounted.tsx'
+import { AnswerFolder } from '../answers.ts'
+import { storeExercise } from './storeExercise.ts'
+
+const folder = new AnswerFolder()
+const { exercise, wrong, right } = storeExercise(folder)
+let checker: Checker
+let failed: CheckReport
+
+afterAll(async () => {
+  await checker?.close()
+  folder.remove()
+})
+
+function printed(report: CheckReport, options: Partial<ReportOptions> = {}): string {
+  return reportLines(report, { ...SHARED, width: 80, hidesCode: false, next: [], ...options })
+    .map(lineText)
+    .join('\n')
+}
+
+async function screenOf(report: CheckReport, size?: Size): Promise<{ screen: Mounted; walks: Walk[] }> {
+  const course = fakeCourse()
+  const session = {
+    ...course.openExercise(exercise),
+    check: async () => report,
+    retell: (token: string) => checker.retell(wrong, token),
+  }
+  const checks = new AnswerChecks(session, course)
+  const walks: Walk[] = []
+  const screen = await Mounted.open(
+    <Exercise
+      checks={checks}
+      course={course}
+      problem={null}
+      walk={(_, __, walk) => walks.push(walk)}
+      watchLive={() => {}}
+    />,
+    size,
+  )
+  await screen.type('c')
+  await screen.sees('held')
+  return { screen, walks }
+}
+
+describe('an answer of several files', { tags: 'full' }, () => {
+  beforeAll(async () => {
+    checker = new Checker(exercise)
+    failed = await checker.check(wrong, { types: false })
+  }, 60_000)
+
+  const traceOf = (name: string) => failed.checks.find((check) => check.name === name)!.trace!
+
+  test('a wrong reply is marked, beside the handler that sent it', async () => {
+    const { steps } = traceOf('reply')
+    const { screen } = await screenOf(failed)
+    expect(screen.text).toMatch(new RegExp(`▶ +${steps} ◀.*get_ok`))
+    expect(screen.text).toContain(`Your code at step ${steps - 3} · start.ts`)
+    expect(screen.text).toMatch(/15 ┃ +latest\(state\.log/)
+    expect(screen.text).toMatch(/5 ✗ +respond\(log/)
+    expect(screen.text).toContain('parts/log.ts')
+    expect(screen.text).toMatch(/2 ○ +if \(log\.length === 0\)/)
+    expect(screen.text).toMatch(/4 ┃ +const secretIndex = 0/)
+    expect(screen.text).not.toMatch(/3 ┃/)
+  })
+
+  test('the arrows step through the trace, with the state that each step changed', async () => {
+    const { screen } = await screenOf(failed)
+    for (let presses = 0; presses < 80 && !screen.text.includes('log[1] +'); presses++)
+      await screen.type('<left>')
+    expect(screen.text).toContain('log[1] + {by: ann, value: b}')
+    expect(screen.text).toMatch(/11 ┃ +state\.log\.push/)
+    await screen.type('v')
+    expect(screen.text).toContain('went wrong')
+  })
+
+  test.each([
+    [40, 10],
+    [60, 20],
+    [72, 16],
+    [160, 45],
+  ])('the panes fit in %i columns and %i rows', async (columns, rows) => {
+    const { screen } = await screenOf(failed, { columns, rows })
+    expect(screen.text).toContain('▶')
+    for (const keys of ['<left>', '<tab>', 'h', '<pgdn>']) {
+      await screen.type(keys)
+      expect(screen.lines).toHaveLength(rows)
+      for (const line of screen.lines) expect(line.length, line).toBeLessThanOrEqual(columns)
+    }
+  })
+
+  test.each(['late', 'unwanted'])(
+    'the check "%s" marks the step that sent the reply, long before it ends',
+    (name) => {
+      const { steps, token, wrongStep } = traceOf(name)
+      expect(choiceText(storyOf(token).trace[wrongStep! - 1]!)).toBe('n1 receives get from bob')
+      expect(steps - wrongStep!).toBeGreaterThan(100)
+      const text = printed({ ...failed, checks: failed.checks.filter((check) => check.name === name) })
+      expect(text).toMatch(new RegExp(`^ +▶ +${wrongStep} .*get`, 'm'))
+    },
+  )
+
+  test('a random run is shrunk to the steps that matter', () => {
+    const { trace } = storyOf(traceOf('random').token)
+    expect(trace.filter(isFault)).toEqual([])
+    expect(trace).toHaveLength(7)
+  })
+
+  test('the debugger opens on the wrong step, and shows the state and the code', async () => {
+    const { screen: first, walks } = await screenOf(failed)
+    await first.type('d')
+    await expect.poll(() => walks, { timeout: 30_000 }).toHaveLength(1)
+    const stories = [{ name: 'trace', walk: walks[0]! }] as const
+    const size = { columns: 200, rows: 40 }
+    const screen = await Mounted.open(<Debugger where={[]} stories={stories} saveStory={() => []} />, size)
+    expect(screen.text).toContain('went wrong')
+    expect(screen.text).toContain('log [{by: ann, value: a},')
+    expect(screen.text).toContain('sends beat to n3')
+    expect(screen.text).not.toContain('asks n3')
+    await screen.type('c')
+    expect(screen.text).toMatch(/15 ● +latest\(state\.log/)
+    await screen.type('<tab>')
+    expect(screen.text).toContain('latest  parts/log.ts')
+    expect(screen.text).toMatch(/4 ● +const secretIndex = 0/)
+  })
+
+  test('the printed report has the code, a screen reader gets its line numbers, and nothing shared has either', () => {
+    expect(printed(failed)).toMatch(/4 ┃ +const secretIndex = 0/)
+    expect(printed(failed, { aloud: true })).toMatch(/latest in parts\/log\.ts ran lines 1, 2, 4, 5\./)
+    const json = JSON.stringify(reportToJson(failed))
+    expect(json).toContain(`"wrongStep":${traceOf('reply').steps}`)
+    for (const text of [shareText(failed, exercise, ''), json])
+      expect(text).not.toMatch(/secretIndex|log\.ts/)
+  })
+
+  test('a pass shows one of the runs, with the number of runs', async () => {
+    const { screen } = await screenOf(await checker.check(right, { types: false }))
+    expect(screen.text).toContain('It survived 3 random runs. Here is one run:')
+    expect(screen.text).toMatch(/n[23] .*✗/)
+    expect(screen.text).toMatch(/n1 .*•.*•/)
+    expect(screen.text).toMatch(/[12] crash(?:es)? and \d+ losses in \d+ steps/)
+  })
+
+  test('a report for grading has neither code nor runs', async () => {
+    for (const file of [wrong, right]) {
+      const { checks } = await checker.check(file, { types: false, illustrates: false })
+      expect(checks.filter(({ scene, survived }) => scene ?? survived)).toEqual([])
+    }
+  })
+})
