@@ -46,13 +46,15 @@ export function failureLines(report: CheckReport, check: CheckResult, options: R
     options.height === undefined
       ? { rows: REPORT_ROWS }
       : { rows: options.height - above.length - 1 - (isNarrow ? 0 : end.length) }
+  // The mark on the wrong step takes the place of the indentation.
+  const indent = check.trace.wrongStep === undefined || options.aloud ? '  ' : ''
   const picture = storyPicture(check.trace.picture, {
     ...options,
     ...rows,
-    width: options.width - 2,
+    width: options.width - indent.length,
     wrongStep: check.trace.wrongStep,
   })
-  const drawn = picture.map((line) => [...plain('  '), ...line])
+  const drawn = picture.map((line) => [...plain(indent), ...line])
   return [...above, plain(''), ...drawn, ...wrongStepLines(check, options), ...end]
 }
 

@@ -32,7 +32,7 @@ export function isStepped(check: CheckResult | null): check is SteppedCheck {
 
 /** Returns the steps at which the cursor can stop. */
 export function stopsIn({ trace, scene }: SteppedCheck): number[] {
-  return drawnSteps(trace.picture)
+  return drawnSteps(trace.picture, trace.wrongStep)
     .map(({ step }) => step)
     .filter((step) => scene.steps[step - scene.first] !== undefined)
 }
@@ -59,7 +59,7 @@ function timelinePane(check: SteppedCheck, { step }: FailureCursor, width: numbe
   const [columns, rows] = [width - 4, height - 2]
   const shown = scene.steps[step - scene.first]
   const draw = (room: number): Line[] =>
-    stepTimeline(trace.picture, drawnSteps(trace.picture), {
+    stepTimeline(trace.picture, drawnSteps(trace.picture, trace.wrongStep), {
       at: step,
       wrong: trace.wrongStep,
       handler: shown?.handler?.step ?? step,

@@ -41,7 +41,7 @@ const MAX_GAP = 30
 const MAX_CANDIDATES = 80
 
 /** Groups the rows by step. A request that is delivered at once is left out, because its arrow says the same. */
-export function drawnSteps({ rows, lanes }: TimelineView): DrawnStep[] {
+export function drawnSteps({ rows, lanes }: TimelineView, wrong: number): DrawnStep[] {
   // A specification's rows are labeled with the time, but only when it changes.
   let label = ''
   const steps = [...Map.groupBy(rows, ({ step }) => step + 1)].map(([step, own]) => {
@@ -52,7 +52,8 @@ export function drawnSteps({ rows, lanes }: TimelineView): DrawnStep[] {
       rows: own.reduce((all: What[], { what }, i) => withRow(all, what, i === 0 ? [] : lanes), []),
     }
   })
-  return steps.filter(({ rows: [first] }, i) => {
+  return steps.filter(({ step, rows: [first] }, i) => {
+    if (step === wrong) return true
     const next = steps[i + 1]?.rows[0]
     return !(
       first?.kind === 'mark' &&
