@@ -113,7 +113,7 @@ describe('an answer of several files', { tags: 'full' }, () => {
       expect(choiceText(storyOf(token).trace[wrongStep! - 1]!)).toBe('n1 receives get from bob')
       expect(steps - wrongStep!).toBeGreaterThan(100)
       const text = printed({ ...failed, checks: failed.checks.filter((check) => check.name === name) })
-      expect(text).toMatch(new RegExp(`^ +▶ +${wrongStep} .*get`, 'm'))
+      expect(text).toMatch(new RegExp(`^▶ +${wrongStep} .*get`, 'm'))
     },
   )
 
