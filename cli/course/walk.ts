@@ -13,6 +13,7 @@ import { isCutShort, replayRun } from '../../src/core/scenario/replayRun.ts'
 import { Session, type SessionInput, type Run as SessionRun } from '../../src/core/scenario/session.ts'
 import type { Choice } from '../../src/core/world/choice.ts'
 import type { StoryReplay } from '../../src/exercises/check/checker.ts'
+import { answerCode } from '../../src/lessons/code/answerCode.ts'
 import { SourceViewer } from '../../src/lessons/code/codeViews.ts'
 import type { SourceLibrary } from '../../src/lessons/code/protocolSource.ts'
 import { type StepCode, stepCode } from '../../src/lessons/code/stepCode.ts'
@@ -43,7 +44,9 @@ export interface Walk {
   take(at: number, choice: Choice): Promise<Walk>
   /** Returns the contents of a file that replays the trace. Throws if the trace cannot be saved. */
   text(): string
-  /** The run itself. This and the next two members are missing if the trace comes from another process. */
+  /** The step at which a check found the answer wrong, counted from 1. */
+  readonly wrongStep?: number | undefined
+  /** The run itself. This and `extend` are missing if the trace comes from another process. */
   readonly run?: SessionRun
   /** Returns the code of the step that led to a position. */
   codeAt?(at: number): StepCode
@@ -175,7 +178,7 @@ type ReplayToken = (token: string) => Promise<StoryReplay>
  * trace, so branching goes through `replay`. A trace from a scenario has no token and cannot branch.
  */
 export function answerWalk(walked: StoryWalk, token: string | null, replay: ReplayToken | null): Walk {
-  const { picture, nodes, steps, sights } = walked
+  const { picture, nodes, steps, sights, handlers, source } = walked
   const { met: _, ...story } = token === null ? { trace: [] } : storyOf(token)
   const withTrace = (trace: readonly Choice[]): { token: string; replay: ReplayToken } => {
     if (replay === null || !('program' in story))
@@ -191,6 +194,7 @@ export function answerWalk(walked: StoryWalk, token: string | null, replay: Repl
     steps,
     sightAt: (at) => sights[at]!,
     saysAt: (at) => sights[at]!.says,
+    ...(handlers && source && { codeAt: (at) => answerCode(source, handlers[at - 1] ?? null) }),
     token: (at) => (token === null ? null : withTrace(upTo(at)).token),
     async nextAt(at) {
       const here = withTrace(upTo(at))

@@ -26,7 +26,10 @@ function checkJson(check: CheckResult): { readonly [name: string]: unknown } {
     expected: check.expected,
     happened: check.happened,
     why: check.why,
-    trace: check.trace === null ? null : { steps: check.trace.steps, token: check.trace.token },
+    trace:
+      check.trace === null
+        ? null
+        : { steps: check.trace.steps, token: check.trace.token, wrongStep: check.trace.wrongStep ?? null },
     // Programs read the number of states from this text, so it keeps the released word.
     bound: check.bound?.replace(/\bstate(?=s? (?:up to depth|of a larger search))/g, 'world') ?? null,
     hint: check.hints[0] ?? null,

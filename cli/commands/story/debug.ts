@@ -238,7 +238,8 @@ async function openFailedCheck(io: Io, word: string, file: string | undefined): 
       `"${failed.name}" fails without a trace: ${failed.happened ?? 'it was stopped'}`,
       `${programName()} check ${exercise.id} prints more`,
     )
-  return openAnswerStory(io, exercise, failed.trace.token, file)
+  const story = await openAnswerStory(io, exercise, failed.trace.token, file)
+  return { ...story, walk: { ...story.walk, wrongStep: failed.trace.wrongStep } }
 }
 
 async function openAnswerStory(

@@ -80,6 +80,8 @@ interface AuditOptions {
   readonly brief?: boolean
   /** Called before each answer runs. */
   onAnswer?(file: string): void
+  /** Called with the report on each wrong answer. */
+  onWrongAnswer?(name: string, report: CheckReport): void
 }
 
 /**
@@ -110,6 +112,7 @@ export async function audit(
     thorough = !sample,
     brief = sample,
     onAnswer = () => {},
+    onWrongAnswer = () => {},
   }: AuditOptions,
 ): Promise<Audit> {
   const began = performance.now()
@@ -166,6 +169,7 @@ export async function audit(
     const [start, solution] = outcomes as [Outcome, Outcome]
     const passing = right.map((one, i) => ({ ...one, ...outcomes[2 + i]! }))
     const caught = wrong.map((one, i) => ({ ...one, ...outcomes[typed.length + i]! }))
+    for (const { name, report } of caught) onWrongAnswer(name, report)
     const names = ['start.ts', 'solution.ts', ...right.map(({ label }) => label)]
     const specified = solution.report.checks.filter(({ coverage }) => thorough && coverage?.specifications)
     const longer = typed

@@ -197,7 +197,7 @@ function storyOfSession(run: CheckRun, session: Run | null): Pick<ScenarioOutcom
   if (session === null) return { trace: null, log: lines }
   const { model, moments, origin } = session
   const trace = moments.map(({ choice }) => choice)
-  const { steps, picture } = storyOf(model, trace, origin.program, () => run.takeLog().lines)
+  const { steps, picture } = storyOf(model, trace, origin.program, run.watcher)
   const { rows, ...rest } = picture as TimelineView
   const log = rows.flatMap(({ what }) =>
     what.kind === 'mark' && what.mark === 'log' && model.cluster.names.includes(what.lane)
@@ -214,7 +214,7 @@ function walkOf(run: CheckRun, { outcome, session }: Played): StoryWalk | null {
   if (session === null) return null
   const trace = session.moments.map(({ choice }) => choice)
   run.takeLog()
-  const walked = walkedStory(session.model, { trace }, () => run.takeLog().lines)
+  const walked = walkedStory(session.model, { trace }, run.watcher)
   return {
     ...walked,
     stopped: outcome.line === null ? walked.stopped : `Line ${outcome.line}: ${outcome.happened}`,

@@ -2,7 +2,7 @@
  * Checks many of the course's own answers in one fork. An answer that kills the fork is rerun in isolation.
  */
 import { basename } from 'node:path'
-import { compileAnswer } from '../../host/sandbox/compileAnswer.ts'
+import { compileWithProbes } from '../../host/sandbox/compileAnswer.ts'
 import { DEFAULT_LIMITS, type Limits } from '../../host/sandbox/limits.ts'
 import type { ScenarioFile } from '../../library/kit/checkFacts.ts'
 import {
@@ -59,7 +59,7 @@ export class SharedChecker {
     const startedAt = performance.now()
     const errors = types ? findTypeErrors(file, TYPES_MS) : Promise.resolve([])
     errors.catch(() => {})
-    const compiled = await withInheritedFiles(file, compileAnswer)
+    const compiled = await withInheritedFiles(file, compileWithProbes)
     if (compiled.kind === 'compiled') {
       const results = new Results(this.exercise.checks, compiled.program, basename(file), undefined)
       const request = {

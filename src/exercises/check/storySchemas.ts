@@ -8,6 +8,7 @@ import { isChoice } from '../../core/run/story/isChoice.ts'
 import type { Choice } from '../../core/world/choice.ts'
 import type { FuelStop } from '../../host/sandbox/realm.ts'
 import type { StoryWalk } from '../../library/kit/story.ts'
+import { HANDLER_CALL } from './sceneSchemas.ts'
 
 const text = v.string()
 const texts = v.array(text)
@@ -73,4 +74,5 @@ export const STORY_WALK: v.GenericSchema<unknown, StoryWalk> = v.object({
   next: v.array(v.custom<Choice>(isChoice)),
   stopped: v.nullable(text),
   changed: v.nullable(text),
+  handlers: v.optional(v.array(v.nullable(HANDLER_CALL))),
 })

@@ -65,7 +65,12 @@ async function judge(job: JudgeJob): Promise<readonly JudgeRun[]> {
  */
 async function runChecks(checker: Checker, file: string, seed: number, limits: Limits): Promise<JudgeRun> {
   const causes: JudgeRun['stoppedBy'][] = []
-  const options = { seed, types: false, onEnding: (ending: Ending) => causes.push(causeOf(ending, limits)) }
+  const options = {
+    seed,
+    types: false,
+    illustrates: false,
+    onEnding: (ending: Ending) => causes.push(causeOf(ending, limits)),
+  }
   const report = await checker.check(file, options)
   const checks = [...report.checks]
   for (const [i, { name, isPrivate, verdict }] of report.checks.entries()) {
