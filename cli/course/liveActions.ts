@@ -1,6 +1,8 @@
 /** The faults and requests that a single key injects into a run that the learner is watching. */
-import type { Json } from '../../src/core/base/canonical.ts'
+import { canonicalJson, type Json } from '../../src/core/base/canonical.ts'
 import { leadersOf, pictureOf } from '../../src/core/draw/board.ts'
+import type { LiveRequest } from '../../src/core/draw/observed/answerPicture.ts'
+import { cardsIn, observerOf } from '../../src/core/draw/observed/observedCards.ts'
 import type { Body } from '../../src/core/node/node.ts'
 import { randomRequests } from '../../src/core/run/fuzz/swarm.ts'
 import { type Choice, linksBetween } from '../../src/core/world/choice.ts'
@@ -42,6 +44,18 @@ export const sendRequest: LiveAction = (model, world) => {
   const earlier = Object.values(world.clients).flatMap((operations) =>
     operations.map(({ request }) => request as Body),
   )
+  const picture = observerOf(model)?.picture
+  if (picture?.request !== undefined)
+    try {
+      const cards = Object.entries(cardsIn(model, world)).map(([name, card]) => [
+        name,
+        world.nodes[name]!.up ? card : { ...card, leads: false },
+      ])
+      const request = picture.request(earlier.length, Object.fromEntries(cards))
+      return addressed(model, world, request, earlier.length)
+    } catch (error) {
+      return `The request function in picture.ts failed: ${(error as Error).message}`
+    }
   const workload = randomRequests(model, model.options.seed, WORKLOAD_MS)
   const request = workload[earlier.length % workload.length]
   if (request === undefined) return `${model.protocol.name} takes no client requests.`
@@ -53,6 +67,17 @@ export const sendRequest: LiveAction = (model, world) => {
     return [field, isName ? value : unusedValue(field, value, new Set(alike.map((body) => body[field])))]
   })
   return { kind: 'request', client: 'client', to, body: Object.fromEntries(fields) as Body }
+}
+
+/** Resolves the receiver of an exercise's `n`th request. */
+function addressed(model: Model, world: World, { to, body }: LiveRequest, n: number): Choice | string {
+  const { names, roleOf } = model.cluster
+  const all = names.includes(to) ? [to] : names.filter((name) => roleOf[name] === to)
+  const running = all.filter((name) => world.nodes[name]!.up)
+  const leader = names.includes(to) ? undefined : newestLeader(model, world, to)
+  const node = leader ?? running[n % running.length] ?? all[0]
+  if (node === undefined) return `This cluster has no ${to} to send a request to.`
+  return { kind: 'request', client: 'client', to: node, body: canonicalJson(body) as Body }
 }
 
 const WORKLOAD_MS = 5_000

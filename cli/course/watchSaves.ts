@@ -88,7 +88,7 @@ function filesIn(folder: string, names: RegExp): string[] {
 }
 
 /** Returns the paths, modification times and sizes of the files that exist. */
-function fingerprint(files: readonly string[]): string {
+export function fingerprint(files: readonly string[]): string {
   return files
     .flatMap((file) => {
       try {

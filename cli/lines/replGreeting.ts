@@ -42,3 +42,25 @@ export function greetingLines(width: number, isGeneral: boolean, opening: string
     ...text('Anything else is TypeScript on a copy of the state, such as nodes.n1.'),
   ]
 }
+
+const ANSWER_EXAMPLE: typeof EXAMPLE = [
+  ['watch', 'play it live, with keys for requests and faults'],
+  ['run 500ms', 'let time pass, and show the messages'],
+  ['explore crashes=1', 'search for a counterexample'],
+  ['fuzz', 'try random faults'],
+]
+
+/** The greeting of a REPL that runs the learner's `file`. */
+export function answerGreeting(width: number, file: string, tip: string | null): Line[] {
+  const text = (words: string): Line[] => wrapSpans(plain(words), width)
+  return [
+    ...text(`This cluster runs ${file}. Saving the file reloads it.`),
+    ...ANSWER_EXAMPLE.map(([command, says]) =>
+      width < WIDE
+        ? toned('code', `  ${command}`)
+        : [...toned('code', `  ${command.padEnd(20)}`), ...toned('dim', says)],
+    ),
+    ...text('help lists the other commands, such as request, crash and partition.'),
+    ...(tip === null ? [] : text(tip)),
+  ]
+}

@@ -6,6 +6,7 @@ import type { ReviewSession } from '../../src/learner/review/reviewSession.ts'
 import type { Progress } from '../../src/learner/workspace/progress.ts'
 import { saveStory } from '../../src/learner/workspace/saveStory.ts'
 import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
+import type { AnswerKernel } from '../course/answerKernel.ts'
 import type { Course } from '../course/course.ts'
 import type { OpenStory } from '../course/walk.ts'
 import { UsageProblem } from '../errors.ts'
@@ -106,6 +107,18 @@ export async function showRepl(
   const repl = new ReplModel(kernel, typed)
   if (first !== null) repl.type([first])
   stack.show(<Repl repl={repl} saveStory={storySaver(setting)} />, () => kernel.close())
+  return show(stack, setting)
+}
+
+/** Shows a REPL whose cluster runs the learner's answer. */
+export async function showAnswerRepl(
+  kernel: AnswerKernel,
+  typed: Pick<Course, 'history' | 'remember'>,
+  setting: Setting,
+): Promise<number> {
+  const { openAnswerPrompt } = await import('./answer/openLiveAnswer.tsx')
+  const stack = new ScreenStack(() => null)
+  void openAnswerPrompt(kernel, stack, typed)
   return show(stack, setting)
 }
 

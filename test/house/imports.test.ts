@@ -34,6 +34,7 @@ const BELOW: { readonly [folder: string]: readonly string[] } = {
   'src/exercises/format': ['src/library/kit', 'src/host/source', 'src/host/files'],
   'src/exercises/check': ['src/exercises/format', 'src/checks.ts', 'src/systems/maelstrom'],
   'src/exercises/audit': ['src/exercises/check'],
+  'src/exercises/live': ['src/exercises/check', 'src/lessons/notebook'],
   'src/learner/workspace': ['src/exercises/format', 'src/lessons/notebook'],
   'src/learner/review': ['src/learner/workspace'],
   'src/teaching/export': ['src/learner/review', 'src/lessons/search'],
@@ -43,7 +44,7 @@ const BELOW: { readonly [folder: string]: readonly string[] } = {
   'cli/errors.ts': [],
   'cli/terminal': ['src/exercises/audit', 'src/teaching/export', 'cli/errors.ts'],
   'cli/lines': ['cli/terminal', 'src/teaching/grade'],
-  'cli/course': ['cli/lines'],
+  'cli/course': ['cli/lines', 'src/exercises/live'],
   'cli/limits': ['src/learner/workspace'],
   'cli/hooks': ['cli/course', 'cli/limits'],
   'cli/components': ['cli/hooks'],
@@ -89,7 +90,7 @@ describe('the order of the layers', () => {
     const wrong = each(exercises, (source, use) => {
       const folder = source.file.split('/').slice(0, 2).join('/')
       if (use.from === 'splitbrain' || use.file?.startsWith(`${folder}/`)) return null
-      const isCheck = source.file.includes('/hidden/') || folder === 'exercises/shared'
+      const isCheck = /\/hidden\/|\/picture\.ts$/.test(source.file) || folder === 'exercises/shared'
       const isForChecks =
         ['vitest', 'splitbrain/checks'].includes(use.from) || use.file?.startsWith('exercises/shared/')
       if (isCheck && isForChecks) return null

@@ -12,6 +12,7 @@ import { bundleChecks } from '../../../src/exercises/format/bundleChecks.ts'
 import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { checksFile, ExerciseProblem } from '../../../src/exercises/format/exerciseFolders.ts'
 import { portablePath } from '../../../src/exercises/format/handoutRecord.ts'
+import { bundlePicture, PICTURE_FILE } from '../../../src/exercises/format/pictureFile.ts'
 import { PRIVATE_CHECKS } from '../../../src/exercises/format/privateChecks.ts'
 import { courseFileNames, readCourseFile } from '../../../src/host/files/courseFiles.ts'
 import { courseProtocols } from '../../../src/host/protocolLoader/courseProtocols.ts'
@@ -85,7 +86,7 @@ function isNamedIn(texts: readonly string[], name: string): boolean {
   return name.includes('.') && texts.some((text) => pattern.test(text))
 }
 
-/** Returns the task, the starter, the scenarios, the public checks, and the files that these refer to. */
+/** Returns the task, the starter, the scenarios, the picture, the public checks, and the files that these refer to. */
 function publicFiles(exercise: Exercise, root: string): readonly string[] {
   const { folder, scenarios } = exercise
   const checks = checksFile(exercise)
@@ -93,12 +94,23 @@ function publicFiles(exercise: Exercise, root: string): readonly string[] {
     existsSync(file) ? bundleChecks(file).inputs.map((path) => resolve(dirname(file), path)) : []
   const imported = inputsOf(checks)
   const privateInputs = inputsOf(join(dirname(checks), PRIVATE_CHECKS))
-  const secret = imported.find((path) => isSecret(root, path) || !path.startsWith(root + sep))
+  const isWithheld = (path: string): boolean => isSecret(root, path) || !path.startsWith(root + sep)
+  const secret = imported.find(isWithheld)
   if (secret !== undefined)
     throw new ExerciseProblem(
       folder,
       `the public checks import ${portablePath(folder, secret)}, which students don't receive`,
       `move what they need into another file in hidden/, or move those checks to hidden/${PRIVATE_CHECKS}`,
+    )
+  const picture = bundlePicture(exercise)?.files ?? []
+  // Students receive no file in hidden/ except what the public checks need.
+  const isHidden = (path: string): boolean => portablePath(root, path).includes('/hidden/')
+  const leak = picture.find((path) => isWithheld(path) || (isHidden(path) && !imported.includes(path)))
+  if (leak !== undefined)
+    throw new ExerciseProblem(
+      folder,
+      `${PICTURE_FILE} imports ${portablePath(folder, leak)}, which students don't receive`,
+      `move what it needs into ${PICTURE_FILE}`,
     )
   const texts = [exercise.task, ...imported.map((path) => decodeText(readCourseFile(path)))]
   const isAttachment = (path: string): boolean =>
@@ -110,6 +122,7 @@ function publicFiles(exercise: Exercise, root: string): readonly string[] {
     ...['task.md', ...scenarios].map((name) => join(folder, name)),
     ...startFiles(exercise).map(({ path }) => path),
     ...imported,
+    ...picture,
     ...[join(dirname(checks), '__snapshots__', `${basename(checks)}.snap`)].filter(existsSync),
     ...filesBelow(folder).filter(isAttachment),
   ]

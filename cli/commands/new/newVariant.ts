@@ -7,6 +7,7 @@ import { startFiles } from '../../../src/exercises/format/answerFiles.ts'
 import { versionedFiles } from '../../../src/exercises/format/checksVersion.ts'
 import { EXERCISES, exerciseFolders, SHARED } from '../../../src/exercises/format/exerciseFolders.ts'
 import { loadExercise } from '../../../src/exercises/format/loadExercise.ts'
+import { bundlePicture } from '../../../src/exercises/format/pictureFile.ts'
 import { PRIVATE_CHECKS } from '../../../src/exercises/format/privateChecks.ts'
 import { solutionFiles } from '../../../src/exercises/format/solution.ts'
 import { readCourseFile } from '../../../src/host/files/courseFiles.ts'
@@ -34,6 +35,7 @@ export function newVariant(io: Io, word: string): number {
     ...['task.md', ...scenarios].map((name) => join(folder, name)),
     ...[...startFiles(exercise), ...solutionFiles(exercise)].map(({ path }) => path),
     ...versionedFiles(exercise),
+    ...(bundlePicture(exercise)?.files ?? []),
   ])
   const files = [...sources]
     .map((path) => ({

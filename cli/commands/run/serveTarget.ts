@@ -98,7 +98,8 @@ export async function openServedAnswer(
   }
 }
 
-function ownAnswer(io: Io, exercise: Exercise): string {
+/** Returns the path of the learner's answer, which is created from the starter if needed. */
+export function ownAnswer(io: Io, exercise: Exercise): string {
   const folder = workspaceFolder(io.workspace)
   openAnswer(openWorkspace(folder), exercise)
   return answerFile({ folder }, exercise)

@@ -6,6 +6,7 @@ import { apply } from '../world/apply.ts'
 import type { Model } from '../world/model.ts'
 import { linkText, type NodeSlot, type World } from '../world/world.ts'
 import { ring } from './chart.ts'
+import { cardPicture, cardsIn, observerOf } from './observed/observedCards.ts'
 import { memoryFacts } from './state.ts'
 
 /** Returns the board, preceded by a hash ring if a node declares one. */
@@ -70,12 +71,19 @@ export function leadersOf(model: Model, world: World): string[] {
   )
 }
 
-/** Returns a node's picture. A crashed node is drawn as a restart would find it, which shows its disk. */
-export function pictureOf(
-  model: Model,
-  world: World,
-  name: string,
-): NodePicture & { readonly problem?: string } {
+type DrawnNode = NodePicture & { readonly problem?: string }
+
+/** Returns a node's picture. In an exercise, it is built from what the node has output, sent and received. */
+export function pictureOf(model: Model, world: World, name: string): DrawnNode {
+  const observer = observerOf(model)
+  if (observer === undefined) return ownPicture(model, world, name)
+  const seen = cardPicture(cardsIn(model, world)[name]!)
+  const own = observer.showsState || model.nodes[name]!.picture ? ownPicture(model, world, name) : {}
+  return { ...own, ...seen, values: { ...own.values, ...seen.values } }
+}
+
+/** A crashed node is drawn as a restart would find it, which shows its disk. */
+function ownPicture(model: Model, world: World, name: string): DrawnNode {
   let slot: NodeSlot = world.nodes[name]!
   if (!slot.up) {
     const restarted = apply(model, world, { kind: 'restart', node: name })

@@ -1,4 +1,5 @@
 /** Stores the states and steps of a run. Old states of a long run are discarded and recomputed on demand. */
+import { followRun, followStep } from '../draw/observed/observedCards.ts'
 import { replay } from '../run/replay.ts'
 import type { StepRecord } from '../world/draft.ts'
 import type { Model } from '../world/model.ts'
@@ -40,6 +41,7 @@ const recomputed = new WeakMap<World[], { readonly from: number; readonly worlds
  * still see an ordinary array.
  */
 export function extend(trail: Trail, world: World, moment: StepRecord): void {
+  followStep(trail.model, trail.worlds.at(-1)!, moment, world)
   trail.worlds.push(world)
   const step = trail.moments.push(moment) - RECENT
   if (isCheckpoint(trail, step)) return
@@ -81,6 +83,7 @@ function recompute(trail: Trail, step: number): World {
       0,
       `step ${from + stopped.step} can't be replayed because a handler is not deterministic: ${stopped.why}`,
     )
+  followRun(trail.model, { worlds, moments: trail.moments.slice(from, to) })
   recomputed.set(trail.worlds, { from, worlds })
   return worlds[step - from]!
 }

@@ -64,10 +64,13 @@ export async function loadProtocols(folder: string): Promise<readonly string[]> 
  * Precomputes the source location of each line, because other threads receive the code without its source
  * map.
  */
-export function placesOf({ code, placeOf }: CompiledAnswer): readonly (string | null)[] {
+export function placesOf(
+  { code, placeOf }: CompiledAnswer,
+  folder = 'protocols/',
+): readonly (string | null)[] {
   return code.split('\n').map((text, i) => {
     const place = placeOf(i + 1, text.search(/\S/) + 1)
-    return place && `protocols/${place.file}:${place.line}`
+    return place && `${folder}${place.file}:${place.line}`
   })
 }
 

@@ -57,12 +57,23 @@ expect announced ticket
 expect sent take_ok to bob
 expect Unique
 `,
+    'picture.ts': PICTURE,
     'hidden/solution.ts': SOLUTION,
     'hidden/right.md': RIGHT,
     'hidden/wrong.md': WRONG,
     'hidden/checks.test.ts': checks(slug, title),
   }
 }
+
+const PICTURE = `/** What repl --answer draws. Students receive this file. Without it, they see their nodes' own state. */
+import type { AnswerPicture } from 'splitbrain/checks'
+
+export const picture: AnswerPicture = {
+  outputs: {
+    ticket: ({ number }) => ({ status: \`issued \${number}\`, values: { 'last ticket': number } }),
+  },
+}
+`
 
 const SOLUTION = `/** The server writes a number to disk, emits it, and replies. */
 import { defineNode } from 'splitbrain'

@@ -4,6 +4,7 @@ import type { BoardNode, Tone } from '../../base/view.ts'
 import type { Model } from '../../world/model.ts'
 import { localUs, type NodeSlot, trueSpanUs, type World } from '../../world/world.ts'
 import { boardOf, pictureOf, ringOf } from '../board.ts'
+import { observerOf } from '../observed/observedCards.ts'
 
 /** A node after a step. Its timer depends on the time of viewing, so it is added later. */
 export interface NodeState extends Omit<LiveNode, 'timer'> {
@@ -19,6 +20,8 @@ export function liveNodes(
   world: World,
 ): { readonly nodes: readonly NodeState[] } & Pick<LiveView, 'notes' | 'ring'> {
   const declared = model.cluster.names.map((name) => {
+    // An observed node's picture also depends on the steps that led here.
+    if (observerOf(model) !== undefined) return pictureOf(model, world, name)
     const slot = world.nodes[name]!
     if (pictures.get(slot)?.name !== name)
       pictures.set(slot, { name, picture: pictureOf(model, world, name) })

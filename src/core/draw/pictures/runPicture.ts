@@ -2,6 +2,7 @@
 
 import type { StatePicture, StatePictureView } from '../../base/statePicture.ts'
 import { boardOf } from '../board.ts'
+import { followRun } from '../observed/observedCards.ts'
 import { fieldsPicture, fieldsText } from './fieldsPicture.ts'
 import { logsIn, logsPicture, withFates } from './logsPicture.ts'
 import type { NamedState, RecordedRun } from './recordedRun.ts'
@@ -26,6 +27,7 @@ export function pictureKinds({ model, worlds }: Pick<RecordedRun, 'model' | 'wor
 
 /** Steps are numbered from `first`, as in the timeline of a search that started there. */
 export function runPicture(kind: PictureKind, run: RecordedRun, first = 0): StatePictureView {
+  followRun(run.model, run)
   return { kind: 'picture', picture: pictureOf(kind, run, first) }
 }
 

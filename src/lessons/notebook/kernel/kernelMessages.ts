@@ -1,5 +1,6 @@
 /** The messages between a kernel and its thread. They are plain data, so protocols are referenced by name. */
 
+import { followRun } from '../../../core/draw/observed/observedCards.ts'
 import { ScenarioProblem } from '../../../core/scenario/problem.ts'
 import { createCluster } from '../../../core/scenario/replayRun.ts'
 import type { Result } from '../../../core/scenario/session.ts'
@@ -11,7 +12,6 @@ import {
   Session,
   type SessionInput,
 } from '../../../core/scenario/session.ts'
-import type { EditedProtocol } from '../../../host/protocolLoader/compiledModule.ts'
 import type { QueueAddress } from '../../../host/queue/queueAddress.ts'
 import type { Lesson } from '../../format/lesson.ts'
 import type { ChallengeState } from '../cellState.ts'
@@ -26,15 +26,15 @@ export type KernelRequest =
   | { readonly kind: 'line'; readonly line: string }
 
 /** The input of the kernel thread, which restores the current run by replaying `kept`. */
-export interface KernelStart {
+export interface KernelStart<Edited = unknown> {
   readonly lesson: Lesson
   readonly flag: Int32Array<SharedArrayBuffer>
   readonly record: NotebookRecord
   readonly kept: SavedRun | null
   /** The queue whose workers execute random runs, or null to use local threads. */
   readonly queue: QueueAddress | null
-  /** The learner's version of a protocol, which replaces the original, or null. */
-  readonly edited: EditedProtocol | null
+  /** The learner's code, in the form that the thread's entry point expects, or null. */
+  readonly edited: Edited | null
 }
 
 export type ToKernelThread =
@@ -46,7 +46,7 @@ export type KernelAnswer =
       readonly kind: 'done'
       readonly result: Result | null
       readonly challenge: ChallengeState | null
-      /** The first error that the learner's version of a protocol threw. */
+      /** The first error that the learner's code threw. */
       readonly thrown?: string
     }
   | {
@@ -96,7 +96,10 @@ export function runChange(before: Run | null, now: Run | null): RunChange | null
 export function applyChange(notebook: Notebook, { record, run }: NotebookChange, input: SessionInput): void {
   const before = notebook.session.run
   const session = new Session(input)
-  if (run !== null) session.run = runOf(session, before, run)
+  if (run !== null) {
+    session.run = runOf(session, before, run)
+    followRun(session.run.model, session.run, Math.max(0, run.kept - 1))
+  }
   notebook.adopt(record, session)
 }
 

@@ -1,143 +1,14 @@
-/**
- * The kernel's worker thread, which runs cells and prompt lines, reports progress and polls for cancellation.
- */
-import { totalmem } from 'node:os'
-import process from 'node:process'
-import { parentPort, workerData } from 'node:worker_threads'
+/** The entry point of a kernel's thread for the course's protocols, one of which the learner may have edited. */
 import { alternatives, protocols } from '../../../core/protocols/index.ts'
 import { commands } from '../../../core/scenario/commands/index.ts'
-import { replayRun } from '../../../core/scenario/replayRun.ts'
-import type { Result, SearchObserver } from '../../../core/scenario/session.ts'
-import { Session } from '../../../core/scenario/session.ts'
-import { fuzzPool } from '../../../host/parallel/fuzzPool.ts'
-import { searchThreads } from '../../../host/parallel/searchThreads.ts'
+import type { EditedProtocol } from '../../../host/protocolLoader/compiledModule.ts'
 import { inheritProtocols } from '../../../host/protocolLoader/inheritProtocols.ts'
-import { spareMemoryMb } from '../../../host/sandbox/memoryLimits.ts'
 import { SourceViewer } from '../../code/codeViews.ts'
 import { withEdits } from '../../code/editedProtocol.ts'
-import { Notebook } from '../notebook.ts'
-import type { TypeScriptRunner } from '../notebookSteps.ts'
-import type { TypeScriptPrompt } from '../typescriptPrompt.ts'
-import {
-  type FromKernelThread,
-  type KernelAnswer,
-  type KernelRequest,
-  type KernelStart,
-  problemData,
-  runChange,
-  type ToKernelThread,
-} from './kernelMessages.ts'
-
-const supervisor = new URL('./fuzzSupervisor.js', import.meta.url)
-const searcher = new URL('./searchWorker.js', import.meta.url)
-/** The memory limit for a search. It leaves at least half of the machine or container for everything else. */
-const SEARCH_BYTES = Math.min(
-  2 * 1024 ** 3,
-  totalmem() / 2,
-  (process.constrainedMemory() || Infinity) / 2,
-  (spareMemoryMb() / 3) * 1024 ** 2,
-)
-const PROGRESS_INTERVAL_MS = 100
-/**
- * When helper threads start while a whole lesson runs. Every search starts its own, and a lesson has many
- * searches that would end before the helpers were ready.
- */
-const WHOLE_LESSON = { joinAfter: 250_000 }
+import { serveKernel } from './serveKernel.ts'
 
 await inheritProtocols()
-const { lesson, flag, record, kept, queue, edited } = workerData as KernelStart
-/** The first error that the learner's edited protocol threw during the current request. */
-let thrown: string | null = null
-const builtIn = { protocols, alternatives, commands, code: new SourceViewer() }
-const input = edited === null ? builtIn : withEdits(builtIn, edited, (message) => (thrown ??= message))
-const notebook = new Notebook(lesson, input)
-const session = new Session(input)
-if (kept !== null) replayRun(session, kept)
-notebook.adopt(record, session)
-
-/**
- * Created lazily when TypeScript is first evaluated, because the sandbox permanently locks down this thread.
- */
-let typescript: TypeScriptPrompt | null = null
-const runner: TypeScriptRunner = {
-  begin: () => typescript?.begin(),
-  type: async (source, session) => (await typescriptPrompt()).type(source, session),
-}
-let isWholeLesson = false
-let startedAt = 0
-let lastProgressAt = 0
-const threads: Pick<SearchObserver, 'crew' | 'helpers'> = {
-  crew:
-    queue === null
-      ? fuzzPool({ fuzzer: new URL('./fuzzWorker.js', import.meta.url), supervisor })
-      : fuzzPool({
-          fuzzer: new URL('./fuzzQueue.js', import.meta.url),
-          supervisor,
-          queue,
-          // Never time out, because the workers may be started later.
-          timeoutMs: Number.POSITIVE_INFINITY,
-        }),
-  helpers: (run, search) =>
-    searchThreads({ searcher, supervisor, run, search, ...(isWholeLesson && WHOLE_LESSON) }),
-}
-notebook.watch({
-  maxBytes: SEARCH_BYTES,
-  // Other threads and queue workers have only the original protocols.
-  ...(edited === null && threads),
-  seen(progress) {
-    const now = performance.now()
-    if (now - lastProgressAt >= PROGRESS_INTERVAL_MS) {
-      lastProgressAt = now
-      post({ kind: 'seen', progress, ms: now - startedAt })
-    }
-    return Atomics.load(flag, 0) === 0
-  },
+serveKernel<EditedProtocol>((edited, threw) => {
+  const builtIn = { protocols, alternatives, commands, code: new SourceViewer() }
+  return edited === null ? builtIn : withEdits(builtIn, edited, threw)
 })
-
-parentPort!.on('message', (request: ToKernelThread) => {
-  if ('ask' in request) void handleRequest(request.ask)
-  else notebook.revise(request.revise.lesson, request.revise.kept)
-})
-
-async function handleRequest(ask: KernelRequest): Promise<void> {
-  const before = notebook.session.run
-  startedAt = performance.now()
-  lastProgressAt = startedAt
-  thrown = null
-  isWholeLesson = ask.kind === 'all'
-  const answered = await answer(ask)
-  const run = runChange(before, notebook.session.run)
-  post({
-    kind: 'answer',
-    answered,
-    change: answered.kind === 'problem' ? null : { record: notebook.record, run },
-  })
-}
-
-async function answer(ask: KernelRequest): Promise<KernelAnswer> {
-  try {
-    const result =
-      ask.kind === 'line' ? ((await evaluateTypeScript(ask.line)) ?? notebook.prompt(ask.line)) : null
-    if (ask.kind === 'cell') await notebook.runWith(runner, ask.id, ask.continues)
-    if (ask.kind === 'all') await notebook.runAllWith(runner)
-    return { kind: 'done', result, challenge: notebook.challengeState(), ...(thrown !== null && { thrown }) }
-  } catch (error) {
-    return problemData(error)
-  }
-}
-
-/** Evaluates a line as TypeScript. Returns null if the line is empty, a command or a mistyped command. */
-async function evaluateTypeScript(line: string): Promise<Result | null> {
-  const first = /^\s*([^\s#]+)/.exec(line)?.[1]
-  if (first === undefined || commands.some((command) => command.name === first)) return null
-  return (await typescriptPrompt()).run(line, notebook.session)
-}
-
-async function typescriptPrompt(): Promise<TypeScriptPrompt> {
-  typescript ??= new (await import('../typescriptPrompt.ts')).TypeScriptPrompt()
-  return typescript
-}
-
-function post(message: FromKernelThread): void {
-  parentPort!.postMessage(message)
-}

@@ -1,0 +1,77 @@
+/** Defines how an exercise draws an answer. Learners name their own state, so it sees only outputs and messages. */
+import type { Json } from '../../base/canonical.ts'
+import type { Body } from '../../node/node.ts'
+import type { NodePicture } from '../../node/picture.ts'
+
+/**
+ * The export `picture` of an exercise's `picture.ts`. Every node has a card, and each function returns the fields of
+ * that card that an event changes. Within a step, the order is `start`, `received`, `outputs`, `sent`, `after`.
+ */
+export interface AnswerPicture<Memory extends object = object> {
+  /** The nodes and settings to start with, as they would follow the protocol's name in `cluster`. */
+  readonly cluster?: string
+  /** A sentence that suggests what to try. */
+  readonly tip?: string
+  /** Returns what the `r` key sends after `n` earlier requests. Default: the protocol's own workload. */
+  request?(n: number, cards: Cards<Memory>): LiveRequest
+  /** The initial `memory` of every card. */
+  readonly memory?: Memory
+  /** Called when a node starts or restarts. A restart has already cleared `status`, `leads` and `waits`. */
+  start?(step: SeenStep<Memory>): CardChange<Memory> | undefined
+  readonly received?: Reactions<Memory>
+  readonly outputs?: Reactions<Memory>
+  readonly sent?: Reactions<Memory>
+  /** Called at the end of each of the node's steps. */
+  after?(step: SeenStep<Memory>): CardChange<Memory> | undefined
+}
+
+/** Functions by message type. `peer` is the sender of a received message, or the receiver of a sent one. */
+export interface Reactions<Memory extends object = object> {
+  readonly [type: string]: (
+    body: Body,
+    step: SeenStep<Memory>,
+    peer: string,
+  ) => CardChange<Memory> | undefined
+}
+
+export interface LiveRequest {
+  /** A node, or a role. A role stands for its leader or, if there is none, for each running node in turn. */
+  readonly to: string
+  readonly body: Body
+}
+
+export interface Card<Memory extends object = object> extends Omit<NodePicture, 'values'> {
+  /** The node's row in the table. Lists are joined with spaces. */
+  readonly values: { readonly [column: string]: Json | undefined }
+  /** What the picture remembers about the node without drawing it. */
+  readonly memory: Memory
+}
+
+export interface Cards<Memory extends object = object> {
+  readonly [node: string]: Card<Memory>
+}
+
+/** `values` and `memory` are merged into the card's own. Undefined removes a field or a column. */
+export type CardChange<Memory extends object = object> = {
+  readonly [Field in Exclude<keyof Card, 'memory'>]?: Card[Field] | undefined
+} & { readonly memory?: Partial<Memory> }
+
+/** One step of one node, as an outside observer sees it. */
+export interface SeenStep<Memory extends object = object> {
+  readonly self: string
+  readonly role: string
+  readonly peers: readonly string[]
+  readonly config: { readonly [name: string]: Json }
+  /** The cluster's parameters. */
+  readonly params: { readonly [name: string]: Json }
+  /** The time on the node's own clock. */
+  readonly nowMs: number
+  /** Null for a timer or a start. */
+  readonly received: Body | null
+  readonly outputs: readonly Body[]
+  readonly sent: readonly Body[]
+  /** The node's card, with the changes that this step has made so far. */
+  readonly card: Card<Memory>
+  /** Every node's card before the step. */
+  readonly cards: Cards<Memory>
+}

@@ -1,0 +1,66 @@
+/** Compiles an answer, with its exercise's checks and picture, to plain data that any thread can load. */
+import { readFileSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import { decodeText } from '../../core/base/decodeText.ts'
+import type { Sources } from '../../host/protocolLoader/compiledModule.ts'
+import { placesOf } from '../../host/protocolLoader/courseProtocols.ts'
+import { compileAnswer, placeText } from '../../host/sandbox/compileAnswer.ts'
+import { withInheritedFiles } from '../check/withInheritedFiles.ts'
+import { bundleChecks } from '../format/bundleChecks.ts'
+import type { Exercise } from '../format/exercise.ts'
+import { checksFile } from '../format/exerciseFolders.ts'
+import { bundlePicture } from '../format/pictureFile.ts'
+
+export interface AnswerProgram {
+  readonly exercise: Pick<Exercise, 'id' | 'folder' | 'noScenarios'>
+  /** The name of the answer's entry file. */
+  readonly file: string
+  readonly code: string
+  /** The source location of each line of `code`, such as `start.ts:16`. */
+  readonly places: readonly (string | null)[]
+  readonly sources: Sources
+  /** The bundled checks, which define the cluster. */
+  readonly checks: string
+  readonly picture: string | null
+}
+
+/** A mistake in the answer that keeps it from running. The message includes the place. */
+export class AnswerMistake extends Error {
+  override readonly name = 'AnswerMistake'
+}
+
+/** Rejects with `AnswerMistake` if the answer doesn't compile, and with `ExerciseProblem` if the picture doesn't. */
+export function compileProgram(exercise: Exercise, entry: string): Promise<AnswerProgram> {
+  return withInheritedFiles(entry, async (file) => {
+    const compiled = await compileAnswer(file)
+    if (compiled.kind === 'problem') {
+      const { message, place, next } = compiled.problem
+      throw new AnswerMistake(`${place === null ? '' : `${placeText(place)}: `}${message}; ${next}`)
+    }
+    const { id, folder, noScenarios } = exercise
+    const places = placesOf(compiled.program, '')
+    return {
+      exercise: { id, folder, noScenarios },
+      file: basename(file),
+      code: compiled.program.code,
+      places,
+      sources: sourcesAt(dirname(file), places),
+      checks: bundleChecks(checksFile(exercise)).code,
+      picture: bundlePicture(exercise)?.code ?? null,
+    }
+  })
+}
+
+function sourcesAt(folder: string, places: AnswerProgram['places']): Sources {
+  const names = new Set(places.flatMap((place) => /^(.+\.[jt]s):\d+$/.exec(place ?? '')?.[1] ?? []))
+  return Object.fromEntries(
+    [...names].flatMap((name) => {
+      try {
+        return [[name, decodeText(readFileSync(join(folder, name)))]]
+      } catch {
+        // The file was removed after it was compiled, so another reload follows.
+        return []
+      }
+    }),
+  )
+}
