@@ -3,7 +3,7 @@ import { dirname } from 'node:path'
 import type { Exercise } from '../../src/exercises/format/exercise.ts'
 import { ExerciseProblem } from '../../src/exercises/format/exerciseFolders.ts'
 import { AnswerMistake, compileProgram } from '../../src/exercises/live/answerProgram.ts'
-import { loadProgram } from '../../src/exercises/live/loadProgram.ts'
+import { type LoadedAnswer, loadProgram } from '../../src/exercises/live/loadProgram.ts'
 import { kitFile } from '../../src/host/files/kitFile.ts'
 import { GUEST_LIMITS } from '../../src/host/sandbox/limits.ts'
 import { Kernel, type KernelClient, type RequestCallbacks } from '../../src/lessons/notebook/kernel/kernel.ts'
@@ -15,8 +15,8 @@ import { fingerprint, type SaveWatcher, watchFiles } from './watchSaves.ts'
 export class AnswerKernel implements KernelClient {
   /** The line that starts the cluster: the exercise's own, until the learner enters another. Null until loaded. */
   cluster: string | null = null
-  /** The exercise's suggestion of what to try. */
-  tip: string | null = null
+  /** What to suggest that the learner try. */
+  advice: Pick<LoadedAnswer, 'tip' | 'property'> = { tip: null, property: null }
   #kernel: Kernel | null = null
   #asking: RequestCallbacks | null = null
   #loadedFiles = ''
@@ -55,11 +55,11 @@ export class AnswerKernel implements KernelClient {
     try {
       const program = await compileProgram(this.exercise, this.file)
       if (this.#isClosed) return null
-      const { input, cluster, tip } = loadProgram(program)
+      const { input, cluster, ...advice } = loadProgram(program)
       this.#kernel?.close()
       this.#kernel = new Kernel(NO_LESSON, input, kitFile('answerKernel.js'), null, GUEST_LIMITS, program)
       this.cluster ??= cluster
-      this.tip = tip
+      this.advice = advice
     } catch (error) {
       if (error instanceof ExerciseProblem) return new AnswerMistake(`${error.message}; ${error.next}`)
       if (error instanceof AnswerMistake) return error

@@ -29,11 +29,7 @@ function exampleAfter(opening: string | null): typeof EXAMPLE {
 /** A REPL that is not `isGeneral` is about one protocol, so its greeting suggests no others. */
 export function greetingLines(width: number, isGeneral: boolean, opening: string | null): Line[] {
   const text = (words: string): Line[] => wrapSpans(plain(words), width)
-  const example = (isGeneral ? exampleAfter(opening) : []).map(([command, says]) =>
-    width < WIDE
-      ? toned('code', `  ${command}`)
-      : [...toned('code', `  ${command.padEnd(COLUMN)}`), ...toned('dim', says)],
-  )
+  const example = exampleLines(width, isGeneral ? exampleAfter(opening) : [])
   return [
     ...(example.length > 0 ? [...text('Try this example, one line at a time:'), ...example, plain('')] : []),
     ...text('Commands act on a cluster: help lists them, and help deliver explains one.'),
@@ -43,24 +39,33 @@ export function greetingLines(width: number, isGeneral: boolean, opening: string
   ]
 }
 
-const ANSWER_EXAMPLE: typeof EXAMPLE = [
-  ['watch', 'play it live, with keys for requests and faults'],
-  ['run 500ms', 'let time pass, and show the messages'],
-  ['explore crashes=1', 'search for a counterexample'],
-  ['fuzz', 'try random faults'],
-]
-
-/** The greeting of a REPL that runs the learner's `file`. */
-export function answerGreeting(width: number, file: string, tip: string | null): Line[] {
+/** The greeting of a REPL that runs the learner's `file`. `property` is the one to suggest for a search. */
+export function answerGreeting(
+  width: number,
+  file: string,
+  { tip, property }: { readonly tip: string | null; readonly property: string | null },
+): Line[] {
   const text = (words: string): Line[] => wrapSpans(plain(words), width)
+  const searches: typeof EXAMPLE = [
+    [`fuzz ${property}`, 'test it under random faults'],
+    [`explore ${property}`, 'check every schedule from here'],
+  ]
   return [
-    ...text(`This cluster runs ${file}. Saving the file reloads it.`),
-    ...ANSWER_EXAMPLE.map(([command, says]) =>
-      width < WIDE
-        ? toned('code', `  ${command}`)
-        : [...toned('code', `  ${command.padEnd(20)}`), ...toned('dim', says)],
-    ),
+    ...text(`This cluster runs ${file}, and restarts when you save.`),
+    ...exampleLines(width, [
+      ['watch', 'play it live, and inject faults'],
+      ['run 500ms', 'let time pass'],
+      ...(property === null ? [] : searches),
+    ]),
     ...text('help lists the other commands, such as request, crash and partition.'),
     ...(tip === null ? [] : text(tip)),
   ]
+}
+
+function exampleLines(width: number, example: typeof EXAMPLE): Line[] {
+  return example.map(([command, says]) =>
+    width < WIDE
+      ? toned('code', `  ${command}`)
+      : [...toned('code', `  ${command.padEnd(COLUMN)}`), ...toned('dim', says)],
+  )
 }

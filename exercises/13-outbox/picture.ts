@@ -3,6 +3,7 @@ import type { AnswerPicture, CardChange, Json, SeenStep } from 'splitbrain/check
 import { recent } from '../shared/pictureParts.ts'
 
 export const picture: AnswerPicture = {
+  byName: ['AtOnce'],
   request: (n) => ({ to: 'producer', body: { type: 'pay', tx: `t${n + 1}`, poison: false } }),
   received: {
     published: ({ tx }, step) => at(tx, 'published', step),
@@ -17,5 +18,5 @@ export const picture: AnswerPicture = {
 }
 
 function at(tx: Json | undefined, stage: string, step: SeenStep): CardChange {
-  return { status: `${tx} ${stage}`, values: recent(step, tx, stage) }
+  return { status: `${tx} ${stage}`, values: recent(step, tx, stage, 2) }
 }

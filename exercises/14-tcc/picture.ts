@@ -9,15 +9,15 @@ export const picture: AnswerPicture = {
     purchase: ({ tx, phase, over }, step) => ({
       status: `${phase} ${tx}`,
       waits: over !== true,
-      values: recent(step, tx, String(phase)),
+      values: recent(step, tx, String(phase), 2),
     }),
   },
   sent: {
-    reserved: ({ tx }, step) => ({ values: recent(step, tx, 'reserved') }),
-    refused: ({ tx }, step) => ({ values: recent(step, tx, 'refused') }),
-    failed: ({ tx }, step) => ({ values: recent(step, tx, 'failed') }),
+    reserved: ({ tx }, step) => ({ values: recent(step, tx, 'reserved', 2) }),
+    refused: ({ tx }, step) => ({ values: recent(step, tx, 'refused', 2) }),
+    failed: ({ tx }, step) => ({ values: recent(step, tx, 'failed', 2) }),
     done: ({ tx }, step) => ({
-      values: recent(step, tx, step.received?.type === 'cancel' ? 'canceled' : 'confirmed'),
+      values: recent(step, tx, step.received?.type === 'cancel' ? 'canceled' : 'confirmed', 2),
     }),
   },
 }

@@ -9,22 +9,22 @@ export const picture: AnswerPicture = {
     saga: ({ saga, outcome }, step) => ({
       status: String(outcome),
       waits: false,
-      values: recent(step, saga, String(outcome)),
+      values: recent(step, saga, String(outcome), 2),
     }),
   },
   sent: {
     do: ({ saga }, step, service) => ({
       status: `calls ${service}`,
       waits: true,
-      values: recent(step, saga, `do ${service}`),
+      values: recent(step, saga, `do ${service}`, 2),
     }),
     undo: ({ saga }, step, service) => ({
       status: `undoes ${service}`,
       waits: true,
-      values: recent(step, saga, `undo ${service}`),
+      values: recent(step, saga, `undo ${service}`, 2),
     }),
-    done: ({ saga }, step) => ({ values: recent(step, saga, 'done') }),
-    refused: ({ saga }, step) => ({ values: recent(step, saga, 'refused') }),
-    undone: ({ saga }, step) => ({ values: recent(step, saga, 'compensated') }),
+    done: ({ saga }, step) => ({ values: recent(step, saga, 'done', 2) }),
+    refused: ({ saga }, step) => ({ values: recent(step, saga, 'refused', 2) }),
+    undone: ({ saga }, step) => ({ values: recent(step, saga, 'compensated', 2) }),
   },
 }

@@ -18,7 +18,7 @@ export const picture: AnswerPicture = {
   sent: {
     view({ view }) {
       const { number, primary, backup } = fieldsOf(view)
-      return { status: `${primary} and ${backup ?? 'none'}, view ${number}`, term: Number(number) }
+      return { status: `view ${number}: ${primary} ${backup ?? ''}`.trim() }
     },
     replicate: ({ log }, { card }) => ({ log: logOf(log, card.log) }),
     ack: ({ length }, { received, card }) =>

@@ -13,7 +13,7 @@ export const picture: AnswerPicture<{ readonly offered: Log; readonly highWaterm
     }),
   },
   sent: {
-    leader: ({ epoch, leader }) => ({ status: `${leader} leads E${epoch}`, term: Number(epoch) }),
+    leader: ({ leader }) => ({ status: `elected ${leader}` }),
     fetch({ epoch, offset }, { card: { log = [], memory } }, leader) {
       const known = Number(offset) > log.length ? memory.offered : log
       return {
@@ -28,8 +28,7 @@ export const picture: AnswerPicture<{ readonly offered: Log; readonly highWaterm
       logStart: 0,
     }),
     records: (body, { card }) => ({
-      status: `leader E${body['epoch']}`,
-      term: Number(body['epoch']),
+      status: `epoch ${body['epoch']}`,
       log: committedTo(withRecords(card.log, body), body['highWatermark']),
       logStart: 0,
     }),

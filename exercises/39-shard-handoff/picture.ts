@@ -9,11 +9,11 @@ export const picture: AnswerPicture = {
     card.term === undefined && listOf(config['shards']).length > 0 ? owns(0) : undefined,
   received: {
     installed: ({ epoch }, { card }) =>
-      epoch === card.term ? { status: `gave up E${epoch}`, waits: false } : undefined,
+      epoch === card.term ? { status: `idle E${epoch}`, waits: false } : undefined,
   },
   outputs: {
     acked: ({ value }) => ({ values: { counter: value } }),
-    switched: ({ epoch }) => ({ status: `switched E${epoch}`, term: Number(epoch) }),
+    switched: ({ epoch }) => ({ status: `epoch ${epoch}` }),
   },
   sent: {
     ok: ({ value }, { card }) => ({ ...owns(card.term ?? 0), values: { counter: value } }),

@@ -14,8 +14,7 @@ export const commitPicture: AnswerPicture = {
   },
   after({ card }) {
     const phases = Object.values(card.values)
-    if (phases.includes('prepared') || phases.includes('pre-commit'))
-      return { status: 'in doubt', waits: true }
+    if (phases.includes('prepared')) return { status: 'in doubt', waits: true }
     return { status: phases.length === 0 ? undefined : String(phases.at(-1)), waits: false }
   },
 }

@@ -34,8 +34,8 @@ export function newVariant(io: Io, word: string): number {
   const sources = new Set([
     ...['task.md', ...scenarios].map((name) => join(folder, name)),
     ...[...startFiles(exercise), ...solutionFiles(exercise)].map(({ path }) => path),
-    ...versionedFiles(exercise),
     ...(bundlePicture(exercise)?.files ?? []),
+    ...versionedFiles(exercise),
   ])
   const files = [...sources]
     .map((path) => ({

@@ -62,7 +62,7 @@ class LiveAnswer {
       this.#loading = this.#loading.then(() => (kernel.isStale ? this.#load(true) : undefined))
     })
     const answer = {
-      greeting: (width: number) => answerGreeting(width, displayPath(kernel.file), kernel.tip),
+      greeting: (width: number) => answerGreeting(width, displayPath(kernel.file), kernel.advice),
       watch: () => this.#watch(null),
     }
     screens.show(
@@ -104,7 +104,7 @@ class LiveAnswer {
     const isRunning = mistake === null && last?.problem === null && last.alarm === undefined
     this.#interruptedAt = watches && !isRunning ? repl.exchanges.length : null
     if (watches && isRunning && this.#depth === this.screens.depth())
-      this.#watch(wasSaved ? `Reloaded ${basename(kernel.file)}.` : kernel.tip)
+      this.#watch(wasSaved ? `Reloaded ${basename(kernel.file)}.` : kernel.advice.tip)
   }
 
   #watch(notice: string | null): void {

@@ -3,6 +3,7 @@ import { commands } from '../../core/scenario/commands/index.ts'
 import { firstBoot } from '../../core/scenario/firstBoot.ts'
 import type { Word } from '../../core/scenario/problem.ts'
 import type { Command, Run, Session } from '../../core/scenario/session.ts'
+import { splitWords } from '../../core/scenario/words.ts'
 
 /**
  * Starts the name of an answer's protocol. Most exercises are named like a reference protocol, on which their tokens
@@ -10,14 +11,18 @@ import type { Command, Run, Session } from '../../core/scenario/session.ts'
  */
 export const OWN_PREFIX = 'my-'
 
-/** `threw` receives the first handler error among the steps that a command takes. */
-export function answerCommands(threw: (message: string) => void): readonly Command[] {
+/** `faults` are the default settings of `fuzz`. `threw` receives the first handler error in a command's steps. */
+export function answerCommands(faults: string, threw: (message: string) => void): readonly Command[] {
   return commands.map((command) => ({
     ...command,
     run(session, words) {
       const before = session.run
       const known = before?.moments.length ?? 0
-      const result = command.run(session, command.name === 'cluster' ? withOwnName(session, words) : words)
+      const own = command.name === 'cluster' ? withOwnName(session, words) : words
+      const result = command.run(
+        session,
+        command.name === 'fuzz' && own.length > 0 ? [...splitWords(faults), ...own] : own,
+      )
       const error = session.run && firstError(session.run, session.run.model === before?.model ? known : null)
       if (error !== null) threw(error)
       return result

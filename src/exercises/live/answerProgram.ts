@@ -4,7 +4,7 @@ import { basename, dirname, join } from 'node:path'
 import { decodeText } from '../../core/base/decodeText.ts'
 import type { Sources } from '../../host/protocolLoader/compiledModule.ts'
 import { placesOf } from '../../host/protocolLoader/courseProtocols.ts'
-import { compileAnswer, placeText } from '../../host/sandbox/compileAnswer.ts'
+import { type CompiledAnswer, compileAnswer, placeText } from '../../host/sandbox/compileAnswer.ts'
 import { withInheritedFiles } from '../check/withInheritedFiles.ts'
 import { bundleChecks } from '../format/bundleChecks.ts'
 import type { Exercise } from '../format/exercise.ts'
@@ -18,6 +18,8 @@ export interface AnswerProgram {
   readonly code: string
   /** The source location of each line of `code`, such as `start.ts:16`. */
   readonly places: readonly (string | null)[]
+  /** The source location of each loop and function, by the number that `code` reports for it. */
+  readonly sites: readonly (string | null)[]
   readonly sources: Sources
   /** The bundled checks, which define the cluster. */
   readonly checks: string
@@ -44,10 +46,19 @@ export function compileProgram(exercise: Exercise, entry: string): Promise<Answe
       file: basename(file),
       code: compiled.program.code,
       places,
+      sites: sitesOf(compiled.program),
       sources: sourcesAt(dirname(file), places),
       checks: bundleChecks(checksFile(exercise)).code,
       picture: bundlePicture(exercise)?.code ?? null,
     }
+  })
+}
+
+function sitesOf({ code, placeOfSite }: CompiledAnswer): AnswerProgram['sites'] {
+  // Every site decrements the fuel, so there are no more sites than decrements.
+  return code.split('if(--').map((_, site) => {
+    const place = placeOfSite(site)
+    return place && `${place.file}:${place.line}`
   })
 }
 

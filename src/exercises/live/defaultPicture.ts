@@ -3,11 +3,10 @@ import type { AnswerPicture } from '../../core/draw/observed/answerPicture.ts'
 import type { Protocol } from '../../core/world/model.ts'
 
 /** Shows each node's latest output or, failing that, its latest message. */
-export function defaultPicture({ label }: Protocol): AnswerPicture<{ readonly hasOutput: boolean }> {
+export function defaultPicture({ label }: Protocol): AnswerPicture {
   return {
-    memory: { hasOutput: false },
     after({ outputs, sent, card }) {
-      const body = outputs.at(-1) ?? (card.memory.hasOutput ? undefined : sent.at(-1))
+      const body = outputs.at(-1) ?? ('hasOutput' in card.memory ? undefined : sent.at(-1))
       if (body === undefined) return undefined
       const text = label?.(body) || body.type
       return outputs.length > 0 ? { status: text, memory: { hasOutput: true } } : { status: `sent ${text}` }

@@ -30,6 +30,8 @@ export interface LoadedAnswer {
   /** The line that starts the exercise's cluster. */
   readonly cluster: string
   readonly tip: string | null
+  /** The property to suggest for a search, or null if the cluster has none. */
+  readonly property: string | null
 }
 
 /**
@@ -45,7 +47,10 @@ export function loadProgram(
   const originals = protocolsOf(program, log)
   const protocols = originals.map((original): Protocol => {
     const roles: Protocol['roles'] = (rules) => mapValues(original.roles(rules), (node) => logging(node, log))
-    const protocol = { ...original, name: `${OWN_PREFIX}${original.name}`, roles }
+    const properties = original.properties.map((one) =>
+      picture?.byName?.includes(one.name) ? { ...one, byName: true } : one,
+    )
+    const protocol = { ...original, name: `${OWN_PREFIX}${original.name}`, roles, properties }
     observe(protocol, {
       picture: picture ?? defaultPicture(original),
       showsState: picture === null,
@@ -55,9 +60,10 @@ export function loadProgram(
   })
   const code = new SourceViewer(new AnswerSource(program.sources))
   return {
-    input: { protocols, alternatives: [], commands: answerCommands(threw), code },
+    input: { protocols, alternatives: [], commands: answerCommands(picture?.faults ?? '', threw), code },
     cluster: `cluster ${originals[0]!.name} ${picture?.cluster ?? ''}`.trim(),
     tip: picture?.tip ?? null,
+    property: protocols[0]!.properties.find(({ byName }) => !byName)?.name ?? null,
   }
 }
 

@@ -21,18 +21,34 @@ const DENSE_TICKS = 1024
 const SPARSE_TICKS = 16
 const MB = 1024 * 1024
 
-const ENDLESS = `stopped after ${grouped(DEFAULT_LIMITS.fuel)} loop iterations and calls: look for a loop that never ends`
-const GROWING = 'stopped because it used too much memory: look for an array, string or Map that keeps growing'
-const SLOW = `stopped after ${MAX_CALL_MS / 1000} s: look for a regular expression that backtracks, or a very large value`
+const STAYS_STOPPED = 'This handler stays stopped until you save'
+/** For each limit, why a call was stopped and what to do about it. */
+const EXCESSES = {
+  fuel: [
+    `after ${grouped(DEFAULT_LIMITS.fuel)} loop iterations and calls`,
+    'Look for a loop that never ends',
+  ],
+  memory: [
+    'for using too much memory',
+    `Look for an array, string or Map that keeps growing. ${STAYS_STOPPED}`,
+  ],
+  time: [
+    `after ${MAX_CALL_MS / 1000} s`,
+    `Look for a regular expression that backtracks, or a very large value. ${STAYS_STOPPED}`,
+  ],
+} as const
 
-export function meteredModule({ code, places, file }: AnswerProgram, log: AnswerLog): GuestModule {
-  const meter = new Meter()
+export function meteredModule({ code, places, sites, file }: AnswerProgram, log: AnswerLog): GuestModule {
+  const meter = new Meter(sites)
   // Without fuel, the code calls `stop` at every loop iteration and call, and continues if it returns.
   const module = new GuestModule(
     `((scope)=>(${code}\n)({...scope,stop:scope.require('splitbrain').$tick}))`,
     { ...DEFAULT_LIMITS, fuel: 0 },
     log,
-    guestKit({ $tick: () => meter.tick() }, "import only defineNode and types from 'splitbrain'"),
+    guestKit(
+      { $tick: (site: unknown) => meter.tick(site) },
+      "import only defineNode and types from 'splitbrain'",
+    ),
   )
   const { realm } = module
   realm.isReused = true
@@ -45,35 +61,44 @@ export function meteredModule({ code, places, file }: AnswerProgram, log: Answer
 
 class Meter {
   private ticks = 0
+  private site = -1
   private measuredAt = 0
   private leastBytes = Number.POSITIVE_INFINITY
-  /** The error that ends the current call, even if the answer catches it. */
-  private excess: RangeError | null = null
+  private label = 0
+  /** The message that ends the current call, even if the answer catches the error. */
+  private excess: string | null = null
   /** The handlers that ran out of time or memory. They fail at once from then on, because finding out is slow. */
-  private readonly stopped = new Map<number, RangeError>()
+  private readonly stopped = new Map<number, string>()
+
+  constructor(private readonly sites: AnswerProgram['sites']) {}
 
   call<T>(label: number, run: () => T): T {
-    if (this.stopped.has(label)) throw this.stopped.get(label)
+    this.label = label
     this.ticks = 0
     this.leastBytes = Number.POSITIVE_INFINITY
-    this.excess = null
+    this.excess = this.stopped.get(label) ?? null
     // On other threads, the kernel enforces the time limit.
     const outcome = isMainThread ? withTimeout(() => attempt(run)) : attempt(run)
-    const excess = outcome === null ? new RangeError(SLOW) : (this.excess as RangeError | null)
-    if (excess !== null) {
-      if (excess.message !== ENDLESS) this.stopped.set(label, excess)
-      throw excess
-    }
-    if ('error' in outcome!) throw outcome.error
-    return outcome!.value
+    if (outcome === null) throw new RangeError(this.exceed('time'))
+    if (this.excess !== null) throw new RangeError(this.excess)
+    if ('error' in outcome) throw outcome.error
+    return outcome.value
   }
 
-  /** The error is created here, so that its stack trace has the answer's line. */
-  tick(): void {
-    if (++this.ticks > DEFAULT_LIMITS.fuel) this.excess ??= new RangeError(ENDLESS)
+  tick(site: unknown): void {
+    if (typeof site === 'number') this.site = site
+    if (++this.ticks > DEFAULT_LIMITS.fuel) this.exceed('fuel')
     else if ((this.ticks < DENSE_TICKS || this.ticks % SPARSE_TICKS === 0) && this.hasOutgrown())
-      this.excess ??= new RangeError(GROWING)
-    if (this.excess !== null) throw this.excess
+      this.exceed('memory')
+    if (this.excess !== null) throw new RangeError(this.excess)
+  }
+
+  private exceed(limit: keyof typeof EXCESSES): string {
+    if (this.excess !== null) return this.excess
+    const [[why, advice], place] = [EXCESSES[limit], this.sites[this.site]]
+    this.excess = `it was stopped ${why}${place ? ` (${place})` : ''}. ${advice}`
+    if (limit !== 'fuel') this.stopped.set(this.label, this.excess)
+    return this.excess
   }
 
   private hasOutgrown(): boolean {

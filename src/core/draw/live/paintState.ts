@@ -46,7 +46,11 @@ export function paintState(view: LiveView, width: number): Line[] {
   const blocks = [
     view.ring === null ? [] : ringLines(view.ring, width),
     hasLogs ? table('Logs', logColumns(nodes, width - left), 1) : [],
-    hasLogs && isEmpty ? [] : fits ? table('State', values, 2) : valueList(nodes, names, left, width),
+    (hasLogs || view.ring !== null) && isEmpty
+      ? []
+      : fits
+        ? table('State', values, 2)
+        : valueList(nodes, names, left, width),
     view.notes.flatMap((note) => wrapSpans(toned('fault', note), width)),
   ].filter((block) => block.length > 0)
   return blocks.flatMap((block, i) => (i > 0 ? [[], ...block] : block)).map((line) => cutLine(line, width))

@@ -12,6 +12,10 @@ export interface AnswerPicture<Memory extends object = object> {
   readonly cluster?: string
   /** A sentence that suggests what to try. */
   readonly tip?: string
+  /** Default settings of `fuzz` that turn off the faults that the task excludes, such as `crashes=0 inside=0`. */
+  readonly faults?: string
+  /** Properties that right answers violate too. They are checked only when the learner names them. */
+  readonly byName?: readonly string[]
   /** Returns what the `r` key sends after `n` earlier requests. Default: the protocol's own workload. */
   request?(n: number, cards: Cards<Memory>): LiveRequest
   /** The initial `memory` of every card. */
