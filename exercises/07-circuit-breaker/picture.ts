@@ -3,7 +3,8 @@ import type { AnswerPicture } from 'splitbrain/checks'
 import { counted } from '../shared/pictureParts.ts'
 
 export const picture: AnswerPicture = {
-  cluster: 'breaker service calls=2',
+  faults: 'dups=0',
+  cluster: 'breaker service calls=2 may-crash=service',
   tip: 'Crash the service, and keep sending requests until the breaker opens.',
   request: (n) => ({ to: 'breaker', body: { type: 'call', id: `c${n + 1}` } }),
   sent: {

@@ -3,7 +3,7 @@ import type { AnswerPicture } from 'splitbrain/checks'
 import { counted } from '../shared/pictureParts.ts'
 
 export const picture: AnswerPicture = {
-  cluster: 'ann bob lock store tickets=100',
+  cluster: 'ann bob lock store tickets=20',
   tip: 'The workers act on their own. Crash the one that holds the lock, or pause it at the prompt.',
   received: {
     grant: ({ token }) => ({ status: `token ${token}`, leads: true, waits: false, values: { token } }),

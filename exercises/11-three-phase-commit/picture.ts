@@ -4,6 +4,7 @@ import { commitPicture, inPhase, isDecided } from '../shared/commitPicture.ts'
 
 export const picture: AnswerPicture<{ readonly hasStopped: boolean }> = {
   ...commitPicture,
+  faults: 'loss=0 dups=0 crashes=0 inside=0 partitions=0',
   tip: 'Sites hear only of failures set up in advance, as in: cluster three-phase-commit mayStop=c',
   request: () => ({ to: 'coordinator', body: { type: 'begin' } }),
   memory: { hasStopped: false },

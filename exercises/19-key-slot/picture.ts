@@ -3,6 +3,7 @@ import type { AnswerPicture, Body } from 'splitbrain/checks'
 import { counted, shown } from '../shared/pictureParts.ts'
 
 export const picture: AnswerPicture = {
+  faults: 'loss=0 dups=0 crashes=0 inside=0 partitions=0',
   request: (n, cards) =>
     n % 3 === 1
       ? move(Object.keys(cards).slice(1), (n - 1) / 3)

@@ -6,10 +6,11 @@ export const picture: AnswerPicture<{ readonly promises: readonly string[] }> = 
   tip: 'The r key appoints a leader if there is none, and otherwise submits a command.',
   request(n, cards) {
     const all = Object.values(cards)
-    if (all.some(({ leads }) => leads)) return { to: 'server', body: { type: 'submit', command: `x${n}` } }
+    if (n % 2 === 1 || all.some(({ leads }) => leads))
+      return { to: 'server', body: { type: 'submit', command: `x${n}` } }
     return {
       to: 'server',
-      body: { type: 'lead', ballot: 1 + Math.max(0, ...all.map(({ term = 0 }) => term)) },
+      body: { type: 'lead', ballot: 1 + Math.max(n, ...all.map(({ term = 0 }) => term)) },
     }
   },
   memory: { promises: [] },

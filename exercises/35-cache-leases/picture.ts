@@ -3,6 +3,7 @@ import type { AnswerPicture } from 'splitbrain/checks'
 import { shown } from '../shared/pictureParts.ts'
 
 export const picture: AnswerPicture = {
+  cluster: 'may-crash=cache',
   request: (n) =>
     n % 3 === 2 ? { to: 'db', body: { type: 'update' } } : { to: 'app', body: { type: 'read' } },
   start: ({ role }) => (role === 'cache' ? { values: { value: null, lease: null } } : undefined),

@@ -5,6 +5,7 @@ import { counted, listOf } from '../shared/pictureParts.ts'
 const FREE = { leads: false, waits: false, values: { holds: null, wants: null } }
 
 export const picture: AnswerPicture = {
+  faults: 'loss=0 dups=0 crashes=0 inside=0 partitions=0',
   tip: 'The clients act on their own, and deadlock once. Step back with ← to see who is aborted.',
   received: {
     granted: ({ tx }, { card }) => ({

@@ -3,7 +3,7 @@ import type { AnswerPicture, CardChange } from 'splitbrain/checks'
 import { counted, listOf } from '../shared/pictureParts.ts'
 
 export const picture: AnswerPicture = {
-  cluster: 'ann bob ctl s1 s2 writes=20 moves=6',
+  cluster: 'ann bob ctl s1 s2 writes=20 moves=6 may-crash=s1,s2',
   tip: 'The clients and the controller act on their own. Crash a server during a handoff.',
   start: ({ config, card }) =>
     card.term === undefined && listOf(config['shards']).length > 0 ? owns(0) : undefined,

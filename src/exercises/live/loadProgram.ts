@@ -24,6 +24,7 @@ import { AnswerMistake, type AnswerProgram } from './answerProgram.ts'
 import { AnswerSource } from './answerSource.ts'
 import { defaultPicture } from './defaultPicture.ts'
 import { meteredModule } from './meteredModule.ts'
+import { pictureWorkload } from './pictureWorkload.ts'
 
 export interface LoadedAnswer {
   readonly input: SessionInput
@@ -50,7 +51,13 @@ export function loadProgram(
     const properties = original.properties.map((one) =>
       picture?.byName?.includes(one.name) ? { ...one, byName: true } : one,
     )
-    const protocol = { ...original, name: `${OWN_PREFIX}${original.name}`, roles, properties }
+    const protocol = {
+      ...pictureWorkload(picture),
+      ...original,
+      name: `${OWN_PREFIX}${original.name}`,
+      roles,
+      properties,
+    }
     observe(protocol, {
       picture: picture ?? defaultPicture(original),
       showsState: picture === null,

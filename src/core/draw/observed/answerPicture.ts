@@ -16,7 +16,7 @@ export interface AnswerPicture<Memory extends object = object> {
   readonly faults?: string
   /** Properties that right answers violate too. They are checked only when the learner names them. */
   readonly byName?: readonly string[]
-  /** Returns what the `r` key sends after `n` earlier requests. Default: the protocol's own workload. */
+  /** Returns what the `r` key and `fuzz` send after `n` earlier requests. Default: the protocol's own workload. */
   request?(n: number, cards: Cards<Memory>): LiveRequest
   /** The initial `memory` of every card. */
   readonly memory?: Memory

@@ -1,0 +1,86 @@
+/** Tests `repl --answer` without a terminal, in the built-in course and in an instructor's. */
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { afterAll, expect, test } from 'vitest'
+
+const PROGRAM = fileURLToPath(new URL('../../../cli/splitbrain.cjs', import.meta.url))
+const folder = mkdtempSync(join(tmpdir(), 'splitbrain-'))
+const setting = {
+  cwd: folder,
+  env: { ...process.env, HOME: folder, SPLITBRAIN_WORKSPACE: join(folder, 'workspace') },
+}
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+function splitbrain(line: string, input = ''): { code: number | null; out: string; err: string } {
+  const words = [PROGRAM, ...line.split(' ')]
+  const { status, stdout, stderr } = spawnSync(process.execPath, words, {
+    ...setting,
+    input,
+    encoding: 'utf8',
+  })
+  return { code: status, out: stdout, err: stderr }
+}
+
+test('repl with the name of an exercise points to --answer', () => {
+  const { code, err } = splitbrain('repl 24-raft-log')
+  expect(code).toBe(2)
+  expect(err).toContain('repl --answer 24-raft-log')
+})
+
+test('saving an imported file reloads the answer, and a syntax error keeps the last version', async () => {
+  writeFileSync(
+    join(folder, 'main.ts'),
+    `import { defineNode } from 'splitbrain'
+import { type } from './reply.ts'
+export const limiter = defineNode({ start: () => ({}), on: { call: (_, message, ctx) => ctx.reply(message, { type }) } })`,
+  )
+  writeFileSync(join(folder, 'reply.ts'), "export const type = 'call_ok'")
+  const child = spawn(process.execPath, [PROGRAM, 'repl', '--answer', 'token-bucket', 'main.ts'], setting)
+  let [out, err] = ['', '']
+  child.stderr.on('data', (text) => (err += text))
+  child.stdout.on('data', (text) => (out += text))
+  const call = async (client: string): Promise<string | undefined> => {
+    child.stdin.write(`request ${client} limiter call\nrun 5ms\n`)
+    while (!out.includes(`${client} receives`)) await once(child.stdout, 'data')
+    return new RegExp(`${client} receives (\\w+)`).exec(out)?.[1]
+  }
+  try {
+    expect(await call('ann')).toBe('call_ok')
+    writeFileSync(join(folder, 'reply.ts'), "export const type = 'call_refused'")
+    expect(await call('bob')).toBe('call_refused')
+    writeFileSync(join(folder, 'reply.ts'), '\nexport const type = = 1')
+    expect(await call('carl')).toBe('call_refused')
+  } finally {
+    child.stdin.end()
+    await once(child, 'close')
+  }
+  expect(err).toMatch(/^Reloaded main\.ts.*\nreply\.ts:2:\d+: /)
+  const again = splitbrain('repl --answer token-bucket main.ts')
+  expect([again.code, again.err]).toEqual([2, expect.stringContaining('reply.ts:2:')])
+})
+
+test("a handout's students get the pictures of new exercises and variants", () => {
+  for (const line of [
+    'new course course',
+    'new exercise 50-tickets --course course',
+    'new variant paxos --course course',
+  ])
+    expect(splitbrain(line)).toMatchObject({ code: 0 })
+  expect(splitbrain('handout -o handout --course course')).toMatchObject({ code: 0 })
+  expect(existsSync(join(folder, 'handout/exercises/shared/paxosPicture.ts'))).toBe(true)
+  expect(existsSync(join(folder, 'handout/exercises/50-tickets/hidden/solution.ts'))).toBe(false)
+
+  const solution = 'course/exercises/50-tickets/hidden/solution.ts'
+  const lines = 'request ann n1 take\nrun 5ms\nshow cluster\n'
+  expect(splitbrain(`repl --answer tickets ${solution} --course handout`, lines).out).toContain('issued 1')
+
+  const picture = join(folder, 'course/exercises/50-tickets/picture.ts')
+  writeFileSync(picture, `import './hidden/solution.ts'\n${readFileSync(picture, 'utf8')}`)
+  expect(splitbrain('handout -o leaky --course course').err).toContain(
+    'picture.ts imports hidden/solution.ts',
+  )
+})

@@ -1,0 +1,43 @@
+/** Every exercise's solution starts in a live cluster, takes the request key and draws its picture. */
+import { expect, test } from 'vitest'
+import { sendRequest } from '../../../cli/course/liveActions.ts'
+import { livePage } from '../../../cli/lines/story/livePage.ts'
+import { liveViewOf } from '../../../src/core/draw/live/liveViewOf.ts'
+import { cardsIn } from '../../../src/core/draw/observed/observedCards.ts'
+import { versionedFiles } from '../../../src/exercises/format/checksVersion.ts'
+import { loadExercises } from '../../../src/exercises/format/loadExercise.ts'
+import { bundlePicture } from '../../../src/exercises/format/pictureFile.ts'
+import { started } from './started.ts'
+
+const exercises = loadExercises()
+
+test.each(exercises)('$id', { tags: 'full' }, async (exercise) => {
+  const session = await started(exercise)
+  const { model } = session.current
+  const first = cardsIn(model, session.world)
+  const printed = [session.execute('watch 300ms')]
+  for (let n = 0; n < 3; n++) {
+    const request = sendRequest(model, session.world)
+    if (model.protocol.requests === undefined) expect(request).toMatch(/takes no client requests/)
+    else session.take(request as Exclude<typeof request, string>)
+    printed.push(session.execute('watch 50ms'))
+  }
+  // Nothing changes in SWIM until a member fails.
+  if (exercise.id === 'swim') for (const line of ['crash a', 'run 5s']) session.execute(line)
+
+  const view = liveViewOf(session.current, session.current.moments.length)
+  const page = livePage(view, [], { width: 80, height: 20, top: 0 })
+  expect(page).not.toBeNull()
+  expect(view.notes).toEqual([])
+  expect(JSON.stringify([printed, page])).not.toMatch(/is violated|threw|undefined|NaN|\[object|skips a step/)
+  // The given servers of this exercise draw themselves.
+  if (exercise.id === 'raft-membership') expect(view.nodes.some(({ mood }) => mood === 'leads')).toBe(true)
+  else expect(cardsIn(model, session.world)).not.toEqual(first)
+})
+
+test('no picture affects the version of the checks', { tags: 'full' }, () => {
+  for (const exercise of exercises) {
+    const versioned = versionedFiles(exercise)
+    expect(bundlePicture(exercise)!.files.filter((file) => versioned.includes(file))).toEqual([])
+  }
+})
