@@ -52,7 +52,7 @@ export const sendRequest: LiveAction = (model, world) => {
         world.nodes[name]!.up ? card : { ...card, leads: false },
       ])
       const request = picture.request(earlier.length, Object.fromEntries(cards))
-      return addressed(model, world, request, earlier.length)
+      return typeof request === 'string' ? request : addressed(model, world, request, earlier.length)
     } catch (error) {
       return `The request function in picture.ts failed: ${(error as Error).message}`
     }

@@ -3,10 +3,10 @@ import type { AnswerPicture } from 'splitbrain/checks'
 import { fieldsOf, letter, listOf } from '../shared/pictureParts.ts'
 
 export const picture: AnswerPicture<{ readonly held: readonly string[] }> = {
-  faults: 'loss=0 crashes=0 inside=0 partitions=0',
+  faults: 'loss=0 dups=0 crashes=0 inside=0 partitions=0',
   request: (n) => ({ to: 'process', body: { type: 'write', text: letter(n) } }),
   memory: { held: [] },
-  tip: 'To see a post held back, cut a process off for one request, heal, and send another.',
+  tip: 'Nothing is resent. To see a post held back, split the network, send a request, heal, and send more.',
   received: {
     post: ({ text }, { card }) =>
       listOf<string>(card.values['delivered']).includes(String(text))

@@ -3,7 +3,9 @@ import type { AnswerPicture } from 'splitbrain/checks'
 import { counted, putThenGet, shown } from '../shared/pictureParts.ts'
 
 export const picture: AnswerPicture<{ readonly value: string }> = {
-  request: (n) => ({ ...putThenGet('server')(n, {}), to: n % 4 === 0 || n % 4 === 3 ? 'n1' : 'n2' }),
+  faults: 'crashes=0 inside=0',
+  // Each value is read at the server that it wasn't written to.
+  request: (n, cards) => (n % 4 < 2 ? putThenGet('n1', 'n2') : putThenGet('n2', 'n1'))(n, cards),
   tip: 'Partition the two servers, and see which requests each one still accepts.',
   received: {
     put: ({ value }) => ({ status: `writing ${value}`, waits: true, memory: { value: String(value) } }),

@@ -3,7 +3,7 @@ import type { AnswerPicture } from 'splitbrain/checks'
 import { counted } from '../shared/pictureParts.ts'
 
 export const picture: AnswerPicture = {
-  faults: 'dups=0',
+  faults: 'loss=0 dups=0',
   cluster: 'breaker service calls=2 may-crash=service',
   tip: 'Crash the service, and keep sending requests until the breaker opens.',
   request: (n) => ({ to: 'breaker', body: { type: 'call', id: `c${n + 1}` } }),

@@ -6,7 +6,10 @@ export const picture: AnswerPicture<{ readonly hasStopped: boolean }> = {
   ...commitPicture,
   faults: 'loss=0 dups=0 crashes=0 inside=0 partitions=0',
   tip: 'Sites hear only of failures set up in advance, as in: cluster three-phase-commit mayStop=c',
-  request: () => ({ to: 'coordinator', body: { type: 'begin' } }),
+  request: (n) =>
+    n === 0
+      ? { to: 'coordinator', body: { type: 'begin' } }
+      : 'There is only one transaction. A cluster command at the prompt starts again.',
   memory: { hasStopped: false },
   outputs: { ...commitPicture.outputs, stop: () => ({ memory: { hasStopped: true } }) },
   sent: {

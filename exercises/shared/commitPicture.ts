@@ -3,6 +3,7 @@ import type { AnswerPicture, CardChange, Json, SeenStep } from 'splitbrain/check
 import { recent } from './pictureParts.ts'
 
 export const commitPicture: AnswerPicture = {
+  faults: 'inside=0',
   request: (n) => ({ to: 'coordinator', body: { type: 'begin', tx: `t${n + 1}` } }),
   outputs: {
     vote: ({ tx, yes }, step) =>

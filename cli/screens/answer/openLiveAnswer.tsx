@@ -95,7 +95,7 @@ class LiveAnswer {
           : kernel.cluster === null
             ? 'The cluster starts when you save a correction.'
             : 'The cluster still runs the previous version.'
-      repl.report(heading, mistake.message, next)
+      repl.report(heading, `${mistake.message}. ${next}`, null)
     } else {
       if (wasSaved) repl.report(heading, null, 'The cluster starts again, with your new code.')
       await repl.start(kernel.cluster!)

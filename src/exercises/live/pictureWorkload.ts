@@ -19,7 +19,9 @@ export function pictureWorkload(picture: AnswerPicture | null): Pick<Protocol, '
       return times
         .sort((a, b) => a - b)
         .flatMap((atMs, n) => {
-          const { to, body } = picture.request!(n, cards)
+          const request = picture.request!(n, cards)
+          if (typeof request === 'string') return []
+          const { to, body } = request
           const receivers = names.includes(to) ? [to] : names.filter((name) => roleOf[name] === to)
           if (receivers.length === 0) return []
           return {

@@ -3,8 +3,10 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
+import { sendRequest } from '../../../cli/course/liveActions.ts'
 import { boardOf, leadersOf } from '../../../src/core/draw/board.ts'
 import { storyOf } from '../../../src/core/run/story/token.ts'
+import { apply } from '../../../src/core/world/apply.ts'
 import { EXERCISES } from '../../../src/exercises/format/exerciseFolders.ts'
 import { loadExercise } from '../../../src/exercises/format/loadExercise.ts'
 import { solutionOf, started } from './started.ts'
@@ -80,6 +82,14 @@ describe('the picture', { tags: 'full' }, () => {
     expect(healed.filter(({ leads }) => leads)).toHaveLength(1)
   })
 
+  test('sends the request key to the leader, also between two steps', async () => {
+    const session = await started(raft)
+    for (const line of ['cluster raft-log n1 n2 n3 n3.electionMs=20', 'run 60ms']) session.execute(line)
+    const { model } = session.current
+    const waited = apply(model, session.world, { kind: 'wait', untilUs: 60_001 })
+    expect(waited.kind === 'applied' && sendRequest(model, waited.world)).toMatchObject({ to: 'n3' })
+  })
+
   test('is still known in the states that a long run recomputes', async () => {
     const session = await started(raft)
     session.execute('run 7s')
@@ -97,6 +107,14 @@ describe('the picture', { tags: 'full' }, () => {
     const [node] = boardOf(session.current.model, session.world).nodes
     expect(node).toMatchObject({ status: expect.stringMatching(/^sent /), values: [['mine', '7']] })
   })
+})
+
+test.each([
+  ['09-two-phase-commit', 'AC1'],
+  ['35-cache-leases', 'NoStaleRead'],
+])('fuzz stays within the task of %s', { tags: 'full' }, async (name, property) => {
+  const session = await started(loadExercise(join(EXERCISES, name)))
+  expect(session.execute(`fuzz ${property} seeds=10`).verdicts).toMatchObject([{ kind: 'held' }])
 })
 
 test('a token of an answer does not name the reference protocol', { tags: 'full' }, async () => {

@@ -19,7 +19,8 @@ test.each(exercises)('$id', { tags: 'full' }, async (exercise) => {
   for (let n = 0; n < 3; n++) {
     const request = sendRequest(model, session.world)
     if (model.protocol.requests === undefined) expect(request).toMatch(/takes no client requests/)
-    else session.take(request as Exclude<typeof request, string>)
+    else if (typeof request !== 'string') session.take(request)
+    else expect([exercise.id, n > 0]).toEqual(['three-phase-commit', true])
     printed.push(session.execute('watch 50ms'))
   }
   // Nothing changes in SWIM until a member fails.

@@ -16,8 +16,8 @@ export interface AnswerPicture<Memory extends object = object> {
   readonly faults?: string
   /** Properties that right answers violate too. They are checked only when the learner names them. */
   readonly byName?: readonly string[]
-  /** Returns what the `r` key and `fuzz` send after `n` earlier requests. Default: the protocol's own workload. */
-  request?(n: number, cards: Cards<Memory>): LiveRequest
+  /** Returns what the `r` key and `fuzz` send after `n` earlier requests, or the reason to send nothing more. */
+  request?(n: number, cards: Cards<Memory>): LiveRequest | string
   /** The initial `memory` of every card. */
   readonly memory?: Memory
   /** Called when a node starts or restarts. A restart has already cleared `status`, `leads` and `waits`. */

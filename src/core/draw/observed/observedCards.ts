@@ -25,7 +25,8 @@ type DrawnCards = { readonly [node: string]: Card & { readonly problem?: string 
 /** Keyed by `roles`, which a protocol shares with its variants. */
 const observers = new WeakMap<Protocol['roles'], Observer>()
 const firstCards = new WeakMap<Model, DrawnCards>()
-const knownCards = new WeakMap<World, DrawnCards>()
+/** Also keyed by a state's `nodes`, which stay the same object while only time passes. */
+const knownCards = new WeakMap<World | World['nodes'], DrawnCards>()
 
 export function observe({ roles }: Protocol, observer: Observer): void {
   observers.set(roles, observer)
@@ -39,7 +40,8 @@ export function observerOf({ protocol }: Model): Observer | undefined {
 export function followStep(model: Model, before: World, step: StepRecord, world: World): void {
   const observer = observerOf(model)
   if (observer === undefined || knownCards.has(world)) return
-  knownCards.set(world, cardsAfter(model, observer, cardsIn(model, before), step, world))
+  const cards = cardsAfter(model, observer, cardsIn(model, before), step, world)
+  knownCards.set(world, cards).set(world.nodes, cards)
 }
 
 /** Follows the steps of a run from the step `from` on. */
@@ -54,7 +56,7 @@ export function followRun(
 
 /** Returns the cards of an observed protocol. A state that no followed step led to counts as the initial one. */
 export function cardsIn(model: Model, world: World): DrawnCards {
-  const known = knownCards.get(world) ?? firstCards.get(model)
+  const known = knownCards.get(world) ?? knownCards.get(world.nodes) ?? firstCards.get(model)
   if (known !== undefined) return known
   const observer = observerOf(model)!
   const blank: Card = { values: {}, memory: observer.picture.memory ?? {} }
