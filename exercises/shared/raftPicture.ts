@@ -113,7 +113,8 @@ function entryOf({ term, command, value }: Fields): Entry {
 }
 
 function commandText(command: Json | undefined): string {
-  if (typeof command === 'string' && /^(?:\{"|null$)/.test(command)) return commandText(JSON.parse(command))
+  if (typeof command === 'string' && /^(?:\{".*\}|"[\w-]*"|null)$/.test(command))
+    return commandText(JSON.parse(command))
   if (typeof command !== 'object' || command === null) return String(command ?? '') || 'no-op'
   const { request, members } = fieldsOf(command)
   const { type, key, value } = fieldsOf(request)

@@ -122,6 +122,7 @@ describe('an assignment with a private check', { timeout: 300_000 }, () => {
       'hidden/checks.test.ts',
       'hidden/cluster.ts',
       'hidden/specification.ts',
+      'picture.ts',
       'start.ts',
       'task.md',
     ]

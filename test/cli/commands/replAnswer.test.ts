@@ -70,7 +70,7 @@ test("a handout's students get the pictures of new exercises and variants", () =
     'new variant paxos --course course',
   ])
     expect(splitbrain(line)).toMatchObject({ code: 0 })
-  expect(splitbrain('handout -o handout --course course')).toMatchObject({ code: 0 })
+  expect(splitbrain('handout handout --course course')).toMatchObject({ code: 0 })
   expect(existsSync(join(folder, 'handout/exercises/shared/paxosPicture.ts'))).toBe(true)
   expect(existsSync(join(folder, 'handout/exercises/50-tickets/hidden/solution.ts'))).toBe(false)
 
@@ -80,7 +80,5 @@ test("a handout's students get the pictures of new exercises and variants", () =
 
   const picture = join(folder, 'course/exercises/50-tickets/picture.ts')
   writeFileSync(picture, `import './hidden/solution.ts'\n${readFileSync(picture, 'utf8')}`)
-  expect(splitbrain('handout -o leaky --course course').err).toContain(
-    'picture.ts imports hidden/solution.ts',
-  )
+  expect(splitbrain('handout leaky --course course').err).toContain('picture.ts imports hidden/solution.ts')
 })

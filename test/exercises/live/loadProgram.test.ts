@@ -90,6 +90,14 @@ describe('the picture', { tags: 'full' }, () => {
     expect(waited.kind === 'applied' && sendRequest(model, waited.world)).toMatchObject({ to: 'n3' })
   })
 
+  test('names an entry the same whether it was sent or applied', async () => {
+    const session = await started(loadExercise(join(EXERCISES, '27-raft-snapshot')))
+    session.execute('run 400ms')
+    expect(boardOf(session.current.model, session.world).nodes[0]!.log).toEqual([
+      { term: 1, text: 'no-op', committed: true },
+    ])
+  })
+
   test('is still known in the states that a long run recomputes', async () => {
     const session = await started(raft)
     session.execute('run 7s')

@@ -32,7 +32,7 @@ test.each(exercises)('$id', { tags: 'full' }, async (exercise) => {
   expect(view.notes).toEqual([])
   expect(JSON.stringify([printed, page])).not.toMatch(/is violated|threw|undefined|NaN|\[object|skips a step/)
   // The given servers of this exercise draw themselves.
-  if (exercise.id === 'raft-membership') expect(view.nodes.some(({ mood }) => mood === 'leads')).toBe(true)
+  if (exercise.id === 'raft-membership') expect(view.nodes.some(({ log }) => log?.length)).toBe(true)
   else expect(cardsIn(model, session.world)).not.toEqual(first)
 })
 
