@@ -1,7 +1,7 @@
 /** Tests `repl --answer` without a terminal, in the built-in course and in an instructor's. */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -67,11 +67,13 @@ test("a handout's students get the pictures of new exercises and variants", () =
   for (const line of [
     'new course course',
     'new exercise 50-tickets --course course',
-    'new variant paxos --course course',
+    'new variant token-bucket --course course',
   ])
     expect(splitbrain(line)).toMatchObject({ code: 0 })
+  const assignment = '\nassignments:\n  hw1:\n    exercises: [tickets, token-bucket]\n'
+  appendFileSync(join(folder, 'course/course.yaml'), assignment)
   expect(splitbrain('handout handout --course course')).toMatchObject({ code: 0 })
-  expect(existsSync(join(folder, 'handout/exercises/shared/paxosPicture.ts'))).toBe(true)
+  expect(existsSync(join(folder, 'handout/exercises/shared/pictureParts.ts'))).toBe(true)
   expect(existsSync(join(folder, 'handout/exercises/50-tickets/hidden/solution.ts'))).toBe(false)
 
   const solution = 'course/exercises/50-tickets/hidden/solution.ts'
