@@ -3,7 +3,7 @@ import type { AnswerPicture } from 'splitbrain/checks'
 import { letter } from '../shared/pictureParts.ts'
 
 export const picture: AnswerPicture = {
-  faults: 'crashes=0 inside=0',
+  faults: 'loss=0 crashes=0 inside=0',
   tip: 'Send requests in quick succession to form a queue, and crash the worker that holds the lock.',
   request: (n, cards) => {
     const workers = Object.keys(cards).slice(0, -2)
