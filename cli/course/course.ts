@@ -59,6 +59,8 @@ export type EditedText =
 /** An open exercise, with access to the learner's file, the checks and their traces. */
 export interface ExerciseSession {
   readonly exercise: Exercise
+  /** The path of the learner's file. */
+  readonly file: string
   /** The path of the learner's file, formatted for display. */
   readonly shown: string
   /** The modification time of the learner's file, or null if it does not exist. */

@@ -9,7 +9,7 @@ import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
 import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
 import type { Course } from './course.ts'
 import { editText } from './editor.ts'
-import { mapStages, readExercises } from './readExercises.ts'
+import { otherStages, readExercises } from './readExercises.ts'
 import { readLessons, watchLesson } from './readLessons.ts'
 import { WorkspaceSession } from './workspaceSession.ts'
 
@@ -44,7 +44,7 @@ export function openCourse(folder: string | undefined): OpenedCourse {
       return exercises
     },
     get stages() {
-      stages ??= mapStages()
+      stages ??= otherStages(this.exercises)
       return stages
     },
     problems,

@@ -3,7 +3,6 @@
 import type { Exercise } from '../../src/exercises/format/exercise.ts'
 import { loadExercisesIn } from '../../src/exercises/format/loadExercise.ts'
 import { stageFolders } from '../../src/exercises/format/project.ts'
-import { currentCourse } from '../../src/lessons/format/currentCourse.ts'
 import { inLessonOrder } from '../../src/lessons/format/exerciseOrder.ts'
 import { listExercises } from './listExercises.ts'
 
@@ -16,7 +15,7 @@ export function readStages(): readonly Exercise[] {
   return loadExercisesIn(stageFolders().map(({ folder }) => folder))
 }
 
-/** Returns the stages for the map. An instructor's course has only those that it names, among its exercises. */
-export function mapStages(): readonly Exercise[] {
-  return currentCourse().id === null ? readStages() : []
+/** Returns the stages that aren't among the course's exercises, as those of an assignment are. */
+export function otherStages(exercises: readonly Exercise[]): readonly Exercise[] {
+  return readStages().filter((stage) => !exercises.some(({ id }) => id === stage.id))
 }

@@ -37,6 +37,10 @@ export class WorkspaceSession implements ExerciseSession {
     this.#file = answerFile({ folder: this.#folder }, exercise)
   }
 
+  get file(): string {
+    return this.#file
+  }
+
   get shown(): string {
     return displayPath(this.#file)
   }

@@ -37,6 +37,7 @@ import { itemAfter, mapItems, nameOf, unitOf, unitSummary } from '../lines/map/m
 import { progressLine } from '../lines/progressLine.ts'
 import { KEYS, labelled } from '../terminal/keys.ts'
 import type { AnswerChecks } from './answerChecks.ts'
+import { BriefLinks } from './BriefLinks.tsx'
 import { Help } from './Help.tsx'
 
 interface ExerciseProps {
@@ -178,9 +179,11 @@ export function Exercise({ checks, course, problem, walk, watchLive }: ExerciseP
         if (progress.exercises[exercise.id]?.passed) leaveForNext()
         else say('Some checks still fail. Press q to leave anyway.')
       },
-      lesson: () =>
-        visit({ kind: 'lesson', id: exercise.lesson, section: failed?.section ?? undefined }) ||
-        say('Its lesson is not in this course.'),
+      lesson() {
+        if (exercise.stage !== undefined) return show(<BriefLinks stage={exercise} course={course} />)
+        if (!visit({ kind: 'lesson', id: exercise.lesson, section: failed?.section ?? undefined }))
+          say('Its lesson is not in this course.')
+      },
       task() {
         if (report === null) say('There is no verdict yet: c checks your answer.')
         else setTaskInRun(isTask ? -1 : checks.reportedRun)
@@ -233,7 +236,9 @@ export function Exercise({ checks, course, problem, walk, watchLive }: ExerciseP
     <Frame
       where={
         isTask
-          ? [`${exerciseNumber(exercise)} ${exercise.title}`, 'exercise']
+          ? exercise.stage === undefined
+            ? [`${exerciseNumber(exercise)} ${exercise.title}`, 'exercise']
+            : [`Stage ${exercise.stage}: ${exercise.title}`, 'final project']
           : [exercise.title, ...(width < 60 ? [] : [`your answer${savedText(checks.savedAt)}`])]
       }
       status={results !== null ? 'checking' : isTask ? standing(session, course) : heldText(report, width)}

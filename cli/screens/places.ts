@@ -37,7 +37,7 @@ function openLesson(course: Course, { id, section, repeat }: Place): Promise<Ope
 export function openExercise(
   course: Course,
   { id }: Place,
-  { show }: Pick<Navigation, 'show'>,
+  { show, depth, backTo }: Pick<Navigation, 'show' | 'depth' | 'backTo'>,
   checkNow = false,
   left: (report: CheckReport | null) => void = () => {},
 ): Promise<OpenScreen> | null {
@@ -56,11 +56,17 @@ export function openExercise(
     const { saveStory } = course
     const walk: Parameters<typeof Exercise>[0]['walk'] = (where, name, story, notice) =>
       show(createElement(Debugger, { where, stories: [{ name, walk: story }], saveStory, notice }))
+    const watchLive = (): void => {
+      const from = depth()
+      void import('./answer/openLiveAnswer.tsx').then(({ watchLiveAnswer }) =>
+        depth() === from ? watchLiveAnswer(exercise, session.file, { show, depth, backTo }, course) : null,
+      )
+    }
     const closed = (): void => {
       left(checks.finishedReport)
       checks.close()
     }
-    const screen = createElement(Exercise, { checks, course, problem, walk })
+    const screen = createElement(Exercise, { checks, course, problem, walk, watchLive })
     return { screen: createElement(ContinueOffer, { checks, course }, screen), closed }
   })
 }

@@ -59,16 +59,17 @@ function isUntouched({ lessons, exercises }: Progress): boolean {
   return Object.keys(lessons).length + Object.keys(exercises).length === 0
 }
 
-/** Shows a single exercise, checking it immediately and after every save. */
+/** Shows a single exercise, checking it after every save, and immediately unless `checkNow` is false. */
 export async function showExercise(
   course: Course,
   { id }: Exercise,
   setting: Setting,
   left: (report: CheckReport | null) => void,
+  checkNow = true,
 ): Promise<number> {
   const stack = new ScreenStack(placesOf(course))
   const place = { kind: 'exercise', id } as const
-  const open = await openExercise(course, place, stack, true, left)
+  const open = await openExercise(course, place, stack, checkNow, left)
   if (open !== null) stack.push({ ...open, place })
   return show(stack, setting)
 }

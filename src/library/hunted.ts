@@ -65,7 +65,9 @@ export function hunted(
   for (; played < runs * scale && taken < maxSteps && checkRun.fuelStop === null; played++) {
     const run = hunt(modelOf(played), options, played % COPYING_RUNS !== 1)
     taken += run.recorder.plan.length
-    if (run.stall === null && run.recorder.violation === null) continue
+    const { model: used, plan, violation } = run.recorder
+    checkRun.noteRandomRun({ model: used, trace: plan.map(({ choice }) => choice), moments: run.highlights })
+    if (run.stall === null && violation === null) continue
     if (best === null) maxSteps = taken + EXTRA_STEPS
     if (best === null || difficultyOf(run) < difficultyOf(best)) best = run
     if (difficultyOf(best) < EASY_STEPS) maxSteps = 0

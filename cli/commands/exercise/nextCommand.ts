@@ -3,7 +3,7 @@ import type { Exercise } from '../../../src/exercises/format/exercise.ts'
 import { stageFolders } from '../../../src/exercises/format/project.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import type { Progress } from '../../../src/learner/workspace/progress.ts'
-import { mapStages, readExercises } from '../../course/readExercises.ts'
+import { otherStages, readExercises } from '../../course/readExercises.ts'
 import { readLessons } from '../../course/readLessons.ts'
 import { firstUnfinished, isDone, itemAfter, type MapItem, mapItems } from '../../lines/map/mapItems.ts'
 
@@ -29,12 +29,8 @@ export function resumeCommand(progress: Progress): string | null {
 }
 
 function allItems(progress: Progress): readonly MapItem[] {
-  return mapItems({
-    lessons: readLessons().lessons,
-    exercises: readExercises(),
-    stages: mapStages(),
-    progress,
-  })
+  const exercises = readExercises()
+  return mapItems({ lessons: readLessons().lessons, exercises, stages: otherStages(exercises), progress })
 }
 
 function commandFor(item: MapItem): string {

@@ -37,6 +37,7 @@ export function findClass(
 ): FoundClass {
   const options: AnswerOptions = {
     exercises: exercises.map(({ id }) => id),
+    stages: exercises.flatMap(({ id, stage }) => (stage === undefined ? [] : id)),
     only,
     isAssignment,
     owner: basename(resolve(folder)).replace(/\.zip$/i, ''),

@@ -15,17 +15,17 @@ export const show: CliCommand = {
   async run(io, _words, options) {
     const stage = chooseStage(io, options)
     if (io.interactive) {
-      const [{ useCourse }, { showStage }] = await Promise.all([
+      const [{ useCourse }, { showExercise }] = await Promise.all([
         import('../useCourse.ts'),
         import('../../screens/ui.tsx'),
       ])
-      return useCourse(io, (course) => showStage(course, readStages(), stage, io))
+      return useCourse(io, (course) => showExercise(course, stage, io, () => {}, false))
     }
-    const { briefLines } = await import('../../lines/exercise/exercisePage.ts')
+    const { renderMarkdown } = await import('../../../src/core/draw/markdown.ts')
     print(io, [
       ...stageLines(io, stage),
       [],
-      ...briefLines(stage, io.columns),
+      ...renderMarkdown(stage.task, io.columns),
       [],
       toned('dim', `check it  ${programName()} project check --stage ${stage.stage}`),
     ])

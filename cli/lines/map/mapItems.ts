@@ -72,7 +72,13 @@ export function mapItems({ lessons, exercises, stages = [], progress }: MapConte
     },
     ...exercisesOf(lesson, exercises, lessons).map((one) => exerciseItem(one, lesson)),
   ])
-  const others = [...exercises.filter((one) => lessonOf(one, lessons) === undefined), ...stages]
+  // An instructor's course shows the whole project only to learners who have gone beyond its own stages.
+  const hasProject = currentCourse().id === null || stages.some(({ id }) => id in progress.exercises)
+  const unplaced = [
+    ...exercises.filter((one) => lessonOf(one, lessons) === undefined),
+    ...(hasProject ? stages : []),
+  ]
+  const others = unplaced.sort((a, b) => (a.stage ?? 0) - (b.stage ?? 0))
   const all = [...items, ...others.map((one) => exerciseItem(one))]
   return [...all.filter(({ isOnPath }) => isOnPath), ...all.filter(({ isOnPath }) => !isOnPath)]
 }

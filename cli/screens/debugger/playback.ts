@@ -6,6 +6,7 @@ import { boardOf } from '../../../src/core/draw/board.ts'
 import { changeSentences } from '../../../src/core/draw/boardSentences.ts'
 import { liveViewOf } from '../../../src/core/draw/live/liveViewOf.ts'
 import { FRAME_MS, playFrame } from '../../../src/core/draw/live/playFrame.ts'
+import { followStep } from '../../../src/core/draw/observed/observedCards.ts'
 import { alarmOf, playNext, type Taken } from '../../../src/core/run/playback.ts'
 import type { Run } from '../../../src/core/scenario/session.ts'
 import { apply } from '../../../src/core/world/apply.ts'
@@ -112,6 +113,7 @@ export function usePlayback({ walk, at, startsPlaying, go, extend, say }: Playba
           : { kind: 'applied', world: worlds[position + 1]!, moment }
       if (taken === null) break
       if (moment === undefined) steps.push(taken)
+      followStep(model, world, taken.moment, taken.world)
       position++
       news = alarmOf(model, world, taken) ?? changeSentences(board, boardOf(model, taken.world)).join(' ')
       world = taken.world

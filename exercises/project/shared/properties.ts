@@ -1,6 +1,7 @@
 /** Judges a store by its replies. A request and its retries are one operation. */
 import {
   type Body,
+  canonicalText,
   type HistoryOperation,
   isLinearizable,
   type Json,
@@ -37,6 +38,11 @@ function withRequest(history: History, client: string, request: Request): Histor
   const first = operations.findLastIndex(
     (earlier) => earlier.request.client === request.client && earlier.request.seq === request.seq,
   )
+  if (first >= 0 && canonicalText(operations[first]!.request) !== canonicalText(request))
+    return {
+      ...history,
+      why: `${request.client} used seq ${request.seq} for two different requests, but each needs its own`,
+    }
   if (first >= 0) return { ...history, latest: { ...latest, [client]: first } }
   return {
     ...history,

@@ -1,6 +1,6 @@
 /** Locates the picture of an exercise, which is outside `hidden/` so that it doesn't affect `checksVersion`. */
 import { existsSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { bundleChecks } from './bundleChecks.ts'
 import type { Exercise } from './exercise.ts'
 import { ExerciseProblem } from './exerciseFolders.ts'
@@ -14,7 +14,8 @@ interface PictureBundle {
 }
 
 /** Returns null if the exercise has no picture. Throws `ExerciseProblem` if the picture doesn't compile. */
-export function bundlePicture({ folder }: Pick<Exercise, 'folder'>): PictureBundle | null {
+export function bundlePicture(exercise: Pick<Exercise, 'folder' | 'stage'>): PictureBundle | null {
+  const folder = exercise.stage === undefined ? exercise.folder : dirname(exercise.folder)
   if (!existsSync(join(folder, PICTURE_FILE))) return null
   try {
     const { code, inputs } = bundleChecks(join(folder, PICTURE_FILE))

@@ -32,7 +32,7 @@ export function linksOf(lesson: Lesson, lessons: readonly Lesson[]): readonly Li
 }
 
 /** Returns the links in a Markdown text, in document order. */
-function linksIn(markdown: string): readonly Tokens.Link[] {
+export function linksIn(markdown: string): readonly Tokens.Link[] {
   const links: Tokens.Link[] = []
   marked.walkTokens(Lexer.lex(markdown), (token) => {
     if (token.type === 'link') links.push(token as Tokens.Link)

@@ -1,5 +1,6 @@
 /** Plays one run of a replicated service under aimed faults, followed by the closing tour. */
 import { randomStream } from '../../base/random.ts'
+import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
 import { AimedFaults } from './aimedFaults.ts'
 import type { Stall } from './availability.ts'
@@ -13,6 +14,7 @@ export interface Hunt {
   /** The steps of the run, and the violation of an invariant, if there was one. */
   readonly recorder: Recorder
   readonly stall: Stall | null
+  readonly highlights: readonly StepRecord[]
 }
 
 /** The model's seed determines the run. */
@@ -22,5 +24,6 @@ export function hunt(model: Model, service: Service, inPlace: boolean): Hunt {
   const clients = new RetryingClients(new LiveCluster(recorder), service.deduplicates ?? true)
   const workload = service.workload(randomStream(model.options.seed, 'workload'))
   new AimedFaults(clients, workload, random).play()
-  return { recorder, stall: closingTour(clients, workload, service.needs ?? [], random) }
+  const stall = closingTour(clients, workload, service.needs ?? [], random)
+  return { recorder, stall, highlights: clients.cluster.highlights }
 }

@@ -1,6 +1,6 @@
 /** Runs a cluster in time order, on a network that can be partitioned and whose nodes can be paused. */
 import { type Choice, parcelOf } from '../../world/choice.ts'
-import type { StepRecord } from '../../world/draft.ts'
+import { NONE, type StepRecord } from '../../world/draft.ts'
 import { firstToFire } from '../../world/timers.ts'
 import { linkText, type Timer } from '../../world/world.ts'
 import { DueHeap, type HeapEntry } from '../simulate/dueHeap.ts'
@@ -17,6 +17,8 @@ export class LiveCluster {
   observe: ((step: StepRecord) => void) | null = null
   /** The nodes whose timers are running late. They still handle messages. */
   late: readonly string[] = []
+  /** The faults and results so far, for a picture of the run. Its partitions and pauses aren't in the plan. */
+  readonly highlights: StepRecord[] = []
   readonly #wire = new DueHeap<InFlight>()
   readonly #cut = new Set<string>()
   readonly #paused = new Set<string>()
@@ -45,6 +47,7 @@ export class LiveCluster {
   take(choice: Choice, origin: Origin | null = null): StepRecord | null {
     const step = this.recorder.take(choice, origin)
     if (step === null) return null
+    if (choice.kind === 'restart' || step.crashed.length > 0) this.highlights.push(step)
     this.#post(step)
     this.observe?.(step)
     return step
@@ -73,6 +76,7 @@ export class LiveCluster {
   /** Loses every message on these links. */
   cut(links: readonly string[]): void {
     for (const link of links) this.#cut.add(link)
+    if (links.length > 0) this.highlight({ kind: 'cut', links })
   }
 
   /** Holds back every message on these links. */
@@ -83,6 +87,7 @@ export class LiveCluster {
   /** Stops a node's process. Its clock keeps running. */
   pause(node: string): void {
     this.#paused.add(node)
+    this.highlight({ kind: 'pause', node })
   }
 
   /** Resumes the paused nodes, and lets each held message arrive after `delayUs()`. Cut links stay cut. */
@@ -95,6 +100,7 @@ export class LiveCluster {
 
   /** Ends every fault. */
   repair(): void {
+    this.highlight({ kind: 'repair' })
     this.#cut.clear()
     this.late = []
     this.release()
@@ -112,6 +118,13 @@ export class LiveCluster {
     // Unlike a delivery, a restart has no time of its own.
     this.take({ kind: 'wait', untilUs: this.timeUs })
     this.take({ kind: 'restart', node })
+  }
+
+  highlight(choice: Choice, outputs: StepRecord['outputs'] = NONE): void {
+    this.highlights.push({
+      ...{ timeUs: this.timeUs, choice, outputs, envelope: null, threw: null, lostWrites: false },
+      ...{ sent: NONE, logs: NONE, wrote: NONE, crashed: NONE, arities: NONE },
+    })
   }
 
   #arrive(message: SentMessage): StepRecord | null {

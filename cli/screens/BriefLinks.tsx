@@ -1,0 +1,28 @@
+/** Lists the sections of lessons that a stage's brief recommends, and opens the chosen one. */
+import { basename } from 'node:path'
+import { lessonLink } from '../../src/core/draw/lessonLinks.ts'
+import type { Exercise } from '../../src/exercises/format/exercise.ts'
+import { linksIn } from '../../src/lessons/format/links.ts'
+import type { Course } from '../course/course.ts'
+import { useNavigation } from '../hooks/navigation.ts'
+import { Choose } from './Choose.tsx'
+
+export function BriefLinks({ stage, course }: { readonly stage: Exercise; readonly course: Course }) {
+  const { visit } = useNavigation()
+  const links = linksIn(stage.task).flatMap(({ href, text }) => {
+    const lesson = course.lessons.find(({ id }) => id === lessonLink(basename(href))?.id)
+    return lesson === undefined ? [] : { id: lesson.id, section: text.replace(/^.*?, /, ''), text }
+  })
+  return (
+    <Choose
+      where={[stage.title, 'lessons']}
+      says={
+        links.length === 0
+          ? 'None of the lessons for this stage is in this course.'
+          : 'These sections help with this stage.'
+      }
+      items={links.map(({ text }) => text)}
+      choose={(i) => visit({ kind: 'lesson', id: links[i]!.id, section: links[i]!.section })}
+    />
+  )
+}
