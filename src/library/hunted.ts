@@ -37,6 +37,7 @@ const COPYING_RUNS = 100
 /** After a failure that is longer than `EASY_STEPS`, the hunt goes on for a while to find a shorter one. */
 const EASY_STEPS = 500
 const EXTRA_STEPS = 12_000
+const STALL_STEPS = 5000
 
 /**
  * Tests a service whose clients retry: `assertHolds(hunted(model, { workload }))`. Every invariant must hold,
@@ -64,13 +65,14 @@ export function hunted(
   let best: Hunt | null = null
   for (; played < runs * scale && taken < maxSteps && checkRun.fuelStop === null; played++) {
     const run = hunt(modelOf(played), options, played % COPYING_RUNS !== 1)
-    taken += run.recorder.plan.length
+    // A message storm must not use up the search for a clearer failure.
+    taken += run.stall === null ? run.recorder.plan.length : run.stall.from + STALL_STEPS
     const { model: used, plan, violation } = run.recorder
     checkRun.noteRandomRun({ model: used, trace: plan.map(({ choice }) => choice), moments: run.highlights })
     if (run.stall === null && violation === null) continue
-    if (best === null) maxSteps = taken + EXTRA_STEPS
+    if (best === null) maxSteps = taken + (run.stall === null ? EXTRA_STEPS : 3 * EXTRA_STEPS)
     if (best === null || difficultyOf(run) < difficultyOf(best)) best = run
-    if (difficultyOf(best) < EASY_STEPS) maxSteps = 0
+    if (difficultyOf(best) < EASY_STEPS || checkRun.hasFailedCheck) maxSteps = 0
   }
   if (best !== null) {
     const failure = huntFailure(best.recorder, best.stall, deduplicates)

@@ -1,6 +1,6 @@
 /** Describes the failure of a run with live clients, after shrinking it. */
 import { AVAILABLE, DEADLINE, type Stall } from '../../core/run/hunt/availability.ts'
-import { counterexampleOf } from '../../core/run/hunt/counterexample.ts'
+import { counterexampleOf, SHRINK_STEPS } from '../../core/run/hunt/counterexample.ts'
 import type { Recorder } from '../../core/run/hunt/recorder.ts'
 import { replay } from '../../core/run/replay.ts'
 import { begin } from '../../core/world/apply.ts'
@@ -16,24 +16,27 @@ export function huntFailure(
   duplicates: boolean,
 ): CheckFailure & Required<Pick<CheckFailure, 'property' | 'story'>> {
   const { model } = recorder
-  // An answer that has run out of fuel can't run again, so there is nothing to shrink or to replay.
-  const endless = (): boolean => currentRun().fuelStop !== null
-  const {
-    property,
-    why: happened,
-    trace,
-    isInPlaceOnly,
-  } = endless()
-    ? { ...(stall ?? recorder.violation!), trace: [], isInPlaceOnly: false }
-    : counterexampleOf(recorder, stall, duplicates)
+  const checkRun = currentRun()
+  // Only the first failed check is shown in full, so the others get less time.
+  const maxSteps = checkRun.hasFailedCheck ? SHRINK_STEPS / 6 : SHRINK_STEPS
+  const shrunk = checkRun.fuelStop === null ? counterexampleOf(recorder, stall, duplicates, maxSteps) : null
+  // An answer that has run out of fuel can't run again, so its trace can't be replayed.
+  if (shrunk === null || checkRun.fuelStop !== null) {
+    const { property, why } = stall ?? recorder.violation!
+    return { verdict: 'failed', happened: why, property, story: { model, trace: [] } }
+  }
+  const { property, why: happened, trace, cause = 0 } = shrunk
   const found = { verdict: 'failed', happened, property, story: { model, trace } } as const
-  if (endless()) return { ...found, story: { model, trace: [] } }
-  if (isInPlaceOnly) return { ...found, why: IN_PLACE }
-  if (property === AVAILABLE)
+  if (shrunk.isInPlaceOnly) return { ...found, why: IN_PLACE }
+  if (property === AVAILABLE) {
+    const why = `a client that retries must get a result within ${DEADLINE.ms / 1000} s`
+    if (cause === 0 || cause > trace.length) return { ...found, why }
     return {
       ...found,
-      why: `a client that retries must get a result within ${DEADLINE.ms / 1000} s. The trace shows what led up to that period, and how it began`,
+      step: cause,
+      why: `${why}, but the servers never recover from the state after step ${cause}`,
     }
+  }
   const first = begin(model)
   const last = trace.length === 0 ? first.moments : replay(model, first.world, trace).moments.slice(-1)
   const threw = last.find((step) => step.threw !== null)?.threw

@@ -15,7 +15,7 @@ export interface Deadline {
   readonly steps: number
 }
 
-export const DEADLINE: Deadline = { ms: 5000, steps: 20_000 }
+export const DEADLINE: Deadline = { ms: 5000, steps: 12_000 }
 
 /** A period in which a request got no result, although only the `absent` nodes were unreachable. */
 export interface Stall extends Violation {

@@ -17,10 +17,12 @@ export interface Counterexample extends Violation {
   readonly trace: readonly Choice[]
   /** Set if the failure happens only when handlers change their state in place, so the trace can't show it. */
   readonly isInPlaceOnly: boolean
+  /** The number of steps that lead up to an unavailable period. The rest of the trace is how that period began. */
+  readonly cause?: number
 }
 
 /** The number of steps that shrinking may play. */
-const SHRINK_STEPS = 60_000
+export const SHRINK_STEPS = 60_000
 /** Enough to recognize most stalls, at a fraction of the cost. The result is confirmed with the real deadline. */
 const SHORT_DEADLINE: Deadline = { ms: 1500, steps: 600 }
 /** The number of steps of an unavailable period that a trace shows. */
@@ -37,6 +39,7 @@ export function counterexampleOf(
   recorder: Recorder,
   stall: Stall | null,
   duplicates: boolean,
+  maxSteps = SHRINK_STEPS,
 ): Counterexample {
   const { model, isInPlace } = recorder
   const failure = stall ?? recorder.violation!
@@ -50,7 +53,7 @@ export function counterexampleOf(
     return failed !== null && isSameFailure(failed, failure) ? failed : null
   }
   const shrunk = (inPlace: boolean, deadline: Deadline): Plan => {
-    const limit = steps + (inPlace ? SHRINK_STEPS : SHRINK_STEPS / 4)
+    const limit = steps + (inPlace ? maxSteps : maxSteps / 4)
     const attempt = (candidate: Plan): Plan | null => play(candidate, inPlace, deadline)?.plan ?? null
     return shrinkPlan(plan, attempt, () => steps < limit)
   }
@@ -59,7 +62,8 @@ export function counterexampleOf(
     const failed =
       play(shrunk(isInPlace, SHORT_DEADLINE), isInPlace) ?? play(shrunk(isInPlace, DEADLINE), isInPlace)
     const { why, ...found } = failed ?? { why: stall.why, plan, ending: recorder.plan.slice(plan.length) }
-    return { property: stall.property, why, trace: withEnding(model, found, stall), isInPlaceOnly: false }
+    const [trace, cause] = [withEnding(model, found, stall), traceOf(found.plan).length]
+    return { property: stall.property, why, trace, cause, isInPlaceOnly: false }
   }
   const shortest = shrunk(isInPlace, DEADLINE)
   const copying = play(shortest, false) ?? (play(plan, false) && play(shrunk(false, DEADLINE), false))
