@@ -14,6 +14,7 @@ import type { Model } from '../../../core/world/model.ts'
 import { setClock } from '../../../core/world/take.ts'
 import { type Arm, firstToFire, minDelayUs, withoutFired } from '../../../core/world/timers.ts'
 import { downNode, localUs, type NodeSlot, type Timer, trueSpanUs } from '../../../core/world/world.ts'
+import { type RiskyPoint, riskyPoints } from './riskyPoints.ts'
 
 /** The result of one handler call. */
 interface Handled {
@@ -21,9 +22,12 @@ interface Handled {
   readonly effects: readonly Effect[]
   readonly isCutShort: boolean
   readonly threw: HandlerError | null
+  /** The names of the risky points of the whole handler. */
+  readonly risks: readonly string[]
 }
 
-export type Crashes = 'never' | 'anywhere' | 'if risky'
+/** `at` names a risky point. A handler that doesn't have it runs to its end. */
+export type Crashes = 'never' | 'anywhere' | 'if risky' | { readonly at: string }
 type CrashPoint = NonNullable<HandlerPath['crash']>
 
 const { step } = sharedStateStepping()
@@ -78,19 +82,20 @@ export class SoloNode {
       step({ ...input, draw }),
     )
     const visible = result.kind === 'done' ? result.effects.filter(isVisible) : []
-    const crash = result.kind === 'done' ? this.crashPoint(crashes, visible, random) : null
+    const points = riskyPoints(event, visible)
+    const crash = result.kind === 'done' ? this.crashPoint(crashes, visible, points, random) : null
     const path: HandlerPath = { ...(picks.length > 0 && { picks }), ...(crash && { crash }) }
     const outcome = outcomeOfStep(model, name, slot, event, path, result, this.arm(random))
     if (outcome.kind === 'refused') {
       // The engine can't replay a refused timer, so it is left out of the trace.
       if (event.kind === 'receive') this.trace.push(this.choiceOf(event, path))
       this.slot = { ...slot, timers: withoutFired(slot.timers, event) }
-      return { effects: [], isCutShort: false, threw: null }
+      return { effects: [], isCutShort: false, threw: null, risks: [] }
     }
     if (!isFirstBoot) this.trace.push(this.choiceOf(event, path))
     this.slot = outcome.slot
     const isCutShort = crash !== null && crash.after < visible.length
-    return { effects: outcome.effects, isCutShort, threw: outcome.threw }
+    return { effects: outcome.effects, isCutShort, threw: outcome.threw, risks: points.map(({ name }) => name) }
   }
 
   crash(random: RandomStream): void {
@@ -139,10 +144,16 @@ export class SoloNode {
     return { kind: 'deliver', parcel: { from, to: node, body, op }, injected: true, atUs, ...path }
   }
 
-  private crashPoint(crashes: Crashes, visible: readonly Effect[], random: RandomStream): CrashPoint | null {
-    const risky = crashes === 'if risky' ? riskyPoints(visible) : []
+  private crashPoint(
+    crashes: Crashes,
+    visible: readonly Effect[],
+    points: readonly RiskyPoint[],
+    random: RandomStream,
+  ): CrashPoint | null {
+    if (crashes === 'never') return null
+    const risky = points.filter(({ name }) => (typeof crashes === 'object' ? name === crashes.at : crashes === 'if risky'))
     if (crashes !== 'anywhere' && risky.length === 0) return null
-    const after = risky.length > 0 ? random.choose(risky) : random.integer(0, visible.length)
+    const after = risky.length > 0 ? random.choose(risky).after : random.integer(0, visible.length)
     const { survivors } = writeAll(this.slot.disk, firstVisible(visible, after), this.model.options.disk)
     return { after, disk: random.integer(0, survivors.length - 1) }
   }
@@ -157,12 +168,4 @@ export class SoloNode {
       return { dueUs, fromUs: this.clockUs + minUs, order: this.armed++ }
     }
   }
-}
-
-/** Returns the points at which a handler has revealed or synced something, although another sync follows. */
-function riskyPoints(effects: readonly Effect[]): number[] {
-  const lastSync = effects.findLastIndex(({ kind }) => kind === 'sync')
-  return effects.flatMap(({ kind }, i) =>
-    i < lastSync && (kind === 'send' || kind === 'output' || kind === 'sync') ? [i + 1] : [],
-  )
 }

@@ -43,7 +43,12 @@ export interface Specification<
   readonly downMs?: readonly number[]
   /** Which unsynced writes may survive a crash. Default: `lose-all`. */
   readonly disk?: DiskMode
-  /** The total number of handler calls in all runs. Default: 10,000. */
+  /**
+   * The long runs that end in a restart: for each of `gapsMs`, one run repeats `move` at that interval, `times`
+   * times. Default: two short runs that repeat the heaviest move, at the first two of `waitsMs`.
+   */
+  readonly steadyLoad?: { readonly move: string; readonly gapsMs: readonly number[]; readonly times: number }
+  /** The total number of handler calls in the random runs. Default: 10,000. */
   readonly calls?: number
   /** Formats a message or output for the timeline. The default lists all its fields. */
   label?(body: Body): string
@@ -59,6 +64,11 @@ export interface Environment<In extends Typed = Body, Out extends Typed = Body, 
   readonly identity: NodeIdentity
   /** The actions of the environment. The driver adds silence, duplicates and crashes. */
   readonly moves: { readonly [name: string]: Move }
+  /**
+   * A move that makes the node reveal what it has stored, for example by promoting it. It must always be legal.
+   * The driver plays it after crashes and log truncations, before other inputs can repair the damage.
+   */
+  probe?(random: Random): void
   /** Returns whether an earlier input may arrive again now. Default: always. */
   mayRepeat?(input: Message<In>): boolean
   /** Called before the node's `start`. */

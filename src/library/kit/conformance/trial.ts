@@ -11,7 +11,7 @@ import type { TaskRule } from '../checkFailure.ts'
 import { Draws, type Seed } from './random.ts'
 import { mismatch, type Shapes } from './shapes.ts'
 import type { Flag } from './soloModel.ts'
-import { SoloNode } from './soloNode.ts'
+import { type Crashes, SoloNode } from './soloNode.ts'
 import {
   type Environment,
   type Move,
@@ -33,6 +33,8 @@ export interface Campaign {
   readonly tested: Set<TaskRule>
   /** The types of the messages that the node has received. */
   readonly delivered: Set<string>
+  /** What the specification itself has thrown. */
+  readonly errors: unknown[]
 }
 
 /** One move as it was played. */
@@ -47,6 +49,21 @@ export interface Step {
   readonly crashesIn: readonly number[]
   /** Whether the node also crashes in the first handler that reveals or syncs something before its last sync. */
   readonly crashesIfRisky: boolean
+  /** The risky point at which the node crashes, after it has passed that point `skips` times in this step. */
+  readonly crashesAt?: { readonly point: string; readonly skips: number } | undefined
+  /** Whether `trial.crash` does nothing in this step. Shrinking uses it to find out whether a crash matters. */
+  readonly ignoresCrash?: boolean
+  /** The silence that follows the move. */
+  readonly gapMs?: number
+}
+
+/** What happened to the node during one step. */
+export interface StepEvents {
+  crashes: number
+  /** Whether a handler truncated a log on the disk. */
+  hasTruncated: boolean
+  /** The risky points that the handlers passed, in order. */
+  readonly risks: string[]
 }
 
 /** Thrown when the node breaks a rule. It isn't an `Error`, because shrinking needs no stack traces. */
@@ -68,9 +85,9 @@ interface Duty {
 }
 
 /** The names of the moves that the driver adds. The parentheses keep them apart from an environment's own. */
-export const [WAIT, REPEAT, CRASH] = ['(wait)', '(repeat)', '(crash)'] as const
+export const [WAIT, REPEAT, CRASH, PROBE] = ['(wait)', '(repeat)', '(crash)', '(probe)'] as const
 /** The weights of those moves, as fractions of the total weight of the environment's own. */
-const [WAIT_SHARE, REPEAT_SHARE] = [0.2, 0.15]
+const [WAIT_SHARE, REPEAT_SHARE, PROBE_SHARE] = [0.2, 0.15, 0.03]
 /** A timer is too busy if it fires this many times in a row at an average of more than once per millisecond. */
 const BUSY_FIRINGS = 200
 /**
@@ -82,6 +99,8 @@ const SIGNATURES = tags(1)
 const NO_SEED: Seed = { value: 0, simplified: [] }
 
 export class RunningTrial implements Trial {
+  /** The moves of the environment, and those together with the moves that the driver adds. */
+  readonly ownMoves: Environment['moves']
   readonly moves: { readonly [name: string]: Move }
   /** The draws of `setup`. */
   readonly setupDraws: Draws
@@ -89,11 +108,14 @@ export class RunningTrial implements Trial {
   draws: Draws
   readonly identity: NodeIdentity
   readonly node: SoloNode
+  /** The events of each step so far. */
+  readonly events: StepEvents[] = []
   private readonly environment: Environment
   private readonly duties = new Map<string, Duty>()
   private readonly inputs = new Map<readonly [string, Body], OperationId | null>()
   private readonly operations = new Map<string, number>()
-  private crashesIn: readonly number[] = []
+  /** The step that is being played. */
+  private step: Step | null = null
   private crashesIfRisky = false
   private callsInStep = 0
   private callsInRun = 0
@@ -113,6 +135,8 @@ export class RunningTrial implements Trial {
     this.identity = this.environment.identity
     this.node = new SoloNode(campaign.modelOf(this.identity), this.identity.self)
     const own = this.environment.moves
+    this.ownMoves = own
+    const probe = this.environment.probe?.bind(this.environment)
     const total = Object.values(own).reduce((sum, { weight }) => sum + weight, 0) || 1
     const { waitsMs, duplicates } = specification
     this.moves = {
@@ -121,6 +145,7 @@ export class RunningTrial implements Trial {
         [WAIT]: move(total * WAIT_SHARE, (random) => this.wait(random.choose(waitsMs))),
       }),
       ...(duplicates && { [REPEAT]: this.repeatMove(total * REPEAT_SHARE) }),
+      ...(probe && { [PROBE]: move(total * PROBE_SHARE, probe) }),
     }
   }
 
@@ -137,14 +162,16 @@ export class RunningTrial implements Trial {
     this.handle({ kind: 'start', boot }, () => this.environment.started?.(boot))
   }
 
-  play({ move: name, seed, crashesIn, crashesIfRisky }: Step, option: unknown): void {
-    this.draws = new Draws(seed)
-    this.crashesIn = crashesIn
-    this.crashesIfRisky = crashesIfRisky
+  play(step: Step, option: unknown): void {
+    this.draws = new Draws(step.seed)
+    this.step = step
+    this.events.push({ crashes: 0, hasTruncated: false, risks: [] })
+    this.crashesIfRisky = step.crashesIfRisky
     this.callsInStep = 0
-    if (name === CRASH) this.crash()
-    else this.moves[name]!.play(option, this.draws)
-    this.crashesIn = []
+    if (step.move === CRASH) this.crash()
+    else this.moves[step.move]!.play(option, this.draws)
+    if (step.gapMs !== undefined) this.wait(step.gapMs)
+    this.step = null
     this.crashesIfRisky = false
   }
 
@@ -192,6 +219,7 @@ export class RunningTrial implements Trial {
   }
 
   crash(): void {
+    if (this.step?.ignoresCrash) return
     this.node.crash(this.draws)
     this.restart()
   }
@@ -256,9 +284,10 @@ export class RunningTrial implements Trial {
     this.isInHook = true
     announce()
     const { disk } = this.node
-    const otherwise = this.crashesIfRisky ? 'if risky' : 'never'
-    const crashes = this.crashesIn.includes(this.callsInStep++) ? 'anywhere' : otherwise
-    const { effects, isCutShort, threw } = this.node.handle(event, this.draws, crashes)
+    const { effects, isCutShort, threw, risks } = this.node.handle(event, this.draws, this.nextCrashes())
+    const events = this.step && this.events.at(-1)
+    events?.risks.push(...risks)
+    if (events && effects.some(({ kind }) => kind === 'truncate')) events.hasTruncated = true
     if (threw !== null)
       throw new Violation(threw.handler, threw.message, { body: null, to: null, text: '' }, threw)
     for (const [i, effect] of effects.entries()) {
@@ -269,6 +298,17 @@ export class RunningTrial implements Trial {
     if (!isCutShort) this.environment.handled?.()
     this.isInHook = false
     if (!this.node.isUp) this.restart()
+  }
+
+  /** Returns whether and where the power fails during the next handler call. */
+  private nextCrashes(): Crashes {
+    if (this.step === null) return 'never'
+    const { crashesIn, crashesAt } = this.step
+    if (crashesIn.includes(this.callsInStep++)) return 'anywhere'
+    if (this.crashesIfRisky) return 'if risky'
+    if (crashesAt === undefined) return 'never'
+    const passes = this.events.at(-1)!.risks.filter((point) => point === crashesAt.point).length
+    return passes === crashesAt.skips ? { at: crashesAt.point } : 'never'
   }
 
   private countCall(): void {
@@ -304,6 +344,7 @@ export class RunningTrial implements Trial {
   }
 
   private restart(): void {
+    if (this.step !== null) this.events.at(-1)!.crashes++
     this.crashesIfRisky = false
     this.duties.clear()
     this.environment.crashed?.()
