@@ -27,11 +27,11 @@ export const electionRules = {
   },
   durable: {
     says: 'A vote, including your own, must survive a crash together with its term.',
-    hint: 'Write the term and the vote, sync, and only then send. Does start(ctx) read both of them back? Only a later term may clear the vote.',
+    hint: 'Write the term and the vote, sync once for both, and only then send. Does start(ctx) read both of them back? Only a later term may clear the vote.',
   },
   campaign: {
     says: 'When its election timeout expires, a follower or candidate starts the next term, votes for itself, and sends every peer a `RequestVote` that says where its log ends.',
-    hint: 'Is the election timer armed in every state but leader? A message that you reject must not restart it.',
+    hint: 'Is the election timer armed in every state but leader? A message that you reject must not restart it. Does the request name the last entry of your log?',
   },
   timeout: {
     says: 'The timeout restarts when a server boots, starts an election, grants a vote or receives `AppendEntries` of the current term, and for no other reason unless a leader or candidate steps down.',
@@ -59,6 +59,8 @@ export interface ElectionOptions {
   readonly durableTerm?: TaskRule
   /** Returns where the server's log may end. */
   lasts(): readonly Last[]
+  /** Returns the rule to blame if the server acts on the wrong log, when a crash may have cost it entries. */
+  lostEntries?(): TaskRule | null
   /** Called when the server may have won a term, even if a crash keeps it from saying so. */
   won?(term: number): void
   /** Called when the server has stopped leading, or may have. */
@@ -233,7 +235,7 @@ export class ElectionMonitor {
     this.trial.done(`send RequestVote to ${to}`)
     this.trial.must(
       isRepeated || lasts().some((last) => isUpToDate(last, body) && isUpToDate(body, last)),
-      rules.campaign,
+      this.options.lostEntries?.() ?? rules.campaign,
       () =>
         `${self} said that its log ends at ${lastText(body)}, but it ends at ${lastText(lasts().at(-1)!)}`,
     )
@@ -368,7 +370,7 @@ export class ElectionMonitor {
     )
     trial.must(
       isRepeated || lasts().some((last) => isUpToDate(request!, last)),
-      rules.vote,
+      this.options.lostEntries?.() ?? rules.vote,
       () => `${granted}, whose log ends at ${lastText(request!)}; its own ends at ${lastText(lasts()[0]!)}`,
     )
     this.promise({ term, vote: to })

@@ -108,6 +108,19 @@ export class Electorate {
     }
   }
 
+  /** Every peer that still can asks for a vote in a term that the server may be in, earliest term first. */
+  probe(random: Random): void {
+    const { monitor, peers } = this.options
+    for (const term of new Set([monitor.lowestTerm, monitor.term]))
+      for (const peer of random.sample(peers, 3)) {
+        const request = this.letters.find(
+          ([from, body]) => from === peer && body.type === 'RequestVote' && body.term === term,
+        )
+        if (request) this.deliver(request)
+        else if (this.termOf(peer) < term) this.runFor(peer, term)
+      }
+  }
+
   moves(): { readonly [name: string]: Move } {
     const { peers, electionMs } = this.options
     const positions = (list: readonly unknown[]) => (): number[] => list.map((_, i) => i)

@@ -10,6 +10,8 @@ scenariosOn(() => [protocol()])
 const PREPARE = { type: 'prepare', tx: 't1' }
 const YES = 0
 const NO = 1
+const FORGOTTEN =
+  "Did tm still have its commit record when rm1 asked, and did rm1 wait for the answer? tm may delete that record only after every participant's ack."
 const RECOVERY = {
   says: 'Once all nodes and the network work again, every participant that has voted must decide within 20 seconds.',
   hint: 'Keep retrying for as long as the outage lasts. If you back off, cap the interval well below 20 seconds.',
@@ -362,6 +364,7 @@ describe('one scenario', () => {
         'Either rm1 sends inquire until it gets an answer, or tm resends the decision until it gets an ack.',
         "How long is your retry interval after a minute? Does another transaction restart this one's timer?",
       ],
+      hintFor: { AC1: FORGOTTEN, AC2: FORGOTTEN, Truth: FORGOTTEN },
     },
   }, () => {
     const lost = () =>

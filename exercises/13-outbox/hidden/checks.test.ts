@@ -216,7 +216,7 @@ describe('one scenario', () => {
         'the event for t1 arrives six times, and once more after twenty other orders. stock ships it once and acknowledges it every time',
       why: 'the broker redelivers an event whenever its ack is lost',
       hints: [
-        'How does stock know that it has already shipped t1? The duplicate can arrive much later, after many other orders.',
+        'How does stock know that it has already shipped t1? A duplicate can arrive much later, and it can have any attempt number, even 1.',
         'Record the ID of every shipped order. A duplicate changes nothing, but it still needs an ack.',
       ],
     },

@@ -229,6 +229,7 @@ export function protocol(): Protocol {
           ? `shipped ${nameOf(body['id'])}`
           : `shipped ${nameOf(body['id'])} ${String(body['times'])} times`
       if (body.type === 'pay_ok') return String(body['decision'])
+      if (body.type === 'event') return `event ${nameOf(body['tx'])} attempt ${String(body['attempt'])}`
       return body['tx'] === undefined ? body.type : `${body.type} ${nameOf(body['tx'])}`
     },
     view(state, role) {

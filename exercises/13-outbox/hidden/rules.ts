@@ -35,7 +35,7 @@ export const rules = {
     },
     once: {
       says: 'Ship each order at most once, however often its event arrives.',
-      hint: 'Write the inbox row in the same transaction as the shelf, check it for every event, and never delete it.',
+      hint: 'Write the inbox row in the same transaction as the shelf, check it for every event whatever its attempt, and never delete it.',
     },
     ack: {
       says: 'Reply `ack` from the handler of every event for an open account, but only once the shipment is on the disk.',

@@ -277,6 +277,7 @@ describe('one scenario', () => {
       section: DUEL,
       expected:
         'all acceptors promise and then go down for a minute. p1 begins a higher ballot at least every 3 s, even while new requests and stale replies arrive, and decides within 20 s once the acceptors are back',
+      covers: ['A proposer that has no competitor does so after an outage of any length.'],
       why: 'messages get lost and other proposers preempt ballots, so a proposer that only waits may never decide',
       hints: [
         'How does the proposer notice that its ballot has stalled, and what does it do then?',
@@ -727,7 +728,7 @@ describe('chaos', () => {
       why: 'promises, votes and ballot numbers have to survive a crash at any point, and dueling proposers must not livelock',
       hints: ['Follow the last ballot in the trace. Which promises and votes did its proposer receive?'],
       covers: [
-        'Once all faults have ended, a proposer with a client decides within 20 seconds, even if others compete with it.',
+        'If faults occur only in the first 2 seconds, a proposer with a client decides within 20 seconds of their end, even if others compete with it.',
       ],
       hintFor: {
         Agreement: 'Find the acceptor that belongs to both majorities. What did it report to each proposer?',

@@ -78,6 +78,7 @@ export const specification: Specification<
           ([peer, term]) => electorate.send(peer, { type: 'AppendEntries', term }),
         ),
       },
+      probe: (random) => electorate.probe(random),
       started: () => monitor.started(),
       received: (input) => monitor.received(input),
       fired: () => monitor.fired(),

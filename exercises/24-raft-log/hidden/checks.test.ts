@@ -2,6 +2,8 @@
 import {
   byHand,
   conforming,
+  everyCrash,
+  expectQuiet,
   explored,
   type HandRun,
   scenariosOn,
@@ -29,6 +31,7 @@ import {
   leading,
   protocol,
   refuse,
+  replicateTo,
   settled,
   standing,
   submit,
@@ -308,7 +311,7 @@ describe('one message', () => {
       points: 1,
       section: COPY,
       expected:
-        "n2's log ends at index 2 of term 3. It votes only for logs that are at least as up to date, and once per term, also after a crash or a heartbeat",
+        "n2's log ends at index 2 of term 3. It votes only for logs that are at least as up to date, and once per term, also after a heartbeat or a crash between two syncs",
       why: 'the voters ensure that a leader has every committed entry',
       hints: [
         "Where does the log end now, and who has this term's vote?",
@@ -340,6 +343,24 @@ describe('one message', () => {
     ask('n11', 6, [3, 1], false, 'LOG is shorter than its own')
     ask('n11', 6, [4, 1], true, 'LOG ends in a later term than its own')
     ask('n1', 3, [9, 9], false, 'it was in term 6 already')
+    // n2 votes for n1, gets an entry from another leader, and crashes while it stores its vote for term 3.
+    const voter = aloneUp(fresh(), 'n2')
+    vote(voter, 'n2', 'n1', 1, 0, 0)
+    append(voter, 'n2', { term: 2, prev: '', words: '2a', from: 'n3' })
+    const votes = [
+      (one: HandRun) => vote(one, 'n2', 'n3', 3, 2, 1),
+      (one: HandRun) => one.wait(2 * ELECTION_MS),
+    ]
+    for (const action of votes)
+      for (const one of everyCrash(voter, 'n2', action))
+        if (vote(one, 'n2', 'n1', 3, 0, 0))
+          one.fail(
+            'n2 crashed while it stored its vote for term 3, and then voted for n1, whose log lacks a',
+            {
+              says: rules.vote.says,
+              hint: 'Store the term and the vote in one sync. A crash between two syncs can pair the new term with the vote of an older one.',
+            },
+          )
   })
 })
 
@@ -395,10 +416,10 @@ describe('one scenario', () => {
     const run = leading(fresh({ servers: 5 }), 'n1', ['n2', 'n3'])
     submit(run, 'n1', 'a')
     const index = indexOf(run, 'n1', 'a')
-    exchange(run, 'n1', 'n2')
+    replicateTo(run, 'n1', 'n2', index)
     if (told(run, 'a') !== null)
       run.fail('n1 replied to the client when only two of five servers had a', rules.commit)
-    exchange(run, 'n1', 'n3')
+    replicateTo(run, 'n1', 'n3', index)
     if (told(run, 'a') !== 'submit_ok')
       run.fail(
         `three of five servers have a, but its client got ${told(run, 'a') ?? 'no reply'}`,
@@ -591,13 +612,12 @@ describe('one scenario', () => {
       points: 1,
       section: COPY,
       expected:
-        'after one round of requests and one round of replies are lost, all three servers apply a and b within 1 s, and n1 then stops resending them',
+        'after one round of requests and one round of replies are lost, all three servers apply a and b within 1 s, and n1 then stops resending them, even if old replies and rejections arrive again',
       why: 'without retries the clients would wait forever',
       hints: [
         'Which entries does a heartbeat carry?',
         'Send the entries from nextIndex on with every heartbeat, and advance nextIndex when they are acknowledged.',
       ],
-      covers: ['Stop resending entries once every server has acknowledged them.'],
     },
   }, () => {
     const run = leading(fresh())
@@ -614,13 +634,20 @@ describe('one scenario', () => {
           `${command} was applied, but its client got ${told(run, command) ?? 'no reply'}`,
           rules.answer,
         )
-    const before = run.sent.length
-    run.wait(4 * HEARTBEAT_MS)
-    const again = run.sent
-      .slice(before)
-      .find((m) => m.from === 'n1' && JSON.stringify(m.body['entries'] ?? []) !== '[]')
-    if (again !== undefined)
-      run.fail(`every server has acknowledged a and b, but n1 sent entries to ${again.to} again`)
+    // n3 lacks a, so it rejects the leader's first request.
+    const repaired = submit(leading(holding(fresh(), 'n1', '1a', 1)), 'n1', 'b').wait(8 * HEARTBEAT_MS)
+    submit(repaired, 'n1', 'c').wait(2 * HEARTBEAT_MS)
+    for (const one of [run, repaired])
+      expectQuiet(one, {
+        late: { type: 'AppendEntriesResult' },
+        settleMs: 6 * HEARTBEAT_MS,
+        quietMs: 4 * HEARTBEAT_MS,
+        noise: ({ from, to, body }) =>
+          JSON.stringify(body['entries'] ?? []) === '[]'
+            ? null
+            : `every server has acknowledged the whole log, but ${from} sent entries to ${to} again`,
+        rule: rules.quiet,
+      })
   })
 
   test('a single server commits alone', {

@@ -306,6 +306,26 @@ export function exchange(run: HandRun, a: string, b: string): HandRun {
   return run
 }
 
+/** Lets the leader and one follower talk until it has acknowledged `index`. A retry may wait for a heartbeat. */
+export function replicateTo(run: HandRun, leader: string, follower: string, index: number): HandRun {
+  const hasAcknowledged = (): boolean =>
+    run.sent.some(
+      ({ from, body }) => from === follower && body['success'] === true && Number(body['index']) >= index,
+    )
+  exchange(run, leader, follower)
+  const untilUs = run.world.timeUs + 4000 * HEARTBEAT_MS
+  while (!hasAcknowledged()) {
+    const [next] = run.world.nodes[leader]!.timers.toSorted((a, b) => a.dueUs - b.dueUs)
+    if (next === undefined || next.dueUs > untilUs || run.trace.length > MAX_STEPS)
+      return run.fail(`${follower} replied to every request, but never got entry ${index}`, rules.catchUp)
+    exchange(run.take({ kind: 'fire', node: leader, timer: next.timer, arg: next.arg }), leader, follower)
+  }
+  return run
+}
+
+/** Ends the wait for a leader whose timer fires without any delay. */
+const MAX_STEPS = 2000
+
 /** The response to a command so far, or null. */
 export function told(run: HandRun, command: string): string | null {
   const reply = run.sent.find((m) => m.to === `client-${command}`)

@@ -22,6 +22,8 @@ interface Log {
   readonly slots: readonly Slot[]
   /** The number of entries that must survive a crash. */
   readonly safe: number
+  /** The term in which the server must have stepped down, because this log lacks a command submitted in it. */
+  readonly resignedIn?: number
 }
 
 /** One timer may lead to another, for example from a sync to an apply. */
@@ -33,6 +35,7 @@ const fits = ({ slots }: Log, { prevLogIndex, prevLogTerm }: Append): boolean =>
   termAt(slots, prevLogIndex) === prevLogTerm
 
 export class LogMonitor {
+  hasCrashed = false
   private logs: readonly Log[] = [{ slots: [], safe: 0 }]
   /** The request that the server has yet to answer. `logs` doesn't reflect it yet. */
   private request: { readonly from: string; readonly body: Append } | null = null
@@ -44,7 +47,6 @@ export class LogMonitor {
   private announcedCommit = 0
   private applied = 0
   private dueToApply = 0
-  private hasCrashed = false
 
   constructor(
     private readonly trial: Trial<never>,
@@ -85,8 +87,10 @@ export class LogMonitor {
     if (election.role !== 'leader') return trial.owes(`reply error to ${client}`, rules.error, SOON_MS)
     const { term, mayHaveResigned } = election
     this.submitted.set(client, { term, command, index: length + 1, isSent: false, isOpen: true })
-    const longer = this.logs.map((log) => appended(log, { term, command, client }))
-    this.logs = mayHaveResigned ? [...this.logs, ...longer] : longer
+    // A leader that has stepped down accepts no later command either, so the possible logs don't multiply.
+    const leading = this.logs.filter(({ resignedIn }) => !mayHaveResigned || resignedIn !== term)
+    const resigned = mayHaveResigned ? this.logs.map((log) => ({ ...log, resignedIn: term })) : []
+    this.logs = [...resigned, ...leading.map((log) => appended(log, { term, command, client }))]
     for (const peer of mayHaveResigned ? [] : this.peers)
       if (this.matched.get(peer) === length)
         trial.owes(`replicate the entry to ${peer}`, rules.submit, SOON_MS)

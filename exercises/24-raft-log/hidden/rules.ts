@@ -27,6 +27,10 @@ export const rules = {
     says: "The leader retries with every heartbeat, from an earlier index after a rejection, until the follower's log matches its own.",
     hint: 'Reset nextIndex and matchIndex at every election, and check that each rejection moves nextIndex back.',
   },
+  quiet: {
+    says: 'Stop resending entries once every server has acknowledged them.',
+    hint: 'A late or duplicated reply must not leave nextIndex at or below matchIndex. Set nextIndex from every successful reply, and never move it back past matchIndex.',
+  },
   commit: {
     says: 'The leader commits an index, and outputs `commit`, exactly when a majority including itself has acknowledged it in this term and the entry is from this term.',
     hint: 'Reset matchIndex whenever you are elected. Raise it only for a successful reply of the current term, and check the term of the entry that a majority holds.',
@@ -41,6 +45,6 @@ export const rules = {
   },
   persist: {
     says: 'A term that you have sent, and an entry that you have acknowledged or counted toward a majority, must survive a crash.',
-    hint: 'Make the same appends and truncations on disk as in memory, and sync before you reply or count your own copy.',
+    hint: 'Make the same appends and truncations on disk as in memory, and sync before you reply or count your own copy. No sync may leave out an entry that you keep.',
   },
 }

@@ -61,6 +61,7 @@ export const specification: Specification<In, Out, Output> = {
       resignMs: electionMs,
       durableTerm: rules.persist,
       lasts: () => log.lasts(),
+      lostEntries: () => (log.hasCrashed ? rules.persist : null),
       won: (term) => log.won(term),
       deposed: () => log.deposed(),
     })
@@ -121,12 +122,55 @@ export const specification: Specification<In, Out, Output> = {
       if (random.chance(0.4)) catchUp(witness!)
     }
 
+    const isLeaderOf = (term: number): boolean =>
+      election.role === 'leader' && election.term === term && !election.mayHaveResigned
+
+    /** Once every follower has the whole log, old replies arrive again. The leader must soon send no entries. */
+    function settle(random: Random): void {
+      const { term } = election
+      const carriesEntries = ([, body]: (typeof electorate.requests)[number]): boolean =>
+        body.type === 'AppendEntries' && (body as Append).entries.length > 0
+      /** Returns whether the leader sent no entries for two heartbeats, while the followers replied at once. */
+      const becomesQuiet = (): boolean => {
+        let [seen, quietRounds] = [electorate.requests.length, 0]
+        for (let round = 0; round < 2 * log.length + 8 && isLeaderOf(term) && quietRounds < 2; round++) {
+          if (seen === electorate.requests.length) trial.wait(heartbeatMs)
+          const fresh = electorate.requests.slice(seen)
+          seen = electorate.requests.length
+          quietRounds = fresh.some(carriesEntries) ? 0 : quietRounds + 1
+          for (const letter of fresh) electorate.answer(letter)
+        }
+        return quietRounds >= 2 || !isLeaderOf(term)
+      }
+      const check = (): void =>
+        trial.must(
+          becomesQuiet() || peers.some((peer) => log.matchIndex(peer) < log.length),
+          rules.quiet,
+          `every server has acknowledged the whole log, but ${self} keeps sending entries`,
+        )
+      check()
+      const replies = electorate.letters.filter(
+        ([, body]) => body.type === 'AppendEntriesResult' && body.term === term,
+      )
+      const rejections = replies.filter(([, body]) => 'success' in body && !body.success)
+      for (const letter of [...random.sample(replies, 2), ...random.sample(rejections, 2)])
+        electorate.deliver(letter)
+      check()
+    }
+
+    /** The server has to reveal its vote, and where its log ends. */
+    function probe(random: Random): void {
+      electorate.probe(random)
+      const reign = others.reigns.at(-1)
+      const matched = reign?.matched.get(self)
+      if (reign && matched) electorate.send(reign.leader, requestOf(reign, matched, matched))
+      if (random.chance(0.3)) electorate.elect(random)
+    }
+
     /** A follower replies to every request, so its log has to catch up while the server stays the leader. */
     function catchUp(peer: string): void {
       const { term } = election
-      const isLeading = (): boolean =>
-        election.role === 'leader' && election.term === term && !election.mayHaveResigned
-      const isBehind = (): boolean => isLeading() && log.matchIndex(peer) < goal
+      const isBehind = (): boolean => isLeaderOf(term) && log.matchIndex(peer) < goal
       // A leader doesn't have to find out whether a follower has its older entries until it has a new one.
       trial.deliver('ann', { type: 'submit', command: 'z' })
       const goal = log.length
@@ -169,7 +213,13 @@ export const specification: Specification<In, Out, Output> = {
         ),
         ...(peers.length > 1 && { comeBack: move(4, comeBack) }),
         catchUp: move(2, () => (election.role === 'leader' ? peers : []), catchUp),
+        settle: move(
+          1,
+          () => (election.role === 'leader' ? [null] : []),
+          (_, random) => settle(random),
+        ),
       },
+      probe,
       started: () => election.started(),
       received({ from, body, op }) {
         if (body.type === 'submit') return log.submit(clientOf(op), body.command)

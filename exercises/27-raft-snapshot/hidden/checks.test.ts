@@ -1,5 +1,14 @@
 /** The hidden checks of Raft's snapshots, ordered by level. */
-import { conforming, explored, type HandRun, scenariosOn } from 'splitbrain/checks'
+import {
+  type Body,
+  conforming,
+  everyCrash,
+  expectQuiet,
+  explored,
+  type HandRun,
+  type Json,
+  scenariosOn,
+} from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { inRounds } from '../../shared/raftRounds.ts'
 import {
@@ -10,6 +19,7 @@ import {
   delay,
   expectValue,
   leaderOf,
+  peek,
   protocol,
   write,
   writeTwice,
@@ -162,6 +172,93 @@ function replacesMembers(earlier: number, isSent: boolean): void {
     run.fail(
       `the cluster has four members, but ${elected.node} was elected while only ${up.join(' and ')} were up`,
     )
+}
+
+/**
+ * An isolated leader appends `earlier` writes and a change that adds n4. Its successor, which may add n5 instead,
+ * replaces all of that with a snapshot. Fails the check unless the old leader then has the snapshot's members.
+ */
+function installsMembers(earlier: number, addsAnother: boolean): void {
+  const first = ['n1', 'n2', 'n3']
+  const run = begun({ servers: 5, members: first, mostEntries: 2 })
+  const away = leaderOf(run)
+  const others = run.model.cluster.names.filter((name) => name !== away)
+  const submit = (to: string, body: Body) => run.request(to, body, 'ops').deliver({ from: 'ops', to })
+  run.cut([away], others)
+  for (let value = 1; value <= earlier; value++) submit(away, { type: 'write', key: 'x', value })
+  submit(away, { type: 'members', members: [...first, 'n4'] })
+  for (let i = 0; i < 200 && leaderOf(run) === away; i++) run.wait(10)
+  const members = addsAnother ? [...first, 'n5'] : first
+  if (addsAnother) submit(leaderOf(run.wait(10)), { type: 'members', members }).wait(60)
+  writeMany(run, 'y', 7)
+  run.drop({ from: away }).drop({ to: away }).heal()
+  awaitValue(run, away, 'y', 'y-7', 'the partition healed')
+  const hint =
+    "An installed snapshot's members replace yours, in memory and on disk. A change in the part of your log that it replaces may never have been committed."
+  for (const one of [run.branch(), run.crash(away).restart(away)]) expectMembers(one, away, members, hint)
+}
+
+/** Waits until a server has a value, and fails the check if that takes more than 2 s. */
+function awaitValue(run: HandRun, node: string, key: string, value: Json, since: string): void {
+  for (let ms = 0; ms < 2000 && peek(run, node, key) !== value; ms += 50) run.wait(50)
+  expectValue(run, node, key, value, `2 s after ${since}`)
+}
+
+/** Crashes the other servers, and fails the check unless this one then holds an election among these members. */
+function expectMembers(run: HandRun, node: string, members: readonly string[], hint: string): void {
+  for (const other of run.model.cluster.names) if (other !== node) run.crash(other)
+  const { length } = run.drop({ to: node }).sent
+  const sent = run.wait(300).sent.slice(length)
+  const asked = sent.filter(({ body }) => body.type === 'RequestVote').map(({ to }) => to)
+  const [found, wanted] = [[node, ...asked], members].map((names) => [...new Set(names)].sort().join(' '))
+  if (found !== wanted)
+    run.fail(`${node} held an election among ${found}, but the members are ${wanted}`, {
+      says: rules.members.says,
+      hint,
+    })
+}
+
+/**
+ * A follower crashes at every point while it takes or installs a snapshot that covers two writes and a new member.
+ * Fails the check unless it ends up with the snapshot's map, sessions and members.
+ */
+function survivesEveryCrash(isInstalled: boolean): void {
+  const members = ['n1', 'n2', 'n3', 'n4']
+  const run = begun({ servers: 4, members: members.slice(0, 3), mostEntries: 3 })
+  const leader = leaderOf(run)
+  const node = members.find((name) => name !== leader)!
+  const first = {
+    from: 'ann',
+    body: { type: 'write', key: 'x', value: 1 },
+    op: { client: 'ann', n: 1 },
+  }
+  // A fresh heartbeat keeps the follower from starting an election during the partition.
+  fireAll(run, leader)
+  if (isInstalled) run.wait(2).cut([node], [leader])
+  write(write(run, 'x', 1, 'ann'), 'x', 2, 'carl')
+  run.request(leader, { type: 'members', members }, 'ops').wait(20)
+  if (isInstalled)
+    write(write(run, 'y', 1, 'bob'), 'y', 2, 'bob')
+      .drop({ to: node })
+      .heal()
+  const snapshot = (one: HandRun) => (isInstalled ? one : write(one, 'y', 1, 'bob')).wait(60)
+  for (const one of everyCrash(run, node, snapshot)) {
+    awaitValue(one, node, 'x', 2, `${node} crashed while it stored a snapshot`)
+    one.take({ kind: 'deliver', parcel: { ...first, to: leaderOf(one) }, injected: true }).wait(110)
+    expectValue(
+      one,
+      node,
+      'x',
+      2,
+      `${node} crashed while it stored a snapshot. After a late duplicate of x=1`,
+    )
+    expectMembers(
+      one,
+      node,
+      members,
+      'Store all parts of a snapshot in one record, so that no crash can separate them.',
+    )
+  }
 }
 
 describe('its own snapshot', () => {
@@ -415,6 +512,20 @@ describe('the snapshot of its leader', () => {
         write(run, 'x', next).wait(150)
         for (const node of away) expectValue(run, node, 'x', next, `${when}, and 150 ms after the next write`)
       }
+      if (servers === 3)
+        expectQuiet(run, {
+          late: { from: away[0]!, type: 'AppendEntriesResult' },
+          settleMs: 200,
+          quietMs: 600,
+          noise: ({ from, to, body }) =>
+            body.type === 'InstallSnapshot'
+              ? `${to} is up to date, but ${from} sent it a snapshot again`
+              : null,
+          rule: {
+            says: rules.catchUp.says,
+            hint: 'Send a snapshot only when behind() is called. The heartbeat calls it again for as long as the follower needs one.',
+          },
+        })
     }
     const run = begun({ mostEntries: 2 })
     const values: string[] = []
@@ -528,8 +639,8 @@ describe('the snapshot of its leader', () => {
       points: 2,
       section: AWAY,
       expected:
-        'a follower installs a snapshot that covers x=1 and x=2, and becomes leader. A late duplicate of x=1 changes nothing',
-      why: 'any server may become leader, and must then deduplicate as its predecessor did',
+        'a follower installs a snapshot that covers x=1 and x=2, and becomes leader. A late duplicate of x=1 changes nothing. The members in a snapshot replace an uncommitted membership change',
+      why: "any server may become leader, and then needs its predecessor's sessions and members",
       hints: [
         "What does the follower take from its leader's snapshot?",
         'Install everything that start(ctx) restores: the map, the sessions and the members.',
@@ -551,6 +662,8 @@ describe('the snapshot of its leader', () => {
       run.fail(`${away} had 500 ms to catch up, but ${other} did not elect it`, rules.catchUp)
     arrives(run)
     expectValue(run, away, 'x', 2, 'ann wrote x=2 after x=1. After x=1 has arrived late')
+    for (const earlier of [0, 3, 12])
+      for (const addsAnother of [false, true]) installsMembers(earlier, addsAnother)
   })
 })
 
@@ -603,7 +716,7 @@ describe('chaos', () => {
       points: 3,
       section: CONTENT,
       expected:
-        'wherever a server crashes while it takes or installs a snapshot, and whichever unsynced writes survive, it keeps every acknowledged value and entry. In random runs with many leader changes, the history is linearizable',
+        'wherever a server crashes while it takes or installs a snapshot, and whichever unsynced writes survive, it keeps every acknowledged value and entry, the sessions and the members. In random runs with many leader changes, the history is linearizable',
       why: 'a server takes snapshots throughout its life, so one day the power fails during one',
       hints: [
         'Is there a point at which the disk has neither the old state nor the whole new one?',
@@ -628,6 +741,7 @@ describe('chaos', () => {
         for (let i = 1; i <= count; i++) expectValue(one, 'n1', `k${i}`, i, 'after a crash inside a handler')
       }
     }
+    for (const isInstalled of [false, true]) survivesEveryCrash(isInstalled)
     // A follower loses power while it takes or gets a snapshot that ends with a. Its leader has counted on b.
     const { run, leader, third } = confirmedBehind()
     const message = run.world.wire.find(({ to }) => to === third)

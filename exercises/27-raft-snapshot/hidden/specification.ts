@@ -111,9 +111,13 @@ export function specification(): Specification {
           })
       }
 
-      /** Looks at the server's state, at the entries that it has acknowledged, and at its idea of the members. */
       function inspect(random: Random): void {
         if (random.chance(0.4)) trial.crash()
+        probe(random)
+      }
+
+      /** Looks at the server's state, at the entries that it has acknowledged, and at its idea of the members. */
+      function probe(random: Random): void {
         peek()
         const { acknowledged } = monitor
         const prevLogTerm = acknowledged && monitor.termIn(acknowledged.term, acknowledged.index)
@@ -210,6 +214,7 @@ export function specification(): Specification {
           crowd: move(0.3, crowd),
           heal: move(1, heal),
         }),
+        probe,
         mayRepeat: () => !cluster.isOver,
         received: ({ from, body }) => monitor.received(from, body),
         sent: (message) => cluster.sent({ from: self, ...message }),

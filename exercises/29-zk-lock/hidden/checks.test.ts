@@ -1,7 +1,7 @@
 /** The hidden checks of ZooKeeper's lock, ordered by level. */
 import { conforming, explored, type HandRun, scenariosOn, simulated } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
-import { cluster, count, isServed, protocol, put, start, wrote } from './cluster.ts'
+import { cluster, count, isServed, protocol, put, SESSION_MS, start, wrote } from './cluster.ts'
 import { rules } from './rules.ts'
 import { RECOVERY_MS, specification } from './specification.ts'
 
@@ -46,6 +46,13 @@ function held(workers = 3): HandRun {
   const run = start({ workers }).cut(['store'], ['a1'])
   for (let i = 1; i <= workers; i++) put(run, `a${i}`).wait(10)
   return run
+}
+
+/** Returns the longest time for which a worker has sent nothing to zk since its first message. */
+function longestSilenceMs(run: HandRun, worker: string): number {
+  const steps = run.moments.filter(({ sent }) => sent.some(({ from, to }) => from === worker && to === 'zk'))
+  const timesUs = [...steps.map(({ timeUs }) => timeUs), run.world.timeUs]
+  return Math.max(0, ...timesUs.slice(1).map((us, i) => us - timesUs[i]!)) / 1000
 }
 
 /** Waits until a message of this type is in flight. False if none is in 100 ms. */
@@ -134,12 +141,20 @@ describe('one scenario', () => {
         "a1 holds the lock but can't reach the store, while a2 and a3 wait. a2 crashes and its session expires, but a3 does not write. When the partition heals, a1 writes, and then a3",
       why: 'your predecessor may have been waiting too',
       hints: [
-        'When a3 hears that znode 2 is gone, what does it actually know? And does a1 keep its session alive with pings while it waits for the store?',
+        'When a3 hears that znode 2 is gone, what does it actually know?',
         'List the znodes again, and find your new predecessor.',
       ],
     },
   }, () => {
     const run = held().crash('a2').wait(1000)
+    if (wrote(run) !== '' && longestSilenceMs(run, 'a1') >= SESSION_MS)
+      run.fail(
+        `a1 sent zk nothing while it waited for the store, so its session expired and ${wrote(run)} was written`,
+        {
+          says: rules.alive.says,
+          hint: 'Messages to the store do not keep a session alive. Ping zk while you wait for written.',
+        },
+      )
     if (wrote(run) !== '') run.fail(`${wrote(run)} was written while a1 held the lock`)
     recovered(run.heal(), ['a1', 'a3'])
     if (wrote(run) !== 'a1 a3') run.fail(`the store wrote ${wrote(run) || 'nothing'} instead of a1 a3`)

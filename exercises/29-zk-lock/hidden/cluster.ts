@@ -12,6 +12,8 @@ import {
   property,
 } from 'splitbrain/checks'
 
+export const SESSION_MS = 300
+
 type ToService = { readonly session: string } & (
   | { readonly type: 'create'; readonly id: string }
   | { readonly type: 'list' }
@@ -196,7 +198,7 @@ export function protocol(): Protocol {
     assign(names) {
       const workers = names.slice(0, -2)
       const [zk = 'zk', db = 'store'] = names.slice(-2)
-      const config = { service: zk, store: db, sessionMs: 300 }
+      const config = { service: zk, store: db, sessionMs: SESSION_MS }
       return {
         [zk]: { role: 'service', peers: workers, config },
         [db]: { role: 'store', peers: workers, config: {} },

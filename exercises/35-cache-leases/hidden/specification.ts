@@ -27,8 +27,8 @@ export const rules = {
     hint: "Compare the fill's token with that of this key's lease, and change nothing, not even a timer, unless they are equal.",
   },
   invalidate: {
-    says: "Every `invalidate` removes the key's value and ends its lease.",
-    hint: 'The holder of the lease may have read the old row, so revoke the lease even if no value is cached. Treat a duplicate like any other invalidate.',
+    says: "An `invalidate` removes the key's value and ends its lease.",
+    hint: 'The holder of the lease may have read the old row, so revoke the lease even if no value is cached. It is simplest to treat a duplicate like any other invalidate.',
   },
   expiry: {
     says: 'A lease expires `leaseMs` after its `miss`, and a value expires `ttlMs` after its `fill`, however often the key is read.',
@@ -49,11 +49,19 @@ type Out =
   | { type: 'wait'; key: string; id: string }
   | { type: 'invalidated'; key: string; id: string }
 
-/** A state of a key, named after the reply that a `get` receives in it. A lease may have an unseen token. */
+/**
+ * A state of a key, named after the reply that a `get` receives in it. A lease may have an unseen token.
+ * `leasedAt` is the number of inputs that had arrived when the lease began.
+ */
 type Entry =
   | { readonly reply: 'miss' }
-  | { readonly reply: 'wait'; readonly token: string | null; readonly untilMs: number }
-  | { readonly reply: 'hit'; readonly value: Value; readonly untilMs: number }
+  | {
+      readonly reply: 'wait'
+      readonly token: string | null
+      readonly untilMs: number
+      readonly leasedAt: number
+    }
+  | { readonly reply: 'hit'; readonly value: Value; readonly untilMs: number; readonly leasedAt: number }
 
 interface Key {
   possible: readonly Entry[]
@@ -96,7 +104,9 @@ export const specification: Specification<In, Out, never> = {
     )
     /** The request that is being handled, until it has its reply. */
     let open: (Request & { readonly from: string }) | null = null
-    let requests = 0
+    let [requests, inputs] = [0, 0]
+    /** The number of inputs that had arrived when each request first did. */
+    const arrivedAt = new Map<string, number>()
 
     const get = (from: string, key: string) => trial.deliver(from, { type: 'get', key, id: `r${++requests}` })
     const invalidate = (key: string) => trial.deliver('db', { type: 'invalidate', key, id: `r${++requests}` })
@@ -138,7 +148,7 @@ export const specification: Specification<In, Out, never> = {
         `the token "${token}" was issued twice for "${reply.key}"`,
       )
       key.tokens.push(token)
-      key.possible = [{ reply: 'wait', token, untilMs: trial.now + leaseMs }]
+      key.possible = [{ reply: 'wait', token, untilMs: trial.now + leaseMs, leasedAt: inputs }]
       key.restorable.push(...key.possible)
     }
 
@@ -190,16 +200,19 @@ export const specification: Specification<In, Out, never> = {
       received({ from, body }) {
         const key = keys.get(body.key)!
         expire(key)
+        inputs++
         if (body.type !== 'fill') {
+          if (!arrivedAt.has(body.id)) arrivedAt.set(body.id, inputs)
           open = { ...body, from }
           return
         }
-        const filled: Entry = { reply: 'hit', value: body.value, untilMs: trial.now + ttlMs }
-        key.possible = key.possible.map((entry) =>
-          entry.reply === 'wait' && entry.token === body.token ? filled : entry,
-        )
-        if (key.possible.includes(filled)) key.restorable.push(filled)
-        if (key.cause === null || key.possible.includes(filled)) key.cause = rules.fill
+        const lease = key.possible.find((entry) => entry.reply === 'wait' && entry.token === body.token)
+        if (key.cause === null || lease !== undefined) key.cause = rules.fill
+        if (lease?.reply !== 'wait') return
+        const { leasedAt } = lease
+        const filled: Entry = { reply: 'hit', value: body.value, untilMs: trial.now + ttlMs, leasedAt }
+        key.possible = key.possible.map((entry) => (entry === lease ? filled : entry))
+        key.restorable.push(filled)
       },
       sent({ to, body }) {
         const isReply =
@@ -211,7 +224,11 @@ export const specification: Specification<In, Out, never> = {
         open = null
         const key = keys.get(body.key)!
         if (body.type !== 'invalidated') return judgeGet(key, body)
-        Object.assign(key, { possible: [EMPTY], restorable: [], cause: rules.invalidate })
+        const isNewer = (entry: Entry): boolean =>
+          entry.reply !== 'miss' && entry.leasedAt > arrivedAt.get(body.id)!
+        key.possible = [EMPTY, ...key.possible.filter(isNewer)]
+        key.restorable = key.restorable.filter(isNewer)
+        key.cause = rules.invalidate
       },
       handled() {
         trial.must(open === null, rules.reply, () => `the ${open!.type} from ${open!.from} got no reply`)
@@ -219,7 +236,9 @@ export const specification: Specification<In, Out, never> = {
       crashed() {
         // The cache may have stored a lease and crashed before it sent the miss.
         if (open?.type === 'get')
-          keys.get(open.key)!.restorable.push({ reply: 'wait', token: null, untilMs: trial.now + leaseMs })
+          keys
+            .get(open.key)!
+            .restorable.push({ reply: 'wait', token: null, untilMs: trial.now + leaseMs, leasedAt: inputs })
         open = null
         for (const key of keys.values())
           Object.assign(key, { possible: [EMPTY, ...key.restorable], cause: rules.crash })

@@ -1,5 +1,5 @@
 /** The hidden checks of the server and the view service, ordered by level. */
-import { byHand, conforming, explored, scenariosOn, simulated } from 'splitbrain/checks'
+import { byHand, conforming, everyCrash, explored, scenariosOn, simulated } from 'splitbrain/checks'
 import { describe, expect, test } from 'vitest'
 import { cluster, protocol, type View } from './cluster.ts'
 import { rules } from './serverRules.ts'
@@ -59,15 +59,25 @@ describe('one scenario', () => {
       rung: 2,
       points: 2,
       section: 'Two failovers in a row',
-      expected: 'ann writes A, s1 crashes, and later s2 crashes too. bob then reads A from s3',
+      expected:
+        'ann writes A, s1 crashes, and later s2 crashes too. bob then reads A from s3. A also survives a failover after s2 has crashed at any point while it stored the next write',
       why: 'a new backup has to receive the log even if no client sends a request',
       hints: ['When does s3 get the log, and how does the view service find out?'],
+      hintFor: {
+        Linearizable:
+          'What did the promoted backup have on its disk? It must replace its log in one sync, before it acknowledges.',
+      },
     },
   }, () => {
     const run = written().crash('s1')
     awaitView(run, 's2', 's3', 1000)
     awaitView(run.restart('s1').crash('s2'), 's3', 's1', 1000)
     expect(run.request('s3', GET, 'bob').wait(250)).toSend({ to: 'bob', type: 'get_ok', value: 'A' })
+    const next = (one: Run) => one.request('s1', put('B'), 'carl').wait(250)
+    for (const one of everyCrash(written(), 's2', next)) {
+      awaitView(one.crash('s1').drop({ from: 's1' }), 's2', 's3', 1000)
+      expect(one.request('s2', GET, 'bob').wait(250)).toSend({ to: 'bob', type: 'get_ok' })
+    }
   })
 
   test('fences a primary that has been replaced', {

@@ -15,7 +15,7 @@ export const rules = {
   },
   reject: {
     says: "Reply with `error` at once if you aren't the primary of your view, and only then.",
-    hint: 'Check your role for reads and writes. When a view removes you, reject the waiting requests as well.',
+    hint: 'Check your role for reads and writes. When a view removes you, reject the waiting requests as well, and forget them.',
   },
   append: {
     says: 'As the primary, append each request to the log exactly once, and never change or remove an entry, even after a crash.',
@@ -23,7 +23,7 @@ export const rules = {
   },
   inherit: {
     says: 'A promoted backup continues the log that it stored.',
-    hint: 'As the backup, sync before you acknowledge. The first log of a view replaces yours, and after that only a longer one does.',
+    hint: 'As the backup, store the log and synced in one sync before you acknowledge, and never empty the stored log first. The first log of a view replaces yours, and after that only a longer one does.',
   },
   resend: {
     says: "As the primary, send `replicate` to your backup at least every 200 ms while a request is waiting or the backup hasn't acknowledged your whole log in this view.",
@@ -36,10 +36,6 @@ export const rules = {
   reply: {
     says: 'When such an `ack` arrives, reply at once to every waiting request that it covers.',
     hint: 'One ack can cover several requests, including duplicates and requests from before a change of backup.',
-  },
-  once: {
-    says: 'Reply to a request no more often than it has arrived.',
-    hint: 'Remove a request from the waiting list when you answer or reject it.',
   },
   value: {
     says: "A `get_ok` carries the value of the last `put` before the request's entry in the log.",

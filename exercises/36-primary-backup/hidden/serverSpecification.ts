@@ -8,6 +8,7 @@ type Request = { type: 'put'; value: string } | { type: 'get' }
 type Reply = { type: 'put_ok' } | { type: 'get_ok'; value: string | null } | { type: 'error'; code: number }
 type Out = Reply | Exclude<PeerMessage, { type: 'view' }> | { type: 'heartbeat'; synced: number }
 
+const HEARTBEAT_MS = 100
 const CLIENTS = ['ann', 'ann1', 'bob']
 const isSame = (a: Entry, b?: Entry): boolean => b !== undefined && idOf(a) === idOf(b) && a.value === b.value
 
@@ -45,21 +46,59 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
     const requests: Entry[] = []
     /** The requests that the server may append, and those that it still has to answer. */
     const [accepted, waiting] = [new Map<string, Entry>(), new Set<string>()]
-    /** The number of replies that each request may still get. */
-    const allowance = new Map<string, number>()
     /** The correct reply to each request that an acknowledgment has covered. */
     const covered = new Map<string, string>()
     /** True until the server has finished with its last input or acted on it, which proves it durable. */
     let isUnsettled = false
     let [isRestarting, isNewlySynced] = [false, false]
+    /** What the server had before its last input, while a crash leaves it open whether that input took effect. */
+    let doubt: { readonly view: View; readonly synced: number; reported: number } | null = null
+    /** The number of entries at the end of `log` that a crash may have kept the server from storing. */
+    let unstored = 0
 
     const isPrimary = (): boolean => view.primary === self
 
-    /** Delivers a message, and repeats it if a crash left it open whether the message took effect. */
+    /**
+     * Delivers a message, and repeats it if a crash left it open whether the message took effect. That would repair
+     * a half-written disk, so a backup that claims to be synced after the crash is promoted instead.
+     */
     function deliver({ from, body }: Posted): void {
-      do trial.deliver(from, body)
-      while (isUnsettled)
+      const before = { view, synced, length: log.length }
+      trial.deliver(from, body)
+      if (isUnsettled) {
+        doubt = { ...before, reported: 0 }
+        trial.wait(HEARTBEAT_MS)
+        const isPromotable = doubt.reported === peers.view.number && peers.view.backup === self
+        doubt = null
+        if (isPromotable && body.type === 'replicate' && body.view.number === peers.view.number) {
+          if (before.synced === synced) unstored = log.length - before.length
+          isUnsettled = false
+          peers.noteSynced(synced)
+          return promote()
+        }
+      }
+      while (isUnsettled) trial.deliver(from, body)
       peers.noteSynced(synced)
+    }
+    /** Makes the server the primary if it may be, and waits until it sends its log. */
+    function promote(): void {
+      const next = peers.nextViews().find(({ primary }) => primary === self)
+      if (next === undefined) return
+      deliver(peers.change(next).at(-1)!)
+      while (sentLogs.length === 0) trial.wait(HEARTBEAT_MS)
+    }
+    /** Until the server acts again, it may be in the view from before the crash or in the new one. */
+    function checkInDoubt(body: Out): void {
+      if (body.type === 'heartbeat') {
+        const what = `${self} reported synced ${body.synced} instead of ${synced}`
+        trial.must(body.synced === synced || body.synced === doubt!.synced, rules.synced, what)
+        doubt!.reported = body.synced
+        trial.done('send a heartbeat')
+      } else if (body.type === 'replicate') {
+        const sent = viewText(body.view)
+        const isKnown = sent === viewText(view) || sent === viewText(doubt!.view)
+        trial.must(isKnown, rules.view, `${self} sent its log for ${sent}, which it has never received`)
+      }
     }
     function request(kind: number, client: string): void {
       const value = [`v${++serial}`, null, null, ''][kind] ?? null
@@ -93,26 +132,26 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
       const isCurrent = viewText(sentView) === viewText(view)
       trial.must(isCurrent, rules.view, () => `${what()}, but it should be in ${viewText(view)}`)
       trial.must(isPrimary() && to === view.backup, rules.resend, what)
-      const isKept = log.every((entry, i) => isSame(entry, sent[i]))
-      const added = sent.slice(log.length)
+      const differs = log.findIndex((entry, i) => !isSame(entry, sent[i]))
+      const isKept = differs < 0 || differs >= log.length - unstored
+      const added = sent.slice(differs < 0 ? log.length : differs)
       trial.must(
         isKept && added.every((entry) => isSame(entry, accepted.get(idOf(entry)))),
         isInherited ? rules.inherit : rules.append,
-        () => `${what()}, which is not ${logText(log)} followed by new requests`,
+        () =>
+          `${what()}, which is not ${logText(log.slice(0, log.length - unstored))} followed by new requests`,
       )
       const ids = new Set(sent.map(idOf))
       trial.must(ids.size === sent.length, rules.append, () => `${what()}, which has a request twice`)
       if (sentLogs.at(-1)?.length !== sent.length) sentLogs.push(sent)
       log = sent
+      unstored = 0
       isInherited = isUnsettled = false
       if ([...waiting].every((id) => ids.has(id))) trial.done('send its log to the backup')
     }
 
     function checkReply(id: string, reply: Reply): void {
       const what = `${self} replied ${label(reply)} to ${id} in ${viewText(view)}`
-      const left = allowance.get(id) ?? 0
-      trial.must(left > 0, rules.once, `${what}, although that request wasn't waiting for a reply`)
-      allowance.set(id, left - 1)
       if (reply.type === 'error') trial.must(!isPrimary(), rules.reject, what)
       else {
         const correct = covered.get(id)
@@ -164,6 +203,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
           (i) => deliver(peers.posted[i]!),
         ),
       },
+      probe: promote,
       started() {
         isRestarting = true
       },
@@ -172,7 +212,6 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
           const entry = { client: op!.client, n: op!.n, value: body.type === 'put' ? body.value : null }
           requests.push(entry)
           waiting.add(idOf(entry))
-          allowance.set(idOf(entry), (allowance.get(idOf(entry)) ?? 0) + 1)
           if (isPrimary()) accepted.set(idOf(entry), entry)
           else trial.owes(`reply to ${idOf(entry)}`, rules.reject, 0)
           return
@@ -191,6 +230,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
         trial.owes(`acknowledge ${body.log.length} entries to ${from}`, rules.ack, 0)
       },
       sent({ to, op, body }) {
+        if (doubt !== null) return checkInDoubt(body)
         if (isRestarting && isUnsettled) return
         if (body.type === 'replicate') return checkLog(to, body.view, body.log)
         if (body.type === 'heartbeat') {
@@ -212,10 +252,11 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
         if (body.length === log.length) isUnsettled = false
       },
       handled() {
-        if (!isRestarting) isUnsettled = false
+        if (!isRestarting && doubt === null) isUnsettled = false
         isRestarting = isNewlySynced = false
-        trial.owes('send a heartbeat', rules.heartbeat, 100)
-        if (isPrimary() && (acked < log.length || waiting.size > 0))
+        trial.owes('send a heartbeat', rules.heartbeat, HEARTBEAT_MS)
+        if (doubt !== null) return
+        if (isPrimary() && !isUnsettled && (acked < log.length || waiting.size > 0))
           trial.owes('send its log to the backup', rules.resend, 200)
         else trial.done('send its log to the backup')
       },

@@ -54,7 +54,7 @@ export const rules = {
   },
   durable: {
     says: 'A `fetch` is an acknowledgment, so the epoch, leader and log that it reports must survive a crash.',
-    hint: 'Sync the epoch, the leader and the log before you fetch, after a truncation too, and load them all in start.',
+    hint: 'Store the epoch and its leader in one sync, because a crash between two syncs pairs one with the old value of the other. Sync the log before you fetch, after a truncation too, and load everything in start.',
   },
 }
 

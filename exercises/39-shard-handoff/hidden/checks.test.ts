@@ -47,7 +47,7 @@ test('stops serving a shard before it sends it', {
   add(run, 'bob', 1, 's1', 'wrong_owner', rules.freeze)
   run.receive('s2', 's1', startMove(run, 's1', 's2', 1, rules.send))
   add(run, 'bob', 1, 's2', 'ok 2', rules.install)
-  run.deliverAll()
+  run.deliverAll().receive('s1', 'ctl', { type: 'move', shard: 'x', epoch: 1, to: 's2' })
   expect(run).toSend({ from: 's1', to: 'ctl', type: 'moved' })
 })
 
@@ -154,7 +154,7 @@ test('loses no write wherever the old owner crashes', {
   },
 }, () => {
   const run = byHand(cluster(1, 1))
-  expect(run.branch().deliverAll()).toSend({ from: 's1', to: 'ctl', type: 'moved' })
+  expect(run.branch().deliverAll().wait(200)).toSend({ from: 's1', to: 'ctl', type: 'moved' })
   run.drop({ type: 'add', from: 'ann', to: 's2' }).drop({ type: 'add', from: 'bob', to: 's1' })
   expect(explored(run, { budgets: { crashes: 1, mayCrash: ['s1'], timeouts: 0 } })).toHold()
 })

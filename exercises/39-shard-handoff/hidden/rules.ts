@@ -34,10 +34,10 @@ export const rules = {
   },
   contents: {
     says: "The `install` lists exactly that shard's counters and sessions, once each and in any order.",
-    hint: 'Send every counter and session, and keep them until this epoch has been acknowledged. If you do, find the earlier add or install that left the wrong data.',
+    hint: 'Send every counter and session, and keep them until this epoch has been acknowledged.',
   },
   finish: {
-    says: 'When `installed` answers your `install`, send `moved` to `ctl` from its handler.',
+    says: 'Once `installed` has answered your `install`, send `moved` to `ctl`, at the latest when the `move` is repeated.',
     hint: 'The controller is waiting for moved, with the shard and epoch of its move.',
   },
   early: {
@@ -50,7 +50,11 @@ export const rules = {
   },
   install: {
     says: "On an `install` with a higher epoch than any that this server has seen for the shard, replace the shard's counters and sessions and start serving it.",
-    hint: 'Sync the rows, the sessions and the epoch before you reply. The epoch can skip numbers.',
+    hint: 'Replace the rows and sessions instead of merging them with what an earlier visit left, and sync them with the epoch before you reply. The epoch can skip numbers.',
+  },
+  durable: {
+    says: 'Everything above holds across crashes.',
+    hint: 'Compare the data with the replies before the crash. Each handler must store all its changes in one sync, before it sends anything.',
   },
   duplicate: {
     says: 'Any other `install` changes nothing.',

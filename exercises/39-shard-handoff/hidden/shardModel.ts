@@ -38,6 +38,19 @@ export function shardAfter(shard: Shard, from: string, body: In): Shard {
   }
 }
 
+/** Returns the states that an input may lead to. A read needn't update its client's session. */
+export function shardsAfter(shard: Shard, from: string, body: In): Shard[] {
+  const after = shardAfter(shard, from, body)
+  return body.type === 'add' && body.amount === 0 && after !== shard ? [after, shard] : [after]
+}
+
+/** Returns whether `got` is a correct reply to an `add`. */
+export function isCorrectReply(shard: Shard, from: string, add: Add, got: string): boolean {
+  const current = shard.rows.find(({ key }) => key === add.key)?.value ?? 0
+  const isFreshRead = shard.isServing && add.amount === 0 && got === `ok ${current}`
+  return isFreshRead || [null, got].includes(replyTo(shard, from, add)[1])
+}
+
 /** Returns the rule that governs an `add`, and its correct reply. Null means that any reply or none will do. */
 export function replyTo(shard: Shard, from: string, add: Add): readonly [Rule, string | null] {
   if (!shard.isServing) return [rules.reject, 'wrong_owner']

@@ -1,7 +1,17 @@
 /** Plays the clients, the controller and the other servers, and tracks every state that could explain s1's messages. */
 import { move, type Specification } from 'splitbrain/checks'
 import { type Rule, rules } from './rules.ts'
-import { type Add, describe, type In, type Out, replyTo, type Shard, shardAfter } from './shardModel.ts'
+import {
+  type Add,
+  describe,
+  type In,
+  isCorrectReply,
+  type Out,
+  replyTo,
+  type Shard,
+  shardAfter,
+  shardsAfter,
+} from './shardModel.ts'
 
 const CLIENTS = ['ann', 'bob', 'ann2']
 const SERVERS = ['s2', 's3']
@@ -14,8 +24,8 @@ interface Departure {
   /** The shard as s1 sent it, or null until it has. */
   copy: Shard | null
   isInstalled: boolean
-  /** Whether s1 has to answer `installed` with `moved`. */
-  owesMoved: boolean
+  /** What has happened since s1 last restarted or sent `moved`: it sent `install`, and then got `installed`. */
+  progress: 'none' | 'sent' | 'installed'
 }
 
 /** What the rest of the cluster knows about a shard. */
@@ -32,6 +42,10 @@ interface Track {
   readonly control: Input[]
   readonly adds: Input[]
 }
+
+const distinct = (states: readonly Shard[]): Shard[] => [
+  ...new Map(states.map((state) => [`${state.isServing} ${state.epoch} ${describe(state)}`, state])).values(),
+]
 
 export const specification: Specification<In, Out, never> = {
   node: 'server',
@@ -74,6 +88,7 @@ export const specification: Specification<In, Out, never> = {
     const trackOf = (name: string): Track | undefined => tracks.find((track) => track.name === name)
     const seqs = new Map(CLIENTS.map((client) => [client, random.choose([0, 0, 8])]))
     let pending: (Input & { isAnswered: boolean }) | null = null
+    let hasCrashed = false
 
     type Random = typeof random
     const deliver = ({ from, body }: Input): void => void trial.deliver(from, body)
@@ -99,7 +114,7 @@ export const specification: Specification<In, Out, never> = {
       if (phase === 'here') {
         const to = random.choose(SERVERS)
         track.phase = 'leaving'
-        track.departures.set(++track.epoch, { to, copy: null, isInstalled: false, owesMoved: false })
+        track.departures.set(++track.epoch, { to, copy: null, isInstalled: false, progress: 'none' })
         control(track, 'ctl', { type: 'move', shard, epoch: track.epoch, to })
       } else if (phase === 'away') {
         for (let n = random.integer(0, 3); n > 0; n--) {
@@ -119,22 +134,30 @@ export const specification: Specification<In, Out, never> = {
           rows,
           sessions: track.elsewhere.sessions,
         })
-      } else if (phase === 'leaving' && departure!.owesMoved) {
+      } else if (phase === 'leaving' && departure!.progress === 'sent') {
         control(track, departure!.to, { type: 'installed', shard, epoch: track.epoch })
       } else deliver(track.control.findLast(({ body }) => body.type !== 'installed')!)
     }
     /** Keeps the states for which `fits` holds, and applies the current input to them. */
     function narrow(track: Track, fits: (state: Shard) => boolean, rule: Rule, happened: () => string): void {
       trial.must(track.possible.some(fits), rule, happened)
-      track.possible = track.possible.filter(fits).map((state) => afterPending(track, state))
+      track.possible = afterPending(track, track.possible.filter(fits))
     }
-    const afterPending = (track: Track, state: Shard): Shard =>
-      pending?.body.shard === track.name ? shardAfter(state, pending.from, pending.body) : state
+    function afterPending(track: Track, states: Shard[]): Shard[] {
+      if (pending?.body.shard !== track.name) return states
+      const { from, body } = pending
+      return distinct(states.flatMap((state) => shardsAfter(state, from, body)))
+    }
+    /** Wrong data in an `install` usually has an earlier cause: a crash, or the `install` that brought the shard back. */
+    function causeOfContents(track: Track): Rule {
+      if (hasCrashed) return rules.durable
+      return track.departures.size > 1 ? rules.install : rules.contents
+    }
     function checkReply(track: Track, from: string, add: Add, got: string): void {
       const [rule, correct] = replyTo(track.possible[0]!, from, add)
       narrow(
         track,
-        (state) => [null, got].includes(replyTo(state, from, add)[1]),
+        (state) => isCorrectReply(state, from, add, got),
         got === 'no reply' ? rules.reply : rule,
         () => `${from}'s add #${add.seq} to shard "${add.shard}" got ${got} instead of ${correct}`,
       )
@@ -168,9 +191,17 @@ export const specification: Specification<In, Out, never> = {
           for (let i = 0; i < 3; i++) advance(track, random)
         }),
       },
+      // Retries show whether the sessions still match the counters.
+      probe(random) {
+        for (const track of tracks)
+          for (const add of [...track.adds.slice(-1), newAdd(track, random)]) deliver(add)
+      },
       received({ from, body }) {
         pending = { from, body, isAnswered: false }
-        if (body.type === 'installed') trackOf(body.shard)!.departures.get(body.epoch)!.isInstalled = true
+        if (body.type !== 'installed') return
+        const departure = trackOf(body.shard)!.departures.get(body.epoch)!
+        departure.isInstalled = true
+        if (departure.progress === 'sent') departure.progress = 'installed'
       },
       sent({ to, body }) {
         const track = trackOf(body.shard)
@@ -187,7 +218,7 @@ export const specification: Specification<In, Out, never> = {
         if (body.type === 'installed') {
           const isAwaited = isReply && request?.type === 'install' && request.epoch === body.epoch
           trial.must(isAwaited, rules.acknowledge, `s1 sent ${what} to ${to}, who wasn't waiting for it`)
-          track!.possible = track!.possible.map((state) => afterPending(track!, state))
+          track!.possible = afterPending(track!, track!.possible)
           if (body.epoch === track!.epoch) track!.phase = 'here'
           pending!.isAnswered = true
           return
@@ -200,7 +231,7 @@ export const specification: Specification<In, Out, never> = {
             rules.early,
             `s1 sent ${what} and epoch ${body.epoch} too early`,
           )
-          departure!.owesMoved = false
+          departure!.progress = 'none'
           if (body.epoch === track!.epoch)
             Object.assign(track!, { phase: 'away', elsewhere: departure!.copy })
         } else {
@@ -216,7 +247,7 @@ export const specification: Specification<In, Out, never> = {
             narrow(
               track!,
               (state) => describe(state) === got,
-              rules.contents,
+              causeOfContents(track!),
               () => `the ${what} has ${got} instead of ${correct}`,
             )
             const isUnique = new Set(body.rows.map(({ key }) => key)).size === body.rows.length
@@ -228,7 +259,7 @@ export const specification: Specification<In, Out, never> = {
             }))
             departure!.copy = { ...track!.possible[0]!, isServing: true }
           }
-          departure!.owesMoved = true
+          if (departure!.progress === 'none') departure!.progress = 'sent'
         }
         if (request?.type === 'move' && request.epoch === body.epoch) pending!.isAnswered = true
       },
@@ -240,17 +271,21 @@ export const specification: Specification<In, Out, never> = {
         if (body.type === 'add') {
           if (!isAnswered) checkReply(track, from, body, 'no reply')
         } else if (body.type === 'install') trial.must(isAnswered, rules.acknowledge, silence)
-        else if (body.epoch === track.epoch) {
-          if (body.type === 'move') trial.must(isAnswered, rules.send, silence)
-          else trial.must(!track.departures.get(body.epoch)!.owesMoved, rules.finish, silence)
+        else if (body.type === 'move' && body.epoch === track.epoch) {
+          trial.must(
+            track.departures.get(body.epoch)!.progress !== 'installed',
+            rules.finish,
+            `s1 has received installed for shard "${body.shard}", but did not send moved`,
+          )
+          trial.must(isAnswered, rules.send, silence)
         }
         pending = null
       },
       crashed() {
+        hasCrashed = true
         for (const track of tracks) {
-          const all = track.possible.flatMap((state) => [state, afterPending(track, state)])
-          track.possible = [...new Map(all.map((state) => [JSON.stringify(state), state])).values()]
-          for (const departure of track.departures.values()) departure.owesMoved = false
+          track.possible = distinct([...track.possible, ...afterPending(track, track.possible)])
+          for (const departure of track.departures.values()) departure.progress = 'none'
         }
         pending = null
       },

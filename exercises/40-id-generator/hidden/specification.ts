@@ -57,6 +57,7 @@ export const specification: Specification<{ type: 'next' }, { type: 'next_ok'; i
   waitsMs: [0.6, 1, 10, 400, 3000],
   downMs: [0, 1, 3000],
   restMs: 1,
+  steadyLoad: { move: 'next', gapsMs: [2, 20, 50, 200, 700], times: 250 },
   calls: 4000,
   setup(trial, random) {
     const worker = random.choose([1, 0, 255, 6])
@@ -101,6 +102,18 @@ export const specification: Specification<{ type: 'next' }, { type: 'next_ok'; i
             trial.wait(gapMs)
           }
         }),
+        // The timestamps run ahead of the clock for a long time, or the clock passes many reservations in a row.
+        loadThenRestart: move(0.15, jumps, (ms, random) => {
+          const gapMs = random.choose([60, 300, 1100])
+          ask(1)
+          jump(ms)
+          for (let n = 0; n < 40; n++) {
+            trial.wait(gapMs)
+            ask(1)
+          }
+          trial.crash()
+          ask(1)
+        }),
         // Off-by-one errors appear only when a crash follows an ID at the very end of a reservation.
         crashAtLimit: move(
           2,
@@ -112,6 +125,11 @@ export const specification: Specification<{ type: 'next' }, { type: 'next_ok'; i
             ask(1)
           },
         ),
+      },
+      // After a rollback, only the disk can keep the next ID above the earlier ones.
+      probe(random) {
+        jump(-Math.min(Math.floor(trial.clock), random.choose([0, HOUR_MS, HOUR_MS])))
+        ask(1)
       },
       started() {
         boots++
@@ -155,6 +173,7 @@ export const specification: Specification<{ type: 'next' }, { type: 'next_ok'; i
 export const underLoad: typeof specification = {
   ...specification,
   crashes: false,
+  steadyLoad: { move: 'flood', gapsMs: [], times: 0 },
   calls: 500,
   setup(trial, random) {
     let counts = [990]
@@ -169,6 +188,7 @@ export const underLoad: typeof specification = {
       trial.wait(1001)
       for (let n = 0; n < count; n++) trial.deliver('ann', { type: 'next' })
     }
-    return { ...specification.setup(trial, random), moves: { flood: move(1, () => counts, flood) } }
+    const { probe: _, ...environment } = specification.setup(trial, random)
+    return { ...environment, moves: { flood: move(1, () => counts, flood) } }
   },
 }

@@ -75,7 +75,9 @@ function stepsThrough(point: string, { steps, at, skips }: Visit, random: Random
     if (played > at + STEPS_AFTER_CRASH + (probes ? 1 : 0)) return null
     const chosen = legalStep(trial, random, newSeed(random), probes ? PROBE : null)
     // Crashing there again tests the point in more states, without the cost of another replay.
-    return chosen && (probes || played === at + 1 ? chosen : changed(chosen, { crashesAt: { point, skips: 0 } }))
+    return (
+      chosen && (probes || played === at + 1 ? chosen : changed(chosen, { crashesAt: { point, skips: 0 } }))
+    )
   }
 }
 

@@ -41,7 +41,7 @@ export function randomSteps(campaign: Campaign, random: RandomStream, run: numbe
   let hasProbed = false
   return (trial) => {
     weights ??= new Map(
-      Object.entries(trial.moves).map(([name, one]) => [name, one.weight * random.choose(EMPHASES)]),
+      [...weightsOf(trial.moves)].map(([name, weight]) => [name, weight * random.choose(EMPHASES)]),
     )
     hasProbed = !hasProbed && repeats === 0 && wantsProbe(trial, random)
     if (hasProbed) return driverStep(PROBE, newSeed(random))
@@ -69,10 +69,14 @@ export function legalStep(
   random: RandomStream,
   seed: Seed,
   preferred: string | null,
-  weights: ReadonlyMap<string, number> = new Map(Object.entries(moves).map(([name, one]) => [name, one.weight])),
+  weights: ReadonlyMap<string, number> = weightsOf(moves),
 ): Chosen | null {
   const candidates = new Map(weights)
-  for (let name = preferred ?? weighted(candidates, random); name !== null; name = weighted(candidates, random)) {
+  for (
+    let name = preferred ?? weighted(candidates, random);
+    name !== null;
+    name = weighted(candidates, random)
+  ) {
     const options = moves[name]?.options() ?? []
     candidates.delete(name)
     if (options.length === 0) continue
@@ -86,7 +90,10 @@ export function legalStep(
 
 /** Returns a step of a move that has no options. */
 export function driverStep(move: string, seed: Seed): Chosen {
-  return { step: { move, option: 'null', fromEnd: 0, seed, crashesIn: [], crashesIfRisky: false }, option: null }
+  return {
+    step: { move, option: 'null', fromEnd: 0, seed, crashesIn: [], crashesIfRisky: false },
+    option: null,
+  }
 }
 
 export function changed({ step, option }: Chosen, changes: Partial<Step>): Chosen {
@@ -95,6 +102,13 @@ export function changed({ step, option }: Chosen, changes: Partial<Step>): Chose
 
 export function newSeed(random: RandomStream): Seed {
   return { value: random.integer(0, MAX_SEED), simplified: [] }
+}
+
+/** The probe is never drawn at random. */
+function weightsOf(moves: RunningTrial['moves']): Map<string, number> {
+  return new Map(
+    Object.entries(moves).flatMap(([name, { weight }]) => (name === PROBE ? [] : [[name, weight]])),
+  )
 }
 
 function wantsProbe({ moves, events }: RunningTrial, random: RandomStream): boolean {

@@ -31,7 +31,12 @@ export function shrink(campaign: Campaign, found: Counterexample): Counterexampl
     for (let at = best.steps.length - 1; at >= 0; at--) {
       const step = best.steps[at]
       if (step === undefined || !best.trial.events[at]?.crashes) continue
-      if (step.move === CRASH ? accepts(best.steps.toSpliced(at, 1)) : accepts(best.steps.with(at, withoutCrashes(step)), best.seed, hasFewerCrashes)) continue
+      if (
+        step.move === CRASH
+          ? accepts(best.steps.toSpliced(at, 1))
+          : accepts(best.steps.with(at, withoutCrashes(step)), best.seed, hasFewerCrashes)
+      )
+        continue
       // A move may rely on its own crash, so only the very same violation shows that the crash played no part.
       accepts(
         best.steps.with(at, { ...withoutCrashes(step), ignoresCrash: true }),

@@ -95,7 +95,12 @@ export class SoloNode {
     if (!isFirstBoot) this.trace.push(this.choiceOf(event, path))
     this.slot = outcome.slot
     const isCutShort = crash !== null && crash.after < visible.length
-    return { effects: outcome.effects, isCutShort, threw: outcome.threw, risks: points.map(({ name }) => name) }
+    return {
+      effects: outcome.effects,
+      isCutShort,
+      threw: outcome.threw,
+      risks: points.map(({ name }) => name),
+    }
   }
 
   crash(random: RandomStream): void {
@@ -151,7 +156,9 @@ export class SoloNode {
     random: RandomStream,
   ): CrashPoint | null {
     if (crashes === 'never') return null
-    const risky = points.filter(({ name }) => (typeof crashes === 'object' ? name === crashes.at : crashes === 'if risky'))
+    const risky = points.filter(({ name }) =>
+      typeof crashes === 'object' ? name === crashes.at : crashes === 'if risky',
+    )
     if (crashes !== 'anywhere' && risky.length === 0) return null
     const after = risky.length > 0 ? random.choose(risky).after : random.integer(0, visible.length)
     const { survivors } = writeAll(this.slot.disk, firstVisible(visible, after), this.model.options.disk)

@@ -20,7 +20,9 @@ export function* steadyLoads(
   const { steadyLoad, waitsMs, crashes } = campaign.specification
   if (steadyLoad === undefined && !crashes) return
   const times = steadyLoad?.times ?? DEFAULT_TIMES
-  const budget = steadyLoad ? times * MAX_CALLS_PER_REPETITION : Math.min(MAX_CALLS_PER_RUN, calls * DEFAULT_SHARE)
+  const budget = steadyLoad
+    ? times * MAX_CALLS_PER_REPETITION
+    : Math.min(MAX_CALLS_PER_RUN, calls * DEFAULT_SHARE)
   for (const gapMs of steadyLoad?.gapsMs ?? waitsMs.slice(0, 2)) {
     const random = nextRandom()
     const end = campaign.work + budget

@@ -87,7 +87,7 @@ interface Duty {
 /** The names of the moves that the driver adds. The parentheses keep them apart from an environment's own. */
 export const [WAIT, REPEAT, CRASH, PROBE] = ['(wait)', '(repeat)', '(crash)', '(probe)'] as const
 /** The weights of those moves, as fractions of the total weight of the environment's own. */
-const [WAIT_SHARE, REPEAT_SHARE, PROBE_SHARE] = [0.2, 0.15, 0.03]
+const [WAIT_SHARE, REPEAT_SHARE] = [0.2, 0.15]
 /** A timer is too busy if it fires this many times in a row at an average of more than once per millisecond. */
 const BUSY_FIRINGS = 200
 /**
@@ -145,7 +145,7 @@ export class RunningTrial implements Trial {
         [WAIT]: move(total * WAIT_SHARE, (random) => this.wait(random.choose(waitsMs))),
       }),
       ...(duplicates && { [REPEAT]: this.repeatMove(total * REPEAT_SHARE) }),
-      ...(probe && { [PROBE]: move(total * PROBE_SHARE, probe) }),
+      ...(probe && { [PROBE]: move(1, probe) }),
     }
   }
 
