@@ -15,7 +15,7 @@ export const rules = {
   },
   reject: {
     says: "Reply with `error` at once if you aren't the primary of your view, and only then.",
-    hint: 'Check your role for reads and writes. When a view removes you, reject the waiting requests as well, and forget them.',
+    hint: 'Check your role for reads and writes. When a view removes you, reject the waiting requests as well.',
   },
   append: {
     says: 'As the primary, append each request to the log exactly once, and never change or remove an entry, even after a crash.',
@@ -36,6 +36,10 @@ export const rules = {
   reply: {
     says: 'When such an `ack` arrives, reply at once to every waiting request that it covers.',
     hint: 'One ack can cover several requests, including duplicates and requests from before a change of backup.',
+  },
+  once: {
+    says: 'Reply to each arrival of a request only once, except to repeat your last reply to it.',
+    hint: 'Remove a request from the waiting list when you answer or reject it.',
   },
   value: {
     says: "A `get_ok` carries the value of the last `put` before the request's entry in the log.",

@@ -46,6 +46,8 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
     const requests: Entry[] = []
     /** The requests that the server may append, and those that it still has to answer. */
     const [accepted, waiting] = [new Map<string, Entry>(), new Set<string>()]
+    /** The number of replies that each request may still get, and the last one that it got. */
+    const [allowance, lastReplies] = [new Map<string, number>(), new Map<string, string>()]
     /** The correct reply to each request that an acknowledgment has covered. */
     const covered = new Map<string, string>()
     /** True until the server has finished with its last input or acted on it, which proves it durable. */
@@ -152,6 +154,15 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
 
     function checkReply(id: string, reply: Reply): void {
       const what = `${self} replied ${label(reply)} to ${id} in ${viewText(view)}`
+      const left = allowance.get(id) ?? 0
+      const isRepeated = lastReplies.get(id) === label(reply)
+      trial.must(
+        left > 0 || isRepeated,
+        rules.once,
+        `${what}, although that request wasn't waiting for a reply`,
+      )
+      allowance.set(id, Math.max(0, left - 1))
+      lastReplies.set(id, label(reply))
       if (reply.type === 'error') trial.must(!isPrimary(), rules.reject, what)
       else {
         const correct = covered.get(id)
@@ -212,6 +223,7 @@ export const specification: Specification<Request | PeerMessage, Out, never> = {
           const entry = { client: op!.client, n: op!.n, value: body.type === 'put' ? body.value : null }
           requests.push(entry)
           waiting.add(idOf(entry))
+          allowance.set(idOf(entry), (allowance.get(idOf(entry)) ?? 0) + 1)
           if (isPrimary()) accepted.set(idOf(entry), entry)
           else trial.owes(`reply to ${idOf(entry)}`, rules.reject, 0)
           return

@@ -148,3 +148,84 @@ test('a hook that drives the node is an error in the specification', () => {
   })
   expect(() => conforming(spec)).toThrow('Only a move may deliver')
 })
+
+test('a crash between two syncs is tried even if the handler rarely syncs twice', () => {
+  const spec = specOf(
+    (state, message, ctx) => {
+      if (state.n === 105) {
+        ctx.disk.write('n', 0)
+        ctx.disk.sync()
+      }
+      correct(state, message, ctx)
+    },
+    { duplicates: false },
+  )
+  const { trace } = conforming(spec).failure!.story!
+  expect(trace.filter((choice) => 'crash' in choice)).toMatchObject([{ crash: { after: 2 } }])
+})
+
+test('a steady load ends in a restart', () => {
+  // The node stops syncing after 200 requests that arrive 7 ms apart.
+  const take: OnTake = (state, message, ctx) => {
+    if (state.n < 200 || ctx.now() !== 7 * state.n) return correct(state, message, ctx)
+    ctx.send(message.from, { type: 'ok', n: ++state.n })
+  }
+  expect(conforming(specOf(take)).failure).toBeUndefined()
+  const steadyLoad = { move: 'take', gapsMs: [7], times: 210 }
+  expect(conforming(specOf(take, { steadyLoad })).failure?.happened).toBe('s repeated 201')
+  expect(() => conforming(specOf(take, { steadyLoad: { ...steadyLoad, move: 'give' } }))).toThrow(
+    'no move "give"',
+  )
+})
+
+test.each<[string, boolean, OnTake]>([
+  ['a crash', true, correct],
+  ['a truncation', false, (_state, _message, ctx) => ctx.disk.truncate('log', 0)],
+])('the probe follows %s', (_name, crashes, take) => {
+  const setup: Specification<Take, { type: 'ok'; n: number }, never>['setup'] = (trial) => ({
+    identity: { self: 's', peers: ['a'], config: {} },
+    moves: { take: move(1, () => trial.deliver('a', { type: 'take', id: 0 })) },
+    probe: () => trial.must(false, rules.unique, 'probed'),
+  })
+  expect(conforming(specOf(take, { crashes, setup })).failure?.happened).toBe('probed')
+  expect(conforming(specOf(correct, { crashes: false, setup })).failure).toBeUndefined()
+})
+
+test.each(['the driver', 'a move'])('a crash by %s that plays no part is not blamed', (cause) => {
+  const durable = { says: 'Survive a crash.', hint: 'Sync.' }
+  const { failure } = conforming(
+    specOf(correct, {
+      setup(trial) {
+        let hasCrashed = false
+        const take = (): void => {
+          if (cause === 'a move') trial.crash()
+          trial.deliver('a', { type: 'take', id: 0 })
+        }
+        return {
+          identity: { self: 's', peers: ['a'], config: {} },
+          moves: { take: move(1, take) },
+          sent: ({ body: { n } }) => trial.must(n < 25, hasCrashed ? durable : rules.unique, `s sent ${n}`),
+          crashed() {
+            hasCrashed = true
+          },
+        }
+      },
+    }),
+  )
+  expect(failure!.hint).toBe(rules.unique.hint)
+  expect(failure!.story!.trace.map(({ kind }) => kind)).not.toContain('restart')
+})
+
+test('an error in the monitor is thrown as such, unless another run breaks a rule', () => {
+  const withError = (take: OnTake) => {
+    const spec = specOf(take)
+    let runs = 0
+    const setup: typeof spec.setup = (trial, random) => ({
+      ...spec.setup(trial, random),
+      ...(runs++ === 0 && { handled: () => void JSON.parse('{') }),
+    })
+    return conforming({ ...spec, setup })
+  }
+  expect(() => withError(correct)).toThrow(SyntaxError)
+  expect(withError(repliesFirst).failure?.happened).toBe('s repeated 1')
+})
