@@ -40,6 +40,7 @@ export const specification: Specification<In, Out, Output> = {
   duplicates: false,
   waitsMs: [1, 11, 60],
   restMs: 120,
+  steadyLoad: { move: 'lead', gapsMs: [1], times: 150 },
   calls: 12_000,
   label: raftLabel,
   setup(trial, random) {

@@ -149,7 +149,7 @@ test('a hook that drives the node is an error in the specification', () => {
   expect(() => conforming(spec)).toThrow('Only a move may deliver')
 })
 
-test('a crash between two syncs is tried even if the handler rarely syncs twice', () => {
+test('a crash between two syncs is tried even if the handler rarely syncs twice', { tags: 'full' }, () => {
   const spec = specOf(
     (state, message, ctx) => {
       if (state.n === 105) {
@@ -164,7 +164,7 @@ test('a crash between two syncs is tried even if the handler rarely syncs twice'
   expect(trace.filter((choice) => 'crash' in choice)).toMatchObject([{ crash: { after: 2 } }])
 })
 
-test('a steady load ends in a restart', () => {
+test('a steady load ends in a restart', { tags: 'full' }, () => {
   // The node stops syncing after 200 requests that arrive 7 ms apart.
   const take: OnTake = (state, message, ctx) => {
     if (state.n < 200 || ctx.now() !== 7 * state.n) return correct(state, message, ctx)
