@@ -45,7 +45,8 @@ export interface Specification<
   readonly disk?: DiskMode
   /**
    * The long runs that end in a restart: for each of `gapsMs`, one run repeats `move` at that interval, `times`
-   * times. Default: two short runs that repeat the heaviest move, at the first two of `waitsMs`.
+   * times, and then until the node syncs, but at most as often again. Default: two short runs that repeat the
+   * heaviest move, at the first two of `waitsMs`.
    */
   readonly steadyLoad?: { readonly move: string; readonly gapsMs: readonly number[]; readonly times: number }
   /** The total number of handler calls in the random runs. Default: 10,000. */

@@ -32,7 +32,9 @@ export function* steadyLoads(
       if (move !== null && !Object.hasOwn(trial.moves, move))
         throw new RangeError(`steadyLoad: the environment has no move "${move}"`)
       const seed = newSeed(random)
-      if (repeats++ < times && campaign.work < end) {
+      // What the node stores ahead of time, such as a reservation, is largest right after a sync.
+      const awaitsSync = crashes && repeats < 2 * times && !trial.events.at(-1)?.hasSynced
+      if (afterwards === 0 && (repeats++ < times || awaitsSync) && campaign.work < end) {
         const chosen = legalStep(trial, random, seed, move)
         return chosen && changed(chosen, { gapMs })
       }

@@ -60,6 +60,7 @@ export interface Step {
 /** What happened to the node during one step. */
 export interface StepEvents {
   crashes: number
+  hasSynced: boolean
   /** Whether a handler truncated a log on the disk. */
   hasTruncated: boolean
   /** The risky points that the handlers passed, in order. */
@@ -165,7 +166,7 @@ export class RunningTrial implements Trial {
   play(step: Step, option: unknown): void {
     this.draws = new Draws(step.seed)
     this.step = step
-    this.events.push({ crashes: 0, hasTruncated: false, risks: [] })
+    this.events.push({ crashes: 0, hasSynced: false, hasTruncated: false, risks: [] })
     this.crashesIfRisky = step.crashesIfRisky
     this.callsInStep = 0
     if (step.move === CRASH) this.crash()
@@ -287,6 +288,7 @@ export class RunningTrial implements Trial {
     const { effects, isCutShort, threw, risks } = this.node.handle(event, this.draws, this.nextCrashes())
     const events = this.step && this.events.at(-1)
     events?.risks.push(...risks)
+    if (events && effects.some(({ kind }) => kind === 'sync')) events.hasSynced = true
     if (events && effects.some(({ kind }) => kind === 'truncate')) events.hasTruncated = true
     if (threw !== null)
       throw new Violation(threw.handler, threw.message, { body: null, to: null, text: '' }, threw)
