@@ -61,7 +61,7 @@ type In = Reply | { type: 'propose'; value: string }
 type Out = Request | { type: 'propose_ok'; value: string }
 type Decide = { type: 'decide'; value: string }
 type Hooks = Required<
-  Omit<Environment<In, Out, Decide>, 'identity' | 'moves' | 'mayRepeat' | 'started' | 'synced'>
+  Omit<Environment<In, Out, Decide>, 'identity' | 'moves' | 'probe' | 'mayRepeat' | 'started' | 'synced'>
 >
 
 const RETRY_MS = 3000
