@@ -23,7 +23,7 @@ export const rules = {
   },
   inherit: {
     says: 'A promoted backup continues the log that it stored.',
-    hint: 'As the backup, sync before you acknowledge. The first log of a view replaces yours, and after that only a longer one does.',
+    hint: 'As the backup, store the log and synced in one sync before you acknowledge, and never empty the stored log first. The first log of a view replaces yours, and after that only a longer one does.',
   },
   resend: {
     says: "As the primary, send `replicate` to your backup at least every 200 ms while a request is waiting or the backup hasn't acknowledged your whole log in this view.",
@@ -38,7 +38,7 @@ export const rules = {
     hint: 'One ack can cover several requests, including duplicates and requests from before a change of backup.',
   },
   once: {
-    says: 'Reply to a request no more often than it has arrived.',
+    says: 'Reply to each arrival of a request only once, except to repeat your last reply to it.',
     hint: 'Remove a request from the waiting list when you answer or reject it.',
   },
   value: {
