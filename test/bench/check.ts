@@ -124,7 +124,7 @@ export const checkRows: { readonly [name: string]: () => Promise<Figures> } = {
 }
 
 /** Returns the CPU time of this process's descendants, or 0 outside Linux. */
-function childrenCpuMs(): number {
+export function childrenCpuMs(): number {
   if (process.platform !== 'linux') return 0
   const ticks = readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))

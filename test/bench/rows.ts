@@ -9,6 +9,7 @@ import { historyRows } from './history.ts'
 import { lessonRows } from './lessons.ts'
 import type { Figures } from './measure.ts'
 import { parallelSearchRows } from './parallelSearch.ts'
+import { projectRows } from './project.ts'
 import { scenarioRows } from './scenario.ts'
 import { simulateRows } from './simulate.ts'
 import { terminalRows } from './terminal.ts'
@@ -23,6 +24,7 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...scenarioRows,
   ...lessonRows,
   ...checkRows,
+  ...projectRows,
   ...watchRows,
   ...terminalRows,
 }

@@ -90,7 +90,9 @@ describe('the order of the layers', () => {
     const wrong = each(exercises, (source, use) => {
       const folder = source.file.split('/').slice(0, 2).join('/')
       if (use.from === 'splitbrain' || use.file?.startsWith(`${folder}/`)) return null
-      const isCheck = /\/hidden\/|\/picture\.ts$/.test(source.file) || folder === 'exercises/shared'
+      const isCheck =
+        /\/hidden\/|\/picture\.ts$/.test(source.file) ||
+        /^exercises\/(?:project\/)?shared\//.test(source.file)
       const isForChecks =
         ['vitest', 'splitbrain/checks'].includes(use.from) || use.file?.startsWith('exercises/shared/')
       if (isCheck && isForChecks) return null

@@ -18,6 +18,7 @@ const SECTIONS: { readonly [heading: string]: readonly string[] } = {
   Models: ['core/world/model:ModelInput ModelOptions'],
   Searches: ['core/world/budgets:Budgets'],
   'Random runs': ['core/run/simulate/faultPlan:FaultPlan'],
+  'Replicated services': ['core/run/hunt/workload:Service Workload', 'library/hunted:HuntedOptions'],
   Specifications: [`${CONFORMANCE}:Specification Environment NodeIdentity Trial`],
 }
 

@@ -10,7 +10,7 @@ interface State {
 type Messages = Request
 
 function onRequest(_state: State, request: Message<Request>, ctx: Context<Config>): void {
-  // TODO: run the request with `execute` from contract.ts, and reply with { type: 'ok', result }.
+  // Your code goes here: run the request with `execute` from contract.ts, and reply with { type: 'ok', result }.
   ctx.reply(request, { type: 'retry', leader: null } satisfies Reply)
 }
 

@@ -1,0 +1,93 @@
+/** Tests that the stages accept different designs, and that each asks for more than the one before. */
+import { expect, test } from 'vitest'
+import { findTypeErrors } from '../../src/exercises/check/findTypeErrors.ts'
+import { linksIn } from '../../src/lessons/format/links.ts'
+import { readText } from '../house/source.ts'
+import { checkStore, designSource, failures, stage, storeSource, withStore } from './stores.ts'
+
+const LONG = { timeout: 600_000 }
+const edited = (name: string, old: string, text: string) =>
+  designSource(name).map((file) => ({
+    ...file,
+    text: file.name === 'start.ts' ? file.text.replace(old, text) : file.text,
+  }))
+const withoutSessions = edited('oneServer', 'session && request.seq <= session.seq', 'false')
+
+test.each([
+  ['one server without sessions', 1, withoutSessions, 'gives a retry the original result'],
+  ['one server', 2, designSource('oneServer'), 'acknowledges a write only when a majority has it on disk'],
+  ['a fixed primary', 3, designSource('fixedPrimary'), 'fails over when the answering server is cut off'],
+  ['a leaderless store', 4, designSource('leaderless'), 'serves reads without writing to disk'],
+])('%s passes stage %i and fails the next', LONG, async (_, n, source, check) => {
+  expect(failures(await checkStore(source, n))).toEqual([])
+  expect(failures(await checkStore(source, n + 1, { stopAtFirst: true }))).toEqual([
+    expect.stringContaining(check),
+  ])
+})
+
+test.each(['raft', 'paxos'] as const)(
+  'the %s store passes the last stage, and shows a run',
+  LONG,
+  async (code) => {
+    const report = await checkStore(storeSource(code), 7, { types: true })
+    expect([failures(report), report.types]).toEqual([[], []])
+    expect(report.checks.at(-1)!.survived?.spans.map(({ kind }) => kind)).toContain('leads')
+  },
+)
+
+test('the starter has no type errors, and passes no check', LONG, async () => {
+  expect(await withStore(storeSource('start'), findTypeErrors)).toEqual([])
+  const { checks } = await checkStore(storeSource('start'), 1)
+  expect(checks.map(({ verdict }) => verdict)).toEqual(['failed', 'failed', 'failed'])
+})
+
+test.each([
+  [
+    'refuses an event',
+    'function onRequest(state, request, ctx) {',
+    '$&\nif (request.body.seq === 3) return ctx.refuse()',
+    /ctx\.refuse/,
+  ],
+  [
+    'counts in a module variable',
+    'function onRequest(state, request, ctx) {',
+    'let n = 0\n$&\nctx.log(n++)',
+    /not deterministic/,
+  ],
+  ['loops forever', 'const session =', 'while (request.seq === 3);\n$&', /loop/],
+  [
+    'replies in another form',
+    "{ type: 'ok', result:",
+    "{ type: 'ok', value:",
+    /neither ok with a result nor retry/,
+  ],
+])('a store that %s is told so', LONG, async (_, old, text, message) => {
+  const [first] = failures(await checkStore(edited('oneServer', old, text), 2, { stopAtFirst: true }))
+  expect(first).toMatch(message)
+})
+
+test('a store may change what it has read from its disk, once that is in its state', LONG, async () => {
+  const source = edited(
+    'oneServer',
+    'sessions: new Map() }',
+    "sessions: new Map(), first: ctx.disk.records('log')[0] ?? {} }",
+  )
+  const changing = source.map((file) => ({
+    ...file,
+    text: file.text.replace("  ctx.disk.append('log'", '  state.first.seen = true\n$&'),
+  }))
+  expect(
+    failures(await checkStore(changing, 2, { only: 'keeps acknowledged writes through power cuts' })),
+  ).toEqual([])
+})
+
+test('every brief links to sections that exist', () => {
+  for (let n = 1; n <= 7; n++) {
+    const links = linksIn(stage(n).task)
+    expect(links.length).toBeGreaterThan(1)
+    for (const { href, text } of links)
+      expect(readText(href.replace(/^(?:\.\.\/)+|#.*/g, ''))).toContain(
+        `\n## ${text.replace(/^.*?, /, '')}\n`,
+      )
+  }
+})
