@@ -1,0 +1,33 @@
+/** The `project chaos` command, which tests the learner's store on real processes under faults. */
+import { ROUNDS_PER_CYCLE } from '../../../src/systems/runtime/chaos/faults.ts'
+import { type CliCommand, EXIT, print, printJson } from '../command.ts'
+import { numberOf } from '../options/numberOption.ts'
+import { learnerStore, SERVERS_OPTION } from './learnerStore.ts'
+
+export const chaos: CliCommand = {
+  usage: 'project chaos',
+  says: 'kill, pause and partition real servers of your store under load, and check the history; runs outside the sandbox',
+  summary: 'test your store on real processes under faults',
+  options: [
+    ['--faults <n>', `the number of faults, which take about 3 s each (default: ${ROUNDS_PER_CYCLE})`],
+    SERVERS_OPTION,
+    ['--json', 'print the result as JSON'],
+  ],
+  async run(io, _words, options) {
+    const rounds = numberOf(options, 'faults', ROUNDS_PER_CYCLE, 1, 1000)
+    const store = learnerStore(io, options)
+    const isJson = options['json'] === true
+    const [{ withCluster }, { CHAOS_CONFIG, runChaos }, { chaosLines, faultLine }] = await Promise.all([
+      import('./withCluster.ts'),
+      import('../../../src/systems/runtime/chaos/runChaos.ts'),
+      import('../../lines/store/chaosLines.ts'),
+    ])
+    return withCluster(io, store, { config: CHAOS_CONFIG }, async (cluster) => {
+      if (!isJson) io.out(`Testing your store on ${store.choice}.\n`)
+      const report = await runChaos(cluster, rounds, (fault) => isJson || print(io, [faultLine(fault)]))
+      if (isJson) printJson(io, { servers: store.servers, ...report })
+      else print(io, chaosLines(report, io.columns))
+      return { held: EXIT.good, broken: EXIT.failed, gaveUp: EXIT.gaveUp }[report.verdict.kind]
+    })
+  },
+}

@@ -1,0 +1,28 @@
+/** The `project export` command, which writes the learner's store as a standalone repository. */
+import { basename, resolve } from 'node:path'
+import { shellWord } from '../../../src/host/files/shellWord.ts'
+import { type CliCommand, EXIT } from '../command.ts'
+import { learnerStore, SERVERS_OPTION } from './learnerStore.ts'
+
+export const exportProject: CliCommand = {
+  usage: 'project export <folder>',
+  says: 'write a repository with your store, the runtime and a README, which runs without Splitbrain',
+  summary: 'write your store as a standalone repository',
+  options: [SERVERS_OPTION],
+  async run(io, [folder = ''], options) {
+    const { folder: code, servers, stages, isReference, choice } = learnerStore(io, options)
+    const [{ reportingProblems }, { exportStore }] = await Promise.all([
+      import('./withCluster.ts'),
+      import('../../../src/systems/runtime/export/exportStore.ts'),
+    ])
+    return reportingProblems(io, async () => {
+      const target = resolve(folder)
+      await exportStore(code, target, { name: basename(target), servers, stages, isReference })
+      const passed = stages.filter(({ isPassed }) => isPassed).length
+      io.out(`Exported your store. It runs on ${choice}.\n`)
+      io.out(`Its README lists ${passed} of ${stages.length} stages as passed.\n`)
+      io.out(`Next: cd ${shellWord(folder)} && npm start\n`)
+      return EXIT.good
+    })
+  },
+}

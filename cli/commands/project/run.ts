@@ -1,0 +1,55 @@
+/** The `project run` command, which runs the learner's store as real processes that answer Redis clients. */
+import { safeText } from '../../../src/core/draw/wrap.ts'
+import { displayPath } from '../../../src/host/files/displayPath.ts'
+import type { Cluster } from '../../../src/systems/runtime/standalone/cluster/cluster.ts'
+import { type CliCommand, EXIT, type Io } from '../command.ts'
+import { numberOf } from '../options/numberOption.ts'
+import { type LearnerStore, learnerStore, SERVERS_OPTION } from './learnerStore.ts'
+
+export const run: CliCommand = {
+  usage: 'project run',
+  says: 'run your store as real processes, outside the sandbox, and use it with redis-cli',
+  summary: 'run your store as real processes',
+  options: [
+    ['--port <n>', "the first server's port, or 0 for any free ports (default: 6379)"],
+    SERVERS_OPTION,
+    ['--fresh', 'delete the data of earlier runs'],
+  ],
+  async run(io, _words, options) {
+    const [{ withCluster }, { DEFAULT_PORT }] = await Promise.all([
+      import('./withCluster.ts'),
+      import('../../../src/systems/runtime/standalone/cluster/cluster.ts'),
+    ])
+    const port = numberOf(options, 'port', DEFAULT_PORT, 0, 65_535)
+    const store = learnerStore(io, options)
+    const settings = { port, folder: store.dataFolder, isFresh: options['fresh'] === true }
+    return withCluster(io, store, settings, (cluster) => (io.interactive ? show : print)(io, store, cluster))
+  },
+}
+
+async function show(io: Io, store: LearnerStore, cluster: Cluster): Promise<number> {
+  const { showStore } = await import('../../screens/ui.tsx')
+  const code = await showStore(cluster, store.choice, io)
+  for (const { name, failure } of cluster.members)
+    if (failure !== null) io.err(`${name} stopped: ${safeText(failure)}\n`)
+  io.err(`The servers have stopped. Their data is in ${displayPath(store.dataFolder)}.\n`)
+  return code
+}
+
+async function print(io: Io, store: LearnerStore, cluster: Cluster): Promise<number> {
+  const { runInForeground } = await import(
+    '../../../src/systems/runtime/standalone/cluster/runInForeground.ts'
+  )
+  io.out(`Running your store on ${store.choice}. The data is in ${displayPath(store.dataFolder)}.\n`)
+  const interrupted = new Promise<void>((resolve) =>
+    io.onInterrupt(() => {
+      resolve()
+      return true
+    }),
+  )
+  const wasInterrupted = await runInForeground(cluster, (line) => io.out(`${safeText(line)}\n`), interrupted)
+  if (wasInterrupted) return EXIT.good
+  io.err('splitbrain: every server has stopped\n')
+  io.err("if your store can't read the data of its earlier version, --fresh deletes that data\n")
+  return EXIT.failed
+}

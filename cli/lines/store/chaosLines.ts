@@ -1,0 +1,67 @@
+/** Renders the faults and the verdict of `project chaos`. */
+import { count } from '../../../src/core/base/verdict.ts'
+import { type Line, plain, toned } from '../../../src/core/base/view.ts'
+import { safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import { type HistoryOperation, operationText } from '../../../src/core/history/history.ts'
+import { programName } from '../../../src/host/files/programName.ts'
+import type { ChaosReport, InjectedFault } from '../../../src/systems/runtime/chaos/runChaos.ts'
+
+const VERBS = { kill: 'kill -9', pause: 'pause', partition: 'cut off' }
+const ROLES = { leader: ', which answers requests', follower: '', all: '' }
+const MAX_WITNESS = 12
+const INDENT = { first: [], rest: plain('  ') }
+
+export function faultLine({ action, target, servers }: InjectedFault): Line {
+  return [...toned('fault', `  ${VERBS[action].padEnd(9)}`), ...plain(servers.join(', ') + ROLES[target])]
+}
+
+export function chaosLines(report: ChaosReport, width: number): Line[] {
+  const { verdict, faults, operations, unknown, longestGapMs } = report
+  const facts =
+    `${count(operations, 'operation')} under ${count(faults.length, 'fault')}, including ${count(unknown, 'write')} of ` +
+    `unknown outcome. The longest wait for any write was ${(longestGapMs / 1000).toFixed(1)} s.`
+  const note = (text: string): Line[] => wrapSpans(toned('dim', text), width)
+  const head = [[], ...wrapSpans(plain(facts), width)]
+  switch (verdict.kind) {
+    case 'held':
+      return [
+        ...head,
+        toned('good', '✓ The history is linearizable, and every server answered at the end.'),
+        ...note('Not shown: power cuts, and rare orders of events. `project check` searches for those.'),
+      ]
+    case 'gaveUp':
+      return [...head, ...wrapSpans(toned('warn', `No verdict: ${verdict.why}.`), width)]
+    case 'broken':
+      return [
+        ...head,
+        ...wrapSpans(toned('bad', `✗ Failed: ${safeLine(verdict.why)}`), width, INDENT),
+        ...witnessLines(verdict.witness),
+        ...note(`A real run can't be replayed. For a trace that can, run: ${programName()} project check`),
+      ]
+  }
+}
+
+/** Shows the end of the witness, where the violation is. */
+function witnessLines(witness: readonly HistoryOperation[]): Line[] {
+  if (witness.length === 0) return []
+  const omitted = witness.length - MAX_WITNESS
+  return [
+    toned('dim', `  ${'sent'.padStart(7)} ${'replied'.padStart(7)}  (in the order of events)`),
+    ...(omitted > 0 ? [toned('dim', `  ${count(omitted, 'earlier operation')} omitted`)] : []),
+    ...witness
+      .slice(-MAX_WITNESS)
+      .map((operation) => [
+        ...toned(
+          'dim',
+          `  ${String(operation.invoke).padStart(7)} ${String(operation.return ?? '').padStart(7)}  `,
+        ),
+        ...plain(safeLine(sentence(operation))),
+      ]),
+  ]
+}
+
+function sentence(operation: HistoryOperation): string {
+  const { process, f, key, outcome, result } = operation
+  if (f !== 'delete') return operationText(operation)
+  return `${process} deletes ${key} ${outcome === 'ok' ? `and gets ${result}` : '(outcome unknown)'}`
+}

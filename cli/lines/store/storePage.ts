@@ -1,0 +1,119 @@
+/** Lays out a store that runs as real processes: a card for each server, its figures, and the latest events. */
+import type { LiveNode } from '../../../src/core/base/liveView.ts'
+import { grouped } from '../../../src/core/base/verdict.ts'
+import { type Line, plain, type Tone, toned } from '../../../src/core/base/view.ts'
+import { Canvas } from '../../../src/core/draw/live/canvas.ts'
+import { CARD_HEIGHT, LOOKS, paintCards, placeCards } from '../../../src/core/draw/live/paintCards.ts'
+import { cutLine, padLine, safeLine, wrapSpans } from '../../../src/core/draw/wrap.ts'
+import type { Member } from '../../../src/systems/runtime/standalone/cluster/member.ts'
+import { byteSize } from './byteSize.ts'
+
+export type ServerRow = Pick<Member, 'name' | 'port' | 'pid' | 'state' | 'status' | 'failure'> & {
+  readonly isCutOff: boolean
+  /** Whether the process has stopped responding, as it does in an endless loop. */
+  readonly isStuck: boolean
+  readonly operationsPerSecond: number
+  readonly syncsPerSecond: number
+}
+
+export interface StoreEvent {
+  readonly seconds: number
+  readonly text: string
+  readonly tone: Tone
+}
+
+export interface StoreView {
+  readonly servers: readonly ServerRow[]
+  /** The index of the server that the keys act on. */
+  readonly selected: number
+  readonly events: readonly StoreEvent[]
+}
+
+const FIGURES = 5
+const MIN_EVENT_ROWS = 3
+
+export function storePage(view: StoreView, width: number, height: number): Line[] {
+  const { port } = view.servers[view.selected]!
+  const hasRoom = height >= CARD_HEIGHT + FIGURES + MIN_EVENT_ROWS + 4
+  const top = [
+    ...((hasRoom ? cards(view, width) : null) ?? list(view, width)),
+    [],
+    cutLine(
+      [...toned('dim', ' In another terminal: '), ...toned('code', `redis-cli -p ${port} SET a 1`)],
+      width,
+    ),
+    [],
+  ]
+  const events = view.events.slice(-height).flatMap((event) => eventLines(event, width))
+  const room = height - top.length - 1
+  return room < 1 ? top.slice(0, height) : [...top, toned('strong', ' Just now'), ...events.slice(-room)]
+}
+
+function liveNode(server: ServerRow): LiveNode {
+  const empty = { role: '', term: null, timer: null, log: null, logStart: 1, values: [], records: [] }
+  return { ...empty, name: server.name, side: server.isCutOff ? 1 : 0, ...standing(server) }
+}
+
+/** The runtime can't see a store's roles, only which server gives the results. */
+function standing({ name, state, status, isStuck }: ServerRow): Pick<LiveNode, 'mood' | 'status'> {
+  if (state === 'down' || state === 'paused') return { mood: state, status: '' }
+  if (isStuck) return { mood: 'waits', status: 'stuck' }
+  if (status === null) return { mood: 'waits', status: 'starting' }
+  if (status.answeredBy === null) return { mood: 'waits', status: 'no answer' }
+  return status.answeredBy === name
+    ? { mood: 'leads', status: 'answers' }
+    : { mood: 'plain', status: `asks ${status.answeredBy}` }
+}
+
+/** Returns null if the cards don't fit. */
+function cards({ servers, selected }: StoreView, width: number): Line[] | null {
+  const nodes = servers.map(liveNode)
+  const places = placeCards({ nodes, hasClients: false }, width)
+  if (places === null || places.cardWidth < 14) return null
+  const canvas = new Canvas(width, CARD_HEIGHT + 1 + FIGURES)
+  paintCards(canvas, { nodes, timeUs: 0 }, places)
+  for (const [i, server] of servers.entries()) {
+    const { name, port, pid } = server
+    const put = (y: number, line: Line): void =>
+      canvas.put(places.cards.get(name)! + 2, y, cutLine(line, places.cardWidth - 3))
+    put(2, plain(`port ${port}`))
+    put(3, pid === null ? toned('bad', server.failure === null ? '' : 'failed') : toned('dim', `pid ${pid}`))
+    if (i === selected) canvas.set(places.lanes.get(name)!, CARD_HEIGHT, '▲', 'you')
+    for (const [row, line] of figures(server).entries()) put(CARD_HEIGHT + 1 + row, line)
+  }
+  for (const x of places.walls) for (let y = 0; y < canvas.height; y++) canvas.set(x, y, '╎', 'fault')
+  return canvas.lines()
+}
+
+function figures({ status, operationsPerSecond, syncsPerSecond }: ServerRow): Line[] {
+  if (status === null) return []
+  const figure = (value: string, unit: string): Line => [...plain(value), ...toned('dim', ` ${unit}`)]
+  return [
+    figure(grouped(operationsPerSecond), 'ops/s'),
+    figure(grouped(syncsPerSecond), 'syncs/s'),
+    figure(byteSize(status.diskBytes), 'disk'),
+    figure(byteSize(status.memoryBytes), 'memory'),
+    status.applied === null ? [] : figure(grouped(status.applied), 'applied'),
+  ]
+}
+
+function list({ servers, selected }: StoreView, width: number): Line[] {
+  return servers.map((server, i) => {
+    const { mood, status } = standing(server)
+    const { sign, tone, word } = LOOKS[mood]
+    const line = [
+      ...toned('you', i === selected ? ' ▸ ' : '   '),
+      ...plain(`${server.name}  ${server.port}  `),
+      ...padLine(toned(tone, sign + (word ?? status)), 13),
+      ...toned('fault', server.isCutOff ? 'cut off  ' : ''),
+      ...figures(server).flatMap((figure) => [...figure, ...plain('  ')]),
+    ]
+    return cutLine(line, width)
+  })
+}
+
+function eventLines({ seconds, text, tone }: StoreEvent, width: number): Line[] {
+  const first = toned('dim', `${seconds.toFixed(1).padStart(7)} s  `)
+  const sentence = safeLine(text.slice(0, 500).replaceAll('\n', '; '))
+  return wrapSpans(toned(tone, sentence), width - 1, { first, rest: plain(' '.repeat(11)) })
+}

@@ -1,0 +1,81 @@
+/** Observes a cluster of real processes for its screen. */
+import type { Tone } from '../../../src/core/base/view.ts'
+import type { Cluster, ClusterEvent } from '../../../src/systems/runtime/standalone/cluster/cluster.ts'
+import type { Member } from '../../../src/systems/runtime/standalone/cluster/member.ts'
+import { describe } from '../../../src/systems/runtime/standalone/cluster/runInForeground.ts'
+import { Store } from '../../hooks/store.ts'
+import type { ServerRow, StoreEvent } from '../../lines/store/storePage.ts'
+
+const FRAME_MS = 250
+/** Rates are averaged over this many frames. */
+const WINDOW = 4
+const STUCK_MS = 2000
+const MAX_EVENTS = 200
+
+const TONES: { readonly [kind in ClusterEvent['kind']]: Tone } = {
+  started: 'plain',
+  resumed: 'plain',
+  rejoined: 'plain',
+  answers: 'lead',
+  killed: 'fault',
+  paused: 'fault',
+  cut: 'fault',
+  stopped: 'bad',
+  printed: 'dim',
+}
+
+interface Sample {
+  readonly atMs: number
+  readonly statuses: readonly Member['status'][]
+}
+
+export class StoreModel extends Store {
+  readonly events: StoreEvent[] = []
+  readonly #samples: Sample[] = []
+  readonly #timer = setInterval(() => this.#sample(), FRAME_MS)
+  readonly #startMs = performance.now()
+
+  constructor(readonly cluster: Cluster) {
+    super()
+    cluster.subscribe((event) => {
+      const seconds = (performance.now() - this.#startMs) / 1000
+      this.events.push({ seconds, text: describe(event), tone: TONES[event.kind] })
+      if (this.events.length > MAX_EVENTS) this.events.shift()
+      // A store may print thousands of lines a second, so those wait for the next frame.
+      if (event.kind !== 'printed') this.changed()
+    })
+  }
+
+  get servers(): ServerRow[] {
+    return this.cluster.members.map((member, i) => {
+      const { name, port, pid, state, status, failure } = member
+      return {
+        ...{ name, port, pid, state, status, failure },
+        isCutOff: this.cluster.cutOff.has(member),
+        isStuck: member.silentMs > STUCK_MS,
+        operationsPerSecond: this.#rate(i, 'operations'),
+        syncsPerSecond: this.#rate(i, 'syncs'),
+      }
+    })
+  }
+
+  close(): void {
+    clearInterval(this.#timer)
+  }
+
+  #sample(): void {
+    this.#samples.push({
+      atMs: performance.now(),
+      statuses: this.cluster.members.map(({ status }) => status),
+    })
+    if (this.#samples.length > WINDOW + 1) this.#samples.shift()
+    this.changed()
+  }
+
+  #rate(server: number, field: 'operations' | 'syncs'): number {
+    const [first, last] = [this.#samples[0], this.#samples.at(-1)]
+    if (first === undefined || last === undefined || first === last) return 0
+    const [before, after] = [first, last].map(({ statuses }) => statuses[server]?.[field] ?? 0)
+    return Math.max(0, Math.round((1000 * (after! - before!)) / (last.atMs - first.atMs)))
+  }
+}

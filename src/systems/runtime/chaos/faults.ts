@@ -1,0 +1,48 @@
+/** The faults of a chaos run, in the order in which they are injected. */
+import type { Cluster } from '../standalone/cluster/cluster.ts'
+import type { Member } from '../standalone/cluster/member.ts'
+
+export interface Fault {
+  readonly action: 'kill' | 'pause' | 'partition'
+  /** `leader` is the server that answers requests. */
+  readonly target: 'leader' | 'follower' | 'all'
+}
+
+const REPLICATED: readonly Fault[] = [
+  { action: 'kill', target: 'leader' },
+  { action: 'partition', target: 'leader' },
+  { action: 'pause', target: 'leader' },
+  { action: 'kill', target: 'all' },
+  { action: 'kill', target: 'follower' },
+  { action: 'partition', target: 'follower' },
+]
+
+const SINGLE: readonly Fault[] = [
+  { action: 'kill', target: 'all' },
+  { action: 'pause', target: 'all' },
+]
+
+export const ROUNDS_PER_CYCLE: number = REPLICATED.length
+
+export function faultOfRound(round: number, servers: number): Fault {
+  const faults = servers === 1 ? SINGLE : REPLICATED
+  return faults[round % faults.length]!
+}
+
+/** Returns the servers that the fault has struck. */
+export async function inject(cluster: Cluster, { action, target }: Fault, leader: Member): Promise<Member[]> {
+  const followers = cluster.members.filter((member) => member !== leader)
+  const victims = { leader: [leader], follower: followers.slice(0, 1), all: [...cluster.members] }[target]
+  if (action === 'kill') await Promise.all(victims.map((victim) => victim.kill()))
+  else if (action === 'pause') for (const victim of victims) victim.pause()
+  else for (const victim of victims) cluster.setCutOff(victim, true)
+  return victims
+}
+
+export async function repair(cluster: Cluster): Promise<void> {
+  for (const member of cluster.members) {
+    cluster.setCutOff(member, false)
+    member.resume()
+  }
+  await cluster.start()
+}

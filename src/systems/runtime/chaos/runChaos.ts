@@ -1,0 +1,88 @@
+/** Injects faults into a real cluster under load, and checks the clients' history for linearizability. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { HistoryOperation } from '../../../core/history/history.ts'
+import { linearizable } from '../../../core/history/linearizable.ts'
+import { awaitAnswer, StoreFailure, throwIfStopped } from '../awaitAnswer.ts'
+import { type Cluster, CONFIG } from '../standalone/cluster/cluster.ts'
+import { type Fault, faultOfRound, inject, repair } from './faults.ts'
+import { STORE_MODEL } from './storeModel.ts'
+import { Workload } from './workload.ts'
+
+/** Frequent snapshots, so that a server that was away needs one to catch up. */
+export const CHAOS_CONFIG = { snapshotEvery: 200 }
+
+/** Long enough for the other servers to elect a leader and make progress. */
+const FAULT_MS = 4 * CONFIG.electionMs
+const CALM_MS = 600
+
+export type ChaosVerdict =
+  | { readonly kind: 'held' }
+  /** `witness` is empty unless the history isn't linearizable. */
+  | { readonly kind: 'broken'; readonly why: string; readonly witness: readonly HistoryOperation[] }
+  | { readonly kind: 'gaveUp'; readonly why: string }
+
+export type InjectedFault = Fault & { readonly servers: readonly string[] }
+
+export interface ChaosReport {
+  readonly verdict: ChaosVerdict
+  readonly faults: readonly InjectedFault[]
+  readonly operations: number
+  /** The writes whose client never learned the outcome. */
+  readonly unknown: number
+  readonly longestGapMs: number
+}
+
+/** Starts the cluster, and injects one fault in each round. The caller stops the cluster. */
+export async function runChaos(
+  cluster: Cluster,
+  rounds: number,
+  onFault: (fault: InjectedFault) => void,
+): Promise<ChaosReport> {
+  await cluster.start()
+  await awaitAnswer(cluster)
+  const workload = new Workload(cluster.members.map(({ port }) => port))
+  const faults: InjectedFault[] = []
+  let failure: string | null = null
+  try {
+    await sleep(CALM_MS)
+    for (let round = 0; round < rounds; round++) {
+      const fault = faultOfRound(round, cluster.members.length)
+      const victims = await inject(cluster, fault, await awaitAnswer(cluster))
+      faults.push({ ...fault, servers: victims.map(({ name }) => name) })
+      onFault(faults.at(-1)!)
+      await sleep(fault.target === 'all' ? CALM_MS : FAULT_MS)
+      throwIfStopped(cluster)
+      await repair(cluster)
+      await awaitAnswer(cluster)
+      await sleep(CALM_MS)
+      workload.useNewKeys()
+    }
+    await workload.stop()
+    if (!(await workload.readEverything()))
+      failure = 'a final read got no result, although every fault was repaired'
+    throwIfStopped(cluster)
+  } catch (error) {
+    if (!(error instanceof StoreFailure)) throw error
+    failure = error.message
+  } finally {
+    await workload.stop()
+  }
+  const { history, longestGapMs, wrongReply } = workload
+  return {
+    verdict: judge(history, failure ?? wrongReply),
+    faults,
+    operations: history.length,
+    unknown: history.filter(({ outcome }) => outcome === 'info').length,
+    longestGapMs: Math.round(longestGapMs),
+  }
+}
+
+function judge(history: readonly HistoryOperation[], failure: string | null): ChaosVerdict {
+  const verdict = linearizable(history, STORE_MODEL)
+  if (verdict.kind === 'broken')
+    return { kind: 'broken', why: `the history isn't linearizable: ${verdict.why}`, witness: verdict.witness }
+  if (failure !== null) return { kind: 'broken', why: failure, witness: [] }
+  if (!history.some(({ f, outcome }) => f !== 'read' && outcome === 'ok'))
+    return { kind: 'broken', why: 'no write completed', witness: [] }
+  return verdict.kind === 'held' ? { kind: 'held' } : { kind: 'gaveUp', why: verdict.why }
+}

@@ -1,0 +1,37 @@
+/** Compiles a learner's store for the runtime, with the same rules for imports as the checks. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import type { BuildFailure } from 'esbuild'
+import { kitFile } from '../../host/files/kitFile.ts'
+import { explainTemporaryErrors } from '../../host/files/temporaryFolder.ts'
+import { esbuild } from '../../host/sandbox/esbuild.ts'
+import { onlyOwnFiles } from '../../host/sandbox/onlyOwnFiles.ts'
+import { bundleStore } from './standalone/bundle.mjs'
+import type { ClusterOptions } from './standalone/cluster/cluster.ts'
+import { Problem } from './standalone/problem.ts'
+
+export type CompiledStore = Pick<ClusterOptions, 'store' | 'entry'>
+
+/** Thrown for code that doesn't compile. The message begins with the place. */
+export class CompileProblem extends Problem {}
+
+/** Compiles `start.ts` in `folder`, and writes the result to the folder `scratch`. */
+export async function compileStore(folder: string, scratch: string): Promise<CompiledStore> {
+  const code = await storeModule(folder)
+  const bundle = join(scratch, 'store.mjs')
+  explainTemporaryErrors(() => writeFileSync(bundle, code))
+  return { store: { kind: 'module', bundle }, entry: fileURLToPath(kitFile('storeServer.js')) }
+}
+
+export async function storeModule(folder: string): Promise<string> {
+  try {
+    return await bundleStore(esbuild(), folder, [onlyOwnFiles(join(folder, 'start.ts'), folder)])
+  } catch (error) {
+    const [first] = (error as Partial<BuildFailure>).errors ?? []
+    if (first === undefined) throw error
+    const { location, text, notes } = first
+    const place = location === null ? 'start.ts' : `${location.file}:${location.line}:${location.column + 1}`
+    throw new CompileProblem(`${place}: ${text}`, notes[0]?.text ?? null)
+  }
+}

@@ -1,0 +1,124 @@
+/** The files that make an exported store a repository of its own. */
+import { count } from '../../../core/base/verdict.ts'
+import { DEFAULT_PORT } from '../standalone/cluster/cluster.ts'
+import { GIVE_UP_MS, MAX_ARGUMENT_BYTES } from '../standalone/limits.ts'
+
+export interface StageResult {
+  readonly title: string
+  readonly promise: string
+  readonly isPassed: boolean
+}
+
+export interface Description {
+  readonly name: string
+  readonly servers: number
+  readonly stages: readonly StageResult[]
+  /** Whether the code began as the course's finished store. */
+  readonly isReference: boolean
+}
+
+/** Returns the texts by path. `versions` has the tools for rebuilding and type checking. */
+export function repositoryFiles(
+  description: Description,
+  versions: { readonly [name: string]: string },
+): Map<string, string> {
+  const manifest = {
+    name: packageName(description.name),
+    private: true,
+    type: 'module',
+    engines: { node: '>=20.15' },
+    scripts: { start: `node runtime/start.mjs --servers ${description.servers}`, typecheck: 'tsc' },
+    devDependencies: versions,
+  }
+  return new Map([
+    ['README.md', readme(description)],
+    ['package.json', json(manifest)],
+    ['tsconfig.json', json(TSCONFIG)],
+    ['.gitignore', 'data/\nnode_modules/\n'],
+    ['.gitattributes', '* -text\ndist/** linguist-generated\nruntime/** linguist-vendored\n'],
+  ])
+}
+
+const TSCONFIG = {
+  compilerOptions: {
+    target: 'esnext',
+    module: 'preserve',
+    types: ['node'],
+    strict: true,
+    noEmit: true,
+    skipLibCheck: true,
+    allowImportingTsExtensions: true,
+    paths: { splitbrain: ['./runtime/splitbrain.ts'] },
+  },
+  include: ['store', 'runtime'],
+}
+
+function json(value: object): string {
+  return `${JSON.stringify(value, null, 2)}\n`
+}
+
+function packageName(name: string): string {
+  return (
+    name
+      .toLowerCase()
+      .match(/[a-z0-9]+/g)
+      ?.join('-') ?? 'store'
+  )
+}
+
+function readme({ name, servers, stages, isReference }: Description): string {
+  const rows = stages.map(
+    ({ title, promise, isPassed }, i) =>
+      `| ${i + 1}. ${title} | ${promise} | ${isPassed ? 'passed' : 'not passed'} |`,
+  )
+  const ports =
+    servers === 1 ? `port ${DEFAULT_PORT}` : `ports ${DEFAULT_PORT} to ${DEFAULT_PORT + servers - 1}`
+  const origin = isReference
+    ? 'It started from the finished reference store of Splitbrain, a course on distributed consistency.'
+    : 'It was written as the final project of Splitbrain, a course on distributed consistency.'
+  return `# ${name}
+
+A ${servers === 1 ? '' : 'replicated '}key-value store that speaks the Redis protocol.
+${origin}
+
+## Running it
+
+You need Node.js 20.15 or later, on Linux or macOS. There is nothing to install.
+
+\`\`\`sh
+npm start            # ${count(servers, 'server')} on ${ports}
+redis-cli SET a 1    # in another terminal
+redis-cli GET a
+\`\`\`
+
+\`npm start -- --port N\` chooses other ports, and \`--servers N\` another cluster size. The data is kept in \`data/\`, and
+\`--fresh\` deletes it. Each server prints its process id, so you can \`kill -9\` it; the next \`npm start\` recovers it.
+
+The commands are \`GET\`, \`SET\`, \`SET … NX\`, \`SET … IFEQ\`, \`DEL\`, \`INCR\` and \`PING\`.
+
+## Stages
+
+The course checks each stage in a deterministic simulator that injects crashes and network faults. These are the results
+of the last check before the export.
+
+| stage | promise | result |
+|---|---|---|
+${rows.join('\n')}
+
+## The code
+
+| folder | contents |
+|---|---|
+| \`store/\` | the store, beginning at \`start.ts\` |
+| \`runtime/\` | Splitbrain's runtime, under the MIT license: TCP links, a write-ahead log with group commit, and the Redis front end |
+| \`dist/\` | both, compiled to JavaScript |
+
+After a change, run \`npm install\` once. \`npm start\` then rebuilds \`dist/\` when needed, and \`npm run typecheck\` checks the types.
+
+## Limits
+
+The servers listen on 127.0.0.1 only and have no authentication. All data must fit in memory, and a key or a value can
+have ${MAX_ARGUMENT_BYTES / 1024} KiB. A request that has no result after ${GIVE_UP_MS / 1000} s gets a \`TIMEOUT\` error, and may still take effect.
+\`runtime/limits.ts\` lists the other limits.
+`
+}

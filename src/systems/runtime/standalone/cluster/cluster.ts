@@ -1,0 +1,117 @@
+/** Runs a store as several processes on this machine, and partitions the network between them on request. */
+import { randomBytes } from 'node:crypto'
+import { monotonicMs } from '../server.ts'
+import type { StoreCode } from './control.ts'
+import { type DataFolder, openDataFolder } from './dataFolder.ts'
+import { freePorts } from './freePorts.ts'
+import { Member, type MemberEvent } from './member.ts'
+
+/** Redis's port, so that `redis-cli` needs no options. */
+export const DEFAULT_PORT = 6379
+
+/** The `ctx.config` for a real machine, on which a process can stall for a few hundred milliseconds. */
+export const CONFIG = { heartbeatMs: 50, electionMs: 500, batch: 128, snapshotEvery: 10_000 }
+
+const POLL_MS = 250
+/** How long after a fault or a repair the servers keep checking which of them answers. */
+const SETTLING_MS = 4000
+
+export interface ClusterOptions {
+  readonly store: StoreCode
+  /** The path of the built `serverProcess.ts`. */
+  readonly entry: string
+  readonly servers: number
+  /** The first server's port, or 0 for any free ports. */
+  readonly port: number
+  readonly folder: string
+  /** Whether to delete the data of earlier runs. */
+  readonly isFresh?: boolean
+  readonly config?: Partial<typeof CONFIG>
+}
+
+export type ClusterEvent = { readonly server: string } & (MemberEvent | { readonly kind: 'cut' | 'rejoined' })
+
+export class Cluster {
+  readonly members: readonly Member[]
+  /** The servers that a partition separates from the rest. */
+  readonly cutOff = new Set<Member>()
+  readonly #listeners = new Set<(event: ClusterEvent) => void>()
+  readonly #poller = setInterval(() => this.#poll(), POLL_MS)
+  #changedAtMs = 0
+
+  /** Claims the data and checks the ports, without starting a server. Throws a `Problem` if either is unusable. */
+  static async open(options: ClusterOptions): Promise<Cluster> {
+    const names = Array.from({ length: options.servers }, (_, i) => `n${i + 1}`)
+    const port = await freePorts(options.port, names.length)
+    return new Cluster(options, names, port, openDataFolder(options.folder, names, options.isFresh ?? false))
+  }
+
+  private constructor(
+    { store, entry, config }: ClusterOptions,
+    servers: readonly string[],
+    firstPort: number,
+    private readonly data: DataFolder,
+  ) {
+    const shared = {
+      servers,
+      config: { ...CONFIG, ...config },
+      secret: randomBytes(16).toString('hex'),
+      clockOffsetMs: data.ageMs - monotonicMs(),
+    }
+    this.members = servers.map((self, i) => {
+      const settings = { ...shared, self, port: firstPort + i, logFile: data.logFile(self) }
+      return new Member(settings, store, entry, (event) => this.#emit({ ...event, server: self }))
+    })
+  }
+
+  /** Returns the function that ends the subscription. */
+  subscribe(listener: (event: ClusterEvent) => void): () => void {
+    this.#listeners.add(listener)
+    return () => this.#listeners.delete(listener)
+  }
+
+  /** Starts every server that is down. One that can't start reports why in a `stopped` event. */
+  async start(): Promise<void> {
+    await Promise.all(this.members.map((member) => member.start()))
+  }
+
+  /** Moves a server to the far side of the partition, or back. Clients still reach it. */
+  setCutOff(member: Member, isCutOff: boolean): void {
+    if (this.cutOff.has(member) === isCutOff) return
+    if (isCutOff) this.cutOff.add(member)
+    else this.cutOff.delete(member)
+    this.#emit({ kind: isCutOff ? 'cut' : 'rejoined', server: member.name })
+  }
+
+  /** Kills the servers, which is safe because everything that they acknowledged is on disk. */
+  async stop(): Promise<void> {
+    clearInterval(this.#poller)
+    this.#listeners.clear()
+    await Promise.all(this.members.map((member) => member.kill()))
+    this.data.unlock()
+  }
+
+  #emit(event: ClusterEvent): void {
+    if (event.kind !== 'printed' && event.kind !== 'answers') {
+      this.#changedAtMs = performance.now()
+      this.#announcePeers()
+    }
+    for (const listener of this.#listeners) listener(event)
+  }
+
+  #announcePeers(): void {
+    const running = this.members.filter(({ peerPort }) => peerPort !== null)
+    for (const member of running) {
+      const reachable = running.filter((peer) => this.cutOff.has(peer) === this.cutOff.has(member))
+      member.send({
+        kind: 'peers',
+        ports: Object.fromEntries(reachable.map((peer) => [peer.name, peer.peerPort!])),
+      })
+    }
+  }
+
+  #poll(): void {
+    const isSettling = performance.now() - this.#changedAtMs < SETTLING_MS
+    for (const member of this.members) member.poll(isSettling || member.status?.answeredBy === null)
+  }
+}

@@ -1,0 +1,188 @@
+/**
+ * One server: a store's program, its write-ahead log, its peers and its Redis clients.
+ *
+ * Commits are grouped. `sync` doesn't block; it holds back every later message until the end of the event loop's
+ * turn, when one `fdatasync` covers all the events of that turn. From outside, that can't be told from a blocking sync.
+ */
+import { WriteAheadLog } from './disk/writeAheadLog.ts'
+import { MAX_UNSYNCED_BYTES } from './limits.ts'
+import { type Envelope, hostOf } from './network/envelope.ts'
+import { listen } from './network/listen.ts'
+import { type PeerPorts, Peers } from './network/peers.ts'
+import { StoreClient } from './network/storeClient.ts'
+import { EventQueue, type OutsideEffect } from './node/eventQueue.ts'
+import type { JsonText } from './node/jsonText.ts'
+import type { Program } from './node/program.ts'
+import { createFrontEnd } from './redis/frontEnd.ts'
+import type { Context } from './splitbrain.ts'
+
+export interface ServerSettings {
+  readonly self: string
+  readonly servers: readonly string[]
+  readonly port: number
+  readonly logFile: string
+  readonly config: Context['config']
+  readonly secret: string
+  /** The difference between `ctx.now()` and the machine's monotonic clock, which all processes share. */
+  readonly clockOffsetMs: number
+}
+
+/** What can be observed of a server from outside its store. The counts start at 0 in each process. */
+export interface ServerStatus {
+  /** The server that answers the requests of this one's clients, or null if none does. */
+  readonly answeredBy: string | null
+  /** The operations that this server has completed for its Redis clients. */
+  readonly operations: number
+  /** The index of the store's latest `apply` output, if it has any. */
+  readonly applied: number | null
+  readonly syncs: number
+  readonly diskBytes: number
+  readonly memoryBytes: number
+}
+
+export function monotonicMs(): number {
+  const [seconds, nanoseconds] = process.hrtime()
+  return seconds * 1000 + nanoseconds / 1e6
+}
+
+export class Server {
+  readonly #log: WriteAheadLog
+  readonly #events: EventQueue
+  readonly #peers: Peers
+  readonly #client: StoreClient
+  /** The messages that may leave at once, and those that follow a sync and must wait for the commit. */
+  readonly #ready: Envelope<JsonText>[] = []
+  readonly #held: Envelope<JsonText>[] = []
+  #isSyncDue = false
+  #isTurnScheduled = false
+  #operations = 0
+  #applied: number | null = null
+
+  constructor(
+    private readonly settings: ServerSettings,
+    program: Program,
+    private readonly print: (text: string) => void,
+  ) {
+    const { self, servers, secret, clockOffsetMs } = settings
+    const now = (): number => monotonicMs() + clockOffsetMs
+    this.#log = new WriteAheadLog(settings.logFile)
+    this.#events = new EventQueue(program, {
+      now,
+      perform: (effect) => this.#perform(effect),
+      wake: () => this.#scheduleTurn(),
+    })
+    this.#peers = new Peers({ self, secret, receive: (envelope) => this.#receive(envelope), warn: print })
+    this.#client = new StoreClient({
+      self,
+      servers,
+      now,
+      send: (request) => this.#post(this.#ready, request),
+    })
+  }
+
+  /** Resolves with the port for its peers once the server accepts clients. */
+  async start(): Promise<number> {
+    const { self, servers, config, port } = this.settings
+    const { contents, isNew, tornBytes } = this.#log
+    if (tornBytes > 0) this.print(`discarded a torn write of ${tornBytes} bytes at the end of its log`)
+    const peers = servers.filter((name) => name !== self)
+    this.#events.start({ self, peers, config, boot: isNew ? 'first' : 'restart', disk: contents.copy() })
+    const frontEnd = createFrontEnd({
+      request: async (operation) => {
+        const outcome = await this.#client.request(operation)
+        if (outcome.kind === 'ok') this.#operations++
+        return outcome
+      },
+      info: () => ({
+        server_name: self,
+        process_id: process.pid,
+        answered_by: this.#client.answeredBy ?? '',
+        used_memory_rss: process.memoryUsage.rss(),
+      }),
+    })
+    await listen(frontEnd, port)
+    return this.#peers.listen()
+  }
+
+  setPeerPorts(ports: PeerPorts): void {
+    this.#peers.setPorts(ports)
+  }
+
+  /** Reads a key to find out which server answers, unless a client's request is about to show that. */
+  probe(): void {
+    if (this.#client.isIdle) void this.#client.request({ type: 'get', key: 'probe' })
+  }
+
+  get status(): ServerStatus {
+    return {
+      answeredBy: this.#client.answeredBy,
+      operations: this.#operations,
+      applied: this.#applied,
+      syncs: this.#log.commits,
+      diskBytes: this.#log.bytes,
+      memoryBytes: process.memoryUsage.rss(),
+    }
+  }
+
+  #perform(effect: OutsideEffect): void {
+    switch (effect.kind) {
+      case 'send': {
+        const { to, op, body } = effect
+        const envelope = { from: this.settings.self, to: op?.client ?? to, op, body }
+        return this.#post(this.#isSyncDue ? this.#held : this.#ready, envelope)
+      }
+      case 'sync':
+        return this.#requestSync()
+      case 'output':
+        if (effect.body.type === 'apply' && typeof effect.body.index === 'number')
+          this.#applied = effect.body.index
+        return
+      case 'log':
+        return this.print(effect.text)
+      default:
+        this.#log.add(effect)
+        if (this.#log.pendingBytes > MAX_UNSYNCED_BYTES) this.#requestSync()
+    }
+  }
+
+  #requestSync(): void {
+    if (this.#log.pendingBytes === 0) return
+    this.#isSyncDue = true
+    this.#scheduleTurn()
+  }
+
+  #post(outbox: Envelope<JsonText>[], envelope: Envelope<JsonText>): void {
+    outbox.push(envelope)
+    this.#scheduleTurn()
+  }
+
+  /** An immediate runs after the sockets have been read, so a turn includes everything that has arrived. */
+  #scheduleTurn(): void {
+    if (!this.#isTurnScheduled) setImmediate(() => this.#endTurn())
+    this.#isTurnScheduled = true
+  }
+
+  #endTurn(): void {
+    this.#isTurnScheduled = false
+    this.#transmit(this.#ready.splice(0))
+    this.#events.fireTimers()
+    this.#transmit(this.#ready.splice(0))
+    if (!this.#isSyncDue) return
+    this.#log.commit()
+    this.#isSyncDue = false
+    this.#transmit(this.#held.splice(0))
+  }
+
+  #transmit(envelopes: readonly Envelope<JsonText>[]): void {
+    if (envelopes.length === 0) return
+    const isLocal = ({ to }: Envelope<JsonText>): boolean => hostOf(to) === this.settings.self
+    this.#peers.send(envelopes.filter((envelope) => !isLocal(envelope)))
+    for (const { from, to, op, body } of envelopes.filter(isLocal))
+      this.#receive({ from, to, op, body: JSON.parse(body) })
+  }
+
+  #receive(envelope: Envelope): void {
+    if (envelope.to === this.settings.self) this.#events.deliver(envelope)
+    else this.#client.receive(envelope)
+  }
+}
