@@ -11,6 +11,7 @@ import type { Figures } from './measure.ts'
 import { parallelSearchRows } from './parallelSearch.ts'
 import { scenarioRows } from './scenario.ts'
 import { simulateRows } from './simulate.ts'
+import { storeRows } from './store.ts'
 import { terminalRows } from './terminal.ts'
 import { watchRows } from './watch.ts'
 
@@ -23,6 +24,7 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...scenarioRows,
   ...lessonRows,
   ...checkRows,
+  ...storeRows,
   ...watchRows,
   ...terminalRows,
 }

@@ -50,6 +50,7 @@ async function print(io: Io, store: LearnerStore, cluster: Cluster): Promise<num
   const wasInterrupted = await runInForeground(cluster, (line) => io.out(`${safeText(line)}\n`), interrupted)
   if (wasInterrupted) return EXIT.good
   io.err('splitbrain: every server has stopped\n')
-  io.err("if your store can't read the data of its earlier version, --fresh deletes that data\n")
+  if (cluster.members.some(({ failure }) => failure?.startsWith('start threw')))
+    io.err("if your store can't read the data of its earlier version, --fresh deletes that data\n")
   return EXIT.failed
 }

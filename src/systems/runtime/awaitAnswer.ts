@@ -2,22 +2,28 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Cluster } from './standalone/cluster/cluster.ts'
 import type { Member } from './standalone/cluster/member.ts'
-import { GIVE_UP_MS } from './standalone/limits.ts'
 import { Problem } from './standalone/problem.ts'
 
 /** Thrown if a store crashes or doesn't answer although nothing is wrong with its machine. */
 export class StoreFailure extends Problem {}
 
-/** Resolves with a server that answers requests. */
+const READY_MS = 20_000
+
+/** Starts the servers that are down. Once all of them are up, resolves with one that answers requests. */
 export async function awaitAnswer(cluster: Cluster): Promise<Member> {
-  const deadlineMs = performance.now() + GIVE_UP_MS
-  while (performance.now() < deadlineMs) {
+  const { members } = cluster
+  throwIfStopped(cluster)
+  // A store's `start` may never return, so this waits with a deadline instead.
+  void cluster.start()
+  for (const deadlineMs = performance.now() + READY_MS; ; await sleep(50)) {
     throwIfStopped(cluster)
-    const answering = cluster.members.find(({ isAnswering }) => isAnswering)
-    if (answering !== undefined) return answering
-    await sleep(50)
+    const starting = members.find(({ state }) => state === 'starting')
+    const answering = members.find(({ isAnswering }) => isAnswering)
+    if (starting === undefined && answering !== undefined) return answering
+    if (performance.now() < deadlineMs) continue
+    const what = starting === undefined ? 'no server answered a read' : `${starting.name} didn't start`
+    throw new StoreFailure(`${what} within ${READY_MS / 1000} s, although there was no fault`)
   }
-  throw new StoreFailure(`no server answered a read within ${GIVE_UP_MS / 1000} s, although all were running`)
 }
 
 export function throwIfStopped({ members }: Cluster): void {

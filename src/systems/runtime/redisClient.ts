@@ -1,5 +1,6 @@
 /** A small Redis client for the load of `chaos` and `bench`. It never retries, so every outcome is the server's. */
 import { connect, type Socket } from 'node:net'
+import { GIVE_UP_MS } from './standalone/limits.ts'
 import { LOOPBACK } from './standalone/network/listen.ts'
 import { bulk } from './standalone/redis/replies.ts'
 
@@ -21,6 +22,8 @@ export class RedisClient {
 
   private constructor(private readonly socket: Socket) {
     socket.on('data', (chunk: Buffer) => this.#read(chunk.toString('latin1')))
+    // A server that is stuck in a handler doesn't even report a timeout.
+    socket.setTimeout(2 * GIVE_UP_MS, () => socket.destroy())
     socket.on('close', () => this.#pending?.reject(new Error('the connection was closed')))
   }
 

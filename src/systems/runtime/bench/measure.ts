@@ -4,6 +4,7 @@ import type { Target } from './target.ts'
 
 export const LOAD = { clients: 50, keys: 1000, valueBytes: 16 }
 
+const WARM_UP_WRITES = 20_000
 const VALUE = 'x'.repeat(LOAD.valueBytes)
 
 export interface Phase {
@@ -26,7 +27,7 @@ export interface Measurement {
 /** `seconds` is the length of the two main phases. */
 export async function measure(target: Target, seconds: number): Promise<Measurement> {
   // The warm-up creates the keys, and lets a JIT compiler finish.
-  await runPhase(target, 'write', LOAD.clients, { seconds })
+  await runPhase(target, 'write', LOAD.clients, { seconds: 3 * seconds, operations: WARM_UP_WRITES })
   return {
     writes: await runPhase(target, 'write', LOAD.clients, { seconds }),
     reads: await runPhase(target, 'read', LOAD.clients, { seconds }),

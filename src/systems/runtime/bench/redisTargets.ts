@@ -9,7 +9,6 @@ import type { Target, TargetClient } from './target.ts'
 
 /** Starts the cluster. Clients connect to the server that answers requests. */
 export async function storeTarget(cluster: Cluster): Promise<Target> {
-  await cluster.start()
   const { port } = await awaitAnswer(cluster)
   return {
     pids: cluster.members.map(({ pid }) => pid!),

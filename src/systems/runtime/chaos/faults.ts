@@ -39,10 +39,10 @@ export async function inject(cluster: Cluster, { action, target }: Fault, leader
   return victims
 }
 
-export async function repair(cluster: Cluster): Promise<void> {
+/** Ends every pause and partition. */
+export function reconnect(cluster: Cluster): void {
   for (const member of cluster.members) {
     cluster.setCutOff(member, false)
     member.resume()
   }
-  await cluster.start()
 }

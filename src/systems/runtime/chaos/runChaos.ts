@@ -4,7 +4,7 @@ import type { HistoryOperation } from '../../../core/history/history.ts'
 import { linearizable } from '../../../core/history/linearizable.ts'
 import { awaitAnswer, StoreFailure, throwIfStopped } from '../awaitAnswer.ts'
 import { type Cluster, CONFIG } from '../standalone/cluster/cluster.ts'
-import { type Fault, faultOfRound, inject, repair } from './faults.ts'
+import { type Fault, faultOfRound, inject, reconnect } from './faults.ts'
 import { STORE_MODEL } from './storeModel.ts'
 import { Workload } from './workload.ts'
 
@@ -38,7 +38,6 @@ export async function runChaos(
   rounds: number,
   onFault: (fault: InjectedFault) => void,
 ): Promise<ChaosReport> {
-  await cluster.start()
   await awaitAnswer(cluster)
   const workload = new Workload(cluster.members.map(({ port }) => port))
   const faults: InjectedFault[] = []
@@ -51,8 +50,7 @@ export async function runChaos(
       faults.push({ ...fault, servers: victims.map(({ name }) => name) })
       onFault(faults.at(-1)!)
       await sleep(fault.target === 'all' ? CALM_MS : FAULT_MS)
-      throwIfStopped(cluster)
-      await repair(cluster)
+      reconnect(cluster)
       await awaitAnswer(cluster)
       await sleep(CALM_MS)
       workload.useNewKeys()

@@ -4,6 +4,8 @@ import type { ServerSettings, ServerStatus } from '../server.ts'
 import type { Order, Report, StoreCode } from './control.ts'
 import { GuardedProcess } from './guardedProcess.ts'
 
+/** By default, V8 lets the young generation grow by a hundred megabytes under load, to no advantage here. */
+const NODE_FLAGS = ['--max-semi-space-size=16']
 const MAX_LINE_LENGTH = 65_536
 const MAX_REASON_LENGTH = 4000
 
@@ -59,7 +61,7 @@ export class Member {
   async start(): Promise<void> {
     if (this.#isDoomed) await this.#ended
     if (this.state !== 'down') return
-    const running = new GuardedProcess(process.execPath, [this.entry], {
+    const running = new GuardedProcess(process.execPath, [...NODE_FLAGS, this.entry], {
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
     })
     const { child } = running

@@ -170,7 +170,7 @@ function decodeChange([kind, name, argument]: [DiskChange['kind'], string, unkno
 }
 
 /** A server that rejoined with an empty disk would break the promises that it has made to the others. */
-const RESTORE = "the server can't safely rejoin without it; to start over, delete the data of all servers"
+const RESTORE = "the server can't safely rejoin without it; --fresh deletes the data of all servers"
 
 function explained<T>(path: string, work: () => T): T {
   try {

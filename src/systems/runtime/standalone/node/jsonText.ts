@@ -34,15 +34,36 @@ function sortedList(list: readonly unknown[], what: string): readonly unknown[] 
 type JsonRecord = { [key: string]: unknown }
 
 function sortedRecord(record: JsonRecord, what: string): JsonRecord {
-  const keys = Object.keys(record)
-  const isInOrder = keys.every((key, i) => i === 0 || keys[i - 1]! < key)
-  if (!isInOrder) keys.sort()
-  const items = keys.map((key) => sorted(record[key], what))
-  if (isInOrder && keys.every((key, i) => items[i] === record[key])) return record
+  let previous = ''
+  for (const key in record) {
+    const item = record[key]
+    if (key < previous) return sortedCopy(record, what, null, null)
+    const copy = typeof item === 'string' ? item : sorted(item, what)
+    if (copy !== item) return sortedCopy(record, what, key, copy)
+    previous = key
+  }
+  return record
+}
+
+/** `done` is a key whose sorted value is already known. Sorting it again would double the work at each depth. */
+function sortedCopy(record: JsonRecord, what: string, done: string | null, value: unknown): JsonRecord {
   // Assigning to `__proto__` would replace an ordinary object's prototype instead of adding a key.
   const copy: JsonRecord = Object.hasOwn(record, '__proto__') ? Object.create(null) : {}
-  for (let i = 0; i < keys.length; i++) copy[keys[i]!] = items[i]
+  for (const key of sortedKeys(record)) copy[key] = key === done ? value : sorted(record[key], what)
   return copy
+}
+
+/** For the few keys of a message, an insertion sort is several times as fast as `sort`. */
+function sortedKeys(record: JsonRecord): string[] {
+  const keys = Object.keys(record)
+  if (keys.length > 16) return keys.sort()
+  for (let i = 1; i < keys.length; i++) {
+    const key = keys[i]!
+    let at = i
+    for (; at > 0 && key < keys[at - 1]!; at--) keys[at] = keys[at - 1]!
+    keys[at] = key
+  }
+  return keys
 }
 
 function isRecord(value: unknown): value is JsonRecord {

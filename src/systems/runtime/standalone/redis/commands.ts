@@ -23,6 +23,7 @@ type Run = (args: readonly string[], connection: Connection) => Reply
 
 /** The first release of Redis with `SET … IFEQ`. Clients choose their features by this number. */
 const VERSION = '8.4.0'
+const INHERITED = new Set(Object.getOwnPropertyNames(Object.prototype))
 const ANY = Number.POSITIVE_INFINITY
 
 const COMMANDS = new Map<string, Command>([
@@ -121,7 +122,7 @@ async function ask(
  * prefix that isn't a byte, so they can't collide with another key.
  */
 function storeKey(key: string): string {
-  return key in Object.prototype ? `\u0100${key}` : key
+  return INHERITED.has(key) ? `\u0100${key}` : key
 }
 
 function hello([version, ...options]: readonly string[], connection: Connection): Reply {
