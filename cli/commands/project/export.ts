@@ -18,7 +18,7 @@ export const exportProject: CliCommand = {
     return reportingProblems(io, async () => {
       const target = resolve(folder)
       await exportStore(code, target, { name: basename(target), servers, stages, isReference })
-      const passed = stages.filter(({ isPassed }) => isPassed).length
+      const passed = stages.filter(({ result }) => result === 'passed').length
       io.out(`Exported your store. It runs on ${choice}.\n`)
       io.out(`Its README lists ${passed} of ${stages.length} stages as passed.\n`)
       io.out(`Next: cd ${shellWord(folder)} && npm start\n`)

@@ -18,8 +18,8 @@ export const SERVERS_OPTION = [
 ] as const
 
 const STAGES = [
-  ['store-durable', 'One durable server', 'Acknowledged writes survive a power cut.'],
-  ['store-exactly-once', 'Exactly once', 'A retried write takes effect once, even after a restart.'],
+  ['store-durable', 'A durable server', 'Acknowledged writes survive a power cut.'],
+  ['store-exactly-once', 'Exactly-once requests', 'A retried write takes effect once, even after a restart.'],
   ['store-copies', 'Three copies', 'Writes continue while a follower is down.'],
   ['store-failover', 'Failover', 'The store stays linearizable and available under crashes and partitions.'],
   ['store-reads', 'Cheap reads', 'Reads write nothing to disk, and are never stale.'],
@@ -61,8 +61,9 @@ export function learnerStore(io: Io, options: Options): LearnerStore {
     dataFolder: join(workspace, 'project-data'),
     isReference,
     stages: STAGES.map(([, title, promise], i) => {
-      const result = results[i]
-      return { title, promise, isPassed: result?.passed === true && result.held === result.checks }
+      const { passed = false, held = 0, checks = 0 } = results[i] ?? {}
+      if (!passed && checks === 0) return { title, promise, result: 'not checked' }
+      return { title, promise, result: passed && held === checks ? 'passed' : 'not passed' }
     }),
     servers,
     choice: `${servers === 1 ? 'one server' : `${servers} servers`}, ${reason}`,

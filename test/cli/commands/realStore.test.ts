@@ -237,7 +237,7 @@ describe('project export', () => {
       [workspace, exported, packageRoot()].some((path) => text.includes(path)),
     )
     expect(telling.map(([name]) => name)).toEqual([])
-    expect(new Map(files).get('README.md')).toMatch(/\| 1\. .*\| passed \|\n\| 2\. .*\| not passed \|/)
+    expect(new Map(files).get('README.md')).toMatch(/\| 1\. .*\| passed \|\n\| 2\. .*\| not checked \|/)
 
     const [, ...start] = JSON.parse(new Map(files).get('package.json')!).scripts.start.split(' ')
     const words = [...start, '--port', '0']

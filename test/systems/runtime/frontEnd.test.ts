@@ -25,10 +25,11 @@ function inMemory(): Backend['request'] {
   }
 }
 
-async function open(request = inMemory()) {
+async function open(request = inMemory(), isOverQuota = false) {
   const accepted: Socket[] = []
-  const server = createFrontEnd({ request, info: () => ({}) }).on('connection', (socket) =>
-    accepted.push(socket),
+  const server = createFrontEnd({ request, isOverQuota: () => isOverQuota, info: () => ({}) }).on(
+    'connection',
+    (socket) => accepted.push(socket),
   )
   onTestFinished(() => {
     for (const socket of accepted) socket.destroy()
@@ -125,6 +126,12 @@ test.each([
 ] as const)('the outcome %j is an error', async (outcome, reply) => {
   const { port } = await open(async () => outcome)
   expect(await exchange(port, 'INCR n\r\nQUIT\r\n')).toBe(`${reply}\r\n+OK\r\n`)
+})
+
+test('a store over its quota refuses only large writes', async () => {
+  const { port } = await open(inMemory(), true)
+  const lines = ['SET a 1', `SET a ${'x'.repeat(2000)}`, 'GET a', 'DEL a', 'QUIT', '']
+  expect(await exchange(port, lines.join('\r\n'))).toMatch(/^\+OK\r\n-OOM .*\r\n\$1\r\n1\r\n:1\r\n/)
 })
 
 test('a client that does not read is throttled, and loses nothing', { tags: 'full' }, async () => {

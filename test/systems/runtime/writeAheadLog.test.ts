@@ -60,6 +60,9 @@ test('a restart finds what the simulated disk would hold', () => {
       const { keys, logs } = imageAfter({ keys: {}, logs: {} }, commits.flat() as Effect[])
       const { contents } = recovered(path)
       expect(Object.fromEntries(contents.values)).toEqual(keys)
+      expect(contents.size).toBe(
+        [...contents.values.values(), ...contents.logs.values()].flat().join('').length,
+      )
       expect(contents.logs).toEqual(new Map(Object.entries(logs).filter(([, list]) => list.length > 0)))
     }),
     { numRuns: 40 },

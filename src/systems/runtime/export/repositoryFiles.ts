@@ -6,7 +6,7 @@ import { GIVE_UP_MS, MAX_ARGUMENT_BYTES } from '../standalone/limits.ts'
 export interface StageResult {
   readonly title: string
   readonly promise: string
-  readonly isPassed: boolean
+  readonly result: 'passed' | 'not passed' | 'not checked'
 }
 
 export interface Description {
@@ -68,8 +68,7 @@ function packageName(name: string): string {
 
 function readme({ name, servers, stages, isReference }: Description): string {
   const rows = stages.map(
-    ({ title, promise, isPassed }, i) =>
-      `| ${i + 1}. ${title} | ${promise} | ${isPassed ? 'passed' : 'not passed'} |`,
+    ({ title, promise, result }, i) => `| ${i + 1}. ${title} | ${promise} | ${result} |`,
   )
   const ports =
     servers === 1 ? `port ${DEFAULT_PORT}` : `ports ${DEFAULT_PORT} to ${DEFAULT_PORT + servers - 1}`

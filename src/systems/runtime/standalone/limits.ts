@@ -23,6 +23,13 @@ export const MAX_BACKLOG_BYTES: number = 16 * MIB
 /** The messages that may wait for a slow program, beyond which they are lost. */
 export const MAX_QUEUED_EVENTS = 10_000
 
+/**
+ * The size of a disk's contents beyond which a server refuses large values, because a snapshot must fit in a
+ * string. Small writes continue, so the store still reaches its next snapshot.
+ */
+export const QUOTA_BYTES: number = 256 * MIB
+export const SMALL_WRITE_BYTES: number = KIB
+
 /** The amount of changes that is written to the disk even though the store hasn't asked for a sync. */
 export const MAX_UNSYNCED_BYTES: number = MIB
 /** The size below which the write-ahead log is never compacted. */

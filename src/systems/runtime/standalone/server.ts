@@ -5,7 +5,7 @@
  * turn, when one `fdatasync` covers all the events of that turn. From outside, that can't be told from a blocking sync.
  */
 import { WriteAheadLog } from './disk/writeAheadLog.ts'
-import { MAX_UNSYNCED_BYTES } from './limits.ts'
+import { MAX_UNSYNCED_BYTES, QUOTA_BYTES } from './limits.ts'
 import { type Envelope, hostOf } from './network/envelope.ts'
 import { listen } from './network/listen.ts'
 import { type PeerPorts, Peers } from './network/peers.ts'
@@ -93,6 +93,7 @@ export class Server {
         if (outcome.kind === 'ok') this.#operations++
         return outcome
       },
+      isOverQuota: () => contents.size > QUOTA_BYTES,
       info: () => ({
         server_name: self,
         process_id: process.pid,
@@ -128,7 +129,7 @@ export class Server {
     switch (effect.kind) {
       case 'send': {
         const { to, op, body } = effect
-        const envelope = { from: this.settings.self, to: op?.client ?? to, op, body }
+        const envelope = { from: this.settings.self, to, op, body }
         return this.#post(this.#isSyncDue ? this.#held : this.#ready, envelope)
       }
       case 'sync':

@@ -10,7 +10,7 @@ import { Member, type MemberEvent } from './member.ts'
 export const DEFAULT_PORT = 6379
 
 /** The `ctx.config` for a real machine, on which a process can stall for a few hundred milliseconds. */
-export const CONFIG = { heartbeatMs: 50, electionMs: 500, batch: 128, snapshotEvery: 10_000 }
+export const CONFIG = { heartbeatMs: 50, electionMs: 500, batch: 128, snapshotEvery: 4000 }
 
 const POLL_MS = 250
 /** How long after a fault or a repair the servers keep checking which of them answers. */

@@ -12,18 +12,30 @@ export class DiskContents {
   readonly values = new Map<string, JsonText>()
   /** Only the logs that have a record. */
   readonly logs = new Map<string, JsonText[]>()
+  /** The total length of the values and records. */
+  size = 0
 
   apply(change: DiskChange): void {
-    if (change.kind === 'write') this.values.set(change.key, change.value)
-    else if (change.kind === 'delete') this.values.delete(change.key)
-    else {
-      const records = this.logs.get(change.log) ?? []
-      if (change.kind === 'append') records.push(change.record)
-      else if (change.kind === 'truncate') records.splice(change.length)
-      else records.splice(0, change.count)
-      if (records.length > 0) this.logs.set(change.log, records)
-      else this.logs.delete(change.log)
+    if ('key' in change) {
+      this.size -= this.values.get(change.key)?.length ?? 0
+      if (change.kind === 'delete') this.values.delete(change.key)
+      else {
+        this.values.set(change.key, change.value)
+        this.size += change.value.length
+      }
+      return
     }
+    const records = this.logs.get(change.log) ?? []
+    if (change.kind === 'append') {
+      records.push(change.record)
+      this.size += change.record.length
+    } else {
+      const removed =
+        change.kind === 'truncate' ? records.splice(change.length) : records.splice(0, change.count)
+      for (const record of removed) this.size -= record.length
+    }
+    if (records.length > 0) this.logs.set(change.log, records)
+    else this.logs.delete(change.log)
   }
 
   /** Yields changes that rebuild these contents on an empty disk. */

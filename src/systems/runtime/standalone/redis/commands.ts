@@ -1,11 +1,13 @@
 /** The Redis commands: those that become operations of the store, and those that clients send to get started. */
-import { GIVE_UP_MS } from '../limits.ts'
+import { GIVE_UP_MS, MIB, QUOTA_BYTES, SMALL_WRITE_BYTES } from '../limits.ts'
 import type { Operation, Outcome } from '../network/storeClient.ts'
 import type { Json } from '../splitbrain.ts'
 import { bulk, error, integer, map, nil, OK, type Protocol } from './replies.ts'
 
 export interface Backend {
   request(operation: Operation): Promise<Outcome>
+  /** Whether the store's disk holds more than `QUOTA_BYTES`. */
+  isOverQuota(): boolean
   /** The fields that `INFO` reports. */
   info(): { readonly [field: string]: string | number }
 }
@@ -105,6 +107,12 @@ async function ask(
   operation: Operation,
   encode: (result: Json | undefined) => string | null,
 ): Promise<string> {
+  if (
+    operation.type !== 'get' &&
+    backend.isOverQuota() &&
+    JSON.stringify(operation).length > SMALL_WRITE_BYTES
+  )
+    return error(`OOM the store holds more than ${QUOTA_BYTES / MIB} MiB, so it accepts only small writes`)
   const outcome = await backend.request(operation)
   if (outcome.kind === 'unknown') {
     const doubt = operation.type === 'get' ? '' : '; the write may still take effect'
