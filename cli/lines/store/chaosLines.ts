@@ -46,7 +46,7 @@ function witnessLines(witness: readonly HistoryOperation[]): Line[] {
   if (witness.length === 0) return []
   const omitted = witness.length - MAX_WITNESS
   return [
-    toned('dim', `  ${'sent'.padStart(7)} ${'replied'.padStart(7)}  (in the order of events)`),
+    toned('dim', `  ${'sent'.padStart(7)} ${'replied'.padStart(7)}  (event numbers)`),
     ...(omitted > 0 ? [toned('dim', `  ${count(omitted, 'earlier operation')} omitted`)] : []),
     ...witness
       .slice(-MAX_WITNESS)

@@ -1,4 +1,5 @@
 /** The faults of a chaos run, in the order in which they are injected. */
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Cluster } from '../standalone/cluster/cluster.ts'
 import type { Member } from '../standalone/cluster/member.ts'
 
@@ -22,6 +23,8 @@ const SINGLE: readonly Fault[] = [
   { action: 'pause', target: 'all' },
 ]
 
+const UNAWARE_MS = 500
+
 export const ROUNDS_PER_CYCLE: number = REPLICATED.length
 
 export function faultOfRound(round: number, servers: number): Fault {
@@ -34,15 +37,16 @@ export async function inject(cluster: Cluster, { action, target }: Fault, leader
   const followers = cluster.members.filter((member) => member !== leader)
   const victims = { leader: [leader], follower: followers.slice(0, 1), all: [...cluster.members] }[target]
   if (action === 'kill') await Promise.all(victims.map((victim) => victim.kill()))
-  else if (action === 'pause') for (const victim of victims) victim.pause()
+  // A paused server is cut off too, or it would hear of its successor before it could serve a stale read.
   else for (const victim of victims) cluster.setCutOff(victim, true)
+  if (action === 'pause') for (const victim of victims) victim.pause()
   return victims
 }
 
-/** Ends every pause and partition. */
-export function reconnect(cluster: Cluster): void {
-  for (const member of cluster.members) {
-    cluster.setCutOff(member, false)
-    member.resume()
-  }
+/** Ends every pause, and a moment later every partition. */
+export async function reconnect(cluster: Cluster): Promise<void> {
+  const paused = cluster.members.filter(({ state }) => state === 'paused')
+  for (const member of paused) member.resume()
+  if (paused.length > 0) await sleep(UNAWARE_MS)
+  for (const member of cluster.members) cluster.setCutOff(member, false)
 }

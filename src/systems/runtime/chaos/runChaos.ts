@@ -50,7 +50,7 @@ export async function runChaos(
       faults.push({ ...fault, servers: victims.map(({ name }) => name) })
       onFault(faults.at(-1)!)
       await sleep(fault.target === 'all' ? CALM_MS : FAULT_MS)
-      reconnect(cluster)
+      await reconnect(cluster)
       await awaitAnswer(cluster)
       await sleep(CALM_MS)
       workload.useNewKeys()
