@@ -12,6 +12,8 @@ import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
 export interface Course {
   readonly lessons: readonly Lesson[]
   readonly exercises: readonly Exercise[]
+  /** The stages of the final project that aren't among `exercises`. */
+  readonly stages?: readonly Exercise[]
   /** One error message per lesson or exercise file that failed to load. */
   readonly problems: readonly string[]
   readonly progress: Progress
@@ -57,6 +59,8 @@ export type EditedText =
 /** An open exercise, with access to the learner's file, the checks and their traces. */
 export interface ExerciseSession {
   readonly exercise: Exercise
+  /** The path of the learner's file. */
+  readonly file: string
   /** The path of the learner's file, formatted for display. */
   readonly shown: string
   /** The modification time of the learner's file, or null if it does not exist. */
@@ -65,6 +69,10 @@ export interface ExerciseSession {
   readonly edition: string
   /** Creates the learner's file if it does not exist. Returns an error message, or null on success. */
   prepare(): string | null
+  /** Returns the exercise whose passing answer the learner can start from, or null if there is none. */
+  offeredAnswer(course: Pick<Course, 'exercises' | 'progress'>): Exercise | null
+  /** Starts from the learner's answer to `earlier`. Resolves to an error message, or null on success. */
+  startFrom(earlier: Exercise): Promise<string | null>
   /** Runs the checks, calling `onResult` for each result. Rejects with `CheckStopped` if `stop` is called. */
   check(onResult: (result: CheckResult) => void): Promise<CheckReport>
   /** Replays a check's trace, recording the state after each step. */

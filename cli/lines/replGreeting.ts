@@ -29,11 +29,7 @@ function exampleAfter(opening: string | null): typeof EXAMPLE {
 /** A REPL that is not `isGeneral` is about one protocol, so its greeting suggests no others. */
 export function greetingLines(width: number, isGeneral: boolean, opening: string | null): Line[] {
   const text = (words: string): Line[] => wrapSpans(plain(words), width)
-  const example = (isGeneral ? exampleAfter(opening) : []).map(([command, says]) =>
-    width < WIDE
-      ? toned('code', `  ${command}`)
-      : [...toned('code', `  ${command.padEnd(COLUMN)}`), ...toned('dim', says)],
-  )
+  const example = exampleLines(width, isGeneral ? exampleAfter(opening) : [])
   return [
     ...(example.length > 0 ? [...text('Try this example, one line at a time:'), ...example, plain('')] : []),
     ...text('Commands act on a cluster: help lists them, and help deliver explains one.'),
@@ -41,4 +37,35 @@ export function greetingLines(width: number, isGeneral: boolean, opening: string
     ...(isGeneral ? text('servers redis r starts a real server instead, if it is installed.') : []),
     ...text('Anything else is TypeScript on a copy of the state, such as nodes.n1.'),
   ]
+}
+
+/** The greeting of a REPL that runs the learner's `file`. `property` is the one to suggest for a search. */
+export function answerGreeting(
+  width: number,
+  file: string,
+  { tip, property }: { readonly tip: string | null; readonly property: string | null },
+): Line[] {
+  const text = (words: string): Line[] => wrapSpans(plain(words), width)
+  const searches: typeof EXAMPLE = [
+    [`fuzz ${property}`, 'test it under random faults'],
+    [`explore ${property}`, 'check every schedule from here'],
+  ]
+  return [
+    ...text(`This cluster runs ${file}, and restarts when you save.`),
+    ...exampleLines(width, [
+      ['watch', 'play it live, and inject faults'],
+      ['run 500ms', 'let time pass'],
+      ...(property === null ? [] : searches),
+    ]),
+    ...text('help lists the other commands, such as request, crash and partition.'),
+    ...(tip === null ? [] : text(tip)),
+  ]
+}
+
+function exampleLines(width: number, example: typeof EXAMPLE): Line[] {
+  return example.map(([command, says]) =>
+    width < WIDE
+      ? toned('code', `  ${command}`)
+      : [...toned('code', `  ${command.padEnd(COLUMN)}`), ...toned('dim', says)],
+  )
 }

@@ -6,6 +6,7 @@ import type { ReviewSession } from '../../src/learner/review/reviewSession.ts'
 import type { Progress } from '../../src/learner/workspace/progress.ts'
 import { saveStory } from '../../src/learner/workspace/saveStory.ts'
 import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
+import type { AnswerKernel } from '../course/answerKernel.ts'
 import type { Course } from '../course/course.ts'
 import type { OpenStory } from '../course/walk.ts'
 import { UsageProblem } from '../errors.ts'
@@ -58,16 +59,17 @@ function isUntouched({ lessons, exercises }: Progress): boolean {
   return Object.keys(lessons).length + Object.keys(exercises).length === 0
 }
 
-/** Shows a single exercise, checking it immediately and after every save. */
+/** Shows a single exercise, checking it after every save, and immediately unless `checkNow` is false. */
 export async function showExercise(
   course: Course,
   { id }: Exercise,
   setting: Setting,
   left: (report: CheckReport | null) => void,
+  checkNow = true,
 ): Promise<number> {
   const stack = new ScreenStack(placesOf(course))
   const place = { kind: 'exercise', id } as const
-  const open = await openExercise(course, place, stack, true, left)
+  const open = await openExercise(course, place, stack, checkNow, left)
   if (open !== null) stack.push({ ...open, place })
   return show(stack, setting)
 }
@@ -106,6 +108,18 @@ export async function showRepl(
   const repl = new ReplModel(kernel, typed)
   if (first !== null) repl.type([first])
   stack.show(<Repl repl={repl} saveStory={storySaver(setting)} />, () => kernel.close())
+  return show(stack, setting)
+}
+
+/** Shows a REPL whose cluster runs the learner's answer. */
+export async function showAnswerRepl(
+  kernel: AnswerKernel,
+  typed: Pick<Course, 'history' | 'remember'>,
+  setting: Setting,
+): Promise<number> {
+  const { openAnswerPrompt } = await import('./answer/openLiveAnswer.tsx')
+  const stack = new ScreenStack(() => null)
+  void openAnswerPrompt(kernel, stack, typed)
   return show(stack, setting)
 }
 

@@ -4,9 +4,7 @@ import { join } from 'node:path'
 import { count } from '../../../src/core/base/verdict.ts'
 import { type Line, plain, toned } from '../../../src/core/base/view.ts'
 import { wrapSpans } from '../../../src/core/draw/wrap.ts'
-import { exerciseFolders } from '../../../src/exercises/format/exerciseFolders.ts'
 import { kitFile } from '../../../src/host/files/kitFile.ts'
-import { packageRoot } from '../../../src/host/files/packageRoot.ts'
 import { COURSE_FILE } from '../../../src/lessons/format/courseFolder.ts'
 import { readCoursePages } from '../../../src/lessons/format/coursePages.ts'
 import { courseIssues, ownLessons } from '../../../src/lessons/format/courseRules.ts'
@@ -18,7 +16,7 @@ import { LIST_PAGES } from '../../../src/lessons/format/siteNames.ts'
 import { auditLesson } from '../../../src/lessons/notebook/auditLesson.ts'
 import { CellCache } from '../../../src/lessons/notebook/claims/cellCache.ts'
 import { CellRunner } from '../../../src/lessons/notebook/claims/cellRunner.ts'
-import { listExercises } from '../../course/listExercises.ts'
+import { builtInExercises, listExercises } from '../../course/listExercises.ts'
 import { newKernel, SESSION_INPUT } from '../../course/newSession.ts'
 import { lessonFolder, readLessons } from '../../course/readLessons.ts'
 import type { Io } from '../command.ts'
@@ -44,7 +42,7 @@ export function lessonsToAudit(): readonly Lesson[] {
  * in other files, such as `course.yaml`.
  */
 export function readIssues(lessons: readonly Lesson[], isWhole: boolean): readonly AuditedLesson[] {
-  const builtIn = exerciseFolders(join(packageRoot(), 'exercises'))
+  const builtIn = builtInExercises()
   const issues = courseIssues(
     currentCourse(),
     [...listExercises(), ...builtIn].map(({ id }) => id),

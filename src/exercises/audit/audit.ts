@@ -9,6 +9,7 @@ import type { CheckReport, Exercise } from '../format/exercise.ts'
 import { scenariosIn } from '../format/scenarioFiles.ts'
 import { copySolution, inheritedFiles, solutionFiles } from '../format/solution.ts'
 import { strayCheckAdvice } from '../format/strayChecks.ts'
+import { extendsAdvice } from './extendsAdvice.ts'
 import { idleFindings } from './idleAnswer.ts'
 import { type KnownAnswer, knownAnswers, type WrongAnswer } from './knownAnswers.ts'
 import {
@@ -17,6 +18,7 @@ import {
   type LinkedLesson,
   linkProblems,
   nondeterminismProblems,
+  renameProblems,
   repeatProblems,
   rightProblems,
   searchProblems,
@@ -78,6 +80,8 @@ interface AuditOptions {
   readonly brief?: boolean
   /** Called before each answer runs. */
   onAnswer?(file: string): void
+  /** Called with the report on each wrong answer. */
+  onWrongAnswer?(name: string, report: CheckReport): void
 }
 
 /**
@@ -108,6 +112,7 @@ export async function audit(
     thorough = !sample,
     brief = sample,
     onAnswer = () => {},
+    onWrongAnswer = () => {},
   }: AuditOptions,
 ): Promise<Audit> {
   const began = performance.now()
@@ -164,6 +169,7 @@ export async function audit(
     const [start, solution] = outcomes as [Outcome, Outcome]
     const passing = right.map((one, i) => ({ ...one, ...outcomes[2 + i]! }))
     const caught = wrong.map((one, i) => ({ ...one, ...outcomes[typed.length + i]! }))
+    for (const { name, report } of caught) onWrongAnswer(name, report)
     const names = ['start.ts', 'solution.ts', ...right.map(({ label }) => label)]
     const specified = solution.report.checks.filter(({ coverage }) => thorough && coverage?.specifications)
     const longer = typed
@@ -201,12 +207,14 @@ export async function audit(
           exercise,
           known.wrong.map(({ expected }) => expected),
         ),
+        ...renameProblems(exercise),
         ...solutionScenarioProblems(exercise, solution.report),
         ...startScenarioProblems(start.report),
         ...linkProblems(exercise, lessons),
       ],
       advice: [
         ...strayCheckAdvice(exercise),
+        ...extendsAdvice(exercise),
         ...startAdvice(start.report),
         ...idle.advice,
         ...coverageAdvice(exercise, solution.report),

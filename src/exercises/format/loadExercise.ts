@@ -12,6 +12,8 @@ import { cachedExercise, fileNames } from './exerciseCache.ts'
 import { EXERCISES, ExerciseProblem, exerciseFolders, nameOf } from './exerciseFolders.ts'
 import { parseTask, type Task, TaskProblem } from './parseTask.ts'
 import { PRIVATE_CHECKS } from './privateChecks.ts'
+import { stageOf } from './project.ts'
+import { readRenames } from './renames.ts'
 
 /** Loads all exercises in course order. Throws `ExerciseProblem` for the first invalid folder. */
 export function loadExercises(root: string = EXERCISES): readonly Exercise[] {
@@ -47,8 +49,11 @@ export function readExercise(folder: string): Exercise {
     'describe the task in this file: a heading, then what to write and what the checks judge',
   )
   const start = existsSync(join(folder, 'start')) ? 'start/start.ts' : 'start.ts'
-  readPart(folder, start, 'write the starter code')
+  const stage = stageOf({ folder })
+  if (stage === null) readPart(folder, start, 'write the starter code')
   readPart(folder, 'hidden/checks.test.ts', 'write the checks in this file, which is an ordinary Vitest file')
+  // Report an invalid file now, rather than when a result is about to be stored.
+  readRenames({ folder })
   const title = /^# (.+)$/m.exec(task)?.[1]
   if (title === undefined)
     throw new ExerciseProblem(
@@ -59,6 +64,7 @@ export function readExercise(folder: string): Exercise {
   return {
     id,
     number,
+    ...(stage !== null && { stage }),
     title: title.trim(),
     folder,
     ...readTask(folder, id, task),

@@ -13,6 +13,7 @@ import type { Exercise } from '../../../exercises/format/exercise.ts'
 import { exerciseFolders } from '../../../exercises/format/exerciseFolders.ts'
 import { loadExercise } from '../../../exercises/format/loadExercise.ts'
 import { withPrivateChecks } from '../../../exercises/format/privateChecks.ts'
+import { stageFolders } from '../../../exercises/format/project.ts'
 import type { SourceFile } from '../../../exercises/format/solution.ts'
 import type { Ending } from '../../../host/sandbox/ending.ts'
 import type { Limits } from '../../../host/sandbox/limits.ts'
@@ -64,7 +65,12 @@ async function judge(job: JudgeJob): Promise<readonly JudgeRun[]> {
  */
 async function runChecks(checker: Checker, file: string, seed: number, limits: Limits): Promise<JudgeRun> {
   const causes: JudgeRun['stoppedBy'][] = []
-  const options = { seed, types: false, onEnding: (ending: Ending) => causes.push(causeOf(ending, limits)) }
+  const options = {
+    seed,
+    types: false,
+    illustrates: false,
+    onEnding: (ending: Ending) => causes.push(causeOf(ending, limits)),
+  }
   const report = await checker.check(file, options)
   const checks = [...report.checks]
   for (const [i, { name, isPrivate, verdict }] of report.checks.entries()) {
@@ -110,7 +116,7 @@ function writeAnswer(folder: string, files: readonly SourceFile[]): void {
 
 function findExercise({ exercise: id, folder }: JudgeJob): Exercise {
   if (folder !== undefined) return withPrivateChecks(loadExercise(folder))
-  const found = exerciseFolders().find((one) => one.id === id)
+  const found = [...exerciseFolders(), ...stageFolders()].find((one) => one.id === id)
   if (found === undefined) throw new Error(`this program has no exercise "${id}"`)
   return withPrivateChecks(loadExercise(found.folder))
 }
