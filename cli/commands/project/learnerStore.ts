@@ -5,7 +5,7 @@ import { FIRST_REPLICATED_STAGE } from '../../../src/exercises/format/project.ts
 import { displayPath } from '../../../src/host/files/displayPath.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { ProgressFile } from '../../../src/learner/workspace/progressFile.ts'
-import { workspaceFolder } from '../../../src/learner/workspace/workspace.ts'
+import { projectFolder, workspaceFolder } from '../../../src/learner/workspace/workspace.ts'
 import type { StageResult } from '../../../src/systems/runtime/export/repositoryFiles.ts'
 import { MAX_SERVERS } from '../../../src/systems/runtime/standalone/limits.ts'
 import { UsageProblem } from '../../errors.ts'
@@ -43,7 +43,7 @@ export interface LearnerStore {
 export function learnerStore(io: Io, options: Options): LearnerStore {
   const asked = numberOf(options, 'servers', 0, 1, MAX_SERVERS)
   const workspace = workspaceFolder(io.workspace)
-  const folder = join(workspace, 'project')
+  const folder = projectFolder({ folder: workspace })
   if (!existsSync(join(folder, 'start.ts')))
     throw new UsageProblem(
       `there is no store yet: ${displayPath(join(folder, 'start.ts'))} doesn't exist`,

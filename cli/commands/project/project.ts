@@ -3,11 +3,15 @@ import { nearest } from '../../../src/core/scenario/words.ts'
 import { programName } from '../../../src/host/files/programName.ts'
 import { UsageProblem } from '../../errors.ts'
 import { alignColumns, type CliCommand } from '../command.ts'
+import { bench } from './bench.ts'
+import { chaos } from './chaos.ts'
 import { check } from './check.ts'
+import { exportProject } from './export.ts'
 import { init } from './init.ts'
+import { run } from './run.ts'
 import { show } from './show.ts'
 
-const ACTIONS: readonly CliCommand[] = [show, init, check]
+const ACTIONS: readonly CliCommand[] = [show, init, check, run, chaos, bench, exportProject]
 
 /** Returns the word that selects an action. It is undefined for the screen. */
 function wordOf({ usage }: CliCommand): string | undefined {
