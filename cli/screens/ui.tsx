@@ -6,6 +6,7 @@ import type { ReviewSession } from '../../src/learner/review/reviewSession.ts'
 import type { Progress } from '../../src/learner/workspace/progress.ts'
 import { saveStory } from '../../src/learner/workspace/saveStory.ts'
 import type { KernelClient } from '../../src/lessons/notebook/kernel/kernel.ts'
+import type { Cluster } from '../../src/systems/runtime/standalone/cluster/cluster.ts'
 import type { AnswerKernel } from '../course/answerKernel.ts'
 import type { Course } from '../course/course.ts'
 import type { OpenStory } from '../course/walk.ts'
@@ -139,6 +140,19 @@ export async function showVersion(request: EditRequest, setting: Setting): Promi
   const stack = new ScreenStack(() => null)
   const problem = await editorIn(setting)(request, stack)
   if (problem !== null) throw new UsageProblem(problem)
+  return show(stack, setting)
+}
+
+/** Starts a cluster of real processes, and shows it. `choice` says how many servers it has, and why. */
+export async function showStore(cluster: Cluster, choice: string, setting: Setting): Promise<number> {
+  const [{ RunningStore }, { StoreModel }] = await Promise.all([
+    import('./store/RunningStore.tsx'),
+    import('./store/storeModel.ts'),
+  ])
+  const stack = new ScreenStack(() => null)
+  const model = new StoreModel(cluster)
+  void cluster.start()
+  stack.show(<RunningStore model={model} choice={choice} />, () => model.close())
   return show(stack, setting)
 }
 

@@ -12,6 +12,7 @@ import { parallelSearchRows } from './parallelSearch.ts'
 import { projectRows } from './project.ts'
 import { scenarioRows } from './scenario.ts'
 import { simulateRows } from './simulate.ts'
+import { storeRows } from './store.ts'
 import { terminalRows } from './terminal.ts'
 import { watchRows } from './watch.ts'
 
@@ -25,6 +26,7 @@ const rows: { readonly [name: string]: () => Figures | Promise<Figures> } = {
   ...lessonRows,
   ...checkRows,
   ...projectRows,
+  ...storeRows,
   ...watchRows,
   ...terminalRows,
 }

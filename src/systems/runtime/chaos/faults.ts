@@ -1,0 +1,52 @@
+/** The faults of a chaos run, in the order in which they are injected. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Cluster } from '../standalone/cluster/cluster.ts'
+import type { Member } from '../standalone/cluster/member.ts'
+
+export interface Fault {
+  readonly action: 'kill' | 'pause' | 'partition'
+  /** `leader` is the server that answers requests. */
+  readonly target: 'leader' | 'follower' | 'all'
+}
+
+const REPLICATED: readonly Fault[] = [
+  { action: 'kill', target: 'leader' },
+  { action: 'partition', target: 'leader' },
+  { action: 'pause', target: 'leader' },
+  { action: 'kill', target: 'all' },
+  { action: 'kill', target: 'follower' },
+  { action: 'partition', target: 'follower' },
+]
+
+const SINGLE: readonly Fault[] = [
+  { action: 'kill', target: 'all' },
+  { action: 'pause', target: 'all' },
+]
+
+const UNAWARE_MS = 500
+
+export const ROUNDS_PER_CYCLE: number = REPLICATED.length
+
+export function faultOfRound(round: number, servers: number): Fault {
+  const faults = servers === 1 ? SINGLE : REPLICATED
+  return faults[round % faults.length]!
+}
+
+/** Returns the servers that the fault has struck. */
+export async function inject(cluster: Cluster, { action, target }: Fault, leader: Member): Promise<Member[]> {
+  const followers = cluster.members.filter((member) => member !== leader)
+  const victims = { leader: [leader], follower: followers.slice(0, 1), all: [...cluster.members] }[target]
+  if (action === 'kill') await Promise.all(victims.map((victim) => victim.kill()))
+  // A paused server is cut off too, or it would hear of its successor before it could serve a stale read.
+  else for (const victim of victims) cluster.setCutOff(victim, true)
+  if (action === 'pause') for (const victim of victims) victim.pause()
+  return victims
+}
+
+/** Ends every pause, and a moment later every partition. */
+export async function reconnect(cluster: Cluster): Promise<void> {
+  const paused = cluster.members.filter(({ state }) => state === 'paused')
+  for (const member of paused) member.resume()
+  if (paused.length > 0) await sleep(UNAWARE_MS)
+  for (const member of cluster.members) cluster.setCutOff(member, false)
+}
