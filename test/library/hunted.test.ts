@@ -26,13 +26,13 @@ const UNIQUE = property({
   judge: { kind: 'always', broken: ({ why }) => why },
 })
 
-function tickets({ syncsFirst = true } = {}) {
+function tickets({ syncsFirst = true, recovers = true } = {}) {
   const toPrimary = (_state, request, ctx) => ctx.reply(request, { type: 'retry', leader: 'n1' })
   const server = defineNode({
-    start: () => ({}),
+    start: (ctx) => ({ isStuck: ctx.boot === 'restart' && !recovers }),
     on: {
       take(state, request, ctx) {
-        if (ctx.self !== 'n1') return toPrimary(state, request, ctx)
+        if (ctx.self !== 'n1' || state.isStuck) return toPrimary(state, request, ctx)
         const n = (ctx.disk.read('n') ?? 0) + 1
         ctx.disk.write('n', n)
         if (syncsFirst) ctx.disk.sync()
@@ -76,10 +76,12 @@ test('a reply before its sync is found, shrunk and replayed, the same way every 
   expect(hunt().verdicts[0].trace).toEqual(verdict.trace)
 })
 
-test('a service that needs one node is unavailable, unless it says so', () => {
-  expect(() => assertHolds(hunted(tickets(), { workload }))).toThrow(
-    /take got no result in 5 s, although n2 and n3 were up and connected/,
-  )
+test('a service that never recovers is unavailable, and the trace keeps only the crash', () => {
+  const { failure } = hunted(tickets({ recovers: false }), { workload })
+  expect(failure.happened).toMatch(/take got no result in 5 s, although .* were up and connected/)
+  const cause = failure.story.trace.slice(0, failure.step)
+  expect(cause.length).toBeLessThanOrEqual(3)
+  expect(cause.some((choice) => choice.kind === 'crash' || 'crash' in choice)).toBe(true)
 })
 
 test.each([

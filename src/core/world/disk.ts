@@ -32,6 +32,32 @@ const EMPTY_IMAGE: DiskImage = { keys: {}, logs: {} }
 
 export const EMPTY_DISK: Disk = { current: EMPTY_IMAGE, survivors: [EMPTY_IMAGE] }
 
+/**
+ * A disk in `prefix` mode with unsynced writes. Sorting its images after every write would take cubic time, so
+ * `survivors` is built on first access. Spreading or cloning an instance yields a plain `Disk`.
+ */
+class UnsyncedDisk implements Disk {
+  declare readonly current: DiskImage
+  declare readonly survivors: readonly DiskImage[]
+  /** The images that have been sorted, and those that later writes have added. */
+  #base: readonly DiskImage[]
+  #added: readonly DiskImage[]
+
+  constructor(before: Disk, effect: DiskEffect, current: DiskImage) {
+    const [base, added] = #base in before ? [before.#base, before.#added] : [before.survivors, []]
+    this.#base = base
+    this.#added = [...added, ...torn([before.current], effect), current]
+    this.current = current
+    Object.defineProperty(this, 'survivors', { enumerable: true, get: () => this.#list() })
+  }
+
+  #list(): readonly DiskImage[] {
+    if (this.#added.length > 0) this.#base = distinctImages([...this.#base, ...this.#added])
+    this.#added = []
+    return this.#base
+  }
+}
+
 /** Returns the disk after one effect. */
 export function writeDisk(disk: Disk, effect: DiskEffect, mode: DiskMode): Disk {
   if (effect.kind === 'sync') return { current: disk.current, survivors: [disk.current] }
@@ -40,10 +66,7 @@ export function writeDisk(disk: Disk, effect: DiskEffect, mode: DiskMode): Disk 
     case 'lose-all':
       return { current, survivors: disk.survivors }
     case 'prefix':
-      return {
-        current,
-        survivors: distinctImages([...disk.survivors, ...torn([disk.current], effect), current]),
-      }
+      return new UnsyncedDisk(disk, effect, current)
     case 'subset':
       return { current, survivors: distinctImages([...disk.survivors, ...withEffect(disk, effect)]) }
   }

@@ -20,8 +20,10 @@ export function closingTour(
   const { cluster } = clients
   const askAll = (requests: readonly Body[], absent: readonly string[]): Stall | null => {
     calm(cluster, absent)
-    for (const request of requests) {
-      clients.ask(TOURIST, request, random.choose(cluster.names))
+    const present = cluster.names.filter((name) => !absent.includes(name))
+    for (const [i, request] of requests.entries()) {
+      // Waiting for a timeout would cost many heartbeats, and test nothing new.
+      clients.ask(TOURIST, request, i === 0 ? random.choose(present) : clients.answering!)
       const stall = awaitResults(clients, absent)
       if (stall !== null) return stall
     }
