@@ -29,7 +29,6 @@ const huntedOptions = fields({
   firstRun: amount,
 } satisfies Shapes<HuntedOptions>)
 
-const FAULTS = ['clients that retry', 'partitions, pauses and crashes aimed at the leader', 'old messages']
 /** The factor by which a deep check multiplies the number of runs. */
 const DEEP_RUNS = 20
 /** One run in this many copies the state and repeats each handler, which reveals nondeterminism. */
@@ -60,7 +59,12 @@ export function hunted(
   validate(first, options)
   if (checkRun.isReplay) for (let n = 0; n < runs * DEEP_RUNS; n++) checkRun.matchStoryModel(modelOf(n))
 
-  const boundOf = (played: number): Bound => ({ driver: 'simulate', runs: played, budgets: FAULTS })
+  const isAlone = first.cluster.names.length === 1
+  const faults = [
+    ...(isAlone ? ['crashes', 'loss'] : ['partitions', 'pauses and crashes aimed at the leader']),
+    ...(deduplicates ? ['retries', 'old messages'] : []),
+  ]
+  const boundOf = (played: number): Bound => ({ driver: 'simulate', runs: played, budgets: faults })
   let [played, taken, maxSteps] = [0, 0, steps * scale]
   let best: Hunt | null = null
   for (; played < runs * scale && taken < maxSteps && checkRun.fuelStop === null; played++) {

@@ -1,4 +1,5 @@
 /** Runs a cluster in time order, on a network that can be partitioned and whose nodes can be paused. */
+import type { Body } from '../../node/node.ts'
 import { type Choice, parcelOf } from '../../world/choice.ts'
 import { NONE, type StepRecord } from '../../world/draft.ts'
 import { firstToFire } from '../../world/timers.ts'
@@ -26,6 +27,7 @@ export class LiveCluster {
   #held: SentMessage[] = []
   #slow = new Set<string>()
   #order = 0
+  #leading: string | null = null
 
   constructor(readonly recorder: Recorder) {
     this.names = recorder.model.cluster.names
@@ -48,6 +50,7 @@ export class LiveCluster {
     const step = this.recorder.take(choice, origin)
     if (step === null) return null
     if (choice.kind === 'restart' || step.crashed.length > 0) this.highlights.push(step)
+    if (step.crashed.includes(this.#leading ?? '')) this.#leading = null
     this.#post(step)
     this.observe?.(step)
     return step
@@ -76,7 +79,7 @@ export class LiveCluster {
   /** Loses every message on these links. */
   cut(links: readonly string[]): void {
     for (const link of links) this.#cut.add(link)
-    if (links.length > 0) this.highlight({ kind: 'cut', links })
+    if (links.length > 0) this.#highlight({ kind: 'cut', links })
   }
 
   /** Holds back every message on these links. */
@@ -87,7 +90,7 @@ export class LiveCluster {
   /** Stops a node's process. Its clock keeps running. */
   pause(node: string): void {
     this.#paused.add(node)
-    this.highlight({ kind: 'pause', node })
+    this.#highlight({ kind: 'pause', node })
   }
 
   /** Resumes the paused nodes, and lets each held message arrive after `delayUs()`. Cut links stay cut. */
@@ -100,7 +103,7 @@ export class LiveCluster {
 
   /** Ends every fault. */
   repair(): void {
-    this.highlight({ kind: 'repair' })
+    this.#highlight({ kind: 'repair' })
     this.#cut.clear()
     this.late = []
     this.release()
@@ -120,7 +123,14 @@ export class LiveCluster {
     this.take({ kind: 'restart', node })
   }
 
-  highlight(choice: Choice, outputs: StepRecord['outputs'] = NONE): void {
+  /** Notes a result. The node that gives one counts as elected until it crashes or another gives one. */
+  highlightResult(choice: Choice, node: string, body: Body): void {
+    const isNew = node !== this.#leading && this.names.length > 1
+    this.#leading = node
+    this.#highlight(choice, [...(isNew ? [{ node, body: { type: 'elected' } }] : []), { node, body }])
+  }
+
+  #highlight(choice: Choice, outputs: StepRecord['outputs'] = NONE): void {
     this.highlights.push({
       ...{ timeUs: this.timeUs, choice, outputs, envelope: null, threw: null, lostWrites: false },
       ...{ sent: NONE, logs: NONE, wrote: NONE, crashed: NONE, arities: NONE },

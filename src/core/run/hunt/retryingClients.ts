@@ -132,8 +132,7 @@ export class RetryingClients {
     if (body.type !== 'retry') {
       call.reply = body
       this.open.delete(to)
-      const elected = from === this.answering ? [] : [{ node: from, body: { type: 'elected' } }]
-      this.cluster.highlight(choice, [...elected, { node: from, body }])
+      this.cluster.highlightResult(choice, from, body)
       this.answering = from
       return call
     }
