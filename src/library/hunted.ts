@@ -76,7 +76,7 @@ export function hunted(
     if (run.stall === null && violation === null) continue
     if (best === null) maxSteps = taken + (run.stall === null ? EXTRA_STEPS : 3 * EXTRA_STEPS)
     if (best === null || difficultyOf(run) < difficultyOf(best)) best = run
-    if (difficultyOf(best) < EASY_STEPS || checkRun.hasFailedCheck) maxSteps = 0
+    if (difficultyOf(best) < EASY_STEPS) maxSteps = 0
   }
   if (best !== null) {
     const failure = huntFailure(best.recorder, best.stall, deduplicates)

@@ -82,7 +82,7 @@ export function randomClusters(sizes: readonly number[]): (random: RandomStream)
       params: { batch: random.choose([1, 1, 2, 50]), snapshotEvery: random.choose([2, 4, 50, 50]) },
       options: {
         delayMs: [1, random.choose([3, 3, 15])],
-        disk: random.choose(['lose-all', 'lose-all', 'prefix'] as const),
+        disk: random.choose(['lose-all', 'prefix', 'prefix'] as const),
       },
     })
 }

@@ -1,6 +1,6 @@
 /** Describes the failure of a run with live clients, after shrinking it. */
 import { AVAILABLE, DEADLINE, type Stall } from '../../core/run/hunt/availability.ts'
-import { counterexampleOf, SHRINK_STEPS } from '../../core/run/hunt/counterexample.ts'
+import { counterexampleOf } from '../../core/run/hunt/counterexample.ts'
 import type { Recorder } from '../../core/run/hunt/recorder.ts'
 import { replay } from '../../core/run/replay.ts'
 import { begin } from '../../core/world/apply.ts'
@@ -17,9 +17,7 @@ export function huntFailure(
 ): CheckFailure & Required<Pick<CheckFailure, 'property' | 'story'>> {
   const { model } = recorder
   const checkRun = currentRun()
-  // Only the first failed check is shown in full, so the others get less time.
-  const maxSteps = checkRun.hasFailedCheck ? SHRINK_STEPS / 6 : SHRINK_STEPS
-  const shrunk = checkRun.fuelStop === null ? counterexampleOf(recorder, stall, duplicates, maxSteps) : null
+  const shrunk = checkRun.fuelStop === null ? counterexampleOf(recorder, stall, duplicates) : null
   // An answer that has run out of fuel can't run again, so its trace can't be replayed.
   if (shrunk === null || checkRun.fuelStop !== null) {
     const { property, why } = stall ?? recorder.violation!

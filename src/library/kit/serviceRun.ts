@@ -80,8 +80,8 @@ export class ServiceRun {
 
   /** Sends a client's latest request again, as if its result had been lost. */
   repeat(client: string): Body {
-    const { request } = this.#cluster.recorder.world.clients[client]!.at(-1)!
-    const call = this.#clients.resume(request as Body, this.answering)
+    const call = this.#clients.repeat(client, this.answering)
+    if (call === null) throw new RangeError(`repeat: ${client} has sent no request`)
     this.#judge(awaitResults(this.#clients, this.#absent))
     return call.reply!
   }

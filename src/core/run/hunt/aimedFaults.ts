@@ -4,27 +4,27 @@
  */
 import type { RandomStream } from '../../base/random.ts'
 import type { StepRecord } from '../../world/draft.ts'
+import { linkText } from '../../world/world.ts'
 import { aimCrashes } from './aimCrashes.ts'
-import { drawEpisode, type Episode, type Fault, inject } from './episodes.ts'
+import { AwkwardClients } from './awkwardClients.ts'
+import { drawEpisode, drawFaults, type Episode, type Fault, inject, skewClocks } from './episodes.ts'
 import type { LiveCluster } from './liveCluster.ts'
 import { changesDisk } from './plan.ts'
 import type { RetryingClients } from './retryingClients.ts'
 import { UnreliableNetwork } from './unreliableNetwork.ts'
 import type { Workload } from './workload.ts'
 
-const WRITERS = ['ann', 'bob', 'cat', 'dan', 'eve', 'fay', 'gus', 'hal']
-const READERS = ['ivy', 'joe', 'kim', 'lee', 'max']
 /** A talkative service gets fewer episodes. */
-const MAX_STEPS = 4000
+const MAX_STEPS = 3000
 const MS = 1000
 /** The number of steps for each node that a leader gets in a relay. */
-const RELAY_STEPS = [0, 0, 0, 1, 2, 3, 4, 6, 10, 20]
+const RELAY_STEPS = [0, 0, 0, 1, 2, 3, 4, 6, 10, 20, 40]
 
 export class AimedFaults {
   readonly #cluster: LiveCluster
   readonly #network: UnreliableNetwork
-  readonly #faults: readonly Fault[]
-  /** The chance of a reboot at a sensitive moment or of a forgetful node, and of ending an episode at each kind of progress. */
+  readonly #load: AwkwardClients
+  /** The chance of a reboot at a sensitive moment, and of ending an episode at each kind of progress. */
   readonly #rates: {
     readonly [of in 'reboot' | 'forget' | 'endOnWin' | 'endOnResult' | 'endOnWrite']: number
   }
@@ -34,18 +34,12 @@ export class AimedFaults {
 
   constructor(
     private readonly clients: RetryingClients,
-    private readonly workload: Workload,
+    workload: Workload,
     private readonly random: RandomStream,
   ) {
     this.#cluster = clients.cluster
     this.#network = new UnreliableNetwork(clients.cluster, random, clients.resends)
-    this.#faults = random.choose<readonly Fault[]>([
-      ['relay'],
-      ['relay', 'relay', random.choose<Fault>(['race', 'bridge', 'pause'])],
-      ['cut', random.choose<Fault>(['slow', 'crash', 'none']), random.choose<Fault>(['pause', 'oneWay'])],
-      ['cut', random.choose<Fault>(['slow', 'pause', 'none']), random.choose<Fault>(['bridge', 'race'])],
-      ['race', 'bridge'],
-    ])
+    this.#load = new AwkwardClients(clients, workload, random)
     this.#rates = {
       reboot: random.choose([0, 0, 0.1, 0.3]),
       forget: random.choose([0.25, 0.7]),
@@ -53,27 +47,21 @@ export class AimedFaults {
       endOnResult: random.choose([0.2, 0.5, 0.9]),
       endOnWrite: random.choose([0, 0.05, 0.2]),
     }
-    clients.timeoutMs = random.choose([30, 120, 300])
-    // Some runs cross from 9 to 10, where sequence numbers that are compared as text go wrong.
-    clients.firstSeq = random.choose([0, 0, 0, 8])
   }
 
   /** Plays all episodes, and then ends every fault. */
   play(): void {
     const { random } = this
-    const { recorder } = this.#cluster
-    if (random.chance(0.3)) this.#skewClocks()
-    const inside = random.choose([0, 0, 0.1, 0.5])
-    recorder.aimCrash = inside > 0 ? aimCrashes(random, inside) : null
-    for (
-      let left = random.integer(3, this.#faults[0] === 'relay' ? 16 : 8);
-      left > 0 && this.#goesOn();
-      left--
-    )
-      this.#episode()
+    const cluster = this.#cluster
+    const { recorder, names } = cluster
+    if (names.length > 1 && random.chance(0.2)) skewClocks(cluster, random)
+    const inside = random.choose(names.length === 1 ? [0, 0.3, 0.6, 0.6] : [0, 0, 0.1, 0.4])
+    recorder.aimCrash = inside > 0 ? aimCrashes(random, inside, recorder.model.options.disk) : null
+    for (const fault of drawFaults(names.length, random)) if (this.#goesOn()) this.#episode(fault)
     recorder.aimCrash = null
-    this.#cluster.route = null
-    this.#cluster.repair()
+    cluster.route = null
+    cluster.repair()
+    this.#load.repeatSome(this.#leader ?? names[0]!)
   }
 
   #goesOn(): boolean {
@@ -81,44 +69,57 @@ export class AimedFaults {
     return violation === null && plan.length < MAX_STEPS
   }
 
-  /** Gives each clock its own origin, and a rate within 1% of true time. No clock changes while its node runs. */
-  #skewClocks(): void {
-    for (const node of this.#cluster.names) {
-      const rate = [this.random.choose([99, 100, 101]), 100] as const
-      this.#cluster.crash(node)
-      this.#cluster.take({ kind: 'clock', node, stepUs: this.random.integer(0, 5) * 1000 * MS, rate })
-      this.#cluster.restart(node)
-    }
-  }
-
-  #episode(): void {
-    const { random, clients } = this
+  #episode(fault: Fault): void {
+    const { random } = this
     const cluster = this.#cluster
-    const fault = random.choose(this.#faults)
-    const episode = drawEpisode(fault, cluster.names, random.chance(0.8) ? this.#leader : null, random)
+    const leader = this.#leader
+    const episode = drawEpisode(fault, cluster.names, random.chance(0.85) ? leader : null, random)
+    const isOusted = leader !== null && episode.outsiders.includes(leader) && fault !== 'mesh'
+    if (isOusted && fault !== 'crash' && random.chance(0.3)) this.#holdReplies(leader)
     inject(cluster, episode, random)
-    if (this.#leader !== null && fault !== 'pause') this.#tempt(this.#leader)
     if (fault === 'relay') this.#rigElection(episode)
-    else this.#ask(random.choose(cluster.names), 1)
+    // An isolated leader gets work of its own, so that its log diverges.
+    if (isOusted && fault !== 'pause') this.#load.ask(leader, random.integer(0, 2))
+    if (isOusted && fault !== 'pause' && random.chance(0.4)) this.#deceive(leader, false)
+    if (isOusted) this.#network.endReign(leader)
+    if (fault === 'mesh') this.#load.ask(leader ?? episode.bridge, random.integer(1, 4))
+    else if (fault !== 'relay' || this.clients.open.size === 0) this.#load.ask(episode.bridge, 1)
     if (fault === 'race') this.#awaitTimeouts(episode)
     // A node that reboots after everything it says reveals whatever it should have stored.
     const forgets = (fault === 'bridge' || fault === 'race') && random.chance(0.6)
     const forgetful = random.chance(0.6) ? episode.bridge : random.choose(cluster.names)
-    this.#runUntil(cluster.timeUs + random.integer(300, 700) * MS, fault, forgets ? forgetful : null)
-    if (fault === 'pause') this.#wake(episode.outsiders)
+    const ms = fault === 'mesh' && leader !== null ? random.integer(10, 80) : random.integer(300, 700)
+    this.#runUntil(cluster.timeUs + ms * MS, fault, forgets ? forgetful : null)
+    if (fault === 'pause') for (const node of episode.outsiders) this.#deceive(node, true)
     cluster.release(() => random.integer(0, 20 * MS))
     cluster.repair()
-    // A client that has run out of attempts sometimes moves on, although its request may still take effect.
-    for (const { client, attempts } of clients.open.values())
-      if (attempts === 0 && (READERS.includes(client) || random.chance(0.05))) clients.open.delete(client)
+    this.#load.dropProbes()
   }
 
-  /** Gives a leader work of its own, so that its log diverges, and old replies that it might take for new. */
-  #tempt(leader: string): void {
-    this.#ask(leader, this.random.integer(0, 2))
-    if (this.random.chance(0.5)) return
-    this.#runUntil(this.#cluster.timeUs + 4 * MS)
-    this.#network.replayTo(leader, 12)
+  /** Starts a read and perhaps a write at the leader, and holds back the other nodes' replies. */
+  #holdReplies(leader: string): void {
+    const cluster = this.#cluster
+    cluster.slow(cluster.names.map((node) => linkText(node, leader)))
+    this.#load.probe(leader, true)
+    this.#load.ask(leader, this.random.integer(0, 1), true)
+    const untilUs = cluster.timeUs + (2 * cluster.recorder.model.options.delayMs[1] + 1) * MS
+    while (this.#goesOn() && this.clients.next(untilUs) !== null);
+  }
+
+  /**
+   * Gives a node that is cut off a read, and then messages that it might take for a confirmation that it still
+   * leads. Once it `isReplaced`, those include the replies that were held back.
+   */
+  #deceive(node: string, isReplaced: boolean): void {
+    const { random } = this
+    const cluster = this.#cluster
+    if (isReplaced) cluster.resume(node)
+    if (isReplaced) this.#load.probe(node, true)
+    if (!isReplaced || random.chance(0.3)) this.#load.ask(node, 1, true)
+    cluster.fireImminent(node)
+    if (isReplaced && random.chance(0.8)) cluster.deliverHeld(node)
+    if (random.chance(0.7)) this.#network.replayReigns(node)
+    else this.#network.replayTo(node, 8)
   }
 
   /** Lets only one node time out, which is often a former leader. Many bugs need a node to lead twice. */
@@ -127,8 +128,6 @@ export class AimedFaults {
     const running = names.filter((node) => !outsiders.includes(node))
     const favorite = this.random.choose([...running, ...running.filter((node) => this.#leaders.has(node))])
     this.#cluster.late = names.filter((node) => node !== favorite)
-    // A service without elections makes no move unless it is asked.
-    if (this.clients.open.size === 0) this.#ask(favorite, 1)
   }
 
   /** Holds all messages until a node on each side has timed out, so that both campaign in the same term. */
@@ -139,7 +138,7 @@ export class AimedFaults {
     while (cluster.late.length < cluster.names.length && this.#goesOn()) {
       const choice = this.clients.next(untilUs)?.step.choice
       if (choice === undefined) break
-      if (choice.kind !== 'fire') continue
+      if (choice.kind !== 'fire' || choice.node === bridge) continue
       const isSameSide = (node: string): boolean =>
         outsiders.includes(node) === outsiders.includes(choice.node)
       cluster.late = cluster.names.filter((node) => cluster.late.includes(node) || isSameSide(node))
@@ -148,19 +147,10 @@ export class AimedFaults {
     cluster.late = []
   }
 
-  /** Resumes paused nodes, which get a read before their timers and their peers can tell them the news. */
-  #wake(paused: readonly string[]): void {
-    const cluster = this.#cluster
-    cluster.release(() => this.random.integer(0, 40 * MS))
-    for (const node of paused) this.#probe(node, true)
-    this.#runUntil(cluster.timeUs + 30 * MS)
-  }
-
   /** Lets the cluster work until `untilUs`, or until it has made enough progress to be disturbed again. */
-  #runUntil(untilUs: number, fault: Fault = 'none', forgetful: string | null = null): void {
+  #runUntil(untilUs: number, fault: Fault, forgetful: string | null): void {
     const { random, clients } = this
-    const cluster = this.#cluster
-    const rates = this.#rates
+    const [cluster, load, rates] = [this.#cluster, this.#load, this.#rates]
     let [endUs, requests, stepsLeft] = [untilUs, random.choose([1, 2, 3, 4, 4, 8]), Number.POSITIVE_INFINITY]
     // Behind a bridge, the old leader keeps answering until the other side has timed out.
     let awaitsWin = fault === 'bridge'
@@ -171,18 +161,20 @@ export class AimedFaults {
       for (const node of step.crashed) cluster.restart(node)
       const actor = this.#actorOf(step)
       const [wrote, won] = [changesDisk(step), seemsToWin(step)]
-      if (actor !== null && (wrote || won) && random.chance(0.5)) this.#network.replayTo(actor, 4)
-      if (done !== null && !READERS.includes(done.client)) {
+      if (actor !== null && (wrote || won) && random.chance(0.4)) this.#network.replayTo(actor, 3)
+      if (done !== null && !load.isProbe(done)) {
         this.#afterResult()
         if (awaitsWin) continue
         if (random.chance(fault === 'race' ? 0.2 : rates.endOnResult)) return
-        if (requests-- > 0) this.#ask(this.#leader!, 1)
+        if (requests-- > 0) load.ask(this.#leader!, 1)
         else endUs = Math.min(endUs, cluster.timeUs + 60 * MS)
       } else if (actor !== null && won) {
         awaitsWin &&= actor === this.#leader
         this.#noteLeader(actor)
-        if (random.chance(0.5)) this.#probe(actor, random.chance(0.3))
-        this.#ask(actor, random.integer(fault === 'race' ? 1 : 0, 2))
+        if (random.chance(0.5)) load.probe(actor, random.chance(0.3))
+        load.ask(actor, random.integer(fault === 'race' ? 1 : 0, 2))
+        // A new leader's first results are about its predecessors' requests, so those must not wait for a timeout.
+        if (random.chance(0.5)) clients.redirect(actor)
         if (fault === 'relay')
           stepsLeft = Math.min(stepsLeft, random.choose(RELAY_STEPS) * cluster.names.length)
         else if (fault !== 'race' && random.chance(rates.endOnWin)) return
@@ -201,9 +193,10 @@ export class AimedFaults {
     const { random } = this
     const { names } = this.#cluster
     this.#noteLeader(this.clients.answering!)
-    for (const node of names)
-      if (node !== this.#leader && random.chance(this.#leaders.has(node) ? 0.7 : 0.15))
-        this.#probe(node, this.#leaders.has(node) && random.chance(0.5))
+    for (const node of names.filter((name) => name !== this.#leader))
+      if (this.#leaders.has(node) && this.#cluster.isCutOff(node, this.#leader!) && random.chance(0.6))
+        this.#deceive(node, true)
+      else if (random.chance(this.#leaders.has(node) ? 0.4 : 0.1)) this.#load.probe(node)
     if (random.chance(this.#rates.reboot / 2)) for (const node of names) this.#reboot(node)
   }
 
@@ -221,22 +214,6 @@ export class AimedFaults {
   #reboot(node: string): void {
     this.#cluster.crash(node, this.random.integer(0, 3))
     this.#cluster.restart(node)
-  }
-
-  #ask(to: string, requests: number): void {
-    const { clients, random } = this
-    for (const client of WRITERS.filter((name) => !clients.open.has(name)).slice(0, requests))
-      clients.ask(client, this.workload.next(), to, random.choose([1, 3, 1000, 1000]))
-  }
-
-  /** Sends a read. An `urgent` one arrives before anything else can, and old messages follow it. */
-  #probe(node: string, urgent = false): void {
-    const client = READERS[this.#cluster.names.indexOf(node) % READERS.length]!
-    this.clients.ask(client, this.random.choose(this.workload.reads), node, 1)
-    // The request overtakes its copy on the network, which a service without deduplication must not get.
-    if (!urgent || !this.clients.resends) return
-    for (const request of this.#cluster.recorder.sent) this.#cluster.deliver(request)
-    this.#network.replayTo(node, 6)
   }
 }
 

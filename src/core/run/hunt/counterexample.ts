@@ -22,7 +22,7 @@ export interface Counterexample extends Violation {
 }
 
 /** The number of steps that shrinking may play. */
-export const SHRINK_STEPS = 60_000
+const SHRINK_STEPS = 60_000
 /** Enough to recognize most stalls, at a fraction of the cost. The result is confirmed with the real deadline. */
 const SHORT_DEADLINE: Deadline = { ms: 1500, steps: 600 }
 /** The number of steps of an unavailable period that a trace shows. */
@@ -39,7 +39,6 @@ export function counterexampleOf(
   recorder: Recorder,
   stall: Stall | null,
   duplicates: boolean,
-  maxSteps = SHRINK_STEPS,
 ): Counterexample {
   const { model, isInPlace } = recorder
   const failure = stall ?? recorder.violation!
@@ -53,7 +52,7 @@ export function counterexampleOf(
     return failed !== null && isSameFailure(failed, failure) ? failed : null
   }
   const shrunk = (inPlace: boolean, deadline: Deadline): Plan => {
-    const limit = steps + (inPlace ? maxSteps : maxSteps / 4)
+    const limit = steps + (inPlace ? SHRINK_STEPS : SHRINK_STEPS / 4)
     const attempt = (candidate: Plan): Plan | null => play(candidate, inPlace, deadline)?.plan ?? null
     return shrinkPlan(plan, attempt, () => steps < limit)
   }

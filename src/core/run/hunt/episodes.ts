@@ -8,17 +8,53 @@ import type { LiveCluster } from './liveCluster.ts'
  * - `cut`, `slow` and `crash` take a minority away. `slow` delivers its messages afterward.
  * - `relay` is a cut that ends a few steps after the election, so leaders follow each other with work half done.
  * - `pause` stops the minority's processes, and resumes them while they still can't reach the others.
+ * - `mesh` cuts or slows random links for a moment, too short for an election, while clients write.
  * - `oneWay` cuts the minority's links in one direction.
  * - `bridge` leaves one node in touch with two sides, each of which has a majority with it.
  * - `race` is a bridge that holds all messages back until both sides have timed out.
  */
-export type Fault = 'none' | 'cut' | 'slow' | 'crash' | 'relay' | 'pause' | 'oneWay' | 'bridge' | 'race'
+export type Fault =
+  | 'none'
+  | 'cut'
+  | 'slow'
+  | 'crash'
+  | 'relay'
+  | 'pause'
+  | 'mesh'
+  | 'oneWay'
+  | 'bridge'
+  | 'race'
 
 export interface Episode {
   readonly fault: Fault
   /** A largest minority, and a node outside it. */
   readonly outsiders: readonly string[]
   readonly bridge: string
+}
+
+/** Returns the faults of one run's episodes. A run has only a few kinds, so that it can repeat them. */
+export function drawFaults(nodes: number, random: RandomStream): readonly Fault[] {
+  const one = (...faults: Fault[]): Fault => random.choose(faults)
+  const [kinds, most] = random.choose<readonly [readonly Fault[], number]>([
+    [['relay'], 14],
+    [['relay', 'relay', one('race', 'bridge', 'pause', 'cut')], 12],
+    [['mesh', 'mesh', 'mesh', one('relay', 'cut')], 24],
+    [['cut', one('slow', 'crash', 'none'), one('pause', 'oneWay')], 8],
+    [['cut', one('slow', 'pause', 'mesh'), one('bridge', 'race')], 8],
+    [['race', 'bridge'], 6],
+  ])
+  const episodes = nodes === 1 ? random.integer(2, 6) : random.integer(most >> 1, most)
+  return Array.from({ length: episodes }, () => (nodes === 1 ? 'none' : random.choose(kinds)))
+}
+
+/** Gives each clock its own origin, and a rate within 1% of true time. No clock changes while its node runs. */
+export function skewClocks(cluster: LiveCluster, random: RandomStream): void {
+  for (const node of cluster.names) {
+    const rate = [random.choose([99, 100, 101]), 100] as const
+    cluster.crash(node)
+    cluster.take({ kind: 'clock', node, stepUs: random.integer(0, 5) * 1_000_000, rate })
+    cluster.restart(node)
+  }
 }
 
 /** Puts `target` among the outsiders. In a race it is the bridge, because the two sides need to time out. */
@@ -52,5 +88,10 @@ export function inject(
   }
   if (fault === 'bridge' || fault === 'race')
     cluster.cut(linksBetween([outsiders, others.filter((name) => name !== bridge)]))
+  if (fault === 'mesh') {
+    const links = linksBetween(cluster.names.map((name) => [name]))
+    cluster.cut(links.filter(() => random.chance(0.2)))
+    cluster.slow(links.filter(() => random.chance(0.25)))
+  }
   if (fault === 'race') cluster.slow(linksBetween(cluster.names.map((name) => [name])))
 }

@@ -8,7 +8,11 @@ import { DueHeap, type HeapEntry } from '../simulate/dueHeap.ts'
 import type { Origin } from './plan.ts'
 import type { Recorder, SentMessage } from './recorder.ts'
 
-type InFlight = HeapEntry & { readonly message: SentMessage }
+/** A message that was held back has already crossed its link, so a new partition doesn't stop it. */
+type InFlight = HeapEntry & { readonly message: SentMessage; readonly wasHeld: boolean }
+
+/** A timer that is due this soon after a node's step continues that step, as a batch's flush does. */
+const IMMINENT_US = 5000
 
 export class LiveCluster {
   readonly names: readonly string[]
@@ -16,7 +20,7 @@ export class LiveCluster {
   route: ((message: SentMessage, step: StepRecord | null) => readonly number[]) | null = null
   /** Called after every step. */
   observe: ((step: StepRecord) => void) | null = null
-  /** The nodes whose timers are running late. They still handle messages. */
+  /** The nodes whose timers are running late. They still handle messages, and imminent timers. */
   late: readonly string[] = []
   /** The faults and results so far, for a picture of the run. Its partitions and pauses aren't in the plan. */
   readonly highlights: StepRecord[] = []
@@ -26,6 +30,9 @@ export class LiveCluster {
   /** The messages that wait for a paused node or a slow link. */
   #held: SentMessage[] = []
   #slow = new Set<string>()
+  readonly #received = new Map<string, SentMessage[]>()
+  /** The time of the latest delivery to each node. */
+  readonly #activeUs = new Map<string, number>()
   #order = 0
   #leading: string | null = null
 
@@ -64,16 +71,45 @@ export class LiveCluster {
       const dueUs = isAlarm ? alarm.timer.dueUs : (arrival?.dueUs ?? Number.POSITIVE_INFINITY)
       this.recorder.advance(Math.min(dueUs, untilUs))
       if (dueUs > untilUs) break
-      const step = isAlarm ? this.#fire(alarm.node, alarm.timer) : this.#arrive(this.#wire.pop()!.message)
+      const step = isAlarm ? this.#fire(alarm.node, alarm.timer) : this.#arrive(this.#wire.pop()!)
       if (step !== null) return step
     }
     return null
   }
 
   /** Delivers a message now, even one that has arrived before. Returns null if its receiver isn't running. */
-  deliver({ envelope, origin }: SentMessage): StepRecord | null {
+  deliver(message: SentMessage): StepRecord | null {
+    const { envelope, origin } = message
     if (this.#paused.has(envelope.to)) return null
+    if (envelope.op === null) this.receivedBy(envelope.to).push(message)
+    this.#activeUs.set(envelope.to, this.timeUs)
     return this.take({ kind: 'deliver', parcel: parcelOf(envelope), atUs: this.timeUs }, origin)
+  }
+
+  /** Returns the messages from other nodes that have reached a node, oldest first. */
+  receivedBy(node: string): SentMessage[] {
+    if (!this.#received.has(node)) this.#received.set(node, [])
+    return this.#received.get(node)!
+  }
+
+  /** Delivers the first few of the messages that are held back for a node. */
+  deliverHeld(node: string): void {
+    const first = this.#held.filter(({ envelope }) => envelope.to === node).slice(0, 3 * this.names.length)
+    this.#held = this.#held.filter((message) => !first.includes(message))
+    for (const message of first) this.deliver(message)
+  }
+
+  fireImminent(node: string): void {
+    const timer = this.#imminentTimer(node)
+    if (timer !== undefined) this.#fire(node, timer)
+  }
+
+  isCutOff(from: string, to: string): boolean {
+    return this.#cut.has(linkText(from, to)) || this.#slow.has(linkText(from, to))
+  }
+
+  resume(node: string): void {
+    this.#paused.delete(node)
   }
 
   /** Loses every message on these links. */
@@ -97,7 +133,7 @@ export class LiveCluster {
   release(delayUs: () => number = () => 0): void {
     this.#paused.clear()
     this.#slow.clear()
-    for (const message of this.#held) this.#schedule(message, this.timeUs + delayUs())
+    for (const message of this.#held) this.#schedule(message, this.timeUs + delayUs(), true)
     this.#held = []
   }
 
@@ -137,9 +173,9 @@ export class LiveCluster {
     })
   }
 
-  #arrive(message: SentMessage): StepRecord | null {
+  #arrive({ message, wasHeld }: InFlight): StepRecord | null {
     const { from, to } = message.envelope
-    const link = this.#cut.size + this.#slow.size > 0 ? linkText(from, to) : ''
+    const link = !wasHeld && this.#cut.size + this.#slow.size > 0 ? linkText(from, to) : ''
     if (this.#cut.has(link)) return null
     if (!this.#paused.has(to) && !this.#slow.has(link)) return this.deliver(message)
     this.#held.push(message)
@@ -153,11 +189,18 @@ export class LiveCluster {
   #firstAlarm(): { readonly node: string; readonly timer: Timer } | null {
     let first: { readonly node: string; readonly timer: Timer } | null = null
     for (const node of this.names) {
-      const timer = firstToFire(this.recorder.world.nodes[node]!.timers)
-      if (timer === undefined || this.#paused.has(node) || this.late.includes(node)) continue
+      const { timers } = this.recorder.world.nodes[node]!
+      const timer = this.late.includes(node) ? this.#imminentTimer(node) : firstToFire(timers)
+      if (timer === undefined || this.#paused.has(node)) continue
       if (first === null || timer.dueUs < first.timer.dueUs) first = { node, timer }
     }
     return first
+  }
+
+  #imminentTimer(node: string): Timer | undefined {
+    const activeUs = this.#activeUs.get(node) ?? Number.NEGATIVE_INFINITY
+    const { timers } = this.recorder.world.nodes[node]!
+    return timers.find(({ dueUs }) => dueUs >= activeUs && dueUs <= activeUs + IMMINENT_US)
   }
 
   #post(step: StepRecord | null): void {
@@ -166,8 +209,8 @@ export class LiveCluster {
         this.#schedule(message, message.envelope.dueUs + delayUs)
   }
 
-  #schedule(message: SentMessage, dueUs: number): void {
-    this.#wire.push({ message, dueUs, order: this.#order++, place: -1 })
+  #schedule(message: SentMessage, dueUs: number, wasHeld = false): void {
+    this.#wire.push({ message, wasHeld, dueUs, order: this.#order++, place: -1 })
   }
 }
 

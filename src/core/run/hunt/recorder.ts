@@ -5,6 +5,7 @@ import { run, type StepResult } from '../../node/step.ts'
 import { type Stepping, sharedStateStepping, stepSharedTwice } from '../../node/stepStrategies.ts'
 import { begin } from '../../world/apply.ts'
 import type { Choice, HandlerPath, Parcel } from '../../world/choice.ts'
+import type { Disk } from '../../world/disk.ts'
 import type { StepRecord } from '../../world/draft.ts'
 import type { Model } from '../../world/model.ts'
 import type { Envelope, World } from '../../world/world.ts'
@@ -18,7 +19,7 @@ export interface Violation {
 }
 
 /** Chooses a point at which to crash a handler, given the effects that it is about to have. */
-export type CrashAim = (effects: readonly Effect[]) => HandlerPath['crash']
+export type CrashAim = (effects: readonly Effect[], disk: Disk) => HandlerPath['crash']
 
 export interface SentMessage {
   readonly envelope: Envelope
@@ -63,7 +64,10 @@ export class Recorder {
       hold: twins === null ? sharedStateStepping().hold : (state) => state,
       step: (input) => {
         const result = twins === null ? stepSharedTwice(input) : (run(input, (same) => same) as StepResult)
-        const crash = result.kind === 'done' ? this.aimCrash?.(result.effects) : undefined
+        const crash =
+          result.kind === 'done'
+            ? this.aimCrash?.(result.effects, this.world.nodes[input.identity.self]!.disk)
+            : undefined
         if (crash !== undefined) this.#choice.crash = crash
         return result
       },

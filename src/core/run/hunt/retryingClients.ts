@@ -83,6 +83,18 @@ export class RetryingClients {
     return call
   }
 
+  /** Sends a client's latest request again, even if it has its result. Returns null if there is none. */
+  repeat(client: string, to: string): Call | null {
+    const latest = this.cluster.recorder.world.clients[client]?.at(-1)
+    return latest === undefined ? null : this.resume(latest.request as Body, to)
+  }
+
+  /** Makes the calls that may still retry do so now, at this node. */
+  redirect(to: string): void {
+    for (const call of this.resends ? this.open.values() : [])
+      if (call.attempts > 0) Object.assign(call, { hint: to, dueUs: this.cluster.timeUs })
+  }
+
   /** Declares the faults to be over, and makes every open call retry until it has a result. */
   persist(): void {
     this.#isCalm = true

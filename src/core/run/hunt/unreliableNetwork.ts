@@ -8,58 +8,72 @@ import type { SentMessage } from './recorder.ts'
 const LOST: readonly number[] = []
 
 export class UnreliableNetwork {
-  /** Messages that were sent earlier. Heartbeats teach nothing, so these come from eventful steps only. */
-  readonly #old: SentMessage[] = []
+  /** Earlier messages by receiver and type. Heartbeats teach nothing, so most come from eventful steps. */
+  readonly #old = new Map<string, Map<string, SentMessage[]>>()
+  /** For each node, the last messages that it received in each of its periods as the leader. */
+  readonly #reigns = new Map<string, (readonly SentMessage[])[]>()
   readonly #rates: { readonly [fault in 'loss' | 'lostReply' | 'copy' | 'delay' | 'keep']: number }
-  /** The senders, types and rough sizes of the messages so far. */
-  readonly #routine = new Set<string>()
 
   /** Each run enables its own subset of the faults, because one fault often hides the effect of another. */
   constructor(
     private readonly cluster: LiveCluster,
     private readonly random: RandomStream,
-    duplicates: boolean,
+    private readonly duplicates: boolean,
   ) {
     this.#rates = {
       loss: random.choose([0, 0, 0, 0.05, 0.2]),
       lostReply: random.choose([0, 0, 0.3]),
       delay: random.choose([0, 0, 0.05, 0.2]),
       copy: duplicates ? random.choose([0, 0, 0.1, 0.3]) : 0,
-      keep: duplicates ? random.choose([0, 0.5, 1, 1]) : 0,
+      keep: duplicates ? random.choose([0, 0, 1, 1]) : 0,
     }
     cluster.route = (message, step) => this.#route(message, step)
   }
 
-  /** Delivers up to `most` old messages to a node. They are already on their way, so no partition stops them. */
+  /** Delivers up to `most` old messages to a node. A rare type, such as a snapshot, has the same chance as any. */
   replayTo(node: string, most: number): void {
-    const old = this.#old.filter(({ envelope }) => envelope.to === node)
-    const index = (): number => this.random.integer(0, old.length - 1)
-    for (let left = Math.min(old.length, this.random.integer(0, most)); left > 0; left--) {
-      const step = this.cluster.deliver(
-        old[this.random.chance(0.5) ? index() : Math.max(index(), index(), index())]!,
-      )
-      if (step?.crashed.length) this.cluster.restart(node)
+    const { random } = this
+    const byType = [...(this.#old.get(node)?.values() ?? [])]
+    for (let left = byType.length === 0 ? 0 : random.integer(0, most); left > 0; left--) {
+      const old = random.choose(byType)
+      this.#replay(random.choose(random.chance(0.5) ? old : old.slice(-3)))
     }
+  }
+
+  endReign(leader: string): void {
+    const last = this.cluster.receivedBy(leader).slice(-2 * (this.cluster.names.length - 1))
+    this.#reigns.set(leader, [...(this.#reigns.get(leader) ?? []), last])
+  }
+
+  /** Delivers the last messages of a node's latest reigns again. Their counters are the highest that it has seen. */
+  replayReigns(node: string): void {
+    if (this.duplicates)
+      for (const message of this.#reigns.get(node)?.slice(-3).flat() ?? []) this.#replay(message)
+  }
+
+  /** The message is already on its way, so no partition stops it. */
+  #replay(message: SentMessage): void {
+    for (const node of this.cluster.deliver(message)?.crashed ?? []) this.cluster.restart(node)
   }
 
   #route(message: SentMessage, step: StepRecord | null): readonly number[] {
     const { random } = this
     const rates = this.#rates
     if (!this.cluster.isNode(message.envelope.to)) return random.chance(rates.lostReply) ? LOST : ON_TIME
-    if (rates.keep > 0 && this.#isEventful(message, step) && random.chance(rates.keep))
-      this.#old.push(message)
+    if (rates.keep > 0) this.#keep(message, step)
     if (random.chance(rates.loss)) return LOST
     if (random.chance(rates.copy)) return [0, this.#delayUs()]
     return random.chance(rates.delay) ? [this.#delayUs()] : ON_TIME
   }
 
-  #isEventful({ envelope }: SentMessage, step: StepRecord | null): boolean {
-    if (envelope.op !== null || (step !== null && changesDisk(step))) return true
-    // A message whose type and size have been seen before is probably a heartbeat or its reply.
-    const shape = `${envelope.from} ${envelope.body.type} ${JSON.stringify(envelope.body).length >> 3}`
-    if (this.#routine.has(shape)) return this.random.chance(0.15)
-    this.#routine.add(shape)
-    return true
+  #keep(message: SentMessage, step: StepRecord | null): void {
+    const { to, op, body } = message.envelope
+    const byType = this.#old.get(to) ?? new Map<string, SentMessage[]>()
+    const type = op === null ? body.type : 'request'
+    const old = byType.get(type) ?? []
+    if (old.length < 6 || op !== null || (step !== null && changesDisk(step)) || this.random.chance(0.3))
+      old.push(message)
+    this.#old.set(to, byType.set(type, old))
   }
 
   #delayUs(): number {
