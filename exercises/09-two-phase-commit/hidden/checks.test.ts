@@ -39,7 +39,7 @@ function decidesMeanwhile(
 }
 
 describe('one message', () => {
-  test('asks every participant to prepare', {
+  test('sends prepare to every participant', {
     meta: {
       rung: 1,
       points: 1,
@@ -56,7 +56,7 @@ describe('one message', () => {
     for (const to of ['rm1', 'rm2', 'rm3']) expect(run).toSend({ from: 'tm', to, ...PREPARE })
   })
 
-  test('votes yes when it can', {
+  test('votes yes if configured to', {
     meta: {
       rung: 1,
       points: 1,
@@ -75,7 +75,7 @@ describe('one message', () => {
     expect(run).toSend({ from: 'rm1', to: 'tm', type: 'vote', tx: 't1', yes: true })
   })
 
-  test('votes no when it must', {
+  test('votes no if configured to', {
     meta: {
       rung: 1,
       points: 1,
@@ -94,7 +94,7 @@ describe('one message', () => {
     expect(run).toSend({ from: 'rm1', to: 'tm', type: 'vote', tx: 't1', yes: false })
   })
 
-  test('votes either way when it is free to', {
+  test('votes as ctx.pick chooses', {
     meta: {
       rung: 1,
       points: 1,
@@ -111,7 +111,7 @@ describe('one message', () => {
     }
   })
 
-  test('answers for a transaction it has no record of: abort', {
+  test('presumes abort for an unknown transaction', {
     meta: {
       rung: 1,
       points: 1,
@@ -186,7 +186,7 @@ describe('one scenario', () => {
     expect(run).toSend({ from: 'tm', to: 'client', type: 'begin_ok', tx: 't1', decision: 'abort' })
   })
 
-  test('aborts when a vote does not come', {
+  test('aborts when a vote times out', {
     meta: {
       rung: 2,
       points: 1,
@@ -219,7 +219,7 @@ describe('one scenario', () => {
       )
   })
 
-  test('keeps two transactions apart', {
+  test('handles concurrent transactions independently', {
     meta: {
       rung: 2,
       points: 1,
@@ -269,7 +269,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('hears everything twice and says the same', {
+  test('tolerates duplicate messages', {
     meta: {
       rung: 2,
       points: 1,
@@ -326,7 +326,7 @@ describe('one scenario', () => {
     expectAll(run, called(run))
   })
 
-  test('waits while it is in doubt', {
+  test('blocks while in doubt', {
     meta: {
       rung: 2,
       points: 1,
@@ -351,7 +351,7 @@ describe('one scenario', () => {
     expectAll(run, String(decided ?? 'abort'), 't1', ['rm1', 'rm2'])
   })
 
-  test('a lost decision arrives after all', {
+  test('recovers from a lost decision', {
     meta: {
       rung: 2,
       points: 1,
@@ -390,7 +390,7 @@ describe('one scenario', () => {
       )
   })
 
-  test('a decision survives a crash of the coordinator', {
+  test('a decision survives a coordinator crash', {
     meta: {
       rung: 2,
       points: 1,
@@ -409,7 +409,7 @@ describe('one scenario', () => {
     expectAll(run, 'commit')
   })
 
-  test('goes on collecting votes when it is asked early', {
+  test('keeps collecting votes after an early inquiry', {
     meta: {
       rung: 2,
       points: 1,
@@ -538,7 +538,7 @@ describe('chaos', () => {
     }
   })
 
-  test('everyone decides once all is repaired', {
+  test('terminates once the faults end', {
     meta: {
       rung: 3,
       points: 1,
@@ -613,7 +613,7 @@ describe('every schedule', () => {
       expect(explored(run, { budgets, maxWorlds: 500_000 })).toHold()
   })
 
-  test('commits in every order of the messages', {
+  test('commits in every message order', {
     meta: {
       rung: 4,
       points: 1,

@@ -31,7 +31,7 @@ export function protocol(): Protocol {
     says: 'a coordinator and its participants commit or abort together',
     cluster: ['tm', 'rm1', 'rm2'],
     roles: () => nodes,
-    params: { votes: { default: 'yes', says: 'how participants vote' } },
+    params: { votes: { default: 'yes', says: 'how the participants vote' } },
     assign: (names, params) => {
       const [tm, ...rms] = names
       const votes = params['votes'] as Votes

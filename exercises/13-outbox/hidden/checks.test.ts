@@ -26,7 +26,7 @@ function expectShipped(run: HandRun, tx: string): void {
 }
 
 describe('one message', () => {
-  test('pays, and says so', {
+  test('commits a payment and replies', {
     meta: {
       rung: 1,
       points: 1,
@@ -43,7 +43,7 @@ describe('one message', () => {
     expect(paid()).toSend({ from: 'orders', type: 'pay_ok', tx: 't1', decision: 'commit' })
   })
 
-  test('a refusal leaves no trace', {
+  test('writes and publishes nothing for an aborted payment', {
     meta: {
       rung: 1,
       points: 1,
@@ -60,7 +60,7 @@ describe('one message', () => {
     expect(run).not.toAnnounce({ node: 'orders', type: 'decide' })
   })
 
-  test('pays or refuses, as ctx.pick says', {
+  test('commits or aborts as ctx.pick chooses', {
     meta: {
       rung: 1,
       points: 1,
@@ -81,7 +81,7 @@ describe('one message', () => {
     }
   })
 
-  test('publishes what was paid', {
+  test('publishes a paid order', {
     meta: {
       rung: 1,
       points: 1,
@@ -102,7 +102,7 @@ describe('one message', () => {
     expect(paid().wait(1000)).toSend({ from: 'orders', to: 'broker', type: 'publish', tx: 't1' })
   })
 
-  test('ships, and acknowledges', {
+  test('ships an order and acknowledges its event', {
     meta: {
       rung: 1,
       points: 1,
@@ -125,12 +125,12 @@ describe('one message', () => {
     for (const tx of ['t1', 't2', 't3']) empty.receive('stock', 'broker', { ...EVENT, tx })
     const left = shelfOf(empty)
     if (Number(left) > 0)
-      empty.fail(`two pieces were on the shelf, three orders came, and the shelf says ${left}`)
+      empty.fail(`the shelf started with two items and three orders were shipped, but shelf is ${left}`)
   })
 })
 
 describe('one scenario', () => {
-  test('what was paid is published after a crash', {
+  test('publishes a paid order after a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -148,10 +148,10 @@ describe('one scenario', () => {
     const before = times(run, 'publish', 't1')
     run.crash('orders').restart('orders')
     if (times(run.wait(1000), 'publish', 't1') === before)
-      run.fail('orders came back, t1 is paid, and nothing was published within a second')
+      run.fail('orders restarted with t1 paid, but did not publish it within a second')
   })
 
-  test('publishes until the broker has it', {
+  test('retries until the broker confirms', {
     meta: {
       rung: 2,
       points: 1,
@@ -172,7 +172,7 @@ describe('one scenario', () => {
     for (const [i, { sentUs }] of publishes.entries()) {
       const nextUs = publishes[i + 1]?.sentUs ?? alone.world.timeUs
       if (nextUs - sentUs > 1_000_000)
-        alone.fail(`t1 was published after ${sentUs / 1e6} s, and not again before ${nextUs / 1e6} s`)
+        alone.fail(`t1 was published at ${sentUs / 1e6} s, and not again until ${nextUs / 1e6} s`)
     }
     for (const cutMs of [2000, 60_000]) {
       const run = paid().cut(['orders'], ['broker', 'stock']).wait(cutMs)
@@ -180,13 +180,13 @@ describe('one scenario', () => {
       const before = times(run, 'publish', 't1')
       if (times(run.wait(1000), 'publish', 't1') === before)
         run.fail(
-          `the broker could be reached again after ${cutMs / 1000} s, and t1 was not published in the next second`,
+          `the partition healed after ${cutMs / 1000} s, but t1 was not published within the next second`,
         )
       expectShipped(run.wait(1000), 't1')
     }
   })
 
-  test('stops publishing when the broker has it', {
+  test('stops publishing a confirmed order', {
     meta: {
       rung: 2,
       points: 1,
@@ -201,13 +201,13 @@ describe('one scenario', () => {
   }, () => {
     const run = paid().wait(1000).deliverAll()
     const before = times(run, 'publish', 't1')
-    if (before === 0) run.fail('t1 was paid, and orders has not published it at all')
+    if (before === 0) run.fail('t1 was paid, but orders never published it')
     run.wait(3000).crash('orders').restart('orders').wait(3000)
     if (times(run, 'publish', 't1') > before)
       run.fail('orders published t1 again after the broker had confirmed it')
   })
 
-  test('ships once if the event comes twice', {
+  test('deduplicates a redelivered event', {
     meta: {
       rung: 2,
       points: 1,
@@ -226,7 +226,7 @@ describe('one scenario', () => {
     expect(run).toAnnounce(isShipped)
     if (times(run, 'ack', 't1') < 6)
       run.fail(
-        `the event came six times, and stock acknowledged ${times(run, 'ack', 't1')} of them`,
+        `the event was delivered six times, but stock sent ${times(run, 'ack', 't1')} acks`,
         'if an ack is lost and no other follows, the broker redelivers t1 forever and blocks the queue',
       )
     for (let n = 2; n <= 21; n++) run.receive('stock', 'broker', { ...EVENT, tx: `t${n}` })
@@ -235,7 +235,7 @@ describe('one scenario', () => {
       run.fail('a duplicate of the event arrived after twenty other orders, and stock did not acknowledge it')
   })
 
-  test('remembers after a crash what it has shipped', {
+  test('deduplicates an event after a crash', {
     meta: {
       rung: 2,
       points: 1,
@@ -256,7 +256,7 @@ describe('one scenario', () => {
     expect(run).toSend({ from: 'stock', type: 'ack', tx: 't1' })
   })
 
-  test('rejects an order that can never be shipped', {
+  test('rejects a poison message', {
     meta: {
       rung: 2,
       points: 1,
@@ -273,11 +273,11 @@ describe('one scenario', () => {
     const five = byHand(cluster({ closed: ['t9', 't1'] }))
     for (let attempt = 1; attempt <= 5; attempt++) five.receive('stock', 'broker', { ...EVENT, attempt })
     if (times(five, 'reject', 't1') === 0)
-      five.fail('the account of t1 is closed, its event came five times, and stock did not reject it')
+      five.fail("t1's account is closed, but stock did not reject its event in five deliveries")
     const rejects = times(five, 'reject', 't1')
     for (let attempt = 6; attempt <= 10; attempt++) five.receive('stock', 'broker', { ...EVENT, attempt })
     if (times(five, 'reject', 't1') === rejects)
-      five.fail('stock had rejected t1, its event came five times more, and stock gave no answer')
+      five.fail('stock had rejected t1, but did not reply to five more deliveries of its event')
     const crash = byHand(cluster({ closed: ['t1'] }))
     for (let attempt = 1; attempt <= 5; attempt++) {
       if (attempt === 4) crash.crash('stock').restart('stock')
@@ -285,7 +285,7 @@ describe('one scenario', () => {
     }
     if (times(crash, 'reject', 't1') === 0)
       crash.fail(
-        'the event of t1 came for the fifth time, after a crash of stock, and stock did not reject it',
+        'stock crashed and restarted, and then did not reject the fifth delivery of t1',
       )
     const run = paid({ closed: ['t1'] }).wait(5000)
     expect(run).not.toAnnounce({ node: 'stock', type: 'effect', id: 't1' })
@@ -293,7 +293,7 @@ describe('one scenario', () => {
     expect(run).toAnnounce({ node: 'broker', type: 'dead-letter', tx: 't1' })
   })
 
-  test('handles each order by itself', {
+  test('handles concurrent orders independently', {
     meta: {
       rung: 2,
       points: 1,
@@ -310,7 +310,7 @@ describe('one scenario', () => {
     const run = pay(pay(pay(byHand(cluster({ closed: ['t2'] })), 't1'), 't2', true), 't3').wait(10_000)
     for (const tx of ['t1', 't3']) expectShipped(run, tx)
     expect(run).toAnnounce({ node: 'broker', type: 'dead-letter', tx: 't2' })
-    if (shelfOf(run) !== 8) run.fail('two orders were shipped from ten pieces, and the shelf does not say 8')
+    if (shelfOf(run) !== 8) run.fail('two orders were shipped from a stock of ten, but shelf is not 8')
     const cut = pay(pay(byHand(cluster()).cut(['orders'], ['broker', 'stock']), 't1'), 't2').wait(1000)
     for (const tx of ['t1', 't2']) expect(cut).toSend({ from: 'orders', to: 'broker', type: 'publish', tx })
     const alike = byHand(cluster({ closed: ['t11'], properties: ['EffectOnce'] }))
@@ -323,11 +323,11 @@ describe('one scenario', () => {
       .receive('orders', 'broker', { type: 'published', tx: 't1' })
     const before = times(rows, 'publish', 't10')
     if (times(rows.wait(1000), 'publish', 't10') === before)
-      rows.fail('the broker has confirmed t1, and for a second t10 was not published any more')
+      rows.fail('after the broker confirmed t1, t10 was not published for a second')
     expectShipped(pay(byHand(cluster()), '').wait(3000), '')
   })
 
-  test('publishes an order while new ones come', {
+  test('keeps publishing under steady load', {
     meta: {
       rung: 2,
       points: 1,
@@ -347,19 +347,19 @@ describe('one scenario', () => {
       for (let n = 1; n <= 7; n++) pay(run, `t${second === 1 ? n : n + 7}`).wait(150)
       if (times(run, 'publish', 't1') === before)
         run.fail(
-          'the broker has not confirmed t1, and t1 was not published for a second, in which other orders came',
+          't1 is unconfirmed, but was not published for a second while other orders arrived',
         )
     }
     const copies = pay(pay(byHand(cluster()), 't2').wait(2000), 't1')
     for (let n = 1; n <= 7; n++) copies.receive('orders', 'broker', { type: 'published', tx: 't2' }).wait(150)
     if (times(copies, 'publish', 't1') === 0)
-      copies.fail('t1 was not published for a second, in which old confirmations came again')
+      copies.fail('t1 was not published for a second while duplicates of old confirmations arrived')
     const slow = byHand(cluster()).crash('broker')
     for (let n = 1; n <= 8; n++) pay(slow, `t${n}`)
     const before = times(slow, 'publish', 't1')
     for (let n = 8; n > 1; n--) slow.receive('orders', 'broker', { type: 'published', tx: `t${n}` }).wait(150)
     if (times(slow, 'publish', 't1') === before)
-      slow.fail('t1 was not published for a second, in which the broker confirmed other orders')
+      slow.fail('t1 was not published for a second while the broker confirmed other orders')
   })
 })
 
@@ -409,7 +409,7 @@ describe('chaos', () => {
     expect(conforming(consumer)).toHold()
   })
 
-  test('loses nothing', {
+  test('loses no paid order in random runs', {
     meta: {
       rung: 3,
       points: 1,
@@ -439,7 +439,7 @@ const asked = (options: Parameters<typeof cluster>[0] = {}) =>
   byHand(cluster(options)).request('orders', { type: 'pay', tx: 't1', poison: false })
 
 describe('every schedule', () => {
-  test('ships every paid order once, and no other, in every schedule', {
+  test('ships exactly the paid orders, once each, in every schedule', {
     meta: {
       rung: 4,
       points: 2,

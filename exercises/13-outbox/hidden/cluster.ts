@@ -172,7 +172,7 @@ function next(ctx: Context, tx: string, isDead: boolean): void {
 /** Responses are accurate: an order is paid before commit is reported, and unpaid after an abort. */
 const truth: AnyProperty = property<{ readonly paid: readonly string[]; readonly told: readonly string[] }>({
   name: 'Truth',
-  says: 'what the client is told is what is on the disk',
+  says: 'the reply to the client matches what is on the disk',
   first: { paid: [], told: [] },
   see(fold, seen) {
     if (seen.kind === 'output' && seen.body.type === 'decide')
@@ -187,9 +187,9 @@ const truth: AnyProperty = property<{ readonly paid: readonly string[]; readonly
       for (const word of told) {
         const [tx, decision] = word.split(' ')
         if (decision === 'commit' && !paid.includes(tx!))
-          return `the client was told that ${tx} is paid, and no disk says so`
+          return `the client got commit for ${tx}, but the payment is not on the disk`
         if (decision === 'abort' && paid.includes(tx!))
-          return `the client was told that ${tx} is not paid, and it is`
+          return `the client got abort for ${tx}, but the order is paid`
       }
       return null
     },
@@ -204,7 +204,7 @@ export function protocol(): Protocol {
   const nodes = answer('producer', 'consumer')
   return defineProtocol({
     name: 'outbox',
-    says: 'what is paid is shipped, once',
+    says: 'every paid order is shipped exactly once',
     cluster: ['orders', 'broker', 'stock'],
     roles: () => ({
       producer: watched(nodes.producer, paidNow),
@@ -212,16 +212,16 @@ export function protocol(): Protocol {
       consumer: watched(nodes.consumer, shippedNow),
     }),
     params: {
-      commits: { default: 'yes', says: 'whether orders may be paid: yes, no or any' },
+      commits: { default: 'yes', says: 'whether payments commit: yes, no or any' },
       closed: { default: [], says: 'orders whose account is closed' },
-      pieces: { default: 10, says: 'how many are on the shelf' },
+      pieces: { default: 10, says: 'the initial stock' },
     },
     assign: (_names, { commits = 'yes', closed = [], pieces = 10 }) => ({
       orders: { role: 'producer', peers: ['broker'], config: { commits } },
       broker: { role: 'broker', peers: ['orders', 'stock'], config: { consumer: 'stock' } },
       stock: { role: 'consumer', peers: ['broker'], config: { closed, pieces } },
     }),
-    requests: { pay: { to: 'producer', fields: { tx: 't1', poison: false }, says: 'pays an order' } },
+    requests: { pay: { to: 'producer', fields: { tx: 't1', poison: false }, says: 'pays for an order' } },
     label(body) {
       if (body.type === 'decide') return `paid ${nameOf(body['tx'])}`
       if (body.type === 'effect')

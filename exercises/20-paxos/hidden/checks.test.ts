@@ -34,7 +34,7 @@ const NUMBERS = 'Unique ballot numbers'
 const DUEL = 'Livelock and leaders'
 
 describe('one message', () => {
-  test('asks all acceptors to prepare', {
+  test('sends prepare to all acceptors', {
     meta: {
       rung: 1,
       points: 1,
@@ -53,7 +53,7 @@ describe('one message', () => {
       expect(run).toSend({ from: 'p1', to, type: 'prepare', ballot })
   })
 
-  test('promises, and says that it has not voted', {
+  test('reports no vote in its first promise', {
     meta: {
       rung: 1,
       points: 1,
@@ -71,7 +71,7 @@ describe('one message', () => {
     expect(run).toSend({ from: 'a1', to: 'p2', type: 'promise', ballot: 3, vballot: null, vval: null })
   })
 
-  test('votes, and tells every proposer', {
+  test('sends its vote to every proposer', {
     meta: {
       rung: 1,
       points: 1,
@@ -91,7 +91,7 @@ describe('one message', () => {
       expect(run).toSend({ from: 'a1', to, type: 'accepted', ballot: 3, value: 'A' })
   })
 
-  test('reports its last vote, and the ballot of that vote', {
+  test("reports its last vote with that vote's ballot", {
     meta: {
       rung: 1,
       points: 2,
@@ -126,7 +126,7 @@ describe('one message', () => {
     })
   })
 
-  test('takes part in nothing below its promise', {
+  test('rejects ballots below its promise', {
     meta: {
       rung: 1,
       points: 2,
@@ -159,7 +159,7 @@ describe('one message', () => {
       run.fail('a1 promised ballot 5, but did not vote in it', acceptorRules.vote)
   })
 
-  test('votes in a ballot that it was not asked to promise', {
+  test('votes in a higher ballot without a prepare', {
     meta: {
       rung: 1,
       points: 1,
@@ -222,7 +222,7 @@ function expectNewBallot(run: HandRun): void {
 }
 
 describe('one scenario', () => {
-  test('has a value chosen', {
+  test('chooses a value when nothing fails', {
     meta: {
       rung: 2,
       points: 1,
@@ -245,7 +245,7 @@ describe('one scenario', () => {
     expect(run).toSend({ from: 'p1', to: 'ann', type: 'propose_ok', value: 'A' })
   })
 
-  test('asks for votes when a majority has promised, and not before', {
+  test('sends accept only after a majority has promised', {
     meta: {
       rung: 2,
       points: 2,
@@ -270,7 +270,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('tries again, with a higher ballot', {
+  test('retries with a higher ballot', {
     meta: {
       rung: 2,
       points: 2,
@@ -334,7 +334,7 @@ describe('one scenario', () => {
     expect(run).toAnnounce({ node: 'p1', type: 'decide' })
   })
 
-  test('takes its own value only if none of the majority has voted', {
+  test('prefers a reported vote to its own value', {
     meta: {
       rung: 2,
       points: 2,
@@ -356,7 +356,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('takes the value of the highest ballot that was voted in', {
+  test('proposes the value of the highest-ballot vote', {
     meta: {
       rung: 2,
       points: 2,
@@ -420,7 +420,7 @@ describe('one scenario', () => {
     )
   })
 
-  test('counts acceptors, not messages', {
+  test('counts duplicate replies once', {
     meta: {
       rung: 2,
       points: 1,
@@ -442,7 +442,7 @@ describe('one scenario', () => {
     expectUndecided(run, 'only a1 and a2 have voted')
   })
 
-  test('asks for one value in a ballot', {
+  test('proposes only one value per ballot', {
     meta: {
       rung: 2,
       points: 1,
@@ -466,7 +466,7 @@ describe('one scenario', () => {
     if (new Set(values).size > 1) run.fail(`p1 proposed both A and B in ballot ${ballot}`)
   })
 
-  test('an answer to an old ballot counts for nothing', {
+  test('ignores a promise for an earlier ballot', {
     meta: {
       rung: 2,
       points: 1,
@@ -491,7 +491,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('no two ballots have one number', {
+  test('never shares a ballot with another proposer', {
     meta: {
       rung: 2,
       points: 2,
@@ -531,7 +531,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('a ballot that was used is never used again', {
+  test('never reuses a ballot after a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -562,7 +562,7 @@ describe('one scenario', () => {
       }
   })
 
-  test('a promise survives a loss of power', {
+  test('a promise survives a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -587,7 +587,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('a vote survives a loss of power', {
+  test('a vote survives a crash', {
     meta: {
       rung: 2,
       points: 2,
@@ -622,7 +622,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('finishes what another one has begun', {
+  test('recovers a chosen value after its proposer crashes', {
     meta: {
       rung: 2,
       points: 2,
@@ -647,7 +647,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('answers every client with what was chosen', {
+  test('replies to every client with the chosen value', {
     meta: {
       rung: 2,
       points: 1,
@@ -671,7 +671,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('rests when it has decided', {
+  test('begins no ballot after deciding', {
     meta: {
       rung: 2,
       points: 1,
@@ -718,7 +718,7 @@ describe('chaos', () => {
     expect(conforming(proposerSpecification)).toHold()
   })
 
-  test('one value, and an answer for everybody in the end', {
+  test('agrees and terminates in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -830,7 +830,7 @@ function threeBallots(sees: boolean): HandRun {
 }
 
 describe('every schedule', () => {
-  test('agrees in every schedule of two ballots, and of three', {
+  test('agrees in every schedule of two or three ballots', {
     meta: {
       rung: 4,
       points: 2,

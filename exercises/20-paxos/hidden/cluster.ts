@@ -114,7 +114,7 @@ export function protocol(): Protocol {
         acceptors.length === 0 ||
         proposers.length + acceptors.length < names.length
       )
-        throw new RangeError('paxos needs proposers p1 p2 .. and acceptors a1 a2 a3 .., and nobody else')
+        throw new RangeError('paxos needs only proposers and acceptors, such as: p1 p2 a1 a2 a3')
       return Object.fromEntries(
         names.map((name) => {
           const rank = proposers.indexOf(name)

@@ -29,7 +29,7 @@ const LOGS = 'The election restriction'
 const BEATS = 'Heartbeats'
 
 describe('one message', () => {
-  test('stands for election when it hears nobody', {
+  test('starts an election after a timeout', {
     meta: {
       rung: 1,
       points: 1,
@@ -49,7 +49,7 @@ describe('one message', () => {
       expect(run).toSend({ from: 'n1', to, type: 'RequestVote', term: 1, ...last })
   })
 
-  test('gives its vote, in the term of the request', {
+  test("adopts the candidate's term and grants its vote", {
     meta: {
       rung: 1,
       points: 1,
@@ -67,7 +67,7 @@ describe('one message', () => {
     expect(run).toSend({ from: 'n2', to: 'n1', type: 'RequestVoteResult', term: 4, voteGranted: true })
   })
 
-  test('refuses the past, and says which term it is', {
+  test('rejects a candidate from an earlier term', {
     meta: {
       rung: 1,
       points: 1,
@@ -87,7 +87,7 @@ describe('one message', () => {
     expect(run).toSend({ from: 'n2', to: 'n3', type: 'RequestVoteResult', term: 4, voteGranted: false })
   })
 
-  test('gives one vote in each term', {
+  test('votes for one candidate per term', {
     meta: {
       rung: 1,
       points: 1,
@@ -103,8 +103,8 @@ describe('one message', () => {
     },
   }, () => {
     const voted = expectVote(fresh(), 'n1', 4, true, 'it had not voted in this term')
-    expectVote(voted.branch(), 'n3', 4, false, 'its vote of this term was for n1')
-    expectVote(voted.branch(), 'n1', 4, true, 'n1 had this vote already, and only asked again')
+    expectVote(voted.branch(), 'n3', 4, false, 'it had voted for n1 in this term')
+    expectVote(voted.branch(), 'n1', 4, true, 'it had already voted for n1, which only repeated its request')
     const later = expectVote(voted.branch(), 'n3', 5, true, 'it had not voted in this term')
     later.receive('n2', 'n3', { type: 'AppendEntries', term: 5 })
     expectVote(
@@ -112,7 +112,7 @@ describe('one message', () => {
       'n1',
       6,
       true,
-      'it had not voted in this term. It does not matter who led the one before',
+      'it had not voted in this term, and the leader of the previous term is irrelevant',
     )
     const nine = expectVote(fresh(), 'n3', 9, true, 'it had not voted in this term')
     expectVote(nine, 'n1', 10, true, 'term 10 comes after term 9')
@@ -122,11 +122,11 @@ describe('one message', () => {
     ] as const) {
       const alike = fresh({ names: ['n1', 'n2', 'n10'] })
       expectVote(alike, first, 1, true, 'it had not voted in this term')
-      expectVote(alike, second, 1, false, `its vote of this term was for ${first}, which is another server`)
+      expectVote(alike, second, 1, false, `it had voted for ${first}, a different server, in this term`)
     }
   })
 
-  test('votes for a log that is at least as up to date', {
+  test('votes only for a log that is at least as up to date', {
     meta: {
       rung: 1,
       points: 1,
@@ -151,12 +151,12 @@ describe('one message', () => {
       [0, 0, false],
     ] as const) {
       const run = fresh({ logs: { n2: { lastLogTerm: 9, lastLogIndex: 9 } } })
-      const logs = `its own log ends at entry 9 of term 9, and that of n1 at entry ${lastLogIndex} of term ${lastLogTerm}`
+      const logs = `its own log ends at index 9 of term 9, and n1's at index ${lastLogIndex} of term ${lastLogTerm}`
       expectVote(run, 'n1', 12, isGiven, logs, { lastLogTerm, lastLogIndex })
     }
   })
 
-  test('a later term is a later term, also without a vote', {
+  test('adopts a later term even if it refuses the vote', {
     meta: {
       rung: 1,
       points: 1,
@@ -173,13 +173,13 @@ describe('one message', () => {
     const run = fresh({ logs: { n2: { lastLogTerm: 2, lastLogIndex: 3 } } })
     ask(run, 'n2', 'n1', 6)
     expect(run).toSend({ from: 'n2', to: 'n1', type: 'RequestVoteResult', term: 6, voteGranted: false })
-    expectVote(run, 'n3', 6, true, 'it had refused n1, so its vote was free', {
+    expectVote(run, 'n3', 6, true, 'it had refused n1, so its vote was still available', {
       lastLogTerm: 2,
       lastLogIndex: 3,
     })
   })
 
-  test('answers a leader, with its own term', {
+  test('replies to a heartbeat with its current term', {
     meta: {
       rung: 1,
       points: 1,
@@ -219,7 +219,7 @@ function expectVote(
 }
 
 describe('one scenario', () => {
-  test('waits as long as it is told, and not always equally long', {
+  test('randomizes its election timeout', {
     meta: {
       rung: 2,
       points: 1,
@@ -268,7 +268,7 @@ describe('one scenario', () => {
       )
   })
 
-  test('leads when a majority has voted for it', {
+  test('becomes leader with a majority of votes', {
     meta: {
       rung: 2,
       points: 1,
@@ -298,7 +298,7 @@ describe('one scenario', () => {
       run.fail('n1 output elected again when two more votes arrived', rules.majority)
   })
 
-  test('half is not a majority', {
+  test('needs more than half of the votes', {
     meta: {
       rung: 2,
       points: 1,
@@ -316,7 +316,7 @@ describe('one scenario', () => {
     expect(vote(run, 'n1', 'n3')).toAnnounce({ node: 'n1', type: 'elected', term: 1 })
   })
 
-  test('counts servers, not messages, and only those that said yes', {
+  test('counts only granted votes, once per server', {
     meta: {
       rung: 2,
       points: 1,
@@ -343,7 +343,7 @@ describe('one scenario', () => {
       )
   })
 
-  test('counts votes of this very term', {
+  test('ignores votes from an earlier term', {
     meta: {
       rung: 2,
       points: 1,
@@ -365,7 +365,7 @@ describe('one scenario', () => {
     expect(again).not.toAnnounce({ node: 'n1', type: 'elected' })
   })
 
-  test('votes for itself, and for nobody else', {
+  test('refuses other candidates after voting for itself', {
     meta: {
       rung: 2,
       points: 1,
@@ -400,7 +400,7 @@ describe('one scenario', () => {
       upTo(run, isElectedAgain).fail('n1 is the leader of a cluster of one, but started another election')
   })
 
-  test('only a log that a majority can follow', {
+  test('elects only the up-to-date servers of Figure 7', {
     meta: {
       rung: 2,
       points: 1,
@@ -434,7 +434,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('a leader is heard in time, and nobody else stands', {
+  test('prevents elections with regular heartbeats', {
     meta: {
       rung: 2,
       points: 1,
@@ -484,7 +484,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('a sign of the past puts nothing off', {
+  test('ignores stale leaders and candidates for its timer and role', {
     meta: {
       rung: 2,
       points: 1,
@@ -501,13 +501,13 @@ describe('one scenario', () => {
     const logs = { n2: { lastLogTerm: 2, lastLogIndex: 3 } }
     const signs = [
       ['the leader of term 4', () => ({ type: 'AppendEntries', term: 4 })],
-      ['a refusal of term 4', () => ({ type: 'RequestVoteResult', term: 4, voteGranted: false })],
+      ['a refused vote from term 4', () => ({ type: 'RequestVoteResult', term: 4, voteGranted: false })],
       [
-        'a candidate of term 5 with an old log',
+        'a candidate of term 5 with a stale log',
         () => ({ type: 'RequestVote', term: 5, lastLogTerm: 0, lastLogIndex: 0 }),
       ],
       [
-        'a candidate of later and later terms with an old log',
+        'a candidate with a stale log and ever higher terms',
         (i: number) => ({ type: 'RequestVote', term: 6 + i, lastLogTerm: 0, lastLogIndex: 0 }),
       ],
     ] as const
@@ -534,7 +534,7 @@ describe('one scenario', () => {
       )
   })
 
-  test('a vote that was given puts the election off', {
+  test('restarts its election timer on a granted vote or a heartbeat', {
     meta: {
       rung: 2,
       points: 1,
@@ -577,7 +577,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('who hears of a later term gives up', {
+  test('steps down as leader on a later term', {
     meta: {
       rung: 2,
       points: 1,
@@ -619,7 +619,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('a candidate that hears of a later term waits', {
+  test('abandons its candidacy on a later term', {
     meta: {
       rung: 2,
       points: 1,
@@ -682,7 +682,7 @@ describe('one scenario', () => {
       )
   })
 
-  test('a candidacy survives a crash', {
+  test('its own term and vote survive a crash as a candidate', {
     meta: {
       rung: 2,
       points: 1,
@@ -706,7 +706,7 @@ describe('one scenario', () => {
       )
   })
 
-  test('another one takes over, and who comes back follows', {
+  test('fails over, and the old leader rejoins as a follower', {
     meta: {
       rung: 2,
       points: 1,
@@ -729,7 +729,7 @@ describe('one scenario', () => {
         return run.fail(`${servers} servers elected no leader in 1 s, although nothing failed`)
       const before = electedTerms(run).length
       run.crash(leader).wait(2000)
-      if (electedTerms(run).length === before) run.fail(`${leader} is down, and nobody was elected for 2 s`)
+      if (electedTerms(run).length === before) run.fail(`${leader} is down, but no new leader was elected within 2 s`)
       const then = electedTerms(run).length
       run.restart(leader).wait(2000)
       if (electedTerms(run).length > then)
@@ -756,7 +756,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('one leader a term, through loss, copies, crashes and cuts', {
+  test('elects at most one leader per term in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -797,7 +797,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('one leader a term, in every schedule', {
+  test('elects at most one leader per term in every schedule', {
     meta: {
       rung: 4,
       points: 2,

@@ -37,14 +37,14 @@ export function protocol(): Protocol {
   const nodes = answer('server')
   return defineProtocol({
     name: 'raft-election',
-    says: 'servers elect a leader, at most one a term',
+    says: 'servers elect at most one leader per term',
     cluster: ['n1', 'n2', 'n3'],
     roles: () => nodes,
     params: {
-      electionMs: { default: ELECTION_MS, says: 'how long a server waits for a leader, at least' },
-      heartbeatMs: { default: HEARTBEAT_MS, says: 'how often a leader is heard' },
-      lastLogTerm: { default: 0, says: 'the term of the last entry of the log' },
-      lastLogIndex: { default: 0, says: 'how long the log is' },
+      electionMs: { default: ELECTION_MS, says: 'the minimum election timeout' },
+      heartbeatMs: { default: HEARTBEAT_MS, says: 'the interval between heartbeats' },
+      lastLogTerm: { default: 0, says: 'the term of the last log entry' },
+      lastLogIndex: { default: 0, says: 'the index of the last log entry' },
     },
     assign: (names, params) =>
       Object.fromEntries(
@@ -134,9 +134,9 @@ export function unheard(run: HandRun, node: string): HandRun {
   if (candidacy(run, node) === before) {
     const isAsking = run.sent.some((m) => m.from === node && m.body.type === 'RequestVote')
     const did = isAsking
-      ? `asked for votes in term ${before}, which is not a new one`
-      : 'asked nobody for a vote'
-    run.fail(`${node} heard nobody for ${2 * electionMs} ms, and ${did}`)
+      ? `requested votes in term ${before}, which is not a new term`
+      : 'sent no RequestVote'
+    run.fail(`${node} heard nothing for ${2 * electionMs} ms, but ${did}`)
   }
   for (const other of run.model.cluster.names) if (other !== node) run.restart(other)
   return run

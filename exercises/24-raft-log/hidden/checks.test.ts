@@ -65,7 +65,7 @@ const FIRST_ENTRY = {
 }
 
 describe('one message', () => {
-  test('appends what follows its log, and applies what is committed', {
+  test('appends matching entries and applies committed ones', {
     meta: {
       rung: 1,
       points: 1,
@@ -95,7 +95,7 @@ describe('one message', () => {
     expectApplied(run, 'n2', 'a b c')
   })
 
-  test('refuses what does not follow its log', {
+  test('rejects entries that fail the consistency check', {
     meta: {
       rung: 1,
       points: 2,
@@ -122,7 +122,7 @@ describe('one message', () => {
     expectApplied(run, 'n2', 'a b d', rules.apply)
   })
 
-  test('obeys no leader of the past', {
+  test('rejects a leader from an earlier term', {
     meta: {
       rung: 1,
       points: 1,
@@ -141,7 +141,7 @@ describe('one message', () => {
       const { success, term } = append(run, 'n2', { term: 2, prev, words: '2c', from: 'n3' })
       if (success || term !== 3)
         run.fail(
-          `n2 was in term 3${after}, but replied to the leader of term 2 with ${success ? 'success' : 'no'}, term ${String(term)}`,
+          `n2 was in term 3${after}, but replied to the leader of term 2 with success ${success} and term ${String(term)}`,
         )
     }
     expectRefusal('1a 3b', '')
@@ -152,7 +152,7 @@ describe('one message', () => {
     expectRefusal('1a', ' before it restarted')
   })
 
-  test('removes what conflicts, and all that follows it', {
+  test('truncates its log at a conflicting entry', {
     meta: {
       rung: 1,
       points: 1,
@@ -179,7 +179,7 @@ describe('one message', () => {
     }
   })
 
-  test('keeps what a late message does not speak of', {
+  test('keeps later entries when a delayed request arrives', {
     meta: {
       rung: 1,
       points: 2,
@@ -212,7 +212,7 @@ describe('one message', () => {
     expectApplied(run, 'n2', 'a b c d')
   })
 
-  test("applies no more than it knows to be the leader's", {
+  test("commits only entries known to match the leader's", {
     meta: {
       rung: 1,
       points: 1,
@@ -236,7 +236,7 @@ describe('one message', () => {
     expectApplied(run, 'n2', 'a x y')
   })
 
-  test('an entry that was acknowledged survives a crash', {
+  test('an acknowledged entry survives a crash', {
     meta: {
       rung: 1,
       points: 1,
@@ -285,7 +285,7 @@ describe('one message', () => {
       leader.fail('n1 replied submit_ok for a, crashed, and lost a', rules.persist)
   })
 
-  test('sends clients elsewhere while it does not lead', {
+  test('rejects commands unless it is the leader', {
     meta: {
       rung: 1,
       points: 1,
@@ -305,7 +305,7 @@ describe('one message', () => {
     indexOf(submit(leading(fresh()), 'n1', 'b'), 'n1', 'b')
   })
 
-  test('votes by the log that it has now', {
+  test('compares candidates with its current log', {
     meta: {
       rung: 1,
       points: 1,
@@ -332,17 +332,17 @@ describe('one message', () => {
           `n2 ${wanted ? 'did not vote' : 'voted'} for ${from} in term ${term}, although ${fact.replace('LOG', `the log of ${from}`)}`,
         )
     }
-    ask('n1', 4, [3, 2], true, 'LOG ends where its own ends')
+    ask('n1', 4, [3, 2], true, 'LOG ends at the same entry as its own')
     ask('n11', 4, [3, 2], false, 'it had voted for n1 in this term')
     run.crash('n2').restart('n2')
     ask('n11', 4, [3, 2], false, 'it had voted for n1 in this term, before it crashed')
-    ask('n1', 4, [3, 2], true, 'it had voted for n1 before: the answer may have been lost')
+    ask('n1', 4, [3, 2], true, 'it had already voted for n1, and that reply may have been lost')
     append(run, 'n2', { term: 4, prev: '1a 3b', words: '' })
-    ask('n11', 4, [9, 9], false, 'it had voted for n1, which leads in this term')
-    ask('n1', 5, [2, 9], false, 'LOG ends in an older term than its own')
+    ask('n11', 4, [9, 9], false, 'it had voted for n1, the leader of this term')
+    ask('n1', 5, [2, 9], false, 'LOG ends in an earlier term than its own')
     ask('n11', 6, [3, 1], false, 'LOG is shorter than its own')
     ask('n11', 6, [4, 1], true, 'LOG ends in a later term than its own')
-    ask('n1', 3, [9, 9], false, 'it was in term 6 already')
+    ask('n1', 3, [9, 9], false, 'it was already in term 6')
     // n2 votes for n1, gets an entry from another leader, and crashes while it stores its vote for term 3.
     const voter = aloneUp(fresh(), 'n2')
     vote(voter, 'n2', 'n1', 1, 0, 0)
@@ -373,7 +373,7 @@ function expectAnswers(
     const [wanted, at] = expected[i]!
     if (success !== wanted || (success && index !== at))
       run.fail(
-        `answer ${i + 1} was ${success ? `success, index ${index}` : 'no success'}, and should be ${wanted ? `success, index ${at}` : 'no success'}`,
+        `reply ${i + 1} was ${success ? `a success with index ${index}` : 'a rejection'} instead of ${wanted ? `a success with index ${at}` : 'a rejection'}`,
       )
   })
 }
@@ -394,7 +394,7 @@ function vote(
 }
 
 describe('one scenario', () => {
-  test('a command is committed when a majority has it, and not before', {
+  test('commits a command only once a majority has it', {
     meta: {
       rung: 2,
       points: 2,
@@ -402,7 +402,7 @@ describe('one scenario', () => {
       reference: {
         messages: 52,
         syncs: 12,
-        how: 'an election with two votes, a first round that is lost, the entry to four followers and their answers, four rounds of heartbeats and their answers, and the two messages of the client. Forced writes: the candidate, term and vote at two voters, the term at two others, and the entry at all five',
+        how: "an election with two votes, a first round that is lost, the entry to four followers and their replies, four rounds of heartbeats and their replies, and the client's request and reply. The syncs are for the candidate's term and vote, the term and the vote at two voters, the term at two others, and the entry at all five",
       },
       expected:
         'in a cluster of five, the client gets submit_ok when two followers have its command, but not when one has. Then all five servers apply it',
@@ -435,7 +435,7 @@ describe('one scenario', () => {
         )
   })
 
-  test('answers every client that waits', {
+  test('replies to each waiting client with its own index', {
     meta: {
       rung: 2,
       points: 1,
@@ -464,12 +464,12 @@ describe('one scenario', () => {
       const index = run.sent.find(({ to, body }) => to === client && body.type === 'submit_ok')?.body['index']
       if (index !== first + i)
         run.fail(
-          `n2 has all three entries, and ${client}, whose command "${command}" is at ${first + i}, was told ${index === undefined ? 'nothing' : `index ${String(index)}`}`,
+          `n2 has all three entries, but ${client}, whose command "${command}" is at index ${first + i}, got ${index === undefined ? 'no reply' : `index ${String(index)}`}`,
         )
     }
   })
 
-  test('half is not a majority', {
+  test('needs more than half of the servers to commit', {
     meta: {
       rung: 2,
       points: 1,
@@ -495,7 +495,7 @@ describe('one scenario', () => {
     if (told(run, 'a') !== 'submit_ok') run.fail('three of four servers have a, but its client got no reply')
   })
 
-  test('counts servers, not answers', {
+  test('counts duplicate acknowledgments once', {
     meta: {
       rung: 2,
       points: 1,
@@ -514,7 +514,7 @@ describe('one scenario', () => {
     if (told(run, 'a') !== null) run.fail('n1 replied to the client when only two of five servers had a')
   })
 
-  test('an answer counts for what its message held', {
+  test('advances matchIndex only to the acknowledged index', {
     meta: {
       rung: 2,
       points: 1,
@@ -548,7 +548,7 @@ describe('one scenario', () => {
     if (told(run, 'c') !== null) run.fail('n1 committed c after two rejections whose hint was the index of c')
   })
 
-  test('an answer of another time counts for nothing', {
+  test('ignores a reply from an earlier term', {
     meta: {
       rung: 2,
       points: 1,
@@ -575,7 +575,7 @@ describe('one scenario', () => {
     if (told(run, 'g') !== null) run.fail('n1 committed g because of replies from an earlier term')
   })
 
-  test('an entry of an earlier term is not committed by counting', {
+  test('commits entries from earlier terms only indirectly', {
     meta: {
       rung: 2,
       points: 2,
@@ -606,7 +606,7 @@ describe('one scenario', () => {
       )
   })
 
-  test('what was lost is sent again', {
+  test('resends lost entries until they are acknowledged', {
     meta: {
       rung: 2,
       points: 1,
@@ -669,7 +669,7 @@ describe('one scenario', () => {
       run.fail('n1 is the leader of a cluster of one, but started another election', rules.campaign)
   })
 
-  test('brings every follower in line', {
+  test('repairs the follower logs of Figure 7', {
     meta: {
       rung: 2,
       points: 2,
@@ -704,14 +704,14 @@ describe('one scenario', () => {
       const commands = [...entries(leader), ...entries('1z')].map(({ command }) => command).join(' ')
       if (appliedOf(run, 'n3', `${commands} k l m n o p q r s t u v`) !== commands)
         run.fail(
-          `n3 held ${follower}, and its leader ${leader}; after 2 s n3 has applied ${applied(run, 'n3') || 'nothing'}`,
+          `n3's log was ${follower}, and the leader's ${leader}. After 2 s n3 has applied ${applied(run, 'n3') || 'nothing'}`,
         )
       if (told(run, 'z') !== 'submit_ok')
         run.fail('z was committed after some rejections, but its client got no reply', rules.answer)
     }
   })
 
-  test('finds where two logs part in a few steps', {
+  test('backtracks over a long divergence in few round trips', {
     meta: {
       rung: 2,
       points: 1,
@@ -745,7 +745,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('who was told nothing is told nothing wrong', {
+  test('never confirms a command that was overwritten', {
     meta: {
       rung: 2,
       points: 1,
@@ -776,12 +776,12 @@ describe('one scenario', () => {
       run.fail('n1 was re-elected and a majority has c, but its client got no reply', rules.answer)
     if (appliedOf(run, 'n1', 'a d b x c') !== 'b x c')
       run.fail(
-        `n1 leads again, and has applied ${appliedOf(run, 'n1', 'a d b x c')}; it should be b x c`,
+        `the re-elected n1 has applied ${appliedOf(run, 'n1', 'a d b x c')} instead of b x c`,
         rules.apply,
       )
   })
 
-  test('elects and gives up as before', {
+  test('keeps a stable leader, steps down and fails over', {
     meta: {
       rung: 2,
       points: 1,
@@ -813,7 +813,7 @@ describe('one scenario', () => {
       if (electionsOf(run) > before)
         run.fail(`the leader ${leader} was replaced although nothing failed`, rules.timeout)
       run.crash(leader).wait(1500)
-      if (leaderOf(run) === leader) run.fail(`${leader} is down, and nobody else was elected for 1.5 s`)
+      if (leaderOf(run) === leader) run.fail(`${leader} is down, but no new leader was elected within 1.5 s`)
       const then = electionsOf(run)
       run.restart(leader).wait(1500)
       if (electionsOf(run) > then) run.fail(`the restart of ${leader} deposed a working leader`)
@@ -840,7 +840,7 @@ describe('one scenario', () => {
       replaced.fail('n1 has a, but voted for n3, whose log is empty', rules.vote)
   })
 
-  test('stands and votes as before', {
+  test('follows the rules for candidates and voters', {
     meta: {
       rung: 2,
       points: 1,
@@ -949,7 +949,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('all hold the same, once all is repaired', {
+  test('converges on one log once the faults end', {
     meta: {
       rung: 3,
       points: 1,
@@ -975,7 +975,7 @@ describe('chaos', () => {
       const logs = run.model.cluster.names.map((node) => applied(run, node))
       const behind = logs.findIndex((log) => log.split(' ').at(-1) !== 'last')
       if (behind >= 0)
-        run.fail(`all are up for 3 s, and n${behind + 1} has applied ${logs[behind] || 'nothing'}`)
+        run.fail(`all servers have been up for 3 s, but n${behind + 1} has applied ${logs[behind] || 'nothing'}`)
       if (new Set(logs).size > 1)
         run.fail(`the servers have applied different logs: ${[...new Set(logs)].join(' | ')}`)
     }
@@ -983,11 +983,11 @@ describe('chaos', () => {
     for (const node of run.model.cluster.names)
       if (appliedOf(run, node, 'a b c x g') !== 'x g')
         run.fail(
-          `n1 leads again, and holds x and g; 1 s later ${node} has applied ${applied(run, node) || 'nothing'}`,
+          `the re-elected n1 has x and g, but 1 s later ${node} has applied ${applied(run, node) || 'nothing'}`,
         )
   })
 
-  test('one log, through loss, copies, crashes and cuts', {
+  test('keeps the logs consistent in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -1058,7 +1058,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('what is committed stays, in every schedule', {
+  test('loses no committed entry in any schedule', {
     meta: {
       rung: 4,
       points: 2,

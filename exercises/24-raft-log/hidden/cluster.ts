@@ -37,7 +37,7 @@ type Promised = {
 /** A client that was told an index finds its command there, at every server that has come so far. */
 const promise: AnyProperty = property<Promised>({
   name: 'Promise',
-  says: 'what a client was told is at an index is applied at that index',
+  says: 'a command is applied at the index that its client got in submit_ok',
   first: { asked: {}, told: {}, applied: {} },
   see(fold, seen) {
     if (seen.kind === 'invoke' && seen.body.type === 'submit') {
@@ -72,7 +72,7 @@ const inOrder: AnyProperty = property<{
   readonly wrong: string | null
 }>({
   name: 'InOrder',
-  says: 'a server applies its log from 1 on, one entry after the other',
+  says: 'a server applies its log in order, starting at index 1',
   first: { last: {}, crashed: false, wrong: null },
   see(fold, seen) {
     if (seen.kind === 'disturbance')
@@ -92,12 +92,12 @@ export function protocol(): Protocol {
   const nodes = answer('server')
   return defineProtocol({
     name: 'raft-log',
-    says: 'a log that a leader copies to the others',
+    says: 'a leader replicates its log to the followers',
     cluster: ['n1', 'n2', 'n3'],
     roles: () => nodes,
     params: {
-      electionMs: { default: ELECTION_MS, says: 'how long a server waits for a leader, at least' },
-      heartbeatMs: { default: HEARTBEAT_MS, says: 'how often a leader is heard' },
+      electionMs: { default: ELECTION_MS, says: 'the minimum election timeout' },
+      heartbeatMs: { default: HEARTBEAT_MS, says: 'the interval between heartbeats' },
     },
     assign: (names, params) =>
       Object.fromEntries(
@@ -107,7 +107,7 @@ export function protocol(): Protocol {
         ]),
       ),
     requests: {
-      submit: { to: 'server', fields: { command: 'x' }, says: 'asks for a command to be appended' },
+      submit: { to: 'server', fields: { command: 'x' }, says: 'submits a command to the log' },
     },
     label(body) {
       const term = String(body['term'])

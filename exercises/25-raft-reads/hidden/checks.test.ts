@@ -25,7 +25,7 @@ const FOLLOWER = 'Follower reads'
 const LEASE = 'Lease reads'
 
 describe('one read', () => {
-  test('the leader gives the newest value', {
+  test('returns the latest value at the leader', {
     meta: {
       rung: 1,
       points: 1,
@@ -51,7 +51,7 @@ describe('one read', () => {
     }
   })
 
-  test('every server gives the newest value', {
+  test('returns the latest value at every server', {
     meta: {
       rung: 1,
       points: 1,
@@ -77,7 +77,7 @@ describe('one read', () => {
     }
   })
 
-  test('writes nothing to a disk', {
+  test('serves reads without disk writes', {
     meta: {
       rung: 1,
       points: 1,
@@ -117,8 +117,8 @@ function replaced(servers: number, withOld: number): { readonly run: HandRun; re
   return { run: put(run, next, 'b').wait(20), next }
 }
 
-describe('one story', () => {
-  test('a leader that was replaced says nothing old', {
+describe('one scenario', () => {
+  test('serves no stale read at a deposed leader', {
     meta: {
       rung: 2,
       points: 2,
@@ -143,7 +143,7 @@ describe('one story', () => {
       for (const name of asked) get(run, name, `early-${name}`)
       run.wait(300)
       for (const name of asked) expectNotOld(run, `early-${name}`, name, 'a', 'after b was written')
-      expectRead(run, `early-${next}`, next, 'b', 'while it led')
+      expectRead(run, `early-${next}`, next, 'b', 'while it was the leader')
       run.heal().wait(1000)
       for (const name of asked)
         if (told(run, `early-${name}`) === null)
@@ -158,7 +158,7 @@ describe('one story', () => {
       )
   })
 
-  test('one lost link changes nothing', {
+  test('serves no stale read in a partial partition', {
     meta: {
       rung: 2,
       points: 1,
@@ -184,7 +184,7 @@ describe('one story', () => {
     }
   })
 
-  test('an answer to an earlier read does not count for a later one', {
+  test('ignores replies about a read from before a restart', {
     meta: {
       rung: 2,
       points: 2,
@@ -223,7 +223,7 @@ describe('one story', () => {
     expectNotOld(again, 'second', 'n1', 'a', 'after b was written')
   })
 
-  test('a new leader first learns what is committed', {
+  test('waits for a commit in its own term before serving reads', {
     meta: {
       rung: 2,
       points: 2,
@@ -309,7 +309,7 @@ describe('chaos', () => {
     expect(conforming(specification())).toHold()
   })
 
-  test('nobody reads what was replaced, whatever fails', {
+  test('stays linearizable in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -364,7 +364,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('an answer from before the question proves nothing', {
+  test('ignores confirmations that were sent before the read', {
     meta: {
       rung: 4,
       points: 2,
@@ -385,7 +385,7 @@ describe('every schedule', () => {
     expect(explored(early, { budgets: { timeouts: 0 }, maxWorlds: 200_000 })).toHold()
   })
 
-  test('a repeated request does not revive an old confirmation', {
+  test('ignores an old confirmation after a duplicate request', {
     meta: {
       rung: 4,
       points: 1,

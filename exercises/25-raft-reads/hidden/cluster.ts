@@ -46,8 +46,8 @@ export function protocol(): Protocol {
     cluster: ['n1', 'n2', 'n3'],
     roles: () => nodes,
     params: {
-      electionMs: { default: ELECTION_MS, says: 'how long a server waits for a leader, at least' },
-      heartbeatMs: { default: HEARTBEAT_MS, says: 'how often a leader is heard' },
+      electionMs: { default: ELECTION_MS, says: 'the minimum election timeout' },
+      heartbeatMs: { default: HEARTBEAT_MS, says: 'the interval between heartbeats' },
     },
     assign: (names, params) =>
       Object.fromEntries(

@@ -31,8 +31,8 @@ type Group = readonly string[]
 const groupsIn = (body: Body) => (body['groups'] ?? []) as unknown as readonly Group[]
 const membersIn = (body: Body) => (body['members'] ?? null) as Group | null
 
-describe('one question', () => {
-  test('counts a majority of the latest list', {
+describe('one request', () => {
+  test('takes its quorums from the latest configuration', {
     meta: {
       rung: 1,
       points: 1,
@@ -68,7 +68,7 @@ describe('one question', () => {
     }
   })
 
-  test('adds a server when it has the log', {
+  test('adds a server only once it has caught up', {
     meta: {
       rung: 1,
       points: 1,
@@ -102,7 +102,7 @@ describe('one question', () => {
     }
     const n5 = (index: number) => ({ ...ready, matchIndex: { ...ready.matchIndex, n5: index } })
     goes(ready, 'n5 has the whole log, and everything is committed')
-    goes(n5(9), 'n5 has even more than is committed')
+    goes(n5(9), 'n5 has every committed entry and more')
     waits(n5(5), 'n5 lacks entry 6')
     waits(n5(0), 'n5 has an empty log')
     const isNew = { commitIndex: 0, committedTerm: 0 }
@@ -113,7 +113,7 @@ describe('one question', () => {
     waits({ ...ready, wanted: ['n4', 'n3', 'n2', 'n1'] }, 'it already has the wanted members')
   })
 
-  test('takes steps whose majorities meet', {
+  test('keeps the quorums of successive configurations overlapping', {
     meta: {
       rung: 1,
       points: 1,
@@ -188,7 +188,7 @@ function expectWrite(run: HandRun, client: string, why: string): void {
 }
 
 describe('one scenario', () => {
-  test('replaces a machine, also the leader', {
+  test('replaces a follower or the leader', {
     meta: {
       rung: 2,
       points: 1,
@@ -227,7 +227,7 @@ describe('one scenario', () => {
       run.fail('two changes were requested back to back, and 2 s later they are not both complete')
   })
 
-  test('goes on when a removal was not finished', {
+  test('recovers from a crash while the leader removes itself', {
     meta: {
       rung: 2,
       points: 1,
@@ -277,7 +277,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('replaces a dead machine, and keeps one log', {
+  test('replaces a failed server and stays safe in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -352,7 +352,7 @@ const LISTS = [
 ]
 
 describe('every schedule', () => {
-  test('two leaders that each remove one server', {
+  test('loses no committed entry when two leaders change the members', {
     meta: {
       rung: 4,
       points: 2,

@@ -67,7 +67,7 @@ export function protocol(): Protocol {
   return defineProtocol({
     ...raftMembers,
     name: 'raft-membership',
-    says: 'Raft whose members change as the answer says',
+    says: 'Raft with membership changes that the answer controls',
     rules: {},
     // Random runs end while clients still ask, so only what holds at any time is judged.
     properties: raftMembers.properties.filter(({ judge }) => judge.kind === 'always'),
@@ -113,7 +113,7 @@ export function elect(run: HandRun, node: string): HandRun {
 
 /** Who leads the latest term. */
 export function leaderOf(run: HandRun): string {
-  return run.outputs.findLast(({ body }) => body.type === 'elected')?.node ?? run.fail('nobody was elected')
+  return run.outputs.findLast(({ body }) => body.type === 'elected')?.node ?? run.fail('no leader was elected')
 }
 
 /** The response that a client received, or null. */

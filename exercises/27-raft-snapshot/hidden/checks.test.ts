@@ -57,7 +57,7 @@ function expectShortLogs(run: HandRun, values: readonly string[], nodes = run.mo
     // One more is in the snapshot.
     if (found > most + 1)
       run.fail(
-        `mostEntries is ${most}, ${values.length} values were written to one key, and ${found} of them are on the disk of ${node}`,
+        `mostEntries is ${most}, but ${found} of the ${values.length} values that were written to one key are still on the disk of ${node}`,
         rules.compact,
       )
   }
@@ -127,7 +127,7 @@ function newLeaderGoesOn(seed: number, hasHeard: boolean): void {
   const { length } = run.wait(5).sent
   for (const value of [1, 2, 3])
     run.request(leaderOf(run), { type: 'write', key: 'y', value }, 'carl').wait(5)
-  const when = `${leader} lost power, and ${leaderOf(run)} leads`
+  const when = `${leader} crashed, and ${leaderOf(run)} is the leader`
   expectNoRefusal(run.wait(100), length, when)
   for (const node of followers) expectValue(run, node, 'y', 3, `${when}. After the next writes`)
 }
@@ -261,8 +261,8 @@ function survivesEveryCrash(isInstalled: boolean): void {
   }
 }
 
-describe('its own snapshot', () => {
-  test('its log does not grow for ever', {
+describe('taking a snapshot', () => {
+  test('compacts its log', {
     meta: {
       rung: 1,
       points: 2,
@@ -289,7 +289,7 @@ describe('its own snapshot', () => {
     }
   })
 
-  test('keeps the entries behind a snapshot', {
+  test('keeps the entries after its own snapshot', {
     meta: {
       rung: 1,
       points: 2,
@@ -311,13 +311,13 @@ describe('its own snapshot', () => {
       run.request(leader, { type: 'write', key: 'x', value: i }, 'ann')
       run.request(leader, { type: 'write', key: 'y', value: i }, 'bob').wait(i % 2 === 0 ? 1 : 10)
     }
-    expectNoRefusal(run.wait(200), sent, 'nothing was lost')
+    expectNoRefusal(run.wait(200), sent, 'no message was lost')
     for (const node of run.model.cluster.names) expectValue(run, node, 'y', 8, 'after the last write')
     for (let seed = 1; seed <= 6; seed++)
       for (const hasHeard of [true, false]) newLeaderGoesOn(seed, hasHeard)
   })
 
-  test('its log gets short again after many writes at once', {
+  test('compacts its log after a burst of writes', {
     meta: {
       rung: 1,
       points: 1,
@@ -338,7 +338,7 @@ describe('its own snapshot', () => {
     expectShortLogs(run.wait(200), values)
   })
 
-  test('keeps the entries behind the snapshot of its leader', {
+  test('keeps matching entries after an installed snapshot', {
     meta: {
       rung: 1,
       points: 2,
@@ -363,7 +363,7 @@ describe('its own snapshot', () => {
         expectValue(run, node, key, key, `${key} was on two of three servers, and the leader is gone`)
   })
 
-  test('has its whole map after a restart', {
+  test('restores its map after a restart', {
     meta: {
       rung: 1,
       points: 2,
@@ -386,7 +386,7 @@ describe('its own snapshot', () => {
         for (const node of run.model.cluster.names) run.restart(node)
         run.wait(1000)
         for (const node of run.model.cluster.names) {
-          const when = `after ${servers === 1 ? 'it' : 'all'} had lost power ${round}`
+          const when = `after ${servers === 1 ? 'it' : 'all servers'} had crashed ${round}`
           for (const [key, value] of ODD) expectValue(run, node, key, value, when)
           expectValue(run, node, round, last, when)
         }
@@ -394,7 +394,7 @@ describe('its own snapshot', () => {
     }
   })
 
-  test('knows a request that it has answered before the snapshot', {
+  test('restores its client sessions after a restart', {
     meta: {
       rung: 1,
       points: 2,
@@ -428,7 +428,7 @@ describe('its own snapshot', () => {
     }
   })
 
-  test('knows the members after a restart', {
+  test('restores the members after a restart', {
     meta: {
       rung: 1,
       points: 2,
@@ -456,10 +456,10 @@ describe('its own snapshot', () => {
     run.restart('n3').wait(1500)
     if (!run.outputs.slice(before).some(({ body }) => body.type === 'elected'))
       run.fail('three of five members are up, but no leader was elected in 1.5 s')
-    expectValue(run, leaderOf(run), 'x', 'x-10', 'after all had lost power')
+    expectValue(run, leaderOf(run), 'x', 'x-10', 'after all servers had crashed')
   })
 
-  test('forgets members that were never committed', {
+  test('leaves uncommitted members out of a snapshot', {
     meta: {
       rung: 1,
       points: 2,
@@ -480,8 +480,8 @@ describe('its own snapshot', () => {
   })
 })
 
-describe('the snapshot of its leader', () => {
-  test('brings a follower that was away up to date', {
+describe('installing a snapshot', () => {
+  test('sends a snapshot to a lagging follower', {
     meta: {
       rung: 2,
       points: 2,
@@ -542,7 +542,7 @@ describe('the snapshot of its leader', () => {
     expectShortLogs(run.wait(1000), values)
   })
 
-  test('an old snapshot takes nothing back', {
+  test('ignores a stale snapshot', {
     meta: {
       rung: 2,
       points: 2,
@@ -590,7 +590,7 @@ describe('the snapshot of its leader', () => {
       )
   })
 
-  test('confirms no entry that its leader may not have', {
+  test('acknowledges no entry beyond an installed snapshot', {
     meta: {
       rung: 2,
       points: 2,
@@ -633,7 +633,7 @@ describe('the snapshot of its leader', () => {
     }
   })
 
-  test('a follower takes over all that the snapshot has', {
+  test("installs a snapshot's sessions and members", {
     meta: {
       rung: 2,
       points: 2,
@@ -661,7 +661,7 @@ describe('the snapshot of its leader', () => {
     if (leaderOf(run) !== away)
       run.fail(`${away} had 500 ms to catch up, but ${other} did not elect it`, rules.catchUp)
     arrives(run)
-    expectValue(run, away, 'x', 2, 'ann wrote x=2 after x=1. After x=1 has arrived late')
+    expectValue(run, away, 'x', 2, 'ann wrote x=1 and then x=2. After a late duplicate of x=1')
     for (const earlier of [0, 3, 12])
       for (const addsAnother of [false, true]) installsMembers(earlier, addsAnother)
   })
@@ -689,7 +689,7 @@ function leavesNothingBehind(): void {
   for (const one of lossesOfPower(run.take({ kind: 'duplicate', parcel }), message)) {
     one.restart(third).take({ kind: 'deliver', parcel }).crash(third).restart(third)
     one.request(leader, { type: 'write', key: 'd', value: 'd' }, 'dan').wait(200)
-    expectValue(one, third, 'd', 'd', `${third} lost power while it took a snapshot. After the next write`)
+    expectValue(one, third, 'd', 'd', `${third} crashed while it took a snapshot. After the next write`)
   }
 }
 
@@ -710,7 +710,7 @@ describe('chaos', () => {
     expect(conforming(specification())).toHold()
   })
 
-  test('has a whole state on its disk at every moment', {
+  test('stores snapshots atomically wherever it crashes', {
     meta: {
       rung: 3,
       points: 3,
@@ -759,7 +759,7 @@ describe('chaos', () => {
 })
 
 describe('every schedule', () => {
-  test('a price of yesterday does not come back', {
+  test('applies no duplicate write in any schedule', {
     meta: {
       rung: 4,
       points: 3,

@@ -45,14 +45,14 @@ export function protocol(): Protocol {
   const nodes = answer('server')
   return defineProtocol({
     name: 'raft-snapshot',
-    says: 'a replicated map whose log does not grow for ever',
+    says: 'a replicated map with log compaction',
     cluster: ['n1', 'n2', 'n3'],
     roles: () => nodes,
     params: {
-      electionMs: { default: 150, says: 'how long a server waits for a leader, at least' },
-      heartbeatMs: { default: 50, says: 'how often a leader is heard' },
-      mostEntries: { default: 4, says: 'how many applied entries a log may have' },
-      members: { default: [], says: 'the members at first; all servers if there are none' },
+      electionMs: { default: 150, says: 'the minimum election timeout' },
+      heartbeatMs: { default: 50, says: 'the interval between heartbeats' },
+      mostEntries: { default: 4, says: 'the maximum number of applied entries in a log' },
+      members: { default: [], says: 'the initial members, or all servers if the list is empty' },
     },
     assign: (names, params) => {
       const first = params['members'] as readonly string[]
@@ -67,7 +67,7 @@ export function protocol(): Protocol {
     requests: {
       write: { to: 'server', fields: { key: 'x', value: 1 }, says: 'sets the value of a key' },
       read: { to: 'server', fields: { key: 'x' }, says: 'reads the value of a key through the log' },
-      peek: { to: 'server', fields: { key: 'x' }, says: 'asks what this server has, without the log' },
+      peek: { to: 'server', fields: { key: 'x' }, says: "reads this server's local value, bypassing the log" },
       members: { to: 'server', fields: { members: ['n1', 'n2', 'n3'] }, says: 'sets the members' },
     },
     label(body) {
@@ -122,7 +122,7 @@ export function write(run: HandRun, key: string, value: Json, client = 'ann'): H
   const before = run.sent.length
   run.request(leaderOf(run), { type: 'write', key, value }, client).wait(10)
   if (!run.sent.slice(before).some(({ to, body }) => to === client && body.type === 'write_ok'))
-    run.fail(`${client} wrote ${key}=${JSON.stringify(value)} at the leader, and had no answer for 10 ms`)
+    run.fail(`${client} wrote ${key}=${JSON.stringify(value)} at the leader, but got no reply within 10 ms`)
   return run
 }
 
@@ -139,7 +139,7 @@ export function expectValue(run: HandRun, node: string, key: string, value: Json
   const found = peek(run, node, key)
   if (JSON.stringify(found) === JSON.stringify(value)) return
   const name = key === '' ? 'the key ""' : key
-  run.fail(`${when}, ${node} has ${JSON.stringify(found)} for ${name}; it should be ${JSON.stringify(value)}`)
+  run.fail(`${when}, ${node} has ${JSON.stringify(found)} for ${name} instead of ${JSON.stringify(value)}`)
 }
 
 /** How many of these values are on the disk of a server, wherever they lie. */

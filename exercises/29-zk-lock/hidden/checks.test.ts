@@ -69,7 +69,7 @@ function copyLater(run: HandRun, type: string): HandRun {
 }
 
 describe('one message', () => {
-  test('creates a node', {
+  test('creates a znode for a put', {
     meta: {
       rung: 1,
       points: 1,
@@ -88,7 +88,7 @@ describe('one message', () => {
 })
 
 describe('one scenario', () => {
-  test('writes, answers, and gives the lock back', {
+  test('writes, replies and releases the lock', {
     meta: {
       rung: 2,
       points: 2,
@@ -113,7 +113,7 @@ describe('one scenario', () => {
     expectServed(run, ['a2'], '200 ms after the second put')
   })
 
-  test('serves all its clients', {
+  test('serves concurrent and later puts', {
     meta: {
       rung: 2,
       points: 1,
@@ -132,7 +132,7 @@ describe('one scenario', () => {
     expectServed(run, ['', 'constructor', 'late'], 'a second after the last put')
   })
 
-  test('waits for the one before', {
+  test('lists again when its predecessor disappears', {
     meta: {
       rung: 2,
       points: 2,
@@ -160,7 +160,7 @@ describe('one scenario', () => {
     if (wrote(run) !== 'a1 a3') run.fail(`the store wrote ${wrote(run) || 'nothing'} instead of a1 a3`)
   })
 
-  test('believes no old list', {
+  test('ignores a stale list', {
     meta: {
       rung: 2,
       points: 2,
@@ -188,7 +188,7 @@ describe('one scenario', () => {
     expectRecovery(run.heal(), ['a2', 'second'], 'the partition healed')
   })
 
-  test('stays in the queue for long', {
+  test('keeps its session alive while it waits', {
     meta: {
       rung: 2,
       points: 2,
@@ -211,7 +211,7 @@ describe('one scenario', () => {
     if (first !== 'a1 a2 a3') run.fail(`the store first wrote ${first || 'nothing'} instead of a1 a2 a3`)
   })
 
-  test('wakes only one', {
+  test('avoids the herd effect', {
     meta: {
       rung: 2,
       points: 2,
@@ -230,7 +230,7 @@ describe('one scenario', () => {
     if (woken > 12) run.fail(`zk sent gone ${woken} times for eight workers`, rules.watch)
   })
 
-  test('finds its own node again', {
+  test('retries create without leaving a second znode', {
     meta: {
       rung: 2,
       points: 2,
@@ -259,7 +259,7 @@ describe('one scenario', () => {
     expectRecovery(twice, ['second'], 'a duplicate of an earlier created')
   })
 
-  test('asks again for everything', {
+  test('recovers from any single lost message', {
     meta: {
       rung: 2,
       points: 2,
@@ -288,7 +288,7 @@ describe('one scenario', () => {
     }
   })
 
-  test('begins again after a pause', {
+  test('reacquires the lock after its session expires', {
     meta: {
       rung: 2,
       points: 2,
@@ -312,7 +312,7 @@ describe('one scenario', () => {
     expectRecovery(put(late, 'a1', 'second'), ['second'], 'a partition that kept a1 from releasing the lock')
   })
 
-  test('does not wait for its earlier life', {
+  test('starts a new session after a restart', {
     meta: {
       rung: 2,
       points: 2,
@@ -348,7 +348,7 @@ describe('chaos', () => {
     expect(conforming(specification)).toHold()
   })
 
-  test('takes turns, and serves everybody, in random runs', {
+  test('writes in turn and serves every client in random runs', {
     meta: {
       rung: 3,
       points: 2,
@@ -414,7 +414,7 @@ function lateAnswers(): HandRun {
 }
 
 describe('every schedule', () => {
-  test('nobody writes out of turn, in every schedule', {
+  test('writes only in turn in every schedule', {
     meta: {
       rung: 4,
       points: 2,

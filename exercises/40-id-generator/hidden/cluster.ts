@@ -45,7 +45,7 @@ export function protocol(): Protocol {
     params: { worker: { default: 6, says: "the generator's worker ID, from 0 to 255" } },
     assign: (names, config) =>
       Object.fromEntries(names.map((name) => [name, { role: 'generator', peers: [], config }])),
-    requests: { next: { to: 'generator', fields: {}, says: 'asks for an ID' } },
+    requests: { next: { to: 'generator', fields: {}, says: 'requests an ID' } },
     properties: [increasing],
   })
 }

@@ -1,4 +1,4 @@
-// fails: goes on when a removal was not finished
+// fails: recovers from a crash while the leader removes itself
 /** Joint consensus whose leader stops as soon as its own log says that it is removed. The others still need its vote. */
 import { type Context, defineNode } from 'splitbrain'
 

@@ -1,4 +1,4 @@
-// fails: takes steps whose majorities meet
+// fails: keeps the quorums of successive configurations overlapping
 /** Joint consensus with one majority of all names together. */
 import { type Context, defineNode } from 'splitbrain'
 
